@@ -141,7 +141,11 @@ func decodeCard(raw []byte) (card, error) {
 func (s *Syncer) takeCards(from enrol.Identity, c *card, others []cardOfOther) []record.Space {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.hear(from.Device, from.Role, c.Addresses[:min(len(c.Addresses), limit.AddressesMax)]...)
+	own := c.Addresses[:min(len(c.Addresses), limit.AddressesMax)]
+	s.hear(from.Device, from.Role, own...)
+	if p := s.peers[from.Device]; p != nil {
+		p.said = slices.Clone(own)
+	}
 	for _, o := range others[:min(len(others), othersMax)] {
 		s.hear(o.Device, o.Role, o.Addresses[:min(len(o.Addresses), limit.AddressesMax)]...)
 		// Who was met has shown its certificate, which says it better. An invite names devices without their sites.

@@ -35,6 +35,7 @@ type peer struct {
 	moved   uint64    // data messages that the last session moved, either way
 	tried   bool      // at least once in this run
 	passes  int       // how often it was dialled in vain and had to let others have their turn
+	said    []string  // the addresses that it named itself when it was last met
 	stalled time.Time // when something had waited in vain for a decision through it, last
 }
 
@@ -135,6 +136,15 @@ func (s *Syncer) save(ctx context.Context) error {
 			all[i].Told = nil // who is left out has to be told of again
 		}
 	}
+}
+
+// address gives where a peer is listed: where it says itself that it is, and until it has, where it is tried first.
+func (p *peer) address() string {
+	if len(p.Addresses) == 0 {
+		return ""
+	}
+	said := slices.IndexFunc(p.Addresses, func(address string) bool { return slices.Contains(p.said, address) })
+	return p.Addresses[max(said, 0)]
 }
 
 // hear notes where a device is said to be. The caller holds mu, or is alone.

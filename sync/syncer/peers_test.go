@@ -27,3 +27,15 @@ func TestInventedDevicesKeepNoRealOneOut(t *testing.T) {
 		t.Errorf("of %d devices known, met earlier: %v, met late: %v", len(s.peers), s.peers[friend.Device], s.peers[late.Device])
 	}
 }
+
+func TestADeviceIsListedWhereItSaysThatItIs(t *testing.T) {
+	cluster := enroltest.New(t)
+	s := &Syncer{peers: map[record.DeviceID]*peer{}, cfg: Config{Credentials: cluster.Desktop(t, "own", "LYO"), Wall: time.Now}}
+	friend := cluster.Desktop(t, "friend", "LYO").Identity()
+	for _, address := range []string{"192.0.2.1:7300", "127.0.0.1:7300", "desk.example:7000", "192.0.2.1:7300"} {
+		s.takeCards(friend, &card{Addresses: []string{address}}, nil)
+		if got := s.peers[friend.Device].address(); got != address {
+			t.Errorf("it says %s and is listed at %s", address, got)
+		}
+	}
+}

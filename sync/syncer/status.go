@@ -194,9 +194,7 @@ func (s *Syncer) peerStatuses() []PeerStatus {
 		one := PeerStatus{
 			Device: device, Name: p.Name, Role: p.Role, Person: p.Person, LastExchange: p.Exchanged, Trouble: p.trouble,
 		}
-		if len(p.Addresses) > 0 {
-			one.Address = p.Addresses[0]
-		}
+		one.Address = p.address()
 		if t := s.talks[device]; t != nil {
 			one.Connected = t.session.Status().Live
 			one.Covered = one.Connected && p.covered
