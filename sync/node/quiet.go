@@ -20,6 +20,7 @@ type quiet struct {
 	name string
 	with []any
 	said *said
+	life context.Context // ends when the node is stopped
 }
 
 // saidPause is how long the same trouble with the same member is told once only: raft knocks every second at a member that is away, for as long as it is.
@@ -35,8 +36,8 @@ type said struct {
 	last map[string]time.Time
 }
 
-func newQuiet(to *slog.Logger, wall clock.Wall) quiet {
-	return quiet{to: to, said: &said{wall: wall, last: map[string]time.Time{}}}
+func newQuiet(life context.Context, to *slog.Logger, wall clock.Wall) quiet {
+	return quiet{life: life, to: to, said: &said{wall: wall, last: map[string]time.Time{}}}
 }
 
 // lately reports whether a trouble was told within the pause; where it was not, it counts as told now.
@@ -60,6 +61,25 @@ func (s *said) lately(message string, args []any) bool {
 	return false
 }
 
+const (
+	nodeIsAway      = "another node does not answer, as when it is stopped; it is asked again"
+	connectionEnded = "a connection with another node ended"
+)
+
+// absences say in plain words what raft reports as failures whenever a node is stopped.
+var absences = map[string]string{
+	"failed to appendEntries to":                       nodeIsAway,
+	"failed to heartbeat to":                           nodeIsAway,
+	"failed to contact":                                nodeIsAway,
+	"failed to make requestVote RPC":                   nodeIsAway,
+	"failed to start pipeline replication to":          nodeIsAway,
+	"failed to pipeline appendEntries":                 connectionEnded,
+	"failed to decode incoming command":                connectionEnded,
+	"failed to flush response":                         connectionEnded,
+	"failed to accept connection":                      connectionEnded,
+	"failed to contact quorum of nodes, stepping down": "most nodes do not answer, so this one leads no longer; work goes on and is agreed when they are back",
+}
+
 var _ hclog.Logger = quiet{}
 
 func (q quiet) level(level hclog.Level) slog.Level {
@@ -78,6 +98,14 @@ func (q quiet) Log(level hclog.Level, message string, args ...any) {
 	if to >= slog.LevelWarn && q.said.lately(message, args) {
 		to = slog.LevelDebug
 	}
+	sentence := "raft: " + message
+	if plain, ordinary := absences[message]; ordinary {
+		sentence = plain
+		to = min(to, slog.LevelInfo)
+		if q.life.Err() != nil {
+			to = slog.LevelDebug // it is this node that goes
+		}
+	}
 	if level >= hclog.Info && q.to.Enabled(context.Background(), to) {
 		args = append(q.with[:len(q.with):len(q.with)], args...)
 		for i, arg := range args {
@@ -85,7 +113,7 @@ func (q quiet) Log(level hclog.Level, message string, args ...any) {
 				args[i] = fmt.Sprintf(fmt.Sprint(f[0]), f[1:]...)
 			}
 		}
-		q.to.Log(context.Background(), to, "raft: "+message, args...)
+		q.to.Log(context.Background(), to, sentence, args...)
 	}
 }
 

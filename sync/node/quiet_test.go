@@ -2,6 +2,7 @@ package node
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"log/slog"
 	"strings"
@@ -13,7 +14,7 @@ import (
 func TestTheSameTroubleIsToldOnceInAWhile(t *testing.T) {
 	var log bytes.Buffer
 	now := time.Date(2026, 11, 21, 9, 0, 0, 0, time.UTC)
-	q := newQuiet(slog.New(slog.NewTextHandler(&log, nil)), func() time.Time { return now })
+	q := newQuiet(t.Context(), slog.New(slog.NewTextHandler(&log, nil)), func() time.Time { return now })
 	for term := range 3600 {
 		for _, target := range []string{"N2", "N3"} {
 			q.Error("failed to make requestVote RPC", "target", target, "error", errors.New("it is away"), "term", term)
@@ -24,5 +25,25 @@ func TestTheSameTroubleIsToldOnceInAWhile(t *testing.T) {
 		if got := strings.Count(log.String(), "target="+target); got != 6 {
 			t.Errorf("in an hour, that %s is away was told %d times", target, got)
 		}
+	}
+}
+
+func TestAnOrdinaryStopDoesNotReadAsAFault(t *testing.T) {
+	var log bytes.Buffer
+	life, stop := context.WithCancel(t.Context())
+	q := newQuiet(life, slog.New(slog.NewTextHandler(&log, nil)), time.Now)
+	q.Error("failed to heartbeat to", "peer", "N2")
+	if got := log.String(); !strings.Contains(got, "level=INFO") || !strings.Contains(got, nodeIsAway) {
+		t.Errorf("of another node's stop it says %q", got)
+	}
+	log.Reset()
+	stop()
+	q.Error("failed to decode incoming command", "error", "transport shutdown")
+	if log.Len() > 0 {
+		t.Errorf("of its own stop it says %q", log.String())
+	}
+	q.Error("failed to append to logs")
+	if !strings.Contains(log.String(), "level=WARN") {
+		t.Errorf("of a disk that fails meanwhile it says %q", log.String())
 	}
 }
