@@ -45,7 +45,7 @@ func (e *environment) newCommand() *cobra.Command {
 				}
 				var made api.RecordView
 				if err := to.call(c.Context(), http.MethodPost, "/records/"+kind.Name, map[string]any{"fields": fields}, &made); err != nil {
-					return err
+					return withAsked(err, kind, fields)
 				}
 				if err := linkAll(c.Context(), to, made.ID, links); err != nil {
 					return err
@@ -310,13 +310,34 @@ func withFields(err error, found *api.RecordDetail, changes []api.ChangeWish) er
 	return fault.New(fault.CodeOf(err), "command.step", fault.SentenceOf(err)+" Type it behind the state: "+strings.Join(typed, " "))
 }
 
+// withAsked adds to a refusal of a new record how the fields are typed that it lacks.
+func withAsked(err error, kind *api.KindDetail, given map[string]any) error {
+	if !fault.Is(err, workflow.FieldMissing) {
+		return err
+	}
+	holds := func(when api.ShownWhen) bool { return slices.Contains(when.Values, fmt.Sprint(given[when.Field])) }
+	var typed []string
+	for _, field := range kind.Fields {
+		shown := len(field.ShownWhen) == 0 || slices.ContainsFunc(field.ShownWhen, holds)
+		asked := field.Required && shown || slices.Contains(kind.Asked, field.Name)
+		if asked && given[field.Name] == nil && given[ticket.StandIn(field.Name)] == nil {
+			typed = append(typed, field.Name+"="+examplesOf(field.Choices))
+		}
+	}
+	if len(typed) == 0 {
+		return err
+	}
+	return fault.New(workflow.FieldMissing, "command.new", fault.SentenceOf(err)+" Add to the command: "+strings.Join(typed, " "))
+}
+
 func examplesOf(choices []api.Choice) string {
 	keys := make([]string, 0, len(choices))
 	for _, choice := range choices {
 		keys = append(keys, choice.Key)
 	}
-	if len(keys) == 0 || len(keys) > 12 {
-		return "…"
+	const named = 12
+	if len(keys) == 0 || len(keys) > named {
+		keys = append(keys[:min(len(keys), named)], "…")
 	}
 	return strings.Join(keys, "|")
 }

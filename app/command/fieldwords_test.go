@@ -140,3 +140,17 @@ func TestADayIsWrittenWithoutATime(t *testing.T) {
 		}
 	}
 }
+
+func TestARefusedNewRecordSaysWhatCanBeTyped(t *testing.T) {
+	kind := &api.KindDetail{Asked: []string{"caller", "channel"}}
+	kind.Fields = []api.FieldMeta{
+		{Name: "title", Required: true},
+		{Name: "caller"},
+		{Name: "channel", Choices: []api.Choice{{Key: "phone"}, {Key: "email"}}},
+		{Name: "own_floor", Required: true, ShownWhen: []api.ShownWhen{{Field: "category", Values: []string{"hardware"}}}},
+	}
+	err := withAsked(fault.New(workflow.FieldMissing, "", "It needs more."), kind, map[string]any{"caller_name": "Mia"})
+	if want := "It needs more. Add to the command: title=… channel=phone|email"; fault.SentenceOf(err) != want {
+		t.Errorf("it says %q, want %q", fault.SentenceOf(err), want)
+	}
+}
