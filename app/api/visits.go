@@ -368,13 +368,19 @@ func (v *Services) jobVisits(state *record.State) (JobVisits, error) {
 	}
 	view.Statement = visit.Statement(reports, v.technician)
 	for _, f := range attachment.Of(state) {
-		if f.Signer != "" {
+		if f.Signer != "" && !signedElsewhere(state, f.Origin) {
 			view.Signatures = append(view.Signatures, Signature{
 				Item: f.ID.String(), Signer: f.Signer, At: moment(f.Origin), Holds: visit.Holds(f.Signed, reports),
 			})
 		}
 	}
 	return view, nil
+}
+
+// signedElsewhere tells a signature that came along with a moved ticket: it is among its files, and the visits that it stands under are at the former site.
+func signedElsewhere(state *record.State, signed record.Origin) bool {
+	from, _ := ticket.MovedFrom(state)
+	return from != (record.ID{}) && signed.On != 0
 }
 
 func (v *Services) technician(r visit.Report) string {

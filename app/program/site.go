@@ -154,7 +154,7 @@ func (s *site) newDesk(kept desk.Store, rulebook func() *desk.Rulebook) (*desk.D
 func (s *site) startReading(ctx context.Context) error {
 	s.parked.store = s.store
 	s.tender = newTender(func(state *record.State) bool {
-		return desk.Owes(state) || s.desk.MayOweBreaches(state) || s.desk.MayOweWork(state)
+		return desk.Owes(state) || desk.BelongsTo(state) != (record.ID{}) || s.desk.MayOweBreaches(state) || s.desk.MayOweWork(state)
 	}, s.program.config.Wall())
 	s.tables = query.NewTables(query.TablesConfig{
 		Store: noting{s.store, s.tender}, Kinds: s.desk.Kinds(), Groups: [][]string{{ticket.Incident, ticket.Request}}, Phase: s.desk.PhaseOf,

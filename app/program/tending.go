@@ -220,7 +220,7 @@ func (sh *sharing) owed(id record.ID) ([]record.Draft, error) {
 		return nil, err
 	}
 	var drafts []record.Draft
-	if desk.Owes(state) {
+	if desk.Owes(state) || desk.BelongsTo(state) != (record.ID{}) {
 		if drafts, err = sh.site.desk.Onward(sh.site.store, id, sh.settledDown()); err != nil {
 			return nil, err
 		}

@@ -75,16 +75,17 @@ func TestManyTicketsAreChangedAtOnceAndTakenBack(t *testing.T) {
 
 // BenchmarkChangeTogether measures what a person waits for who changes 10,000 tickets at once, against as many changes one by one.
 func BenchmarkChangeTogether(b *testing.B) {
-	const count, alone = 10_000, 200
+	const tickets, count, alone = 100_000, 10_000, 200
 	p := founded(b, b.TempDir())
 	defer shutAt(b, p)
-	imported(b, p, exported(b, count), count)
-	agreed(b, p)
+	fillWith(b, p, 0, tickets, written)
+	p.site.feed.settle(b.Context())
+	chosen := p.site.tables.For("incident").Having(nil)[:count]
 	words := []string{"one", "two", "three", "four", "five", "six", "seven", "eight"}
 	for i := 0; b.Loop(); i++ {
 		start := time.Now()
 		done := together(b, p, "/records/changes", map[string]any{
-			"list":    map[string]any{"kind": []string{"incident"}, "view": "all"},
+			"records": chosen,
 			"changes": []map[string]any{{"op": "add", "field": "tags", "value": words[i%len(words)]}},
 		})
 		whole := time.Since(start)

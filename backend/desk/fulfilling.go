@@ -132,7 +132,7 @@ func (w *work) find() error {
 	}
 	for _, round := range rounds {
 		for place := 0; ; place++ {
-			one, err := w.reader.Committed(taskID(w.request.ID, round, place))
+			one, err := madeFor(w.reader, w.request, round, place)
 			if err != nil {
 				return err
 			}
@@ -157,6 +157,9 @@ func (w *work) find() error {
 }
 
 func (w *work) next() ([]record.Mutation, error) {
+	if slices.ContainsFunc(w.made, func(one *record.State) bool { return !one.Archived && one.Space != w.request.Space }) {
+		return nil, nil // they are on their way from another site
+	}
 	status := w.request.Shown(trait.FieldStatus).AsText()
 	phase := w.machine.Phase(status)
 	withdrawn := phase == workflow.Closed && len(w.request.Shown(trait.FieldResolvedAt)) == 0
@@ -166,7 +169,7 @@ func (w *work) next() ([]record.Mutation, error) {
 	if phase == workflow.Resolved || phase == workflow.Closed {
 		return nil, nil
 	}
-	first, err := w.reader.Committed(taskID(w.request.ID, w.round(), 0))
+	first, err := madeFor(w.reader, w.request, w.round(), 0)
 	if err != nil {
 		return nil, err
 	}

@@ -39,6 +39,8 @@ func (d *Decider) idle(r record.Reader, e *record.Edit, received clock.Stamp) (b
 		return state == nil || d.notProlonged(r, state, e, received), nil
 	case ActionArrive:
 		return needless(r, e)
+	case ActionGoAlong:
+		return state == nil || ticket.MovedTo(state) != "", nil
 	case ActionFollow:
 		return state == nil || known(state, e.Mutations), nil // nothing is said to a ticket whose arrival was refused
 	case ActionBreach, ActionRetract:

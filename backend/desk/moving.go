@@ -17,10 +17,11 @@ import (
 // Actions of the edits that bring a ticket to another site. An edit never crosses spaces, so there is one of a person at the old site, and what follows from it
 // is the system's: the leader proposes it until it is done.
 const (
-	ActionMove    = "move"    // a person sends a ticket to another site; from then on it is shut at the old one
-	ActionArrive  = "arrive"  // it is made at the new site
-	ActionFollow  = "follow"  // what was said at the old site since is brought after it
-	ActionForward = "forward" // the old site learns the number that it has now
+	ActionMove    = "move"     // a person sends a ticket to another site; from then on it is shut at the old one
+	ActionArrive  = "arrive"   // it is made at the new site
+	ActionGoAlong = "go_along" // its tasks are sent after it, and arrive as it did
+	ActionFollow  = "follow"   // what was said at the old site since is brought after it
+	ActionForward = "forward"  // the old site learns the number that it has now
 )
 
 // ReasonMoved is the code of edits, and of refusals, of a ticket that was moved to another site.
@@ -37,7 +38,7 @@ func (d *Desk) Move(ctx context.Context, actor Actor, id record.ID, site string)
 		return nil, err
 	}
 	switch {
-	case !d.catalogue().Has(state.Kind, trait.Movable):
+	case !d.movesByItself(state.Kind):
 		return nil, fault.New(fault.Invalid, op, "Only tickets can be moved to another site.")
 	case state.Archived:
 		return nil, fault.New(fault.Conflict, op, "This ticket is archived. Bring it back first, then move it.")
@@ -155,7 +156,7 @@ func (d *Decider) permitSending(r record.Reader, e *record.Edit, m *record.Mutat
 	}
 	site := ticket.SiteIn(m.Value)
 	if e.Action != ActionMove || len(e.Mutations) != 1 || m.Op != record.OpSet || m.Field != ticket.FieldMovedTo || !m.Value.Equal(ticket.Toward(site)) ||
-		!d.catalogue().Has(state.Kind, trait.Movable) {
+		!d.desk.movesByItself(state.Kind) {
 		return notAMove(), nil
 	}
 	if site == state.Space.Site() || !anySite.MatchString(site) {

@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/automation"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/record"
+	"holdfast/backend/task"
 	"holdfast/backend/ticket"
 	"holdfast/backend/trait"
 )
@@ -29,28 +30,32 @@ func Owes(state *record.State) bool {
 }
 
 // Onward gives what the system has to do next so that a ticket that was moved is whole at its new site, and pointed to from the old one. It follows from
-// committed state alone; asking twice gives the same edits, and the second of each comes to nothing. id is that of the ticket on either side. late says that
-// whoever held what a recovery of the cluster took back would have brought it again by now.
+// committed state alone; asking twice gives the same edits, and the second of each comes to nothing. id is that of the ticket on either side, or of a
+// task or visit for it. late says that whoever held what a recovery of the cluster took back would have brought it again by now.
 func (d *Desk) Onward(r record.Reader, id record.ID, late bool) ([]record.Draft, error) {
 	state, err := r.Committed(id)
-	if err != nil || state == nil || !d.catalogue().Has(state.Kind, trait.Movable) {
+	if err != nil || state == nil {
 		return nil, err
 	}
 	var drafts []record.Draft
-	if from, _ := ticket.MovedFrom(state); from != (record.ID{}) {
-		old, err := r.Committed(from)
+	from, _ := ticket.MovedFrom(state)
+	for _, other := range []record.ID{from, BelongsTo(state)} {
+		if other == (record.ID{}) {
+			continue
+		}
+		old, err := r.Committed(other)
 		if err != nil {
 			return nil, err
 		}
-		if drafts, err = d.onward(r, old, late, drafts); err != nil {
+		if drafts, err = d.onward(r, old, id, late, drafts); err != nil {
 			return nil, err
 		}
 	}
-	return d.onward(r, state, late, drafts)
+	return d.onward(r, state, id, late, drafts)
 }
 
-func (d *Desk) onward(r record.Reader, old *record.State, late bool, drafts []record.Draft) ([]record.Draft, error) {
-	if old == nil || ticket.MovedTo(old) == "" {
+func (d *Desk) onward(r record.Reader, old *record.State, noted record.ID, late bool, drafts []record.Draft) ([]record.Draft, error) {
+	if old == nil || ticket.MovedTo(old) == "" || !d.catalogue().Has(old.Kind, trait.Movable) {
 		return drafts, nil
 	}
 	id, here, err := ticket.Landing(r, old)
@@ -84,7 +89,8 @@ func (d *Desk) onward(r record.Reader, old *record.State, late bool, drafts []re
 			Op: record.OpSet, Record: old.ID, Field: ticket.FieldMovedAs, Value: now, Seen: old.SeenIn(ticket.FieldMovedAs),
 		}}))
 	}
-	return drafts, nil
+	along, err := d.goAlong(r, old, here, noted)
+	return append(drafts, along...), err
 }
 
 func draftAt(space record.Space, action string, mutations []record.Mutation) record.Draft {
@@ -111,6 +117,9 @@ func (d *Desk) arrival(r record.Reader, old *record.State, id record.ID) (record
 	for _, name := range names {
 		field := old.Fields[name]
 		mutations = append(mutations, valuesOf(name, &field)...)
+	}
+	if err := repoint(r, mutations); err != nil {
+		return record.Draft{}, err
 	}
 	for _, number := range []string{old.Shown(trait.FieldNumber).AsText(), Provisional(d.catalogue(), old), old.Shown(ticket.FieldMovedAs).AsText()} {
 		if number != "" {
@@ -217,7 +226,7 @@ func (d *Desk) leftBehind(r record.Reader, old *record.State) (string, error) {
 			if err != nil {
 				return "", err
 			}
-			if local {
+			if local && definition.Name != task.FieldFor && definition.Name != task.FieldAfter {
 				fmt.Fprintf(&words, "\n- %s: %s, known at %s only", definition.Label, title, old.Space.Site())
 			}
 		}

@@ -3,6 +3,7 @@ package task
 
 import (
 	"holdfast/backend/record"
+	"holdfast/backend/ticket"
 	"holdfast/backend/trait"
 	"holdfast/backend/workflow"
 )
@@ -33,14 +34,14 @@ const (
 func Kinds() []record.Kind {
 	return []record.Kind{trait.Compose(record.Kind{
 		Name: Task, Label: "Task", Prefix: "TSK", Title: trait.FieldTitle, Like: "ticket",
-		Fields: []record.Definition{
+		Fields: append([]record.Definition{
 			{Name: FieldFor, Label: "Belongs to", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
 			{Name: FieldPlace, Label: "Place in the order", Rule: record.RuleRegister, Type: record.TypeInteger},
 			{Name: FieldAfter, Label: "After", Rule: record.RuleSet, Type: record.TypeRef, Target: Task},
 			{Name: FieldPart, Label: "Part of the work", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldCompulsory, Label: "Compulsory", Rule: record.RuleRegister, Type: record.TypeFlag},
-		},
-	}, trait.Numbered, trait.Titled, trait.Staged, trait.Staffed, trait.Dated, trait.Discussed, trait.Linked)}
+		}, ticket.MovingFields()...),
+	}, trait.Numbered, trait.Titled, trait.Staged, trait.Staffed, trait.Dated, trait.Discussed, trait.Linked, trait.Movable)}
 }
 
 // Lifecycles gives the states of a task and the steps between them.

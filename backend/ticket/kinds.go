@@ -82,7 +82,7 @@ func composed(kind record.Kind) record.Kind {
 		{Name: FieldReminders, Label: "Steps of the clocks", Rule: record.RuleList, Type: record.TypeEntry},
 		{Name: FieldTerms, Label: "Former terms", Rule: record.RuleList, Type: record.TypeEntry},
 		{Name: FieldMergedInto, Label: "Merged into", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
-	}, movingFields(), kind.Fields)
+	}, MovingFields(), kind.Fields)
 	return trait.Compose(
 		kind,
 		trait.Numbered,

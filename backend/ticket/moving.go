@@ -20,8 +20,8 @@ const (
 	itemRecord = "record"
 )
 
-// movingFields are the definitions of the fields of a move.
-func movingFields() []record.Definition {
+// MovingFields are the definitions of the fields of a move.
+func MovingFields() []record.Definition {
 	return []record.Definition{
 		{Name: FieldMovedTo, Label: "Moved to", Rule: record.RuleRegister, Type: record.TypeEntry},
 		{Name: FieldMovedAs, Label: "Moved as", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},

@@ -2,7 +2,9 @@ package visit
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"holdfast/backend/core/clock"
@@ -76,4 +78,13 @@ func Sort(reports []Report) {
 	slices.SortStableFunc(reports, func(a, b Report) int {
 		return cmp.Or(cmp.Compare(key(a), key(b)), slices.Compare(a.ID[:], b.ID[:]))
 	})
+}
+
+// Summary says what a visit took, for a site that does not hold it. site is the code of the one that made it.
+func (r Report) Summary(site string) string {
+	lines := []string{fmt.Sprintf("Visit from %s: %d min on the way, %d min of work.", site, r.Travel(), r.Work())}
+	for _, part := range r.Parts {
+		lines = append(lines, "- "+part)
+	}
+	return strings.TrimSpace(strings.Join(lines, "\n") + "\n\n" + r.Done)
 }
