@@ -11,8 +11,9 @@ import (
 	"holdfast/app/api"
 )
 
-// policy lets pages load from this program only. Styles are set in place by the interface's components.
-const policy = "default-src 'self'; img-src 'self' data: blob:; style-src 'self' 'unsafe-inline'; font-src 'self' data:; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'"
+// policy lets pages load from this program only. Styles are set in place by the interface's components; labels are read by WebAssembly.
+const policy = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; img-src 'self' data: blob:; style-src 'self' 'unsafe-inline'; " +
+	"font-src 'self' data:; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'"
 
 // Interface serves the API below api.Base and the files of the interface elsewhere; paths that are no file are the interface's own places.
 func Interface(operations http.Handler, files fs.FS) http.Handler {

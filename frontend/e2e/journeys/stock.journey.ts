@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { holdBeforeCamera } from '../support/camera';
 import { expect, journey } from '../support/world';
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
@@ -42,7 +43,11 @@ journey(
     await expect(part(a.page, 'Belongs elsewhere').getByRole('listitem')).toContainText('nb-4');
     await a.page.keyboard.press('F2');
     await expect(part(a.page, 'Belongs elsewhere')).toHaveCount(0);
-    for (const code of ['a-1', 'A-2', 'X-9']) await scan(b.page, code);
+    await holdBeforeCamera(b.page, 'A-2');
+    await button(b.page, 'Scan with the camera').click();
+    await expect(b.page.getByText('1 of 3 seen')).toBeVisible();
+    await button(b.page, 'Stop the camera').click();
+    for (const code of ['a-1', 'X-9']) await scan(b.page, code);
     await expect(part(b.page, 'Unknown codes')).toContainText('X-9');
     // Both take toner meanwhile.
     for (const { device } of [a, b]) await device.call('POST', `/supplies/${toner.id}/book`, { amount: -2 });

@@ -3,24 +3,18 @@ import { IconCamera, IconCameraOff } from '@tabler/icons-react';
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { useText } from '@/state/language';
 import { toast } from '@/state/toasts';
+import { codesIn } from './labelReader';
 import classes from './stock.module.css';
-
-/** What browsers have that read codes by themselves. */
-interface CodeReader {
-  detect: (image: HTMLVideoElement) => Promise<{ rawValue: string }[]>;
-}
-type Readers = typeof globalThis & { BarcodeDetector?: new () => CodeReader };
 
 const lookMs = 200;
 /** A label stays in front of the camera for a while: it counts once. */
 const sameMs = 3000;
 
-/** Reads labels with the camera; nothing where the browser cannot. */
+/** Reads labels with the camera; nothing where the window knows no cameras. */
 export function Camera({ onCode }: { onCode: (code: string) => void }) {
   const t = useText();
   const [on, setOn] = useState(false);
-  const Reader = (globalThis as Readers).BarcodeDetector;
-  if (Reader === undefined) return null;
+  if (!('mediaDevices' in navigator)) return null;
   const label = on ? t.stock.stopCamera : t.stock.camera;
   const Picture = on ? IconCameraOff : IconCamera;
   return (
@@ -39,7 +33,6 @@ export function Camera({ onCode }: { onCode: (code: string) => void }) {
       </Tooltip>
       {on && (
         <Looking
-          reader={Reader}
           onCode={onCode}
           onFailed={() => {
             setOn(false);
@@ -52,19 +45,18 @@ export function Camera({ onCode }: { onCode: (code: string) => void }) {
 }
 
 interface LookingProps {
-  reader: new () => CodeReader;
   onCode: (code: string) => void;
   onFailed: () => void;
 }
 
-function Looking({ reader: Reader, onCode, onFailed }: LookingProps) {
+function Looking({ onCode, onFailed }: LookingProps) {
   const t = useText();
   const video = useRef<HTMLVideoElement>(null);
-  const last = useRef({ code: '', at: 0 });
+  const last = useRef(new Map<string, number>());
   const read = useEffectEvent((code: string) => {
     const now = Date.now();
-    const same = code === last.current.code && now - last.current.at < sameMs;
-    last.current = { code, at: now };
+    const same = now - (last.current.get(code) ?? 0) < sameMs;
+    last.current.set(code, now);
     if (!same) onCode(code);
   });
   const failed = useEffectEvent(onFailed);
@@ -72,18 +64,18 @@ function Looking({ reader: Reader, onCode, onFailed }: LookingProps) {
     let stream: MediaStream | undefined;
     let ended = false;
     let timer: ReturnType<typeof setTimeout> | undefined;
-    const codes = new Reader();
+    const canvas = document.createElement('canvas');
     const look = async () => {
       const picture = video.current;
       if (ended || picture === null) return;
       if (picture.readyState >= HTMLMediaElement.HAVE_CURRENT_DATA)
-        for (const { rawValue } of await codes.detect(picture)) read(rawValue);
+        for (const code of await codesIn(picture, canvas)) read(code);
       timer = setTimeout(() => {
         look().catch(failed);
       }, lookMs);
     };
     const begin = async () => {
-      stream = await navigator.mediaDevices.getUserMedia({ video: { facingMode: 'environment' } });
+      stream = await navigator.mediaDevices.getUserMedia({ video: { facingMode: 'environment', width: 1280 } });
       const picture = video.current;
       if (ended || picture === null) {
         stream.getTracks().forEach((track) => {
@@ -105,6 +97,6 @@ function Looking({ reader: Reader, onCode, onFailed }: LookingProps) {
         track.stop();
       });
     };
-  }, [Reader]);
+  }, []);
   return <video ref={video} className={classes.camera} muted playsInline aria-label={t.stock.camera} />;
 }

@@ -21,7 +21,8 @@ export const stock = area(
     scanHint: 'Asset tag, serial number or number. ↑ ↓ choose a line below, F2 puts it right.',
     camera: 'Scan with the camera',
     stopCamera: 'Stop the camera',
-    cameraFailed: 'The camera cannot be used. Allow it in the settings of this window, or type the code.',
+    cameraFailed:
+      'The camera cannot be used. Allow it in the settings of this computer, open Holdfast in a browser, or type the code.',
     said: {
       found: 'Belongs here',
       elsewhere: 'Belongs elsewhere',
@@ -140,7 +141,7 @@ export const stock = area(
     camera: 'Mit der Kamera scannen',
     stopCamera: 'Kamera beenden',
     cameraFailed:
-      'Die Kamera lässt sich nicht benutzen. Erlauben Sie sie in den Einstellungen dieses Fensters, oder tippen Sie den Code.',
+      'Die Kamera lässt sich nicht benutzen. Erlauben Sie sie in den Einstellungen dieses Computers, öffnen Sie Holdfast im Browser oder tippen Sie den Code ein.',
     said: {
       found: 'Gehört hierher',
       elsewhere: 'Gehört woandershin',

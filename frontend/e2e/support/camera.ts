@@ -1,0 +1,21 @@
+import { readFile } from 'node:fs/promises';
+import { createRequire } from 'node:module';
+import type { Page } from '@playwright/test';
+import { prepareZXingModule, writeBarcode } from 'zxing-wasm/writer';
+
+/** Gives a window a camera that looks at a label, held askew. */
+export async function holdBeforeCamera(page: Page, code: string): Promise<void> {
+  const encoder = await readFile(createRequire(import.meta.url).resolve('zxing-wasm/writer/zxing_writer.wasm'));
+  prepareZXingModule({ overrides: { wasmBinary: new Uint8Array(encoder).buffer } });
+  const { svg } = await writeBarcode(code, { format: 'QRCode' });
+  await page.evaluate(async (drawn) => {
+    const label = new Image();
+    label.src = `data:image/svg+xml,${encodeURIComponent(drawn)}`;
+    await label.decode();
+    const canvas = Object.assign(document.createElement('canvas'), { width: 640, height: 480 });
+    const surface = canvas.getContext('2d');
+    surface?.rotate(0.2);
+    setInterval(() => surface?.drawImage(label, 240, 60, 200, 200), 100);
+    navigator.mediaDevices.getUserMedia = () => Promise.resolve(canvas.captureStream());
+  }, svg);
+}
