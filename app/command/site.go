@@ -194,15 +194,17 @@ func deviceFlag(c *cobra.Command, name *string) {
 
 // readiness is what serve and node write into the file of --ready.
 type readiness struct {
-	URL     string `json:"url"`
-	Token   string `json:"token"`
-	PID     int    `json:"pid"`
-	Address string `json:"address,omitempty"` // where peers reach this device
+	URL     string            `json:"url"`
+	Token   string            `json:"token"`
+	PID     int               `json:"pid"`
+	Address string            `json:"address,omitempty"` // where peers reach this device
+	Gateway map[string]string `json:"gateway,omitempty"` // where other programs do, by purpose
 }
 
 func (e *environment) serveCommand() *cobra.Command {
 	var listen, peers, ready string
 	var advertise []string
+	var others gatewayFlags
 	c := &cobra.Command{
 		Use: "serve", Short: "Serve the interface to a browser on this computer", Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
@@ -212,18 +214,19 @@ func (e *environment) serveCommand() *cobra.Command {
 			if err != nil {
 				return e.withAddress(c.Context(), err)
 			}
-			return e.host(c.Context(), p, listen, ready)
+			return e.host(c.Context(), p, listen, ready, others)
 		},
 	}
 	c.Flags().StringVar(&listen, "listen", "127.0.0.1:0", "the address to serve on")
 	c.Flags().StringVar(&peers, "peers", program.DefaultListen, "the address on which other devices of the site reach this one")
 	advertiseFlag(c, &advertise)
+	others.addTo(c)
 	c.Flags().StringVar(&ready, "ready", "", `file to write {"url","token","pid"} to once it can be used`)
 	return c
 }
 
 // host serves p to a browser and to commands until ctx ends, then closes p.
-func (e *environment) host(ctx context.Context, p *program.Program, listen, ready string) (err error) {
+func (e *environment) host(ctx context.Context, p *program.Program, listen, ready string, others gatewayFlags) (err error) {
 	defer closing(p.Close, &err)
 	host, err := browser.Serve(browser.HostConfig{Address: listen, Handler: browser.Interface(p.Handler(), frontend.Assets()), Log: e.logger()})
 	if err != nil {
@@ -236,6 +239,21 @@ func (e *environment) host(ctx context.Context, p *program.Program, listen, read
 	}
 	defer closing(control.Close, &err)
 	said := readiness{URL: host.Origin(), Token: host.Token(), PID: os.Getpid(), Address: p.Address()}
+	if others.address != "" {
+		served, failed := others.serve(p, e.logger())
+		if failed != nil {
+			return failed
+		}
+		defer closing(served.Close, &err)
+		said.Gateway = served.Addresses()
+	}
+	if others.inventories != "" {
+		stop, failed := others.watch(ctx, p, e.logger())
+		if failed != nil {
+			return failed
+		}
+		defer closing(stop, &err)
+	}
 	if err := e.sayReady(said, host.URL(), ready); err != nil {
 		return err
 	}
@@ -280,6 +298,11 @@ func (e *environment) sayReady(said readiness, url, file string) error {
 		if said.Address != "" {
 			fmt.Fprintf(w, "Other devices reach it at %s.\n", said.Address)
 		}
+		for _, door := range doors {
+			if address := said.Gateway[door.name]; address != "" {
+				fmt.Fprintln(w, door.purpose, address)
+			}
+		}
 		fmt.Fprintln(w, "Press Ctrl+C to stop.")
 	})
 }
@@ -287,6 +310,7 @@ func (e *environment) sayReady(said readiness, url, file string) error {
 func (e *environment) nodeCommand() *cobra.Command {
 	var listen, cluster, site, language, invite, device, ready, console, keyFile string
 	var advertise []string
+	var others gatewayFlags
 	var bootstrap, encrypt bool
 	c := &cobra.Command{
 		Use: "node", Short: "Run a sync node without a window", Args: noArgs,
@@ -310,11 +334,12 @@ func (e *environment) nodeCommand() *cobra.Command {
 			if err != nil {
 				return closed(p, err)
 			}
-			return e.host(c.Context(), p, console, ready)
+			return e.host(c.Context(), p, console, ready, others)
 		},
 	}
 	c.Flags().StringVar(&listen, "listen", program.DefaultListen, "the address for other devices")
 	advertiseFlag(c, &advertise)
+	others.addTo(c)
 	c.Flags().StringVar(&console, "console", "127.0.0.1:0", "the address on this computer for the interface and scripts")
 	c.Flags().BoolVar(&bootstrap, "bootstrap", false, "start a new cluster with this node")
 	c.Flags().StringVar(&cluster, "cluster", "", "with --bootstrap: the cluster's name")

@@ -30,6 +30,7 @@ type Store interface {
 	exchange.Views
 	exchange.Walker
 	exchange.Appender
+	History(ctx context.Context, id record.ID) ([]record.Change, error)
 }
 
 // Files are the attached files of this device.
@@ -44,8 +45,10 @@ type Config struct {
 	Store Store
 	Files Files
 	Kinds func() record.Catalogue // as the configuration in force has them
-	Actor desk.Actor
-	May   func(permission string) (bool, error)
+	// OfKinds walks through the records of some kinds that are not archived.
+	OfKinds func(kinds ...string) exchange.Walker
+	Actor   desk.Actor
+	May     func(permission string) (bool, error)
 	// LogMapping reads a mapping of incident logs, the configuration's own when text is empty, and gives it with its text.
 	LogMapping func(text string) (config.Mapping, string, error)
 	// Initial gives the state that a new record of a kind starts in, Asked the fields that a person who makes one is asked for.
@@ -65,14 +68,15 @@ type Config struct {
 
 // Imports are the imports of this run of the program. Close cancels them and waits.
 type Imports struct {
-	config  Config
-	box     *sealedfile.Box // of the files on their way in
-	ctx     context.Context
-	stop    context.CancelFunc
-	running sync.WaitGroup
-	mu      sync.Mutex
-	jobs    map[string]*job
-	kept    *keptMappings
+	config     Config
+	box        *sealedfile.Box // of the files on their way in
+	ctx        context.Context
+	stop       context.CancelFunc
+	running    sync.WaitGroup
+	mu         sync.Mutex
+	jobs       map[string]*job
+	kept       *keptMappings
+	unattended sync.Mutex // inventories come in one after the other, so that each knows of the devices before it
 }
 
 // job is one import.

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"io"
+	"slices"
 
 	"github.com/goccy/go-yaml"
 
@@ -13,6 +14,7 @@ import (
 	"holdfast/backend/exchange"
 	"holdfast/backend/exchange/inventory"
 	"holdfast/backend/people"
+	"holdfast/backend/record"
 )
 
 // formInventory is what GLPI's agent tells of one device.
@@ -24,7 +26,7 @@ func isInventory(file io.ReadSeeker) (bool, error) {
 		return false, err
 	}
 	start := make([]byte, 1)
-	if _, err := io.ReadFull(file, start); err != nil || start[0] != '{' && start[0] != 0xef {
+	if _, err := io.ReadFull(file, start); err != nil || !slices.Contains([]byte("{ \r\n\xef\xfe\xff"), start[0]) {
 		_, err = file.Seek(0, io.SeekStart)
 		return false, err
 	}
@@ -45,10 +47,15 @@ func refuseInventory(file io.ReadSeeker) error {
 		"The file is what GLPI's agent tells of one device. Have Holdfast find out itself what the file is, and the device comes in as an asset.")
 }
 
-func readInventory(file io.ReadSeeker) ([]inventory.Row, error) {
+func readInventory(file io.ReadSeeker) (*inventory.Inventory, error) {
 	if _, err := file.Seek(0, io.SeekStart); err != nil {
 		return nil, err
 	}
+	return ReadInventory(file)
+}
+
+// ReadInventory reads what GLPI's agent tells of a device, up to 16 MB. What is none, or larger, is fault.Invalid.
+func ReadInventory(file io.Reader) (*inventory.Inventory, error) {
 	raw, err := io.ReadAll(io.LimitReader(file, inventory.BytesMax+1))
 	if err != nil {
 		return nil, err
@@ -56,22 +63,33 @@ func readInventory(file io.ReadSeeker) ([]inventory.Row, error) {
 	if len(raw) > inventory.BytesMax {
 		return nil, fault.New(fault.Invalid, "imports.inventory", "The inventory is larger than 16 MB. Let the agent leave out what nobody needs.")
 	}
-	return inventory.Read(raw)
+	told, err := inventory.Read(raw)
+	return told, fault.Wrap(err, fault.Invalid, "imports.inventory", "The file is no inventory of GLPI's agent in JSON. Start the agent with --json.")
 }
 
-// inventory brings a device in as a row of a table would, so that what people changed stays and is told.
+// inventory reads the file of an import as an inventory.
 func (x *Imports) inventory(ctx context.Context, s *source, corrections *api.ImportCorrections) error {
-	rows, err := readInventory(s.file)
-	if err != nil {
-		return fault.Wrap(err, fault.Invalid, "imports.inventory", "The file is no inventory of GLPI's agent.")
-	}
-	here, err := exchange.NewDirectory(ctx, x.config.Store)
+	told, err := readInventory(s.file)
 	if err != nil {
 		return err
 	}
+	if s.here, err = x.aroundDevices(ctx); err != nil {
+		return err
+	}
+	return x.device(ctx, s, told, corrections)
+}
+
+// aroundDevices gives the directory of what an inventory can name, without reading tickets.
+func (x *Imports) aroundDevices(ctx context.Context) (*exchange.Directory, error) {
+	return exchange.NewDirectory(ctx, x.config.OfKinds(asset.Asset, people.Person))
+}
+
+// device brings a device in as a row of a table would, so that what people changed stays and is told.
+func (x *Imports) device(ctx context.Context, s *source, told *inventory.Inventory, corrections *api.ImportCorrections) error {
+	rows := told.Rows
 	kind, _ := x.config.Kinds().Kind(asset.Asset)
 	for _, row := range rows {
-		if len(here.Match(people.Person, row[asset.FieldUser])) != 1 {
+		if len(s.here.Match(people.Person, row[asset.FieldUser])) != 1 {
 			delete(row, asset.FieldUser) // accounts of the system are nobody
 		}
 		for field := range row {
@@ -94,5 +112,10 @@ func (x *Imports) inventory(ctx context.Context, s *source, corrections *api.Imp
 		}
 		s.mapping = string(written)
 	}
-	return x.table(ctx, s, asset.Asset, corrections)
+	if err := x.table(ctx, s, asset.Asset, corrections); err != nil {
+		return err
+	}
+	history := func(id record.ID) ([]record.Change, error) { return x.config.Store.History(ctx, id) }
+	s.Source = exchange.WithPrograms(s.Source, told.Programs, x.config.Store, history)
+	return nil
 }

@@ -153,15 +153,15 @@ func (x *Imports) table(ctx context.Context, s *source, kind string, corrections
 	if mapping, err = corrected(mapping, corrections); err != nil {
 		return err
 	}
-	here, err := exchange.NewDirectory(ctx, x.config.Store)
-	if err != nil {
-		return err
+	if s.here == nil {
+		if s.here, err = exchange.NewDirectory(ctx, x.config.Store); err != nil {
+			return err
+		}
 	}
 	around := exchange.Surroundings{
-		Space: x.space(), Views: x.config.Store, Here: here, Choice: x.choice, Phase: x.config.Phase, Initial: x.config.Initial, Zone: namedZone(x.config.Wall().Location()),
+		Space: x.space(), Views: x.config.Store, Here: s.here, Choice: x.choice, Phase: x.config.Phase, Initial: x.config.Initial, Zone: namedZone(x.config.Wall().Location()),
 		Columns: s.columns, Kept: kept, Surveyed: s.surveyed, Looked: s.looked,
 	}
-	s.here = here
 	table, err := exchange.ReadTable(s.content, mapping, x.config.Kinds(), around)
 	if table != nil {
 		s.columns, s.open = slices.Clone(table.Headings), table.Open()

@@ -16,6 +16,7 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
+	"holdfast/backend/exchange"
 	"holdfast/backend/markdown"
 	"holdfast/backend/query"
 	"holdfast/backend/record"
@@ -218,6 +219,7 @@ func (s *site) startImports(context.Context) error {
 	var err error
 	s.imports, err = imports.New(imports.Config{
 		Dir: s.program.path("incoming"), Store: newPaced(s.store), Files: s.store.Blobs(), Kinds: s.desk.Kinds, Actor: s.actor(),
+		OfKinds: func(kinds ...string) exchange.Walker { return ofKinds{s, kinds} },
 		May: func(permission string) (bool, error) {
 			may, err := s.desk.May(s.actor().Person, []string{permission})
 			return may[permission], err

@@ -27,6 +27,7 @@ type Item struct {
 	Steps     int    // rows of the file that become steps of its history
 	Fresh     bool   // the record does not exist yet
 	Along     bool   // a line names it that is of another record
+	Rest      bool   // what one edit could not hold of the item before it, with which it is counted and judged
 	Number    string // that a new record had where the export was written
 	Skip      string // why there is nothing to do; empty: something is
 	Problem   string // why the line cannot be read; the rest is empty then
@@ -110,7 +111,7 @@ func NewSummary() Summary {
 }
 
 func (s *Summary) count(item *Item) {
-	if item.Piece != nil && !item.Piece.Last() {
+	if item.Piece != nil && !item.Piece.Last() || item.Rest && item.Problem == "" {
 		return
 	}
 	for _, kept := range item.Kept {

@@ -12,6 +12,9 @@ import (
 	"strconv"
 	"strings"
 
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
+
 	"holdfast/backend/asset"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/record"
@@ -46,8 +49,18 @@ type file struct {
 			Version string `json:"version"`
 		} `json:"operatingsystem"`
 		Processors []struct {
-			Name string `json:"name"`
+			Name  string `json:"name"`
+			Cores int    `json:"core"`
 		} `json:"cpus"`
+		Drives []struct {
+			System    bool   `json:"systemdrive"`
+			Mount     string `json:"type"`
+			Encrypted string `json:"encrypt_status"`
+		} `json:"drives"`
+		Guards []struct {
+			Enabled bool `json:"enabled"`
+			Current bool `json:"uptodate"`
+		} `json:"antivirus"`
 		Disks []struct {
 			Megabytes float64 `json:"disksize"`
 			Type      string  `json:"type"`
@@ -75,11 +88,22 @@ type file struct {
 // Row is a device by the fields of an asset. What the agent did not tell is missing.
 type Row map[string]string
 
-// Read gives the rows of an inventory, the device itself first.
-func Read(raw []byte) ([]Row, error) {
+// Inventory is what an agent tells of one device.
+type Inventory struct {
+	Rows []Row // the device itself first
+	// Programs are all that is installed, sorted, each as asset.Program.Text; none: the agent did not look.
+	Programs []string
+}
+
+// Read reads an inventory in UTF-8, or in UTF-16 as PowerShell writes it. Its error is ErrForeign.
+func Read(raw []byte) (*Inventory, error) {
 	var told file
-	raw = bytes.TrimPrefix(raw, []byte("\xef\xbb\xbf"))
-	if err := json.Unmarshal(raw, &told); err != nil || told.DeviceID == "" || told.Content == nil {
+	raw, _, err := transform.Bytes(unicode.BOMOverride(transform.Nop), raw)
+	if err == nil {
+		err = json.Unmarshal(raw, &told)
+	}
+	// Agents of different systems write some values now as numbers, now as texts; the rest is read all the same.
+	if _, mistyped := errors.AsType[*json.UnmarshalTypeError](err); err != nil && !mistyped || words(told.DeviceID) == "" || told.Content == nil {
 		return nil, errors.Join(ErrForeign, err)
 	}
 	c := told.Content
@@ -98,6 +122,10 @@ func Read(raw []byte) ([]Row, error) {
 	device.tell(record.OwnPrefix+"operating_system", system)
 	if len(c.Processors) > 0 {
 		device.tell(record.OwnPrefix+"processor", c.Processors[0].Name)
+		if cores := c.Processors[0].Cores; cores > 0 && device[asset.FieldClass] == "server" { // licences are counted by them
+			device.tell(record.OwnPrefix+"processors", strconv.Itoa(len(c.Processors)))
+			device.tell(record.OwnPrefix+"cores", strconv.Itoa(cores))
+		}
 	}
 	device.tell(record.OwnPrefix+"memory", gigabytes(c.Hardware.Memory, 1024))
 	largest := 0.0
@@ -121,7 +149,7 @@ func Read(raw []byte) ([]Row, error) {
 		}
 	}
 	slices.Sort(programs)
-	device.tell(asset.FieldSoftware, several(slices.Compact(programs)))
+	told.tellProtection(device)
 	rows := []Row{device}
 	for _, screen := range c.Screens {
 		row := Row{}
@@ -136,7 +164,21 @@ func Read(raw []byte) ([]Row, error) {
 		row.tell(asset.FieldParent, device[asset.FieldName])
 		rows = append(rows, row)
 	}
-	return rows, nil
+	return &Inventory{Rows: rows, Programs: slices.Compact(programs)}, nil
+}
+
+// tellProtection says whether the system's disk is encrypted and a virus guard is up to date, where the agent knows.
+func (f *file) tellProtection(device Row) {
+	for _, drive := range f.Content.Drives {
+		if (drive.System || drive.Mount == "/") && drive.Encrypted != "" {
+			device.tell(record.OwnPrefix+"disk_encrypted", strconv.FormatBool(strings.EqualFold(drive.Encrypted, "yes")))
+		}
+	}
+	current := false
+	for _, guard := range f.Content.Guards {
+		current = current || guard.Enabled && guard.Current
+		device.tell(record.OwnPrefix+"virus_guard_current", strconv.FormatBool(current))
+	}
 }
 
 func words(text string) string { return strings.Join(strings.Fields(text), " ") }
@@ -160,17 +202,6 @@ func gigabytes(megabytes, of float64) string {
 		return strconv.Itoa(int(whole))
 	}
 	return ""
-}
-
-// several gives the members of a set as one cell, which its reader takes apart again.
-func several(members []string) string {
-	if len(members) == 0 {
-		return ""
-	}
-	for i := range members {
-		members[i] = strings.ReplaceAll(members[i], `"`, "'")
-	}
-	return `"` + strings.Join(members, `","`) + `"`
 }
 
 // classes of chassis, by words in their names.

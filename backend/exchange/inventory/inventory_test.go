@@ -4,8 +4,12 @@ import (
 	"encoding/csv"
 	"errors"
 	"os"
+	"reflect"
+	"slices"
 	"strings"
 	"testing"
+
+	"golang.org/x/text/encoding/unicode"
 
 	"holdfast/backend/exchange/inventory"
 )
@@ -19,14 +23,23 @@ func sample(t testing.TB) []byte {
 }
 
 func TestAnInventoryTellsOfADeviceAndItsScreens(t *testing.T) {
-	rows, err := inventory.Read(sample(t))
-	if err != nil || len(rows) != 2 {
-		t.Fatalf("%d rows, %v", len(rows), err)
+	told, err := inventory.Read(sample(t))
+	if err != nil || len(told.Rows) != 2 {
+		t.Fatalf("%v, %v", told, err)
+	}
+	rows := told.Rows
+	programs := []string{"Billing Client|8.4.1||Northlake Water", "Sketchline Pro|2024.2||Sketchline", "Zip Tool 24.08 (x64)|24.08||Ziptool"}
+	if !slices.Equal(told.Programs, programs) {
+		t.Errorf("its programs are %q", told.Programs)
+	}
+	wide, _ := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().Bytes(sample(t))
+	if again, err := inventory.Read(wide); err != nil || !reflect.DeepEqual(again, told) {
+		t.Errorf("in UTF-16 it reads %v, %v", again, err)
 	}
 	for field, want := range map[string]string{
 		"name": "lyo-nb-014", "class": "laptop", "serial": "HF7K2M1", "asset_tag": "000217", "manufacturer": "Fenwick", "model": "Book 14", "user": "mokafor",
 		"own_operating_system": "Microsoft Windows 11 Pro 24H2", "own_memory": "16", "own_disk": "512", "own_ip_address": "192.0.2.114",
-		"software": `"Billing Client|8.4.1||Northlake Water","Sketchline Pro|2024.2||Sketchline","Zip Tool 24.08 (x64)|24.08||Ziptool"`,
+		"own_disk_encrypted": "true", "own_virus_guard_current": "false",
 	} {
 		if rows[0][field] != want {
 			t.Errorf("%s is %q, want %q", field, rows[0][field], want)
@@ -53,10 +66,11 @@ func FuzzRead(f *testing.F) {
 	)
 	f.Add([]byte(`{"deviceid": "a", "itemtype": "Phone", "content": {"storages": [{"disksize": -1}]}}`))
 	f.Fuzz(func(t *testing.T, raw []byte) {
-		rows, err := inventory.Read(raw)
+		told, err := inventory.Read(raw)
 		if err != nil {
 			return
 		}
+		rows := told.Rows
 		table, headings := inventory.Table(rows)
 		read, err := csv.NewReader(strings.NewReader(string(table))).ReadAll()
 		if err != nil || len(read) != len(rows)+1 || len(read[0]) != len(headings) || rows[0]["name"] == "" {

@@ -21,4 +21,10 @@ attributes:
   - key: mac_address
     label: MAC-Adresse
     type: text
+  - key: disk_encrypted
+    label: Festplatte verschlüsselt
+    type: yes_no
+  - key: virus_guard_current
+    label: Virenschutz aktuell
+    type: yes_no
 relations: [hosts, connected_to, depends_on, needed_by, backed_up_by]

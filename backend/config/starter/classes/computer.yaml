@@ -21,4 +21,10 @@ attributes:
   - key: mac_address
     label: MAC address
     type: text
+  - key: disk_encrypted
+    label: Disk encrypted
+    type: yes_no
+  - key: virus_guard_current
+    label: Virus guard up to date
+    type: yes_no
 relations: [hosts, connected_to, depends_on, needed_by, backed_up_by]

@@ -195,6 +195,8 @@ export const starterWords: Readonly<Record<string, string>> = {
   Memory: 'Arbeitsspeicher',
   Disk: 'Festplatte',
   'IP address': 'IP-Adresse',
+  'Disk encrypted': 'Festplatte verschlüsselt',
+  'Virus guard up to date': 'Virenschutz aktuell',
   'MAC address': 'MAC-Adresse',
   'Phone number': 'Rufnummer',
   Firmware: 'Firmware',

@@ -1,0 +1,61 @@
+package command
+
+import (
+	"context"
+	"log/slog"
+	"net/http"
+	"sync"
+
+	"github.com/spf13/cobra"
+
+	"holdfast/app/gateway"
+	"holdfast/app/program"
+)
+
+// gatewayFlags say how other programs reach a running Holdfast; without them none does.
+type gatewayFlags struct {
+	address, certificate, inventories string
+}
+
+// doors names what each address of the gateway is for.
+var doors = []struct {
+	name, purpose string
+	serve         func(*program.Program) http.Handler
+}{
+	{"inventory", "Agents post inventories to", func(p *program.Program) http.Handler { return gateway.Agents(p.TakeInventories) }},
+}
+
+func (g *gatewayFlags) addTo(c *cobra.Command) {
+	c.Flags().StringVar(&g.address, "gateway", "", "host:port at which other programs, such as GLPI's agent, reach this device; their addresses are printed")
+	c.Flags().StringVar(&g.certificate, "gateway-certificate", "", "a PEM file with certificate and key, with which the gateway speaks HTTPS")
+	c.Flags().StringVar(&g.inventories, "inventories", "", "a folder from which inventories of GLPI's agent are taken in by themselves")
+}
+
+// serve opens the port.
+func (g *gatewayFlags) serve(p *program.Program, log *slog.Logger) (*gateway.Gateway, error) {
+	secret, err := p.GatewaySecret()
+	if err != nil {
+		return nil, err
+	}
+	config := gateway.Config{Address: g.address, Certificate: g.certificate, Secret: secret, Doors: map[string]http.Handler{}, Log: log}
+	for _, door := range doors {
+		config.Doors[door.name] = door.serve(p)
+	}
+	return gateway.Serve(config)
+}
+
+// watch looks after the folder until stop is called.
+func (g *gatewayFlags) watch(ctx context.Context, p *program.Program, log *slog.Logger) (stop func() error, err error) {
+	folder, err := gateway.OpenFolder(g.inventories, p.TakeInventories)
+	if err != nil {
+		return nil, err
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	var watching sync.WaitGroup
+	watching.Go(func() { folder.Watch(ctx, log) })
+	return func() error {
+		cancel()
+		watching.Wait()
+		return folder.Close()
+	}, nil
+}

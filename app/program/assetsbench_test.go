@@ -1,0 +1,69 @@
+package program
+
+import (
+	"fmt"
+	"net/http"
+	"testing"
+
+	"holdfast/app/api"
+	"holdfast/backend/asset"
+	"holdfast/backend/desk"
+	"holdfast/backend/exchange/inventory"
+	"holdfast/backend/record"
+	"holdfast/backend/stocktake"
+)
+
+// drafted gives what makes count records of a kind, for fillWith.
+func drafted(p *Program, creation func(n int) desk.Creation) func(testing.TB, int, int, record.ID) []record.Draft {
+	return func(b testing.TB, from, count int, _ record.ID) []record.Draft {
+		drafts := make([]record.Draft, count)
+		for i := range drafts {
+			var err error
+			if drafts[i], _, err = p.site.desk.DraftOf(p.site.actor(), creation(from+i)); err != nil {
+				b.Fatal(err)
+			}
+		}
+		return drafts
+	}
+}
+
+// timing measures how long a path takes.
+func timing(p *Program, path string) func(*testing.B) {
+	return func(b *testing.B) {
+		for b.Loop() {
+			if answer := ask(b, p, http.MethodGet, path, nil); answer.Code != http.StatusOK {
+				b.Fatalf("%s: %d %s", path, answer.Code, answer.Body)
+			}
+		}
+	}
+}
+
+// BenchmarkAssets asks for lists, a stock-take of a building with a fiftieth of all devices, and takes in an inventory, with 10,000 assets and with 100,000.
+func BenchmarkAssets(b *testing.B) {
+	p := founded(b, b.TempDir())
+	defer shutAt(b, p)
+	laptops := drafted(p, func(n int) desk.Creation {
+		return desk.Creation{Kind: asset.Asset, Fields: map[string]record.Value{
+			"name": record.Text(fmt.Sprint("nb-", n)), "class": record.Text("laptop"), "serial": record.Text(fmt.Sprint("SN-nb-", n)),
+			"asset_tag": record.Text(fmt.Sprint("A-", n)), "location": record.Text(fmt.Sprintf("Building %02d, room %d", n%50, n%7)),
+		}}
+	})
+	round := asked[api.RecordView](b, p, "POST", "/records/stocktake", fields(stocktake.FieldPlace, "Building 07"))
+	made := 0
+	for _, count := range []int{10_000, 100_000} {
+		fillWith(b, p, made, count-made, laptops)
+		made = count
+		p.site.feed.settle(b.Context())
+		b.Run(fmt.Sprint(count, "/page"), timing(p, "/records?kind=asset&limit=50&sort=title&filter=class:laptop"))
+		b.Run(fmt.Sprint(count, "/untidy"), timing(p, "/assets/untidy"))
+		b.Run(fmt.Sprint(count, "/stocktake"), timing(p, "/records/"+round.ID+"/stocktake"))
+		b.Run(fmt.Sprint(count, "/inventory"), func(b *testing.B) {
+			for n := 0; b.Loop(); n++ {
+				told, _ := inventory.Read(inventoryOf(fmt.Sprint("nb-", count-1-n), "Book", "Editor"))
+				if err := p.TakeInventories(b.Context(), told)[0]; err != nil {
+					b.Fatal(err)
+				}
+			}
+		})
+	}
+}

@@ -1,0 +1,155 @@
+package program
+
+import (
+	"bytes"
+	"compress/zlib"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"holdfast/app/api"
+	"holdfast/app/gateway"
+	"holdfast/backend/asset"
+	"holdfast/backend/core/limit"
+	"holdfast/backend/record"
+)
+
+// inventoryOf is what an agent tells of a laptop with a screen.
+func inventoryOf(name, model string, programs ...string) []byte {
+	var software []map[string]string
+	for _, program := range programs {
+		software = append(software, map[string]string{"name": program})
+	}
+	listed, _ := json.Marshal(software)
+	return fmt.Appendf(nil, `{"deviceid": "agent", "content": {"hardware": {"name": %[1]q, "chassis_type": "Notebook"},
+		"bios": {"ssn": "SN-%[1]s", "smodel": %[2]q}, "monitors": [{"serial": "M-%[1]s"}], "antivirus": [{"enabled": true}], "softwares": %[3]s}}`, name, model, listed)
+}
+
+func assetCalled(t *testing.T, p *Program, name string) *record.State {
+	t.Helper()
+	agreed(t, p)
+	p.site.feed.settle(t.Context())
+	ids := p.site.tables.For(asset.Asset).Called(name)
+	if len(ids) != 1 {
+		t.Fatalf("%d assets are called %s", len(ids), name)
+	}
+	state, err := p.site.store.View(ids[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	return state
+}
+
+func servedAt(t *testing.T, p *Program, doors map[string]http.Handler) map[string]string {
+	t.Helper()
+	secret, err := p.GatewaySecret()
+	if again, _ := p.GatewaySecret(); err != nil || !bytes.Equal(secret, again) {
+		t.Fatalf("the addresses do not last: %v", err)
+	}
+	served, err := gateway.Serve(gateway.Config{Address: "127.0.0.1:0", Secret: secret, Doors: doors, Log: p.config.Log})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = served.Close() })
+	return served.Addresses()
+}
+
+func TestPostedInventoriesKeepADeviceUpToDateAndWhatPeopleWrote(t *testing.T) {
+	p := founded(t, t.TempDir())
+	defer shutAt(t, p)
+	addresses := servedAt(t, p, map[string]http.Handler{"inventory": gateway.Agents(p.TakeInventories), "other": http.NotFoundHandler()})
+	address := addresses["inventory"]
+	post := func(address string, raw []byte, want int) {
+		t.Helper()
+		var packed bytes.Buffer
+		packer := zlib.NewWriter(&packed)
+		_, _ = packer.Write(raw)
+		_ = packer.Close()
+		answer, err := http.Post(address, "application/x-compress-zlib", &packed)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer answer.Body.Close()
+		if said, _ := io.ReadAll(answer.Body); answer.StatusCode != want {
+			t.Fatalf("%d %s, want %d", answer.StatusCode, said, want)
+		}
+	}
+	post(strings.TrimSuffix(addresses["other"], "other")+"inventory", inventoryOf("nb-1", "Book"), http.StatusNotFound)
+	post(address, []byte("<REQUEST><QUERY>PROLOG</QUERY></REQUEST>"), http.StatusOK)
+	post(address, []byte(`{"action": "contact", "deviceid": "agent"}`), http.StatusOK)
+	post(address, []byte("<REQUEST><QUERY>INVENTORY</QUERY></REQUEST>"), http.StatusBadRequest)
+	post(address, inventoryOf("nb-1", "Book", "Editor", "Game", "Zip"), http.StatusOK)
+	text := func(name string) string { return asset.Program{Name: name}.Text() }
+	asked[api.RecordView](t, p, "POST", "/records/"+assetCalled(t, p, "nb-1").ID.String()+"/changes", map[string]any{"changes": []map[string]any{
+		{"op": "set", "field": "model", "value": "Book, repaired"},
+		{"op": "add", "field": "software", "value": text("Portable")},
+		{"op": "remove", "field": "software", "value": text("Game")},
+	}})
+
+	later := inventoryOf("nb-1", "Book", "Editor", "Game", "Mail")
+	post(address, later, http.StatusOK)
+	laptop := assetCalled(t, p, "nb-1")
+	var programs []string
+	for _, element := range laptop.Fields[asset.FieldSoftware].Elements {
+		programs = append(programs, element.Value.AsText())
+	}
+	slices.Sort(programs)
+	if !slices.Equal(programs, []string{text("Editor"), text("Mail"), text("Portable")}) || laptop.Shown("model").AsText() != "Book, repaired" {
+		t.Errorf("it is a %s with %q", laptop.Shown("model").AsText(), programs)
+	}
+	if !laptop.Shown("own_virus_guard_current").Equal(record.Flag(false)) {
+		t.Error("nothing says that its virus definitions are old")
+	}
+	if note := saidOf(t, p, "nb-1")[0]; !strings.HasSuffix(note, "- Model: Book\n- Installed software") {
+		t.Errorf("of what differs it says %q", note)
+	}
+	post(address, later, http.StatusOK)
+	if again := assetCalled(t, p, "nb-1"); again.Changed != laptop.Changed {
+		t.Error("the same inventory changed it again")
+	}
+}
+
+func TestDroppedInventoriesComeInByThemselves(t *testing.T) {
+	p := founded(t, t.TempDir())
+	defer shutAt(t, p)
+	path := t.TempDir()
+	folder, err := gateway.OpenFolder(path, p.TakeInventories)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer folder.Close()
+	drop := func(name string, raw []byte) {
+		t.Helper()
+		if err := errors.Join(os.WriteFile(filepath.Join(path, name), raw, 0o600), folder.Look(t.Context())); err != nil {
+			t.Fatal(err)
+		}
+	}
+	packages := make([]string, limit.MutationsMax+1)
+	for i := range packages {
+		packages[i] = fmt.Sprint("lib", i)
+	}
+	whole := inventoryOf("nb-1", "Book", packages...)
+	drop("nb-1.json", whole[:100])
+	drop("nb-1.json", whole)
+	drop("old.xml", []byte("<REQUEST/>"))
+	drop("letter.txt", []byte("not meant for Holdfast"))
+
+	laptop := assetCalled(t, p, "nb-1")
+	if got := len(laptop.Fields[asset.FieldSoftware].Elements); got != len(packages) {
+		t.Errorf("it has %d of %d programs", got, len(packages))
+	}
+	if assetCalled(t, p, "Screen M-nb-1").Shown(asset.FieldParent).AsRef() != laptop.ID {
+		t.Error("the screen is not part of it")
+	}
+	if away, _ := fs.Glob(os.DirFS(path), "*/*"); !slices.Equal(away, []string{"done/nb-1.json", "refused/old.xml", "refused/old.xml.txt"}) {
+		t.Errorf("put away are %q", away)
+	}
+}
