@@ -10,22 +10,27 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/approval"
+	"holdfast/backend/change"
+	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
+	"holdfast/backend/link"
 	"holdfast/backend/query"
 	"holdfast/backend/record"
 	"holdfast/backend/trait"
+	"holdfast/backend/workflow"
 )
 
 // ApprovalView is how it stands with a record that people decide on.
 type ApprovalView struct {
-	Round   string          `json:"round" doc:"goes back with a vote, so that it holds for what was shown"`
-	Outcome string          `json:"outcome" enum:"waiting,approved,refused"`
-	Open    bool            `json:"open" doc:"whether a decision is still asked for"`
-	Until   *time.Time      `json:"until,omitempty" doc:"from then on whoever may approve by their role may decide alone"`
-	May     bool            `json:"may" doc:"whether you are asked, or stand in for somebody who is"`
-	For     *Ref            `json:"for,omitempty" doc:"in whose place you would decide"`
-	Groups  []ApprovalGroup `json:"groups"`
-	Late    int             `json:"late" doc:"votes given after it was decided; they are kept and count for nothing"`
+	Round     string          `json:"round" doc:"goes back with a vote, so that it holds for what was shown"`
+	Outcome   string          `json:"outcome" enum:"waiting,approved,refused"`
+	Open      bool            `json:"open" doc:"whether a decision is still asked for"`
+	Until     *time.Time      `json:"until,omitempty" doc:"from then on whoever may approve by their role may decide alone"`
+	May       bool            `json:"may" doc:"whether you are asked, or stand in for somebody who is"`
+	Escalated bool            `json:"escalated,omitempty" doc:"the time of those who are asked is over, and your answer decides alone"`
+	For       *Ref            `json:"for,omitempty" doc:"in whose place you would decide"`
+	Groups    []ApprovalGroup `json:"groups"`
+	Late      int             `json:"late" doc:"votes given after it was decided; they are kept and count for nothing"`
 }
 
 // ApprovalGroup are people of whom some have to agree.
@@ -65,6 +70,7 @@ type voteInput struct {
 		Approve bool   `json:"approve"`
 		Reason  string `json:"reason,omitempty" doc:"compulsory with a refusal"`
 		Round   string `json:"round,omitempty" doc:"the one that was shown; left out: the present one"`
+		Meeting string `json:"meeting,omitempty" doc:"the meeting of the board in which it is said; its chair answers for all who are there"`
 	}
 }
 
@@ -86,7 +92,7 @@ func (s *server) approvals(_ context.Context, _ *struct{}) (*body[AskedOfYou], e
 		}
 	}
 	for _, table := range asked {
-		for _, id := range table.Having(map[string][]string{trait.FieldDeciders: {v.Actor.Person.String()}}) {
+		for _, id := range undecided(table) {
 			state, err := v.Store.View(id)
 			if err != nil {
 				return nil, err
@@ -94,7 +100,7 @@ func (s *server) approvals(_ context.Context, _ *struct{}) (*body[AskedOfYou], e
 			if state == nil {
 				continue
 			}
-			if view := v.approval(state); view != nil && view.May {
+			if view := v.approval(state); view != nil && view.May && (view.Escalated || view.waitsFor(v.Actor.Person.String())) {
 				all.Records = append(all.Records, AskedOf{*v.ref(id), *view})
 			}
 		}
@@ -103,6 +109,32 @@ func (s *server) approvals(_ context.Context, _ *struct{}) (*body[AskedOfYou], e
 		return cmp.Or(earlier(a.Approval.Until, b.Approval.Until), cmp.Compare(a.Record.ID, b.Record.ID))
 	})
 	return answer(all, nil)
+}
+
+// undecided gives the records for which anybody is waited for, since their time may be over, and the emergencies of which no leader has heard yet.
+func undecided(table *query.Table) []record.ID {
+	var ids []record.ID
+	if people := slices.DeleteFunc(table.Keys(trait.FieldDeciders), func(key string) bool { return key == query.None }); len(people) > 0 {
+		ids = table.Having(map[string][]string{trait.FieldDeciders: people})
+	}
+	if table.Holds(change.Change) {
+		for _, id := range table.Having(map[string][]string{change.FieldType: {change.Emergency}, query.FacetPhase: {string(workflow.Open)}}) {
+			if !slices.Contains(ids, id) {
+				ids = append(ids, id)
+			}
+		}
+	}
+	return ids
+}
+
+// waitsFor reports whether a group that has not decided has a person in it, or the one whom they stand in for.
+func (a *ApprovalView) waitsFor(person string) bool {
+	if a.For != nil {
+		person = a.For.ID
+	}
+	return slices.ContainsFunc(a.Groups, func(group ApprovalGroup) bool {
+		return group.Outcome == string(approval.Waiting) && slices.ContainsFunc(group.People, func(voter Voter) bool { return voter.Person.ID == person })
+	})
 }
 
 // earlier puts what has to be done by a time before what has not.
@@ -129,6 +161,18 @@ func (s *server) vote(ctx context.Context, in *voteInput) (*body[RecordView], er
 			return nil, err
 		}
 	}
+	if in.Body.Meeting != "" {
+		_, held, err := s.meeting(ctx, "api.vote", in.Body.Meeting)
+		if err != nil {
+			return nil, err
+		}
+		ballot.Meeting = held.ID
+		// The link keeps it on the agenda once it is decided. A member who may not edit answers all the same.
+		if _, err := v.Desk.Link(ctx, v.Actor, held.ID, link.RelatesTo, state.ID); err != nil && !fault.Is(err, fault.Forbidden) {
+			return nil, err
+		}
+	}
+	ballot.Alone = v.Desk.Escalated(state, v.Actor.Person, v.Now()) && len(v.Desk.SpeaksFor(state, ballot.Meeting, v.Actor.Person)) == 0
 	if state, err = v.Desk.Vote(ctx, v.Actor, state.ID, ballot); err != nil {
 		return nil, err
 	}
@@ -161,6 +205,9 @@ func (v *Services) approval(state *record.State) *ApprovalView {
 		if stands.Seat != v.Actor.Person {
 			view.For = v.ref(stands.Seat)
 		}
+	}
+	if stands.Open && stands.Result.Outcome == approval.Waiting && v.Desk.Escalated(state, v.Actor.Person, v.Now()) {
+		view.May, view.Escalated, view.For = true, true, nil
 	}
 	tentative := map[string]bool{}
 	for _, edit := range v.Store.PendingOf(state.ID) {

@@ -30,15 +30,27 @@ func SurroundingsOf(tables *query.Tables, rules *change.Rules, from time.Time) *
 			around.Others = append(around.Others, planned)
 		}
 	}
+	around.Windows = windowsOf(tables, rules)
+	return around
+}
+
+// windowsOf gives the periods of the configuration, in its order, with the assets that they are for.
+func windowsOf(tables *query.Tables, rules *change.Rules) (windows []change.Window) {
 	for i := range rules.Periods {
 		period := &rules.Periods[i]
 		window := change.Window{Label: period.Label, Blackout: period.Blackout, Times: period.Times}
 		if !period.ForAll() {
-			window.Fits = func(id record.ID) bool { return inPeriod(tables, period, id) }
+			fits := map[record.ID]bool{} // finding out may take a walk through all that hangs on an asset
+			window.Fits = func(id record.ID) bool {
+				if _, known := fits[id]; !known {
+					fits[id] = inPeriod(tables, period, id)
+				}
+				return fits[id]
+			}
 		}
-		around.Windows = append(around.Windows, window)
+		windows = append(windows, window)
 	}
-	return around
+	return windows
 }
 
 func plannedRow(table *query.Table, row *query.Row) change.Planned {
@@ -61,14 +73,10 @@ func plannedRow(table *query.Table, row *query.Row) change.Planned {
 
 // PlannedAs gives a change as its record says it; value gives what a field says, where that is to be another thing than the record's own.
 func PlannedAs(state *record.State, value func(field string) record.Value) *change.Planned {
-	planned := &change.Planned{
+	return &change.Planned{
 		ID: state.ID, Start: planTime(value(trait.FieldStart).AsInstant()), End: planTime(value(trait.FieldEnd).AsInstant()),
-		Implementer: value(change.FieldImplementer).AsRef(), Emergency: value(change.FieldType).AsText() == change.Emergency,
+		Implementer: value(change.FieldImplementer).AsRef(), Emergency: change.IsEmergency(value), Assets: change.Named(state, change.FieldAssets),
 	}
-	for _, element := range state.Fields[change.FieldAssets].Elements {
-		planned.Assets = append(planned.Assets, element.Value.AsRef())
-	}
-	return planned
 }
 
 // planTime gives an instant as rules reckon with it; the zero time where there is none.

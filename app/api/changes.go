@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"slices"
@@ -59,11 +60,19 @@ type RiskView struct {
 
 // RiskQuestion is a question about a change, with the answer to it.
 type RiskQuestion struct {
-	Key     string   `json:"key"`
-	Label   string   `json:"label"`
-	Weight  int      `json:"weight"`
-	Answers []string `json:"answers" doc:"from the most harmless to the gravest"`
-	Answer  *int     `json:"answer" doc:"the place of the one that was chosen, from 0; null: none yet"`
+	Key     string    `json:"key"`
+	Label   string    `json:"label"`
+	Weight  int       `json:"weight"`
+	Answers []string  `json:"answers" doc:"from the most harmless to the gravest"`
+	Answer  *int      `json:"answer" doc:"the place of the one that was chosen, from 0; null: none yet"`
+	Past    *RiskPast `json:"past,omitempty" doc:"what earlier changes say to it"`
+}
+
+// RiskPast is how the last changes of the same procedure or team went.
+type RiskPast struct {
+	TrackRecordView
+	By    string `json:"by" enum:"procedure,team"`
+	Least int    `json:"least" doc:"the most harmless answer that this allows"`
 }
 
 type clashesInput struct {
@@ -144,13 +153,17 @@ func (v *Services) clash(c *change.Clash) ClashView {
 	if view.Minutes == 1 {
 		during = "1 minute"
 	}
+	other := ""
+	if view.Other != nil {
+		other = cmp.Or(view.Other.Number, view.Other.Provisional)
+	}
 	switch c.Reason {
 	case change.SameAsset:
-		view.Reason = view.Other.Number + " changes " + title(view.Asset) + " at the same time, for " + during + "."
+		view.Reason = other + " changes " + title(view.Asset) + " at the same time, for " + during + "."
 	case change.RelatedAsset:
-		view.Reason = view.Other.Number + " changes " + title(view.Touches) + ", which hangs together with " + title(view.Asset) + ", at the same time, for " + during + "."
+		view.Reason = other + " changes " + title(view.Touches) + ", which hangs together with " + title(view.Asset) + ", at the same time, for " + during + "."
 	case change.SamePerson:
-		view.Reason = "The same person carries out " + view.Other.Number + " at that time, for " + during + "."
+		view.Reason = "The same person carries out " + other + " at that time, for " + during + "."
 	case change.OutsideWindow:
 		view.Reason = "It is " + during + " outside of “" + c.Label + "”, the time for maintenance."
 	case change.InBlackout:
@@ -214,6 +227,12 @@ func (v *Services) riskOf(state *record.State) RiskView {
 		if place, given := answers[question.Key]; given {
 			one.Answer = &place
 		}
+		if question.Key == change.QuestionHistory {
+			past, by := v.pastOf(state)
+			if least, known := past.Answer(); known {
+				one.Past = &RiskPast{TrackRecordView(past), by, least}
+			}
+		}
 		view.Questions = append(view.Questions, one)
 	}
 	return view
@@ -235,6 +254,12 @@ func (s *server) answerRisk(ctx context.Context, in *riskInput) (*body[RiskView]
 			return nil, fault.Newf(fault.Invalid, op, "An answer is a number from 0 to %d.", change.AnswersEach-1)
 		}
 		all[key] = record.Text(strconv.Itoa(place))
+	}
+	// The past is written down as an answer: were it looked up with each edit, another change's failure would void this one's approval.
+	past, _ := v.pastOf(state)
+	if least, known := past.Answer(); known {
+		given := change.Answers(record.Named(all))[change.QuestionHistory]
+		all[change.QuestionHistory] = record.Text(strconv.Itoa(max(given, least)))
 	}
 	state, err = v.Desk.Change(ctx, v.Actor, desk.Intent{
 		Record: state.ID,

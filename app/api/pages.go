@@ -27,11 +27,12 @@ type Gate struct {
 // ArticleView is an article with its text rendered.
 type ArticleView struct {
 	RecordView
-	HTML      string       `json:"html"`
-	Next      []Step       `json:"next"`
-	Helped    int          `json:"helped" doc:"tickets that were done with it"`
-	ReviewDue bool         `json:"reviewDue" doc:"somebody has to see whether it is still right"`
-	Remarks   []RemarkView `json:"remarks" doc:"what readers said of it, the earliest first"`
+	HTML      string        `json:"html"`
+	Next      []Step        `json:"next"`
+	Helped    int           `json:"helped" doc:"tickets that were done with it"`
+	ReviewDue bool          `json:"reviewDue" doc:"somebody has to see whether it is still right"`
+	Remarks   []RemarkView  `json:"remarks" doc:"what readers said of it, the earliest first"`
+	Approval  *ApprovalView `json:"approval,omitempty" doc:"who has to agree, and how it stands"`
 }
 
 func (s *server) getService(ctx context.Context, in *ByID) (*body[ServiceView], error) {
@@ -58,14 +59,14 @@ func (s *server) getArticle(ctx context.Context, in *ByID) (*body[ArticleView], 
 	if err != nil {
 		return nil, err
 	}
-	steps, err := v.Desk.Steps(state, "status", v.Actor.Person)
+	steps, err := v.Desk.StepsAt(state, "status", v.Actor.Person, v.Now())
 	if err != nil {
 		return nil, err
 	}
 	helped, err := v.helped(state)
 	return answer(ArticleView{
 		RecordView: v.record(state), HTML: v.render(state.Shown("body").AsText()), Next: v.steps(state.Kind, steps),
-		Helped: helped, ReviewDue: knowledge.ReviewDue(state, v.Now()), Remarks: v.remarks(state),
+		Helped: helped, ReviewDue: knowledge.ReviewDue(state, v.Now()), Remarks: v.remarks(state), Approval: v.approval(state),
 	}, err)
 }
 

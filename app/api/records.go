@@ -199,6 +199,7 @@ type RecordDetail struct {
 	Priority     *PriorityView       `json:"priority,omitempty" doc:"left out for a kind without one"`
 	Parked       []Parked            `json:"parked" doc:"changes to it that could not be applied"`
 	Approval     *ApprovalView       `json:"approval,omitempty" doc:"who has to agree, and how it stands"`
+	SinceDecided []DifferenceView    `json:"sinceDecided,omitempty" doc:"what changed after the last decision on it"`
 }
 
 func (s *server) getRecord(ctx context.Context, in *ByID) (*body[RecordDetail], error) {
@@ -225,6 +226,9 @@ func (s *server) getRecord(ctx context.Context, in *ByID) (*body[RecordDetail], 
 	}
 	if kind.Has(trait.Approved) {
 		detail.Approval = v.approval(state)
+		if detail.SinceDecided, err = v.differences(ctx, state.ID, state.Kind, nil); err != nil {
+			return nil, err
+		}
 	}
 	if kind.Has(trait.Prioritised) {
 		priority := v.priority(state)

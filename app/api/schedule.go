@@ -3,6 +3,7 @@ package api
 import (
 	"cmp"
 	"context"
+	"iter"
 	"slices"
 	"strings"
 	"time"
@@ -10,19 +11,28 @@ import (
 	"holdfast/backend/change"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/query"
+	"holdfast/backend/sla"
 	"holdfast/backend/trait"
 )
 
 // Schedule shows which changes are done when.
 type Schedule struct {
-	Rows    []ScheduleRow    `json:"rows" doc:"by name; a change about several things is in several rows"`
-	Periods []SchedulePeriod `json:"periods" doc:"those for every change"`
+	Rows     []ScheduleRow     `json:"rows" doc:"by name; a change about several things is in several rows"`
+	Periods  []SchedulePeriod  `json:"periods" doc:"times for maintenance, and blackouts"`
+	Holidays []ScheduleHoliday `json:"holidays" doc:"of the calendar office"`
+}
+
+// ScheduleHoliday is a day on which the office is closed.
+type ScheduleHoliday struct {
+	Day  string `json:"day" doc:"such as 2026-12-25"`
+	Name string `json:"name"`
 }
 
 // ScheduleRow are the changes of one thing, team or person.
 type ScheduleRow struct {
 	About   *Ref              `json:"about" doc:"null: those about none"`
 	Changes []ScheduledChange `json:"changes" doc:"the first to begin first"`
+	Periods []int             `json:"periods" doc:"the places of the periods that hold for any of these changes"`
 }
 
 // ScheduledChange is a change with its time.
@@ -57,47 +67,70 @@ func (s *server) schedule(_ context.Context, in *scheduleInput) (*body[Schedule]
 	if length := in.To.Sub(in.From); length <= 0 || length > scheduleMost {
 		return nil, fault.New(fault.Invalid, op, "A schedule covers up to 100 days, and ends after it begins.")
 	}
-	schedule := Schedule{Rows: v.scheduleRows(in), Periods: []SchedulePeriod{}}
-	for _, period := range v.Config.Words().Changes().Periods {
-		if !period.ForAll() {
-			continue
+	rules := v.Config.Words().Changes()
+	schedule := Schedule{Rows: v.scheduleRows(in, windowsOf(v.Tables, rules)), Periods: []SchedulePeriod{}, Holidays: []ScheduleHoliday{}}
+	for noon := in.From.Add(12 * time.Hour); noon.Before(in.To); noon = noon.Add(24 * time.Hour) {
+		day := sla.DateOf(noon.In(rules.Office.Zone()))
+		if name := rules.Office.Holiday(day); name != "" {
+			schedule.Holidays = append(schedule.Holidays, ScheduleHoliday{Day: day.String(), Name: name})
 		}
+	}
+	for _, period := range rules.Periods {
 		shown := SchedulePeriod{Label: period.Label, Blackout: period.Blackout, Spans: []OpenSpan{}}
 		for _, span := range period.Times.SpansBetween(in.From, in.To) {
 			shown.Spans = append(shown.Spans, OpenSpan{From: span.From, To: span.To})
 		}
-		if len(shown.Spans) > 0 {
-			schedule.Periods = append(schedule.Periods, shown)
-		}
+		schedule.Periods = append(schedule.Periods, shown)
 	}
 	return answer(schedule, nil)
 }
 
-func (v *Services) scheduleRows(in *scheduleInput) []ScheduleRow {
+// changesBetween gives the changes that are planned for some of [from, to), cancelled ones too.
+func (v *Services) changesBetween(from, to time.Time) iter.Seq2[*query.Row, *change.Planned] {
+	return func(yield func(*query.Row, *change.Planned) bool) {
+		table := v.Tables.For(change.Change)
+		for _, id := range table.Having(nil) {
+			row, listed := table.Row(id)
+			if !listed {
+				continue
+			}
+			start, end := planTime(table.Date(&row, trait.FieldStart)), planTime(table.Date(&row, trait.FieldEnd))
+			if start.IsZero() || !start.Before(to) || !end.After(from) || end.Before(start) {
+				continue
+			}
+			if !yield(&row, new(plannedRow(table, &row))) {
+				return
+			}
+		}
+	}
+}
+
+func (v *Services) scheduleRows(in *scheduleInput, windows []change.Window) []ScheduleRow {
 	table := v.Tables.For(change.Change)
 	byKey := map[string]*ScheduleRow{}
-	for _, id := range table.Having(nil) {
-		row, listed := table.Row(id)
-		if !listed || slices.Contains(table.Values(&row, trait.FieldStatus), change.Cancelled) {
-			continue
-		}
-		start, end := planTime(table.Date(&row, trait.FieldStart)), planTime(table.Date(&row, trait.FieldEnd))
-		if start.IsZero() || !start.Before(in.To) || !end.After(in.From) {
-			continue
-		}
+	for row, planned := range v.changesBetween(in.From, in.To) {
 		scheduled := ScheduledChange{
-			LinkedView: v.linked(id), Start: start, End: end, Outage: slices.Contains(table.Values(&row, change.FieldOutage), query.Yes),
+			LinkedView: v.linked(row.ID), Start: planned.Start, End: planned.End, Outage: slices.Contains(table.Values(row, change.FieldOutage), query.Yes),
 		}
-		keys := table.Values(&row, in.By)
+		if scheduled.Status == change.Cancelled {
+			continue
+		}
+		keys := table.Values(row, in.By)
 		if len(keys) == 0 {
 			keys = []string{""}
 		}
 		for _, key := range keys {
 			if byKey[key] == nil {
 				id, _ := parseID(key) // none where a change is about nothing
-				byKey[key] = &ScheduleRow{About: v.ref(id)}
+				byKey[key] = &ScheduleRow{About: v.ref(id), Periods: []int{}}
 			}
-			byKey[key].Changes = append(byKey[key].Changes, scheduled)
+			line := byKey[key]
+			line.Changes = append(line.Changes, scheduled)
+			for place, window := range windows {
+				if !slices.Contains(line.Periods, place) && (window.Fits == nil || slices.ContainsFunc(planned.Assets, window.Fits)) {
+					line.Periods = append(line.Periods, place)
+				}
+			}
 		}
 	}
 	rows := make([]ScheduleRow, 0, len(byKey))

@@ -83,6 +83,17 @@ func (s speech) span(minutes int64) string {
 
 // inGerman has what documents say themselves, and what the fields that stand on them are called.
 var inGerman = map[string]string{
+	"“%s” does not take place.":                                   "„%s“ findet nicht statt.",
+	"Work on “%s” has begun. It is to end by %s.":                 "Die Arbeit an „%s“ hat begonnen. Sie soll bis %s dauern.",
+	"“%s” is planned from %s to %s.":                              "„%s“ ist von %s bis %s geplant.",
+	"“%s” is done. Please tell us if anything does not work.":     "„%s“ ist erledigt. Bitte melden Sie sich, wenn etwas nicht geht.",
+	"“%s” was taken back. Everything is as it was before.":        "„%s“ wurde zurückgenommen. Alles ist wie zuvor.",
+	"Work on “%s” has ended, but not everything went as planned.": "Die Arbeit an „%s“ ist beendet, aber nicht alles lief wie geplant.",
+	"This concerns: %s.":                                          "Das betrifft: %s.",
+	"Not available meanwhile: %s.":                                "Währenddessen nicht verfügbar: %s.",
+	"You can go on working with: %s.":                             "Weiter benutzbar: %s.",
+	"%s answers questions.":                                       "Fragen beantwortet %s.",
+
 	"Labels": "Etiketten", "Handed out": "Ausgegeben", "Given back": "Zurückgegeben", "Asset tag": "Inventarnummer", "Serial number": "Seriennummer",
 	"Back on": "Zurück am", "By": "Von", "Model": "Modell",
 	"I have received these devices.": "Ich habe diese Geräte erhalten.", "I have given back these devices.": "Ich habe diese Geräte zurückgegeben.",

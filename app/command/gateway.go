@@ -23,6 +23,7 @@ var doors = []struct {
 	serve         func(*program.Program) http.Handler
 }{
 	{"inventory", "Agents post inventories to", func(p *program.Program) http.Handler { return gateway.Agents(p.TakeInventories) }},
+	{"changes.ics", "Calendars subscribe to changes at", func(p *program.Program) http.Handler { return gateway.ChangeCalendar(p.Handler()) }},
 }
 
 func (g *gatewayFlags) addTo(c *cobra.Command) {

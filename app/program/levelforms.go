@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
+	"holdfast/backend/icalendar"
 	"holdfast/backend/query"
 	"holdfast/backend/ticket"
 	"holdfast/backend/workflow"
@@ -48,6 +49,9 @@ func (c *configuration) Form(ctx context.Context, name, text string, value map[s
 	if path.Dir(name) == "recurring" && len(problems) == 0 {
 		form.Opens, form.Zone = comesNext(loaded, strings.TrimSuffix(path.Base(name), path.Ext(name)), c.site.program.config.Wall())
 	}
+	if path.Dir(name) == "changes/periods" && len(problems) == 0 {
+		form.Opens = periodsAhead(loaded, strings.TrimSuffix(path.Base(name), path.Ext(name)), c.site.program.config.Wall())
+	}
 	if path.Dir(name) != "calendars" || len(form.Problems) > 0 {
 		return form, nil
 	}
@@ -59,6 +63,20 @@ func (c *configuration) Form(ctx context.Context, name, text string, value map[s
 		form.Opens = append(form.Opens, api.OpenSpan{From: span.From, To: span.To})
 	}
 	return form, nil
+}
+
+// periodsAhead gives the next times of a period for changes, within a year.
+func periodsAhead(loaded *config.Configuration, key string, now time.Time) []api.OpenSpan {
+	next := []api.OpenSpan{}
+	for _, period := range loaded.Changes.Periods {
+		if period.Key != key {
+			continue
+		}
+		for _, span := range period.Times.SpansBetween(now, now.AddDate(1, 0, 0)) {
+			next = append(next, api.OpenSpan{From: span.From, To: span.To})
+		}
+	}
+	return next[:min(len(next), opensShown)]
 }
 
 // comesNext gives when a recurring record is made next, and in which time zone.
@@ -90,7 +108,7 @@ func (c *configuration) draftWith(ctx context.Context, name, text string) (confi
 
 // Holidays reads the days of an iCalendar file.
 func (c *configuration) Holidays(text string) (api.Holidays, error) {
-	days, left, err := config.ReadHolidays(text)
+	days, left, err := icalendar.ReadHolidays(text)
 	view := api.Holidays{Days: make([]api.Holiday, 0, len(days)), Left: left}
 	for _, d := range days {
 		view.Days = append(view.Days, api.Holiday{From: d.From.String(), To: d.To.String(), Yearly: d.Yearly, Name: d.Name, Group: d.Group})

@@ -147,7 +147,7 @@ func (s *site) newDesk(kept desk.Store, rulebook func() *desk.Rulebook) (*desk.D
 			}
 			return s.tables.For(kind).Called(title)
 		},
-		Objects: s.objects,
+		Objects: s.objects, Tentative: s.store.PendingOf,
 	})
 }
 

@@ -23,6 +23,7 @@ const (
 	itemSeats     = "seats"
 	itemRound     = "round"
 	itemSeat      = "seat"
+	itemMeeting   = "meeting"
 	itemYes       = "yes"
 )
 
@@ -103,9 +104,13 @@ func groupOf(named map[string]record.Value) Group {
 
 // Entry gives the value that a record keeps of a vote. Who gave it and when is said by its edit.
 func (v *Vote) Entry() record.Value {
-	return record.Named(map[string]record.Value{
+	named := map[string]record.Value{
 		itemRound: record.Ref(v.Round), itemSeat: record.Ref(v.Seat), itemYes: record.Flag(v.Yes), trait.ItemText: record.Text(v.Reason),
-	})
+	}
+	if v.Meeting != (record.ID{}) {
+		named[itemMeeting] = record.Ref(v.Meeting)
+	}
+	return record.Named(named)
 }
 
 // VoteIn reads a vote; by and at are those of its edit.
@@ -113,6 +118,7 @@ func VoteIn(value record.Value, by record.ID, at clock.Stamp) Vote {
 	named := value.AsNamed()
 	return Vote{
 		Round: named[itemRound].AsRef(), Seat: named[itemSeat].AsRef(), By: by, Yes: named[itemYes].AsFlag(), Reason: named[trait.ItemText].AsText(), At: at,
+		Meeting: named[itemMeeting].AsRef(),
 	}
 }
 

@@ -28,13 +28,14 @@ type Round struct {
 
 // Vote is what somebody said.
 type Vote struct {
-	Round  record.ID
-	Seat   record.ID // whose voice it is
-	By     record.ID // who gave it: the same person, or whoever stands in for them
-	Yes    bool
-	Reason string
-	At     clock.Stamp // when it was given, wherever that was
-	Tie    string      // the order of votes of one instant
+	Round   record.ID
+	Seat    record.ID // whose voice it is
+	By      record.ID // who gave it: the same person, or whoever stands in for them
+	Yes     bool
+	Reason  string
+	At      clock.Stamp // when it was given, wherever that was
+	Meeting record.ID   // in which it was given; zero: in none
+	Tie     string      // the order of votes of one instant
 }
 
 // Outcome is what votes come to.

@@ -17,6 +17,7 @@ import (
 	"holdfast/backend/handover"
 	"holdfast/backend/knowledge"
 	"holdfast/backend/licence"
+	"holdfast/backend/meeting"
 	"holdfast/backend/people"
 	"holdfast/backend/policy"
 	"holdfast/backend/problem"
@@ -56,6 +57,10 @@ type Rules struct {
 	Cost string
 	// Approval says who decides on a record where the configuration does not.
 	Approval func() *approval.Policy
+	// Urgent tells a record whose approval cannot wait until a node is reached.
+	Urgent func(value func(field string) record.Value) bool
+	// Hold is the flag that lets a record rest in its state; "": there is none.
+	Hold string
 	// Usual gives what a step to a state is mostly filled with, for people to change.
 	Usual func(to string, value func(field string) record.Value) map[string]record.Value
 }
@@ -72,7 +77,10 @@ func areas() []area {
 		{kinds: problem.Kinds, lifecycles: problem.Lifecycles, rules: map[string]Rules{problem.Problem: {
 			Lacking: problem.Lacking, Implied: problem.Implied, Usual: problem.Usual,
 		}}},
-		{kinds: change.Kinds, lifecycles: change.Lifecycles, rules: map[string]Rules{change.Change: {Approval: change.UsualApproval}}},
+		{kinds: change.Kinds, lifecycles: change.Lifecycles, rules: map[string]Rules{change.Change: {
+			Approval: change.UsualApproval, Urgent: change.IsEmergency, Hold: change.FieldOnHold, Lacking: change.Lacking, Implied: change.Implied,
+		}}},
+		{kinds: meeting.Kinds, lifecycles: meeting.Lifecycles},
 		{kinds: release.Kinds, lifecycles: release.Lifecycles, rules: map[string]Rules{release.Release: {Approval: release.UsualApproval}}},
 		{kinds: asset.Kinds, lifecycles: asset.Lifecycles},
 		{kinds: task.Kinds, lifecycles: task.Lifecycles},

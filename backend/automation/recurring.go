@@ -154,19 +154,25 @@ const nextDays = 800
 
 // Next gives the next times at which something comes back, at most count.
 func (p *Plan) Next(now time.Time, count int) []time.Time {
-	today := sla.DateOf(now.In(p.calendar.Zone()))
+	next := p.Between(now, now.AddDate(0, 0, nextDays))
+	return next[:min(len(next), count)]
+}
+
+// Between gives the times after one instant and before another at which something comes back, in order and in the calendar's zone.
+func (p *Plan) Between(from, to time.Time) []time.Time {
+	first, last := sla.DateOf(from.In(p.calendar.Zone())), sla.DateOf(to.In(p.calendar.Zone()))
 	var next []time.Time
-	for _, day := range p.days.Between(midnight(today.Add(-shiftMax)), midnight(today.Add(nextDays)), true) {
+	for _, day := range p.days.Between(midnight(first.Add(-shiftMax)), midnight(last.Add(shiftMax)), true) {
 		date, comes := p.open(sla.DateOf(day))
 		if !comes {
 			continue
 		}
-		if at := p.calendar.At(date, p.seconds); at.After(now) && !slices.Contains(next, at) {
-			next = append(next, at)
+		if at := p.calendar.At(date, p.seconds); at.After(from) && at.Before(to) {
+			next = append(next, at.In(p.calendar.Zone()))
 		}
 	}
 	slices.SortFunc(next, time.Time.Compare)
-	return next[:min(len(next), count)]
+	return slices.CompactFunc(next, time.Time.Equal)
 }
 
 // open gives the day on which something comes whose own day may be closed; false: it does not.

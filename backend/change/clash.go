@@ -3,10 +3,10 @@ package change
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"holdfast/backend/record"
-	"holdfast/backend/sla"
 )
 
 // Planned is a change as far as it matters to what it gets in the way of.
@@ -41,42 +41,6 @@ type Clash struct {
 	Label     string    // of the window or the blackout
 	Time      time.Duration
 	Overrides bool // an emergency may go on in spite of it, for a reason
-}
-
-// Times say how much of [from, to) is in them. A calendar's are those at which it is open.
-type Times interface {
-	OpenBetween(from, to time.Time) time.Duration
-	// SpansBetween gives what of [from, to) is in them.
-	SpansBetween(from, to time.Time) []sla.Span
-}
-
-// Spans are times that do not overlap.
-type Spans []sla.Span
-
-// OpenBetween gives how much of [from, to) is in the spans.
-func (s Spans) OpenBetween(from, to time.Time) time.Duration {
-	var total time.Duration
-	for _, span := range s.SpansBetween(from, to) {
-		total += span.To.Sub(span.From)
-	}
-	return total
-}
-
-// SpansBetween gives what of [from, to) is in the spans.
-func (s Spans) SpansBetween(from, to time.Time) []sla.Span {
-	var within []sla.Span
-	for _, span := range s {
-		if span.From.Before(from) {
-			span.From = from
-		}
-		if span.To.After(to) {
-			span.To = to
-		}
-		if span.From.Before(span.To) {
-			within = append(within, span)
-		}
-	}
-	return within
 }
 
 // Window is a time for changes: one of maintenance, within which those of some assets have to be, or a blackout, in which there are none.
@@ -121,8 +85,9 @@ func (s *Surroundings) Clashes(of *Planned) []Clash {
 		}
 	}
 	for i := range s.Windows {
-		clashes = append(clashes, s.Windows[i].clashes(of)...)
+		clashes = append(clashes, s.Windows[i].blackedOut(of)...)
 	}
+	clashes = append(clashes, s.outsideWindows(of)...)
 	slices.SortStableFunc(clashes, func(a, b Clash) int { return cmp.Compare(b.Time, a.Time) })
 	return clashes
 }
@@ -159,25 +124,43 @@ func between(of, other *Planned, near map[record.ID]record.ID, together time.Dur
 	return clashes
 }
 
-// clashes gives whether a change is done in a blackout, or for how long it is outside of the time for maintenance of its assets.
-func (w *Window) clashes(of *Planned) []Clash {
+// blackedOut gives for how long a change is done in a blackout.
+func (w *Window) blackedOut(of *Planned) []Clash {
+	if !w.Blackout {
+		return nil
+	}
 	asset := record.ID{}
 	if at := slices.IndexFunc(of.Assets, w.fits); at >= 0 {
 		asset = of.Assets[at]
-	} else if !w.Blackout || w.Fits != nil {
+	} else if w.Fits != nil {
 		return nil
 	}
-	within := w.Times.OpenBetween(of.Start, of.End)
-	if w.Blackout {
-		if within == 0 {
-			return nil
+	within := Spans(w.Times.SpansBetween(of.Start, of.End)).Length()
+	if within == 0 {
+		return nil
+	}
+	return []Clash{{Reason: InBlackout, Asset: asset, Label: w.Label, Time: within, Overrides: of.Emergency}}
+}
+
+// outsideWindows gives for how long a change is outside of the times for maintenance of its assets. Of an asset that has several, any will do.
+func (s *Surroundings) outsideWindows(of *Planned) []Clash {
+	var clashes []Clash
+	for _, asset := range of.Assets {
+		var labels []string
+		var within Spans
+		for i := range s.Windows {
+			if w := &s.Windows[i]; !w.Blackout && w.fits(asset) {
+				labels = append(labels, w.Label)
+				within = append(within, w.Times.SpansBetween(of.Start, of.End)...)
+			}
 		}
-		return []Clash{{Reason: InBlackout, Asset: asset, Label: w.Label, Time: within, Overrides: of.Emergency}}
+		label := strings.Join(labels, ", ")
+		outside := of.End.Sub(of.Start) - Joined(within).Length()
+		if len(labels) > 0 && outside > 0 && !slices.ContainsFunc(clashes, func(c Clash) bool { return c.Label == label }) {
+			clashes = append(clashes, Clash{Reason: OutsideWindow, Asset: asset, Label: label, Time: outside, Overrides: of.Emergency})
+		}
 	}
-	if outside := of.End.Sub(of.Start) - within; outside > 0 {
-		return []Clash{{Reason: OutsideWindow, Asset: asset, Label: w.Label, Time: outside, Overrides: of.Emergency}}
-	}
-	return nil
+	return clashes
 }
 
 const (
@@ -192,6 +175,7 @@ func (s *Surroundings) NextFree(of *Planned, from time.Time) (time.Time, bool) {
 		return time.Time{}, false
 	}
 	length := of.End.Sub(of.Start)
+	s = s.concerning(of, from, from.Add(slotAhead+length))
 	for at := from.Truncate(slotStep).Add(slotStep); at.Before(from.Add(slotAhead)); {
 		moved := *of
 		moved.Start, moved.End = at, at.Add(length)
@@ -202,6 +186,28 @@ func (s *Surroundings) NextFree(of *Planned, from time.Time) (time.Time, bool) {
 		at = s.after(at, clashes)
 	}
 	return time.Time{}, false
+}
+
+// concerning leaves what could be in the way of a change at any time of a span, so that each of thousands of times is tried quickly.
+func (s *Surroundings) concerning(of *Planned, from, to time.Time) *Surroundings {
+	throughout := *of
+	throughout.Start, throughout.End = from, to
+	inTheWay := map[record.ID]bool{}
+	for _, clash := range s.Clashes(&throughout) {
+		inTheWay[clash.Other] = true
+	}
+	narrowed := &Surroundings{}
+	for _, other := range s.Others {
+		if inTheWay[other.ID] {
+			other.Assets = of.Assets // why it is in the way no longer matters
+			narrowed.Others = append(narrowed.Others, other)
+		}
+	}
+	for _, window := range s.Windows {
+		window.Times = Spans(window.Times.SpansBetween(from, to))
+		narrowed.Windows = append(narrowed.Windows, window)
+	}
+	return narrowed
 }
 
 // after gives the earliest time at which what is in the way at an instant may not be any more.

@@ -165,3 +165,15 @@ func TestTheNextFreeTimeClashesWithNothing(t *testing.T) {
 		t.Errorf("free at %s", got)
 	}
 }
+
+func TestOfSeveralWindowsAnyWillDo(t *testing.T) {
+	around := change.Surroundings{Windows: []change.Window{
+		{Label: "Saturday", Times: weekly(t, time.Saturday, 22, 26)}, {Label: "Sunday", Times: weekly(t, time.Sunday, 1, 4)},
+	}}
+	for end, want := range map[string]string{"2026-03-14 23:30": "", "2026-03-15 04:00": "", "2026-03-15 04:20": "window 20m"} {
+		of := planned(t, 1, "2026-03-14 23:00", end, server, printer)
+		if got := told(around.Clashes(&of)); got != want {
+			t.Errorf("until %s: %q, want %q", end, got, want)
+		}
+	}
+}

@@ -27,6 +27,8 @@ const (
 	FieldRisk        = "risk"
 	FieldRiskAnswers = "risk_answers" // to the questions from which the risk follows, by question
 	FieldClashReason = "clash_reason" // why it is planned although it gets in the way of something
+	FieldOnHold      = "on_hold"
+	FieldRecorded    = "recorded" // Afterwards, or empty
 	FieldResult      = "result"
 	FieldCloseCode   = "close_code"
 )
@@ -37,6 +39,9 @@ const (
 	Normal    = "normal"
 	Emergency = "emergency"
 )
+
+// Afterwards marks an emergency change that is done already when it is written down.
+const Afterwards = "afterwards"
 
 // States of a change.
 const (
@@ -67,7 +72,7 @@ func Kinds() []record.Kind {
 	return []record.Kind{trait.Judging(trait.Compose(record.Kind{
 		Name: Change, Label: "Change", Prefix: "CHG", Title: trait.FieldTitle, Like: "ticket",
 		LinkedAs: map[string]string{"incident": link.Causes, "request": link.FollowsUp, "problem": link.FollowsUp},
-		Counted:  []record.Counted{link.Counted("incidents", "Incidents", link.Causes, "incident")},
+		Counted:  []record.Counted{Incidents()},
 		Fields: []record.Definition{
 			{Name: FieldType, Label: "Type", Rule: register, Type: record.TypeChoice, Facet: true, Judged: true, Choices: []record.Choice{
 				{Key: Normal, Label: "Normal", Hint: "assessed, then approved"},
@@ -78,6 +83,11 @@ func Kinds() []record.Kind {
 				Name: FieldProcedure, Label: "Approved procedure", Rule: register, Type: record.TypeChoice, Facet: true,
 				ShownWhen: []record.Condition{{Field: FieldType, Values: []string{Standard}}},
 			},
+			{
+				Name: FieldRecorded, Label: "Written down", Rule: register, Type: record.TypeChoice, Judged: true,
+				Choices:   []record.Choice{{Key: Afterwards, Label: "Afterwards", Hint: "it is done already"}},
+				ShownWhen: []record.Condition{{Field: FieldType, Values: []string{Emergency}}},
+			},
 			plan(FieldReason, "Reason"),
 			{Name: FieldServices, Label: "Affected services", Rule: set, Type: record.TypeRef, Target: "service", Facet: true, Judged: true},
 			{Name: FieldAssets, Label: "Affected assets", Rule: set, Type: record.TypeRef, Target: "asset", Filter: true, Judged: true},
@@ -86,7 +96,7 @@ func Kinds() []record.Kind {
 			{Name: FieldOutage, Label: "Outage", Rule: register, Type: record.TypeFlag, Facet: true, Judged: true},
 			{Name: FieldImplementer, Label: "Implementer", Rule: register, Type: record.TypeRef, Target: "person", Facet: true},
 			{Name: trait.FieldTeam, Label: "Team", Rule: register, Type: record.TypeRef, Target: "team", Facet: true},
-			{Name: FieldRisk, Label: "Risk", Rule: register, Type: record.TypeChoice, Facet: true, Choices: risks()},
+			{Name: FieldRisk, Label: "Risk", Rule: register, Type: record.TypeChoice, Facet: true, Choices: Risks()},
 			{Name: FieldRiskAnswers, Label: "Answers about the risk", Rule: register, Type: record.TypeEntry},
 			plan(FieldPlan, "Implementation plan"),
 			plan(FieldTestPlan, "Test plan"),
@@ -94,9 +104,15 @@ func Kinds() []record.Kind {
 			{Name: FieldClashReason, Label: "Reason for planning it in spite of clashes", Rule: register, Type: record.TypeText},
 			{Name: FieldResult, Label: "Result and lessons", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 			CloseCode(),
+			{Name: FieldOnHold, Label: "On hold", Rule: register, Type: record.TypeFlag, Facet: true},
 		},
 	}, trait.Numbered, trait.Titled, trait.Staged, trait.Owned, trait.Tagged, trait.Discussed, trait.Brought, trait.Linked, trait.Approved),
 		trait.FieldTitle, trait.FieldDescription, FieldReason, FieldRisk, FieldPlan, FieldTestPlan, FieldBackoutPlan)}
+}
+
+// Incidents counts those that a change has caused.
+func Incidents() record.Counted {
+	return link.Counted("incidents", "Incidents", link.Causes, "incident")
 }
 
 // CloseCode gives the field that says how something went that was done by a plan.
@@ -109,6 +125,17 @@ func CloseCode() record.Definition {
 	}}
 }
 
+// Named gives the records that a change names in some of its sets, such as FieldAssets.
+func Named(state *record.State, fields ...string) []record.ID {
+	var ids []record.ID
+	for _, field := range fields {
+		for _, element := range state.Fields[field].Elements {
+			ids = append(ids, element.Value.AsRef())
+		}
+	}
+	return ids
+}
+
 // Managers is the role that looks after changes.
 const Managers = "service-manager"
 
@@ -118,7 +145,8 @@ func Judges() []string { return []string{"service-owner", Managers, "administrat
 // Planning reports whether a change that comes to a state is planned for its time from then on, so that it has to fit in.
 func Planning(state string) bool { return state == Authorize || state == Scheduled }
 
-func risks() []record.Choice {
+// Risks gives the bands of risk to choose from, the lowest first.
+func Risks() []record.Choice {
 	choices := make([]record.Choice, 0, len(bands))
 	for _, band := range bands {
 		choices = append(choices, record.Choice{Key: string(band.risk), Label: band.label})
@@ -145,7 +173,7 @@ func Lifecycles() []workflow.Definition {
 		},
 		Transitions: []workflow.Transition{
 			{From: New, To: Assess, Label: "Assess", When: only(Normal)},
-			{From: New, To: Authorize, Label: "Ask for approval", When: only(Emergency)},
+			{From: New, To: Authorize, Label: "Ask for approval", When: only(Emergency), Required: []string{FieldImplementer}},
 			{From: New, To: Scheduled, Label: "Schedule", When: only(Standard), Required: []string{FieldProcedure}},
 			{From: New, To: Cancelled, Label: "Cancel"},
 			{
@@ -154,7 +182,8 @@ func Lifecycles() []workflow.Definition {
 			},
 			{From: Assess, To: New, Label: "Back to whoever asked"},
 			{From: Assess, To: Cancelled, Label: "Cancel"},
-			{From: Authorize, To: Scheduled, Label: "Approve", Roles: judges},
+			{From: Authorize, To: Scheduled, Label: "Approve", Roles: judges, When: map[string][]string{FieldRecorded: {""}}},
+			{From: Authorize, To: Review, Label: "Approve", Roles: judges, When: map[string][]string{FieldRecorded: {Afterwards}}},
 			{From: Authorize, To: New, Label: "Reject", Roles: judges},
 			{From: Authorize, To: Cancelled, Label: "Cancel"},
 			{From: Scheduled, To: Implement, Label: "Begin"},

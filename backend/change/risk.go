@@ -38,6 +38,9 @@ func (r Risk) place() int {
 	return -1
 }
 
+// Below reports whether a risk is known, and less grave than another.
+func (r Risk) Below(other Risk) bool { return r != "" && r.place() < other.place() }
+
 // answerMost is the gravest answer to a question; 0 is the most harmless.
 const answerMost = 3
 

@@ -1,14 +1,18 @@
 package change
 
 import (
+	"time"
+
 	"holdfast/backend/approval"
 	"holdfast/backend/record"
+	"holdfast/backend/sla"
 )
 
 // Rules are what an organisation says of its changes.
 type Rules struct {
 	Scale   Scale
 	Periods []Period
+	Office  *sla.Calendar // its working days and holidays count; nil: all days are alike
 }
 
 // Period is a time for changes, with the assets that it is for as people name them.
@@ -53,4 +57,34 @@ func UsualApproval() *approval.Policy {
 		of(VeryHigh, approval.Asked{Label: board, Role: Managers, Quorum: approval.All}),
 		of(VeryHigh, approval.Asked{Label: "Owners of the services", Owner: true, Quorum: approval.All}),
 	}}
+}
+
+// IsEmergency reports whether a change cannot wait.
+func IsEmergency(value func(field string) record.Value) bool {
+	return value(FieldType).AsText() == Emergency
+}
+
+// Lacking has a change that is done already say how it went before it is approved.
+func Lacking(to string, value func(field string) record.Value) []string {
+	if to == Authorize && len(value(FieldRecorded)) > 0 && len(value(FieldCloseCode)) == 0 {
+		return []string{FieldCloseCode}
+	}
+	return nil
+}
+
+// Implied lets nothing but an emergency be written down afterwards.
+func Implied(value func(field string) record.Value) map[string]record.Value {
+	if IsEmergency(value) {
+		return nil
+	}
+	return map[string]record.Value{FieldRecorded: nil}
+}
+
+// reviewDays is within how many working days an emergency change is looked back on.
+const reviewDays = 5
+
+// ReviewDue gives by when an emergency change that ended at an instant is reviewed; zero where the office never opens.
+func (r *Rules) ReviewDue(end time.Time) time.Time {
+	deadline, _ := sla.Due(r.Office, end, sla.Target{Amount: reviewDays, Unit: sla.WorkingDayEnds}, nil)
+	return deadline.Due
 }

@@ -1,10 +1,13 @@
 package config
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
+	"holdfast/backend/automation"
 	"holdfast/backend/change"
 	"holdfast/backend/sla"
 )
@@ -30,7 +33,7 @@ func changesShape() Shape {
 
 // changes loads how risky changes are. What is left out is as usual.
 func (l *loader) changes() {
-	l.made.Changes = change.Rules{Scale: change.Usual()}
+	l.made.Changes = change.Rules{Scale: change.Usual(), Office: l.made.Calendars["office"]}
 	var content struct {
 		Questions  []change.Question  `yaml:"questions"`
 		Conditions []change.Condition `yaml:"conditions"`
@@ -71,6 +74,9 @@ func periodShape() Shape {
 			must("from", text("such as 2026-12-18 or 2026-12-18 22:00")),
 			must("to", text("the last day, or the instant at which it ends")),
 		))),
+		may("every", choice("instead of a calendar, for times that come back", automation.Periods()...)),
+		may("days", list("with every. Of a week: sunday; of a month: 15, last, second tuesday; of a year: 12-24", text("a day"))),
+		may("hours", text("with every: such as 22:00-02:00; left out: the whole day")),
 		may("zone", text("the IANA time zone of these times; left out: that of the calendar office")),
 		may("classes", list("only for assets of these classes", text("a class's key"))),
 		may("assets", list("only for these", text("an asset tag, a number or a name"))),
@@ -87,6 +93,9 @@ func (l *loader) period(file string) {
 			From string `yaml:"from"`
 			To   string `yaml:"to"`
 		} `yaml:"times"`
+		Every    string   `yaml:"every"`
+		Days     []string `yaml:"days"`
+		Hours    string   `yaml:"hours"`
 		Zone     string   `yaml:"zone"`
 		Classes  []string `yaml:"classes"`
 		Assets   []string `yaml:"assets"`
@@ -105,11 +114,14 @@ func (l *loader) period(file string) {
 		classes[i] = class.Key
 	}
 	d.known("classes", content.Classes, classes, "class")
-	if (content.Calendar == "") == (len(content.Times) == 0) {
-		d.wrong("label", "Say when it is: with a calendar, or with single times.", nil)
+	ways := slices.DeleteFunc([]bool{content.Calendar != "", len(content.Times) > 0, content.Every != ""}, func(given bool) bool { return !given })
+	switch {
+	case len(ways) != 1:
+		d.wrong("label", "Say when it is in one way: with every, with single times, or with a calendar.", nil)
 		return
-	}
-	if content.Calendar != "" {
+	case content.Every != "":
+		made.Times = d.repeated(automation.Repetition{Every: content.Every, Days: content.Days}, content.Hours, l.zoneOf(d, content.Zone))
+	case content.Calendar != "":
 		calendar := l.calendarNamed(d, "calendar", content.Calendar)
 		if calendar == nil {
 			if len(d.problems) == 0 {
@@ -118,7 +130,7 @@ func (l *loader) period(file string) {
 			return
 		}
 		made.Times = calendar
-	} else {
+	default:
 		zone := l.zoneOf(d, content.Zone)
 		var spans change.Spans
 		for i, t := range content.Times {
@@ -133,25 +145,29 @@ func (l *loader) period(file string) {
 			}
 			spans = append(spans, sla.Span{From: from, To: to})
 		}
-		made.Times = joined(spans)
+		made.Times = change.Joined(spans)
 	}
 	l.made.Changes.Periods = append(l.made.Changes.Periods, made)
 }
 
-// joined gives spans in their order, without those that overlap.
-func joined(spans change.Spans) change.Spans {
-	slices.SortFunc(spans, func(a, b sla.Span) int { return a.From.Compare(b.From) })
-	var all change.Spans
-	for _, span := range spans {
-		if last := len(all) - 1; last >= 0 && !span.From.After(all[last].To) {
-			if span.To.After(all[last].To) {
-				all[last].To = span.To
-			}
-			continue
-		}
-		all = append(all, span)
+// repeated reads times that come back, on holidays too.
+func (d *document) repeated(when automation.Repetition, hours string, zone *time.Location) change.Times {
+	opens, closes, _ := strings.Cut(cmp.Or(hours, "00:00-24:00"), "-")
+	from, begins := timeOfDay(strings.TrimSpace(opens))
+	until, ends := timeOfDay(strings.TrimSpace(closes))
+	if !begins || !ends || from == secondsPerDay {
+		d.wrong("hours", "Write the hours as 22:00-02:00.", nil)
 	}
-	return all
+	if len(when.Days) == 0 && when.Every != "day" {
+		d.wrong("every", "Say on which days it is.", nil)
+	}
+	if until <= from {
+		until += secondsPerDay
+	}
+	when.Seconds = from
+	plan, err := automation.NewPlan(when, sla.Always(zone))
+	d.fail("days", err)
+	return change.Repeated{Starts: plan.Between, Until: until}
 }
 
 func (l *loader) zoneOf(d *document, name string) *time.Location {

@@ -132,7 +132,7 @@ func TestAChangeOfWhatIsJudgedVoidsTheVotes(t *testing.T) {
 	b.says(id, "awaiting_approval", 3)
 	b.folded = map[record.ID]*record.State{id: offline} // Dora has not heard of the new price
 	must(t, b.vote("d", dora, id, true, ""))
-	b.expect(record.Applied, "")
+	b.expect(record.Parked, "round_closed")
 	b.folded = nil
 	b.says(id, "awaiting_approval", 3)
 	must(t, b.vote("d", dora, id, true, ""))
@@ -226,4 +226,31 @@ func TestNobodyVotesForOthersOrAsksByHand(t *testing.T) {
 	b.force("a", ana, id, "edit", record.Mutation{Op: record.OpAdd, Field: "deciders", Value: record.Ref(ana)})
 	b.expect(record.Parked, "not_system")
 	b.says(id, "awaiting_approval", 3)
+}
+
+// Cleo refuses on a cut-off laptop, and her deputy approves in her place.
+func TestARefusalThatArrivesLastCountsByItsOwnTime(t *testing.T) {
+	for _, first := range []bool{true, false} {
+		b := approvers(t, approval.All)
+		id := b.wanted()
+		b.change(admin, cleo, record.Mutation{Op: record.OpSet, Field: people.FieldDeputy, Value: record.Ref(ana)})
+		asked, then := b.committed[id], b.now
+		must(t, b.vote("a", ana, id, true, ""))
+		must(t, b.vote("d", dora, id, true, ""))
+		_, err := b.Vote(t.Context(), admin, id, desk.Ballot{Seat: cleo, Yes: true})
+		must(t, err)
+		b.says(id, "approved", 0)
+		if first {
+			b.now = then
+		}
+		b.folded = map[record.ID]*record.State{id: asked}
+		must(t, b.vote("c", cleo, id, false, "Too dear"))
+		b.folded = nil
+		if first {
+			b.says(id, "rejected", 0)
+		} else {
+			b.expect(record.Parked, "round_closed")
+			b.says(id, "approved", 0)
+		}
+	}
 }

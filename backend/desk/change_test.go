@@ -7,8 +7,10 @@ import (
 	"holdfast/backend/approval"
 	"holdfast/backend/change"
 	"holdfast/backend/core/clock"
+	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
 	"holdfast/backend/record"
+	"holdfast/backend/workflow"
 )
 
 // changing is a bench with the rules for changes of a site that has written down none, but that Ana decides on all.
@@ -104,6 +106,11 @@ func TestAnApprovalIsBoundToWhatWasApproved(t *testing.T) {
 		Seen: b.committed[id].SeenIn("plan")})
 	b.expect(record.Applied, "")
 	b.says(id, change.Authorize, 1)
+	for _, op := range []record.Op{record.OpAdd, record.OpRemove} {
+		approve()
+		b.change(tech, id, record.Mutation{Op: op, Field: "assets", Value: record.Ref(record.ID{7})})
+		b.says(id, change.Authorize, 1)
+	}
 	approve()
 	b.change(tech, id, record.Mutation{
 		Op: record.OpSet, Field: "end", Value: record.Instant(clock.At(saturday.Add(3 * time.Hour))), Seen: b.committed[id].SeenIn("end"),
@@ -114,4 +121,40 @@ func TestAnApprovalIsBoundToWhatWasApproved(t *testing.T) {
 	b.device = "a"
 	b.expect(record.Applied, "")
 	b.says(id, change.New, 0)
+}
+
+var inAHurry = []record.Pair{{Field: "implementer", Value: record.Ref(ben)}, text("backout_plan", "Install the old one")}
+
+func TestAnEmergencyThatIsDoneAlreadyGoesFromApprovalToReview(t *testing.T) {
+	b := changing(t)
+	id := b.planned(change.Emergency)
+	defer b.on("b")()
+	b.change(tech, id, record.Mutation{Op: record.OpSet, Field: change.FieldRecorded, Value: record.Text(change.Afterwards)})
+	if err := b.stage(id, change.Authorize, inAHurry...); !fault.Is(err, workflow.FieldMissing) {
+		t.Fatalf("nobody asks how it went: %v", err)
+	}
+	must(t, b.stage(id, change.Authorize, append(inAHurry, text("close_code", change.Successful))...))
+	must(t, b.vote("a", ana, id, true, ""))
+	b.says(id, change.Review, 0)
+}
+
+func TestAHoldBlocksEverythingButCancellingAndSuspendsApprovals(t *testing.T) {
+	b := changing(t)
+	id := b.planned(change.Emergency)
+	defer b.on("b")()
+	hold := func(on bool) {
+		b.change(tech, id, record.Mutation{Op: record.OpSet, Field: change.FieldOnHold, Value: record.Flag(on), Seen: b.committed[id].SeenIn(change.FieldOnHold)})
+	}
+	must(t, b.stage(id, change.Authorize, inAHurry...))
+	hold(true)
+	if err := b.vote("a", ana, id, true, ""); !fault.Is(err, fault.Conflict) {
+		t.Errorf("it is approved on hold: %v", err)
+	}
+	hold(false)
+	must(t, b.vote("a", ana, id, true, ""))
+	hold(true)
+	must(t, b.stage(id, change.Implement))
+	b.expect(record.Parked, "on_hold")
+	must(t, b.stage(id, change.Cancelled, text("cancel_reason", "No longer needed")))
+	b.says(id, change.Cancelled, 0)
 }

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"log/slog"
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -78,6 +79,8 @@ type Config struct {
 	Having func(kind string, wanted map[string][]string) []record.ID
 	// Called finds the records of a kind by what people call them; nil: there are none.
 	Called func(kind, title string) []record.ID
+	// Tentative gives the edits of a record that are not decided yet, oldest first; nil: there are none.
+	Tentative func(record.ID) []*record.Edit
 	// Objects tells whoever takes a step what other records have to say to it: fields that it needs because of them, or why it cannot be taken. It is asked on
 	// their device alone: what others plan meanwhile is told to both afterwards. Nil: nothing.
 	Objects func(state *record.State, to string, value func(field string) record.Value) (lacking []string, why string)
@@ -98,6 +101,7 @@ type Desk struct {
 	pointing   func(record.ID) []record.ID
 	having     func(kind string, wanted map[string][]string) []record.ID
 	titled     func(kind, title string) []record.ID
+	tentative  func(record.ID) []*record.Edit
 	making     turns // a double click asks for the same record twice at once
 	objects    func(state *record.State, to string, value func(field string) record.Value) (lacking []string, why string)
 }
@@ -116,13 +120,16 @@ func New(c Config) (*Desk, error) {
 	if c.Called == nil {
 		c.Called = func(string, string) []record.ID { return nil }
 	}
+	if c.Tentative == nil {
+		c.Tentative = func(record.ID) []*record.Edit { return nil }
+	}
 	machines, err := lifecycles()
 	if err != nil {
 		return nil, err
 	}
 	return &Desk{
 		store: c.Store, kinds: c.Kinds, rulebook: c.Rulebook, newID: c.NewID, lifecycles: machines, rules: area.RulesOf(), log: c.Log, system: c.System, pointing: c.Pointing,
-		having: c.Having, titled: c.Called, objects: c.Objects,
+		having: c.Having, titled: c.Called, objects: c.Objects, tentative: c.Tentative,
 	}, nil
 }
 
@@ -270,6 +277,10 @@ func (d *Desk) fitted(state *record.State, author record.ID, action string, muta
 		mutations = d.withReasons(state, mutations)
 	} else {
 		mutations = d.onWay(state, d.withAnswer(state, author, mutations))
+	}
+	if at := slices.IndexFunc(mutations, func(m record.Mutation) bool { return m.Op == record.OpTransition }); at >= 0 {
+		// Scripts leave it out, and without it a step is not seen until it is agreed.
+		mutations[at].From = cmp.Or(mutations[at].From, state.Shown(mutations[at].Field).AsText())
 	}
 	for i := range mutations {
 		mutations[i].Record = state.ID

@@ -40,6 +40,9 @@ func wentInto(state *record.State, name string) []record.EditID {
 	for i := range field.Items {
 		ids = append(ids, field.Items[i].Edit)
 	}
+	for _, element := range field.Elements {
+		ids = append(ids, element.Adds...)
+	}
 	return ids
 }
 
@@ -136,7 +139,9 @@ func (d *Decider) askedAgain(r record.Reader, e *record.Edit, state *record.Stat
 }
 
 func differs(before, after *record.State, field string) bool {
-	return !before.Shown(field).Equal(after.Shown(field)) || len(before.Fields[field].Items) != len(after.Fields[field].Items)
+	was, is := before.Fields[field], after.Fields[field]
+	same := func(a, b record.Element) bool { return a.Value.Equal(b.Value) }
+	return !before.Shown(field).Equal(after.Shown(field)) || len(was.Items) != len(is.Items) || !slices.EqualFunc(was.Elements, is.Elements, same)
 }
 
 // Judged reports whether records of a kind have fields that decisions are bound to.
@@ -201,9 +206,9 @@ func since(field record.Definition, changes []record.Change, saw func(int) bool)
 	for i := range changes {
 		switch c := &changes[i]; {
 		case c.Field != field.Name:
-		case field.Rule == record.RuleList:
+		case field.Rule == record.RuleList, field.Rule == record.RuleSet:
 			if !saw(i) {
-				added = append(added, Difference{Field: field, Now: c.To})
+				added = append(added, Difference{Field: field, Then: c.From, Now: c.To})
 			}
 		default:
 			if now = c.To; saw(i) {
@@ -211,7 +216,7 @@ func since(field record.Definition, changes []record.Change, saw func(int) bool)
 			}
 		}
 	}
-	if field.Rule != record.RuleList && !then.Equal(now) {
+	if !then.Equal(now) {
 		return []Difference{{field, then, now}}
 	}
 	return added

@@ -87,6 +87,9 @@ func (d *Decider) Permit(r record.Reader, e *record.Edit) *record.Reason {
 		reason, err = d.desk.moved(r, e.Author, e.Mutations)
 	}
 	if err == nil && reason == nil {
+		reason, err = d.desk.outrun(r, e)
+	}
+	if err == nil && reason == nil {
 		reason, err = unsent(r, e)
 	}
 	if err == nil && reason == nil {

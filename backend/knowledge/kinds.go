@@ -34,7 +34,7 @@ const (
 
 // Kinds gives the definitions of this area.
 func Kinds() []record.Kind {
-	return []record.Kind{{
+	kind := record.Kind{
 		Name: Article, Label: "Article", Prefix: "KB", Shared: true, Title: FieldTitle,
 		LinkedAs: map[string]string{"incident": link.Explains, "request": link.Explains},
 		Traits:   []record.Trait{trait.Numbered, trait.Titled, trait.Owned, trait.Linked},
@@ -55,7 +55,8 @@ func Kinds() []record.Kind {
 			{Name: FieldNotHelpful, Label: "Found not helpful", Rule: record.RuleCounter, Type: record.TypeInteger},
 			{Name: FieldFeedback, Label: "Feedback", Rule: record.RuleList, Type: record.TypeEntry},
 		},
-	}}
+	}
+	return []record.Kind{trait.Judging(trait.Extend(kind, trait.Approved), FieldTitle, FieldBody)}
 }
 
 // Lifecycles gives the states of an article and the steps between them.

@@ -70,6 +70,15 @@ func (c *Calendar) at(d Date, seconds int) time.Time {
 	return t
 }
 
+// Always gives the calendar that is open all the time, in a zone.
+func Always(zone *time.Location) *Calendar {
+	c := &Calendar{rules: Rules{Zone: zone}}
+	for day := range c.rules.Week {
+		c.rules.Week[day] = []Window{{Close: 24 * 60 * 60}}
+	}
+	return c
+}
+
 // NewCalendar makes a calendar, or says why nobody could ever work by it.
 func NewCalendar(r Rules) (*Calendar, error) {
 	const op = "sla.NewCalendar"
@@ -178,6 +187,17 @@ func (c *Calendar) day(d Date) (windows []Window, special string) {
 		return nil, ""
 	}
 	return windows, special
+}
+
+// Holiday names why a date is closed that would be open in another week; "": it is not.
+func (c *Calendar) Holiday(d Date) string {
+	if c == nil {
+		return ""
+	}
+	if windows, name := c.day(d); len(windows) == 0 {
+		return name
+	}
+	return ""
 }
 
 func (c *Calendar) closure(d Date) (Closure, bool) {

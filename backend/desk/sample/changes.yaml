@@ -78,3 +78,12 @@
     task_part: {en: Training, de: Schulung}
     task_compulsory: "yes"
     assignee: "@tomas"
+- key: board-meeting
+  kind: meeting
+  ago: 1d 15:00
+  by: "@jonas"
+  fields:
+    title: {en: Weekly change advisory board, de: Wöchentlicher Änderungsbeirat}
+    chair: "@jonas"
+    start: 2 10:00
+  links: {relates_to: ["@change-vpn-clients", "@change-switch"]}

@@ -18,7 +18,7 @@ var pure = []string{
 	"./backend/ticket/...", "./backend/approval/...", "./backend/automation/...", "./backend/form/...", "./backend/attachment/...", "./backend/catalog/...", "./backend/knowledge/...", "./backend/change/...", "./backend/asset/...",
 	"./backend/people/...", "./backend/continuity/...", "./backend/governance/...", "./backend/savedview/...", "./backend/problem/...", "./backend/task/...",
 	"./backend/visit/...", "./backend/handover/...", "./backend/trait/...", "./backend/link/...", "./backend/impact/...", "./backend/area/...",
-	"./backend/stocktake/...", "./backend/supply/...",
+	"./backend/stocktake/...", "./backend/supply/...", "./backend/meeting/...", "./backend/icalendar/...",
 	"./backend/contract/...", "./backend/licence/...", "./backend/supplier/...", "./backend/depreciation/...",
 	"./backend/exchange/dates/...", "./backend/exchange/markup/...", "./backend/exchange/vocabulary/...", "./backend/exchange/tabular/...",
 	"./backend/sla/...", "./backend/workflow/...", "./backend/policy/...", "./backend/priority/...", "./backend/audit/...",

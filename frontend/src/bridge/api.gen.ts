@@ -412,6 +412,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/changes/calendar.ics": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Changes, times for maintenance and blackouts as iCalendar */
+        get: operations["change-calendar"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/changes/clashing": {
         parameters: {
             query?: never;
@@ -421,6 +438,23 @@ export interface paths {
         };
         /** Your planned changes that get in the way of something */
         get: operations["list-clashing-changes"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/changes/reviews": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Your emergency changes that wait for their review */
+        get: operations["list-due-reviews"];
         put?: never;
         post?: never;
         delete?: never;
@@ -446,6 +480,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/changes/success": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** How many changes were a success */
+        get: operations["change-success"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/changes/{id}/aftermath": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Incidents that a change may have caused */
+        get: operations["get-aftermath"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/changes/{id}/clashes": {
         parameters: {
             query?: never;
@@ -457,6 +525,24 @@ export interface paths {
         get: operations["list-clashes"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/changes/{id}/notice": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** What to tell those whom a change affects. Nothing is saved */
+        get: operations["draft-notice"];
+        put?: never;
+        /** Tell those whom a change affects; they find it in My work */
+        post: operations["send-notice"];
         delete?: never;
         options?: never;
         head?: never;
@@ -646,6 +732,23 @@ export interface paths {
         put?: never;
         /** Bring a version that was overtaken into the draft */
         post: operations["merge-config"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/config/period-times": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Read the times of an iCalendar file */
+        post: operations["read-period-times"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1246,6 +1349,57 @@ export interface paths {
         get: operations["me"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/meetings/{id}/agenda": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The changes that a meeting of the board has before it */
+        get: operations["get-agenda"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/meetings/{id}/attendance": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Let the chair of a meeting note your answers, or leave it */
+        post: operations["attend"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/meetings/{id}/minutes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Note what was said of a change in a meeting */
+        post: operations["add-minute"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2789,6 +2943,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/tickets/{id}/recent-changes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Changes that may have caused a ticket */
+        get: operations["list-recent-changes"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/tickets/{id}/reply": {
         parameters: {
             query?: never;
@@ -2831,6 +3002,56 @@ export interface components {
             /** @description host:port */
             address: string;
         };
+        Aftermath: {
+            /**
+             * Format: int64
+             * @description incidents that are linked as caused by it
+             */
+            caused: number;
+            /**
+             * Format: int64
+             * @description how many further ones there are
+             */
+            more: number;
+            /**
+             * Format: date-time
+             * @description of an emergency that waits for its review
+             */
+            reviewBy?: string;
+            /** @description incidents on what it touched, from when it was begun until three days after its end, that have no cause yet; the first 20 */
+            suspects: components["schemas"]["LinkedView"][] | null;
+        };
+        Agenda: {
+            /** @description you are among those present */
+            attending: boolean;
+            /** @description you are its chair */
+            chairing: boolean;
+            inSession: boolean;
+            /** @description the first to begin first */
+            items: components["schemas"]["AgendaItem"][] | null;
+            /** @description who has let the chair note their answers */
+            present: components["schemas"]["Ref"][] | null;
+        };
+        AgendaItem: {
+            approval?: components["schemas"]["ApprovalView"];
+            change: components["schemas"]["LinkedView"];
+            /** Format: int64 */
+            clashes: number;
+            /** @description what was noted of it in this meeting */
+            minutes: string[] | null;
+            /** @enum {string} */
+            part: "decide" | "review" | "preapproved" | "discussed";
+            /**
+             * Format: date-time
+             * @description of an emergency
+             */
+            reviewBy?: string;
+            risk: string;
+            /** @description whose answer yours is as well */
+            speakFor: components["schemas"]["Ref"][] | null;
+            /** Format: date-time */
+            start: string | null;
+        };
         AgreedTarget: {
             /** @description in whose open time */
             calendar: string;
@@ -2869,6 +3090,8 @@ export interface components {
             yes: number;
         };
         ApprovalView: {
+            /** @description the time of those who are asked is over, and your answer decides alone */
+            escalated?: boolean;
             /** @description in whose place you would decide */
             for?: components["schemas"]["Ref"];
             groups: components["schemas"]["ApprovalGroup"][] | null;
@@ -2911,6 +3134,8 @@ export interface components {
             secondsLeft: number;
         };
         ArticleView: {
+            /** @description who has to agree, and how it stands */
+            approval?: components["schemas"]["ApprovalView"];
             archived: boolean;
             /** Format: date-time */
             changedAt: string;
@@ -2996,6 +3221,9 @@ export interface components {
         };
         Attachments: {
             attachments: components["schemas"]["Attachment"][] | null;
+        };
+        AttendInputBody: {
+            present: boolean;
         };
         AttentionList: {
             tickets: components["schemas"]["AttentionView"][] | null;
@@ -3380,6 +3608,17 @@ export interface components {
             records?: string[] | null;
             /** @description the key of a ready text that each gets with its own names filled in, and with what the text changes */
             reply?: string;
+        };
+        ChangeNotice: {
+            /** @description their e-mail addresses */
+            addresses: string[] | null;
+            /** @description who uses or owns what it touches, or what hangs on that, and who watches it */
+            people: components["schemas"]["Ref"][] | null;
+            /** @description they were told since its state or its times last changed */
+            sent: boolean;
+            text: string;
+            /** @description before, during or after; empty: there is nothing to tell yet */
+            when: string;
         };
         ChangeView: {
             action: string;
@@ -3811,6 +4050,15 @@ export interface components {
         };
         Drafts: {
             drafts: components["schemas"]["Draft"][] | null;
+        };
+        DueReview: {
+            /** Format: date-time */
+            by: string | null;
+            change: components["schemas"]["LinkedView"];
+        };
+        DueReviews: {
+            /** @description the first that is due first */
+            reviews: components["schemas"]["DueReview"][] | null;
         };
         EditConfigInputBody: {
             /** @description the commit that the author saw; empty where they saw no such file */
@@ -4716,6 +4964,11 @@ export interface components {
             kinds: components["schemas"]["KindView"][] | null;
             sites: components["schemas"]["SiteName"][] | null;
         };
+        MinuteInputBody: {
+            /** Format: uuid */
+            change: string;
+            text: string;
+        };
         MoveInputBody: {
             /** @description the code of the site */
             site: string;
@@ -4832,6 +5085,23 @@ export interface components {
             person?: components["schemas"]["Ref"];
             role: string;
         };
+        PeriodTime: {
+            /** @description such as 2026-12-18 22:00 */
+            from: string;
+            to: string;
+        };
+        PeriodTimes: {
+            /** @description a zone of the file that is not known; its times were taken as those of zone */
+            foreign?: string;
+            /** @description up to two years ahead */
+            times: components["schemas"]["PeriodTime"][] | null;
+            zone: string;
+        };
+        PeriodTimesInputBody: {
+            text: string;
+            /** @description left out: that of the calendar office */
+            zone?: string;
+        };
         Place: {
             code: string;
             name: string;
@@ -4919,6 +5189,9 @@ export interface components {
             code: string;
             sentence: string;
         };
+        RecentChanges: {
+            changes: components["schemas"]["LinkedView"][] | null;
+        };
         RecordDetail: {
             /** @description who has to agree, and how it stands */
             approval?: components["schemas"]["ApprovalView"];
@@ -4955,6 +5228,8 @@ export interface components {
             provisional: string;
             /** @description what a decision on this record judges, as it is shown here: hand it back with the step */
             sight?: string;
+            /** @description what changed after the last decision on it */
+            sinceDecided?: components["schemas"]["DifferenceView"][] | null;
             site: string;
             space: string;
             title: string;
@@ -5221,6 +5496,22 @@ export interface components {
                 [key: string]: number;
             };
         };
+        RiskPast: {
+            /** @enum {string} */
+            by: "procedure" | "team";
+            /** Format: int64 */
+            done: number;
+            /**
+             * Format: int64
+             * @description the most harmless answer that this allows
+             */
+            least: number;
+            /**
+             * Format: int64
+             * @description closed as successful, also with issues, and cause of no incident
+             */
+            successful: number;
+        };
         RiskQuestion: {
             /**
              * Format: int64
@@ -5231,6 +5522,8 @@ export interface components {
             answers: string[] | null;
             key: string;
             label: string;
+            /** @description what earlier changes say to it */
+            past?: components["schemas"]["RiskPast"];
             /** Format: int64 */
             weight: number;
         };
@@ -5335,10 +5628,17 @@ export interface components {
             round: string;
         };
         Schedule: {
-            /** @description those for every change */
+            /** @description of the calendar office */
+            holidays: components["schemas"]["ScheduleHoliday"][] | null;
+            /** @description times for maintenance, and blackouts */
             periods: components["schemas"]["SchedulePeriod"][] | null;
             /** @description by name; a change about several things is in several rows */
             rows: components["schemas"]["ScheduleRow"][] | null;
+        };
+        ScheduleHoliday: {
+            /** @description such as 2026-12-25 */
+            day: string;
+            name: string;
         };
         SchedulePeriod: {
             blackout: boolean;
@@ -5350,6 +5650,8 @@ export interface components {
             about: components["schemas"]["Ref"] | null;
             /** @description the first to begin first */
             changes: components["schemas"]["ScheduledChange"][] | null;
+            /** @description the places of the periods that hold for any of these changes */
+            periods: number[] | null;
         };
         ScheduledChange: {
             /** Format: date-time */
@@ -5456,6 +5758,9 @@ export interface components {
             recoveryCode?: string;
             /** @description begins the cluster anew when its nodes are lost */
             recoveryKey?: string;
+        };
+        SendNoticeInputBody: {
+            text: string;
         };
         ServiceView: {
             archived: boolean;
@@ -5851,6 +6156,15 @@ export interface components {
             /** Format: int64 */
             told: number;
         };
+        TrackRecordView: {
+            /** Format: int64 */
+            done: number;
+            /**
+             * Format: int64
+             * @description closed as successful, also with issues, and cause of no incident
+             */
+            successful: number;
+        };
         Trouble: {
             code: string;
             sentence: string;
@@ -6007,6 +6321,8 @@ export interface components {
         };
         VoteInputBody: {
             approve: boolean;
+            /** @description the meeting of the board in which it is said; its chair answers for all who are there */
+            meeting?: string;
             /** @description compulsory with a refusal */
             reason?: string;
             /** @description the one that was shown; left out: the present one */
@@ -6944,6 +7260,33 @@ export interface operations {
             };
         };
     };
+    "change-calendar": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "list-clashing-changes": {
         parameters: {
             query?: never;
@@ -6960,6 +7303,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ClashingChanges"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "list-due-reviews": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DueReviews"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -7007,6 +7379,69 @@ export interface operations {
             };
         };
     };
+    "change-success": {
+        parameters: {
+            query?: {
+                /** @description how far back their planned end may be */
+                days?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TrackRecordView"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "get-aftermath": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Aftermath"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "list-clashes": {
         parameters: {
             query?: {
@@ -7030,6 +7465,79 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ClashList"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "draft-notice": {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChangeNotice"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "send-notice": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SendNoticeInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecordView"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -7445,6 +7953,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Publication"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "read-period-times": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PeriodTimesInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PeriodTimes"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -8632,6 +9173,107 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Me"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "get-agenda": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Agenda"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    attend: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AttendInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecordView"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "add-minute": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MinuteInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecordView"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -11969,6 +12611,37 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ManyChanged"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "list-recent-changes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecentChanges"];
                 };
             };
             /** @description What went wrong, with a sentence for people */

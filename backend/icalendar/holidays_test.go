@@ -1,10 +1,10 @@
-package config_test
+package icalendar_test
 
 import (
 	"strings"
 	"testing"
 
-	"holdfast/backend/config"
+	"holdfast/backend/icalendar"
 )
 
 func TestHolidaysOfACalendarFile(t *testing.T) {
@@ -13,7 +13,7 @@ func TestHolidaysOfACalendarFile(t *testing.T) {
 		"BEGIN:VEVENT\r\nUID:2\r\nDTSTART;VALUE=DATE:20261224\r\nDTEND;VALUE=DATE:20270103\r\nSUMMARY:Closed\r\nEND:VEVENT\r\n" +
 		"BEGIN:VEVENT\r\nUID:3\r\nDTSTART;VALUE=DATE:20260504\r\nRRULE:FREQ=YEARLY;BYMONTH=5;BYDAY=1MO\r\nSUMMARY:May Day\r\nEND:VEVENT\r\n" +
 		"BEGIN:VEVENT\r\nUID:4\r\nDTSTART;TZID=W. Europe Standard Time:20260504T090000\r\nSUMMARY:Meeting\r\nEND:VEVENT\r\nEND:VCALENDAR\r\n"
-	days, left, err := config.ReadHolidays(file)
+	days, left, err := icalendar.ReadHolidays(file)
 	if err != nil || len(days) != 3 || left != 1 {
 		t.Fatalf("%+v, %d left out, %v", days, left, err)
 	}
@@ -27,7 +27,7 @@ func TestHolidaysOfACalendarFile(t *testing.T) {
 		t.Error("the first Monday in May is not on one date each year")
 	}
 	for _, none := range []string{"", "label: Office", strings.Replace(file, "VALUE=DATE", "X=Y", -1)[:40]} {
-		if _, _, err := config.ReadHolidays(none); err == nil {
+		if _, _, err := icalendar.ReadHolidays(none); err == nil {
 			t.Errorf("%.20q was read", none)
 		}
 	}

@@ -1,4 +1,4 @@
-package config
+package icalendar
 
 import (
 	"strings"
@@ -18,21 +18,15 @@ type Holiday struct {
 	Group    string // what the file sorts it under, such as a country
 }
 
-// Bounds of a calendar file.
-const (
-	holidayBytesMax = 4 << 20
-	holidayDaysMax  = 60
-)
+// holidayDaysMax bounds the days of one holiday.
+const holidayDaysMax = 60
 
 // ReadHolidays reads the days of an iCalendar file. Events with a time of day are none, and are counted as left out.
 func ReadHolidays(text string) (holidays []Holiday, left int, err error) {
-	const op = "config.ReadHolidays"
-	if len(text) > holidayBytesMax {
-		return nil, 0, fault.New(fault.Invalid, op, "This file is too large for a list of holidays.")
-	}
-	calendar, err := ics.ParseCalendar(strings.NewReader(strings.TrimPrefix(text, "\ufeff")))
+	const op = "icalendar.ReadHolidays"
+	calendar, err := parse(op, text)
 	if err != nil {
-		return nil, 0, fault.Wrap(err, fault.Invalid, op, "This is no calendar file. Take one whose name ends in .ics.")
+		return nil, 0, err
 	}
 	for _, event := range calendar.Events() {
 		if holiday, whole := holidayOf(event); whole {
@@ -48,22 +42,15 @@ func ReadHolidays(text string) (holidays []Holiday, left int, err error) {
 }
 
 func holidayOf(event *ics.VEvent) (Holiday, bool) {
-	const icsDate = "20060102"
-	said := func(name ics.ComponentProperty) string {
-		if property := event.GetProperty(name); property != nil {
-			return strings.TrimSpace(property.Value)
-		}
-		return ""
-	}
-	first, err := time.Parse(icsDate, said(ics.ComponentPropertyDtStart))
+	first, err := time.Parse(icsDate, said(event, ics.ComponentPropertyDtStart))
 	if err != nil {
 		return Holiday{}, false
 	}
-	h := Holiday{From: sla.DateOf(first), To: sla.DateOf(first), Name: ics.FromText(said(ics.ComponentPropertySummary)), Group: said(ics.ComponentPropertyCategories)}
-	if end, err := time.Parse(icsDate, said(ics.ComponentPropertyDtEnd)); err == nil && end.After(first) && end.Before(first.AddDate(0, 0, holidayDaysMax)) {
+	h := Holiday{From: sla.DateOf(first), To: sla.DateOf(first), Name: ics.FromText(said(event, ics.ComponentPropertySummary)), Group: said(event, ics.ComponentPropertyCategories)}
+	if end, err := time.Parse(icsDate, said(event, ics.ComponentPropertyDtEnd)); err == nil && end.After(first) && end.Before(first.AddDate(0, 0, holidayDaysMax)) {
 		h.To = sla.DateOf(end).Add(-1)
 	}
-	h.Yearly = sameDayEachYear(said(ics.ComponentPropertyRrule))
+	h.Yearly = sameDayEachYear(said(event, ics.ComponentPropertyRrule))
 	return h, true
 }
 

@@ -1,0 +1,115 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/change"
+	"holdfast/backend/icalendar"
+	"holdfast/backend/query"
+)
+
+// ChangeCalendarPath is where the calendar of changes is read, below Base.
+const ChangeCalendarPath = "/changes/calendar.ics"
+
+// How far the calendar reaches from today, in days; how far a file's times are taken over.
+const (
+	calendarBack  = 90
+	calendarAhead = 366
+	timesAhead    = 2 * 366
+)
+
+// PeriodTimes are the times of a calendar file, as a file in changes/periods writes them.
+type PeriodTimes struct {
+	Times   []PeriodTime `json:"times" doc:"up to two years ahead"`
+	Zone    string       `json:"zone"`
+	Foreign string       `json:"foreign,omitempty" doc:"a zone of the file that is not known; its times were taken as those of zone"`
+}
+
+// PeriodTime is one of them.
+type PeriodTime struct {
+	From string `json:"from" doc:"such as 2026-12-18 22:00"`
+	To   string `json:"to"`
+}
+
+type periodTimesInput struct {
+	Body struct {
+		Text string `json:"text"`
+		Zone string `json:"zone,omitempty" doc:"left out: that of the calendar office"`
+	}
+}
+
+func (s *server) registerChangeCalendar(api huma.API) {
+	operation(api, http.MethodGet, ChangeCalendarPath, "change-calendar", "Changes, times for maintenance and blackouts as iCalendar", s.changeCalendar)
+	operation(api, http.MethodPost, "/config/period-times", "read-period-times", "Read the times of an iCalendar file", s.periodTimes)
+}
+
+func (s *server) changeCalendar(_ context.Context, _ *none) (*huma.StreamResponse, error) {
+	v, err := s.services("api.changeCalendar")
+	if err != nil {
+		return nil, err
+	}
+	today := v.Now().Truncate(24 * time.Hour)
+	from, to := today.AddDate(0, 0, -calendarBack), today.AddDate(0, 0, calendarAhead)
+	var events []icalendar.Event
+	for row, planned := range v.changesBetween(from, to) {
+		events = append(events, v.eventOf(row, planned))
+	}
+	for _, period := range v.Config.Words().Changes().Periods {
+		for _, span := range period.Times.SpansBetween(from, to) {
+			events = append(events, icalendar.Event{
+				UID: fmt.Sprintf("%s-%d@holdfast", period.Key, span.From.Unix()), Summary: period.Label, Status: icalendar.Confirmed,
+				From: span.From, To: span.To, Changed: today,
+			})
+		}
+	}
+	return download("text/calendar; charset=utf-8", "changes.ics", func(_ context.Context, w io.Writer) error {
+		return icalendar.Write(w, "Holdfast", events)
+	}), nil
+}
+
+// eventOf says of a change what its lists do; plans do not leave Holdfast.
+func (v *Services) eventOf(row *query.Row, planned *change.Planned) icalendar.Event {
+	shown := v.linked(row.ID)
+	lines := []string{shown.StatusLabel}
+	for _, touched := range v.refsOf(planned.Assets) {
+		lines = append(lines, touched.Title)
+	}
+	certainty := icalendar.Confirmed
+	switch shown.Status {
+	case change.New, change.Assess, change.Authorize:
+		certainty = icalendar.Tentative
+	case change.Cancelled:
+		certainty = icalendar.Cancelled
+	}
+	return icalendar.Event{
+		UID: row.ID.String() + "@holdfast", Summary: cmp.Or(row.Number, row.Provisional) + " " + row.Title, Description: strings.Join(lines, "\n"),
+		Status: certainty, From: planned.Start, To: planned.End, Changed: row.Edited.Time(),
+		Sequence: max(int(row.Edited.Time().Sub(row.Created.Time())/time.Second), 0),
+	}
+}
+
+func (s *server) periodTimes(_ context.Context, in *periodTimesInput) (*body[PeriodTimes], error) {
+	v, err := s.services("api.periodTimes")
+	if err != nil {
+		return nil, err
+	}
+	zone, err := zoneCalled(cmp.Or(in.Body.Zone, v.Config.Words().Changes().Office.Zone().String()))
+	if err != nil {
+		return nil, err
+	}
+	times, foreign, err := icalendar.ReadTimes(in.Body.Text, zone, v.Now().AddDate(0, 0, timesAhead))
+	view := PeriodTimes{Zone: zone.String(), Foreign: foreign}
+	for _, span := range change.Joined(times) {
+		const layout = "2006-01-02 15:04"
+		view.Times = append(view.Times, PeriodTime{From: span.From.In(zone).Format(layout), To: span.To.In(zone).Format(layout)})
+	}
+	return answer(view, err)
+}

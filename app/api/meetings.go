@@ -1,0 +1,177 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/change"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/desk"
+	"holdfast/backend/link"
+	"holdfast/backend/meeting"
+	"holdfast/backend/record"
+	"holdfast/backend/trait"
+)
+
+// Agenda is what a meeting of the change advisory board has before it.
+type Agenda struct {
+	Items     []AgendaItem `json:"items" doc:"the first to begin first"`
+	Present   []Ref        `json:"present" doc:"who has let the chair note their answers"`
+	InSession bool         `json:"inSession"`
+	Chairing  bool         `json:"chairing" doc:"you are its chair"`
+	Attending bool         `json:"attending" doc:"you are among those present"`
+}
+
+// AgendaItem is a change on an agenda.
+type AgendaItem struct {
+	Part     string        `json:"part" enum:"decide,review,preapproved,discussed"`
+	Change   LinkedView    `json:"change"`
+	Risk     string        `json:"risk"`
+	Start    *time.Time    `json:"start"`
+	Clashes  int           `json:"clashes"`
+	ReviewBy *time.Time    `json:"reviewBy,omitempty" doc:"of an emergency"`
+	Approval *ApprovalView `json:"approval,omitempty"`
+	SpeakFor []Ref         `json:"speakFor" doc:"whose answer yours is as well"`
+	Minutes  []string      `json:"minutes" doc:"what was noted of it in this meeting"`
+}
+
+type minuteInput struct {
+	ByID
+	Body struct {
+		Change string `json:"change" format:"uuid"`
+		Text   string `json:"text" minLength:"1"`
+	}
+}
+
+type attendInput struct {
+	ByID
+	Body struct {
+		Present bool `json:"present"`
+	}
+}
+
+func (s *server) registerMeetings(api huma.API) {
+	operation(api, http.MethodGet, "/meetings/{id}/agenda", "get-agenda", "The changes that a meeting of the board has before it", s.agenda)
+	operation(api, http.MethodPost, "/meetings/{id}/minutes", "add-minute", "Note what was said of a change in a meeting", s.addMinute)
+	operation(api, http.MethodPost, "/meetings/{id}/attendance", "attend", "Let the chair of a meeting note your answers, or leave it", s.attend)
+}
+
+func (s *server) meeting(ctx context.Context, op, id string) (*Services, *record.State, error) {
+	v, state, err := s.state(ctx, op, id)
+	if err == nil && state.Kind != meeting.Meeting {
+		err = fault.New(fault.NotFound, op, "This is no meeting.")
+	}
+	return v, state, err
+}
+
+func (s *server) agenda(ctx context.Context, in *ByID) (*body[Agenda], error) {
+	v, held, err := s.meeting(ctx, "api.agenda", in.ID)
+	if err != nil {
+		return nil, err
+	}
+	chair := held.Shown(meeting.FieldChair).AsRef()
+	present := meeting.Present(held, chair)
+	agenda := Agenda{
+		Present: v.refsOf(present), InSession: held.Shown(trait.FieldStatus).AsText() == meeting.InSession,
+		Chairing: chair == v.Actor.Person, Attending: slices.Contains(present, v.Actor.Person),
+	}
+	agenda.Items, err = v.agendaItems(held)
+	return answer(agenda, err)
+}
+
+// refsOf gives records as people know them.
+func (v *Services) refsOf(ids []record.ID) []Ref {
+	refs := []Ref{}
+	for _, id := range ids {
+		if ref := v.ref(id); ref != nil {
+			refs = append(refs, *ref)
+		}
+	}
+	return refs
+}
+
+func (v *Services) agendaItems(held *record.State) ([]AgendaItem, error) {
+	links, err := v.Desk.Links(held)
+	if err != nil {
+		return nil, err
+	}
+	linked := map[record.ID]bool{}
+	for _, id := range v.Tables.For(change.Change).Having(map[string][]string{trait.FieldStatus: {change.Authorize, change.Scheduled, change.Review}}) {
+		linked[id] = false
+	}
+	for _, one := range links {
+		linked[one.To] = true
+	}
+	around := SurroundingsOf(v.Tables, v.Config.Words().Changes(), v.Now())
+	items := []AgendaItem{}
+	for id, pinned := range linked {
+		state, err := v.Store.View(id)
+		if err != nil {
+			return nil, err
+		}
+		if state == nil || state.Kind != change.Change {
+			continue
+		}
+		topic := meeting.TopicOf(state)
+		part := meeting.PartFor(held, topic, pinned)
+		if part == "" {
+			continue
+		}
+		item := AgendaItem{
+			Part: part, Change: v.linked(id), Risk: string(topic.Risk), Start: timeOf(state.Shown(trait.FieldStart).AsInstant()),
+			ReviewBy: v.reviewBy(state), Approval: v.approval(state), SpeakFor: []Ref{}, Minutes: meeting.Minutes(held, id),
+		}
+		if part == meeting.ToDecide {
+			item.Clashes = len(around.Clashes(PlannedAs(state, state.Shown)))
+			item.SpeakFor = v.refsOf(v.Desk.SpeaksFor(state, held.ID, v.Actor.Person))
+		}
+		items = append(items, item)
+	}
+	slices.SortFunc(items, func(a, b AgendaItem) int {
+		return cmp.Or(earlier(a.Start, b.Start), cmp.Compare(a.Change.ID, b.Change.ID))
+	})
+	return items, nil
+}
+
+func (s *server) addMinute(ctx context.Context, in *minuteInput) (*body[RecordView], error) {
+	const op = "api.addMinute"
+	v, held, err := s.meeting(ctx, op, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	_, about, err := s.change(ctx, op, in.Body.Change)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := v.Desk.Link(ctx, v.Actor, held.ID, link.RelatesTo, about.ID); err != nil {
+		return nil, err
+	}
+	minute := meeting.Minute(about.ID, v.numberOf(about), in.Body.Text)
+	return v.edited(ctx, held.ID, "note", record.Mutation{Op: record.OpAppend, Field: trait.FieldNotes, Value: minute})
+}
+
+func (s *server) attend(ctx context.Context, in *attendInput) (*body[RecordView], error) {
+	v, held, err := s.meeting(ctx, "api.attend", in.ID)
+	if err != nil {
+		return nil, err
+	}
+	chair, action := record.ID{}, "leave_meeting"
+	if in.Body.Present {
+		chair, action = held.Shown(meeting.FieldChair).AsRef(), "attend"
+	}
+	return v.edited(ctx, held.ID, action, record.Mutation{Op: record.OpAppend, Field: meeting.FieldAttendance, Value: meeting.Attending(chair)})
+}
+
+// edited makes one edit and answers with the record.
+func (v *Services) edited(ctx context.Context, id record.ID, action string, mutations ...record.Mutation) (*body[RecordView], error) {
+	state, err := v.Desk.Change(ctx, v.Actor, desk.Intent{Record: id, Action: action, Mutations: mutations})
+	if err != nil {
+		return nil, err
+	}
+	return answer(v.record(state), nil)
+}

@@ -1,0 +1,138 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/asset"
+	"holdfast/backend/catalog"
+	"holdfast/backend/change"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/limit"
+	"holdfast/backend/people"
+	"holdfast/backend/record"
+	"holdfast/backend/trait"
+)
+
+// ChangeNotice is what those whom a change affects could be told now.
+type ChangeNotice struct {
+	When      string   `json:"when" doc:"before, during or after; empty: there is nothing to tell yet"`
+	Text      string   `json:"text"`
+	People    []Ref    `json:"people" doc:"who uses or owns what it touches, or what hangs on that, and who watches it"`
+	Addresses []string `json:"addresses" doc:"their e-mail addresses"`
+	Sent      bool     `json:"sent" doc:"they were told since its state or its times last changed"`
+}
+
+type noticeInput struct {
+	ByID
+	Reader
+}
+
+type sendNoticeInput struct {
+	ByID
+	Body struct {
+		Text string `json:"text" minLength:"1"`
+	}
+}
+
+func (s *server) registerNotices(api huma.API) {
+	operation(api, http.MethodGet, "/changes/{id}/notice", "draft-notice", "What to tell those whom a change affects. Nothing is saved", s.draftNotice)
+	operation(api, http.MethodPost, "/changes/{id}/notice", "send-notice", "Tell those whom a change affects; they find it in My work", s.sendNotice)
+}
+
+func (s *server) draftNotice(ctx context.Context, in *noticeInput) (*body[ChangeNotice], error) {
+	v, state, err := s.change(ctx, "api.draftNotice", in.ID)
+	if err != nil {
+		return nil, err
+	}
+	reader, err := in.speech()
+	view := ChangeNotice{When: change.NoticeDue(state.Shown(trait.FieldStatus).AsText()), People: []Ref{}, Addresses: []string{}, Sent: change.Told(state)}
+	if err != nil || view.When == "" {
+		return answer(view, err)
+	}
+	affected, err := v.affectedBy(state)
+	for _, person := range affected {
+		view.People = append(view.People, *v.ref(person.ID))
+		if address := person.Shown(people.FieldEmail).AsText(); address != "" {
+			view.Addresses = append(view.Addresses, address)
+		}
+	}
+	view.Text = v.noticeOf(state, reader).Text(reader.say)
+	return answer(view, err)
+}
+
+func (v *Services) noticeOf(state *record.State, reader speech) *change.Notice {
+	at := func(field string) string {
+		instant := state.Shown(field).AsInstant().Time()
+		return reader.moment(instant) + instant.In(reader.zone).Format(" MST")
+	}
+	notice := &change.Notice{
+		State: state.Shown(trait.FieldStatus).AsText(), CloseCode: state.Shown(change.FieldCloseCode).AsText(),
+		Title: state.Shown(trait.FieldTitle).AsText(), Reason: state.Shown(change.FieldReason).AsText(),
+		Start: at(trait.FieldStart), End: at(trait.FieldEnd), Outage: state.Shown(change.FieldOutage).AsFlag(),
+		Contact: v.Desk.NameOf(cmp.Or(state.Shown(trait.FieldOwner).AsRef(), state.Shown(change.FieldImplementer).AsRef())),
+	}
+	touched := slices.DeleteFunc(v.refsOf(v.hitBy(state)), func(hit Ref) bool { return hit.Kind != catalog.Service })
+	if len(touched) == 0 {
+		touched = v.refsOf(change.Named(state, change.FieldAssets))
+	}
+	for _, one := range touched {
+		notice.Touched = append(notice.Touched, one.Title)
+	}
+	slices.Sort(notice.Touched)
+	return notice
+}
+
+// affectedBy gives the people who are to hear of a change, but for whoever tells them and those who have left.
+func (v *Services) affectedBy(state *record.State) ([]*record.State, error) {
+	ids := change.Named(state, trait.FieldWatchers)
+	for _, id := range v.hitBy(state) {
+		hit, err := v.Store.View(id)
+		if err != nil {
+			return nil, err
+		}
+		if hit != nil {
+			ids = append(ids, hit.Shown(asset.FieldUser).AsRef(), hit.Shown(trait.FieldOwner).AsRef(), hit.Shown(catalog.FieldDeputy).AsRef())
+		}
+	}
+	seen := map[record.ID]bool{{}: true, v.Actor.Person: true}
+	var affected []*record.State
+	for _, id := range ids {
+		if seen[id] {
+			continue
+		}
+		seen[id] = true
+		person, err := v.Store.View(id)
+		if err != nil {
+			return nil, err
+		}
+		if person != nil && people.Works(person) {
+			affected = append(affected, person)
+		}
+	}
+	return affected, nil
+}
+
+func (s *server) sendNotice(ctx context.Context, in *sendNoticeInput) (*body[RecordView], error) {
+	const op = "api.sendNotice"
+	v, state, err := s.change(ctx, op, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	affected, err := v.affectedBy(state)
+	if err != nil {
+		return nil, err
+	}
+	if len(affected) >= limit.MutationsMax {
+		return nil, fault.New(fault.Invalid, op, "Too many people are affected to tell each of them here. Copy the text into a mail.")
+	}
+	mutations := []record.Mutation{{Op: record.OpAppend, Field: trait.FieldReplies, Value: change.Telling(state, in.Body.Text)}}
+	for _, person := range affected {
+		mutations = append(mutations, record.Mutation{Op: record.OpAdd, Field: trait.FieldMentioned, Value: record.Ref(person.ID)})
+	}
+	return v.edited(ctx, state.ID, "notice", mutations...)
+}

@@ -1,0 +1,128 @@
+package desk
+
+import (
+	"cmp"
+	"slices"
+
+	"holdfast/backend/approval"
+	"holdfast/backend/catalog"
+	"holdfast/backend/change"
+	"holdfast/backend/people"
+	"holdfast/backend/record"
+	"holdfast/backend/ticket"
+	"holdfast/backend/trait"
+)
+
+// approvers gives who decides on what a record asks for with its form, or on any record of its kind; nil: whoever may take the step.
+func (d *Desk) approvers(state *record.State) *approval.Policy {
+	if filled := d.formOf(state); filled != nil {
+		return filled.Approvers(state.Shown(trait.FieldDescription).AsText())
+	}
+	policy := d.rulebook().Approvals[state.Kind]
+	if policy == nil {
+		return nil
+	}
+	cost := state.Shown(d.rules[state.Kind].Cost).AsInteger()
+	asked := *policy
+	asked.Groups = slices.DeleteFunc(slices.Clone(policy.Groups), func(group approval.Asked) bool {
+		return group.Over > 0 && cost <= group.Over || !group.Fits(func(field string) string { return state.Shown(field).AsText() })
+	})
+	return &asked
+}
+
+// called gives the people whom a form means, as they are known now.
+func (d *Decider) called(r record.Reader, state *record.State, asked *approval.Asked) []record.ID {
+	var found []record.ID
+	if asked.Owner {
+		for _, service := range namedOn(r, state, ticket.FieldService, change.FieldServices) {
+			found = append(found, service.Shown(catalog.FieldOwner).AsRef())
+		}
+	}
+	if asked.AssetOwner {
+		for _, owned := range namedOn(r, state, change.FieldAssets) {
+			found = append(found, owned.Shown(trait.FieldOwner).AsRef())
+		}
+	}
+	if asked.Colleagues {
+		found = append(found, d.team(r, state.Shown(trait.FieldTeam).AsRef())...)
+	}
+	if asked.Role != "" {
+		found = append(found, d.holders(r, asked.Role)...)
+	}
+	if asked.Team != "" {
+		found = append(found, d.members(r, asked.Team)...)
+	}
+	if len(asked.People) > 0 {
+		found = append(found, d.persons(r, nil, func(person *record.State) bool {
+			return slices.ContainsFunc([]string{people.FieldLogin, people.FieldEmail, people.FieldTitle}, func(field string) bool {
+				return slices.Contains(asked.People, person.Shown(field).AsText())
+			})
+		})...)
+	}
+	return found
+}
+
+// namedOn gives the records that one names in some of its fields.
+func namedOn(r record.Reader, state *record.State, fields ...string) []*record.State {
+	var named []*record.State
+	for _, field := range fields {
+		ids := []record.ID{state.Shown(field).AsRef()}
+		for _, element := range state.Fields[field].Elements {
+			ids = append(ids, element.Value.AsRef())
+		}
+		for _, id := range ids {
+			if other, err := r.Committed(id); err == nil && other != nil {
+				named = append(named, other)
+			}
+		}
+	}
+	return named
+}
+
+func (d *Decider) holders(r record.Reader, role string) []record.ID {
+	return d.persons(r, map[string][]string{people.FieldRoles: {role}}, func(person *record.State) bool {
+		held, err := roles(r, person.ID)
+		return err == nil && slices.Contains(held, role)
+	})
+}
+
+func (d *Decider) members(r record.Reader, name string) []record.ID {
+	var found []record.ID
+	for _, id := range d.desk.having(people.Team, nil) {
+		team, err := r.Committed(id)
+		if err != nil || team == nil || team.Archived || team.Shown(people.FieldTitle).AsText() != name {
+			continue
+		}
+		found = append(found, d.team(r, id)...)
+	}
+	return found
+}
+
+// team gives those who are in a team, by its own list or by what is said of them.
+func (d *Decider) team(r record.Reader, id record.ID) []record.ID {
+	team, err := r.Committed(id)
+	if err != nil || team == nil {
+		return nil
+	}
+	var found []record.ID
+	for _, member := range team.Fields[people.FieldMembers].Elements {
+		found = append(found, member.Value.AsRef())
+	}
+	return append(found, d.persons(r, map[string][]string{people.FieldTeam: {id.String()}}, func(person *record.State) bool {
+		return person.Shown(people.FieldTeam).AsRef() == id
+	})...)
+}
+
+// persons gives those who are here and of whom something holds, in the order of their ids. wanted narrows the search.
+func (d *Decider) persons(r record.Reader, wanted map[string][]string, holds func(*record.State) bool) []record.ID {
+	var found []record.ID
+	for _, id := range d.desk.having(people.Person, wanted) {
+		person, err := r.Committed(id)
+		active := err == nil && person != nil && people.Works(person)
+		if active && holds(person) {
+			found = append(found, id)
+		}
+	}
+	slices.SortFunc(found, func(a, b record.ID) int { return cmp.Compare(a.String(), b.String()) })
+	return found
+}

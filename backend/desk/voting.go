@@ -1,0 +1,307 @@
+package desk
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"holdfast/backend/approval"
+	"holdfast/backend/catalog"
+	"holdfast/backend/change"
+	"holdfast/backend/core/clock"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/knowledge"
+	"holdfast/backend/meeting"
+	"holdfast/backend/people"
+	"holdfast/backend/record"
+	"holdfast/backend/ticket"
+	"holdfast/backend/trait"
+)
+
+// Actions of the edits with which people vote.
+const (
+	ActionApprove = "approve"
+	ActionRefuse  = "refuse"
+)
+
+// Ballot is what somebody says to what is asked of them.
+type Ballot struct {
+	Round  record.ID // the one that was shown; zero: the newest
+	Seat   record.ID // in whose place; zero: the actor's own, or else that of somebody whom the actor stands in for
+	Yes    bool
+	Reason string // compulsory with a refusal
+	// Meeting is that of the board in which it is said. Its chair says it for all members who are there.
+	Meeting record.ID
+	// Alone decides in place of all who are asked; see Escalated.
+	Alone bool
+}
+
+// Vote says yes or no to what a record asks for. What comes of it is decided by the leader, from all votes.
+func (d *Desk) Vote(ctx context.Context, actor Actor, id record.ID, b Ballot) (*record.State, error) {
+	const op = "desk.Vote"
+	state, err := d.find(op, id)
+	if err != nil {
+		return nil, err
+	}
+	state = d.withForeseenRound(state)
+	round := approval.RoundOn(state)
+	if round == nil || !d.deciding(state) || d.onHold(state) {
+		return nil, fault.New(fault.Conflict, op, "Nobody is asked to approve this now. It may have been decided meanwhile.")
+	}
+	if b.Round != (record.ID{}) && b.Round != round.ID {
+		return nil, fault.New(JudgedChanged, op, "It was changed after it was shown to you. Look at what it says now, and decide again.")
+	}
+	if !b.Yes && strings.TrimSpace(b.Reason) == "" {
+		return nil, fault.New(ReasonMissing, op, "Say why you refuse, so that whoever asked knows what to do about it.")
+	}
+	if b.Alone {
+		return d.decideAlone(ctx, actor, state, b)
+	}
+	if b.Seat == (record.ID{}) {
+		b.Seat = d.seatOf(views{d.store}, state, round, actor.Person)
+	}
+	seats := d.SpeaksFor(state, b.Meeting, actor.Person)
+	if b.Seat != (record.ID{}) || len(seats) == 0 {
+		seats = append(seats, b.Seat)
+	}
+	var mutations []record.Mutation
+	for _, seat := range seats {
+		vote := approval.Vote{Round: round.ID, Seat: seat, Yes: b.Yes, Reason: strings.TrimSpace(b.Reason), Meeting: b.Meeting}
+		mutations = append(mutations, record.Mutation{Op: record.OpAppend, Field: trait.FieldVotes, Value: vote.Entry()})
+	}
+	for _, element := range state.Fields[trait.FieldDeciders].Elements {
+		if element.Value.AsRef() == actor.Person {
+			mutations = append(mutations, record.Mutation{Op: record.OpRemove, Field: trait.FieldDeciders, Value: element.Value})
+		}
+	}
+	action := ActionRefuse
+	if b.Yes {
+		action = ActionApprove
+	}
+	if state, err = d.Change(ctx, actor, Intent{Record: id, Action: action, Mutations: mutations}); err != nil {
+		return nil, err
+	}
+	return d.goOnAtOnce(ctx, actor, state)
+}
+
+// decideAlone takes the step that an answer means. The reason for a refusal goes where the step asks for one, or into a note.
+func (d *Desk) decideAlone(ctx context.Context, actor Actor, state *record.State, b Ballot) (*record.State, error) {
+	machine, _ := d.machineOf(state)
+	step, no, _ := machine.Decision(state.Shown(trait.FieldStatus).AsText())
+	if b.Yes {
+		return d.Change(ctx, actor, Intent{Record: state.ID, Action: ActionApprove, Mutations: []record.Mutation{stepTo(state, step.To)}})
+	}
+	refusal := record.Mutation{Op: record.OpTransition, Field: trait.FieldStatus, From: no.From, Value: record.Text(no.To)}
+	for _, name := range machine.Missing(no.From, no.To, func(name string) bool { return filledIn(state, name) }) {
+		refusal.With = append(refusal.With, record.Pair{Field: name, Value: record.Text(b.Reason)})
+	}
+	mutations := []record.Mutation{refusal}
+	if len(refusal.With) == 0 {
+		said := trait.FieldNotes
+		if state.Kind == knowledge.Article {
+			said = knowledge.FieldFeedback
+		}
+		why := record.Named(map[string]record.Value{trait.ItemText: record.Text(b.Reason)})
+		mutations = append(mutations, record.Mutation{Op: record.OpAppend, Field: said, Value: why})
+	}
+	return d.Change(ctx, actor, Intent{Record: state.ID, Action: ActionRefuse, Mutations: mutations})
+}
+
+// SpeaksFor gives those who are asked about a record and have let a person note their answer in a meeting.
+func (d *Desk) SpeaksFor(state *record.State, in, person record.ID) []record.ID {
+	round := approval.RoundOn(d.withForeseenRound(state))
+	if round == nil || round.Own(person) {
+		return nil
+	}
+	return slices.DeleteFunc(chaired(views{d.store}, state, in, person), func(seat record.ID) bool { return seat == person || !round.Asks(seat) })
+}
+
+// chaired gives those for whom a person speaks about a record in a meeting. A board decides on changes, and on nothing else that its members are asked.
+func chaired(r record.Reader, about *record.State, in, person record.ID) []record.ID {
+	held, err := r.Committed(in)
+	if err != nil || held == nil || about.Kind != change.Change {
+		return nil
+	}
+	return meeting.ChairedBy(held, person)
+}
+
+// Escalated reports whether the time of those who are asked about a record is over, and a person may decide in their place.
+func (d *Desk) Escalated(state *record.State, person record.ID, now time.Time) bool {
+	round := approval.RoundOn(state)
+	if round == nil || round.Until == 0 || clock.At(now) < round.Until || round.Own(person) || !d.deciding(state) || d.onHold(state) {
+		return false
+	}
+	machine, _ := d.machineOf(state)
+	yes, _, _ := machine.Decision(state.Shown(trait.FieldStatus).AsText())
+	held, err := roles(views{d.store}, person)
+	return err == nil && machine.MayTake(yes.From, yes.To, held) == nil
+}
+
+// deciding reports whether a record is where a decision is asked for.
+func (d *Desk) deciding(state *record.State) bool {
+	kind, known := d.catalogue().Kind(state.Kind)
+	machine, alive := d.machineOf(state)
+	if !known || !alive || !kind.Has(trait.Approved) {
+		return false
+	}
+	_, _, asks := machine.Decision(state.Shown(lifeCycleField(kind)).AsText())
+	return asks
+}
+
+// Approval is how it stands with a record that people decide on.
+type Approval struct {
+	Round  approval.Round
+	Result approval.Result
+	Open   bool      // whether it still waits
+	Seat   record.ID // for whom a person may speak now; zero: for nobody
+}
+
+// ApprovalOf gives how the newest round of a record stands, and what a person may say to it; nil where nobody was asked.
+func (d *Desk) ApprovalOf(state *record.State, person record.ID) *Approval {
+	state = d.withForeseenRound(state)
+	round := approval.RoundOn(state)
+	if round == nil || len(round.Groups) == 0 {
+		return nil
+	}
+	a := &Approval{Round: *round, Result: approval.Tally(round, approval.VotesOn(state))}
+	a.Open = d.deciding(state) && !state.Archived && !d.workedOnElsewhere(views{d.store}, state)
+	if a.Open && !d.onHold(state) && a.Result.Outcome == approval.Waiting {
+		a.Seat = d.seatOf(views{d.store}, state, round, person)
+	}
+	return a
+}
+
+// seatOf gives for whom a person may speak: for themselves, or for the first of those whom they stand in for.
+func (d *Desk) seatOf(r record.Reader, state *record.State, round *approval.Round, person record.ID) record.ID {
+	if round.Own(person) || person == (record.ID{}) {
+		return record.ID{}
+	}
+	if round.Asks(person) {
+		return person
+	}
+	for _, group := range round.Groups {
+		for _, seat := range group.Seats {
+			if slices.Contains(standIns(r, state, seat), person) {
+				return seat
+			}
+		}
+	}
+	return record.ID{}
+}
+
+// standIns gives who may decide in a person's place: whom their own record names, and the deputy of the service that they own.
+func standIns(r record.Reader, state *record.State, seat record.ID) []record.ID {
+	var deputies []record.ID
+	if person, err := r.Committed(seat); err == nil && person != nil {
+		deputies = append(deputies, person.Shown(people.FieldDeputy).AsRef())
+	}
+	for _, service := range namedOn(r, state, ticket.FieldService, change.FieldServices) {
+		if service.Shown(catalog.FieldOwner).AsRef() == seat {
+			deputies = append(deputies, service.Shown(catalog.FieldDeputy).AsRef())
+		}
+	}
+	return slices.DeleteFunc(deputies, func(id record.ID) bool { return id == record.ID{} || id == seat })
+}
+
+// votes reports whether a mutation is part of a vote, for which nobody needs more than to be asked.
+func votes(m *record.Mutation) bool {
+	return m.Field == trait.FieldVotes && m.Op == record.OpAppend || m.Field == trait.FieldDeciders && m.Op == record.OpRemove || attends(m)
+}
+
+func attends(m *record.Mutation) bool {
+	return m.Field == meeting.FieldAttendance && m.Op == record.OpAppend
+}
+
+// hasSeen tells what a person who was mentioned does by looking at it, which takes no rights.
+func hasSeen(m *record.Mutation) bool {
+	return m.Field == trait.FieldMentioned && m.Op == record.OpRemove
+}
+
+// improper gives the reason why a vote, or a look at a mention, is not taken.
+func (d *Desk) improper(r record.Reader, author record.ID, mutations []record.Mutation) (*record.Reason, error) {
+	voted := slices.ContainsFunc(mutations, func(m record.Mutation) bool { return m.Field == trait.FieldVotes && m.Op == record.OpAppend })
+	for i := range mutations {
+		m := &mutations[i]
+		if hasSeen(m) && m.Value.AsRef() != author {
+			return &record.Reason{Code: "not_author", Sentence: "Who was mentioned says themselves that they have seen it."}, nil
+		}
+		if attends(m) && (m.On != 0 || m.By != (record.ID{}) && m.By != author) {
+			return &record.Reason{Code: "not_author", Sentence: "Members say themselves that they are in a meeting."}, nil
+		}
+		if m.Field == trait.FieldDeciders && m.Op != record.OpRedact && !(voted && m.Op == record.OpRemove) {
+			return &record.Reason{Code: "not_system", Sentence: "Who has to decide follows from the form, and is not changed by hand."}, nil
+		}
+		if m.Field != trait.FieldVotes || m.Op != record.OpAppend {
+			continue
+		}
+		state, err := r.Committed(m.Record)
+		if err != nil {
+			return nil, err
+		}
+		if _, tentative := r.(views); tentative && state != nil {
+			state = d.withForeseenRound(state)
+		}
+		if reason := d.impropriety(r, state, author, m); reason != nil {
+			return reason, nil
+		}
+	}
+	return nil, nil
+}
+
+func (d *Desk) impropriety(r record.Reader, state *record.State, author record.ID, m *record.Mutation) *record.Reason {
+	no := func(sentence string) *record.Reason { return &record.Reason{Code: "not_asked", Sentence: sentence} }
+	vote := approval.VoteIn(m.Value, author, 0)
+	var round *approval.Round
+	if state != nil {
+		round = approval.RoundCalled(state, vote.Round)
+	}
+	switch {
+	case round == nil:
+		return no("Nobody was asked to approve this, so there is nothing to vote on.")
+	case m.On != 0 || m.By != (record.ID{}) && m.By != author:
+		return no("A vote is given by whoever it is of, at the time when it is given.")
+	case round.Own(author):
+		return no("Nobody approves or refuses what they asked for themselves.")
+	case !round.Asks(vote.Seat),
+		vote.Seat != author && !slices.Contains(standIns(r, state, vote.Seat), author) && !slices.Contains(chaired(r, state, vote.Meeting, author), vote.Seat):
+		return no("Others are asked to decide on this.")
+	case !vote.Yes && strings.TrimSpace(vote.Reason) == "":
+		return &record.Reason{Code: string(ReasonMissing), Sentence: "A refusal needs a reason."}
+	}
+	return nil
+}
+
+// RoundClosed is the code of a vote that came too late to count.
+const RoundClosed fault.Code = "round_closed"
+
+// outrun parks a vote that changes nothing any more and whose author would believe otherwise: it is about what the record no longer says, or against what was
+// decided. A late one that agrees is kept beside the others.
+func (d *Desk) outrun(r record.Reader, e *record.Edit) (*record.Reason, error) {
+	at := slices.IndexFunc(e.Mutations, func(m record.Mutation) bool { return m.Field == trait.FieldVotes && m.Op == record.OpAppend })
+	if at < 0 || e.Author == (record.ID{}) || e.Action == ActionImport {
+		return nil, nil
+	}
+	state, err := r.Committed(e.Mutations[at].Record)
+	if err != nil || state == nil {
+		return nil, err
+	}
+	vote, round := approval.VoteIn(e.Mutations[at].Value, e.Author, e.Time), approval.RoundOn(state)
+	if round == nil || round.ID != vote.Round {
+		return &record.Reason{Code: string(RoundClosed), Sentence: "It was changed before your answer arrived. Look at what it says now, and answer again."}, nil
+	}
+	machine, alive := d.machineOf(state)
+	if !alive || d.deciding(state) {
+		return nil, nil
+	}
+	agrees := approval.Refused
+	if vote.Yes {
+		agrees = approval.Approved
+	}
+	given := approval.VotesOn(state)
+	_, notBegun := machine.JudgedFrom(state.Shown(trait.FieldStatus).AsText())
+	if approval.Tally(round, given).Outcome == agrees || notBegun && (vote.Yes || approval.Tally(round, append(given, vote)).Outcome == agrees) {
+		return nil, nil
+	}
+	return &record.Reason{Code: string(RoundClosed), Sentence: "It had been decided without your answer, which therefore does not count."}, nil
+}
