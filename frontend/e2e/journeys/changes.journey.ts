@@ -1,3 +1,4 @@
+import type { Page } from '@playwright/test';
 import { type Desktop, expect, journey } from '../support/world';
 
 interface Created {
@@ -12,8 +13,18 @@ const planned = (desktop: Desktop, title: string, from: number, to: number, fact
     fields: { title, type: 'normal', start: nextWeek(from), end: nextWeek(to), ...facts },
   });
 
+const open = (page: Page, path: string) => page.goto(new URL(path, page.url()).href);
+const part = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
+const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).click();
+const personAt = async ({ device }: Desktop) => (await device.call<{ person: Created }>('GET', '/me')).person.id;
+
+async function step(page: Page, from: string, label: string): Promise<void> {
+  await press(page, new RegExp(`^Change status: ${from}`));
+  await page.getByRole('menuitem', { name: label }).first().click();
+}
+
 journey(
-  'a change is approved on a cut-off laptop, and gets in the way of one that was planned there meanwhile',
+  'a change is approved on a cut-off laptop, gets in the way of one that was planned there, is moved, and comes before the board',
   async ({ world }) => {
     const { a, b } = await world.office();
     const { person } = await b.device.call<{ person: Created }>('GET', '/me');
@@ -63,5 +74,83 @@ journey(
     await clashes.getByRole('button', { name: 'Move there' }).click();
     await expect(clashes).toHaveCount(0);
     await expect(b.page.getByRole('button', { name: /Approval/ })).toBeVisible(soon); // other dates are approved anew
+    await expect(b.page.getByRole('note')).toContainText(/Changed since somebody decided on it.*Start/);
+
+    await open(a.page, `/changes/schedule?span=day&by=assets&at=${new Date(nextWeek(21)).toLocaleDateString('sv')}`);
+    const bar = part(a.page, 'Core switch').getByRole('link', { name: 'New cables' });
+    const said = a.page.getByRole('main').getByRole('status');
+    await bar.hover();
+    await a.page.mouse.down();
+    await part(a.page, 'Core switch').getByRole('link', { name: 'New firmware' }).hover({ force: true });
+    await expect(said).toContainText('changes Core switch at the same time');
+    await a.page.mouse.move(700, 300);
+    await a.page.mouse.up();
+    await expect(said).toContainText('Nothing is in the way there.');
+
+    // Blaise chairs the board, and is never asked about his own; Ada answers on the agenda.
+    const board = await b.device.call<Created>('POST', '/records/meeting', {
+      fields: { title: 'Weekly board', chair: person.id },
+    });
+    await open(b.page, `/meetings/${board.id}`);
+    await step(b.page, 'Scheduled', 'Begin the meeting');
+    await expect(part(b.page, 'To decide')).toContainText('Waits for Ada Lovelace');
+    await expect(b.page.getByRole('button', { name: 'Approve: New firmware' })).toHaveCount(0);
+    await b.page.getByLabel('Minutes: New firmware').fill('After the cables');
+    await b.page.keyboard.press('Enter');
+    await expect(b.frame.chip).toHaveText('Up to date');
+    await open(a.page, `/meetings/${board.id}`);
+    await press(a.page, 'I am there');
+    await expect(part(b.page, 'Who is there')).toContainText('Ada Lovelace');
+    await press(a.page, 'Approve: New firmware');
+    await expect(part(b.page, 'Discussed')).toContainText(/New firmware.*Approved.*After the cables/);
+  },
+);
+
+journey(
+  'an emergency change is approved, tried and backed out at a site without its node, and reviewed later',
+  async ({ world }) => {
+    const { node, a, b } = await world.office();
+    const service = await a.device.call<Created>('POST', '/records/service', {
+      fields: { title: 'Telephony', owner: await personAt(a) },
+    });
+    await expect.poll(() => b.device.call('GET', `/records/${service.id}`).then(Boolean, () => false)).toBe(true);
+    await node.kill();
+    const { id } = await planned(b, 'Patch the exchange', 20, 21, {
+      type: 'emergency',
+      services: [service.id],
+      implementer: await personAt(b),
+      backout_plan: 'Load the old firmware',
+    });
+    await open(b.page, `/changes/${id}`);
+    await step(b.page, 'New', 'Ask for approval');
+    await expect(part(b.page, 'Approval')).toContainText('Ada Lovelace has not answered');
+    await open(a.page, '/my-work');
+    await a.page.getByRole('button', { name: 'Approve: Patch the exchange' }).click({ timeout: 60_000 });
+
+    await step(b.page, 'Scheduled', 'Begin');
+    await press(b.page, 'Tell those affected that it has begun');
+    await press(b.page, 'Send the notice');
+    await expect(a.page.getByText('Work on “Patch the exchange” has begun').first()).toBeVisible();
+    const task = await b.device.call<Created>('POST', '/records/task', { fields: { title: 'Load it', task_for: id } });
+    await b.device.call('POST', `/records/${task.id}/changes`, { changes: [{ op: 'transition', to: 'failed' }] });
+    await expect(b.page.getByRole('alert').filter({ hasText: 'Failed: Load it' })).toContainText(
+      'Load the old firmware',
+    );
+    await press(b.page, 'We are back: go to the review');
+    await a.device.incident({ title: 'No dial tone', service: service.id });
+    await press(b.page, 'Caused by it: No dial tone');
+    await expect(b.page.getByText('It caused 1 incident')).toBeVisible();
+
+    await node.start();
+    for (const { frame } of [a, b]) await expect(frame.chip).toHaveText('Up to date', { timeout: 60_000 });
+    await open(b.page, '/my-work');
+    await part(b.page, 'Your emergency changes to review').getByRole('link').click();
+    await expect(part(b.page, 'Approval')).toContainText('Approved');
+    await part(b.page, 'Tasks').getByRole('checkbox').click();
+    await expect(part(b.page, 'Tasks').getByRole('checkbox')).toBeChecked();
+    await step(b.page, 'Review', 'Close');
+    await b.page.getByRole('dialog').getByRole('textbox').first().fill('Try it on the spare one first');
+    await b.page.keyboard.press('Control+Enter');
+    await expect(b.page.getByRole('button', { name: /^Change status: Closed/ })).toBeVisible();
   },
 );

@@ -7,6 +7,7 @@ import { exchange } from '@/features/exchange/feature';
 import { impact } from '@/features/impact/feature';
 import { jobs } from '@/features/jobs/feature';
 import { knowledge } from '@/features/knowledge/feature';
+import { meeting } from '@/features/meeting/feature';
 import { newTicket } from '@/features/newticket/feature';
 import { people } from '@/features/people/feature';
 import { problem } from '@/features/problem/feature';
@@ -35,6 +36,7 @@ export const features: readonly Feature[] = [
   task,
   problem,
   change,
+  meeting,
   release,
   asset,
   stock,

@@ -41,6 +41,13 @@ import type {
   Kind,
   KindDetail,
   KnownError,
+  Aftermath,
+  Agenda,
+  ChangeNotice,
+  DueReview,
+  LinkedRecord,
+  PeriodTimes,
+  TrackRecord,
   ChangeSchedule,
   ChangeRisk,
   Clashes,
@@ -215,7 +222,7 @@ export const api = {
     call<{ replies: ReadyReply[] }>('GET', to('/records/{id}/replies', { id }), { signal }),
   clockNotices: (signal?: Signal) => call<{ notices: ClockNotice[] }>('GET', to('/clock-notices'), { signal }),
   approvals: (signal?: Signal) => call<{ records: AskedOf[] }>('GET', to('/approvals'), { signal }),
-  vote: (id: string, body: { approve: boolean; reason: string; round: string }) =>
+  vote: (id: string, body: { approve: boolean; reason: string; round: string; meeting?: string }) =>
     call<RecordView>('POST', to('/records/{id}/vote', { id }), { body }),
   forms: (service: string, signal?: Signal) =>
     call<{ forms: RequestForm[] }>('GET', to('/forms'), { query: { service }, signal }),
@@ -252,6 +259,23 @@ export const api = {
     call<Clashes>('GET', to('/changes/{id}/clashes', { id }), { ...(planned && { query: planned }), signal }),
   changeSchedule: (query: { from: string; to: string; by: string }, signal?: Signal) =>
     call<ChangeSchedule>('GET', to('/changes/schedule'), { query, signal }),
+  changeCalendarAddress: () => addressOf(to('/changes/calendar.ics'), {}),
+  periodTimes: (body: { text: string; zone: string }) =>
+    call<PeriodTimes>('POST', to('/config/period-times'), { body }),
+  aftermath: (id: string, signal?: Signal) => call<Aftermath>('GET', to('/changes/{id}/aftermath', { id }), { signal }),
+  recentChanges: (id: string, signal?: Signal) =>
+    call<{ changes: LinkedRecord[] }>('GET', to('/tickets/{id}/recent-changes', { id }), { signal }),
+  dueReviews: (signal?: Signal) => call<{ reviews: DueReview[] }>('GET', to('/changes/reviews'), { signal }),
+  changeSuccess: (signal?: Signal) => call<TrackRecord>('GET', to('/changes/success'), { signal }),
+  changeNotice: (id: string, query: Query, signal?: Signal) =>
+    call<ChangeNotice>('GET', to('/changes/{id}/notice', { id }), { query, signal }),
+  sendNotice: (id: string, text: string) =>
+    call<RecordView>('POST', to('/changes/{id}/notice', { id }), { body: { text } }),
+  agenda: (id: string, signal?: Signal) => call<Agenda>('GET', to('/meetings/{id}/agenda', { id }), { signal }),
+  addMinute: (id: string, body: { change: string; text: string }) =>
+    call<RecordView>('POST', to('/meetings/{id}/minutes', { id }), { body }),
+  attend: (id: string, present: boolean) =>
+    call<RecordView>('POST', to('/meetings/{id}/attendance', { id }), { body: { present } }),
   clashing: (signal?: Signal) => call<{ changes: ClashingChange[] }>('GET', to('/changes/clashing'), { signal }),
   changeRisk: (id: string, signal?: Signal) => call<ChangeRisk>('GET', to('/changes/{id}/risk', { id }), { signal }),
   answerRisk: (id: string, answers: Record<string, number>) =>

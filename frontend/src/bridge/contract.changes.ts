@@ -1,5 +1,6 @@
 import type { Ref } from './contract';
 import type { LinkedRecord } from './contract.kinds';
+import type { Approval } from './contract.requests';
 
 /** Something that a change gets in the way of. */
 export interface Clash {
@@ -48,11 +49,14 @@ export interface RiskQuestion {
   answers: string[];
   /** the place of the one that was chosen */
   answer: number | null;
+  /** what earlier changes say to it; least is the most harmless answer that they allow */
+  past?: TrackRecord & { by: 'procedure' | 'team'; least: number };
 }
 
 /** Which changes are done when, by what they are about. */
 export interface ChangeSchedule {
-  rows: { about: Ref | null; changes: ScheduledChange[] }[];
+  rows: ScheduleRow[];
+  holidays: { day: string; name: string }[];
   periods: { label: string; blackout: boolean; spans: { from: string; to: string }[] }[];
 }
 
@@ -61,4 +65,68 @@ export interface ScheduledChange extends LinkedRecord {
   end: string;
   /** people notice it */
   outage: boolean;
+}
+
+export interface ScheduleRow {
+  about: Ref | null;
+  changes: ScheduledChange[];
+  /** the places of the periods that hold for any of them */
+  periods: number[];
+}
+
+export interface TrackRecord {
+  done: number;
+  successful: number;
+}
+
+/** What followed a change. */
+export interface Aftermath {
+  suspects: LinkedRecord[];
+  more: number;
+  caused: number;
+  reviewBy?: string;
+}
+
+export interface DueReview {
+  change: LinkedRecord;
+  by: string | null;
+}
+
+/** What those whom a change affects could be told now. */
+export interface ChangeNotice {
+  when: '' | 'before' | 'during' | 'after';
+  text: string;
+  people: Ref[];
+  addresses: string[];
+  sent: boolean;
+}
+
+/** What a meeting of the board has before it. */
+export interface Agenda {
+  items: AgendaItem[];
+  present: Ref[];
+  inSession: boolean;
+  chairing: boolean;
+  attending: boolean;
+}
+
+export interface AgendaItem {
+  part: 'decide' | 'review' | 'preapproved' | 'discussed';
+  change: LinkedRecord;
+  risk: string;
+  start: string | null;
+  clashes: number;
+  reviewBy?: string;
+  approval?: Approval;
+  /** whose answer this person's is as well */
+  speakFor: Ref[];
+  minutes: string[];
+}
+
+/** The times of a calendar file, as the configuration writes them. */
+export interface PeriodTimes {
+  times: { from: string; to: string }[];
+  zone: string;
+  /** a zone of the file that is not known */
+  foreign?: string;
 }

@@ -1,4 +1,5 @@
 import type {
+  Difference,
   Choice,
   Condition,
   Entry,
@@ -90,6 +91,8 @@ export interface RecordDetail extends RecordView {
   parked: Parked[];
   /** who has to agree, and how it stands; left out where nobody was asked */
   approval?: Approval;
+  /** what changed after the last decision on it */
+  sinceDecided?: Difference[];
 }
 
 export interface RecordRow extends Row {

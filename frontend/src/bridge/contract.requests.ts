@@ -23,6 +23,8 @@ export interface Approval {
   until?: string;
   /** whether this person is asked, or stands in for somebody who is */
   may: boolean;
+  /** the time of those who are asked is over, and this person decides alone */
+  escalated?: boolean;
   for?: Ref;
   groups: { label: string; needed: number; yes: number; outcome: Outcome; advisory?: boolean; people: Voter[] }[];
   late: number;

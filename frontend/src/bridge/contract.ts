@@ -276,6 +276,7 @@ export interface Article extends RecordView {
   helped: number;
   reviewDue: boolean;
   remarks: Remark[];
+  approval?: Approval;
 }
 
 /** An article that waits for its owner: its review is due, or readers said something. */

@@ -28,11 +28,19 @@ export const keys = {
   plain: (id: string) => ['record', id, 'plain'] as const,
   detail: (id: string) => ['record', id, 'detail'] as const,
   clockNotices: ['tickets', 'clock-notices'] as const,
-  approvals: ['tickets', 'approvals'] as const,
+  /** with the searches, because records of any kind are approved */
+  approvals: ['search', 'approvals'] as const,
   /** with the lists of changes, because what others plan tells */
   clashes: (id: string) => ['list', 'change', 'clashes', id] as const,
-  changeSchedule: (first: string, days: number, by: string) => ['list', 'change', 'schedule', first, days, by] as const,
+  changeSchedule: (first: string, end: string, by: string) => ['list', 'change', 'schedule', first, end, by] as const,
   clashing: ['list', 'change', 'clashing'] as const,
+  dueReviews: ['list', 'change', 'reviews'] as const,
+  changeNotice: (id: string, query: Query) => ['record', id, 'notice', query] as const,
+  recentChanges: (id: string) => ['record', id, 'recent-changes'] as const,
+  /** with the searches, because these change with records of several kinds */
+  aftermath: (id: string) => ['search', 'aftermath', id] as const,
+  agenda: (id: string) => ['search', 'agenda', id] as const,
+  changeSuccess: ['search', 'change-success'] as const,
   changeRisk: (id: string) => ['record', id, 'risk'] as const,
   candidates: ['tickets', 'candidates'] as const,
   /** with the tickets, because it changes with what is said on them; text is the workaround */

@@ -75,6 +75,19 @@ export const queries = {
     queryOptions({ queryKey: keys.article(id), queryFn: ({ signal }) => api.article(id, signal) }),
   clashes: (id: string) =>
     queryOptions({ queryKey: keys.clashes(id), queryFn: ({ signal }) => api.clashes(id, signal) }),
+  aftermath: (id: string) =>
+    queryOptions({ queryKey: keys.aftermath(id), queryFn: ({ signal }) => api.aftermath(id, signal) }),
+  agenda: (id: string) => queryOptions({ queryKey: keys.agenda(id), queryFn: ({ signal }) => api.agenda(id, signal) }),
+  recentChanges: (id: string) =>
+    queryOptions({ queryKey: keys.recentChanges(id), queryFn: ({ signal }) => api.recentChanges(id, signal) }),
+  dueReviews: () => queryOptions({ queryKey: keys.dueReviews, queryFn: ({ signal }) => api.dueReviews(signal) }),
+  changeSuccess: () =>
+    queryOptions({ queryKey: keys.changeSuccess, queryFn: ({ signal }) => api.changeSuccess(signal) }),
+  changeNotice: (id: string, query: Query) =>
+    queryOptions({
+      queryKey: keys.changeNotice(id, query),
+      queryFn: ({ signal }) => api.changeNotice(id, query, signal),
+    }),
   clashing: () =>
     queryOptions({
       queryKey: keys.clashing,

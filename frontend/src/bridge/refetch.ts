@@ -18,7 +18,7 @@ export function keysFor(changes: readonly Changed[]): Key[] {
     const present = change.present ?? [];
     for (const id of present) add(keys.presence(id));
     const data = change.ids.length > 0 || change.kinds.length > 0;
-    if (change.config) [keys.configAll, keys.meta, keys.me, keys.setup].forEach(add);
+    if (change.config) [keys.configAll, keys.meta, keys.me, keys.setup, keys.listOf('change')].forEach(add);
     if (change.sync || data) add(keys.syncAll);
     if (!data && !change.sync && !change.config && present.length === 0) return [[]];
     if (!data) continue;

@@ -89,6 +89,8 @@ export interface ShownKind {
   beside?: ComponentType;
   /** what else can be done with the records that are marked in its list */
   marked?: ComponentType<MarkedProps>;
+  /** what its page shows first, because somebody has to act on it */
+  foremost?: readonly ComponentType<SectionProps>[];
   /** what its page shows between the texts and the conversation */
   sections?: readonly ComponentType<SectionProps>[];
   /** the fields that its sections show, which therefore stand nowhere else on its page and in no form */

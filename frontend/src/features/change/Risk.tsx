@@ -49,7 +49,15 @@ export function Risk({ record }: SectionProps) {
             key={question.key}
             label={t.common.word(question.label)}
             placeholder={t.changes.choose}
-            data={question.answers.map((answer, place) => ({ value: String(place), label: t.common.word(answer) }))}
+            data={question.answers.map((answer, place) => ({
+              value: String(place),
+              label: t.common.word(answer),
+              disabled: place < (question.past?.least ?? 0),
+            }))}
+            description={
+              question.past && t.changes.past(question.past.successful, question.past.done, question.past.by)
+            }
+            inputWrapperOrder={['label', 'input', 'description']}
             value={question.answer === null ? null : String(question.answer)}
             disabled={fixed}
             allowDeselect={false}

@@ -1,12 +1,29 @@
+import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
-import { useText } from '@/state/language';
+import { queries } from '@/bridge/queries';
+import { useLanguage, useText } from '@/state/language';
+import { useKind } from '@/ui/kinds';
+import classes from './change.module.css';
 
-/** From the list of changes to their timeline. */
-export function ToSchedule() {
+/** From the list of changes to what belongs with it, and how they went lately. */
+export function Ways() {
   const t = useText();
+  const language = useLanguage();
+  const kinds = [useKind('meeting'), useKind('release')];
+  const { data } = useQuery(queries.changeSuccess());
   return (
-    <Link to="/changes/schedule" className="muted">
-      {t.changes.toSchedule}
-    </Link>
+    <div className={classes.ways}>
+      <Link to="/changes/schedule">{t.changes.toSchedule}</Link>
+      {kinds.map((kind) => (
+        <Link key={kind.kind} to={kind.list.to}>
+          {kind.many[language]}
+        </Link>
+      ))}
+      {data !== undefined && data.done > 0 && (
+        <span className="muted" title={t.changes.successHint}>
+          {t.changes.success(data.successful, data.done)}
+        </span>
+      )}
+    </div>
   );
 }

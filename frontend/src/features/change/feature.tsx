@@ -1,10 +1,12 @@
 import { IconReplace } from '@tabler/icons-react';
 import { below, type Feature, type ShownKind } from '@/ui/feature';
 import { recordScreens } from '@/ui/record/screens';
+import { Aftermath } from './Aftermath';
 import { Clashes } from './Clashes';
+import { Notice } from './Notice';
 import { Risk } from './Risk';
 import { ScheduleScreen } from './Schedule';
-import { ToSchedule } from './ToSchedule';
+import { Ways } from './Ways';
 import { WayBack } from './WayBack';
 
 const changes: ShownKind = {
@@ -24,6 +26,7 @@ const changes: ShownKind = {
     'title',
     'type',
     'procedure',
+    'recorded',
     'reason',
     'services',
     'assets',
@@ -33,8 +36,9 @@ const changes: ShownKind = {
     'implementer',
     'outage',
   ],
-  beside: ToSchedule,
-  sections: [WayBack, Clashes, Risk],
+  head: Ways,
+  foremost: [Clashes, Aftermath, Notice],
+  sections: [Risk, WayBack],
   imported: true,
 };
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { movedBy, placed } from './timeline';
+import { firstOf, movedBy, placed } from './timeline';
 
 const day = (n: number, hour = 0) => `2026-12-${String(n).padStart(2, '0')}T${String(hour).padStart(2, '0')}:00:00Z`;
 
@@ -32,6 +32,13 @@ describe('changes on a timeline', () => {
       [0, 'after'],
       [1, 'before'],
     ]);
+  });
+
+  it('are shown by days, weeks and months of the calendar', () => {
+    expect(firstOf('day', '2026-12-31', 1)).toBe('2027-01-01');
+    expect(firstOf('week', '2026-12-31', -1)).toBe('2026-12-21');
+    expect(firstOf('month', '2027-01-31', 1)).toBe('2027-02-01');
+    expect(firstOf('quarter', '2026-12-31', 1)).toBe('2027-03-01');
   });
 
   it('move by whole steps and keep their length', () => {

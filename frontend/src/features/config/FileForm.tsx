@@ -16,6 +16,7 @@ import classes from './levels.module.css';
 import { LifecycleForm } from './LifecycleForm';
 import { MacroForm } from './MacroForm';
 import { MannerForm } from './MannerForm';
+import { PeriodForm } from './PeriodForm';
 import { PolicyForm } from './PolicyForm';
 import { PrioritiesForm } from './PrioritiesForm';
 import { RecurringForm } from './RecurringForm';
@@ -74,6 +75,10 @@ const forms: readonly KnownForm[] = [
         <Rehearsal path={path} text={form.text} wrong={(form.problems ?? []).length > 0} />
       </>
     ),
+  },
+  {
+    fits: /^changes\/periods\/[^/]+\.yaml$/,
+    show: ({ form, change }) => <PeriodForm value={form.value} next={form.opens ?? []} change={change} />,
   },
   {
     fits: /^recurring\/[^/]+\.yaml$/,

@@ -1,15 +1,15 @@
-import { MultiSelect, NumberInput, Select, TagsInput } from '@mantine/core';
+import { NumberInput, Select, TagsInput } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { useKind } from '@/ui/kinds';
 import { FilledFields } from './FilledFields';
 import { type ChangeValue, groupOf, type Group, textOf, textsOf, withValue } from './formValue';
+import { Days, periods } from './Days';
 import { Entry } from './Entry';
 import classes from './levels.module.css';
 import { Opens } from './Opens';
 
-const periods = ['day', 'week', 'month', 'year'] as const;
 const shifts = ['next open day', 'open day before', 'left out'] as const;
 
 interface RecurringFormProps {
@@ -76,31 +76,7 @@ export function RecurringForm({ value, next, zone, change }: RecurringFormProps)
             if (typeof next === 'number') set('interval', next === 1 ? '' : next);
           }}
         />
-        {every === 'week' && (
-          <MultiSelect
-            size="xs"
-            label={t.recurring.days}
-            value={textsOf(value, 'days')}
-            data={Object.entries(t.levels.days).map(([key, label]) => ({ value: key, label }))}
-            onChange={(next) => {
-              set('days', next);
-            }}
-          />
-        )}
-        {(every === 'month' || every === 'year') && (
-          <TagsInput
-            size="xs"
-            label={t.recurring.days}
-            description={t.recurring.dayHints[every]}
-            value={textsOf(value, 'days')}
-            onChange={(next) => {
-              set(
-                'days',
-                next.map((day) => day.trim().toLowerCase()),
-              );
-            }}
-          />
-        )}
+        <Days value={value} set={set} />
         <Entry
           label={t.recurring.at}
           visible

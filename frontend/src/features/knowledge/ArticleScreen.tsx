@@ -12,6 +12,7 @@ import { Versions } from '@/ui/fields/Versions';
 import { newOf, useKind } from '@/ui/kinds';
 import { Page } from '@/ui/page';
 import { fieldNamed, RecordPage } from '@/ui/RecordPage';
+import { ApprovalCard } from '@/ui/approval/ApprovalCard';
 import { StateButtons } from '@/ui/StateButtons';
 import { Loaded } from '@/ui/states';
 import { Feedback } from './Feedback';
@@ -55,6 +56,7 @@ function ArticlePage({ article }: { article: Article }) {
       {() => (
         <>
           <ReviewDue article={article} />
+          {article.approval?.open === true && <ApprovalCard id={article.id} approval={article.approval} />}
           {body !== undefined && (
             <LongText
               recordId={article.id}

@@ -1,5 +1,5 @@
-import { ActionIcon, Alert, CopyButton, Tabs, Tooltip } from '@mantine/core';
-import { IconArrowLeft, IconCopy, IconGavel, IconGitMerge } from '@tabler/icons-react';
+import { ActionIcon, CopyButton, Tabs, Tooltip } from '@mantine/core';
+import { IconArrowLeft, IconCopy, IconGitMerge } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
@@ -19,7 +19,7 @@ import { Ago } from '@/ui/Ago';
 import { ApprovalCard } from '@/ui/approval/ApprovalCard';
 import { Attachments } from '@/ui/attachments/Attachments';
 import { Beside } from '@/ui/Beside';
-import { Differences } from '@/ui/fields/Differences';
+import { SinceDecided } from '@/ui/approval/SinceDecided';
 import { LongText } from '@/ui/fields/LongText';
 import { ParkedCard } from '@/ui/fields/ParkedCard';
 import { TitleField } from '@/ui/fields/TitleField';
@@ -41,6 +41,7 @@ import { isElsewhere } from './elsewhere';
 import { MergeButton, Merged } from './Merging';
 import { MoveButton, Whereabouts } from './Moving';
 import { Parts } from './Parts';
+import { RecentChanges } from './RecentChanges';
 import { ProblemBehind } from './ProblemBehind';
 import { Properties } from './Properties';
 import classes from './ticket.module.css';
@@ -149,16 +150,8 @@ function TicketPage({ ticket, focus }: { ticket: Ticket; focus: TicketFocus }) {
             <Merged ticket={ticket} />
             <FollowUp ticket={ticket} />
             {ticket.approval !== undefined && <ApprovalCard id={ticket.id} approval={ticket.approval} />}
-            {(ticket.sinceDecided ?? []).length > 0 && (
-              <Alert
-                role="note"
-                title={t.ticket.sinceDecided}
-                icon={<IconGavel size={18} stroke={1.5} />}
-                variant="light"
-              >
-                <Differences changed={ticket.sinceDecided ?? []} />
-              </Alert>
-            )}
+            <SinceDecided changed={ticket.sinceDecided ?? []} />
+            <RecentChanges id={ticket.id} />
             {(ticket.parked ?? []).map((parked) => (
               <ParkedCard
                 key={parked.edit}

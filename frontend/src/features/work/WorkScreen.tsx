@@ -19,6 +19,7 @@ import { Approvals } from './Approvals';
 import { Contracts } from './Contracts';
 import { Articles } from './Articles';
 import { Clashing } from './Clashing';
+import { Reviews } from './Reviews';
 import { HandOver } from './HandOver';
 import { Mentions } from './Mentions';
 import { MyTasks } from './MyTasks';
@@ -45,6 +46,7 @@ export function WorkScreen() {
           <Approvals />
           <Decisions />
           <Clashing />
+          <Reviews />
           <RunningOut />
           <Loans due />
           <Section

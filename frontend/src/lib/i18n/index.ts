@@ -30,6 +30,8 @@ import { people } from './areas/people';
 import { picker } from './areas/picker';
 import { problems } from './areas/problems';
 import { changes } from './areas/changes';
+import { meetings } from './areas/meetings';
+import { periods } from './areas/periods';
 import { releases } from './areas/releases';
 import { sync } from './areas/program';
 import { records } from './areas/records';
@@ -101,6 +103,8 @@ const areas = {
   picker,
   problems,
   changes,
+  meetings,
+  periods,
   releases,
   undo,
   papers,

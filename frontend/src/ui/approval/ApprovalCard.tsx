@@ -45,6 +45,7 @@ export function ApprovalCard({ id, approval }: { id: string; approval: Approval 
       {approval.may && (
         <>
           {approval.for !== undefined && <span>{t.requests.youFor(approval.for.title)}</span>}
+          {approval.escalated === true && <span>{t.requests.escalated}</span>}
           <Vote id={id} approval={approval} keyboard />
         </>
       )}

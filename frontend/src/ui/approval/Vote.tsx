@@ -17,10 +17,12 @@ interface VoteProps {
   approval: Approval;
   /** y approves and d refuses */
   keyboard?: boolean;
+  /** the meeting of the board in which it is said */
+  meeting?: string;
 }
 
 /** Approves, or refuses with a reason, what is shown. */
-export function Vote({ id, about, approval, keyboard = false }: VoteProps) {
+export function Vote({ id, about, approval, keyboard = false, meeting }: VoteProps) {
   const t = useText();
   const client = useQueryClient();
   const [refusing, setRefusing] = useState(false);
@@ -31,7 +33,8 @@ export function Vote({ id, about, approval, keyboard = false }: VoteProps) {
     if (busy) return;
     setBusy(true);
     try {
-      showRecord(client, await api.vote(id, { approve, reason: approve ? '' : reason, round: approval.round }));
+      const said = { approve, reason: approve ? '' : reason, round: approval.round };
+      showRecord(client, await api.vote(id, meeting === undefined ? said : { ...said, meeting }));
       toast({ tone: 'good', sentence: approve ? t.requests.approved : t.requests.refused });
     } catch (error) {
       toastError(error);

@@ -1,18 +1,24 @@
 import type { Difference } from '@/bridge/contract';
 import { fieldLabel } from '@/lib/i18n';
+import { exactTime } from '@/lib/time';
 import { diffWords } from '@/lib/words';
-import { useText } from '@/state/language';
+import { useLanguage, useText } from '@/state/language';
 import classes from './property.module.css';
 import merge from './textMerge.module.css';
 
 /** What a decision had not seen: each field as it was then, with what came and went since. */
 export function Differences({ changed }: { changed: readonly Difference[] }) {
   const t = useText();
+  const language = useLanguage();
+  const read = (value: string) => {
+    if (/^\d{4}-\d\d-\d\dT[\d:]+Z$/.test(value)) return exactTime(new Date(value), language);
+    return value === 'true' ? t.common.yes : value === 'false' ? t.common.no : t.common.word(value);
+  };
   return changed.map((one, i) => (
     <div key={i} className={classes.held}>
       <div className={classes.heldMeta}>{fieldLabel(t, one.field, one.label)}</div>
       <div className={classes.parkedText}>
-        {diffWords(one.then, one.now).map((piece, n) =>
+        {diffWords(read(one.then), read(one.now)).map((piece, n) =>
           piece.op === '+' ? (
             <ins key={n} className={merge.added}>
               {piece.text}

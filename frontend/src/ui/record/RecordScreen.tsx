@@ -12,6 +12,7 @@ import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { Ago } from '../Ago';
 import { ApprovalCard } from '../approval/ApprovalCard';
+import { SinceDecided } from '../approval/SinceDecided';
 import { Attachments } from '../attachments/Attachments';
 import { Composer, type ComposerKind } from '../conversation/Composer';
 import { Conversation } from '../conversation/Conversation';
@@ -140,6 +141,10 @@ function Shown({ record: read, kind, detail }: { record: RecordDetail; kind: Kno
               useText={keepInNote}
               here
             />
+          ))}
+          <SinceDecided changed={record.sinceDecided ?? []} />
+          {(kind.foremost ?? []).map((Section, i) => (
+            <Section key={i} record={record} edits={edits} />
           ))}
           {record.approval !== undefined && <ApprovalCard id={record.id} approval={record.approval} />}
           {[...texts, ...opened].map((field) => (

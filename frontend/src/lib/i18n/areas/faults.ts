@@ -435,6 +435,16 @@ export const faults: Readonly<Record<string, Fault>> = {
     'Others are asked to decide on this. It goes on by itself once they have voted.',
     'Andere sind gefragt, das zu entscheiden. Es geht von selbst weiter, sobald sie abgestimmt haben.',
   ),
+  round_closed: fault(
+    'understood',
+    'It was changed or decided before your answer arrived, so the answer does not count.',
+    'Es wurde geändert oder entschieden, bevor Ihre Antwort ankam; sie zählt deshalb nicht.',
+  ),
+  on_hold: fault(
+    'understood',
+    'It is on hold. Take the hold off first, or cancel it.',
+    'Es ruht. Heben Sie das erst auf, oder brechen Sie es ab.',
+  ),
   not_asked: fault(
     'understood',
     'Others are asked to decide on this, so the vote was not taken.',

@@ -5,6 +5,14 @@ import { translator } from './formats';
  * in quotation marks, %s a word, %d a number. The first that fits is taken, so whatever says more stands first.
  */
 const formats: readonly [string, string][] = [
+  // times for changes
+  [
+    'Say when it is in one way: with every, with single times, or with a calendar.',
+    'Sagen Sie auf eine Art, wann es ist: mit einer Wiederholung, mit einzelnen Zeiten oder mit einem Kalender.',
+  ],
+  ['Write the hours as 22:00-02:00.', 'Schreiben Sie die Uhrzeiten als 22:00-02:00.'],
+  ['Say on which days it is.', 'Sagen Sie, an welchen Tagen es ist.'],
+  ['Write it as 2026-12-18, or as 2026-12-18 22:00.', 'Schreiben Sie es als 2026-12-18 oder als 2026-12-18 22:00.'],
   // rules, macros and what comes back
   [
     'Quiet and after belong together: after says for how long nobody has touched the record.',

@@ -9,6 +9,16 @@ import { starterWords } from './starterWords';
  */
 const whole: Record<string, string> = {
   ...configurationFiles,
+  'It is on hold. Take the hold off first, or cancel it.': 'Es ruht. Heben Sie das erst auf, oder brechen Sie es ab.',
+  'Too many people are affected to tell each of them here. Copy the text into a mail.':
+    'Es sind zu viele betroffen, um sie hier einzeln zu benachrichtigen. Kopieren Sie den Text in eine E-Mail.',
+  'This is no calendar file. Take one whose name ends in .ics.':
+    'Das ist keine Kalenderdatei. Nehmen Sie eine, deren Name auf .ics endet.',
+  'This calendar file is larger than 4 MB. Export a shorter time.':
+    'Diese Kalenderdatei ist größer als 4 MB. Exportieren Sie einen kürzeren Zeitraum.',
+  'This file names no times with a start and an end.': 'Diese Datei nennt keine Zeiten mit Beginn und Ende.',
+  'An event repeats in a way that cannot be read, or more than daily. Export its times one by one.':
+    'Ein Termin wiederholt sich auf eine Art, die sich nicht lesen lässt, oder öfter als täglich. Exportieren Sie seine Zeiten einzeln.',
   'Up to date.': 'Aktuell.',
   'This macro is not for records of this kind.': 'Dieses Makro ist nicht für Datensätze dieser Art.',
   'These two are one already. Undo that merge first to have it the other way round.':

@@ -1,0 +1,54 @@
+import type { ChangeSchedule } from '@/bridge/contract';
+import { plusDays } from '@/lib/days';
+import { useNow } from '@/state/clock';
+import { useLanguage } from '@/state/language';
+import classes from './schedule.module.css';
+import { midnight, type Span } from './timeline';
+import { percent } from './Track';
+
+/** How many hours of the clock lie between the marks of each span, and what a mark says. */
+const marking: Record<Span, [number, Intl.DateTimeFormatOptions]> = {
+  day: [2, { hourCycle: 'h23', hour: 'numeric', minute: '2-digit' }],
+  week: [24, { weekday: 'short', day: 'numeric' }],
+  month: [24, { day: 'numeric' }],
+  quarter: [7 * 24, { day: 'numeric', month: 'short' }],
+};
+
+interface ScaleProps {
+  span: Span;
+  from: number;
+  to: number;
+  holidays: ChangeSchedule['holidays'];
+}
+
+/** The hours or days above a schedule, with the holidays and the present. */
+export function Scale({ span, from, to, holidays }: ScaleProps) {
+  const language = useLanguage();
+  const now = useNow();
+  const [hours, options] = marking[span];
+  const format = new Intl.DateTimeFormat(language, options);
+  const shareOf = (at: Date) => (at.getTime() - from) / (to - from);
+  const marks: Date[] = [];
+  for (const at = new Date(from); shareOf(at) < 0.98; at.setHours(at.getHours() + hours)) marks.push(new Date(at));
+  return (
+    <div className={classes.head} aria-hidden>
+      <div className={classes.track}>
+        {holidays.map(({ day, name }) => (
+          <div
+            key={day}
+            className={classes.period}
+            data-shade="holiday"
+            title={name}
+            style={{ left: percent(shareOf(midnight(day))), right: percent(1 - shareOf(midnight(plusDays(day, 1)))) }}
+          />
+        ))}
+        {marks.map((at) => (
+          <span key={at.getTime()} style={{ left: percent(shareOf(at)) }}>
+            {format.format(at)}
+          </span>
+        ))}
+        <div className={classes.now} style={{ left: percent(shareOf(now)) }} />
+      </div>
+    </div>
+  );
+}

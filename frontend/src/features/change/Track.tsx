@@ -1,0 +1,76 @@
+import { memo } from 'react';
+import type { ChangeSchedule, ScheduleRow } from '@/bridge/contract';
+import { useText } from '@/state/language';
+import { usePathOf } from '@/ui/kinds';
+import { RecordLink } from '@/ui/links';
+import classes from './schedule.module.css';
+import { placed } from './timeline';
+import { type Dragged, isMovable } from './useMoving';
+
+const laneHeight = 26;
+
+export const percent = (share: number): string => `${(share * 100).toFixed(3)}%`;
+
+interface TrackProps {
+  row: ScheduleRow;
+  periods: ChangeSchedule['periods'];
+  /** what is shown, in milliseconds since 1970 */
+  from: number;
+  to: number;
+  /** one of its changes */
+  dragged: Dragged | null;
+  clashing: boolean;
+}
+
+/** The changes of one service, asset, team or person, in front of the times that hold for them. */
+export const Track = memo(function Track({ row, periods, from, to, dragged, clashing }: TrackProps) {
+  const t = useText();
+  const pathOf = usePathOf();
+  const bars = placed(row.changes, new Date(from), new Date(to));
+  const lanes = Math.max(0, ...bars.map((bar) => bar.lane)) + 1;
+  const label = row.about?.title ?? t.changes.withoutAny;
+  const shareOf = (at: string) => (Date.parse(at) - from) / (to - from);
+  return (
+    <section className={classes.row} aria-label={label}>
+      <h2 title={label}>{row.about === null ? label : <RecordLink record={row.about}>{label}</RecordLink>}</h2>
+      <div className={classes.track} style={{ height: lanes * laneHeight + 6 }}>
+        {periods.map(
+          (period, place) =>
+            row.periods.includes(place) &&
+            period.spans.map((span) => (
+              <div
+                key={span.from}
+                className={classes.period}
+                data-shade={period.blackout ? 'blackout' : 'window'}
+                title={period.label}
+                style={{ left: percent(shareOf(span.from)), width: percent(shareOf(span.to) - shareOf(span.from)) }}
+              />
+            )),
+        )}
+        {bars.map(({ one, left, width, lane, title }) => (
+          <a
+            key={one.id}
+            href={pathOf(one)}
+            draggable={false}
+            className={classes.bar}
+            aria-label={one.title}
+            data-row-link
+            data-change={one.id}
+            data-title={title}
+            data-phase={one.statusPhase}
+            data-outage={one.outage}
+            data-clashing={dragged?.id === one.id && clashing}
+            data-free={isMovable(one)}
+            style={{
+              left: percent(left + (dragged?.id === one.id ? dragged.by / (to - from) : 0)),
+              width: percent(width),
+              top: lane * laneHeight + 3,
+            }}
+          >
+            {title !== 'none' && <span>{one.title}</span>}
+          </a>
+        ))}
+      </div>
+    </section>
+  );
+});

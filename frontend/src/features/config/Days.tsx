@@ -1,0 +1,40 @@
+import { MultiSelect, TagsInput } from '@mantine/core';
+import { useText } from '@/state/language';
+import { type Group, textsOf } from './formValue';
+
+export const periods = ['day', 'week', 'month', 'year'] as const;
+
+/** On which days of its week, month or year something comes back. */
+export function Days({ value, set }: { value: Group; set: (name: string, next: unknown) => void }) {
+  const t = useText();
+  const every = periods.find((one) => one === value['every']);
+  return (
+    <>
+      {every === 'week' && (
+        <MultiSelect
+          size="xs"
+          label={t.recurring.days}
+          value={textsOf(value, 'days')}
+          data={Object.entries(t.levels.days).map(([key, label]) => ({ value: key, label }))}
+          onChange={(next) => {
+            set('days', next);
+          }}
+        />
+      )}
+      {(every === 'month' || every === 'year') && (
+        <TagsInput
+          size="xs"
+          label={t.recurring.days}
+          description={t.recurring.dayHints[every]}
+          value={textsOf(value, 'days')}
+          onChange={(next) => {
+            set(
+              'days',
+              next.map((day) => day.trim().toLowerCase()),
+            );
+          }}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,170 @@
+import { Button, Checkbox, CloseButton, FileButton, Group as Row, MultiSelect, Select, TagsInput } from '@mantine/core';
+import { api } from '@/bridge/api';
+import { dayOf } from '@/lib/days';
+import { useNow } from '@/state/clock';
+import { useText } from '@/state/language';
+import { toast, toastError } from '@/state/toasts';
+import { useKind } from '@/ui/kinds';
+import { Days, periods } from './Days';
+import { Entry } from './Entry';
+import { type ChangeValue, type Group, groupsOf, hoursOf, replaced, textOf, textsOf, withValue } from './formValue';
+import classes from './levels.module.css';
+import { Opens } from './Opens';
+
+interface PeriodFormProps {
+  value: Group;
+  next: readonly { from: string; to: string }[];
+  change: ChangeValue;
+}
+
+const once = 'once';
+
+/** A period says when it is in one way only. */
+const without = (group: Group, names: readonly string[]) =>
+  names.reduce((rest, name) => withValue(rest, name, ''), group);
+
+/** A time for maintenance, or a blackout: when it is, and for what. */
+export function PeriodForm({ value, next, change }: PeriodFormProps) {
+  const t = useText();
+  const assetClasses = useKind('asset').detail?.fields.find((field) => field.name === 'class')?.choices ?? [];
+  const set = (name: string, to: unknown) => {
+    change((now) => withValue(now, name, to));
+  };
+  const every = periods.find((one) => one === value['every']);
+  return (
+    <>
+      <Entry
+        label={t.levels.name}
+        visible
+        value={textOf(value, 'label')}
+        commit={(text) => (text === '' ? false : void set('label', text))}
+      />
+      <Checkbox
+        size="xs"
+        label={t.periods.blackout}
+        checked={value['blackout'] === true}
+        onChange={(event) => {
+          set('blackout', event.currentTarget.checked);
+        }}
+      />
+      <div className={classes.pair}>
+        <Select
+          size="xs"
+          label={t.recurring.every}
+          allowDeselect={false}
+          value={every ?? once}
+          data={[
+            { value: once, label: t.periods.once },
+            ...periods.map((one) => ({ value: one, label: t.recurring.periods[one] })),
+          ]}
+          onChange={(chosen) => {
+            change((now) =>
+              chosen === once
+                ? without(now, ['every', 'days', 'hours'])
+                : withValue(without(now, ['times', 'calendar', 'days']), 'every', chosen),
+            );
+          }}
+        />
+        <Entry
+          label={t.periods.zone}
+          visible
+          placeholder={t.periods.usualZone}
+          value={textOf(value, 'zone')}
+          commit={(text) => void set('zone', text)}
+        />
+        <Days value={value} set={set} />
+        {every !== undefined && (
+          <Entry
+            label={t.periods.hours}
+            visible
+            placeholder="22:00-02:00"
+            wrong={t.periods.hoursBad}
+            value={textOf(value, 'hours')}
+            commit={(text) => {
+              const hours = hoursOf(text);
+              return hours === null || hours.length > 1 ? false : void set('hours', hours[0] ?? '');
+            }}
+          />
+        )}
+      </div>
+      {every === undefined && <SingleTimes value={value} change={change} />}
+      <MultiSelect
+        size="xs"
+        searchable
+        label={t.periods.only.classes}
+        value={textsOf(value, 'classes')}
+        data={assetClasses.map((one) => ({ value: one.key, label: t.common.word(one.label) }))}
+        onChange={(chosen) => {
+          set('classes', chosen);
+        }}
+      />
+      {(['assets', 'services'] as const).map((name) => (
+        <TagsInput
+          key={name}
+          size="xs"
+          label={t.periods.only[name]}
+          value={textsOf(value, name)}
+          onChange={(named) => {
+            set(name, named);
+          }}
+        />
+      ))}
+      <Opens title={t.periods.next} spans={next} />
+    </>
+  );
+}
+
+function SingleTimes({ value, change }: Omit<PeriodFormProps, 'next'>) {
+  const t = useText();
+  const today = dayOf(useNow());
+  const edit = (next: (times: readonly Group[]) => readonly Group[]) => {
+    change((now) => withValue(without(now, ['calendar']), 'times', next(groupsOf(now, 'times'))));
+  };
+  const read = async (file: File | null) => {
+    if (file === null) return;
+    const { times, zone, foreign } = await api.periodTimes({ text: await file.text(), zone: textOf(value, 'zone') });
+    edit((known) => [...known.filter((one) => !times.some(({ from }) => from === one['from'])), ...times]);
+    if (foreign !== undefined) toast({ tone: 'idle', sentence: t.periods.foreign(foreign, zone) });
+  };
+  return (
+    <section className={classes.section} aria-label={t.periods.once}>
+      {groupsOf(value, 'times').map((time, at) => (
+        <Row key={at} gap={8} wrap="nowrap" align="end">
+          {(['from', 'to'] as const).map((name) => (
+            <Entry
+              key={name}
+              label={t.periods[name]}
+              visible={at === 0}
+              value={textOf(time, name)}
+              commit={(text) => void edit((times) => replaced(times, at, { ...times[at], [name]: text }))}
+            />
+          ))}
+          <CloseButton
+            aria-label={t.levels.remove(textOf(time, 'from'))}
+            onClick={() => {
+              edit((times) => times.filter((_, i) => i !== at));
+            }}
+          />
+        </Row>
+      ))}
+      <Row gap={8}>
+        <Button
+          size="compact-xs"
+          variant="default"
+          onClick={() => {
+            edit((times) => [...times, { from: `${today} 00:00`, to: today }]);
+          }}
+        >
+          {t.levels.add}
+        </Button>
+        <FileButton accept=".ics,text/calendar" onChange={(file) => void read(file).catch(toastError)}>
+          {(props) => (
+            <Button {...props} size="compact-xs" variant="default">
+              {t.periods.fromFile}
+            </Button>
+          )}
+        </FileButton>
+      </Row>
+    </section>
+  );
+}

@@ -1,0 +1,83 @@
+import { Button } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
+import { api } from '@/bridge/api';
+import type { AgendaItem } from '@/bridge/contract';
+import { queries } from '@/bridge/queries';
+import { useText } from '@/state/language';
+import { toastError } from '@/state/toasts';
+import type { SectionProps } from '@/ui/feature';
+import { Section } from '@/ui/page';
+import { MorePart, usePart } from '@/ui/Part';
+import classes from './meeting.module.css';
+import { namesOf, Topic } from './Topic';
+
+const parts = ['decide', 'review', 'discussed', 'preapproved'] as const;
+const topicsAtOnce = 30;
+
+/** Who is in a meeting of the board, and the changes that it has before it. */
+export function Agenda({ record }: SectionProps) {
+  const t = useText();
+  const { data } = useQuery(queries.agenda(record.id));
+  if (data === undefined) return null;
+  const { items, present, inSession, chairing, attending } = data;
+  return (
+    <div>
+      {(inSession || present.length > 0) && (
+        <Section
+          title={t.meetings.attendance}
+          action={
+            inSession &&
+            !chairing && (
+              <Button
+                size="compact-sm"
+                variant={attending ? 'default' : 'filled'}
+                onClick={() => void api.attend(record.id, !attending).catch(toastError)}
+              >
+                {attending ? t.meetings.leave : t.meetings.attend}
+              </Button>
+            )
+          }
+        >
+          <div>{present.length === 0 ? t.meetings.nobody : namesOf(present)}</div>
+          {inSession && <div className="muted">{t.meetings.attendHint}</div>}
+        </Section>
+      )}
+      {items.length === 0 && (
+        <Section title={t.meetings.agenda}>
+          <span className="muted">{t.meetings.empty}</span>
+        </Section>
+      )}
+      {parts.map((part) => (
+        <Topics
+          key={part}
+          title={t.meetings.parts[part]}
+          items={items.filter((item) => item.part === part)}
+          meeting={record.id}
+          inSession={inSession}
+        />
+      ))}
+    </div>
+  );
+}
+
+interface TopicsProps {
+  title: string;
+  items: readonly AgendaItem[];
+  meeting: string;
+  inSession: boolean;
+}
+
+function Topics({ title, items, ...held }: TopicsProps) {
+  const part = usePart(items, topicsAtOnce);
+  if (items.length === 0) return null;
+  return (
+    <Section title={title} hint={items.length}>
+      <ul className={classes.topics}>
+        {part.shown.map((item) => (
+          <Topic key={item.change.id} item={item} {...held} />
+        ))}
+      </ul>
+      <MorePart part={part} />
+    </Section>
+  );
+}

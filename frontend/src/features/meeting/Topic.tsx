@@ -1,0 +1,85 @@
+import { TextInput } from '@mantine/core';
+import { useMutation } from '@tanstack/react-query';
+import { api } from '@/bridge/api';
+import type { AgendaItem, Ref } from '@/bridge/contract';
+import { dateOrTime } from '@/lib/time';
+import { useDraftText } from '@/state/drafts';
+import { useLanguage, useText } from '@/state/language';
+import { toastError } from '@/state/toasts';
+import { Vote } from '@/ui/approval/Vote';
+import { numberOf, RecordLink } from '@/ui/links';
+import classes from './meeting.module.css';
+
+export const namesOf = (people: readonly Ref[]): string => [...new Set(people.map((one) => one.title))].join(', ');
+
+/** A change on an agenda, with what is said and decided of it. */
+export function Topic({ item, meeting, inSession }: { item: AgendaItem; meeting: string; inSession: boolean }) {
+  const t = useText();
+  const language = useLanguage();
+  const { change, approval, speakFor } = item;
+  const waiting = approval?.open === true && approval.outcome === 'waiting';
+  const silent = (approval?.groups ?? [])
+    .filter((group) => group.outcome === 'waiting')
+    .flatMap((group) => group.people)
+    .filter((voter) => voter.vote === undefined)
+    .map((voter) => voter.person);
+  const spokenFor = speakFor.filter((member) => silent.some((one) => one.id === member.id));
+  const facts = [
+    item.start !== null && dateOrTime(new Date(item.start), language),
+    item.risk !== '' && `${t.changes.risk}: ${t.changes.bands(item.risk)}`,
+    item.clashes > 0 && t.changes.inTheWay(item.clashes),
+    item.reviewBy !== undefined && t.changes.reviewBy(dateOrTime(new Date(item.reviewBy), language)),
+    waiting && t.meetings.waitsFor(namesOf(silent)),
+    approval !== undefined && approval.outcome !== 'waiting' && t.requests.outcome[approval.outcome],
+  ];
+  return (
+    <li>
+      <div>
+        <span className="num muted">{numberOf(change)}</span> <RecordLink record={change} />
+      </div>
+      <div className="muted">{facts.filter(Boolean).join(' · ')}</div>
+      {item.minutes.map((minute, i) => (
+        <div key={i} className={classes.minute}>
+          {minute}
+        </div>
+      ))}
+      {inSession && <Minute meeting={meeting} about={change} />}
+      {inSession && waiting && (approval.may || spokenFor.length > 0) && (
+        <div className={classes.answer}>
+          <Vote id={change.id} about={change.title} approval={approval} meeting={meeting} />
+          {spokenFor.length > 0 && <span className="muted">{t.meetings.speakFor(namesOf(spokenFor))}</span>}
+        </div>
+      )}
+    </li>
+  );
+}
+
+function Minute({ meeting, about }: { meeting: string; about: AgendaItem['change'] }) {
+  const t = useText();
+  const draft = useDraftText(`${meeting}/minute-${about.id}`, '');
+  const adding = useMutation({
+    mutationFn: () => api.addMinute(meeting, { change: about.id, text: draft.text.trim() }),
+    onSuccess: () => {
+      draft.set('');
+    },
+    onError: toastError,
+  });
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (draft.text.trim() !== '' && !adding.isPending) adding.mutate();
+      }}
+    >
+      <TextInput
+        size="xs"
+        aria-label={t.meetings.minuteOf(about.title)}
+        placeholder={t.meetings.minute}
+        value={draft.text}
+        onChange={(event) => {
+          draft.set(event.currentTarget.value);
+        }}
+      />
+    </form>
+  );
+}

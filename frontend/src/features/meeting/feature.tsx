@@ -1,0 +1,23 @@
+import { IconGavel } from '@tabler/icons-react';
+import { below, type Feature, type ShownKind } from '@/ui/feature';
+import { recordScreens } from '@/ui/record/screens';
+import { Agenda } from './Agenda';
+
+const meetings: ShownKind = {
+  kind: 'meeting',
+  icon: IconGavel,
+  one: { en: 'Board meeting', de: 'Beiratssitzung' },
+  many: { en: 'Board meetings', de: 'Beiratssitzungen' },
+  newOne: { en: 'New board meeting', de: 'Neue Beiratssitzung' },
+  empty: {
+    en: 'Here the change advisory board decides together. The agenda fills itself with the changes that wait.',
+    de: 'Hier entscheidet der Änderungsbeirat gemeinsam. Die Tagesordnung füllt sich mit den Änderungen, die warten.',
+  },
+  ...below('/meetings'),
+  columns: ['number', 'title', 'status', 'start', 'chair'],
+  asks: ['title', 'start', 'chair', 'least_risk', 'agenda_services'],
+  foremost: [Agenda],
+  amongOthers: true,
+};
+
+export const meeting: Feature = { kinds: [meetings], screens: recordScreens(meetings) };

@@ -1,0 +1,42 @@
+import { area } from '../area';
+
+export const periods = area(
+  {
+    blackout: 'Nothing is changed then (otherwise: changes belong into this time)',
+    hours: 'Hours',
+    hoursBad: 'Write them as 22:00-02:00.',
+    zone: 'Time zone',
+    usualZone: 'that of the office',
+    once: 'Single times',
+    from: 'From',
+    to: 'To',
+    fromFile: 'Times from a calendar file…',
+    foreign: (theirs: string, ours: string) =>
+      `The time zone “${theirs}” is not known, so its times were taken as those of ${ours}. Please check them.`,
+    only: {
+      classes: 'Only for these classes',
+      assets: 'Only for these assets',
+      services: 'Only for what these services run on',
+    },
+    next: 'The next times',
+  },
+  {
+    blackout: 'Dann wird nichts geändert (sonst: Änderungen gehören in diese Zeit)',
+    hours: 'Uhrzeiten',
+    hoursBad: 'Schreiben Sie sie als 22:00-02:00.',
+    zone: 'Zeitzone',
+    usualZone: 'die des Büros',
+    once: 'Einzelne Zeiten',
+    from: 'Von',
+    to: 'Bis',
+    fromFile: 'Zeiten aus einer Kalenderdatei…',
+    foreign: (theirs: string, ours: string) =>
+      `Die Zeitzone „${theirs}“ ist unbekannt; ihre Zeiten gelten deshalb als die von ${ours}. Bitte prüfen Sie sie.`,
+    only: {
+      classes: 'Nur für diese Klassen',
+      assets: 'Nur für diese Assets',
+      services: 'Nur für das, worauf diese Services laufen',
+    },
+    next: 'Die nächsten Zeiten',
+  },
+);

@@ -1,0 +1,37 @@
+import { Button } from '@mantine/core';
+import type { LinkedRecord } from '@/bridge/contract';
+import { useText } from '@/state/language';
+import { numberOf, RecordLink } from '../links';
+import { useLinking } from './Links';
+import classes from './record.module.css';
+
+interface CausesProps {
+  id: string;
+  /** what the record may be to those that are proposed */
+  as: 'causes' | 'caused_by';
+  proposed: readonly LinkedRecord[];
+}
+
+/** Records that may be the cause of one, or its effect; a click says that they are. */
+export function Causes({ id, as, proposed }: CausesProps) {
+  const t = useText();
+  const link = useLinking(id);
+  return (
+    <ul className={classes.causes}>
+      {proposed.map((one) => (
+        <li key={one.id}>
+          <span className="num muted">{numberOf(one)}</span>
+          <RecordLink record={one} className="ellipsis" />
+          <Button
+            size="compact-xs"
+            variant="default"
+            aria-label={`${t.changes.causedIt}: ${one.title}`}
+            onClick={() => void link({ as, to: one.id })}
+          >
+            {t.changes.causedIt}
+          </Button>
+        </li>
+      ))}
+    </ul>
+  );
+}
