@@ -207,6 +207,16 @@ func takesBack(machine *workflow.Machine, s *record.State, e *record.Edit, m *re
 	return machine.Phase(current) != workflow.Closed && came
 }
 
+// mayHaveLacked reports whether a record may have been in a state without what that asks for: imports and the system are not asked. Going back there asks for
+// nothing either. Calling a step an undo is still no way to end work without saying how.
+func mayHaveLacked(machine *workflow.Machine, s *record.State, state string) bool {
+	imported := s.Created.On != 0 || filledIn(s, trait.FieldSource) || filledIn(s, trait.FieldSourceNumber)
+	if phase := machine.Phase(state); phase == workflow.Open || phase == workflow.Paused {
+		return imported || ticket.Is(s.Kind) || state == machine.Initial()
+	}
+	return imported && (s.Fields[trait.FieldReopenCount].Sum > 0 || filledIn(s, trait.FieldResolvedAt))
+}
+
 // tooLate says that others have moved a record on meanwhile.
 func tooLate(now, wanted string) *record.Reason {
 	sentence := "It is " + now + " by now, so it cannot become " + wanted + "."
@@ -237,6 +247,9 @@ func (d *Decider) mayTake(r record.Reader, machine *workflow.Machine, e *record.
 // missingFields names, as people know them, the fields that a step still needs. One that is taken back leads to a state that may have had no reason: a hold that
 // came with an import.
 func (d *Decider) missingFields(machine *workflow.Machine, s *record.State, m *record.Mutation, current string, back bool) string {
+	if back && mayHaveLacked(machine, s, m.Value.AsText()) {
+		return ""
+	}
 	given := map[string]bool{}
 	for _, reason := range passing {
 		given[reason] = back

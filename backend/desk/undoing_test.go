@@ -99,3 +99,17 @@ func TestAHoldThatCameWithoutAReasonComesBackWithoutOne(t *testing.T) {
 		t.Errorf("it is %s after the step was taken back, want on_hold", got)
 	}
 }
+
+func TestAStepTakenBackAsksForNoMoreThanTheRecordHad(t *testing.T) {
+	for _, c := range []struct{ imported, back, want string }{
+		{"new", "new", "new"}, {"assigned", "assigned", "assigned"}, {"resolved", "resolved", "resolved"}, {"new", "resolved", "in_progress"},
+	} {
+		b := newBench(t)
+		id := b.imported(c.imported, b.now)
+		b.step(id, c.imported, "in_progress")
+		b.force("a", ana, id, "undo", record.Mutation{Op: record.OpTransition, Field: "status", From: "in_progress", Value: record.Text(c.back)})
+		if got := b.status(id); got != c.want {
+			t.Errorf("imported as %s and taken back to %s it is %s, want %s", c.imported, c.back, got, c.want)
+		}
+	}
+}
