@@ -23,16 +23,23 @@ func (v *Services) merging(state *record.State, view *TicketView) error {
 	}
 	merged, err := v.Desk.Merged(state)
 	for _, other := range merged {
-		on := v.ref(other.ID)
-		said := v.conversation(other)
-		for i := range said {
-			said[i].On = on
-		}
-		view.Conversation = append(view.Conversation, said...)
 		view.Merged = append(view.Merged, v.mergedTicket(other))
 	}
+	view.Conversation = append(view.Conversation, v.saidOnMerged(merged)...)
 	slices.SortStableFunc(view.Conversation, byTime)
 	return err
+}
+
+// saidOnMerged gives the conversations of merged tickets, each entry with the ticket that it stands on.
+func (v *Services) saidOnMerged(merged []*record.State) (said []ConversationEntry) {
+	for _, other := range merged {
+		on := v.ref(other.ID)
+		for _, entry := range v.conversation(other) {
+			entry.On = on
+			said = append(said, entry)
+		}
+	}
+	return said
 }
 
 func (v *Services) mergedTicket(state *record.State) MergedTicket {

@@ -115,8 +115,16 @@ func (s *server) recordPaper(ctx context.Context, in *paperInput) (*huma.StreamR
 	if err := v.tasksOnPaper(p, state, reader); err != nil {
 		return nil, problemOf(err)
 	}
-	v.conversationOnPaper(p, state, reader, in.Notes)
-	if files := attachment.Of(state); len(files) > 0 {
+	merged, err := v.Desk.Merged(state)
+	if err != nil {
+		return nil, problemOf(err)
+	}
+	v.conversationOnPaper(p, state, merged, reader, in.Notes)
+	files := attachment.Of(state)
+	for _, other := range merged {
+		files = append(files, attachment.Of(other)...)
+	}
+	if len(files) > 0 {
 		p.Heading(reader.say("Files"))
 		for _, file := range files {
 			p.Note(file.Name)
@@ -201,9 +209,11 @@ func (v *Services) tasksOnPaper(p *paper.Paper, state *record.State, reader spee
 // escaping keeps what somebody typed into one line from being taken for Markdown.
 var escaping = strings.NewReplacer(`\`, `\\`, "*", `\*`, "_", `\_`, "`", "\\`", "[", `\[`, "<", `\<`, "~", `\~`)
 
-func (v *Services) conversationOnPaper(p *paper.Paper, state *record.State, reader speech, notes bool) {
+func (v *Services) conversationOnPaper(p *paper.Paper, state *record.State, merged []*record.State, reader speech, notes bool) {
+	said := append(v.conversation(state), v.saidOnMerged(merged)...)
+	slices.SortStableFunc(said, byTime)
 	begun := false
-	for _, entry := range v.conversation(state) {
+	for _, entry := range said {
 		if entry.Kind == "note" && !notes || entry.Text == "" {
 			continue
 		}
@@ -217,6 +227,9 @@ func (v *Services) conversationOnPaper(p *paper.Paper, state *record.State, read
 		}
 		if entry.Kind == "note" {
 			who = strings.TrimSpace(who + " · " + reader.say("Internal note"))
+		}
+		if entry.On != nil {
+			who += " · " + entry.On.Number
 		}
 		p.Said(who, reader.moment(entry.At))
 		p.Markdown(entry.Text, true)

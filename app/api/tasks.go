@@ -21,6 +21,7 @@ type TaskView struct {
 	DueOn    *time.Time `json:"dueOn"`
 	Pending  bool       `json:"pending" doc:"something of it waits to be shared"`
 	After    []string   `json:"after" doc:"the titles of the tasks that have to be done before it and are not"`
+	On       *Ref       `json:"on,omitempty" doc:"the merged ticket that it belongs to"`
 	// Part and Compulsory are what lists of checks are made of.
 	Part       string `json:"part" doc:"what it is done among, such as Test; may be empty"`
 	Compulsory bool   `json:"compulsory" doc:"the record may not go on without it; see the life cycle of its kind"`
@@ -77,7 +78,7 @@ func (s *server) moveTask(ctx context.Context, in *moveTaskInput) (*body[none], 
 
 func (v *Services) tasks(of record.ID) (TaskList, error) {
 	list := TaskList{Tasks: []TaskView{}}
-	tasks, err := v.Desk.Tasks(of)
+	tasks, err := v.Desk.TasksWithMerged(of)
 	open := map[record.ID]string{}
 	for _, state := range tasks {
 		if phase := v.Desk.PhaseOf(state); phase == string(workflow.Open) || phase == string(workflow.Paused) {
@@ -95,6 +96,9 @@ func (v *Services) tasks(of record.ID) (TaskList, error) {
 			},
 			Assignee: v.ref(state.Shown(trait.FieldAssignee).AsRef()), Team: v.ref(state.Shown(trait.FieldTeam).AsRef()), Pending: state.Pending > 0,
 			After: []string{}, Part: state.Shown(task.FieldPart).AsText(), Compulsory: state.Shown(task.FieldCompulsory).AsFlag(),
+		}
+		if owner := state.Shown(task.FieldFor).AsRef(); owner != of {
+			view.On = v.ref(owner)
 		}
 		if held := state.Fields[trait.FieldStatus].Values; len(held) > 0 {
 			at := held[0].When().Time()

@@ -88,7 +88,9 @@ func jobFacts(visits *JobVisits, reader speech, day time.Time) []paper.Field {
 	}
 	devices := make([]string, 0, len(visits.Devices))
 	for _, one := range visits.Devices {
-		devices = append(devices, one.Device.Title)
+		if !one.Presumed { // nobody signs for a guess
+			devices = append(devices, one.Device.Title)
+		}
 	}
 	add("Device", strings.Join(devices, ", "))
 	add("Date", reader.day(day))

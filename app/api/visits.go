@@ -65,6 +65,7 @@ type DeviceAtJob struct {
 	Last       *LinkedView `json:"last" doc:"the newest other ticket about it"`
 	At         *time.Time  `json:"at" doc:"when that was written down"`
 	Resolution string      `json:"resolution" doc:"how that ended"`
+	Presumed   bool        `json:"presumed,omitempty" doc:"the job names no device; its caller has this one in use"`
 }
 
 // Signature is what a customer signed.
@@ -322,17 +323,21 @@ func (s *server) listVisits(ctx context.Context, in *ByID) (*body[JobVisits], er
 	return answer(v.jobVisits(state))
 }
 
-// allReports gives the visits for a record and for its tasks.
+// allReports gives the visits for a record, for the tickets merged into it, and for the tasks of all of them.
 func (v *Services) allReports(state *record.State) ([]visit.Report, map[record.ID]bool, error) {
 	reports, pending, err := v.reportsFor(state.ID)
 	if err != nil {
 		return nil, nil, err
 	}
-	tasks, err := v.Desk.Tasks(state.ID)
+	tasks, err := v.Desk.TasksWithMerged(state.ID)
 	if err != nil {
 		return nil, nil, err
 	}
-	for _, one := range tasks {
+	merged, err := v.Desk.Merged(state)
+	if err != nil {
+		return nil, nil, err
+	}
+	for _, one := range slices.Concat(merged, tasks) {
 		more, waiting, err := v.reportsFor(one.ID)
 		if err != nil {
 			return nil, nil, err
@@ -421,7 +426,8 @@ func (v *Services) devicesAt(state *record.State) ([]DeviceAtJob, error) {
 			}
 		}
 	}
-	if caller := about.Shown(ticket.FieldCaller).AsRef(); len(found) == 0 && caller != (record.ID{}) {
+	presumed := len(found) == 0
+	if caller := about.Shown(ticket.FieldCaller).AsRef(); presumed && caller != (record.ID{}) {
 		found = v.Tables.For(asset.Asset).Having(map[string][]string{asset.FieldUser: {caller.String()}, query.FacetPhase: {string(workflow.Open)}})
 		slices.SortFunc(found, func(a, b record.ID) int { return slices.Compare(a[:], b[:]) })
 		found = found[:min(len(found), devicesMax)]
@@ -431,6 +437,7 @@ func (v *Services) devicesAt(state *record.State) ([]DeviceAtJob, error) {
 		if err != nil {
 			return devices, err
 		}
+		device.Presumed = presumed
 		devices = append(devices, device)
 	}
 	return devices, nil

@@ -128,3 +128,26 @@ func TestTicketsMergedIntoEachOtherApartShowOneConversation(t *testing.T) {
 		}
 	}
 }
+
+func TestTheWorkOfAMergedTicketGoesOnInTheOneThatStays(t *testing.T) {
+	p := founded(t, t.TempDir())
+	defer shutAt(t, p)
+	stays, merged := report(t, p), report(t, p)
+	made(t, p, "task", map[string]any{"title": "Fetch the ladder", "task_for": merged.String()})
+	made(t, p, "visit", map[string]any{
+		"title": "Lamp", "visit_for": merged.String(), "technician": p.site.actor().Person.String(), "parts": []string{"2 × Bulb"},
+	})
+	note(t, p, merged, "Called her back")
+	mergeInto(t, p, merged, stays.String())
+	path := "/records/" + stays.String()
+	come(t, func() bool {
+		return slices.Equal(asked[api.JobVisits](t, p, "GET", path+"/visits", nil).Parts, []string{"2 × Bulb"})
+	})
+	if tasks := asked[api.TaskList](t, p, "GET", path+"/tasks", nil).Tasks; len(tasks) != 1 || tasks[0].On.ID != merged.String() {
+		t.Errorf("the tasks are %+v", tasks)
+	}
+	if open, err := p.site.desk.OpenTasks(stays); err != nil || open != 1 {
+		t.Errorf("%d tasks are open, %v; want 1", open, err)
+	}
+	holds(t, handedOver(t, p, path+"/paper?notes=true", "merged"), "Fetch the ladder", "Called her back")
+}

@@ -16,6 +16,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
+	"holdfast/backend/asset"
 	"holdfast/backend/paper/readback"
 )
 
@@ -152,4 +153,18 @@ func sign(t *testing.T, p *Program, id, signer, signed string) {
 	}
 	wish["signed"] = signed
 	asked[api.Attachments](t, p, http.MethodPost, path+"/attach", wish)
+}
+
+func TestAVisitReportNamesOnlyLinkedDevices(t *testing.T) {
+	p := founded(t, t.TempDir())
+	defer shutAt(t, p)
+	caller := made(t, p, "person", map[string]any{"title": "Zoë"})
+	laptop := made(t, p, "asset", map[string]any{"name": "Laptop 17", "class": "laptop", asset.FieldUser: caller})
+	job := "/records/" + made(t, p, "incident", map[string]any{"title": "No light", "caller": caller, "channel": "phone"})
+	come(t, func() bool { return len(asked[api.JobVisits](t, p, http.MethodGet, job+"/visits", nil).Devices) == 1 })
+	if strings.Contains(handedOver(t, p, job+"/visits/report", "unlinked"), "Laptop 17") {
+		t.Error("the report names a device that the ticket is not about")
+	}
+	asked[api.LinkList](t, p, http.MethodPost, job+"/links", map[string]any{"as": "relates_to", "to": laptop})
+	holds(t, handedOver(t, p, job+"/visits/report", "linked"), "Laptop 17")
 }

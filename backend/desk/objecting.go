@@ -47,7 +47,7 @@ func (d *Desk) unfinished(state *record.State, to string) string {
 	if at < 0 || states[at].TasksDone == "" {
 		return ""
 	}
-	tasks, err := d.Tasks(state.ID)
+	tasks, err := d.TasksWithMerged(state.ID)
 	if err != nil {
 		return fault.SentenceOf(err)
 	}

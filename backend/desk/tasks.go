@@ -31,9 +31,30 @@ func (d *Desk) Tasks(of record.ID) ([]*record.State, error) {
 	return tasks, nil
 }
 
-// OpenTasks counts the tasks of a record that are still to be done.
+// TasksWithMerged gives the tasks of a record, then those of the tickets that were merged into it.
+func (d *Desk) TasksWithMerged(of record.ID) ([]*record.State, error) {
+	state, err := d.store.View(of)
+	if err != nil || state == nil {
+		return nil, err
+	}
+	merged, err := d.Merged(state)
+	if err != nil {
+		return nil, err
+	}
+	var all []*record.State
+	for _, one := range slices.Insert(merged, 0, state) {
+		tasks, err := d.Tasks(one.ID)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, tasks...)
+	}
+	return all, nil
+}
+
+// OpenTasks counts those of them that are still to be done.
 func (d *Desk) OpenTasks(of record.ID) (int, error) {
-	tasks, err := d.Tasks(of)
+	tasks, err := d.TasksWithMerged(of)
 	open := 0
 	for _, state := range tasks {
 		if phase := d.PhaseOf(state); phase == string(workflow.Open) || phase == string(workflow.Paused) {
