@@ -87,13 +87,13 @@ func (s *server) changeMany(ctx context.Context, in *changeManyInput) (*body[Man
 	var unfit []desk.Unfit
 	intents := make([]desk.Intent, 0, len(ids))
 	for _, id := range ids {
-		row, there := v.Tables.Row(id)
-		if !there {
-			continue // it went away while its author chose
+		name, err := v.kindNameOf(id)
+		if err != nil {
+			return nil, err
 		}
-		kind, known := v.Kinds.Kind(row.Kind)
+		kind, known := v.Kinds.Kind(name)
 		if !known {
-			continue
+			continue // it went away while its author chose, or is of a newer program
 		}
 		intent := desk.Intent{Record: id, Action: in.Body.Action}
 		for i := range in.Body.Changes {
@@ -129,6 +129,18 @@ func (s *server) changeMany(ctx context.Context, in *changeManyInput) (*body[Man
 	}
 	result.Refused = append(result.Refused, unfit...)
 	return answer(v.together(result), nil)
+}
+
+// kindNameOf gives the kind of a record, or "" where there is none. The lists know it sooner, but not of one that was made a moment ago.
+func (v *Services) kindNameOf(id record.ID) (string, error) {
+	if row, listed := v.Tables.Row(id); listed {
+		return row.Kind, nil
+	}
+	state, err := v.Store.View(id)
+	if err != nil || state == nil || state.Archived {
+		return "", err
+	}
+	return state.Kind, nil
 }
 
 // meant gives the records that a change of many is for.

@@ -102,3 +102,45 @@ func BenchmarkChangeTogether(b *testing.B) {
 		agreed(b, p)
 	}
 }
+
+func TestAPriorityOfManyIsTakenBackToWhatItWas(t *testing.T) {
+	p := founded(t, t.TempDir())
+	defer shutAt(t, p)
+	id := report(t, p)
+	priority := func() string {
+		until(t, p, func() bool { return p.site.store.PendingCount() == 0 })
+		state, err := p.site.store.View(id)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return state.Shown("priority").AsText()
+	}
+	override := func(to, why string) api.ManyChanged {
+		return together(t, p, "/records/changes", map[string]any{"records": []string{id.String()}, "changes": []map[string]any{
+			{"op": "set", "field": "priority", "value": to}, {"op": "set", "field": "priority_reason", "value": why},
+		}})
+	}
+	for _, why := range []string{"The first by hand", "Audit", "Another reason"} {
+		before := priority()
+		done := override("1", why)
+		if got := priority(); got != "1" {
+			t.Fatalf("%s: the priority is %s after %+v", why, got, done)
+		}
+		together(t, p, "/records/changes/undo", map[string]any{"edits": done.Edits})
+		if got := priority(); got != before {
+			t.Errorf("%s: taken back it is %s, want %s", why, got, before)
+		}
+		override("2", "Audit")
+	}
+}
+
+func TestAStatusOfAnotherKindIsRefusedInWords(t *testing.T) {
+	p := founded(t, t.TempDir())
+	defer shutAt(t, p)
+	plan := together(t, p, "/records/changes", map[string]any{
+		"records": []string{report(t, p).String()}, "dry": true, "changes": []map[string]any{{"op": "transition", "to": "in_fulfilment"}},
+	})
+	if len(plan.Reasons) != 1 || plan.Reasons[0].Sentence != "This kind of record has no such status." {
+		t.Errorf("the reasons are %+v", plan.Reasons)
+	}
+}

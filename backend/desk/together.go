@@ -7,6 +7,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/record"
 	"holdfast/backend/trait"
+	"holdfast/backend/workflow"
 )
 
 // TogetherMax bounds how many records are changed in one step.
@@ -90,6 +91,9 @@ func (d *Desk) ChangeTogether(ctx context.Context, actor Actor, intents []Intent
 // effective leaves out what a record has already, and binds the rest to what it shows now.
 func (d *Desk) effective(state *record.State, action string, mutations []record.Mutation) ([]record.Mutation, error) {
 	var changes []record.Mutation
+	overrides := slices.ContainsFunc(mutations, func(m record.Mutation) bool {
+		return m.Field == trait.FieldPriority && !state.Shown(m.Field).Equal(m.Value)
+	})
 	for _, m := range mutations {
 		field := state.Fields[m.Field]
 		holds := slices.ContainsFunc(field.Elements, func(element record.Element) bool { return element.Value.Equal(m.Value) })
@@ -105,6 +109,9 @@ func (d *Desk) effective(state *record.State, action string, mutations []record.
 			same = state.Shown(m.Field).Equal(m.Value)
 			m.From = state.Shown(m.Field).AsText()
 			if machine, ok := d.machineOf(state); ok && !same && action != ActionUndo && machine.Way(m.From, m.Value.AsText(), nil) == nil {
+				if !slices.ContainsFunc(machine.States(), func(s workflow.State) bool { return s.Key == m.Value.AsText() }) {
+					return nil, fault.New(workflow.NotAllowed, "desk.ChangeTogether", "This kind of record has no such status.")
+				}
 				if err := machine.Allowed(m.From, m.Value.AsText()); err != nil {
 					return nil, err
 				}
@@ -114,7 +121,7 @@ func (d *Desk) effective(state *record.State, action string, mutations []record.
 		case record.OpRemove:
 			same = !holds
 		}
-		if !same {
+		if !same || overrides && m.Field == trait.FieldPriorityReason { // another priority needs its reason, also the same one
 			changes = append(changes, m)
 		}
 	}
@@ -159,6 +166,13 @@ func (d *Desk) TakingBack(
 			}
 		}
 	}
+	if priority, reason := overriddenBefore(state, edit, rows); said(reason) && len(priority) > 0 {
+		if _, told := before[trait.FieldPriorityReason]; !told {
+			back = append(back, record.Mutation{Op: record.OpSet, Field: trait.FieldPriorityReason, Value: reason})
+		}
+		before[trait.FieldPriority] = priority
+		order = append(order, trait.FieldPriority)
+	}
 	back = append(back, unsaid(state, edit)...)
 	var with []record.Pair
 	step := -1
@@ -183,6 +197,20 @@ func (d *Desk) TakingBack(
 		})
 	}
 	return Intent{Record: id, Action: ActionUndo, Mutations: back}, "", nil
+}
+
+// overriddenBefore gives the priority that an edit replaced, and the reason that it had: one that was set by hand does not follow from other fields again.
+func overriddenBefore(state *record.State, edit record.EditID, rows []record.Change) (priority, reason record.Value) {
+	reason = state.Shown(trait.FieldPriorityReason)
+	for _, row := range rows {
+		if row.Edit == edit && row.Field == trait.FieldPriority {
+			priority = row.From
+		}
+		if row.Edit == edit && row.Field == trait.FieldPriorityReason {
+			reason = row.From
+		}
+	}
+	return priority, reason
 }
 
 // unsaid takes back what an edit said. It stays to be read, marked as taken back.
