@@ -41,9 +41,11 @@ type AttentionView struct {
 	HeldUntil *time.Time `json:"heldUntil,omitempty" doc:"when it is taken up again"`
 }
 
-// AttentionList are the tickets that the next shift has to look at, the most urgent first.
+// AttentionList are the tickets that the next shift has to look at: what comes in it by time, then what is overdue, the latest first.
 type AttentionList struct {
-	Tickets []AttentionView `json:"tickets"`
+	Tickets     []AttentionView `json:"tickets"`
+	MoreComing  int             `json:"moreComing" doc:"tickets beyond these that are due or taken up again in the shift"`
+	MoreOverdue int             `json:"moreOverdue" doc:"tickets beyond these that are overdue already"`
 }
 
 type attentionInput struct {
@@ -51,8 +53,12 @@ type attentionInput struct {
 	Team  string `query:"team" doc:"the id of a team; left out: every ticket"`
 }
 
-// attentionMax is how many tickets a note begins with.
-const attentionMax = 30
+// How many tickets a note begins with. Each sort has room of its own, so that a backlog crowds out nothing that can still be met.
+const (
+	heldMax    = 30
+	dueMax     = 30
+	overdueMax = 10
+)
 
 func (s *server) registerHandover(api huma.API) {
 	operation(api, http.MethodGet, "/handovers", "list-handovers", "The notes that the last shift left for the teams of whoever works here", s.listHandovers)
@@ -113,9 +119,9 @@ func (s *server) listAttention(_ context.Context, in *attentionInput) (*body[Att
 			found = append(found, attention{id, row.Due, false})
 		}
 	}
-	slices.SortFunc(found, func(a, b attention) int { return cmp.Compare(a.at, b.at) })
 	list := AttentionList{Tickets: []AttentionView{}}
-	for _, one := range found[:min(len(found), attentionMax)] {
+	found, list.MoreComing, list.MoreOverdue = foremost(found, clock.At(v.Now()))
+	for _, one := range found {
 		view, at := AttentionView{LinkedView: v.linked(one.ticket)}, one.at.Time()
 		if one.held {
 			view.HeldUntil = &at
@@ -132,4 +138,26 @@ type attention struct {
 	ticket record.ID
 	at     clock.Stamp
 	held   bool
+}
+
+// foremost chooses what a note has room for, and counts the rest.
+func foremost(found []attention, now clock.Stamp) (chosen []attention, moreComing, moreOverdue int) {
+	earliestFirst := func(a, b attention) int { return cmp.Compare(a.at, b.at) }
+	slices.SortFunc(found, earliestFirst)
+	var held, due, overdue []attention
+	for _, one := range found {
+		switch {
+		case one.held:
+			held = append(held, one)
+		case one.at > now:
+			due = append(due, one)
+		default:
+			overdue = append(overdue, one)
+		}
+	}
+	coming := slices.Concat(held[:min(len(held), heldMax)], due[:min(len(due), dueMax)])
+	slices.SortStableFunc(coming, earliestFirst)
+	slices.Reverse(overdue)
+	latest := overdue[:min(len(overdue), overdueMax)]
+	return slices.Concat(coming, latest), len(held) + len(due) - len(coming), len(overdue) - len(latest)
 }
