@@ -12,7 +12,7 @@ import (
 type Rehearsal struct {
 	Records  int         `json:"records" doc:"that were looked at, the newest first"`
 	Since    time.Time   `json:"since" doc:"when the oldest of them was made"`
-	Left     int         `json:"left" doc:"records that there was no time for"`
+	Left     int         `json:"left" doc:"records that were not looked at; see all"`
 	Met      int         `json:"met" doc:"records on which the rule would have had something to do"`
 	Times    int         `json:"times" doc:"how often, in all"`
 	Examples []Rehearsed `json:"examples" doc:"the newest of them"`
@@ -34,5 +34,7 @@ func (s *server) registerAutomation(api huma.API) {
 }
 
 func (s *server) configRehearsal(ctx context.Context, in *configEffectsInput) (*body[Rehearsal], error) {
-	return configuration(s, "api.configRehearsal", func(c Configuration) (Rehearsal, error) { return c.Rehearse(ctx, in.Body.Path, in.Body.Text) })
+	return configuration(s, "api.configRehearsal", func(c Configuration) (Rehearsal, error) {
+		return c.Rehearse(ctx, in.Body.Path, in.Body.Text, in.Body.All)
+	})
 }

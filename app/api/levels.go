@@ -41,7 +41,7 @@ type Holiday struct {
 // LevelEffects say what a change of calendars and service levels would do to open tickets.
 type LevelEffects struct {
 	Tickets  int           `json:"tickets" doc:"open tickets that were looked at"`
-	Left     int           `json:"left" doc:"open tickets that there was no time for"`
+	Left     int           `json:"left" doc:"open tickets that were not looked at; see all"`
 	Earlier  int           `json:"earlier" doc:"due earlier, or due where nothing was promised"`
 	Later    int           `json:"later" doc:"due later, or no longer"`
 	Overdue  int           `json:"overdue" doc:"of the earlier ones, those that would be overdue at once"`
@@ -93,9 +93,12 @@ type configEffectsInput struct {
 	Body struct {
 		Path string `json:"path,omitempty"`
 		Text string `json:"text,omitempty"`
+		All  bool   `json:"all,omitempty" doc:"looks at every record, however long that takes; otherwise at the newest 5,000"`
 	}
 }
 
 func (s *server) configEffects(ctx context.Context, in *configEffectsInput) (*body[LevelEffects], error) {
-	return configuration(s, "api.configEffects", func(c Configuration) (LevelEffects, error) { return c.Effects(ctx, in.Body.Path, in.Body.Text) })
+	return configuration(s, "api.configEffects", func(c Configuration) (LevelEffects, error) {
+		return c.Effects(ctx, in.Body.Path, in.Body.Text, in.Body.All)
+	})
 }

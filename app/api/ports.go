@@ -124,11 +124,11 @@ type Configuration interface {
 	StarterNews(ctx context.Context) (StarterNews, error)
 	TakeStarterNews(ctx context.Context) (ConfigEdited, error)
 	// Form reads a file for a form, or writes a form's value into its text; Effects says what the draft would change for open tickets, with one file as it
-	// is typed.
+	// is typed. Without all, it and Rehearse look at the newest records only.
 	Form(ctx context.Context, path, text string, value map[string]any) (ConfigForm, error)
-	Effects(ctx context.Context, path, text string) (LevelEffects, error)
+	Effects(ctx context.Context, path, text string, all bool) (LevelEffects, error)
 	// Rehearse says what a rule would have done, from the histories of the records that are here.
-	Rehearse(ctx context.Context, path, text string) (Rehearsal, error)
+	Rehearse(ctx context.Context, path, text string, all bool) (Rehearsal, error)
 	// Holidays reads the days of an iCalendar file.
 	Holidays(text string) (Holidays, error)
 	Log(ctx context.Context, limit int) ([]ConfigCommit, error)

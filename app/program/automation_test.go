@@ -23,7 +23,7 @@ func TestAPublishedRuleActsOnceAndIsRehearsedOnWhatWasThere(t *testing.T) {
 	before := report(t, p)
 	followed(t, p)
 	const file = "automation/signal.yaml"
-	rehearsed, err := p.Services().Config.Rehearse(t.Context(), file, routing)
+	rehearsed, err := p.Services().Config.Rehearse(t.Context(), file, routing, false)
 	if err != nil || rehearsed.Records != 1 || rehearsed.Met != 1 || rehearsed.Examples[0].ID != before.String() {
 		t.Errorf("the ticket from before is met %+v, %v; want once", rehearsed, err)
 	}

@@ -99,12 +99,12 @@ func (c *configuration) Holidays(text string) (api.Holidays, error) {
 }
 
 const (
-	effectsTime  = 2 * time.Second // for how long somebody waits for what a change would do
+	firstLook    = 5_000 // records, unless all are asked for: a number and no time, so that asking again gives the same answer
 	effectsShown = 20
 )
 
 // Effects says what the draft would change for open tickets once it is published.
-func (c *configuration) Effects(ctx context.Context, name, text string) (api.LevelEffects, error) {
+func (c *configuration) Effects(ctx context.Context, name, text string, all bool) (api.LevelEffects, error) {
 	tree, err := c.draftWith(ctx, name, text)
 	if err != nil {
 		return api.LevelEffects{}, err
@@ -119,25 +119,30 @@ func (c *configuration) Effects(ctx context.Context, name, text string) (api.Lev
 	if err != nil {
 		return api.LevelEffects{}, err
 	}
-	return c.site.effects(ctx, would)
+	return c.site.effects(ctx, would, all)
 }
 
 // effects holds when open tickets are due against when they would be by another desk.
-func (s *site) effects(ctx context.Context, would *desk.Desk) (api.LevelEffects, error) {
+func (s *site) effects(ctx context.Context, would *desk.Desk, all bool) (api.LevelEffects, error) {
 	tickets, now := s.tables.For(ticket.Incident), s.program.config.Wall()
 	open := tickets.Having(map[string][]string{query.FacetPhase: {string(workflow.Open)}})
-	effects, begun := api.LevelEffects{Examples: []api.LevelEffect{}}, time.Now()
+	rows := make([]query.Row, 0, len(open))
 	for _, id := range open {
-		if ctx.Err() != nil || time.Since(begun) > effectsTime {
+		if row, listed := tickets.Row(id); listed {
+			rows = append(rows, row)
+		}
+	}
+	effects := api.LevelEffects{Examples: []api.LevelEffect{}}
+	for _, row := range lookedAt(rows, all) {
+		if ctx.Err() != nil {
 			break
 		}
 		effects.Tickets++
-		row, listed := tickets.Row(id)
-		state, err := s.store.View(id)
+		state, err := s.store.View(row.ID)
 		if err != nil {
 			return effects, err
 		}
-		if !listed || state == nil {
+		if state == nil {
 			continue
 		}
 		before, after := s.desk.Due(state), would.Due(state)
@@ -153,15 +158,26 @@ func (s *site) effects(ctx context.Context, would *desk.Desk) (api.LevelEffects,
 			effects.Later++
 		}
 		effects.Examples = append(effects.Examples, api.LevelEffect{
-			ID: id.String(), Number: row.Number, Title: row.Title, Before: instantOf(before), After: instantOf(after),
+			ID: row.ID.String(), Number: row.Number, Title: row.Title, Before: instantOf(before), After: instantOf(after),
 		})
 	}
-	effects.Left = len(open) - effects.Tickets
+	effects.Left = len(rows) - effects.Tickets
 	slices.SortStableFunc(effects.Examples, func(a, b api.LevelEffect) int {
 		return cmp.Or(byInstant(a.After, b.After), cmp.Compare(a.Number, b.Number))
 	})
 	effects.Examples = effects.Examples[:min(len(effects.Examples), effectsShown)]
 	return effects, nil
+}
+
+// lookedAt gives the rows that a preview goes through, the newest first.
+func lookedAt(rows []query.Row, all bool) []query.Row {
+	slices.SortFunc(rows, func(a, b query.Row) int {
+		return cmp.Or(cmp.Compare(b.Created, a.Created), slices.Compare(a.ID[:], b.ID[:]))
+	})
+	if all {
+		return rows
+	}
+	return rows[:min(len(rows), firstLook)]
 }
 
 func instantOf(stamp clock.Stamp) *time.Time {

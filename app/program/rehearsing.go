@@ -6,7 +6,6 @@ import (
 	"path"
 	"slices"
 	"strings"
-	"time"
 
 	"holdfast/app/api"
 	"holdfast/backend/automation"
@@ -21,7 +20,7 @@ import (
 const rehearsedShown = 50
 
 // Rehearse says what a rule would have done to the records that are here, from their histories, the newest first.
-func (c *configuration) Rehearse(ctx context.Context, name, text string) (api.Rehearsal, error) {
+func (c *configuration) Rehearse(ctx context.Context, name, text string, all bool) (api.Rehearsal, error) {
 	const op = "program.Rehearse"
 	tree, err := c.draftWith(ctx, name, text)
 	if err != nil {
@@ -36,18 +35,17 @@ func (c *configuration) Rehearse(ctx context.Context, name, text string) (api.Re
 	if at < 0 {
 		return api.Rehearsal{}, fault.Newf(fault.Invalid, op, "%s holds no rule.", name)
 	}
-	return c.site.rehearse(ctx, &loaded.Automation[at], loaded.Kinds())
+	return c.site.rehearse(ctx, &loaded.Automation[at], loaded.Kinds(), all)
 }
 
-func (s *site) rehearse(ctx context.Context, rule *automation.Rule, kinds record.Catalogue) (api.Rehearsal, error) {
-	now, begun := s.program.config.Wall(), time.Now()
+func (s *site) rehearse(ctx context.Context, rule *automation.Rule, kinds record.Catalogue, all bool) (api.Rehearsal, error) {
+	now := s.program.config.Wall()
 	seen := api.Rehearsal{Examples: []api.Rehearsed{}}
 	rows := s.rowsOf(rule.Kinds)
-	for i := range rows {
-		if ctx.Err() != nil || time.Since(begun) > effectsTime {
+	for _, row := range lookedAt(rows, all) {
+		if ctx.Err() != nil {
 			break
 		}
-		row := &rows[i]
 		kind, known := kinds.Kind(row.Kind)
 		if !known {
 			continue
@@ -74,7 +72,7 @@ func (s *site) rehearse(ctx context.Context, rule *automation.Rule, kinds record
 	return seen, nil
 }
 
-// rowsOf gives the records of some kinds, the newest first.
+// rowsOf gives the records of some kinds.
 func (s *site) rowsOf(kinds []string) []query.Row {
 	var rows []query.Row
 	var tables []*query.Table
@@ -90,7 +88,6 @@ func (s *site) rowsOf(kinds []string) []query.Row {
 			}
 		}
 	}
-	slices.SortFunc(rows, func(a, b query.Row) int { return cmp.Compare(b.Created, a.Created) })
 	return rows
 }
 
