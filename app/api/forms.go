@@ -35,6 +35,8 @@ type FormQuestion struct {
 	Type     string       `json:"type" enum:"text,long,choice,number,date,flag"`
 	Required bool         `json:"required"`
 	Price    string       `json:"price,omitempty"`
+	Min      int64        `json:"min,omitempty" doc:"of a number"`
+	Max      int64        `json:"max,omitempty" doc:"of a number; left out where there is no limit"`
 	Choices  []FormChoice `json:"choices,omitempty"`
 }
 
@@ -113,6 +115,7 @@ func formView(f *form.Form) RequestForm {
 	view := RequestForm{Key: f.Key, Label: f.Label, Description: f.Description, Questions: []FormQuestion{}}
 	for _, q := range f.Questions {
 		question := FormQuestion{Key: q.Key, Label: q.Label, Hint: q.Hint, Type: string(q.Type), Required: q.Required, Price: f.Total(q.Price)}
+		question.Min, question.Max = q.Min, q.Max
 		for _, option := range q.Options {
 			question.Choices = append(question.Choices, FormChoice{option.Key, option.Label, f.Total(option.Price)})
 		}

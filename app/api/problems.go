@@ -217,7 +217,11 @@ func (s *server) knownErrors(_ context.Context, in *knownErrorsInput) (*body[Kno
 		}
 		service := state.Shown(problem.FieldService).AsRef()
 		ofService := in.Service != "" && service.String() == in.Service
-		likeness := problem.Likeness(wanted, problem.Words(state.Shown("title").AsText()))
+		title := problem.Words(state.Shown("title").AsText())
+		likeness := problem.Likeness(wanted, title)
+		if len(problem.Common(title, wanted)) > 1 { // a sentence of a reply says much else besides
+			likeness = max(likeness, problem.Covered(title, wanted))
+		}
 		likeness = max(likeness, problem.Covered(wanted, problem.Words(state.Shown("title").AsText()+" "+state.Shown(problem.FieldSymptoms).AsText())))
 		if in.Service != "" && !ofService && service != (record.ID{}) || len(wanted) > 0 && likeness < problem.WorthShowing {
 			continue

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"slices"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
+	"holdfast/backend/attachment"
 	"holdfast/backend/catalog"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
@@ -22,7 +24,7 @@ import (
 type exportRecordsInput struct {
 	RecordsChoice
 	Format   string   `query:"format" enum:"csv,xlsx,pdf" default:"csv"`
-	Title    string   `query:"title" doc:"pdf: what stands above the list; the kind's name when left out"`
+	Title    string   `query:"title" doc:"the file's name, and in a pdf what stands above the list; the kind's name when left out"`
 	Language string   `query:"language" enum:"en,de" default:"en" doc:"pdf: of the dates, and of what the document says itself"`
 	Words    []string `query:"words,explode" doc:"what stands in place of the program's own words, such as In progress=In Bearbeitung"`
 	Sort     string   `query:"sort" doc:"a field, with - before it for descending" default:"-changedAt"`
@@ -74,7 +76,7 @@ func (s *server) exportRecords(ctx context.Context, in *exportRecordsInput) (*hu
 		begin = func(to io.Writer) (tabular.Writer, error) { return tabular.WriteWorkbook(to, kind.Label) }
 		media = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 	}
-	return download(media, kind.Name+"."+in.Format, func(ctx context.Context, w io.Writer) error {
+	return download(media, attachment.Name(cmp.Or(in.Title, kind.Name)+"."+in.Format), func(ctx context.Context, w io.Writer) error {
 		table, err := begin(w)
 		if err != nil {
 			return err

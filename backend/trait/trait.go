@@ -152,7 +152,7 @@ func brings(trait record.Trait) []record.Definition {
 
 // watchers are those who follow the work on a record, or what is said of it.
 func watchers() record.Definition {
-	return record.Definition{Name: FieldWatchers, Label: "Watchers", Rule: record.RuleSet, Type: record.TypeRef, Target: "person"}
+	return record.Definition{Name: FieldWatchers, Label: "Watchers", Rule: record.RuleSet, Type: record.TypeRef, Target: "person", Filter: true}
 }
 
 // Links gives the field of the trait Linked.
