@@ -33,6 +33,16 @@ export function typeAhead(field: OpenedField): void {
   held = { field, text: '', since: Date.now() };
 }
 
+/** The same while the program starts at a page's address. Another field may come first, such as the passphrase's: then nothing is kept. */
+export function typeAheadOfStart(field: OpenedField): void {
+  typeAhead(field);
+  const giveWay = ({ target }: FocusEvent) => {
+    if (target !== fieldNow(field) && target instanceof HTMLInputElement) stopTypeAhead();
+    if (held === null || target instanceof HTMLInputElement) window.removeEventListener('focusin', giveWay, true);
+  };
+  window.addEventListener('focusin', giveWay, true);
+}
+
 /** Lets keys work as ever and forgets what was kept. */
 export function stopTypeAhead(): void {
   held = null;

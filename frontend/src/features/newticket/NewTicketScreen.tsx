@@ -358,17 +358,6 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
         />
       )}
       <WaitingFiles files={files} onChange={setFiles} />
-      {kind === 'incident' && (
-        <KnownErrors
-          text={text('title')}
-          service={text('service')}
-          chosen={draft.behind ?? ''}
-          onChoose={({ problem }) => {
-            setDraft({ ...draft, id: draft.id || newId(), behind: draft.behind === problem.id ? '' : problem.id });
-          }}
-        />
-      )}
-      <Similar title={text('title')} kind={kind} />
       <div className={classes.grid}>
         {rest.map((spec) =>
           spec.name === 'caller' ? (
@@ -425,6 +414,19 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
         </Button>
       </Group>
       <p className="faint">{t.newTicket.keys}</p>
+      <div className={classes.suggestions}>
+        {kind === 'incident' && (
+          <KnownErrors
+            text={text('title')}
+            service={text('service')}
+            chosen={draft.behind ?? ''}
+            onChoose={({ problem }) => {
+              setDraft({ ...draft, id: draft.id || newId(), behind: draft.behind === problem.id ? '' : problem.id });
+            }}
+          />
+        )}
+        <Similar title={text('title')} kind={kind} />
+      </div>
     </form>
   );
 }
