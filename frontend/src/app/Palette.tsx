@@ -32,7 +32,7 @@ import type { Address } from '@/ui/feature';
 import { Html } from '@/ui/Html';
 import { type KnownKind, mayCreate, plainKind, useAllKinds, usePathOf } from '@/ui/kinds';
 import { numberOf } from '@/ui/links';
-import { places } from './features';
+import { innerPlaces, places } from './features';
 import classes from './sheet.module.css';
 import { useToggleOffline } from './useOffline';
 
@@ -146,7 +146,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
     icon: (kinds.find((one) => one.kind === hit.kind) ?? plainKind(hit.kind, hit.kind)).icon,
     title: hit.title,
     snippet: hit.snippet,
-    side: [hit.status, dated(hit.changedAt), numberOf(hit)]
+    side: [t.common.word(hit.status ?? ''), dated(hit.changedAt), numberOf(hit)]
       .filter((part) => part !== undefined && part !== '')
       .join(' · '),
     run: openHit(hit),
@@ -214,8 +214,8 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
       shortcut: '?',
       run: showShortcuts,
     },
-    ...places.map((place): Item => ({
-      id: place.to,
+    ...(idle ? places : [...places, ...innerPlaces]).map((place): Item => ({
+      id: place.to + formatSearch(place.search ?? {}),
       group: t.palette.places,
       icon: place.icon,
       title: place.label[language],

@@ -50,5 +50,6 @@ export const features: readonly Feature[] = [
 ];
 
 export const places = features.flatMap((feature) => feature.places ?? []);
+export const innerPlaces = features.flatMap((feature) => feature.innerPlaces ?? []);
 export const shownKinds = features.flatMap((feature) => feature.kinds ?? []);
 export const screens = [...features.flatMap((feature) => feature.screens ?? []), ...otherScreens];

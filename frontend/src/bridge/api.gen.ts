@@ -2998,6 +2998,16 @@ export interface components {
             attachments: components["schemas"]["Attachment"][] | null;
         };
         AttentionList: {
+            /**
+             * Format: int64
+             * @description tickets beyond these that are due or taken up again in the shift
+             */
+            moreComing: number;
+            /**
+             * Format: int64
+             * @description tickets beyond these that are overdue already
+             */
+            moreOverdue: number;
             tickets: components["schemas"]["AttentionView"][] | null;
         };
         AttentionView: {
@@ -3554,6 +3564,8 @@ export interface components {
             problems: components["schemas"]["ConfigProblem"][] | null;
         };
         ConfigEffectsInputBody: {
+            /** @description looks at every record, however long that takes; otherwise at the newest 5,000 */
+            all?: boolean;
             path?: string;
             text?: string;
         };
@@ -3755,6 +3767,8 @@ export interface components {
             device: components["schemas"]["LinkedView"];
             /** @description the newest other ticket about it */
             last: components["schemas"]["LinkedView"] | null;
+            /** @description the job names no device; its caller has this one in use */
+            presumed?: boolean;
             /** @description how that ended */
             resolution: string;
         };
@@ -4018,6 +4032,16 @@ export interface components {
             hint?: string;
             key: string;
             label: string;
+            /**
+             * Format: int64
+             * @description of a number; left out where there is no limit
+             */
+            max?: number;
+            /**
+             * Format: int64
+             * @description of a number
+             */
+            min?: number;
             price?: string;
             required: boolean;
             /** @enum {string} */
@@ -4506,7 +4530,7 @@ export interface components {
             later: number;
             /**
              * Format: int64
-             * @description open tickets that there was no time for
+             * @description open tickets that were not looked at; see all
              */
             left: number;
             /**
@@ -5082,7 +5106,7 @@ export interface components {
             examples: components["schemas"]["Rehearsed"][] | null;
             /**
              * Format: int64
-             * @description records that there was no time for
+             * @description records that were not looked at; see all
              */
             left: number;
             /**
@@ -5758,6 +5782,8 @@ export interface components {
             id: string;
             kind: string;
             number?: string;
+            /** @description the merged ticket that it belongs to */
+            on?: components["schemas"]["Ref"];
             /** @description what it is done among, such as Test; may be empty */
             part: string;
             /** @description something of it waits to be shared */
@@ -9307,7 +9333,7 @@ export interface operations {
                 /** @description only what a search for this finds */
                 q?: string;
                 format?: "csv" | "xlsx" | "pdf";
-                /** @description pdf: what stands above the list; the kind's name when left out */
+                /** @description the file's name, and in a pdf what stands above the list; the kind's name when left out */
                 title?: string;
                 /** @description pdf: of the dates, and of what the document says itself */
                 language?: "en" | "de";

@@ -1,6 +1,6 @@
 import type { AskedOf, ClockNotice, FormCheck, RequestForm } from './contract.requests';
 import type {
-  AttentionTicket,
+  ShiftAttention,
   FittingArticle,
   Handovers,
   Macro,
@@ -233,7 +233,7 @@ export const api = {
   handovers: (signal?: Signal) => call<Handovers>('GET', to('/handovers'), { signal }),
   /** What a team, or everybody, has to look at in the next shift. */
   attention: (team: string, signal?: Signal) =>
-    call<{ tickets: AttentionTicket[] }>('GET', to('/handovers/attention'), {
+    call<ShiftAttention>('GET', to('/handovers/attention'), {
       query: team === '' ? {} : { team },
       signal,
     }),
@@ -382,9 +382,10 @@ export const api = {
     call<ConfigForm>('POST', to('/config/form'), { body, signal }),
   holidays: (text: string) =>
     call<{ days: Holiday[] | null; left: number }>('POST', to('/config/holidays'), { body: { text } }),
-  configEffects: (body: { path?: string; text?: string }, signal?: Signal) =>
+  configEffects: (body: { path?: string; text?: string; all: boolean }, signal?: Signal) =>
     call<LevelEffects>('POST', to('/config/effects'), { body, signal }),
-  rehearse: (body: { path: string; text: string }) => call<Rehearsal>('POST', to('/config/rehearsal'), { body }),
+  rehearse: (body: { path: string; text: string; all: boolean }) =>
+    call<Rehearsal>('POST', to('/config/rehearsal'), { body }),
   starterNews: (signal?: Signal) => call<{ files: string[] }>('GET', to('/config/starter'), { signal }),
   takeStarterNews: () => call<unknown>('POST', to('/config/starter')),
   configLog: (signal?: Signal) =>

@@ -55,6 +55,8 @@ export interface FormQuestion {
   hint?: string;
   type: 'text' | 'long' | 'choice' | 'number' | 'date' | 'flag';
   required: boolean;
+  min?: number;
+  max?: number;
   price?: string;
   choices?: { key: string; label: string; price?: string }[];
 }

@@ -7,6 +7,8 @@ export interface Task extends LinkedRecord {
   team: Ref | null;
   dueOn: string | null;
   pending: boolean;
+  /** the merged ticket that it belongs to */
+  on?: Ref;
   /** the titles of the tasks that have to be done before it and are not */
   after: string[];
   /** what it is done among, such as Test; may be empty */

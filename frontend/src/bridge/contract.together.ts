@@ -129,3 +129,13 @@ export interface AttentionTicket extends LinkedRecord {
   due?: string;
   heldUntil?: string;
 }
+
+/** What a hand-over note begins with, and how many tickets it has no room for. */
+export interface ShiftAttention {
+  tickets: AttentionTicket[];
+  moreComing: number;
+  moreOverdue: number;
+}
+
+/** How many records the program changes in one step: `desk.TogetherMax`. */
+export const togetherMax = 20_000;

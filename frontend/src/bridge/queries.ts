@@ -197,7 +197,8 @@ export const queries = {
   mentions: () => queryOptions({ queryKey: keys.mentions, queryFn: ({ signal }) => api.mentions(signal) }),
   ticketParts: (id: string) =>
     queryOptions({ queryKey: keys.ticketParts(id), queryFn: ({ signal }) => api.ticketParts(id, signal) }),
-  tasks: (id: string) => queryOptions({ queryKey: keys.tasks(id), queryFn: ({ signal }) => api.tasks(id, signal) }),
+  tasks: (id: string, merged: readonly string[] = []) =>
+    queryOptions({ queryKey: [...keys.tasks(id), ...merged], queryFn: ({ signal }) => api.tasks(id, signal) }),
   jobs: () => queryOptions({ queryKey: keys.jobs, queryFn: ({ signal }) => api.jobs(asSeenHere.zone, signal) }),
   untidy: () => queryOptions({ queryKey: keys.untidy, queryFn: ({ signal }) => api.untidy(signal) }),
   supplies: () =>
@@ -270,10 +271,10 @@ export const queries = {
       queryKey: keys.configForm(path, text),
       queryFn: ({ signal }) => api.configForm({ path, text }, signal),
     }),
-  configEffects: (commit: string, path: string, text: string) =>
+  configEffects: (commit: string, path: string, text: string, all: boolean) =>
     queryOptions({
-      queryKey: keys.configEffects(commit, path, text),
-      queryFn: ({ signal }) => api.configEffects(path === '' ? {} : { path, text }, signal),
+      queryKey: [...keys.configEffects(commit, path, text), all],
+      queryFn: ({ signal }) => api.configEffects(path === '' ? { all } : { path, text, all }, signal),
     }),
   configLog: () => queryOptions({ queryKey: keys.configLog, queryFn: ({ signal }) => api.configLog(signal) }),
   configDiff: (from: string, to: string) =>

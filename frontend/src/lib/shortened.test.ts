@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { shortened } from './shortened';
+import { fromDifference, shortened } from './shortened';
 
 it.each([
   ['short', 10, 'short'],
@@ -10,4 +10,9 @@ it.each([
   ['e\u0301e\u0301e\u0301', 2, 'e\u0301e\u0301…'],
 ])('%j within %d is %j', (text, max, want) => {
   expect(shortened(text, max)).toBe(want);
+});
+
+it('shows long versions from where they differ', () => {
+  expect(fromDifference('a b c d e old', 'a b c d e new', 10)).toEqual(['…c d e old', '…c d e new']);
+  expect(fromDifference('', 'a b c d e new', 10)).toEqual(['', 'a b c d e new']);
 });

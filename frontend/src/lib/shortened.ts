@@ -10,3 +10,15 @@ export function shortened(text: string, max: number): string {
   }
   return letters.next().done === true ? text : `${short.trimEnd()}…`;
 }
+
+const wordsBefore = 3;
+
+/** Two versions of a text from shortly before their first difference, where cutting them to so many letters could hide it. */
+export function fromDifference(before: string, after: string, max: number): [string, string] {
+  if (before === after || Math.max(before.length, after.length) <= max) return [before, after];
+  const wordsOf = (text: string) => text.split(/(?<=\s)/);
+  const [old, fresh] = [wordsOf(before), wordsOf(after)];
+  const differs = old.findIndex((word, at) => word !== fresh[at]);
+  const start = (differs < 0 ? old.length : differs) - wordsBefore;
+  return start <= 0 ? [before, after] : [`…${old.slice(start).join('')}`, `…${fresh.slice(start).join('')}`];
+}

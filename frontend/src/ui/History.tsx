@@ -5,10 +5,11 @@ import { groupRuns } from '@/lib/groups';
 import { didLabel, fieldLabel } from '@/lib/i18n';
 import { wasRemoved } from '@/lib/removed';
 import { dateOrTime, parseInstant } from '@/lib/time';
-import { shortened } from '@/lib/shortened';
+import { fromDifference, shortened } from '@/lib/shortened';
 import { unmarked } from '@/lib/unmarked';
 import { useLanguage, useText } from '@/state/language';
 import { Ago } from './Ago';
+import { authorOf } from './authorOf';
 import classes from './History.module.css';
 import { RecordLink } from './links';
 import { PendingDot } from './Pending';
@@ -19,6 +20,9 @@ const partsMax = 4;
 const recordsMax = 3;
 /** More fields than this in one edit are folded. */
 const openMax = 6;
+
+/** Fields that are added to, and never changed. */
+const said = new Set(['replies', 'notes', 'work']);
 
 function shown(display: string | undefined, value: unknown): string {
   if (display !== undefined && display !== '') return display;
@@ -45,6 +49,7 @@ function hasWords(row: HistoryRow): boolean {
     row.action !== 'back_up' &&
     row.field !== undefined &&
     row.field !== '' &&
+    row.field !== 'phases' &&
     shown(row.fromDisplay, row.from) + shown(row.toDisplay, row.to) !== ''
   );
 }
@@ -96,13 +101,15 @@ export function EditLine({ rows, withRecord = false }: { rows: readonly HistoryR
     <li className={classes.edit}>
       <div className={classes.head}>
         <span className={classes.did}>
-          <span className={classes.who}>{first.by?.title ?? t.common.system}</span>{' '}
+          <span className={classes.who}>{authorOf(t, first.by)}</span>{' '}
           <span className={classes.what}>
             {only === undefined
               ? didLabel(t, first.action)
               : removal
                 ? t.removal.did(fieldLabel(t, only.field ?? '', only.label ?? ''))
-                : fieldLabel(t, only.field ?? '', only.label ?? '')}
+                : (said.has(only.field ?? '') ? t.ticket.addedTo : t.ticket.changedField)(
+                    fieldLabel(t, only.field ?? '', only.label ?? ''),
+                  )}
           </span>
         </span>
         <span className={classes.meta}>
@@ -152,10 +159,11 @@ function Part({ row, name }: { row: HistoryRow; name: string }) {
     if (typeof value === 'boolean') return value ? t.common.yes : t.common.no;
     const text = shown(display, value);
     if (wasRemoved(text)) return t.removal.removed;
-    return cut(marked.has(row.field ?? '') ? unmarked(text) : named(text), language);
+    return marked.has(row.field ?? '') ? unmarked(text) : named(text);
   };
-  const from = words(row.fromDisplay, row.from);
-  const to = words(row.toDisplay, row.to);
+  const [before, after] = fromDifference(words(row.fromDisplay, row.from), words(row.toDisplay, row.to), shownMax);
+  const from = cut(before, language);
+  const to = cut(after, language);
   return (
     <div className={classes.part}>
       {name !== '' && <span className={classes.what}>{name}</span>}

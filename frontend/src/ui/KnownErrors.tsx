@@ -15,6 +15,8 @@ interface KnownErrorsProps {
   /** what is being typed */
   text: string;
   service: string;
+  /** the reply that they are offered for */
+  written?: string;
   /** takes over a workaround, such as into a reply */
   onUse?: (known: KnownError) => void;
   /** says that this is what is behind it */
@@ -24,16 +26,20 @@ interface KnownErrorsProps {
 }
 
 /** Problems with a workaround that sound like what somebody writes down, so that the caller is helped at once. */
-export function KnownErrors({ text, service, onUse, onChoose, chosen = '' }: KnownErrorsProps) {
+export function KnownErrors({ text, service, written, onUse, onChoose, chosen = '' }: KnownErrorsProps) {
   const t = useText();
   const [q] = useDebouncedValue(text.trim(), settleMs);
   const { data } = useQuery({ ...queries.knownErrors(q, service), enabled: q.length >= lettersMin });
-  if (q.length < lettersMin || data === undefined || data.length === 0) return null;
+  const offered = (data ?? []).filter((known) => written?.includes(known.text.trim()) !== true);
+  if (q.length < lettersMin || offered.length === 0) return null;
   return (
-    <section className={classes.known} aria-label={t.problems.known}>
+    <section
+      className={classes.known}
+      aria-label={written === undefined ? t.problems.known : t.ticket.workaroundsForText}
+    >
       <span className="muted">{t.problems.knownHint}</span>
       <ul>
-        {data.map((known) => (
+        {offered.map((known) => (
           <li key={known.problem.id}>
             <div className={classes.head}>
               <span className="num muted">{numberOf(known.problem)}</span>

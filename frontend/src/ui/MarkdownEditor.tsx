@@ -6,6 +6,7 @@ import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { Html } from './Html';
 import classes from './MarkdownEditor.module.css';
+import { useCaretAtEnd } from './useCaretAtEnd';
 
 interface MarkdownEditorProps {
   label: string;
@@ -33,8 +34,10 @@ export function MarkdownEditor({
 }: MarkdownEditorProps) {
   const t = useText();
   const [mode, setMode] = useState<'write' | 'preview'>('write');
+  const box = useCaretAtEnd();
   const area = (
     <Textarea
+      ref={box}
       aria-label={label}
       value={value}
       onChange={(e) => {

@@ -39,7 +39,7 @@ export function StatusControl({ record, status, next: ways, edits, open, setOpen
   useShortcuts(
     usable.map((next) => ({
       keys: next === end ? 'd' : '',
-      label: t.common.word(next.label),
+      label: `${t.fields.status}: ${t.common.word(next.label)}`,
       group: 'ticket',
       run: () => {
         move(next);

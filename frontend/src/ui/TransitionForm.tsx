@@ -1,6 +1,7 @@
 import { Alert, Button, Group } from '@mantine/core';
 import { type SubmitEvent, useRef, useState } from 'react';
 import type { FormField, NextStatus, RecordView, Values } from '@/bridge/contract';
+import { isTicketKind } from '@/bridge/ticketKinds';
 import { useDraft } from '@/state/drafts';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
@@ -103,6 +104,9 @@ export function TransitionForm({ record, from, next, edits, close }: TransitionF
             minRows={3}
           />
         ))}
+        {isTicketKind(record.kind) && specs.some(({ name }) => name === 'hold_reason') && (
+          <p className="muted">{t.ticket.holdEnds}</p>
+        )}
         {next.frees !== undefined && <FreedIncidents freed={next.frees} values={values} />}
         <Group gap={8}>
           <Button type="submit" loading={busy}>

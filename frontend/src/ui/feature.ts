@@ -13,6 +13,8 @@ export interface Feature {
   /** the kinds of records that it shows */
   kinds?: readonly ShownKind[];
   places?: readonly Place[];
+  /** what lies within its places: the palette leads there once it is typed */
+  innerPlaces?: readonly Place[];
   screens?: readonly Screen[];
 }
 

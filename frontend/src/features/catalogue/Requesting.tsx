@@ -143,6 +143,7 @@ function Filling({ service, form }: { service: string; form: RequestForm }) {
         />
         {asked.map((question) => {
           const wrong = check?.wrong[question.key];
+          const complaints = { ...t.requests.wrong, out_of_bounds: t.requests.bounds(question.min ?? 0, question.max) };
           return (
             <div key={question.key} data-question={question.key}>
               <Question
@@ -151,7 +152,7 @@ function Filling({ service, form }: { service: string; form: RequestForm }) {
                 onAnswer={(answer) => {
                   keep({ answers: { ...draft.answers, [question.key]: answer } });
                 }}
-                error={wrong !== undefined && (tried || wrong !== 'missing') ? t.requests.wrong[wrong] : undefined}
+                error={wrong !== undefined && (tried || wrong !== 'missing') ? complaints[wrong] : undefined}
               />
             </div>
           );

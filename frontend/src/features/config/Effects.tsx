@@ -1,4 +1,6 @@
+import { Button } from '@mantine/core';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { Ago } from '@/ui/Ago';
@@ -20,8 +22,10 @@ export function Effects({ path = '', text = '', wrong, lacks = '', settled = tru
   const t = useText();
   const state = useQuery(queries.config());
   const broken = wrong || (state.data?.problems ?? []).some((problem) => problem.file !== path);
+  // Looking at all takes a while, so it holds for the text that it was asked for.
+  const [allFor, setAllFor] = useState<string | null>(null);
   const query = useQuery({
-    ...queries.configEffects(state.data?.commit ?? '', path, text),
+    ...queries.configEffects(state.data?.commit ?? '', path, text, allFor === text),
     enabled: settled && !broken && state.data !== undefined,
     placeholderData: keepPreviousData,
     gcTime: 60_000,
@@ -42,6 +46,20 @@ export function Effects({ path = '', text = '', wrong, lacks = '', settled = tru
           {effects.overdue > 0 && <b className={classes.overdue}>{t.levels.effectsOverdue(effects.overdue)}</b>}{' '}
           {effects.left > 0 && t.levels.effectsLeft(effects.left)}
         </p>
+      )}
+      {effects !== undefined && effects.left > 0 && !broken && (
+        <div className={classes.actions}>
+          <Button
+            size="compact-xs"
+            variant="default"
+            loading={query.isFetching}
+            onClick={() => {
+              setAllFor(text);
+            }}
+          >
+            {t.levels.lookAtAll(effects.tickets + effects.left)}
+          </Button>
+        </div>
       )}
       {examples.length > 0 && !broken && (
         <table className={classes.table}>

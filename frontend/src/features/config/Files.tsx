@@ -11,6 +11,8 @@ import classes from './config.module.css';
 import { draftKey, draftStart, FileEditor } from './FileEditor';
 import { StarterNews } from './StarterNews';
 import { NoticeList, ProblemList } from './ProblemList';
+import { isFolder } from './topicList';
+import { Topics } from './Topics';
 
 interface FilesProps {
   state: ConfigState;
@@ -35,15 +37,17 @@ export function Files({ state, file, open, jump }: FilesProps) {
       return after;
     });
   }, []);
+  const [fresh, setFresh] = useState<string | null>(null);
   const problems = state.problems;
   return (
     <div className={classes.files}>
-      <FileTree state={state} file={file} open={open} unsaved={unsaved} />
+      <FileTree state={state} file={file} open={open} unsaved={unsaved} fresh={fresh} setFresh={setFresh} />
       <div className={classes.editorPane}>
-        {file === '' ? (
+        {file === '' || isFolder(file) ? (
           <div className={classes.choose}>
             <p>{t.config.choose}</p>
             <StarterNews />
+            <Topics files={state.files} only={file} begin={setFresh} />
           </div>
         ) : (
           <FileEditor
@@ -77,14 +81,15 @@ function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   next.focus();
 }
 
-function FileTree({
-  state,
-  file,
-  open,
-  unsaved,
-}: Pick<FilesProps, 'state' | 'file' | 'open'> & { unsaved: ReadonlySet<string> }) {
+interface FileTreeProps extends Pick<FilesProps, 'state' | 'file' | 'open'> {
+  unsaved: ReadonlySet<string>;
+  /** the path of a new file as it is typed; null while nobody makes one */
+  fresh: string | null;
+  setFresh: (path: string | null) => void;
+}
+
+function FileTree({ state, file, open, unsaved, fresh, setFresh }: FileTreeProps) {
   const t = useText();
-  const [fresh, setFresh] = useState<string | null>(null);
   const wrong = (path: string) => state.problems.filter((problem) => problem.file === path).length;
   return (
     // The arrow keys move between the buttons inside.

@@ -12,7 +12,7 @@ import classes from './levels.module.css';
 export function Rehearsal({ path, text, wrong }: { path: string; text: string; wrong: boolean }) {
   const t = useText();
   const pathOf = usePathOf();
-  const run = useMutation({ mutationFn: () => api.rehearse({ path, text }), onError: toastError });
+  const run = useMutation({ mutationFn: (all: boolean) => api.rehearse({ path, text, all }), onError: toastError });
   const seen = run.data;
   return (
     <section className={classes.section} aria-label={t.automation.rehearsal}>
@@ -25,11 +25,23 @@ export function Rehearsal({ path, text, wrong }: { path: string; text: string; w
           disabled={wrong}
           loading={run.isPending}
           onClick={() => {
-            run.mutate();
+            run.mutate(false);
           }}
         >
           {t.automation.rehearse}
         </Button>
+        {seen !== undefined && seen.left > 0 && (
+          <Button
+            size="compact-xs"
+            variant="default"
+            disabled={wrong}
+            onClick={() => {
+              run.mutate(true);
+            }}
+          >
+            {t.levels.lookAtAll(seen.records + seen.left)}
+          </Button>
+        )}
       </div>
       {seen !== undefined && (
         <p role="status">

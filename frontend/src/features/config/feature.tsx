@@ -2,6 +2,7 @@ import { IconTool } from '@tabler/icons-react';
 import { wordOf } from '@/lib/search';
 import type { Feature, ScreenProps } from '@/ui/feature';
 import { ConfigScreen } from './ConfigScreen';
+import { topics } from './topicList';
 
 const configurationWords = { en: 'Configuration', de: 'Konfiguration' };
 
@@ -17,6 +18,12 @@ export const config: Feature = {
     },
   ],
   places: [{ to: '/configuration', label: configurationWords, icon: IconTool, key: 'f', lower: true }],
+  innerPlaces: topics.map(({ path, label }) => ({
+    to: '/configuration',
+    search: { file: path },
+    label,
+    icon: IconTool,
+  })),
   screens: [{ path: '/configuration', show: Configuration }],
 };
 

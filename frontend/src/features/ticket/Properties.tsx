@@ -26,8 +26,10 @@ import { StatusControl } from '@/ui/StatusControl';
 import { isRepeated, useSteps } from '@/ui/useSteps';
 import { isElsewhere } from './elsewhere';
 import classes from './ticket.module.css';
+import { WatchButton } from './WatchButton';
 
 const people = ['caller', 'assignee', 'team', 'watchers'];
+const hold = ['hold_reason', 'held_until'];
 const personFields: ReadonlySet<string> = new Set(['assignee', 'caller', 'owner']);
 const order = ['impact', 'urgency', 'service', 'category', 'subcategory', 'channel', 'location', 'tags'];
 /** shown elsewhere on the page, or kept for the machine */
@@ -77,7 +79,10 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
   const [mayOverride, mayEdit] = [useMay('ticket.override'), useMay('ticket.edit')];
   const named = new Map(ticket.fields.map((field) => [field.name, field]));
   const pick = (names: readonly string[]) => names.flatMap((name) => named.get(name) ?? []);
-  const others = ticket.fields.filter((field) => field.type !== 'link' && !elsewhere.has(field.name));
+  const belowStatus = ticket.status.phase === 'paused' ? hold : [];
+  const others = ticket.fields.filter(
+    (field) => field.type !== 'link' && !elsewhere.has(field.name) && !belowStatus.includes(field.name),
+  );
   const filled = others.filter((field) => !isEmpty(field));
   const shown = more ? others : filled;
   const property = (field: FieldState) => (
@@ -110,6 +115,9 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
             settle={(value, display) => void edits.settle(status, value, display)}
           />
         )}
+        {pick(belowStatus)
+          .filter((field) => !isEmpty(field) || ticket.approval?.open !== true)
+          .map(property)}
       </div>
       <Priority
         record={ticket}
@@ -218,6 +226,7 @@ function TicketProperty({
         {...(show === undefined || isEmpty(field) ? {} : { show })}
         {...(field.name === 'assignee' ? { openSignal: assignSignal } : {})}
       />
+      {field.name === 'watchers' && <WatchButton field={field} edits={edits} />}
       {field.name === 'assignee' && <TakeButton ticket={ticket} field={field} />}
     </>
   );

@@ -44,6 +44,7 @@ import { Parts } from './Parts';
 import { ProblemBehind } from './ProblemBehind';
 import { Properties } from './Properties';
 import classes from './ticket.module.css';
+import { WritingHelp } from './WritingHelp';
 
 /** What a list asks a ticket to open with. */
 export type TicketFocus = 'title' | 'status' | 'assign' | '';
@@ -78,7 +79,9 @@ function TicketPage({ ticket, focus }: { ticket: Ticket; focus: TicketFocus }) {
   const number = numberOf(ticket);
   const title = ticket.fields.find((field) => field.name === 'title');
   const brought = ticket.fields.some((field) => field.name === 'source' && field.value !== null);
-  const openedBy = ticket.createdBy?.title ?? (brought ? null : t.common.system);
+  const author = ticket.createdBy?.title ?? (brought ? '' : t.common.system);
+  const unsharedForm =
+    ticket.number === null && ticket.fields.some((field) => field.name === 'form' && (field.value ?? '') !== '');
   const description = ticket.fields.find((field) => field.name === 'description');
   const conflicts = ticket.fields.filter((field) => field.conflicts.length > 0).length;
 
@@ -135,7 +138,7 @@ function TicketPage({ ticket, focus }: { ticket: Ticket; focus: TicketFocus }) {
                 <TitleField recordId={ticket.id} field={title} edits={edits} openSignal={titleSignal} />
               )}
               <div className={classes.meta}>
-                <span>{openedBy === null ? t.ticket.createdElsewhere : t.ticket.createdBy(openedBy)}</span>
+                <span>{author === '' ? t.ticket.createdElsewhere : t.ticket.createdBy(author)}</span>
                 <Ago at={ticket.createdAt} timed />
                 {(ticket.duplicateOf ?? []).map((ref) => (
                   <span key={ref.id}>
@@ -149,6 +152,11 @@ function TicketPage({ ticket, focus }: { ticket: Ticket; focus: TicketFocus }) {
             <Merged ticket={ticket} />
             <FollowUp ticket={ticket} />
             {ticket.approval !== undefined && <ApprovalCard id={ticket.id} approval={ticket.approval} />}
+            {unsharedForm && ticket.approval === undefined && (
+              <Alert role="note" variant="light">
+                {t.requests.unshared}
+              </Alert>
+            )}
             {(ticket.sinceDecided ?? []).length > 0 && (
               <Alert
                 role="note"
@@ -173,9 +181,13 @@ function TicketPage({ ticket, focus }: { ticket: Ticket; focus: TicketFocus }) {
             )}
             <ProblemBehind ticket={ticket} answer={answerWith} />
             <Parts ticket={ticket} />
-            <Tasks record={ticket} may={!isElsewhere(ticket) && mayEdit} />
+            <Tasks
+              record={ticket}
+              merged={(ticket.merged ?? []).map((one) => one.id)}
+              may={!isElsewhere(ticket) && mayEdit}
+            />
             <OnSite record={ticket} />
-            <FittingArticles ticket={ticket} answer={answerWith} />
+            <FittingArticles ticket={ticket} about={ticket.title} answer={answerWith} />
             <Attachments id={ticket.id} />
             <Tabs defaultValue="conversation">
               <Tabs.List mb="sm">
@@ -196,6 +208,7 @@ function TicketPage({ ticket, focus }: { ticket: Ticket; focus: TicketFocus }) {
               onKind={write}
               say={say}
               focusSignal={writeSignal}
+              help={(text, add) => <WritingHelp ticket={ticket} text={text} add={add} />}
             />
           </article>
         </div>

@@ -2,16 +2,15 @@ import { Button, Group, Select, Textarea } from '@mantine/core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { type SubmitEvent, useRef, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { AttentionTicket } from '@/bridge/contract.together';
 import { queries } from '@/bridge/queries';
-import type { Catalogue } from '@/lib/i18n';
 import { newId } from '@/lib/ids';
+import { useNow } from '@/state/clock';
 import { showRecord } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
-import { numberOf } from '@/ui/links';
+import { handoverLines } from './handoverLines';
 
 /** The way to leave the next shift a note, which begins with what it has to look at. */
 export function HandOver() {
@@ -39,13 +38,14 @@ export function HandOver() {
 function NoteForm({ close }: { close: () => void }) {
   const t = useText();
   const language = useLanguage();
+  const now = useNow();
   const client = useQueryClient();
   const teams = useQuery(queries.handovers()).data?.teams ?? [];
   const [chosen, setTeam] = useState<string | null>(null);
   const team = chosen ?? teams[0]?.id ?? '';
   const { data } = useQuery(queries.attention(team));
   const [written, setWritten] = useState<string | null>(null);
-  const text = written ?? linesOf(t, language, data?.tickets ?? []);
+  const text = written ?? (data === undefined ? '' : handoverLines(t, language, data, now));
   const [busy, setBusy] = useState(false);
   const id = useRef(newId()); // made once, so that trying again leaves no second note
   const leave = async (event: SubmitEvent<HTMLFormElement>) => {
@@ -104,20 +104,3 @@ function NoteForm({ close }: { close: () => void }) {
 }
 
 const everyone = 'everyone';
-
-/** A line of Markdown for each ticket. Its number becomes a link where the note is read. */
-function linesOf(t: Catalogue, language: string, tickets: readonly AttentionTicket[]): string {
-  const at = (when: string) =>
-    new Date(when).toLocaleString(language, { weekday: 'short', hour: '2-digit', minute: '2-digit' });
-  return tickets
-    .map((one) => {
-      const why =
-        one.heldUntil === undefined
-          ? one.due === undefined
-            ? ''
-            : t.handover.due(at(one.due))
-          : t.handover.held(at(one.heldUntil));
-      return `- ${numberOf(one)} ${one.title} (${why})\n`;
-    })
-    .join('');
-}

@@ -23,6 +23,7 @@ import { HandOver } from './HandOver';
 import { Mentions } from './Mentions';
 import { MyTasks } from './MyTasks';
 import { RunningOut } from './RunningOut';
+import { Watched } from './Watched';
 import classes from './work.module.css';
 
 const shownMax = 12;
@@ -75,6 +76,7 @@ export function WorkScreen() {
             </Loaded>
           </Section>
           <MyTasks />
+          <Watched />
           <Contracts />
           <Articles />
           <Section

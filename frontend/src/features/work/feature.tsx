@@ -7,11 +7,14 @@ import { WorkScreen } from './WorkScreen';
 
 export const work: Feature = {
   places: [
-    { to: '/my-work', label: { en: 'My work', de: 'Meine Arbeit' }, icon: IconBriefcase, key: 'm', badge: MyTickets },
+    { to: '/my-work', label: { en: 'My work', de: 'Meine Arbeit' }, icon: IconBriefcase, key: 'm', badge: Waiting },
   ],
   screens: [{ path: '/my-work', show: WorkScreen }],
 };
 
-function MyTickets() {
-  return <PlaceCount of={useQuery(queries.ticketCount({ view: 'mine' })).data} />;
+function Waiting() {
+  const tickets = useQuery(queries.ticketCount({ view: 'mine' })).data ?? 0;
+  const mentions = useQuery(queries.mentions()).data?.mentions ?? [];
+  const approvals = useQuery(queries.approvals()).data ?? [];
+  return <PlaceCount of={tickets + mentions.length + approvals.length} />;
 }

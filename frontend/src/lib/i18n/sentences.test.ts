@@ -68,7 +68,7 @@ describe('the sentences of the program in German', () => {
     [
       '',
       '30 minutes from Sat 2026-11-21 13:20 by the calendar office (Europe/Berlin).\nPolicy: Standard (69c4e05c).',
-      '30 Minuten ab Sat 2026-11-21 13:20 nach dem Kalender office (Europe/Berlin).\nRegel: Standard (69c4e05c).',
+      '30 Minuten ab Sa 21.11.2026 13:20 nach dem Kalender office (Europe/Berlin).\nRegel: Standard (69c4e05c).',
     ],
     [
       'disk_full',

@@ -69,3 +69,11 @@ describe('the words of the starter pack', () => {
     ).toBe('Es ist inzwischen „Geschlossen“ und kann nicht „In Arbeit“ werden.');
   });
 });
+
+it('has German words for who approves, and for the days that a clock counted', () => {
+  const { common, errors } = textsIn('de');
+  expect(common.word('Owner of the service')).toBe('Verantwortlich für den Service');
+  expect(errors.said('', 'Counted: Fri 2026-12-25 08:00 to Mon 2026-12-28 09:00.')).toBe(
+    'Gezählt: Fr 25.12.2026 08:00 bis Mo 28.12.2026 09:00.',
+  );
+});

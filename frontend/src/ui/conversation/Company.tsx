@@ -62,7 +62,7 @@ export function Company({ id, text }: { id: string; text: string }) {
   const names = shown.map((one) => one.title).join(', ');
   const Picture = writing.length > 0 ? IconPencil : IconUser;
   return (
-    <div className={classes.company} role="status" aria-label={t.presence.label}>
+    <div className={classes.company} data-writing={writing.length > 0} role="status" aria-label={t.presence.label}>
       {shown.length > 0 && (
         <>
           <Picture size={14} stroke={1.5} aria-hidden />

@@ -1,6 +1,6 @@
 import { Button, Kbd, SegmentedControl, Textarea } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
-import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
+import { type KeyboardEvent, type ReactNode, useEffect, useState } from 'react';
 import type { Change, RecordView } from '@/bridge/contract';
 import { newId } from '@/lib/ids';
 import { useDraft } from '@/state/drafts';
@@ -8,6 +8,7 @@ import { showRecord } from '@/state/edits';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { pushLasting } from '@/state/undo';
+import { useCaretAtEnd } from '../useCaretAtEnd';
 import { type Mention, mentioning, useMentions } from './mentions';
 import { Company } from './Company';
 import { useReadyReplies } from './ReadyReplies';
@@ -41,18 +42,33 @@ interface ComposerProps {
   say: (kind: ComposerKind, entry: { text: string; item: string }, along: readonly Change[]) => Promise<RecordView>;
   /** rises when a shortcut asks to write */
   focusSignal: number;
+  /** offers what fits the text, with a way to add to it */
+  help?: (text: string, add: (more: string) => void) => ReactNode;
+}
+
+/** Offers come below the field, often past the window's edge: they are scrolled to while somebody writes there. */
+function keepInView(offers: HTMLDivElement): () => void {
+  const growth = new ResizeObserver(() => {
+    if (offers.parentElement?.querySelector('textarea') === document.activeElement)
+      offers.scrollIntoView({ block: 'nearest' });
+  });
+  growth.observe(offers);
+  return () => {
+    growth.disconnect();
+  };
 }
 
 /** Where a reply or a note is written. Each keeps its own draft. */
-export function Composer({ id, kind, onKind, say, focusSignal }: ComposerProps) {
+export function Composer({ id, kind, onKind, say, focusSignal, help }: ComposerProps) {
   const t = useText();
   const client = useQueryClient();
   const [draft, setDraft, dropDraft] = useDraft<Draft>(`${id}/${kind}`, nothing, isDraft);
   const [busy, setBusy] = useState(false);
-  const box = useRef<HTMLTextAreaElement>(null);
+  const [additions, setAdditions] = useState(0);
+  const box = useCaretAtEnd();
   useEffect(() => {
-    if (focusSignal > 0) box.current?.focus();
-  }, [focusSignal]);
+    if (focusSignal + additions > 0) box.current?.focus();
+  }, [box, focusSignal, additions]);
   const reply = kind === 'reply';
   const send = async () => {
     if (draft.text.trim() === '' || busy) return;
@@ -82,6 +98,10 @@ export function Composer({ id, kind, onKind, say, focusSignal }: ComposerProps) 
   const people = useMentions(draft.text, (text, mention) => {
     setDraft({ ...draft, item: draft.item || newId(), text, mentions: [...(draft.mentions ?? []), mention] });
   });
+  const add = (more: string) => {
+    setDraft({ ...draft, item: draft.item || newId(), text: `${draft.text.trimEnd()}\n\n${more}`.trimStart() });
+    setAdditions(additions + 1);
+  };
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>) => {
     if (ready.onKey(event) || people.onKey(event)) return;
     if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
@@ -157,6 +177,9 @@ export function Composer({ id, kind, onKind, say, focusSignal }: ComposerProps) 
           {t.common.markdownHint} · {t.ticket.readyHint} · {t.mentions.hint}
         </span>
         {draft.text !== '' && <span className={classes.composerHint}>{t.common.draftKept}</span>}
+      </div>
+      <div ref={keepInView} className={classes.help}>
+        {help?.(draft.text, add)}
       </div>
     </section>
   );

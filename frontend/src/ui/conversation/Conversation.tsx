@@ -13,6 +13,7 @@ import { RecordLink } from '../links';
 import { Initials } from '../marks';
 import { PendingDot } from '../Pending';
 import { Empty } from '../states';
+import { authorOf } from '../authorOf';
 import classes from './conversation.module.css';
 
 const spoken = new Set(['replies', 'notes', 'title', 'number', 'mentioned']);
@@ -70,7 +71,7 @@ export function Conversation({ id, entries, answered }: ConversationProps) {
 function Said({ id, entry }: { id: string; entry: Entry }) {
   const t = useText();
   const reply = entry.kind === 'reply';
-  const name = entry.by?.title ?? t.common.system;
+  const name = authorOf(t, entry.by);
   return (
     <li className={`${classes.entry ?? ''} ${(reply ? classes.reply : classes.note) ?? ''}`} data-entry={entry.kind}>
       <div className={classes.entryHead}>

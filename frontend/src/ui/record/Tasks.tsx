@@ -39,15 +39,25 @@ export async function tick(client: QueryClient, one: Pick<Task, 'id' | 'status'>
   }
 }
 
+interface TasksProps {
+  record: RecordView;
+  /** this person may change them */
+  may: boolean;
+  /** the ids of the tickets that were merged into it, whose tasks come and go with them */
+  merged?: readonly string[];
+}
+
 /** What has to be done for a record, in order: typed and ticked off in place. */
-export function Tasks({ record, may }: { record: RecordView; /** this person may change them */ may: boolean }) {
+export function Tasks({ record, may, merged = [] }: TasksProps) {
   const t = useText();
   const client = useQueryClient();
   const { detail } = useKind(task);
-  const { data } = useQuery(queries.tasks(record.id));
+  const { data } = useQuery(queries.tasks(record.id, merged));
   const changeable = may && !record.archived && detail?.may.create === true;
   const tasks = data?.tasks ?? [];
   if (data === undefined || (tasks.length === 0 && !changeable)) return null;
+  // Only tasks of the same ticket have an order among themselves.
+  const sibling = (of: Task, at: number) => (tasks[at]?.on?.id === of.on?.id ? tasks[at]?.id : undefined);
   const move = async (moved: string, before: string | undefined) => {
     try {
       await api.moveTask(moved, before);
@@ -69,8 +79,8 @@ export function Tasks({ record, may }: { record: RecordView; /** this person may
               <Line
                 task={one}
                 may={changeable}
-                up={i === 0 ? undefined : () => void move(one.id, tasks[i - 1]?.id)}
-                down={i === tasks.length - 1 ? undefined : () => void move(one.id, tasks[i + 2]?.id)}
+                up={sibling(one, i - 1) === undefined ? undefined : () => void move(one.id, sibling(one, i - 1))}
+                down={sibling(one, i + 1) === undefined ? undefined : () => void move(one.id, sibling(one, i + 2))}
               />
             </Fragment>
           ))}
@@ -108,6 +118,7 @@ function Line({ task: one, may, up, down }: LineProps) {
           onChange={() => void tick(client, one)}
         />
         <RecordLink record={one} className={classes.title ?? ''} />
+        {one.on !== undefined && <span className="muted">{one.on.number ?? one.on.title}</span>}
         {one.pending && <PendingDot />}
         {one.status === failed && <span className={classes.late}>{t.tasks.failedMark}</span>}
         {one.compulsory && !over && (

@@ -1,8 +1,8 @@
 import { Button, TextInput } from '@mantine/core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { type SubmitEvent, useState } from 'react';
+import { type SubmitEvent, useEffect, useState } from 'react';
 import type { Change, KindDetail } from '@/bridge/contract';
-import type { Meant } from '@/bridge/contract.together';
+import { type Meant, togetherMax } from '@/bridge/contract.together';
 import { queries } from '@/bridge/queries';
 import { changeMany } from '@/state/bulk';
 import { useText } from '@/state/language';
@@ -44,7 +44,7 @@ interface BulkProps {
 
 /** What can be done with the selected rows, or with all of the list, at once. */
 export function BulkBar(props: BulkProps) {
-  const { ids, all, selectAll, whole, total, kind, dialog, setDialog, clear, bar, whose, tagged, words } = props;
+  const { ids, all, selectAll, whole, total, kind, setDialog, clear, bar, whose, tagged, words } = props;
   const t = useText();
   const me = useMyself();
   const client = useQueryClient();
@@ -53,6 +53,12 @@ export function BulkBar(props: BulkProps) {
   const [busy, setBusy] = useState(false);
   const meant: Meant = all ? whole : { records: ids };
   const size = all ? total : ids.length;
+  const tooMany = size > togetherMax;
+  const dialog = tooMany ? null : props.dialog;
+  // A dialog that a key asked for meanwhile must not open once the list is narrower.
+  useEffect(() => {
+    if (tooMany && props.dialog !== null) setDialog(null);
+  }, [tooMany, props.dialog, setDialog]);
   const ofTickets = !all && kind?.fields.some((field) => field.name === 'merged_into') === true;
   const mergeable = ofTickets && ids.length > 1;
   const mayMakeProblems = useKind('problem').detail?.may.create === true;
@@ -79,7 +85,7 @@ export function BulkBar(props: BulkProps) {
     <Button
       variant="default"
       size="compact-sm"
-      disabled={busy}
+      disabled={busy || tooMany}
       onClick={() => {
         setDialog(next);
       }}
@@ -96,6 +102,7 @@ export function BulkBar(props: BulkProps) {
       {bar && (
         <div className={classes.bulk} role="toolbar" aria-label={t.common.actions}>
           <strong className="num">{t.common.selected(size)}</strong>
+          {tooMany && <span role="alert">{t.records.bulkTooMany(togetherMax)}</span>}
           {!all && total > ids.length && (
             <Button variant="subtle" size="compact-sm" onClick={selectAll}>
               {t.records.bulkAll(total)}
@@ -105,7 +112,7 @@ export function BulkBar(props: BulkProps) {
             <Button
               variant="default"
               size="compact-sm"
-              disabled={busy}
+              disabled={busy || tooMany}
               onClick={() => {
                 assign(me.id);
               }}

@@ -21,6 +21,7 @@ interface BulkChangeProps {
 }
 
 const typingMs = 300;
+const namedMax = 3;
 
 /** Fields that many records can have in common. */
 const isCommon = (kind: KindDetail, field: KindField): boolean =>
@@ -38,6 +39,15 @@ function askedBy(kind: KindDetail, state: string): string[] {
   ];
 }
 
+/** A priority follows from impact and urgency, unless somebody gives a reason for another one. */
+const isOverride = (field: KindField): boolean => field.name === 'priority' && field.readOnly;
+
+/** The fields that have to be filled in with a value. */
+function askedWith(kind: KindDetail, field: KindField | undefined, value: Value): string[] {
+  if (field !== undefined && isOverride(field)) return ['priority_reason'];
+  return field?.rule === 'state' && typeof value === 'string' ? askedBy(kind, value) : [];
+}
+
 /** Changes one field, or the state, of many records: says beforehand how many take it, and why others do not. */
 export function BulkChange({ kind, meant, words, submit }: BulkChangeProps) {
   const t = useText();
@@ -47,10 +57,7 @@ export function BulkChange({ kind, meant, words, submit }: BulkChangeProps) {
   const [display, setDisplay] = useState('');
   const [along, setAlong] = useState<Values>({});
   const field = kind.fields.find((one) => one.name === name);
-  const asked =
-    field?.rule === 'state' && typeof value === 'string'
-      ? askedBy(kind, value).flatMap((one) => kind.fields.find((known) => known.name === one) ?? [])
-      : [];
+  const asked = askedWith(kind, field, value).flatMap((one) => kind.fields.find((known) => known.name === one) ?? []);
   const complete = asked.every((one) => (along[one.name] ?? '') !== '');
   const changes = field === undefined || !complete ? [] : changesTo(field, value, along);
   const [settled] = useDebouncedValue(JSON.stringify(changes), typingMs);
@@ -73,7 +80,7 @@ export function BulkChange({ kind, meant, words, submit }: BulkChangeProps) {
           type: 'choice',
           rule: 'register',
           choices: kind.fields
-            .filter((one) => isCommon(kind, one))
+            .filter((one) => isCommon(kind, one) || isOverride(one))
             .map((one) => ({ key: one.name, label: fieldLabel(t, one.name, one.label) })),
           target: '',
           required: false,
@@ -129,7 +136,14 @@ export function BulkChange({ kind, meant, words, submit }: BulkChangeProps) {
 /** The steps that bring a record to what was chosen; what each of them shows now is filled in by the program. */
 function changesTo(field: KindField, value: Value, along: Values): Change[] {
   if (field.rule === 'set') return asList(value).map((one) => ({ op: 'add', field: field.name, value: one }));
-  if (field.rule !== 'state') return [{ op: 'set', field: field.name, value, seen: [] }];
+  if (isOverride(field) && value === null) return [];
+  if (field.rule !== 'state')
+    return Object.entries({ [field.name]: value, ...along }).map(([name, given]) => ({
+      op: 'set',
+      field: name,
+      value: given,
+      seen: [],
+    }));
   return typeof value === 'string' && value !== '' ? [{ op: 'transition', to: value, from: '', with: along }] : [];
 }
 
@@ -141,7 +155,15 @@ export function Preview({ plan, words }: { plan: ManyChanged; words: ListWords }
       {plan.same > 0 && <div className="muted">{words.bulkSame(plan.same)}</div>}
       {plan.reasons.map((reason) => (
         <div key={reason.sentence} className="muted">
-          {words.bulkFailed(reason.count)}: {t.errors.said(reason.code, reason.sentence)}
+          {t.records.bulkUnfit(reason.count)}: {t.errors.said(reason.code, reason.sentence)}
+          <ul style={{ margin: 0 }}>
+            {reason.records.slice(0, namedMax).map((record) => (
+              <li key={record.id}>
+                {record.number} {record.title}
+              </li>
+            ))}
+            {reason.count > namedMax && <li>{t.records.bulkOthers(reason.count - namedMax)}</li>}
+          </ul>{' '}
         </div>
       ))}
     </div>

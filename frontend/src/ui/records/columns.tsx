@@ -50,11 +50,14 @@ export const smallList = 1045;
 const wordsLeast = 88;
 const wordsMost = 280;
 
+/** A part of these says nothing. */
+const shownWhole = ['number', 'changedAt', 'createdAt'];
+
 const sum = (widths: readonly number[]): number => widths.reduce((all, width) => all + width, 0);
 
 /**
  * The grid's columns, each with room for what stands in these rows, and the width below which the list scrolls sideways. The title takes what is left. Numbers
- * are shown whole.
+ * and dates are shown whole.
  */
 export function gridOf(
   columns: readonly RecordColumn[],
@@ -62,7 +65,7 @@ export function gridOf(
   sort = '',
 ): { template: string; minWidth: number } {
   const neededBy = ({ id, reads, room = 0 }: RecordColumn) => {
-    const widthOf = id === 'number' ? numberWidth : textWidth;
+    const widthOf = shownWhole.includes(id) ? numberWidth : textWidth;
     const longest = reads === undefined ? 0 : Math.max(0, ...rows.map((row) => widthOf(reads(row))));
     return longest + room + cellPadding;
   };
@@ -70,7 +73,7 @@ export function gridOf(
     const { id, label } = column;
     const head = textWidth(label, headSize) + cellPadding + (sort.replace('-', '') === id ? sortArrow : 0);
     const most = Math.max(head, id === 'number' ? neededBy(column) : Math.min(neededBy(column), wordsMost));
-    return { id, most, least: id === 'number' ? most : Math.max(head, Math.min(most, wordsLeast)) };
+    return { id, most, least: shownWhole.includes(id) ? most : Math.max(head, Math.min(most, wordsLeast)) };
   });
   const others = sized.filter(({ id }) => id !== 'title');
   const left = (taken: readonly number[]) => smallList - checkWidth - sum(taken);

@@ -157,3 +157,8 @@ it('gives a column room for its words and its head, and the rest to the title', 
   const widths = gridOf(columns, [row]).template.match(/\d+px|1fr/g);
   expect(widths).toEqual(['36px', '129px', '129px', '150px', '1fr', '119px', '119px', '88px', '157px']);
 });
+
+it('never narrows a date, whose digits are all as wide as the widest', () => {
+  const columns = [{ id: 'changedAt', label: 'Changed', reads: () => 'Dec 31, 2025', cell: () => null }];
+  expect(gridOf(columns, [row]).template).toBe('36px minmax(113px, 113px)');
+});

@@ -114,6 +114,7 @@ export const levels = area(
     effectsSome: (earlier: number, later: number) =>
       `${count(earlier, 'ticket', 'tickets')} due earlier, ${count(later, 'ticket', 'tickets')} later or no longer.`,
     effectsOverdue: (n: number) => `${count(n, 'ticket', 'tickets')} would be overdue at once.`,
+    lookAtAll: (n: number) => `Look at all ${n.toLocaleString('en')}`,
     effectsLeft: (n: number) => `${count(n, 'more open ticket was', 'more open tickets were')} not looked at.`,
     effectsWrong: 'Known once the mistakes are mended.',
     begin: {
@@ -215,6 +216,7 @@ export const levels = area(
     effectsSome: (earlier: number, later: number) =>
       `${anzahl(earlier, 'Ticket', 'Tickets')} früher fällig, ${anzahl(later, 'Ticket', 'Tickets')} später oder nicht mehr.`,
     effectsOverdue: (n: number) => `${anzahl(n, 'Ticket wäre', 'Tickets wären')} sofort überfällig.`,
+    lookAtAll: (n: number) => `Alle ${n.toLocaleString('de')} ansehen`,
     effectsLeft: (n: number) =>
       `${anzahl(n, 'weiteres offenes Ticket wurde', 'weitere offene Tickets wurden')} nicht angesehen.`,
     effectsWrong: 'Bekannt, sobald die Fehler behoben sind.',

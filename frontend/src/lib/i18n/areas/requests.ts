@@ -31,13 +31,16 @@ export const requests = area(
     send: 'Send the request',
     decides: (who: string) => `Has to be approved by: ${who}`,
     sent: (title: string) => `“${title}” is on its way`,
+    unshared:
+      'This request is not shared yet. Once it is, whoever has to approve it is asked, and then its tasks begin.',
+    bounds: (min: number, max?: number) =>
+      max === undefined ? `Write at least ${String(min)}.` : `Write a number from ${String(min)} to ${String(max)}.`,
     gone: 'This service does not offer that any more',
     goneHint: 'Look at what it offers now.',
     wrong: {
       missing: 'This needs an answer.',
       no_choice: 'Choose one of these.',
       no_number: 'Write a whole number.',
-      out_of_bounds: 'That is too many or too few.',
       no_date: 'Choose a day.',
       too_long: 'This is too long. Attach it as a file afterwards.',
     },
@@ -72,13 +75,18 @@ export const requests = area(
     send: 'Anfrage senden',
     decides: (who: string) => `Zustimmen muss: ${who}`,
     sent: (title: string) => `„${title}“ ist unterwegs`,
+    unshared:
+      'Diese Anfrage ist noch nicht geteilt. Sobald sie es ist, wird gefragt, wer zustimmen muss; danach beginnen ihre Aufgaben.',
+    bounds: (min: number, max?: number) =>
+      max === undefined
+        ? `Schreiben Sie mindestens ${String(min)}.`
+        : `Schreiben Sie eine Zahl von ${String(min)} bis ${String(max)}.`,
     gone: 'Das bietet dieser Service nicht mehr an',
     goneHint: 'Sehen Sie nach, was er jetzt anbietet.',
     wrong: {
       missing: 'Hier fehlt eine Antwort.',
       no_choice: 'Wählen Sie eine davon.',
       no_number: 'Schreiben Sie eine ganze Zahl.',
-      out_of_bounds: 'Das ist zu viel oder zu wenig.',
       no_date: 'Wählen Sie einen Tag.',
       too_long: 'Das ist zu lang. Hängen Sie es danach als Datei an.',
     },

@@ -63,6 +63,7 @@ const whole: Record<string, string> = {
   'Sharing…': 'Wird geteilt…',
   '1 change waiting.': '1 Änderung wartet.',
   'All stored data was read and is whole.': 'Alle gespeicherten Daten wurden gelesen und sind heil.',
+  'This kind of record has no such status.': 'Diese Art von Eintrag hat keinen solchen Status.',
   'The clock agrees with what others wrote.': 'Die Uhr passt zu dem, was andere geschrieben haben.',
   'The data folder is on a local disk.': 'Der Datenordner liegt auf einem eigenen Datenträger.',
   'There is room on the disk.': 'Auf dem Datenträger ist Platz.',
@@ -498,6 +499,24 @@ function policyName(policy = ''): string {
 /** What may follow how sharing stands, whatever it says. */
 const decisions = /^(.+) (\d+) things? needs? your decision\.$/;
 
+const weekdays: Readonly<Record<string, string>> = {
+  Mon: 'Mo',
+  Tue: 'Di',
+  Wed: 'Mi',
+  Thu: 'Do',
+  Fri: 'Fr',
+  Sat: 'Sa',
+  Sun: 'So',
+};
+
+/** "Fri 2026-12-25" is "Fr 25.12.2026". */
+function germanDays(line: string): string {
+  return line.replaceAll(
+    /\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun) (\d{4}-\d\d-\d\d)/g,
+    (_all, weekday: string, day: string) => `${weekdays[weekday] ?? weekday} ${day.split('-').reverse().join('.')}`,
+  );
+}
+
 function germanLine(line: string): string | undefined {
   const known = whole[line];
   if (known !== undefined) return known;
@@ -506,7 +525,7 @@ function germanLine(line: string): string | undefined {
     return `${germanLine(before) ?? before} ${n === '1' ? '1 Sache braucht' : `${n ?? ''} Sachen brauchen`} Ihre Entscheidung.`;
   for (const [pattern, words] of patterns) {
     const match = pattern.exec(line);
-    if (match !== null) return words(...match.slice(1));
+    if (match !== null) return germanDays(words(...match.slice(1)));
   }
   return undefined;
 }

@@ -88,6 +88,7 @@ export const starterWords: Readonly<Record<string, string>> = {
   'Service owner': 'Serviceverantwortung',
   'Answers for services, approves requests for them and keeps their articles.':
     'Verantwortet Services, genehmigt Anfragen dazu und pflegt ihre Artikel.',
+  'Owner of the service': 'Verantwortlich für den Service',
   Finance: 'Buchhaltung',
   'Is asked as well about what costs more than a form allows.':
     'Wird auch gefragt, wenn etwas mehr kostet, als das Formular erlaubt.',

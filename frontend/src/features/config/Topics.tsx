@@ -1,0 +1,52 @@
+import { Button } from '@mantine/core';
+import { Link } from '@tanstack/react-router';
+import type { ConfigFile } from '@/bridge/contract';
+import { useLanguage, useText } from '@/state/language';
+import classes from './config.module.css';
+import { isFolder, topics } from './topicList';
+
+interface TopicsProps {
+  files: readonly ConfigFile[];
+  /** the folder whose topic alone is shown; empty for all */
+  only: string;
+  /** asks for the name of a new file in a folder */
+  begin: (folder: string) => void;
+}
+
+const nameOf = (path: string): string => path.replaceAll(/^.*\/|\.yaml$/g, '').replaceAll('-', ' ');
+
+/** Leads to the forms by what they are about, for whoever does not know the files. */
+export function Topics({ files, only, begin }: TopicsProps) {
+  const t = useText();
+  const language = useLanguage();
+  return (
+    <div className={classes.topics}>
+      {topics
+        .filter(({ path }) => path.startsWith(only))
+        .map(({ path, label }) => (
+          <div key={path} className={classes.topic}>
+            <h2>{label[language]}</h2>
+            {files
+              .filter((file) => file.path.startsWith(path))
+              .map((file) => (
+                <Link key={file.path} to="/configuration" search={{ file: file.path }}>
+                  {isFolder(path) ? nameOf(file.path) : label[language]}
+                </Link>
+              ))}
+            {isFolder(path) && (
+              <Button
+                size="compact-xs"
+                variant="default"
+                aria-label={`${t.common.add}: ${label[language]}`}
+                onClick={() => {
+                  begin(path);
+                }}
+              >
+                {t.common.add}
+              </Button>
+            )}
+          </div>
+        ))}
+    </div>
+  );
+}

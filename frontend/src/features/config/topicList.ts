@@ -1,0 +1,25 @@
+import type { Words } from '@/lib/i18n';
+
+/** What people come to the configuration for. */
+export interface Topic {
+  /** its file, or its folder with a slash at the end */
+  path: string;
+  label: Words;
+}
+
+export const topics: readonly Topic[] = [
+  { path: 'automation/', label: { en: 'Automation rules', de: 'Automatisierung: Regeln' } },
+  { path: 'recurring/', label: { en: 'Recurring tickets', de: 'Wiederkehrende Tickets' } },
+  { path: 'replies/', label: { en: 'Ready texts (canned replies)', de: 'Fertige Texte (Textbausteine)' } },
+  { path: 'macros/', label: { en: 'Macros', de: 'Makros' } },
+  { path: 'categories.yaml', label: { en: 'Categories', de: 'Kategorien' } },
+  { path: 'priorities.yaml', label: { en: 'Priorities', de: 'Prioritäten' } },
+  { path: 'calendars/', label: { en: 'Opening hours and holidays', de: 'Servicezeiten und Feiertage' } },
+  { path: 'sla/', label: { en: 'Service levels (SLA)', de: 'Service-Level (SLA)' } },
+  { path: 'workflows/', label: { en: 'Life cycles (workflows)', de: 'Lebenszyklen (Workflows)' } },
+  { path: 'fields/', label: { en: 'Own fields', de: 'Eigene Felder' } },
+  { path: 'forms/', label: { en: 'Request forms', de: 'Formulare für Anfragen' } },
+  { path: 'templates/', label: { en: 'Templates', de: 'Vorlagen' } },
+];
+
+export const isFolder = (path: string): boolean => path.endsWith('/');

@@ -1,0 +1,18 @@
+import type { AttentionTicket, ShiftAttention } from '@/bridge/contract.together';
+import type { Catalogue } from '@/lib/i18n';
+import { exactTime } from '@/lib/time';
+import { numberOf } from '@/ui/links';
+
+/** A line of Markdown for each ticket, with dates, since the note may be read on another day. Numbers become links there. */
+export function handoverLines(t: Catalogue, language: string, shift: ShiftAttention, now: Date): string {
+  const why = ({ heldUntil, due }: AttentionTicket) => {
+    const at = new Date(heldUntil ?? due ?? now);
+    const when = exactTime(at, language);
+    if (heldUntil !== undefined) return t.handover.held(when);
+    return at < now ? t.handover.overdue(when) : t.handover.due(when);
+  };
+  const lines = shift.tickets.map((one) => `${numberOf(one)} ${one.title} (${why(one)})`);
+  if (shift.moreComing > 0) lines.push(t.handover.moreComing(shift.moreComing));
+  if (shift.moreOverdue > 0) lines.push(t.handover.moreOverdue(shift.moreOverdue));
+  return lines.map((line) => `- ${line}\n`).join('');
+}
