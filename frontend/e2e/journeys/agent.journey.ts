@@ -140,6 +140,50 @@ journey('A ticket is made with its files, and answered with an article', async (
   await expect(box).toHaveValue('Turn the Wi-Fi off and on.');
   await page.reload();
   await expect(help).toContainText('helped 1 time');
+
+  await journey.step('What is typed while the page loads is kept, and suggestions move no field', async () => {
+    let load = (): void => undefined;
+    const typed = new Promise<void>((resolve) => {
+      load = resolve;
+    });
+    await page.route('**/api/v1/**', (route) => typed.then(() => route.continue()));
+    await page.goto(new URL('/tickets/new', page.url()).href);
+    await page.keyboard.type('VPN');
+    load();
+    await expect(page.locator('[data-field="title"]')).toHaveValue('VPN');
+    const create = page.locator('button[type="submit"]');
+    await page.evaluate(() => document.fonts.ready);
+    const before = await create.boundingBox();
+    await page.keyboard.type(' drops');
+    await page.getByRole('link', { name: 'VPN drops again' }).waitFor();
+    expect(await create.boundingBox()).toEqual(before);
+    await expect(create).toBeInViewport();
+  });
+
+  await journey.step('A draft goes on at its end, and articles are offered for what it says', async () => {
+    const { id } = await device.incident({ title: 'Call back' });
+    await page.goto(new URL(`/tickets/${id}`, page.url()).href);
+    await box.fill('It may be');
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('n');
+    await page.getByRole('textbox', { name: 'Write for your colleagues…' }).press('Escape');
+    await page.keyboard.press('r');
+    await expect(box).toBeFocused();
+    await page.keyboard.type(' the VPN.');
+    const offered = page.getByRole('region', { name: 'Articles for what you write' });
+    await expect(offered).toBeInViewport();
+    await offered.getByRole('listitem').filter({ hasText: 'when it drops' }).getByRole('button').click();
+    await expect(box).toHaveValue('It may be the VPN.\n\nTurn the Wi-Fi off and on.');
+  });
+
+  await journey.step('Ctrl K leads to the editors by their topic', async () => {
+    await page.keyboard.press('Control+k');
+    await page.keyboard.type('automation');
+    await page.getByRole('option', { name: 'Automation rules' }).click();
+    await page.getByRole('button', { name: 'Add: Automation rules' }).click();
+    await page.keyboard.type('route\n');
+    await expect(page.getByRole('button', { name: 'Try it on past tickets' })).toBeVisible();
+  });
 });
 
 journey('Many tickets are changed at once, with a preview and one undo', async ({ world }) => {
@@ -178,4 +222,12 @@ journey('Many tickets are changed at once, with a preview and one undo', async (
   await expect(dialog.getByRole('button', { name: 'Do it' })).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(list.row('part ordered')).toHaveCount(1);
+  await page.getByRole('button', { name: 'Change…' }).click();
+  await dialog.getByRole('combobox', { name: 'What to change' }).click();
+  await page.getByRole('option', { name: 'Priority', exact: true }).click();
+  await dialog.getByRole('combobox', { name: 'Priority' }).click();
+  await page.getByRole('option', { name: 'Critical' }).click();
+  await dialog.getByRole('textbox').fill('The stairs are dark');
+  await dialog.getByRole('button', { name: 'Change them' }).click();
+  await expect(list.row('Critical')).toHaveCount(1);
 });

@@ -67,6 +67,11 @@ journey('whoever sets service levels needs no YAML, and sees what changes before
   await expect(configuration.text(level)).toHaveValue(/resolution: 90 minutes/);
   await expect(form.getByRole('region', { name: 'What changes for open tickets' }).getByRole('status')).toBeVisible();
   await configuration.save();
+  await form.getByRole('button', { name: 'Approvals, steps, teams and suppliers' }).click();
+  await form.getByRole('region', { name: 'Agreed with teams and suppliers' }).getByRole('combobox').click();
+  await a.page.getByRole('option').first().click();
+  await expect(configuration.text(level.replace('sla/', 'levels/'))).toHaveValue(/agreements:[^]*within:/);
+  await configuration.save();
   await configuration.review();
   await expect(a.page.getByRole('region', { name: 'What changes for open tickets' }).getByRole('status')).toBeVisible();
   await configuration.publish('Open on Saturdays');

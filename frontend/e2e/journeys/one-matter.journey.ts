@@ -27,11 +27,16 @@ journey(
     await expect(a.page.getByRole('main')).toContainText('Merged into INC-LYO-00001');
 
     await there.say('note', 'Blaise restarted the switch');
+    await b.device.call('POST', '/records/task', {
+      fields: { title: 'Label the cable', task_for: b.page.url().split('/').at(-1) },
+    });
     await b.frame.workOffline(false);
     await a.page.getByRole('main').getByRole('link', { name: 'INC-LYO-00001 No network on floor 3' }).click();
     await expect(here.title).toHaveText('No network on floor 3');
     await expect(here.conversation).toContainText('Blaise restarted the switch');
     await expect(here.conversation).toContainText('on INC-LYO-00002');
+    const tasks = a.page.getByRole('list', { name: 'Tasks' });
+    await expect(tasks).toContainText('Label the cable');
     const same = a.page.getByRole('region', { name: 'The same matter' });
     await expect(same).toContainText('Also waiting for the outcome: Blaise Pascal');
     await mine.open();
@@ -41,6 +46,7 @@ journey(
     await mine.openTicket('No network on floor 3');
     await same.getByRole('button', { name: 'Undo merge' }).click();
     await expect(same).toHaveCount(0);
+    await expect(tasks).toHaveCount(0);
     await expect(here.conversation).not.toContainText('Blaise restarted the switch');
     await expect(there.status).toHaveText('New');
     await expect(there.conversation).toContainText('Blaise restarted the switch');

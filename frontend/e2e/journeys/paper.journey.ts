@@ -24,7 +24,7 @@ journey(
     const item = (name: string | RegExp) => page.getByRole('menuitem', { name, exact: true });
 
     await page.getByRole('link', { name: 'Tickets', exact: true }).click();
-    const table = async (format: string) => {
+    const table = async (format: string | RegExp) => {
       await page.getByRole('button', { name: 'Als Tabelle sichern' }).click();
       return saved(page, item(format));
     };
@@ -32,6 +32,7 @@ journey(
     const [heading = ''] = csv.split('\n');
     expect(heading).toContain('Nummer,Titel,Status,Priorität');
     expect(csv).toContain(`"'=HYPERLINK(""x"") in a title",Neu,`);
+    expect((await table(/Excel|XLSX/)).name).toBe('Tickets.xlsx');
     isPaper(await table('Papier (PDF)'), /\.pdf$/);
 
     await page.getByRole('link', { name: /HYPERLINK/ }).click();
@@ -46,5 +47,18 @@ journey(
 
     await page.goto(`${new URL(page.url()).origin}/configuration?tab=runbooks`);
     isPaper(await saved(page, page.getByRole('button', { name: 'Als PDF speichern' })), /\.pdf$/);
+
+    // The program's own window has no zoom of a browser. The page tells that window by these two objects.
+    await page.addInitScript(() => {
+      Object.assign(window, { runtime: { EventsOn: () => () => undefined }, go: { desktop: { Window: {} } } });
+    });
+    const press = async (keys: string) => {
+      await page.reload();
+      await page.getByRole('button', { name: 'Als PDF speichern' }).press(keys);
+    };
+    await press('Control+=');
+    await expect(page.locator('html')).toHaveCSS('zoom', '1.1');
+    await press('Control+=');
+    await expect(page.locator('html')).toHaveCSS('zoom', '1.25');
   },
 );

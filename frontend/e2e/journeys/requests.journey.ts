@@ -45,7 +45,13 @@ journey(
     const service = await computers(a, b);
     await ask(a, service, 'Standard laptop');
     await expect(a.page.getByText('once 1260.00 EUR')).toBeVisible();
+    await a.page.getByLabel('Extra screens').fill('99');
+    await expect(a.page.getByText(/^Write a number from 0 to \d\.$/)).toBeVisible();
+    await a.page.getByLabel('Extra screens').fill('2');
+    await a.frame.workOffline(true);
     await a.page.getByRole('button', { name: 'Send the request' }).click();
+    await expect(a.page.getByText('This request is not shared yet.')).toBeVisible();
+    await a.frame.workOffline(false);
 
     const card = a.page.getByRole('region', { name: 'Approval' });
     await expect(card).toContainText('Blaise Pascal has not answered yet', soon);
@@ -93,5 +99,20 @@ journey(
     await b.page.keyboard.press('Enter');
     await expect(waiting).toHaveCount(0);
     await expect(card).toContainText('The one in room 12 is free', soon);
+
+    // Whom the owner of the service has named decides in their place.
+    const blaise = await b.device.call<{ person: Created }>('GET', '/me');
+    const owner = await a.device.call<Created>('POST', '/records/person', {
+      fields: { title: 'Nora Okafor', deputy: blaise.person.id },
+    });
+    await a.device.call('POST', `/records/${service}/changes`, {
+      changes: [{ op: 'set', field: 'owner', value: owner.id }],
+    });
+    await ask(a, service, 'Standard laptop');
+    await a.page.getByRole('button', { name: 'Send the request' }).click();
+    await waiting.getByRole('link', { name: 'Standard laptop' }).click();
+    await expect(his).toContainText('You decide in the place of Nora Okafor.');
+    await his.getByRole('button', { name: 'Approve' }).click();
+    await expect(card).toContainText('by Blaise Pascal', soon);
   },
 );

@@ -38,10 +38,14 @@ journey(
     await b.page.keyboard.press('r');
     await b.page.keyboard.type('Do you');
     await expect(company).toHaveText('Blaise Pascal is writing…', soon);
+    await expect(company).toBeInViewport();
     await b.page.keyboard.press('Control+a');
     await b.page.keyboard.press('Delete');
     await b.page.keyboard.press('Escape');
     await expect(company).toHaveText('Blaise Pascal has this open too', { timeout: 15_000 });
+
+    await b.page.getByRole('button', { name: 'Watch', exact: true }).click();
+    await b.page.getByRole('button', { name: 'Stop watching' }).waitFor();
 
     // Who is mentioned finds it under My work until they have looked.
     await b.page.goto(new URL('/my-work', b.page.url()).href);
@@ -53,11 +57,16 @@ journey(
     await a.page.keyboard.press('Control+Enter');
     const mentions = b.page.getByRole('list', { name: 'Mentioned' });
     await expect(mentions).toContainText('The key is with @Blaise Pascal until noon', soon);
+    await expect(b.page.getByRole('link', { name: /^My work/ })).toContainText('1');
+    const watched = b.page.getByRole('list', { name: 'You watch' });
+    await expect(watched).toContainText('out of toner');
     await mentions.getByRole('link').click();
     await expect(there.conversation).toContainText('until noon');
+    await b.page.getByRole('button', { name: 'Stop watching' }).click();
     await b.page.goBack();
     await expect(b.page.getByRole('heading', { level: 1, name: 'My work' })).toBeVisible();
     await expect(mentions).toHaveCount(0);
+    await expect(watched).toHaveCount(0);
 
     // What one shift leaves for the next stays on top until that one has taken over.
     await b.page.getByRole('button', { name: 'Hand over to the next shift' }).click();
