@@ -1,4 +1,4 @@
-import { ActionIcon, CopyButton, Tabs, Tooltip } from '@mantine/core';
+import { ActionIcon, Alert, CopyButton, Tabs, Tooltip } from '@mantine/core';
 import { IconArrowLeft, IconCopy, IconGitMerge } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
@@ -45,6 +45,7 @@ import { RecentChanges } from './RecentChanges';
 import { ProblemBehind } from './ProblemBehind';
 import { Properties } from './Properties';
 import classes from './ticket.module.css';
+import { WritingHelp } from './WritingHelp';
 
 /** What a list asks a ticket to open with. */
 export type TicketFocus = 'title' | 'status' | 'assign' | '';
@@ -79,7 +80,9 @@ function TicketPage({ ticket, focus }: { ticket: Ticket; focus: TicketFocus }) {
   const number = numberOf(ticket);
   const title = ticket.fields.find((field) => field.name === 'title');
   const brought = ticket.fields.some((field) => field.name === 'source' && field.value !== null);
-  const openedBy = ticket.createdBy?.title ?? (brought ? null : t.common.system);
+  const author = ticket.createdBy?.title ?? (brought ? '' : t.common.system);
+  const unsharedForm =
+    ticket.number === null && ticket.fields.some((field) => field.name === 'form' && (field.value ?? '') !== '');
   const description = ticket.fields.find((field) => field.name === 'description');
   const conflicts = ticket.fields.filter((field) => field.conflicts.length > 0).length;
 
@@ -136,7 +139,7 @@ function TicketPage({ ticket, focus }: { ticket: Ticket; focus: TicketFocus }) {
                 <TitleField recordId={ticket.id} field={title} edits={edits} openSignal={titleSignal} />
               )}
               <div className={classes.meta}>
-                <span>{openedBy === null ? t.ticket.createdElsewhere : t.ticket.createdBy(openedBy)}</span>
+                <span>{author === '' ? t.ticket.createdElsewhere : t.ticket.createdBy(author)}</span>
                 <Ago at={ticket.createdAt} timed />
                 {(ticket.duplicateOf ?? []).map((ref) => (
                   <span key={ref.id}>
@@ -152,6 +155,11 @@ function TicketPage({ ticket, focus }: { ticket: Ticket; focus: TicketFocus }) {
             {ticket.approval !== undefined && <ApprovalCard id={ticket.id} approval={ticket.approval} />}
             <SinceDecided changed={ticket.sinceDecided ?? []} />
             <RecentChanges id={ticket.id} />
+            {unsharedForm && ticket.approval === undefined && (
+              <Alert role="note" variant="light">
+                {t.requests.unshared}
+              </Alert>
+            )}
             {(ticket.parked ?? []).map((parked) => (
               <ParkedCard
                 key={parked.edit}
@@ -166,9 +174,13 @@ function TicketPage({ ticket, focus }: { ticket: Ticket; focus: TicketFocus }) {
             )}
             <ProblemBehind ticket={ticket} answer={answerWith} />
             <Parts ticket={ticket} />
-            <Tasks record={ticket} may={!isElsewhere(ticket) && mayEdit} />
+            <Tasks
+              record={ticket}
+              merged={(ticket.merged ?? []).map((one) => one.id)}
+              may={!isElsewhere(ticket) && mayEdit}
+            />
             <OnSite record={ticket} />
-            <FittingArticles ticket={ticket} answer={answerWith} />
+            <FittingArticles ticket={ticket} about={ticket.title} answer={answerWith} />
             <Attachments id={ticket.id} />
             <Tabs defaultValue="conversation">
               <Tabs.List mb="sm">
@@ -189,6 +201,7 @@ function TicketPage({ ticket, focus }: { ticket: Ticket; focus: TicketFocus }) {
               onKind={write}
               say={say}
               focusSignal={writeSignal}
+              help={(text, add) => <WritingHelp ticket={ticket} text={text} add={add} />}
             />
           </article>
         </div>

@@ -218,10 +218,10 @@ function Shown({ record: read, kind, detail }: { record: RecordDetail; kind: Kno
 function Opened({ record }: { record: RecordDetail }) {
   const t = useText();
   const brought = record.fields.some((field) => field.name === 'source' && field.value !== null);
-  const openedBy = record.createdBy?.title ?? (brought ? null : t.common.system);
+  const openedBy = record.createdBy?.title ?? (brought ? '' : t.common.system);
   return (
     <div className={classes.opened}>
-      <span>{openedBy === null ? t.ticket.createdElsewhere : t.ticket.createdBy(openedBy)}</span>
+      <span>{openedBy === '' ? t.ticket.createdElsewhere : t.ticket.createdBy(openedBy)}</span>
       <Ago at={record.createdAt} />
       {record.duplicateOf.map((one) => (
         <span key={one.id}>
