@@ -122,7 +122,7 @@ func copyAsItLies(from, to string) (tables []string, err error) {
 func remake(t *testing.T, p *Program) []string {
 	t.Helper()
 	anew := query.NewTables(query.TablesConfig{
-		Store: p.site.store, Kinds: p.site.kinds, Groups: [][]string{{ticket.Incident, ticket.Request}}, Phase: p.site.desk.PhaseOf,
+		Store: p.site.store, Kinds: p.site.desk.Kinds(), Groups: [][]string{{ticket.Incident, ticket.Request}}, Phase: p.site.desk.PhaseOf,
 		Provisional: p.site.provisional, Parked: p.site.parked.of, Due: p.site.desk.Due,
 	})
 	if _, err := anew.Load(t.Context()); err != nil {
