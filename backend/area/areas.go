@@ -44,6 +44,8 @@ type area struct {
 type Rules struct {
 	// Lacking names the fields that a step to a state needs beside those of the life cycle.
 	Lacking func(to string, value func(field string) record.Value) []string
+	// Emptied names the fields that a step from one state to another empties.
+	Emptied func(from, to string) []string
 	// Implied gives the fields that follow from others.
 	Implied func(value func(field string) record.Value) map[string]record.Value
 	// Reckoned is Implied for what hangs on days, which begin when the zone of the record's site says so.
@@ -74,7 +76,7 @@ func areas() []area {
 		}}},
 		{kinds: change.Kinds, lifecycles: change.Lifecycles, rules: map[string]Rules{change.Change: {Approval: change.UsualApproval}}},
 		{kinds: release.Kinds, lifecycles: release.Lifecycles, rules: map[string]Rules{release.Release: {Approval: release.UsualApproval}}},
-		{kinds: asset.Kinds, lifecycles: asset.Lifecycles},
+		{kinds: asset.Kinds, lifecycles: asset.Lifecycles, rules: map[string]Rules{asset.Asset: {Emptied: asset.Emptied}}},
 		{kinds: task.Kinds, lifecycles: task.Lifecycles},
 		{kinds: visit.Kinds, rules: map[string]Rules{visit.Visit: {Implied: visit.Implied}}},
 		{kinds: handover.Kinds, lifecycles: handover.Lifecycles},

@@ -34,10 +34,11 @@ const (
 	FieldLeftOn        = "left_on"        // when it was sold or thrown away
 	FieldSoldFor       = "sold_for"
 	FieldParent        = "parent"
-	FieldSoftware      = "software"   // what is installed on it: a set of Program.Text
-	FieldLentUntil     = "lent_until" // when a loan is over; empty: it was handed out for good
-	FieldLentBy        = "lent_by"    // who is reminded of that
-	FieldSeenIn        = "seen_in"    // the stock-takes that found it
+	FieldSoftware      = "software"    // what is installed on it: a set of Program.Text
+	FieldLentUntil     = "lent_until"  // when a loan is over; empty: it was handed out for good
+	FieldLentBy        = "lent_by"     // who is reminded of that
+	FieldSeenIn        = "seen_in"     // the stock-takes that found it
+	FieldReportedAt    = "reported_at" // when it sent an inventory although it was retired
 )
 
 // States of an asset.
@@ -82,6 +83,7 @@ func Kinds() []record.Kind {
 			{Name: FieldLentUntil, Label: "Back on", Rule: register, Type: record.TypeInstant},
 			{Name: FieldLentBy, Label: "Lent by", Rule: register, Type: record.TypeRef, Target: "person", Filter: true},
 			{Name: FieldSeenIn, Label: "Seen in stock-takes", Rule: record.RuleSet, Type: record.TypeRef, Target: "stocktake", Filter: true},
+			{Name: FieldReportedAt, Label: "Seen again on", Rule: register, Type: record.TypeInstant},
 		},
 	}, trait.Numbered)
 	return []record.Kind{trait.Extend(kind, trait.Owned, trait.Tagged, trait.Discussed, trait.Brought, trait.Linked, trait.Related)}
@@ -117,4 +119,12 @@ func Lifecycles() []workflow.Definition {
 			{From: Retired, To: Disposed, Label: "Dispose of"},
 		},
 	}}
+}
+
+// Emptied names the fields that a step ends: nobody has what is back in stock. What was ordered for somebody stays theirs when it arrives.
+func Emptied(from, to string) []string {
+	if to != InStock || from == InStock || from == Ordered {
+		return nil
+	}
+	return []string{FieldUser, FieldLentUntil, FieldLentBy}
 }

@@ -22,6 +22,7 @@ func after(state *record.State, with []record.Pair) func(field string) record.Va
 
 // withImplied adds to a change the fields that follow from it by the rules of the record's area, so that people see them before the change is agreed.
 func (d *Desk) withImplied(state *record.State, mutations []record.Mutation) []record.Mutation {
+	mutations = d.withEmptied(state, mutations)
 	if rules := d.rules[state.Kind]; rules.Implied == nil && rules.Reckoned == nil && d.rulebook().Follows[state.Kind] == nil {
 		return mutations
 	}

@@ -433,7 +433,7 @@ func (d *Desk) withReasons(state *record.State, mutations []record.Mutation) []r
 			}
 		}
 	}
-	return back
+	return d.withRefilled(state, back)
 }
 
 // machine gives the life cycle of a kind: the configuration's, or the built-in one of services and articles.

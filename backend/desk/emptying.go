@@ -1,0 +1,57 @@
+package desk
+
+import (
+	"context"
+	"slices"
+
+	"holdfast/backend/record"
+)
+
+// withEmptied has a step empty the fields that end with it, unless the change says itself what they hold.
+func (d *Desk) withEmptied(state *record.State, mutations []record.Mutation) []record.Mutation {
+	emptied := d.rules[state.Kind].Emptied
+	if emptied == nil {
+		return mutations
+	}
+	given := givenIn(mutations)[state.ID]
+	for _, step := range slices.Backward(mutations) {
+		if step.Op != record.OpTransition {
+			continue
+		}
+		for _, field := range emptied(state.Shown(step.Field).AsText(), step.Value.AsText()) {
+			if _, said := given[field]; !said && len(state.Shown(field)) > 0 {
+				mutations = append(slices.Clip(mutations), record.Mutation{Op: record.OpSet, Record: state.ID, Field: field, Seen: state.SeenIn(field)})
+			}
+		}
+		break
+	}
+	return mutations
+}
+
+// historian is a store that keeps what records said before.
+type historian interface {
+	History(ctx context.Context, id record.ID) ([]record.Change, error)
+}
+
+// withRefilled has a step that is taken back bring back what it emptied.
+func (d *Desk) withRefilled(state *record.State, mutations []record.Mutation) []record.Mutation {
+	emptied := d.rules[state.Kind].Emptied
+	past, kept := d.store.(historian)
+	at := slices.IndexFunc(mutations, func(m record.Mutation) bool { return m.Op == record.OpTransition })
+	if emptied == nil || !kept || at < 0 {
+		return mutations
+	}
+	status := state.Fields[mutations[at].Field].Values
+	rows, err := past.History(context.Background(), state.ID)
+	if err != nil || len(status) == 0 {
+		return mutations // the step itself can still be taken back
+	}
+	fields := emptied(mutations[at].Value.AsText(), status[0].Value.AsText())
+	for _, row := range rows {
+		said := slices.ContainsFunc(mutations, func(m record.Mutation) bool { return m.Field == row.Field })
+		if row.Edit == status[0].Edit && slices.Contains(fields, row.Field) && !said && len(state.Shown(row.Field)) == 0 {
+			mutations = append(mutations, record.Mutation{Op: record.OpSet, Field: row.Field, Value: row.From})
+		}
+	}
+	return mutations
+}
