@@ -81,6 +81,9 @@ func SpecFor(kinds []record.Kind, phase Phase) Spec {
 		if field.Filter {
 			spec.Facets = append(spec.Facets, Facet{Name: field.Name, Values: valuesOf(field), Quiet: true})
 		}
+		if field.Filter && !isCounted(field) && field.Type == record.TypeText && field.Rule != record.RuleSet {
+			spec.Orders = append(spec.Orders, Order{Name: field.Name, Facet: field.Name})
+		}
 	}
 	for _, kind := range kinds {
 		for _, counted := range kind.Counted {

@@ -52,3 +52,11 @@ func (t *Table) Misdated(date, follows string) []record.ID {
 	}
 	return ids
 }
+
+// Dated gives the records that have a date, among those with at least one of the keys in each facet named.
+func (t *Table) Dated(date string, wanted map[string][]string) []record.ID {
+	return slices.DeleteFunc(t.Having(wanted), func(id record.ID) bool {
+		row, listed := t.Row(id)
+		return !listed || t.Date(&row, date) == 0
+	})
+}
