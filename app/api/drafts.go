@@ -75,7 +75,7 @@ func (s *server) opened(context.Context, *none) (*body[Opened], error) {
 	ids, err := s.program.Drafts().Opened()
 	for _, text := range ids {
 		if id, err := parseID(text); err == nil {
-			if ref := v.ref(id); ref != nil && ref.Kind != "" {
+			if ref := v.ref(id); ref != nil && ref.Kind != "" && v.isHere(text) {
 				found.Records = append(found.Records, *ref)
 			}
 		}

@@ -137,12 +137,15 @@ func (v *Services) usualLinks(name string) map[string][]string {
 // linked gives a record as its row in the lists says; one that is not here has its id alone.
 func (v *Services) linked(id record.ID) LinkedView {
 	view := LinkedView{ID: id.String()}
-	row, ok := v.Tables.Row(id)
+	row, ok := v.naming(id)
 	if !ok {
 		return view
 	}
 	view.Kind, view.Number, view.Provisional, view.Title = row.Kind, row.Number, row.Provisional, row.Title
 	table := v.Tables.For(row.Kind)
+	if _, listed := table.Row(id); !listed {
+		return view
+	}
 	first := func(facet string) string {
 		if keys := table.Values(&row, facet); len(keys) > 0 && keys[0] != query.None {
 			return keys[0]

@@ -1,7 +1,6 @@
 package api
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strconv"
@@ -240,7 +239,10 @@ func (v *Services) withValues(row Row, id record.ID, fields []string) (RecordRow
 			continue
 		}
 		full.Values[definition.Name] = view.Value
-		full.Words[definition.Name] = cmp.Or(view.Display, strconv.FormatInt(field.Sum, 10))
+		full.Words[definition.Name] = view.Display
+		if definition.Rule == record.RuleCounter {
+			full.Words[definition.Name] = strconv.FormatInt(field.Sum, 10)
+		}
 	}
 	for i := range kind.Counted {
 		counted := &kind.Counted[i]
@@ -330,7 +332,8 @@ func (v *Services) keysOf(kind *record.Kind, facet, word string) ([]string, erro
 		return v.myTeams(), nil
 	}
 	flag := definition.Type == record.TypeFlag && (word == query.Yes || word == query.No)
-	if flag || v.Tables.For(kind.Name).Has(facet, word) || definition.Type == record.TypeRef && v.isHere(word) {
+	refers := definition.Type == record.TypeRef || definition.Type == record.TypeLink
+	if flag || v.Tables.For(kind.Name).Has(facet, word) || refers && v.isHere(word) {
 		return []string{word}, nil
 	}
 	page, err := v.Tables.For(kind.Name).List(query.Request{Order: query.OrderChanged, Limit: 1})

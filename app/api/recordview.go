@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/contract"
 	"holdfast/backend/people"
 	"holdfast/backend/problem"
+	"holdfast/backend/query"
 	"holdfast/backend/record"
 	"holdfast/backend/ticket"
 	"holdfast/backend/trait"
@@ -25,7 +26,7 @@ func (v *Services) ref(id record.ID) *Ref {
 	if id == (record.ID{}) {
 		return nil
 	}
-	row, ok := v.Tables.Row(id)
+	row, ok := v.naming(id)
 	if !ok && id == v.Actor.Person { // a database that was begun anew does not know them yet
 		return &Ref{ID: id.String(), Title: v.Desk.NameOf(id), Kind: people.Person}
 	}
@@ -35,10 +36,28 @@ func (v *Services) ref(id record.ID) *Ref {
 	return &Ref{ID: id.String(), Title: row.Title, Number: cmp.Or(row.Number, row.Provisional), Kind: row.Kind}
 }
 
+// naming gives what a record is called. An archived one is in no list, and keeps its name wherever others refer to it.
+func (v *Services) naming(id record.ID) (query.Row, bool) {
+	if row, listed := v.Tables.Row(id); listed {
+		return row, true
+	}
+	state, err := v.Store.View(id)
+	if err != nil || state == nil || !state.Archived {
+		return query.Row{}, false
+	}
+	kind, known := v.Kinds.Kind(state.Kind)
+	if !known {
+		return query.Row{}, false
+	}
+	return query.Row{
+		ID: id, Kind: state.Kind, Title: state.Shown(kind.Title).AsText(), Number: state.Shown(record.FieldNumber).AsText(), Provisional: v.Provisional(state),
+	}, true
+}
+
 // device names a device as its record does.
 func (v *Services) device(id record.DeviceID) NamedID {
 	name := ""
-	if row, ok := v.Tables.Row(record.ID(id)); ok {
+	if row, ok := v.naming(record.ID(id)); ok {
 		name = row.Title
 	}
 	return NamedID{ID: id.String(), Name: name}
@@ -187,7 +206,7 @@ func moment(origin record.Origin) time.Time {
 func (v *Services) derived(kind string, definition record.Definition) bool {
 	switch definition.Name {
 	case record.FieldFormerNumbers, trait.FieldMentioned, asset.FieldSeenIn, asset.FieldLentBy, visit.FieldFromStock, visit.FieldTravel, visit.FieldWork,
-		ticket.FieldMovedTo, ticket.FieldMovedAs, ticket.FieldMovedFrom:
+		asset.FieldReportedAt, ticket.FieldMovedTo, ticket.FieldMovedAs, ticket.FieldMovedFrom:
 		return true
 	case trait.FieldPriority:
 		return v.Kinds.Has(kind, trait.Prioritised)
