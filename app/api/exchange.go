@@ -103,6 +103,20 @@ type ImportPlan struct {
 	// LeftOut counts by kind and field.
 	LeftOut map[string]map[string]int `json:"leftOut" doc:"new records of which the file says more than their kind has a place for, by kind and what that is"`
 	Kept    map[string]int            `json:"kept" doc:"records in which the source says otherwise than people here, by field: what people changed stays"`
+
+	Differences     []ImportDifference `json:"differences,omitempty" doc:"what the file says otherwise of records that are here, the first ones"`
+	DifferenceCount int                `json:"differenceCount,omitempty"`
+}
+
+// ImportDifference is a field of a record that is here, of which the file says something else.
+type ImportDifference struct {
+	Record Ref    `json:"record"`
+	Field  string `json:"field"`
+	Label  string `json:"label"`
+	Type   string `json:"type" doc:"of the field"`
+	Here   string `json:"here" doc:"in words; an instant as in RFC 3339"`
+	There  string `json:"there" doc:"the same of the file"`
+	Kept   bool   `json:"kept" doc:"somebody changed it here, so it stays"`
 }
 
 // Import is one import with its progress.

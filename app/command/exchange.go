@@ -240,6 +240,16 @@ func printPlan(w io.Writer, did string, plan *api.ImportPlan) {
 	for _, field := range slices.Sorted(maps.Keys(plan.Kept)) {
 		fmt.Fprintf(w, "Kept as changed here, %s: %d\n", field, plan.Kept[field])
 	}
+	for _, one := range plan.Differences {
+		sentence := "%s, %s: from %q to %q\n"
+		if one.Kept {
+			sentence = "%s, %s: %q stays, the file says %q\n"
+		}
+		fmt.Fprintf(w, sentence, one.Record.Title, one.Label, one.Here, one.There)
+	}
+	if more := plan.DifferenceCount - len(plan.Differences); more > 0 {
+		fmt.Fprintf(w, "More differences: %d\n", more)
+	}
 	for _, bad := range plan.Errors {
 		fmt.Fprintf(w, "Line %d: %s\n", bad.Line, bad.Reason)
 	}

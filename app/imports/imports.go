@@ -45,10 +45,10 @@ type Config struct {
 	Store Store
 	Files Files
 	Kinds func() record.Catalogue // as the configuration in force has them
-	// OfKinds walks through the records of some kinds that are not archived.
-	OfKinds func(kinds ...string) exchange.Walker
-	Actor   desk.Actor
-	May     func(permission string) (bool, error)
+	// AroundDevices walks through all people, and the assets whose name, tag or serial number is meant. None of them is archived.
+	AroundDevices func(meant func(name string) bool) exchange.Walker
+	Actor         desk.Actor
+	May           func(permission string) (bool, error)
 	// LogMapping reads a mapping of incident logs, the configuration's own when text is empty, and gives it with its text.
 	LogMapping func(text string) (config.Mapping, string, error)
 	// Initial gives the state that a new record of a kind starts in, Asked the fields that a person who makes one is asked for.
@@ -273,7 +273,7 @@ func (x *Imports) Plan(_ context.Context, id, mapping string, corrections api.Im
 			summary, err = exchange.Plan(ctx, x.foreseen(j, exchange.Keeping(ctx, source, x.config.Files, true)), x.progress(j))
 		}
 		x.update(j, func(view *api.Import) {
-			view.Plan = planOf(&summary)
+			view.Plan = x.planOf(&summary)
 			view.Mapping, view.Columns, view.Table = source.mapping, source.columns, source.view
 			view.Total = view.Done
 			view.State = "planned"
@@ -318,7 +318,7 @@ func (x *Imports) Run(_ context.Context, id string) error {
 		}
 		summary, err := exchange.Run(ctx, known, x.config.Store, space, x.config.Actor.Person, x.progress(j))
 		x.update(j, func(view *api.Import) {
-			view.Result = planOf(&summary)
+			view.Result = x.planOf(&summary)
 			view.State = "done"
 			j.brought = summary.Records
 		})
@@ -400,10 +400,11 @@ func (x *Imports) Export(ctx context.Context, w io.Writer, files bool) error {
 	return out.Flush()
 }
 
-func planOf(s *exchange.Summary) *api.ImportPlan {
+func (x *Imports) planOf(s *exchange.Summary) *api.ImportPlan {
 	plan := &api.ImportPlan{
 		Create: s.Create, Change: s.Change, Skip: s.Skip, Steps: s.Steps, Reasons: s.Reasons, Samples: append([]string{}, s.Samples...),
 		Errors: []api.ImportError{}, Failed: s.ProblemCount, Lacking: s.Lacks, LeftOut: s.LeftOut, Kept: s.Kept,
+		Differences: x.differences(s), DifferenceCount: s.DifferenceCount,
 	}
 	for _, match := range s.Matches {
 		plan.Matches = append(plan.Matches, api.ImportMatch{Line: match.Line, Kind: match.Kind, Name: match.Name, ID: match.ID.String(), Title: match.Title})

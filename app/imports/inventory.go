@@ -73,20 +73,27 @@ func (x *Imports) inventory(ctx context.Context, s *source, corrections *api.Imp
 	if err != nil {
 		return err
 	}
-	if s.here, err = x.aroundDevices(ctx); err != nil {
+	if s.here, err = x.aroundDevices(ctx, told); err != nil {
 		return err
 	}
 	return x.device(ctx, s, told, corrections)
 }
 
-// aroundDevices gives the directory of what an inventory can name, without reading tickets.
-func (x *Imports) aroundDevices(ctx context.Context) (*exchange.Directory, error) {
-	return exchange.NewDirectory(ctx, x.config.OfKinds(asset.Asset, people.Person))
+// aroundDevices gives the directory of what inventories can name, without reading tickets or other devices.
+func (x *Imports) aroundDevices(ctx context.Context, all ...*inventory.Inventory) (*exchange.Directory, error) {
+	var names []string
+	for _, told := range all {
+		for _, row := range told.Rows {
+			names = append(names, row[asset.FieldName], row[asset.FieldTag], row[asset.FieldSerial])
+		}
+	}
+	return exchange.NewDirectory(ctx, x.config.AroundDevices(exchange.AnyOf(names)))
 }
 
 // device brings a device in as a row of a table would, so that what people changed stays and is told.
 func (x *Imports) device(ctx context.Context, s *source, told *inventory.Inventory, corrections *api.ImportCorrections) error {
 	rows := told.Rows
+	s.agent = true
 	kind, _ := x.config.Kinds().Kind(asset.Asset)
 	for _, row := range rows {
 		if len(s.here.Match(people.Person, row[asset.FieldUser])) != 1 {
@@ -103,6 +110,9 @@ func (x *Imports) device(ctx context.Context, s *source, told *inventory.Invento
 	if s.mapping == "" {
 		mapping := exchange.TableMapping{Kind: asset.Asset, Partial: true, Fields: map[string]string{}}
 		mapping.Separator, mapping.Commas = ",", "belong"
+		if x.choice(asset.Asset, asset.FieldStatus, asset.InUse) != "" {
+			mapping.State = asset.InUse // what tells of itself is running
+		}
 		for _, heading := range headings {
 			mapping.Fields[heading] = heading
 		}

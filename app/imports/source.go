@@ -21,6 +21,7 @@ import (
 // source is a file being read, with the mapping that is in use.
 type source struct {
 	exchange.Source
+	agent   bool // a device tells of itself
 	file    *sealedfile.File
 	content io.ReadSeeker // of a table: the file, or what was made of it
 	mapping string
@@ -160,7 +161,7 @@ func (x *Imports) table(ctx context.Context, s *source, kind string, corrections
 	}
 	around := exchange.Surroundings{
 		Space: x.space(), Views: x.config.Store, Here: s.here, Choice: x.choice, Phase: x.config.Phase, Initial: x.config.Initial, Zone: namedZone(x.config.Wall().Location()),
-		Columns: s.columns, Kept: kept, Surveyed: s.surveyed, Looked: s.looked,
+		Columns: s.columns, Kept: kept, Surveyed: s.surveyed, Looked: s.looked, Now: x.config.Wall(), Agent: s.agent,
 	}
 	table, err := exchange.ReadTable(s.content, mapping, x.config.Kinds(), around)
 	if table != nil {

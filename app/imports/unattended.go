@@ -28,7 +28,7 @@ func (x *Imports) TakeInventories(ctx context.Context, all ...*inventory.Invento
 		name := told.Rows[0][asset.FieldName]
 		if here == nil || taken[name] { // the directory knows nothing of what came in since it was read
 			clear(taken)
-			if here, failures[i] = x.aroundDevices(ctx); failures[i] != nil {
+			if here, failures[i] = x.aroundDevices(ctx, all[i:]...); failures[i] != nil {
 				here = nil
 				continue
 			}

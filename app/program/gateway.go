@@ -8,9 +8,11 @@ import (
 	"os"
 	"slices"
 
+	"holdfast/backend/asset"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/exchange/inventory"
+	"holdfast/backend/people"
 	"holdfast/backend/record"
 )
 
@@ -38,24 +40,23 @@ func (p *Program) GatewaySecret() ([]byte, error) {
 	return secret, fault.Wrap(err, fault.Unavailable, op, "The data folder's device folder cannot be read. Check its permissions.")
 }
 
-// ofKinds walks through the records of some kinds by their lists.
-type ofKinds struct {
+// aroundDevices walks through all people and some assets, by their lists.
+type aroundDevices struct {
 	site  *site
-	kinds []string
+	meant func(name string) bool
 }
 
 // EachView implements exchange.Walker.
-func (w ofKinds) EachView(ctx context.Context, yield func(*record.State) error) error {
+func (w aroundDevices) EachView(ctx context.Context, yield func(*record.State) error) error {
 	w.site.feed.settle(ctx)
-	for _, kind := range w.kinds {
-		for _, id := range w.site.tables.For(kind).Having(nil) {
-			state, err := w.site.store.View(id)
-			if err == nil && state != nil {
-				err = yield(state)
-			}
-			if err != nil {
-				return err
-			}
+	devices := w.site.tables.For(asset.Asset).KnownAs(w.meant, asset.FieldTag, asset.FieldSerial)
+	for _, id := range append(devices, w.site.tables.For(people.Person).Having(nil)...) {
+		state, err := w.site.store.View(id)
+		if err == nil && state != nil {
+			err = yield(state)
+		}
+		if err != nil {
+			return err
 		}
 	}
 	return ctx.Err()

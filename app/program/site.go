@@ -219,7 +219,7 @@ func (s *site) startImports(context.Context) error {
 	var err error
 	s.imports, err = imports.New(imports.Config{
 		Dir: s.program.path("incoming"), Store: newPaced(s.store), Files: s.store.Blobs(), Kinds: s.desk.Kinds, Actor: s.actor(),
-		OfKinds: func(kinds ...string) exchange.Walker { return ofKinds{s, kinds} },
+		AroundDevices: func(meant func(string) bool) exchange.Walker { return aroundDevices{s, meant} },
 		May: func(permission string) (bool, error) {
 			may, err := s.desk.May(s.actor().Person, []string{permission})
 			return may[permission], err

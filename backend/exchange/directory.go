@@ -24,6 +24,7 @@ type Directory struct {
 	alike   map[string][]Known    // people by their names without accents
 	last    map[series]int64      // the highest number that records have
 	numbers map[string][]numbered // read on demand
+	left    *Directory            // people who are archived
 }
 
 // Known is a record that a name stands for.
@@ -53,11 +54,16 @@ func NewDirectory(ctx context.Context, from Walker) (*Directory, error) {
 		each:    func(yield func(*record.State) error) error { return from.EachView(ctx, yield) },
 		learned: map[string]bool{}, named: map[alias][]Known{}, alike: map[string][]Known{}, last: map[series]int64{},
 	}
+	d.left = &Directory{named: map[alias][]Known{}, alike: map[string][]Known{}}
 	err := d.each(func(state *record.State) error {
 		d.count(state)
 		fields, ok := aliases[state.Kind]
-		if !ok || state.Archived {
+		if !ok || state.Archived && state.Kind != people.Person {
 			return nil
+		}
+		into := d
+		if state.Archived {
+			into = d.left
 		}
 		known := Known{ID: state.ID, Title: state.Shown(people.FieldTitle).AsText()}
 		if state.Kind == people.Site {
@@ -66,11 +72,11 @@ func NewDirectory(ctx context.Context, from Walker) (*Directory, error) {
 		if state.Kind == people.Person {
 			known.Address, known.Login = state.Shown(people.FieldEmail).AsText(), state.Shown(people.FieldLogin).AsText()
 			if name := plainName(unaccented(known.Title)); name != "" {
-				d.alike[name] = append(d.alike[name], known)
+				into.alike[name] = append(into.alike[name], known)
 			}
 		}
 		for _, field := range fields {
-			d.add(alias{state.Kind, plainName(state.Shown(field).AsText())}, known)
+			into.add(alias{state.Kind, plainName(state.Shown(field).AsText())}, known)
 		}
 		return nil
 	})
@@ -178,6 +184,15 @@ func (d *Directory) worn(name string) []Known {
 
 // IsSameName reports whether two names are spellings of one.
 func IsSameName(a, b string) bool { return plainName(a) == plainName(b) }
+
+// AnyOf gives what reports whether a name is a spelling of one of some.
+func AnyOf(names []string) func(name string) bool {
+	wanted := map[string]bool{}
+	for _, name := range names {
+		wanted[plainName(name)] = name != ""
+	}
+	return func(name string) bool { return wanted[plainName(name)] }
+}
 
 // plainName gives a name without what people change when they type it again: capitals, spaces, the form of an apostrophe, a full stop at its end, whether an
 // accent is part of its letter, and how wide letters are.

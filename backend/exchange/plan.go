@@ -36,6 +36,9 @@ type Item struct {
 	Lacks     []string // what a new record is asked for and this one does not have, as people call it
 	Kept      []string // what the source says otherwise and was changed here, as people call it
 	LeftOut   []string // what the source says of a new record and its kind has no place for, as people call it
+
+	Differences []Difference
+	Remembers   bool // it is skipped, and its mutations only keep what the source said
 }
 
 func (i *Item) leaveOut(what string) {
@@ -100,6 +103,10 @@ type Summary struct {
 	Kept         map[string]int            // records in which something was changed here and stays, by what that is
 	LeftOut      map[string]map[string]int // new records of which something is left out, by kind and what that is
 	Records      []record.ID               // of a run: what it brought, and what it found here already
+
+	Differences     []Difference // the first ones
+	DifferenceCount int
+	Newcomers       map[record.ID]string // the names of who and what comes along, as differences may refer to them
 }
 
 // matchesMax bounds how many matches a summary names.
@@ -107,13 +114,17 @@ const matchesMax = 200
 
 // NewSummary counts nothing yet.
 func NewSummary() Summary {
-	return Summary{Create: map[string]int{}, Reasons: map[string]int{}, Lacks: map[string]int{}, Kept: map[string]int{}, LeftOut: map[string]map[string]int{}}
+	return Summary{
+		Create: map[string]int{}, Reasons: map[string]int{}, Lacks: map[string]int{}, Kept: map[string]int{}, LeftOut: map[string]map[string]int{},
+		Newcomers: map[record.ID]string{},
+	}
 }
 
 func (s *Summary) count(item *Item) {
 	if item.Piece != nil && !item.Piece.Last() || item.Rest && item.Problem == "" {
 		return
 	}
+	s.countDifferences(item)
 	for _, kept := range item.Kept {
 		s.Kept[kept]++
 	}
@@ -245,7 +256,7 @@ func (r *runner) count(items ...Item) {
 }
 
 func (r *runner) add(ctx context.Context, item *Item) error {
-	if item.Problem != "" || item.Skip != "" || item.Piece != nil {
+	if item.Problem != "" || item.Skip != "" && !item.Remembers || item.Piece != nil {
 		r.count(*item)
 		return nil
 	}

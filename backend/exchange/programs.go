@@ -80,6 +80,7 @@ func (s *installing) changes(item *Item, programs []string) ([]record.Mutation, 
 				gone := record.Mutation{Op: record.OpRemove, Record: here.ID, Field: asset.FieldSoftware, Value: element.Value}
 				here.Complete(&gone)
 				changes = append(changes, gone)
+				item.differs(asset.FieldSoftware, element.Value, nil, false)
 			}
 		}
 	}
@@ -88,7 +89,11 @@ func (s *installing) changes(item *Item, programs []string) ([]record.Mutation, 
 		case listed[program]:
 		case byHand[program]:
 			item.keep("installed software")
+			item.differs(asset.FieldSoftware, nil, record.Text(program), true)
 		default:
+			if here != nil {
+				item.differs(asset.FieldSoftware, nil, record.Text(program), false)
+			}
 			changes = append(changes, record.Mutation{Op: record.OpAdd, Record: item.Record, Field: asset.FieldSoftware, Value: record.Text(program)})
 		}
 	}

@@ -31,6 +31,8 @@ type Surroundings struct {
 	Zone    *time.Location // of times that name none; nil: UTC
 	Columns []string       // the headings, where the table was opened before
 	Kept    bool           // the mapping is one of an earlier table with the same headings
+	Now     time.Time
+	Agent   bool // the rows are what devices tell of themselves
 	// Surveyed is what was found out when the same file was read with the same mapping; nil: all rows are looked at once before the first becomes a record.
 	Surveyed *Survey
 	Looked   func(rows int) // hears how many rows were looked at; nil: nobody does
@@ -287,6 +289,9 @@ func (t *Table) row(row tabular.Row) error {
 		t.takeBack(&item)
 		t.refuse(row.Line, problem)
 		return nil
+	}
+	if here != nil {
+		item.tellChanges(t.kind, here)
 	}
 	if item.Fresh {
 		t.leaveOut(&item, row.Cells)

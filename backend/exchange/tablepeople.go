@@ -42,6 +42,12 @@ func (t *Table) reference(item *Item, field record.Definition, cell string) (id 
 	if len(found) == 0 && field.Target == people.Person {
 		found = t.around.Here.Person(called.name, called.address, t.acquainted.logins[called])
 	}
+	if len(found) == 0 && field.Target == people.Person && t.own[plainName(cell)] == (record.ID{}) {
+		if left := t.around.Here.left.Person(called.name, called.address, t.acquainted.logins[called]); len(left) == 1 {
+			t.tell(item, field.Target, cell, left[0])
+			return left[0].ID, "", nil // lists go on naming people after they have left
+		}
+	}
 	switch len(found) {
 	case 0:
 		if row := t.own[plainName(cell)]; field.Target == t.kind.Name && row != (record.ID{}) {

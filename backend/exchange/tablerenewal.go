@@ -17,8 +17,9 @@ import (
 type renewal struct {
 	*Table
 	here    *record.State
-	brought []clock.Stamp // the instants that imported values stand for
-	on      clock.Stamp   // of what changes now
+	brought []clock.Stamp     // the instants that imported values stand for
+	on      clock.Stamp       // of what changes now
+	said    map[string]string // see saidBefore
 }
 
 // factUpdates is where the source's own facts keep when the tool had changed the ticket that imports brought up to date.
@@ -34,6 +35,10 @@ func (t *Table) renewing(here *record.State, m *moments) *renewal {
 	if r.on == 0 {
 		r.on = here.Created.When()
 	}
+	if t.hasSeveralSources() {
+		r.said = t.saidBefore(here)
+		r.on = max(on(t.around.Now), here.Changed.At+1) // the tool's own date may lie before what another one brought
+	}
 	return r
 }
 
@@ -48,11 +53,15 @@ func (r *renewal) renew(item *Item, cells []string) {
 			continue
 		}
 		if changes, kept := r.changes(&m); changes {
+			if r.hasSeveralSources() && m.Op != record.OpAppend {
+				m.On = r.on
+			}
 			item.Mutations = append(item.Mutations, m)
 		} else if kept {
-			item.keep(r.labelOf(m.Field))
+			r.keep(item, m.Field, m.Value)
 		}
 	}
+	item.Mutations = append(item.Mutations, r.seenAgain()...)
 	switch {
 	case len(item.Mutations) > 0 && len(facts.Value) > 0:
 		item.Mutations = append(item.Mutations, r.noted(facts))
@@ -61,6 +70,9 @@ func (r *renewal) renew(item *Item, cells []string) {
 		item.Skip = "The record is here already. What differs was changed here, and stays."
 	default:
 		item.Skip = "The record is here already."
+	}
+	if item.Skip != "" && r.hasSeveralSources() && !facts.Value.Equal(r.here.Shown(trait.FieldSource)) {
+		item.Mutations, item.Remembers = []record.Mutation{r.noted(facts)}, true
 	}
 }
 
@@ -80,7 +92,7 @@ func (i *Item) keep(field string) {
 func (r *renewal) noted(facts record.Mutation) record.Mutation {
 	named := facts.Value.AsNamed()
 	times := strings.Fields(r.here.Shown(trait.FieldSource).AsNamed()[factUpdates].AsText())
-	if at := r.on.Time().Format(timeLayout); !slices.Contains(times, at) && r.on != r.here.Created.When() {
+	if at := r.on.Time().Format(timeLayout); !r.hasSeveralSources() && !slices.Contains(times, at) && r.on != r.here.Created.When() {
 		times = append(times, at)
 	}
 	if len(times) > 0 {
@@ -102,6 +114,9 @@ func (r *renewal) changes(m *record.Mutation) (changes, kept bool) {
 		}
 		if !r.isBrought(m.Field) {
 			return false, true
+		}
+		if r.said != nil && r.said[m.Field] == checksum(m.Value) {
+			return false, false // another source has told otherwise since
 		}
 		m.Seen = field.Seen()
 		switch m.Op {
@@ -125,7 +140,7 @@ func (r *renewal) changes(m *record.Mutation) (changes, kept bool) {
 		said := func(i record.Item) bool {
 			return i.ID == m.Item || m.Field != trait.FieldPhases && sameRemark(i.Value.AsNamed()[trait.ItemText], m.Value.AsNamed()[trait.ItemText])
 		}
-		if m.Field != trait.FieldPhases && m.On == r.here.Created.When() {
+		if m.Field != trait.FieldPhases && (m.On == r.here.Created.When() || r.hasSeveralSources() && m.On < r.here.Created.When()) {
 			m.On = r.on // the source does not tell when it was said
 		}
 		return !slices.ContainsFunc(field.Items, said), false
@@ -169,7 +184,7 @@ func (r *renewal) isBrought(name string) bool {
 		return len(field.Replaced) == 0
 	case 1:
 		held := &field.Values[0]
-		return slices.Contains(r.brought, held.When()) || isStep(name) && held.On != 0
+		return slices.Contains(r.brought, held.When()) || (isStep(name) || r.hasSeveralSources()) && held.On != 0
 	}
 	return false // people have to settle it
 }

@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/people"
 	"holdfast/backend/record"
+	"holdfast/backend/supplier"
 	"holdfast/backend/ticket"
 	"holdfast/backend/trait"
 )
@@ -24,6 +25,7 @@ type rowBuilder struct {
 	renewal *renewal // of a record that is here already; nil: it is new
 	moments
 	filled map[string]bool // fields that have a value: of several columns the first counts
+	status string          // that the row names
 }
 
 // add notes a mutation as done when the record was made.
@@ -133,6 +135,11 @@ func (b *rowBuilder) value(field record.Definition, column int, word string) (va
 	case record.TypeMarkdown:
 		return record.Text(t.readable(word)), "", nil
 	}
+	if field.Target == supplier.Supplier { // the field holds a name, and contracts need a record to choose
+		if _, _, err := t.reference(b.item, field, inOneLine(word)); err != nil {
+			return nil, "", err
+		}
+	}
 	if field.Name != people.FieldSite {
 		return record.Text(inOneLine(word)), "", nil
 	}
@@ -201,6 +208,7 @@ func (b *rowBuilder) state() (problem string, err error) {
 		if key, known = t.keyFor(name, word); !known || key == "" {
 			return fmt.Sprintf("The column %s says %q, which is no state here. Say which one it stands for.", t.columnOf(name), word), nil
 		}
+		b.status = key
 	} else if b.renewal != nil {
 		return "", nil
 	}
@@ -232,7 +240,7 @@ func (b *rowBuilder) step(name, key, phase string) {
 			return // it closed by itself since, which is no news of the source
 		}
 		if !b.renewal.isBrought(name) {
-			b.item.keep(b.table.labelOf(name))
+			b.renewal.keep(b.item, name, record.Text(key))
 			return
 		}
 	}
@@ -317,14 +325,8 @@ func (b *rowBuilder) said() (problem string, err error) {
 func (b *rowBuilder) source() {
 	t := b.table
 	number := t.number(b.cells)
-	if len(t.identifying) > 0 && t.kind.Has(trait.Brought) { // what other tools call it is a field of its own
-		b.add(
-			record.Mutation{
-				Op:    record.OpSet,
-				Field: trait.FieldSource,
-				Value: record.Named(map[string]record.Value{"system": record.Text(cmp.Or(t.Tool, "table"))}),
-			},
-		)
+	if t.hasSeveralSources() { // what other tools call it is a field of its own
+		b.remember()
 		return
 	}
 	switch {

@@ -162,6 +162,7 @@ func Read(raw []byte) (*Inventory, error) {
 		row.tell(asset.FieldModel, model)
 		row.identify(asset.FieldManufacturer, screen.Manufacturer)
 		row.tell(asset.FieldParent, device[asset.FieldName])
+		row.tell(asset.FieldUser, device[asset.FieldUser])
 		rows = append(rows, row)
 	}
 	return &Inventory{Rows: rows, Programs: slices.Compact(programs)}, nil

@@ -41,4 +41,19 @@ export interface ImportPlan {
   leftOut?: Record<string, Record<string, number>> | null;
   /** records in which the source says otherwise than people here, by field */
   kept?: Record<string, number> | null;
+  /** the first ones */
+  differences?: ImportDifference[] | null;
+  differenceCount?: number;
+}
+
+/** A field of a record that is here, of which the file says something else. */
+export interface ImportDifference {
+  record: { id: string; kind: string; title: string };
+  field: string;
+  label: string;
+  type: string;
+  here: string;
+  there: string;
+  /** somebody changed it here, so it stays */
+  kept: boolean;
 }

@@ -3,6 +3,7 @@ import { fieldSaid } from '@/lib/i18n';
 import { useLanguage, useText } from '@/state/language';
 import { useAllKinds } from '@/ui/kinds';
 import classes from './exchange.module.css';
+import { PlanDifferences } from './PlanDifferences';
 
 const shownErrors = 200;
 
@@ -107,6 +108,7 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
           </ul>
         </div>
       )}
+      <PlanDifferences plan={plan} />
       {matches.length > 0 && (
         <details open={matches.length <= 8}>
           <summary>{t.exchange.matches(matches.length)}</summary>

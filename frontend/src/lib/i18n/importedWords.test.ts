@@ -23,7 +23,7 @@ const elsewhere = [
   ],
   ...['shut_out', 'wipe', 'copied', 'clock_off', 'device', 'archived'],
   ...['form', 'answers', 'task_after', 'approvals', 'votes', 'deciders', 'risk_answers'], // of the forms and votes of this organisation
-  ...['seen_in', 'unknown_codes', 'from_stock', 'devices', 'direction', 'lent_until', 'lent_by'], // of the stores of this organisation
+  ...['seen_in', 'reported_at', 'unknown_codes', 'from_stock', 'devices', 'direction', 'lent_until', 'lent_by'], // of the stores of this organisation
   'incidents', // is counted, and no field
   'feedback', // entries with their answers, which no cell holds
 ];
