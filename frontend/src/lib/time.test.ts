@@ -1,5 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { clockTime, exactTime, monthsFrom, parseInstant, relativeTime, spanText, toLocalInput } from './time';
+import {
+  clockTime,
+  exactTime,
+  monthsFrom,
+  parseInstant,
+  relativeDay,
+  relativeTime,
+  spanText,
+  toLocalInput,
+} from './time';
 
 const now = new Date('2026-03-10T12:00:00Z');
 const plus = (seconds: number) => new Date(now.getTime() + seconds * 1000);
@@ -85,4 +94,15 @@ describe('so many months later', () => {
   ])('%s and %i months is %s', (at, months, later) => {
     expect(toLocalInput(monthsFrom(new Date(at), months))).toBe(later);
   });
+});
+
+it('counts days by the calendar', () => {
+  const night = new Date(2026, 11, 25, 0, 36);
+  expect(relativeTime(new Date(2026, 11, 27), night, 'en')).toBe('in 2 days');
+  expect(relativeTime(new Date(2026, 11, 23, 23), night, 'en')).toBe('2 days ago');
+  expect([25, 26, 27].map((day) => relativeDay(new Date(2026, 11, day), night, 'en'))).toEqual([
+    'today',
+    'tomorrow',
+    'in 2 days',
+  ]);
 });

@@ -3,13 +3,27 @@ export const hereZone = (): string => Intl.DateTimeFormat().resolvedOptions().ti
 
 /** Spans in seconds, largest first, with the count of seconds from which each is used. */
 const units: readonly [Intl.RelativeTimeFormatUnit, number][] = [
-  ['day', 86_400],
   ['hour', 3600],
   ['minute', 60],
 ];
 
 /** From a week on people ask for the day: "last year" tells old tickets and their replies neither apart nor their order. */
 const datedSeconds = 604_800;
+
+const daySeconds = 86_400;
+
+/** By the calendar here: the day after tomorrow may be 25 hours away. */
+export function daysBetween(from: Date, to: Date): number {
+  const day = (at: Date) => Date.UTC(at.getFullYear(), at.getMonth(), at.getDate()) / 1000 / daySeconds;
+  return day(to) - day(from);
+}
+
+/** "today", "in 2 days", and a week away or more the date: of what is due on a day, at no hour. */
+export function relativeDay(at: Date, now: Date, language: string): string {
+  const days = daysBetween(now, at);
+  if (Math.abs(days) * daySeconds >= datedSeconds) return dayText(at, language);
+  return new Intl.RelativeTimeFormat(language, { numeric: 'auto' }).format(days, 'day');
+}
 
 /** "3 min. ago", "in 2 hr."; within 45 seconds of now it is "now", and a week away or more the date, `timed` with its hour. */
 export function relativeTime(at: Date, now: Date, language: string, timed = false): string {
@@ -26,8 +40,9 @@ export function relativeTime(at: Date, now: Date, language: string, timed = fals
     ? new Intl.RelativeTimeFormat(language, { numeric: 'auto', style: 'long' })
     : format;
   if (Math.abs(seconds) < 45) return format.format(0, 'second');
+  if (Math.abs(seconds) >= daySeconds) return whole.format(daysBetween(now, at), 'day');
   for (const [unit, size] of units) {
-    if (Math.abs(seconds) >= size) return (size >= 86_400 ? whole : format).format(Math.trunc(seconds / size), unit);
+    if (Math.abs(seconds) >= size) return format.format(Math.trunc(seconds / size), unit);
   }
   return format.format(Math.sign(seconds), 'minute');
 }

@@ -1,9 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
-import { parseInstant } from '@/lib/time';
+import { daysBetween, dayText, parseInstant, relativeDay } from '@/lib/time';
 import { useNow } from '@/state/clock';
-import { useText } from '@/state/language';
-import { Ago } from '../Ago';
+import { useLanguage, useText } from '@/state/language';
 import { RecordLink } from '../links';
 import { Section } from '../page';
 import { Empty } from '../states';
@@ -15,6 +14,7 @@ const shownMax = 30;
 /** Devices that are lent out, next due first. With due, those that this person lent and that are to come back soon: nothing where there are none. */
 export function Loans({ due = false }: { due?: boolean }) {
   const t = useText();
+  const language = useLanguage();
   const now = useNow();
   const filter = due
     ? ['lent_until:..today+3', 'lent_by:me', 'status:in_use']
@@ -31,14 +31,22 @@ export function Loans({ due = false }: { due?: boolean }) {
         <ul className={classes.lines} aria-label={title}>
           {data.rows.map((row) => {
             const [until, user] = [row.values['lent_until'], row.values['user']];
-            const back = typeof until === 'string' ? until : null;
-            const late = (parseInstant(back)?.getTime() ?? Infinity) < now.getTime();
+            const back = typeof until === 'string' ? parseInstant(until) : null;
+            const late = back !== null && daysBetween(now, back) < 0;
             const person = typeof user === 'string' ? { id: user, title: row.words['user'] ?? '' } : null;
             return (
               <li key={row.id}>
                 <RecordLink record={row} className={classes.what ?? ''} />
                 <span className="muted">{person?.title}</span>
-                <Ago at={back} className={late ? (classes.late ?? '') : 'muted'} />
+                {back !== null && (
+                  <time
+                    dateTime={back.toISOString()}
+                    title={dayText(back, language)}
+                    className={late ? classes.late : 'muted'}
+                  >
+                    {relativeDay(back, now, language)}
+                  </time>
+                )}
                 <HandOverButton direction="back" devices={[row]} person={person} />
               </li>
             );
