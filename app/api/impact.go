@@ -9,8 +9,10 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/asset"
+	"holdfast/backend/contract"
 	"holdfast/backend/impact"
 	"holdfast/backend/link"
+	"holdfast/backend/problem"
 	"holdfast/backend/query"
 	"holdfast/backend/record"
 	"holdfast/backend/ticket"
@@ -42,7 +44,7 @@ type ImpactNode struct {
 	Steps  int        `json:"steps" doc:"how far from where it begins"`
 	Loose  bool       `json:"loose" doc:"it goes on working, and loses a backup or a connection only"`
 	// Work are open tickets, problems and the like about it.
-	Work      []LinkedView `json:"work" doc:"open tickets, problems, changes and the like about it, the newest first, at most five"`
+	Work      []LinkedView `json:"work" doc:"open tickets, problems, changes and the like about it, at most five: incidents, problems, then the newest"`
 	WorkCount int          `json:"workCount"`
 }
 
@@ -186,7 +188,10 @@ func (v *Services) named(people map[string]bool) []Ref {
 	return named[:min(len(named), peopleShown)]
 }
 
-// workOn gives the open tickets, problems and whatever else is worked on by somebody that name an asset or a service, or that it names, the newest first.
+// alarming ranks the kinds that say that something is broken; they come before what is planned.
+var alarming = map[string]int{ticket.Incident: 2, problem.Problem: 1}
+
+// workOn gives the open tickets, problems and whatever else is worked on by somebody that name an asset or a service, or that it names.
 func (v *Services) workOn(about *query.Row) []query.Row {
 	underWay := []string{string(workflow.Open), string(workflow.Paused)}
 	var ids []record.ID
@@ -209,15 +214,19 @@ func (v *Services) workOn(about *query.Row) []query.Row {
 		}
 	}
 	var work []query.Row
+	met := map[record.ID]bool{}
 	for _, id := range ids {
 		row, here := v.Tables.Row(id)
-		if !here || !v.Kinds.Has(row.Kind, trait.Staged) || slices.ContainsFunc(work, func(w query.Row) bool { return w.ID == id }) {
+		if !here || met[id] || !v.Kinds.Has(row.Kind, trait.Staged) || row.Kind == contract.Contract { // one in force is nobody's work
 			continue
 		}
+		met[id] = true
 		if phases := v.Tables.For(row.Kind).Values(&row, query.FacetPhase); len(phases) > 0 && slices.Contains(underWay, phases[0]) {
 			work = append(work, row)
 		}
 	}
-	slices.SortFunc(work, func(a, b query.Row) int { return cmp.Compare(b.Created, a.Created) })
+	slices.SortFunc(work, func(a, b query.Row) int {
+		return cmp.Or(cmp.Compare(alarming[b.Kind], alarming[a.Kind]), cmp.Compare(b.Created, a.Created))
+	})
 	return work
 }

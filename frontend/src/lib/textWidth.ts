@@ -1,3 +1,5 @@
+import { shortened } from './shortened';
+
 /** How wide the letters of the interface's font are, 13 px high, by what is to be seen of them. */
 const letters: readonly (readonly [width: number, letters: string])[] = [
   [3.3, " !,.:;'`|ijlI"],
@@ -19,4 +21,12 @@ export function textWidth(text: string, size = 13): number {
   for (const letter of text)
     width += widths.get(letter) ?? ((letter.codePointAt(0) ?? 0) < firstSquare ? usual : square);
   return Math.ceil((width * size) / 13);
+}
+
+/** As much of a text as has room in a width, where no style can cut it: in a drawing. */
+export function fitted(text: string, width: number, size = 13): string {
+  let shown = text;
+  for (let max = Math.min(text.length, width); max > 0 && textWidth(shown, size) > width; max--)
+    shown = shortened(text, max);
+  return shown;
 }

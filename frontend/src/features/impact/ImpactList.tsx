@@ -1,9 +1,10 @@
 import type { Impact, ImpactNode } from '@/bridge/contract';
 import { useText } from '@/state/language';
+import { WorkMark } from '@/ui/impact/WorkMark';
 import { numberOf, RecordLink } from '@/ui/links';
 import { Mark } from '@/ui/marks';
 import { Picture } from '@/ui/Picture';
-import { IconAlertTriangle, IconRefreshAlert } from '@tabler/icons-react';
+import { IconRefreshAlert } from '@tabler/icons-react';
 import { useSort } from './ImpactPicture';
 import classes from './impact.module.css';
 
@@ -74,7 +75,7 @@ function Line({ leaf: { node, as, again } }: { leaf: Leaf }) {
       {again === 'circle' && <Mark tone="risk" icon={IconRefreshAlert} label={t.impact.circle} />}
       {again === null && node.workCount > 0 && (
         <span className={classes.work}>
-          <Mark tone="bad" icon={IconAlertTriangle} label={t.impact.openWork(node.workCount)} />
+          <WorkMark node={node} />
           {node.work.map((one) => (
             <RecordLink key={one.id} record={one}>
               {`${numberOf(one)} ${one.title}`.trim()}

@@ -1,20 +1,23 @@
 import { type Ref, useMemo } from 'react';
 import type { Impact, ImpactNode } from '@/bridge/contract';
-import { shortened } from '@/lib/shortened';
+import { fitted } from '@/lib/textWidth';
 import { useLanguage, useText } from '@/state/language';
+import { toneOfWork } from '@/ui/impact/WorkMark';
 import { useKind } from '@/ui/kinds';
 import { numberOf, RecordLink } from '@/ui/links';
 import { Picture } from '@/ui/Picture';
 import { fontText } from '@/ui/tokens';
+import { Arrows } from './Arrows';
 import { gathered, type Shown } from './gather';
 import classes from './impact.module.css';
-import { laidOut } from './layout';
+import { laidOut, turn } from './layout';
 
 /** What can be read at once. */
 const boxesMax = 60;
-const sizes = { boxWidth: 208, gap: 56, between: 12 };
+const sizes = { boxWidth: 208, gap: 104, between: 12 };
 const [boxHeight, lineHeight, edgeRoom] = [48, 18, 48];
-const [nameMax, wordsMax, workMax] = [24, 25, 28];
+/** How wide the texts in a box may be; bold letters take more than is reckoned. */
+const [nameMax, wordsMax, workMax] = [176, 170, 184];
 /** How small it may become to fit beside the sidebar; beyond that it scrolls. */
 const smallest = 0.85;
 
@@ -32,7 +35,6 @@ interface ImpactPictureProps {
 
 /** The graph as a drawing. Its colours stand in it by name, so that it can be saved in those of paper. */
 export function ImpactPicture({ graph, label, opened, open, drawing }: ImpactPictureProps) {
-  const t = useText();
   const { boxes, lines, plan } = useMemo(() => {
     const { boxes, lines } = gathered(graph, boxesMax, opened);
     const firm = new Map(boxes.map((box) => [box.id, !box.nodes[0].loose]));
@@ -57,26 +59,11 @@ export function ImpactPicture({ graph, label, opened, open, drawing }: ImpactPic
       className={classes.picture}
       width={width}
       style={{ minWidth: width * smallest }}
-      viewBox={`-2 -2 ${String(width)} ${String(plan.height + 4)}`}
+      viewBox={`${String(-turn - 2)} -2 ${String(width)} ${String(plan.height + 4)}`}
       fontFamily={fontText}
       fontSize={13}
     >
-      {lines.map((line, i) => (
-        <path
-          key={`${line.from}>${line.to}`}
-          d={plan.paths[i]}
-          fill="none"
-          stroke={line.circle ? 'var(--hf-risk)' : 'var(--hf-lineStrong)'}
-          strokeWidth={line.circle ? 2 : 1.25}
-          {...(line.loose ? { strokeDasharray: '4 4' } : {})}
-        >
-          <title>
-            {line.circle
-              ? t.impact.circle
-              : ((t.links.meanings as Record<string, string>)[line.as] ?? t.common.word(line.label))}
-          </title>
-        </path>
-      ))}
+      <Arrows lines={lines} plan={plan} />
       {boxes.map((box) => {
         const place = plan.places.get(box.id);
         return (
@@ -103,7 +90,12 @@ export function ImpactPicture({ graph, label, opened, open, drawing }: ImpactPic
 }
 
 function Frame({ node, height }: { node: ImpactNode; height: number }) {
-  const stroke = node.workCount > 0 ? 'var(--hf-bad)' : node.steps === 0 ? 'var(--hf-accent)' : 'var(--hf-lineStrong)';
+  const stroke =
+    node.workCount > 0
+      ? `var(--hf-${toneOfWork(node)})`
+      : node.steps === 0
+        ? 'var(--hf-accent)'
+        : 'var(--hf-lineStrong)';
   return (
     <rect
       width={sizes.boxWidth}
@@ -142,7 +134,7 @@ function One({ box }: { box: Shown }) {
   const [node] = box.nodes;
   const [first] = node.work;
   const words = [sort(node), numberOf(node.record)].filter((word) => word !== '').join(' · ');
-  const shown = words.length > wordsMax ? sort(node) : words;
+  const shown = fitted(words, wordsMax, 12) === words ? words : sort(node);
   const more = node.workCount > 1 ? ` + ${String(node.workCount - 1)}` : '';
   return (
     <>
@@ -150,11 +142,11 @@ function One({ box }: { box: Shown }) {
         <title>{[node.record.title, words, node.loose ? t.impact.loose : ''].filter(Boolean).join('\n')}</title>
         <Frame node={node} height={heightOf(box)} />
         <text x={10} y={18} fill="var(--hf-text)" fontWeight={600}>
-          {shortened(node.record.title, nameMax)}
+          {fitted(node.record.title, nameMax)}
         </text>
         <Sort node={node} />
         <text x={30} y={37} fill="var(--hf-muted)" fontSize={12}>
-          {shortened(shown, wordsMax)}
+          {fitted(shown, wordsMax, 12)}
         </text>
       </RecordLink>
       {first !== undefined && (
@@ -166,10 +158,10 @@ function One({ box }: { box: Shown }) {
             width={sizes.boxWidth - 8}
             height={lineHeight}
             rx={4}
-            fill="var(--hf-badSoft)"
+            fill={`var(--hf-${toneOfWork(node)}Soft)`}
           />
-          <text x={10} y={boxHeight + 10} fill="var(--hf-bad)" fontSize={12}>
-            {shortened(`${numberOf(first)}${more} ${first.title}`, workMax)}
+          <text x={10} y={boxHeight + 10} fill={`var(--hf-${toneOfWork(node)})`} fontSize={12}>
+            {fitted(`${numberOf(first)}${more} ${first.title}`, workMax, 12)}
           </text>
         </RecordLink>
       )}
@@ -204,11 +196,11 @@ function Crowd({ box, open }: { box: Shown; open: () => void }) {
       <title>{t.impact.spread(box.nodes.length)}</title>
       <Frame node={node} height={heightOf(box)} />
       <text x={10} y={18} fill="var(--hf-text)" fontWeight={600}>
-        {shortened(t.impact.gathered(box.nodes.length, sort(node)), nameMax)}
+        {fitted(t.impact.gathered(box.nodes.length, sort(node)), nameMax)}
       </text>
       <Sort node={node} />
       <text x={30} y={37} fill="var(--hf-muted)" fontSize={12}>
-        {shortened(names.join(', '), wordsMax)}
+        {fitted(names.join(', '), wordsMax, 12)}
       </text>
     </g>
   );

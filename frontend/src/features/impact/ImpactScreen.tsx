@@ -135,6 +135,7 @@ export function ImpactScreen({ params, search, setSearch }: ScreenProps) {
                 </div>
               )}
               {graph.total === 0 && <p className="muted">{t.impact.nothingHint}</p>}
+              {!asList && graph.nodes.some((node) => node.workCount > 0) && <p className="faint">{t.impact.colours}</p>}
               {!asList && graph.edges.some((edge) => edge.loose) && <p className="faint">{t.impact.looseLine}</p>}
             </>
           )

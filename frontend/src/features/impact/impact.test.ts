@@ -70,6 +70,21 @@ it('ends in a circle that nobody marked', () => {
   expect(plan.places.size).toBe(2);
 });
 
+it('leads a circle back below the boxes', () => {
+  const boxes = ['a', 'b'].map((id) => ({ id, height: 44 }));
+  const plan = laidOut(
+    boxes,
+    [
+      { from: 'a', to: 'b', free: false },
+      { from: 'b', to: 'a', free: true },
+    ],
+    sizes,
+  );
+  expect(plan.paths[1]).toContain('V 66 H -16');
+  expect(plan.labels.map(({ y }) => y)).toEqual([22, 66]);
+  expect(plan.height).toBeGreaterThan(66);
+});
+
 it('shows a graph whole as long as it can be read', () => {
   const graph = graphOf([node('root', 0), node('a', 1), node('b', 1), node('c', 1)], [edge('root', 'a')]);
   expect(gathered(graph, 60, new Set()).boxes).toHaveLength(4);

@@ -19,6 +19,8 @@ export interface Plan {
   places: ReadonlyMap<string, { x: number; y: number }>;
   /** the path of each line, in their order */
   paths: string[];
+  /** where the name of each line stands */
+  labels: { x: number; y: number }[];
 }
 
 export interface Sizes {
@@ -42,6 +44,10 @@ interface Stop {
 
 const sweeps = 12;
 const passHeight = 10;
+/** Between the lines that lead back, below all boxes. */
+const laneHeight = 22;
+/** How far beside a box they turn, and how far below its middle they meet it. */
+export const turn = 16;
 
 export function laidOut(boxes: readonly Box[], lines: readonly Line[], sizes: Sizes): Plan {
   const columnOf = columnsFor(boxes, lines);
@@ -62,12 +68,35 @@ export function laidOut(boxes: readonly Box[], lines: readonly Line[], sizes: Si
   for (const stop of all) stop.y -= top;
   const leftOf = (column: number) => column * (sizes.boxWidth + sizes.gap);
   const bottom = Math.max(0, ...all.map((stop) => stop.y + stop.height / 2));
+  const backwards = ways.filter((way) => (way.at(-1)?.column ?? 1) <= (way[0]?.column ?? 0));
+  const laneOf = (way: Stop[]) => bottom + (backwards.indexOf(way) + 1) * laneHeight;
   return {
     width: leftOf(Math.max(0, columns.length - 1)) + sizes.boxWidth,
-    height: bottom,
+    height: bottom + (backwards.length === 0 ? 0 : (backwards.length + 0.5) * laneHeight),
     places: new Map([...stops].map(([id, stop]) => [id, { x: leftOf(stop.column), y: stop.y - stop.height / 2 }])),
-    paths: ways.map((way) => pathOf(way, leftOf, sizes.boxWidth)),
+    paths: ways.map((way) => pathOf(way, leftOf, sizes.boxWidth, laneOf(way))),
+    labels: apart(
+      ways.map((way) => {
+        const ends = way.slice(-2);
+        return {
+          x: mean(ends.map((stop) => leftOf(stop.column))) + sizes.boxWidth / 2,
+          y: backwards.includes(way) ? laneOf(way) : mean(ends.map((stop) => stop.y)),
+        };
+      }),
+    ),
   };
+}
+
+const labelHeight = 12;
+
+/** Moves names down that would stand on each other where lines cross. */
+function apart(labels: Plan['labels']): Plan['labels'] {
+  const freeFrom = new Map<number, number>();
+  for (const label of [...labels].sort((a, b) => a.y - b.y)) {
+    label.y = Math.max(label.y, freeFrom.get(label.x) ?? 0);
+    freeFrom.set(label.x, label.y + labelHeight);
+  }
+  return labels;
 }
 
 /** Every box stands right of all that lead to it. */
@@ -188,15 +217,14 @@ function align(columns: readonly Stop[][], between: number): void {
 
 const word = (...numbers: number[]) => numbers.map((one) => String(Math.round(one * 10) / 10)).join(' ');
 
-function pathOf(way: readonly Stop[], leftOf: (column: number) => number, boxWidth: number): string {
+function pathOf(way: readonly Stop[], leftOf: (column: number) => number, boxWidth: number, lane: number): string {
   const [first, last] = [way[0], way.at(-1)];
   if (first === undefined || last === undefined) return '';
   const [start, end] = [leftOf(first.column) + boxWidth, leftOf(last.column)];
   if (last.column <= first.column) {
-    // It leads back or down: round the right side of both boxes, where nothing stands.
-    const target = end + boxWidth;
-    const bow = Math.max(start, target) + 36;
-    return `M ${word(start, first.y + 6)} C ${word(bow, first.y + 6, bow, last.y + 6, target, last.y + 6)}`;
+    // It leads back or sideways: between the columns and below all boxes, where nothing stands.
+    const down = `M ${word(start, first.y + turn)} H ${word(start + turn)} V ${word(lane)}`;
+    return `${down} H ${word(end - turn)} V ${word(last.y + turn)} H ${word(end)}`;
   }
   let path = `M ${word(start, first.y)}`;
   let [x, y] = [start, first.y];

@@ -1,14 +1,14 @@
-import { IconAlertTriangle, IconSitemap } from '@tabler/icons-react';
+import { IconSitemap } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { Impact, ImpactNode } from '@/bridge/contract';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { RecordLink } from '../links';
-import { Mark } from '../marks';
 import { Section } from '../page';
 import { Picture } from '../Picture';
 import classes from './around.module.css';
+import { WorkMark } from './WorkMark';
 
 const shownMax = 8;
 
@@ -80,13 +80,13 @@ function Side({ title, graph, none }: { title: string; graph: Impact; none: stri
   );
 }
 
-function Line({ node: { record, workCount } }: { node: ImpactNode }) {
-  const t = useText();
+function Line({ node }: { node: ImpactNode }) {
+  const { record, workCount } = node;
   return (
     <li>
       <Picture name={record.icon} kind={record.kind} size={15} />
       <RecordLink record={record} className="ellipsis" />
-      {workCount > 0 && <Mark tone="bad" icon={IconAlertTriangle} label={t.impact.openWork(workCount)} />}
+      {workCount > 0 && <WorkMark node={node} />}
     </li>
   );
 }
