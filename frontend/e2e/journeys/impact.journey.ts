@@ -52,5 +52,6 @@ journey(
       .click();
     const service = page.getByRole('region', { name: 'What hangs on what' });
     await expect(service.getByRole('group', { name: 'What it needs' })).toContainText('lyo-vm-files');
+    await expect(page.getByRole('region', { name: 'Open tickets' })).toContainText('The rack is dark');
   },
 );

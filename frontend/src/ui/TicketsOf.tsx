@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
+import type { Row } from '@/bridge/contract';
 import { queries } from '@/bridge/queries';
 import type { TicketFilters } from '@/lib/ticketQuery';
 import { useText } from '@/state/language';
@@ -18,10 +19,12 @@ interface TicketsOfProps {
   filter: TicketFilters;
   /** what else can be done here */
   beside?: ReactNode;
+  /** tickets that belong here by a link, which the filter does not find */
+  linked?: readonly Row[];
 }
 
 /** The newest tickets of a filter, and the way to all of them. */
-export function TicketsOf({ title, nothing, view, filter, beside }: TicketsOfProps) {
+export function TicketsOf({ title, nothing, view, filter, beside, linked = [] }: TicketsOfProps) {
   const t = useText();
   const request = { view, sort: '-changedAt', ...filter };
   const tickets = useQuery(queries.ticketPage(request, 0, shownMax));
@@ -29,7 +32,7 @@ export function TicketsOf({ title, nothing, view, filter, beside }: TicketsOfPro
   return (
     <Section
       title={title}
-      hint={total === 0 ? undefined : total}
+      hint={total + linked.length === 0 ? undefined : total + linked.length}
       action={
         <>
           {total > shownMax && (
@@ -43,11 +46,11 @@ export function TicketsOf({ title, nothing, view, filter, beside }: TicketsOfPro
     >
       <Loaded query={tickets} lines={3}>
         {({ rows }) =>
-          rows.length === 0 ? (
+          rows.length + linked.length === 0 ? (
             <Empty compact title={nothing} />
           ) : (
             <TicketLines
-              rows={rows}
+              rows={[...rows, ...linked]}
               label={title}
               onOpen={() => {
                 rememberNeighbours({ ids: rows.map((row) => row.id), first: 0, total, request });

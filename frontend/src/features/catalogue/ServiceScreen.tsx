@@ -15,7 +15,7 @@ import { Page } from '@/ui/page';
 import { fieldNamed, RecordPage } from '@/ui/RecordPage';
 import { StateButtons } from '@/ui/StateButtons';
 import { Loaded } from '@/ui/states';
-import { TicketsOf } from '@/ui/TicketsOf';
+import { OpenTickets } from './OpenTickets';
 import { RequestThis } from './Requesting';
 import classes from './catalogue.module.css';
 
@@ -90,12 +90,7 @@ function ServicePage({ service }: { service: Service }) {
               placeholder={t.catalogue.addFeatures}
             />
           )}
-          <TicketsOf
-            title={t.catalogue.openTickets}
-            nothing={t.catalogue.noOpenTickets}
-            view="open"
-            filter={{ service: [service.id] }}
-          />
+          <OpenTickets id={service.id} />
           <Around id={service.id} />
         </>
       )}

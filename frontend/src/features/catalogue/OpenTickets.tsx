@@ -1,0 +1,20 @@
+import { useQuery } from '@tanstack/react-query';
+import { queries } from '@/bridge/queries';
+import { useText } from '@/state/language';
+import { TicketsOf } from '@/ui/TicketsOf';
+
+/** What is open about a service: its own tickets, and those of others that name it as affected. */
+export function OpenTickets({ id }: { id: string }) {
+  const t = useText();
+  const request = { view: 'open', filter: [`links:${id}`], fields: ['service'] };
+  const { data } = useQuery(queries.recordPage(['incident', 'request'], request, 0));
+  return (
+    <TicketsOf
+      title={t.catalogue.openTickets}
+      nothing={t.catalogue.noOpenTickets}
+      view="open"
+      filter={{ service: [id] }}
+      linked={(data?.rows ?? []).filter((row) => row.values['service'] !== id)}
+    />
+  );
+}
