@@ -71,5 +71,13 @@ journey(
     const lines = (await readFile(await (await saving).path(), 'utf8')).trim().split('\n');
     expect(lines).toHaveLength(8);
     expect(lines.at(-1)).toContain(',Total,,,11778.00,');
+
+    await open(page, '/contracts/new');
+    await page.getByLabel('Title').fill('Care for the lifts');
+    await page.getByRole('combobox', { name: 'Supplier' }).fill('Upward Lifts');
+    await page.getByRole('option', { name: 'Add “Upward Lifts” as a supplier' }).click();
+    await page.getByRole('button', { name: 'Create', exact: true }).click();
+    await expect(page.getByRole('button', { name: 'Change status: Draft' })).toBeVisible();
+    await expect(page.getByRole('main')).toContainText('Upward Lifts');
   },
 );

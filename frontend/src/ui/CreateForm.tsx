@@ -50,6 +50,8 @@ interface CreateFormProps {
   names?: Readonly<Record<string, string>>;
   /** what fields are proposed to hold, from what others do; a field that somebody filled in otherwise keeps that */
   proposed?: (values: Values) => Values;
+  /** figures whose unit is the next field, which stays on their row */
+  withUnit?: readonly string[];
   /** text and preview beside each other */
   wideText?: boolean;
   onCreated: (record: RecordView) => void;
@@ -71,6 +73,7 @@ export function CreateForm({
   initial,
   names = {},
   proposed,
+  withUnit = [],
   wideText = false,
   onCreated,
   onBack,
@@ -179,7 +182,7 @@ export function CreateForm({
       )}
       {tasks.length > 0 && <p className={`muted ${classes.wide ?? ''}`}>{t.tasks.comeWith(tasks)}</p>}
       {specs.map((spec, i) => {
-        const value = draft.values[spec.name] ?? initial?.[spec.name] ?? (spec.rule === 'set' ? [] : null);
+        const value = { ...initial, ...draft.values }[spec.name] ?? (spec.rule === 'set' ? [] : null);
         if (spec.type === 'markdown') {
           return (
             <div key={spec.name} className={classes.wide}>
@@ -197,7 +200,10 @@ export function CreateForm({
           );
         }
         return (
-          <div key={spec.name} className={spec.name === 'title' ? classes.wide : undefined}>
+          <div
+            key={spec.name}
+            className={spec.name === 'title' ? classes.wide : withUnit.includes(spec.name) ? classes.figure : undefined}
+          >
             <FieldInput
               spec={spec}
               value={value}

@@ -1,6 +1,6 @@
 import type { Icon } from '@tabler/icons-react';
 import type { ComponentType } from 'react';
-import type { RecordDetail, Row } from '@/bridge/contract';
+import type { RecordDetail, Row, Values } from '@/bridge/contract';
 import type { Meant } from '@/bridge/contract.together';
 import type { Words } from '@/lib/i18n';
 import type { Start } from '@/lib/recordQuery';
@@ -69,6 +69,12 @@ export interface ShownKind {
   opens?: OpenedField;
   /** the fields that its form asks for at once, where these are not the ones that matter in every list */
   asks?: readonly string[];
+  /** what its form holds before anything is typed */
+  initial?: Values;
+  /** figures whose unit its form asks for next, and keeps beside them */
+  withUnit?: readonly string[];
+  /** the filters that always stand above its list, where these are not the usual ones */
+  filters?: readonly string[];
   /** stands in the New menu, with a hint where its name does not say enough */
   inNewMenu?: true | Words;
   /** the fields that its list shows, in this order */

@@ -32,6 +32,8 @@ const contracts: ShownKind = {
     'price',
     'price_period',
   ],
+  initial: { notice_unit: 'months', price_period: 'year' },
+  withUnit: ['notice', 'price'],
   columns: ['number', 'title', 'status', 'supplier', 'owner', 'end', 'notice_until', 'yearly_cost'],
   beside: Ways,
   sections: [Terms],

@@ -10,6 +10,7 @@ import { type Beyond, Picker, wordsOf } from './Picker';
 import { fitting, withChosen } from './picking';
 import { RefInput, RefsInput } from './RefInput';
 import type { FieldSpec } from './spec';
+import { SupplierInput } from './SupplierInput';
 
 interface FieldInputProps {
   spec: FieldSpec;
@@ -37,16 +38,15 @@ export function FieldInput(props: FieldInputProps) {
   switch (spec.type) {
     case 'choice':
       return <ChoiceInput {...props} />;
-    case 'ref':
-      return (
-        <RefInput
-          {...pickerProps(props)}
-          target={spec.target}
-          value={text(value) === '' ? null : text(value)}
-          display={props.display ?? ''}
-          open={props.autoFocus ?? false}
-        />
-      );
+    case 'ref': {
+      const field = {
+        ...pickerProps(props),
+        value: text(value) === '' ? null : text(value),
+        display: props.display ?? '',
+        open: props.autoFocus ?? false,
+      };
+      return spec.target === 'supplier' ? <SupplierInput {...field} /> : <RefInput {...field} target={spec.target} />;
+    }
     case 'markdown':
       return (
         <Textarea

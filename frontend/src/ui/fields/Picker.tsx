@@ -7,6 +7,8 @@ import { isCalled, meantBy, meantRather, type Option } from './picking';
 export interface Beyond {
   label: (typed: string) => string;
   take: (typed: string) => void;
+  /** taking it makes something at once, so leaving the field does not */
+  deliberate?: boolean;
 }
 
 export interface PickerProps {
@@ -121,7 +123,9 @@ export function Picker(props: SearchedPickerProps) {
     onChange(null, '');
   };
   const leave = () => {
-    const meant = meantBy(words, offered) ?? (beyond === undefined ? undefined : meantRather(words, options));
+    const meant =
+      meantBy(words, beyond?.deliberate === true ? options : offered) ??
+      (beyond === undefined ? undefined : meantRather(words, options));
     setAsked(null);
     if (words === '') {
       const emptied = typed !== null && typed.trim() === '' && (value ?? '') !== '' && clearable;

@@ -57,6 +57,9 @@ function useOptions(target: Target, typed: string): Offered {
   const { isFetching, isPlaceholderData } = isListKind(kind) ? listed : kind === '' ? found : others;
   const settled = q === typed.trim() && !isFetching && !isPlaceholderData;
   if (isListKind(kind)) return { options: asOptions(listed.data?.rows ?? [], t.people.offeredInactive), settled };
+  // By name alone, so that one who is typed in full is not offered as a new one.
+  if (kind === 'supplier')
+    return { options: (others.data?.records ?? []).map(({ id, title }) => ({ value: id, label: title })), settled };
   if (kind !== '') return { options: (others.data?.records ?? []).map(named), settled };
   const fits = (one: { kind: string }) => several.length === 0 || several.includes(one.kind);
   const options =

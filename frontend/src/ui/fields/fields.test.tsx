@@ -291,6 +291,7 @@ it('takes somebody for active until they are said to have left', () => {
   const active = { name: 'active', value: null };
   expect(presumed('person', active).value).toBe(true);
   expect(presumed('person', { ...active, value: false }).value).toBe(false);
+  expect(presumed('contract', { name: 'notice_unit', value: null }).value).toBe('months');
   expect(presumed('incident', { name: 'major', value: null }).value).toBeNull();
 });
 

@@ -65,9 +65,15 @@ function listedChoices(meta: Meta | undefined, kind: string, name: string): Choi
   return [];
 }
 
+const presumptions: Record<string, Record<string, Value>> = {
+  person: { active: true },
+  contract: { notice_unit: 'months', price_period: 'once' },
+};
+
 /** A field with what it stands for while nobody has said anything: somebody is active until they leave. */
 export function presumed<Field extends Pick<FieldState, 'name' | 'value'>>(kind: string, field: Field): Field {
-  return kind === 'person' && field.name === 'active' && field.value === null ? { ...field, value: true } : field;
+  const value = presumptions[kind]?.[field.name];
+  return value !== undefined && field.value === null ? { ...field, value } : field;
 }
 
 /** A field's value in words. References are shown by what the program calls them. */

@@ -141,7 +141,7 @@ function KnownList({
 
 /** What a feature says of a list, with the words that follow from what its kind is called. */
 function listingOf(kind: KnownKind, detail: KindDetail, language: Language): Listing {
-  const { columns, empty, list, start, byState, beside, head, card } = kind;
+  const { columns, empty, list, start, byState, filters, beside, head, card } = kind;
   return {
     kinds: [kind.kind],
     address: `${list.to}${formatSearch(list.search ?? {})}`,
@@ -153,6 +153,7 @@ function listingOf(kind: KnownKind, detail: KindDetail, language: Language): Lis
     ...(columns === undefined ? {} : { columns: (t) => chosenColumns(t, language, detail, columns) }),
     start,
     byState,
+    filters,
     beside,
     head,
     card,
@@ -167,11 +168,12 @@ function NewOf({ kind: name }: { kind: string }) {
   return (
     <Known kind={name}>
       {(kind, detail) => {
-        const { apart = [], asks } = kind;
+        const { apart = [], asks, initial = {}, withUnit = [] } = kind;
         const asked = { ...detail, fields: detail.fields.filter(({ name }) => !apart.includes(name)) };
         const { required, ...usual } = formFields(asked);
         const all = [...usual.first, ...usual.more];
-        const first = asks?.filter((name) => all.includes(name)) ?? usual.first;
+        const counters = detail.fields.filter(({ rule }) => rule === 'counter').map(({ name }) => name);
+        const first = asks?.filter((name) => all.includes(name) || counters.includes(name)) ?? usual.first;
         const more = all.filter((name) => !first.includes(name));
         return (
           <Page title={newOf(t, language, kind)} narrow>
@@ -180,6 +182,8 @@ function NewOf({ kind: name }: { kind: string }) {
                 kind={name}
                 fields={first}
                 more={more}
+                initial={initial}
+                withUnit={withUnit}
                 required={required}
                 submitLabel={t.record.create}
                 onCreated={(record) => void navigate({ to: pathOf(record) })}

@@ -46,11 +46,13 @@ interface FilterBarProps {
   mixed: boolean;
   /** its states stand side by side to be chosen at once */
   byState: boolean;
+  /** the filters that are always there, in place of the usual ones */
+  standing?: readonly string[] | undefined;
 }
 
 /** Text and facets that narrow the list; drawn again only when they change. */
 export const FilterBar = memo(function FilterBar(props: FilterBarProps) {
-  const { query, facets, kind, onChange, searchBox, mixed, byState } = props;
+  const { query, facets, kind, onChange, searchBox, mixed, byState, standing = usual } = props;
   const t = useText();
   const [added, setAdded] = useState<string | null>(null);
   const dates = kind?.dates ?? [];
@@ -71,7 +73,7 @@ export const FilterBar = memo(function FilterBar(props: FilterBarProps) {
   ];
   const state = byState ? stateField(kind) : undefined;
   const oneState = state !== undefined && (query.filters[state]?.length ?? 0) < 2;
-  const always = usual.filter((field) => offered.includes(field) && !(oneState && field === state));
+  const always = standing.filter((field) => offered.includes(field) && !(oneState && field === state));
   const chosen = Object.keys(query.filters).filter(
     (field) => !always.includes(field) && !(oneState && field === state),
   );

@@ -106,6 +106,7 @@ export function RecordsFrame(props: FrameProps) {
         searchBox={searchBox}
         mixed={listing.kinds.length > 1}
         byState={listing.byState === true}
+        standing={listing.filters}
       />
       {leftOut.length > 0 && (
         <div className={classes.leftOut} role="status">

@@ -37,6 +37,8 @@ export interface Listing {
   start?: Start | undefined;
   /** its states can be chosen at once above it */
   byState?: true | undefined;
+  /** the filters that are always there */
+  filters?: readonly string[] | undefined;
   /** what stands above its filters */
   head?: ComponentType | undefined;
   /** draws a record as a card */
