@@ -85,8 +85,10 @@ func (s speech) span(minutes int64) string {
 var inGerman = map[string]string{
 	"Labels": "Etiketten", "Handed out": "Ausgegeben", "Given back": "Zurückgegeben", "Asset tag": "Inventarnummer", "Serial number": "Seriennummer",
 	"Back on": "Zurück am", "By": "Von", "Model": "Modell",
-	"I have received these devices.": "Ich habe diese Geräte erhalten.", "I have given back these devices.": "Ich habe diese Geräte zurückgegeben.",
-	"Visit report": "Einsatzbericht", "Customer": "Kunde", "Phone": "Telefon", "Place": "Ort", "Address": "Adresse", "Belongs to": "Gehört zu", "Date": "Datum",
+	"Merged with a second record of this device": "Mit einem zweiten Eintrag dieses Geräts zusammengeführt",
+	"I have received these devices.":             "Ich habe diese Geräte erhalten.",
+	"I have given back these devices.":           "Ich habe diese Geräte zurückgegeben.",
+	"Visit report":                               "Einsatzbericht", "Customer": "Kunde", "Phone": "Telefon", "Place": "Ort", "Address": "Adresse", "Belongs to": "Gehört zu", "Date": "Datum",
 	"Time on site": "Zeiten", "Technician": "Techniker", "Set off": "Losgefahren", "Arrived": "Angekommen", "Left": "Fertig", "Travel": "Fahrt", "Work": "Arbeit",
 	"Together": "Zusammen", "What was done": "Was getan wurde", "Parts used": "Verbrauchte Teile", "Amount": "Menge", "Part": "Teil", "Photos": "Fotos",
 	"Signature": "Unterschrift", "not on this device": "nicht auf diesem Gerät", "Device": "Gerät", "What was reported": "Was gemeldet wurde",

@@ -7,12 +7,14 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/asset"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
 	"holdfast/backend/link"
 	"holdfast/backend/people"
@@ -24,9 +26,11 @@ import (
 
 // Untidy is a device that something is wrong with.
 type Untidy struct {
-	What  string       `json:"what" enum:"duplicate,left,retired,warranty" doc:"left: its user has left; retired: it was seen afterwards; warranty: it ended before the purchase"`
-	Asset CountedAsset `json:"asset"`
-	Other *LinkedView  `json:"other" doc:"duplicate: the older device with the same tag or serial number; left: the person"`
+	What     string       `json:"what" enum:"duplicate,left,retired,warranty" doc:"left: its user has; retired: seen since; warranty: ended before the purchase"`
+	Asset    CountedAsset `json:"asset"`
+	Other    *LinkedView  `json:"other" doc:"duplicate: the older device with the same tag or serial number; left: the person"`
+	Bought   *time.Time   `json:"bought,omitempty" doc:"warranty: the day of the purchase"`
+	Warranty *time.Time   `json:"warranty,omitempty" doc:"warranty: its last day"`
 }
 
 // UntidyList are the devices to tidy up.
@@ -37,7 +41,8 @@ type UntidyList struct {
 
 type mergeAssetInput struct {
 	ByID
-	Body struct {
+	Language string `query:"language" enum:"en,de" default:"en" doc:"of the note that tells of it"`
+	Body     struct {
 		Into string `json:"into" format:"uuid" doc:"the device that stays"`
 	}
 }
@@ -76,8 +81,11 @@ func (s *server) untidyAssets(_ context.Context, _ *none) (*body[UntidyList], er
 		return nil, err
 	}
 	found = append(found, again...)
-	for _, id := range v.Tables.For(asset.Asset).Misdated(asset.FieldWarrantyUntil, asset.FieldPurchasedAt) {
-		found = append(found, Untidy{What: "warranty", Asset: v.counted(id, nil)})
+	table := v.Tables.For(asset.Asset)
+	for _, id := range table.Misdated(asset.FieldWarrantyUntil, asset.FieldPurchasedAt) {
+		row, _ := table.Row(id)
+		bought, warranty := table.Date(&row, asset.FieldPurchasedAt).Time(), table.Date(&row, asset.FieldWarrantyUntil).Time()
+		found = append(found, Untidy{What: "warranty", Asset: v.counted(id, nil), Bought: &bought, Warranty: &warranty})
 	}
 	slices.SortStableFunc(found, func(a, b Untidy) int {
 		return cmp.Or(cmp.Compare(a.What, b.What), cmp.Compare(a.Asset.Title, b.Asset.Title), cmp.Compare(a.Asset.ID, b.Asset.ID))
@@ -109,10 +117,20 @@ func (v *Services) older(a, b record.ID) int {
 	return cmp.Or(cmp.Compare(x.Created, y.Created), bytes.Compare(a[:], b[:]))
 }
 
-// leftBehind gives the devices of people who are no longer active.
+// leftBehind gives the devices of people who are no longer active, or archived.
 func (v *Services) leftBehind() []Untidy {
 	var found []Untidy
-	for _, person := range v.Tables.For(people.Person).Having(map[string][]string{people.FieldActive: {query.No}}) {
+	left := v.Tables.For(people.Person).Having(map[string][]string{people.FieldActive: {query.No}})
+	for _, key := range v.Tables.For(asset.Asset).Keys(asset.FieldUser) {
+		person, err := parseID(key)
+		if err != nil || v.isHere(key) {
+			continue
+		}
+		if _, archived := v.naming(person); archived {
+			left = append(left, person)
+		}
+	}
+	for _, person := range left {
 		for _, id := range v.Tables.For(asset.Asset).Having(map[string][]string{
 			asset.FieldUser: {person.String()}, query.FacetPhase: {string(workflow.Open), string(workflow.Paused)},
 		}) {
@@ -123,20 +141,23 @@ func (v *Services) leftBehind() []Untidy {
 	return found
 }
 
-// seenAgain gives the devices that a stock-take found after they were retired.
+// seenAgain gives the devices that a stock-take found, or that sent an inventory, after they were retired.
 func (v *Services) seenAgain() ([]Untidy, error) {
 	var found []Untidy
 	table := v.Tables.For(asset.Asset)
 	rounds := slices.DeleteFunc(table.Keys(asset.FieldSeenIn), func(key string) bool { return key == query.None })
-	if len(rounds) == 0 {
-		return nil, nil
+	closed := []string{string(workflow.Closed)}
+	ids := table.Dated(asset.FieldReportedAt, map[string][]string{query.FacetPhase: closed})
+	if len(rounds) > 0 {
+		ids = append(ids, table.Having(map[string][]string{asset.FieldSeenIn: rounds, query.FacetPhase: closed})...)
 	}
-	for _, id := range table.Having(map[string][]string{asset.FieldSeenIn: rounds, query.FacetPhase: {string(workflow.Closed)}}) {
+	slices.SortFunc(ids, v.older)
+	for _, id := range slices.Compact(ids) {
 		state, err := v.Store.View(id)
 		if err != nil {
 			return nil, err
 		}
-		if state != nil && v.seenLast(state) > retiredAt(state) {
+		if state != nil && max(v.seenLast(state), state.Shown(asset.FieldReportedAt).AsInstant()) > retiredAt(state) {
 			found = append(found, Untidy{What: "retired", Asset: v.counted(id, nil)})
 		}
 	}
@@ -161,10 +182,39 @@ func retiredAt(state *record.State) clock.Stamp {
 	return values[0].When()
 }
 
-// takenOver are the fields that the device that stays gets from the other one where it says nothing itself.
-var takenOver = []string{
-	asset.FieldTag, asset.FieldSerial, asset.FieldClass, asset.FieldManufacturer, asset.FieldModel, asset.FieldLocation, asset.FieldUser, trait.FieldTeam, trait.FieldOwner,
-	asset.FieldOrderNumber, asset.FieldPurchasedAt, asset.FieldPrice, asset.FieldWarrantyUntil, asset.FieldParent,
+// ofOneRecord are the fields that a merge does not copy: they tell of the record and its state, or go their own way.
+var ofOneRecord = []string{
+	record.FieldLinks, record.FieldFormerNumbers, trait.FieldSource, trait.FieldSourceNumber, trait.FieldMentioned, asset.FieldReason, asset.FieldReportedAt,
+}
+
+// takenOver gives what frees the values of a device that only one may have, and what fills the one that stays with all that it lacks.
+func (v *Services) takenOver(gone, stays *record.State) (free, fill []record.Mutation) {
+	kind, _ := v.Kinds.Kind(asset.Asset)
+	for _, field := range kind.Fields {
+		if slices.Contains(ofOneRecord, field.Name) {
+			continue
+		}
+		for _, element := range gone.Fields[field.Name].Elements {
+			if !slices.ContainsFunc(stays.Fields[field.Name].Elements, func(own record.Element) bool { return own.Value.Equal(element.Value) }) {
+				fill = append(fill, record.Mutation{Op: record.OpAdd, Field: field.Name, Value: element.Value})
+			}
+		}
+		value := gone.Shown(field.Name)
+		if len(value) == 0 || value.AsRef() == stays.ID {
+			continue
+		}
+		if field.Rule == record.RuleUnique {
+			free = append(free, record.Mutation{Op: record.OpSet, Field: field.Name})
+		}
+		switch {
+		case len(stays.Shown(field.Name)) > 0:
+		case field.Rule == record.RuleText:
+			fill = append(fill, record.Mutation{Op: record.OpText, Field: field.Name, Value: value})
+		case field.Rule == record.RuleRegister, field.Rule == record.RuleUnique:
+			fill = append(fill, record.Mutation{Op: record.OpSet, Field: field.Name, Value: value})
+		}
+	}
+	return free, fill
 }
 
 func (s *server) mergeAsset(ctx context.Context, in *mergeAssetInput) (*body[RecordView], error) {
@@ -184,25 +234,22 @@ func (s *server) mergeAsset(ctx context.Context, in *mergeAssetInput) (*body[Rec
 	if err != nil {
 		return nil, err
 	}
-	var free, fill []record.Mutation
-	for _, field := range takenOver {
-		value := gone.Shown(field)
-		if len(value) > 0 && len(stays.Shown(field)) == 0 {
-			fill = append(fill, record.Mutation{Op: record.OpSet, Field: field, Value: value})
-		}
-		if len(value) > 0 && (field == asset.FieldTag || field == asset.FieldSerial) {
-			free = append(free, record.Mutation{Op: record.OpSet, Field: field})
-		}
-	}
+	free, fill := v.takenOver(gone, stays)
+	reader := speech{german: in.Language == "de"}
+	note := reader.say("Merged with a second record of this device") + ": " + v.calledOf(gone)
 	fill = append(
 		fill,
 		record.Mutation{
 			Op:    record.OpAppend,
 			Field: trait.FieldNotes,
-			Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(v.calledOf(gone))}),
+			Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(note)}),
 		},
 	)
-	intents := []desk.Intent{{Record: stays.ID, Action: "note", Mutations: fill}, {Record: gone.ID, Mutations: []record.Mutation{{Op: record.OpArchive}}}}
+	var intents []desk.Intent
+	for part := range slices.Chunk(fill, limit.MutationsMax/2) { // a computer may have more programs than one edit holds
+		intents = append(intents, desk.Intent{Record: stays.ID, Action: "note", Mutations: part})
+	}
+	intents = append(intents, desk.Intent{Record: gone.ID, Mutations: []record.Mutation{{Op: record.OpArchive}}})
 	if len(free) > 0 {
 		intents = append([]desk.Intent{{Record: gone.ID, Mutations: free}}, intents...)
 	}
@@ -226,7 +273,7 @@ func (s *server) mergeAsset(ctx context.Context, in *mergeAssetInput) (*body[Rec
 // calledOf names a device by all that it was known by, so that a search for it finds the note.
 func (v *Services) calledOf(state *record.State) string {
 	names := []string{
-		"= " + v.numberOf(state), state.Shown(asset.FieldName).AsText(), state.Shown(asset.FieldTag).AsText(), state.Shown(asset.FieldSerial).AsText(),
+		v.numberOf(state), state.Shown(asset.FieldName).AsText(), state.Shown(asset.FieldTag).AsText(), state.Shown(asset.FieldSerial).AsText(),
 	}
 	return strings.Join(slices.DeleteFunc(names, func(name string) bool { return name == "" }), " · ")
 }
