@@ -59,6 +59,7 @@ type Stocktake struct {
 	Expected  int           `json:"expected" doc:"devices that should be there"`
 	Found     CountedAssets `json:"found" doc:"seen where they belong"`
 	Missing   CountedAssets `json:"missing" doc:"should be there and were not seen"`
+	Lent      CountedAssets `json:"lent" doc:"belong there, were not seen, and are on loan"`
 	Elsewhere CountedAssets `json:"elsewhere" doc:"seen, and belong to another place or to none"`
 	Retired   CountedAssets `json:"retired" doc:"seen, although they are retired or disposed of"`
 	Unknown   []UnknownCode `json:"unknown"`
@@ -98,6 +99,8 @@ func (s *server) registerStocktake(api huma.API) {
 		"Note that a device was seen in a stock-take. In somebody else's round it goes to one of one's own",
 		s.scanAsset,
 	)
+	operation(api, http.MethodGet, "/stocktakes", "list-stocktakes", "The stock-takes, each once however many took part", s.listStocktakes)
+	fetching(api, "/records/{id}/stocktake/export", "export-stocktake", "All that a stock-take found, as a table", "text/csv", s.exportStocktake)
 }
 
 // countedMax bounds how many devices of one outcome are shown.
@@ -269,10 +272,10 @@ func (s *server) seeStocktake(ctx context.Context, in *ByID) (*body[Stocktake], 
 	if err != nil {
 		return nil, err
 	}
-	return answer(c.view(), nil)
+	return answer(c.view(countedMax), nil)
 }
 
-func (c *count) view() Stocktake {
+func (c *count) view(most int) Stocktake {
 	view := Stocktake{Place: c.place, Rounds: []RoundView{}, Unknown: append([]UnknownCode{}, c.unknown...)}
 	for _, round := range c.rounds {
 		view.Rounds = append(view.Rounds, RoundView{
@@ -280,26 +283,42 @@ func (c *count) view() Stocktake {
 		})
 	}
 	seen, expected := c.seen(), c.expected()
-	view.Expected = len(expected)
+	labels := map[string]bool{}
 	lists := map[string]*CountedAssets{"found": &view.Found, "elsewhere": &view.Elsewhere, "retired": &view.Retired}
 	for id, by := range seen {
 		one := c.counted(id, by)
+		labels[strings.ToLower(one.Tag)] = true
 		list := lists[c.outcome(&one)]
 		list.Assets = append(list.Assets, one)
 	}
 	for _, id := range expected {
-		if _, was := seen[id]; !was {
-			view.Missing.Assets = append(view.Missing.Assets, c.counted(id, nil))
+		if _, was := seen[id]; was {
+			view.Expected++
+			continue
+		}
+		switch one := c.counted(id, nil); {
+		case one.Tag != "" && labels[strings.ToLower(one.Tag)]: // a second record of a device that was seen, which is to be tidied up
+		case c.isLent(&one, id):
+			view.Lent.Assets = append(view.Lent.Assets, one)
+		default:
+			view.Expected++
+			view.Missing.Assets = append(view.Missing.Assets, one)
 		}
 	}
-	for _, list := range []*CountedAssets{&view.Found, &view.Elsewhere, &view.Retired, &view.Missing} {
+	for _, list := range []*CountedAssets{&view.Found, &view.Elsewhere, &view.Retired, &view.Missing, &view.Lent} {
 		slices.SortFunc(list.Assets, func(a, b CountedAsset) int {
 			return cmp.Or(cmp.Compare(a.Location, b.Location), cmp.Compare(a.Title, b.Title), cmp.Compare(a.ID, b.ID))
 		})
 		list.Total = len(list.Assets)
-		list.Assets = append([]CountedAsset{}, list.Assets[:min(list.Total, countedMax)]...)
+		list.Assets = append([]CountedAsset{}, list.Assets[:min(list.Total, most)]...)
 	}
 	return view
+}
+
+func (v *Services) isLent(device *CountedAsset, id record.ID) bool {
+	table := v.Tables.For(asset.Asset)
+	row, listed := table.Row(id)
+	return listed && device.Status == asset.InUse && table.Date(&row, asset.FieldLentUntil) != 0
 }
 
 func (v *Services) isOpen(round *record.State) bool {

@@ -37,7 +37,7 @@ func assetCalled(t *testing.T, p *Program, name string) *record.State {
 	t.Helper()
 	agreed(t, p)
 	p.site.feed.settle(t.Context())
-	ids := p.site.tables.For(asset.Asset).Called(name)
+	ids := p.site.tables.For(asset.Asset).KnownAs(func(title string) bool { return title == name })
 	if len(ids) != 1 {
 		t.Fatalf("%d assets are called %s", len(ids), name)
 	}

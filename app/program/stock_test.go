@@ -117,3 +117,37 @@ func TestADeviceThatIsThereTwiceIsMerged(t *testing.T) {
 		t.Error("the other record is still worked with")
 	}
 }
+
+func TestAnAssetBackInStockIsNobodys(t *testing.T) {
+	p := founded(t, t.TempDir())
+	defer shutAt(t, p)
+	who := made(t, p, "person", map[string]any{"title": "Nadia"})
+	laptop := made(t, p, "asset", map[string]any{"name": "nb-1", "class": "laptop", "user": who, "lent_until": "2027-01-15T00:00:00Z"})
+	changeRecord(t, p, laptop, map[string]any{"op": "transition", "to": "in_use"})
+	changeRecord(t, p, laptop, map[string]any{"op": "transition", "to": "in_stock"})
+	if back := assetCalled(t, p, "nb-1"); len(back.Shown("user")) > 0 || len(back.Shown("lent_until")) > 0 {
+		t.Error("it is still lent")
+	}
+	undo := map[string]any{"action": "undo", "changes": []map[string]any{{"op": "transition", "from": "in_stock", "to": "in_use"}}}
+	asked[api.RecordView](t, p, "POST", "/records/"+laptop+"/changes", undo)
+	if lent := assetCalled(t, p, "nb-1"); lent.Shown("user").AsRef().String() != who || len(lent.Shown("lent_until")) == 0 {
+		t.Error("undoing the step does not bring the loan back")
+	}
+}
+
+func TestMergedAssetsKeepAttributesAndSoftware(t *testing.T) {
+	p := founded(t, t.TempDir())
+	defer shutAt(t, p)
+	first := made(t, p, "asset", map[string]any{"name": "nb-1", "class": "laptop"})
+	second := made(t, p, "asset", map[string]any{"name": "nb-one", "class": "laptop", "own_memory": 16, "software": []string{"Editor"}})
+	agreed(t, p)
+	asked[api.RecordView](t, p, "POST", "/assets/"+second+"/merge", map[string]any{"into": first})
+	until(t, p, func() bool { return len(assets(t, p, "")) == 1 })
+	one := assets(t, p, "&sort=asset_tag")["nb-1"]
+	if one["own_memory"] != "16" || one["software"] != "Editor" || one["links"] != "is duplicated by AST-LYO-00002" {
+		t.Errorf("it is %v", one)
+	}
+	if note := saidOf(t, p, "nb-1")[0]; note != "Merged with a second record of this device: AST-LYO-00002 · nb-one" {
+		t.Errorf("the note says %q", note)
+	}
+}

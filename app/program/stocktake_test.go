@@ -3,6 +3,7 @@ package program
 import (
 	"maps"
 	"slices"
+	"strings"
 	"testing"
 
 	"holdfast/app/api"
@@ -75,5 +76,29 @@ func TestAStockTakeSortsWhatWasSeen(t *testing.T) {
 	})
 	if answer := ask(t, p, "POST", "/records/"+first+"/scans", map[string]any{"code": " "}); answer.Code != 422 && answer.Code != 400 {
 		t.Errorf("an empty scan answered %d", answer.Code)
+	}
+}
+
+func TestAStockTakeMissesNeitherLoansNorSecondRecords(t *testing.T) {
+	p := founded(t, t.TempDir())
+	defer shutAt(t, p)
+	var round string
+	for range 2 {
+		round = made(t, p, "stocktake", map[string]any{"location": "Lyon", "unknown_codes": []string{"X999"}})
+		made(t, p, "asset", map[string]any{"name": "new", "class": "laptop", "asset_tag": "X999", "location": "Lyon"})
+		changeRecord(t, p, round, map[string]any{"op": "transition", "to": "finished"})
+	}
+	lent := made(t, p, "asset", map[string]any{"name": "lent", "class": "laptop", "location": "Lyon", "lent_until": "2027-01-15T00:00:00Z"})
+	changeRecord(t, p, lent, map[string]any{"op": "transition", "to": "in_use"})
+	until(t, p, func() bool {
+		view := asked[api.Stocktake](t, p, "GET", "/records/"+round+"/stocktake", nil)
+		return view.Lent.Total == 1 && view.Found.Total == 1 && view.Missing.Total == 0 && view.Expected == 1
+	})
+	if all := asked[api.StocktakeList](t, p, "GET", "/stocktakes", nil).Stocktakes; len(all) != 1 || all[0].Open {
+		t.Errorf("listed are %+v", all)
+	}
+	table := ask(t, p, "GET", "/records/"+round+"/stocktake/export", nil).Body.String()
+	if strings.Count(table, "X999") != 1 || !strings.Contains(table, "On loan") {
+		t.Errorf("the table is %s", table)
 	}
 }

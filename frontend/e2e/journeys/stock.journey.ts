@@ -61,8 +61,19 @@ journey(
     }
 
     const { page } = a;
+    await part(page, 'Unknown codes').getByRole('button', { name: /^Add/ }).click();
+    await page.getByRole('dialog').getByLabel('Name').fill('nb-9');
+    await page.getByRole('combobox', { name: 'Class' }).fill('lapt');
+    await page.keyboard.press('Enter');
+    await button(page, 'Add').click();
+    await expect(part(page, 'Unknown codes')).toHaveCount(0);
     await page.getByRole('link', { name: 'Stock', exact: true }).click();
     await expect(part(page, 'Supplies').getByRole('listitem')).toContainText(/order more\s*1 left/);
+    await expect(part(page, 'Stock-takes').getByRole('listitem')).toHaveCount(1);
+    await page.getByRole('link', { name: 'Toner 26X' }).click();
+    await part(page, 'In stock').getByRole('button', { name: /^Take/ }).click();
+    await page.getByLabel('Pieces').fill('5');
+    await expect(page.getByRole('dialog')).toContainText('Only 1 in stock');
 
     await page.goto(`${new URL(page.url()).origin}/assets/${last.id}`);
     await button(page, 'Hand out…').click();

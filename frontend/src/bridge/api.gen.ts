@@ -1870,6 +1870,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/records/{id}/stocktake/export": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** All that a stock-take found, as a table */
+        get: operations["export-stocktake"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/records/{id}/tasks": {
         parameters: {
             query?: never;
@@ -2185,6 +2202,23 @@ export interface paths {
         };
         /** How this device is doing */
         get: operations["status"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/stocktakes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The stock-takes, each once however many took part */
+        get: operations["list-stocktakes"];
         put?: never;
         post?: never;
         delete?: never;
@@ -4153,7 +4187,7 @@ export interface components {
              * @description how far from where it begins
              */
             steps: number;
-            /** @description open tickets, problems, changes and the like about it, the newest first, at most five */
+            /** @description open tickets, problems, changes and the like about it, at most five: incidents, problems, then the newest */
             work: components["schemas"]["LinkedView"][] | null;
             /** Format: int64 */
             workCount: number;
@@ -4221,6 +4255,19 @@ export interface components {
             name: string;
             samples: string[] | null;
         };
+        ImportDifference: {
+            field: string;
+            /** @description in words; an instant as in RFC 3339 */
+            here: string;
+            /** @description somebody changed it here, so it stays */
+            kept: boolean;
+            label: string;
+            record: components["schemas"]["Ref"];
+            /** @description the same of the file */
+            there: string;
+            /** @description of the field */
+            type: string;
+        };
         ImportError: {
             /** Format: int64 */
             line: number;
@@ -4241,6 +4288,10 @@ export interface components {
             create: {
                 [key: string]: number;
             };
+            /** Format: int64 */
+            differenceCount?: number;
+            /** @description what the file says otherwise of records that are here, the first ones */
+            differences?: components["schemas"]["ImportDifference"][] | null;
             /** @description the first ones */
             errors: components["schemas"]["ImportError"][] | null;
             /**
@@ -4604,6 +4655,14 @@ export interface components {
             statusLabel?: string;
             statusPhase?: string;
             title: string;
+        };
+        ListedStocktake: {
+            /** Format: date-time */
+            begun: string;
+            /** @description of one of its rounds: an open one, if any is */
+            id: string;
+            open: boolean;
+            place: string;
         };
         Macro: {
             /**
@@ -5667,6 +5726,8 @@ export interface components {
             expected: number;
             /** @description seen where they belong */
             found: components["schemas"]["CountedAssets"];
+            /** @description belong there, were not seen, and are on loan */
+            lent: components["schemas"]["CountedAssets"];
             /** @description should be there and were not seen */
             missing: components["schemas"]["CountedAssets"];
             place: string;
@@ -5675,6 +5736,9 @@ export interface components {
             /** @description of this week at this place, the first to begin first */
             rounds: components["schemas"]["RoundView"][] | null;
             unknown: components["schemas"]["UnknownCode"][] | null;
+        };
+        StocktakeList: {
+            stocktakes: components["schemas"]["ListedStocktake"][] | null;
         };
         SupplyList: {
             supplies: components["schemas"]["SupplyView"][] | null;
@@ -5874,10 +5938,20 @@ export interface components {
         };
         Untidy: {
             asset: components["schemas"]["CountedAsset"];
+            /**
+             * Format: date-time
+             * @description warranty: the day of the purchase
+             */
+            bought?: string;
             /** @description duplicate: the older device with the same tag or serial number; left: the person */
             other: components["schemas"]["LinkedView"] | null;
             /**
-             * @description left: its user has left; retired: it was seen afterwards; warranty: it ended before the purchase
+             * Format: date-time
+             * @description warranty: its last day
+             */
+            warranty?: string;
+            /**
+             * @description left: its user has; retired: seen since; warranty: ended before the purchase
              * @enum {string}
              */
             what: "duplicate" | "left" | "retired" | "warranty";
@@ -6463,7 +6537,10 @@ export interface operations {
     };
     "merge-asset": {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description of the note that tells of it */
+                language?: "en" | "de";
+            };
             header?: never;
             path: {
                 id: string;
@@ -10102,6 +10179,43 @@ export interface operations {
             };
         };
     };
+    "export-stocktake": {
+        parameters: {
+            query?: {
+                format?: "csv" | "xlsx";
+                /** @description what stands above the columns, in their order; the program's own words when left out */
+                headings?: string[] | null;
+                /** @description what stands in place of the program's own words, such as Contract=Vertrag */
+                words?: string[] | null;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description All that a stock-take found, as a table */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/csv": unknown;
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "list-tasks": {
         parameters: {
             query?: never;
@@ -10762,6 +10876,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Status"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "list-stocktakes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StocktakeList"];
                 };
             };
             /** @description What went wrong, with a sentence for people */

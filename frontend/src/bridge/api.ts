@@ -87,7 +87,7 @@ import type {
 } from './contract.contracts';
 import type { KeptDraft } from './contract.drafts';
 import type { ImportCorrections } from './contract.imports';
-import type { HandOver, Scanned, Stocktake, Supply, UntidyAssets } from './contract.stock';
+import type { HandOver, ListedStocktake, Scanned, Stocktake, Supply, UntidyAssets } from './contract.stock';
 import type { DayOfJobs, JobVisits } from './contract.visits';
 import { addressOf, call, callText, type EditBody, type Query, to } from './http';
 import { inWindow } from './window';
@@ -171,6 +171,8 @@ export const api = {
   jobs: (zone: string, signal?: Signal) => call<DayOfJobs>('GET', to('/jobs'), { query: { zone }, signal }),
   visits: (id: string, signal?: Signal) => call<JobVisits>('GET', to('/records/{id}/visits', { id }), { signal }),
   stocktake: (id: string, signal?: Signal) => call<Stocktake>('GET', to('/records/{id}/stocktake', { id }), { signal }),
+  stocktakes: (signal?: Signal) => call<{ stocktakes: ListedStocktake[] }>('GET', to('/stocktakes'), { signal }),
+  stocktakeAddress: (id: string, query: Query) => addressOf(to('/records/{id}/stocktake/export', { id }), query),
   /** Notes a device that was seen: by the code on it, or by its id. */
   scan: (id: string, body: { code: string } | { asset: string }) =>
     call<Scanned>('POST', to('/records/{id}/scans', { id }), { body }),
@@ -181,8 +183,8 @@ export const api = {
   handOver: (body: HandOver) => call<RecordView>('POST', to('/assets/hand-over'), { body }),
   receiptAddress: (id: string, query: Query) => addressOf(to('/records/{id}/receipt', { id }), query),
   untidy: (signal?: Signal) => call<UntidyAssets>('GET', to('/assets/untidy'), { signal }),
-  mergeAsset: (id: string, into: string) =>
-    call<RecordView>('POST', to('/assets/{id}/merge', { id }), { body: { into } }),
+  mergeAsset: (id: string, into: string, language: string) =>
+    call<RecordView>('POST', to('/assets/{id}/merge', { id }), { query: { language }, body: { into } }),
   labelsAddress: (query: Query) => addressOf(to('/assets/labels'), query),
   /** Where documents are read from. */
   reportAddress: (id: string, query: Query) => addressOf(to('/records/{id}/visits/report', { id }), query),

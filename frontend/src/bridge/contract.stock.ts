@@ -40,9 +40,19 @@ export interface Stocktake {
   expected: number;
   found: CountedAssets;
   missing: CountedAssets;
+  /** not seen, and on loan */
+  lent: CountedAssets;
   elsewhere: CountedAssets;
   retired: CountedAssets;
   unknown: UnknownCode[];
+}
+
+/** All rounds that are one stock-take. */
+export interface ListedStocktake {
+  id: string;
+  place: string;
+  begun: string;
+  open: boolean;
 }
 
 export interface Scanned {
@@ -83,6 +93,9 @@ export interface Untidy {
   asset: CountedAsset;
   /** the older record of the same device, or the person who left */
   other: LinkedRecord | null;
+  /** of a warranty that ended before the purchase */
+  bought?: string;
+  warranty?: string;
 }
 
 export interface UntidyAssets {

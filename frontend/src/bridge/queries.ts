@@ -205,6 +205,7 @@ export const queries = {
       queryKey: keys.supplies,
       queryFn: async ({ signal }) => (await api.supplies(signal)).supplies,
     }),
+  stocktakes: () => queryOptions({ queryKey: keys.stocktake('all'), queryFn: ({ signal }) => api.stocktakes(signal) }),
   stocktake: (id: string) =>
     queryOptions({ queryKey: keys.stocktake(id), queryFn: ({ signal }) => api.stocktake(id, signal) }),
   visits: (id: string) => queryOptions({ queryKey: keys.visits(id), queryFn: ({ signal }) => api.visits(id, signal) }),

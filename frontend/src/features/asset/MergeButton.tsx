@@ -2,7 +2,7 @@ import { Button } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
-import { useText } from '@/state/language';
+import { useLanguage, useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 
 interface Named {
@@ -13,12 +13,13 @@ interface Named {
 /** Makes one of two records of the same device. */
 export function MergeButton({ asset, into }: { asset: Named; into: Named }) {
   const t = useText();
+  const language = useLanguage();
   const client = useQueryClient();
   const [busy, setBusy] = useState(false);
   const merge = async () => {
     setBusy(true);
     try {
-      await api.mergeAsset(asset.id, into.id);
+      await api.mergeAsset(asset.id, into.id, language);
       await client.invalidateQueries();
       toast({ tone: 'good', sentence: t.stock.merged(asset.title, into.title) });
     } catch (error) {

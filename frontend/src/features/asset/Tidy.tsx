@@ -5,8 +5,9 @@ import { Link } from '@tanstack/react-router';
 import type { Change } from '@/bridge/contract';
 import type { Untidy } from '@/bridge/contract.stock';
 import { queries } from '@/bridge/queries';
+import { dayMeant, dayText } from '@/lib/time';
 import { changeMany } from '@/state/bulk';
-import { useText } from '@/state/language';
+import { useLanguage, useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { HandOverButton } from '@/ui/handing/HandOverButton';
 import { RecordLink } from '@/ui/links';
@@ -52,6 +53,7 @@ export function TidyScreen() {
                           <RecordLink record={one.asset} /> <span className="muted num">{one.asset.tag}</span>
                         </span>
                         {one.other !== null && <RecordLink record={one.other} className="muted" />}
+                        <Dates one={one} />
                         <Fix one={one} />
                       </li>
                     ))}
@@ -64,6 +66,14 @@ export function TidyScreen() {
       </Loaded>
     </Page>
   );
+}
+
+function Dates({ one: { bought, warranty } }: { one: Untidy }) {
+  const t = useText();
+  const language = useLanguage();
+  if (bought === undefined || warranty === undefined) return null;
+  const day = (at: string) => dayText(dayMeant(new Date(at)), language);
+  return <span className="muted">{t.stock.misdated(day(bought), day(warranty))}</span>;
 }
 
 const fixes: Record<'retired' | 'warranty', Change[]> = {

@@ -22,6 +22,7 @@ const assets: ShownKind = {
   ...below('/assets'),
   inNewMenu: { en: 'A device, a server, a program', de: 'Ein Gerät, ein Server, ein Programm' },
   columns: ['number', 'title', 'class', 'status', 'user', 'location', 'asset_tag', 'serial'],
+  filters: ['status', 'class', 'location', 'user'],
   beside: Ways,
   marked: MarkedLabels,
   sections: [Hands, Reported, Worth, Programs],

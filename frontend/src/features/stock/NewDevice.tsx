@@ -1,13 +1,16 @@
-import { Button, Select, TextInput } from '@mantine/core';
+import { Button, TextInput } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
+import type { Value } from '@/bridge/contract';
 import { newId } from '@/lib/ids';
 import { showRecord } from '@/state/edits';
 import { useText } from '@/state/language';
-import { choicesOf, useMeta } from '@/state/queries';
+import { useMeta } from '@/state/queries';
 import { toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
+import { FieldInput } from '@/ui/fields/FieldInput';
+import { specOf } from '@/ui/fields/spec';
 import classes from './stock.module.css';
 
 /** Writes down a device whose label nobody knew, where it was found. */
@@ -17,9 +20,9 @@ export function NewDevice({ code, place, close }: { code: string; place: string;
   const client = useQueryClient();
   const [id] = useState(newId);
   const [name, setName] = useState('');
-  const [sort, setSort] = useState<string | null>(null);
+  const [sort, setSort] = useState<Value>(null);
   const [busy, setBusy] = useState(false);
-  const choices = choicesOf(meta, 'asset', 'class').map((one) => ({ value: one.key, label: t.common.word(one.label) }));
+  const classField = specOf(t, meta, 'asset', { name: 'class', label: t.stock.class, type: 'choice', required: true });
   const add = async () => {
     setBusy(true);
     try {
@@ -48,7 +51,7 @@ export function NewDevice({ code, place, close }: { code: string; place: string;
             setName(event.currentTarget.value);
           }}
         />
-        <Select label={t.stock.class} required searchable data={choices} value={sort} onChange={setSort} />
+        <FieldInput spec={classField} value={sort} onChange={setSort} />
         <Button type="submit" loading={busy} disabled={name.trim() === '' || sort === null}>
           {t.common.add}
         </Button>

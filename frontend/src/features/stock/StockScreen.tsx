@@ -1,6 +1,7 @@
 import { Button } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
+import { useState } from 'react';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { Ago } from '@/ui/Ago';
@@ -35,11 +36,14 @@ export function StockScreen() {
 
 function Takes() {
   const t = useText();
-  const query = useQuery(queries.recordPage(['stocktake'], { filter: ['status:going_on'] }, 0, shownMax));
+  const query = useQuery(queries.stocktakes());
+  const [all, setAll] = useState(false);
+  const takes = query.data?.stocktakes ?? [];
+  const rows = takes.filter((take, i) => all || take.open || i < shownMax);
   return (
     <Section title={t.stock.takes}>
       <Loaded query={query} lines={2}>
-        {({ rows }) =>
+        {() =>
           rows.length === 0 ? (
             <Empty compact title={t.stock.noTakes} />
           ) : (
@@ -47,15 +51,26 @@ function Takes() {
               {rows.map((row) => (
                 <li key={row.id}>
                   <span className={classes.what}>
-                    <RecordLink record={row} />
+                    <RecordLink record={{ id: row.id, kind: 'stocktake', title: row.place }} />
                   </span>
-                  <Ago at={row.changedAt} className="muted" />
+                  <span>{row.open ? t.stock.goingOn : t.stock.finished}</span>
+                  <Ago at={row.begun} className="muted" />
                 </li>
               ))}
             </ul>
           )
         }
       </Loaded>
+      {rows.length < takes.length && (
+        <Button
+          variant="subtle"
+          onClick={() => {
+            setAll(true);
+          }}
+        >
+          {t.stock.olderTakes}
+        </Button>
+      )}
     </Section>
   );
 }

@@ -14,9 +14,10 @@ import { Page } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
 import { toastDone, useUndo } from '@/ui/useUndo';
 import { Camera } from './Camera';
-import { LineRow } from './LineRow';
+import { Device, LineRow } from './LineRow';
 import { LastScan } from './LastScan';
 import { NewDevice } from './NewDevice';
+import { SaveStocktake } from './SaveStocktake';
 import { Seen } from './Seen';
 import classes from './stock.module.css';
 import { fixOf, type Line, linesOf, lostBecause, type Outcome } from './toPutRight';
@@ -118,9 +119,12 @@ function Taking({ id, take }: { id: string; take: Stocktake }) {
       count={t.stock.seenOf(take.expected - take.missing.total, take.expected)}
       narrow
       actions={
-        <Button variant="default" onClick={() => void move(isOpen ? 'finished' : 'going_on')}>
-          {isOpen ? t.stock.finish : t.stock.goOn}
-        </Button>
+        <>
+          <SaveStocktake id={id} place={take.place} />
+          <Button variant="default" onClick={() => void move(isOpen ? 'finished' : 'going_on')}>
+            {isOpen ? t.stock.finish : t.stock.goOn}
+          </Button>
+        </>
       }
     >
       {isOpen ? (
@@ -184,6 +188,20 @@ function Taking({ id, take }: { id: string; take: Stocktake }) {
           </section>
         );
       })}
+      {take.lent.total > 0 && (
+        <section aria-label={t.stock.onLoan} className={classes.group}>
+          <h2>
+            {t.stock.onLoan} <span className="muted num">{take.lent.total}</span>
+          </h2>
+          <ul className={classes.lines}>
+            {take.lent.assets.map((asset) => (
+              <li key={asset.id}>
+                <Device asset={asset} />
+              </li>
+            ))}
+          </ul>
+        </section>
+      )}
       <Seen found={take.found} />
       {adding !== null && (
         <NewDevice

@@ -8,6 +8,7 @@ import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { bookSupply } from '@/state/supplies';
 import { Dialog } from '@/ui/Dialog';
+import type { SectionProps } from '@/ui/feature';
 import { RefInput } from '@/ui/fields/RefInput';
 import { RecordLink } from '@/ui/links';
 import { Mark } from '@/ui/marks';
@@ -26,7 +27,6 @@ interface Booking {
 export function Supplies() {
   const t = useText();
   const query = useQuery(queries.supplies());
-  const [booking, setBooking] = useState<Booking | null>(null);
   return (
     <Section
       title={t.stock.supplies}
@@ -40,25 +40,32 @@ export function Supplies() {
           ) : (
             <ul className={classes.lines} aria-label={t.stock.supplies}>
               {supplies.map((supply) => (
-                <SupplyRow key={supply.id} supply={supply} book={setBooking} />
+                <SupplyRow key={supply.id} supply={supply} />
               ))}
             </ul>
           )
         }
       </Loaded>
-      {booking !== null && (
-        <Book
-          {...booking}
-          close={() => {
-            setBooking(null);
-          }}
-        />
-      )}
     </Section>
   );
 }
 
-function SupplyRow({ supply, book }: { supply: Supply; book: (booking: Booking) => void }) {
+/** On the page of a supply: how much is left, and the ways to book pieces. */
+export function InStock({ record }: SectionProps) {
+  const t = useText();
+  const supply = useQuery(queries.supplies()).data?.find(({ id }) => id === record.id);
+  if (supply === undefined) return null;
+  return (
+    <Section title={t.stock.inStock}>
+      <ul className={classes.lines}>
+        <SupplyRow supply={supply} />
+      </ul>
+    </Section>
+  );
+}
+
+function SupplyRow({ supply }: { supply: Supply }) {
+  const [sign, setSign] = useState<Booking['sign'] | null>(null);
   const t = useText();
   const details = [supply.store, supply.minimum === 0 ? '' : t.stock.minimumIs(supply.minimum)];
   return (
@@ -76,7 +83,7 @@ function SupplyRow({ supply, book }: { supply: Supply; book: (booking: Booking) 
         size="compact-sm"
         aria-label={t.stock.takeOutOf(supply.title)}
         onClick={() => {
-          book({ supply, sign: -1 });
+          setSign(-1);
         }}
       >
         {t.stock.takeOut}
@@ -86,11 +93,20 @@ function SupplyRow({ supply, book }: { supply: Supply; book: (booking: Booking) 
         size="compact-sm"
         aria-label={t.stock.putInto(supply.title)}
         onClick={() => {
-          book({ supply, sign: 1 });
+          setSign(1);
         }}
       >
         {t.stock.putIn}
       </Button>
+      {sign !== null && (
+        <Book
+          supply={supply}
+          sign={sign}
+          close={() => {
+            setSign(null);
+          }}
+        />
+      )}
     </li>
   );
 }
@@ -100,6 +116,8 @@ function Book({ supply, sign, close }: Booking & { close: () => void }) {
   const client = useQueryClient();
   const [amount, setAmount] = useState(1);
   const [usedFor, setUsedFor] = useState({ id: '', title: '' });
+  // What somebody holds in their hand is there, whatever the count says: so it warns, and does not refuse.
+  const tooFew = sign < 0 && amount > supply.quantity;
   const book = async () => {
     const body = { amount: sign * amount, ...(usedFor.id === '' ? {} : { for: usedFor.id }) };
     if (await bookSupply(client, t, supply, body)) close();
@@ -120,6 +138,7 @@ function Book({ supply, sign, close }: Booking & { close: () => void }) {
       >
         <NumberInput
           label={t.stock.pieces}
+          error={tooFew && t.stock.tooFew(supply.quantity)}
           min={1}
           max={1_000_000}
           allowDecimal={false}
@@ -140,7 +159,7 @@ function Book({ supply, sign, close }: Booking & { close: () => void }) {
           />
         )}
         <Button type="submit" disabled={amount < 1}>
-          {(sign < 0 ? t.stock.takeOut : t.stock.putIn).replace(/\s?…$/, '')}
+          {tooFew ? t.stock.takeAnyway : (sign < 0 ? t.stock.takeOut : t.stock.putIn).replace(/\s?…$/, '')}
         </Button>
       </form>
     </Dialog>

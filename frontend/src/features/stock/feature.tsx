@@ -4,6 +4,7 @@ import { recordScreens } from '@/ui/record/screens';
 import { BeginScreen } from './BeginScreen';
 import { StockScreen } from './StockScreen';
 import { StocktakeScreen } from './StocktakeScreen';
+import { InStock } from './Supplies';
 
 const stocktakes: ShownKind = {
   kind: 'stocktake',
@@ -32,6 +33,8 @@ const supplies: ShownKind = {
   },
   ...below('/supplies'),
   columns: ['title', 'location', 'quantity', 'minimum', 'order_number', 'supplier'],
+  asks: ['title', 'location', 'quantity', 'minimum', 'order_number', 'supplier'],
+  sections: [InStock],
   imported: true,
 };
 
