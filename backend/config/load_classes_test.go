@@ -44,7 +44,7 @@ func TestAClassHasTheAttributesOfWhatItIsASortOf(t *testing.T) {
 	made := load(t, tree)
 	if got := asked(t, made, "drone"); !slices.Equal(
 		got,
-		[]string{"disk", "ip_address", "mac_address", "memory", "operating_system", "processor", "range"},
+		[]string{"disk", "disk_encrypted", "ip_address", "mac_address", "memory", "operating_system", "processor", "range", "virus_guard_current"},
 	) {
 		t.Errorf("a drone has %v", got)
 	}
