@@ -47,14 +47,14 @@ type periodTimesInput struct {
 }
 
 func (s *server) registerChangeCalendar(api huma.API) {
-	operation(api, http.MethodGet, ChangeCalendarPath, "change-calendar", "Changes, times for maintenance and blackouts as iCalendar", s.changeCalendar)
+	fetching(api, ChangeCalendarPath, "change-calendar", "Changes, times for maintenance and blackouts as iCalendar", "text/calendar", s.changeCalendar)
 	operation(api, http.MethodPost, "/config/period-times", "read-period-times", "Read the times of an iCalendar file", s.periodTimes)
 }
 
 func (s *server) changeCalendar(_ context.Context, _ *none) (*huma.StreamResponse, error) {
 	v, err := s.services("api.changeCalendar")
 	if err != nil {
-		return nil, err
+		return nil, problemOf(err)
 	}
 	today := v.Now().Truncate(24 * time.Hour)
 	from, to := today.AddDate(0, 0, -calendarBack), today.AddDate(0, 0, calendarAhead)

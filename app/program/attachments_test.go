@@ -26,6 +26,7 @@ import (
 // ask calls the API of a program and gives the answer.
 func ask(t testing.TB, p *Program, method, path string, in any, headers ...string) *httptest.ResponseRecorder {
 	t.Helper()
+	listsFollow(t, p)
 	raw, err := json.Marshal(in)
 	if err != nil {
 		t.Fatal(err)
@@ -233,5 +234,15 @@ func TestAnotherDesktopGetsWhatItAsksFor(t *testing.T) {
 	})
 	if got := ask(t, other, http.MethodGet, path+"/content", nil); !bytes.Equal(got.Body.Bytes(), png) {
 		t.Errorf("what came is %q", got.Body)
+	}
+}
+
+// listsFollow stands for the interface, which asks again once the lists have taken a change in.
+func listsFollow(t testing.TB, p *Program) {
+	p.mu.Lock()
+	s := p.site
+	p.mu.Unlock()
+	if _, measured := t.(*testing.B); s != nil && !measured {
+		s.feed.catchUp(t.Context())
 	}
 }

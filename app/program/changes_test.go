@@ -52,7 +52,7 @@ func untilIn(t *testing.T, id, status string, programs ...*Program) {
 			state, err := p.site.store.View(uuid.MustParse(id))
 			return err == nil && state != nil && state.Shown("status").AsText() == status
 		})
-		p.site.feed.settle(t.Context())
+		p.site.feed.catchUp(t.Context())
 	}
 }
 
@@ -162,7 +162,7 @@ func TestWhatFollowsAChangeCountsAgainstTheNextOne(t *testing.T) {
 	link := func(from, as, to string) {
 		asked[api.LinkList](t, p, "POST", "/records/"+from+"/links", map[string]any{"as": as, "to": to})
 		agreed(t, p)
-		p.site.feed.settle(t.Context())
+		p.site.feed.catchUp(t.Context())
 	}
 	link(guest, "runs_on", server)
 	incident := func(hoursLater time.Duration) string {
@@ -249,7 +249,7 @@ func BenchmarkChanges(b *testing.B) {
 	for _, count := range []int{5_000, 50_000} {
 		fillWith(b, p, made, count-made, changes)
 		made = count
-		p.site.feed.settle(b.Context())
+		p.site.feed.catchUp(b.Context())
 		b.Run(fmt.Sprint(count, "/quarter"), timing(p, "/changes/schedule?by=assets&"+quarter))
 		b.Run(fmt.Sprint(count, "/clashes"), timing(p, "/changes/"+p.site.tables.For("change").Having(nil)[0].String()+"/clashes"))
 		b.Run(fmt.Sprint(count, "/calendar"), timing(p, api.ChangeCalendarPath))

@@ -196,6 +196,19 @@ func (f *feed) accept(ctx context.Context, set store.ChangeSet) {
 	f.report(ctx, err)
 }
 
+// catchUp waits until lists and index show all that the store holds now, or either ends.
+func (f *feed) catchUp(ctx context.Context) {
+	for wanted := f.store.Revision(); f.taken.Load() < wanted; {
+		select {
+		case <-ctx.Done():
+			return
+		case <-f.life.Done():
+			return
+		case <-time.After(time.Millisecond):
+		}
+	}
+}
+
 // milestone is a position of the store that the lists and the index are on their way to. The zero value is none.
 type milestone struct {
 	position store.Position

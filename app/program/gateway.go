@@ -48,7 +48,7 @@ type aroundDevices struct {
 
 // EachView implements exchange.Walker.
 func (w aroundDevices) EachView(ctx context.Context, yield func(*record.State) error) error {
-	w.site.feed.settle(ctx)
+	w.site.feed.catchUp(ctx)
 	devices := w.site.tables.For(asset.Asset).KnownAs(w.meant, asset.FieldTag, asset.FieldSerial)
 	for _, id := range append(devices, w.site.tables.For(people.Person).Having(nil)...) {
 		state, err := w.site.store.View(id)

@@ -19,6 +19,7 @@ import (
 	"holdfast/app/gateway"
 	"holdfast/backend/asset"
 	"holdfast/backend/core/limit"
+	"holdfast/backend/exchange/inventory"
 	"holdfast/backend/record"
 )
 
@@ -36,7 +37,7 @@ func inventoryOf(name, model string, programs ...string) []byte {
 func assetCalled(t *testing.T, p *Program, name string) *record.State {
 	t.Helper()
 	agreed(t, p)
-	p.site.feed.settle(t.Context())
+	p.site.feed.catchUp(t.Context())
 	ids := p.site.tables.For(asset.Asset).KnownAs(func(title string) bool { return title == name })
 	if len(ids) != 1 {
 		t.Fatalf("%d assets are called %s", len(ids), name)
@@ -151,5 +152,26 @@ func TestDroppedInventoriesComeInByThemselves(t *testing.T) {
 	}
 	if away, _ := fs.Glob(os.DirFS(path), "*/*"); !slices.Equal(away, []string{"done/nb-1.json", "refused/old.xml", "refused/old.xml.txt"}) {
 		t.Errorf("put away are %q", away)
+	}
+}
+
+func TestWhatADeviceWasWrittenDownWithStays(t *testing.T) {
+	p := founded(t, t.TempDir())
+	defer shutAt(t, p)
+	made(t, p, "asset", map[string]any{"name": "Front desk", "class": "laptop", "serial": "SN-nb-1"})
+	for _, model := range []string{"Book", "Book 2"} {
+		told, _ := inventory.Read(inventoryOf("nb-1", model))
+		if err := p.TakeInventories(t.Context(), told)[0]; err != nil {
+			t.Fatal(err)
+		}
+		if got := assetCalled(t, p, "Front desk").Shown("model").AsText(); got != model {
+			t.Errorf("its model is %q, want %q", got, model)
+		}
+	}
+	if note := saidOf(t, p, "Front desk")[0]; strings.Count(note, "- Name: nb-1") != 1 {
+		t.Errorf("of what differs it says %q", note)
+	}
+	if assetCalled(t, p, "Screen M-nb-1").Shown(asset.FieldParent).AsRef() != assetCalled(t, p, "Front desk").ID {
+		t.Error("the screen is not part of it")
 	}
 }

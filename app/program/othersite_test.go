@@ -16,6 +16,7 @@ import (
 // answered gives the status and the body that the API answers with.
 func answered(t *testing.T, p *Program, path string) (int, []byte) {
 	t.Helper()
+	listsFollow(t, p)
 	handler := api.New(api.Config{Program: p, Log: slog.New(slog.DiscardHandler)})
 	answer := httptest.NewRecorder()
 	handler.ServeHTTP(answer, httptest.NewRequest(http.MethodGet, api.Base+path, nil))

@@ -80,7 +80,7 @@ func areas() []area {
 			Lacking: problem.Lacking, Implied: problem.Implied, Usual: problem.Usual,
 		}}},
 		{kinds: change.Kinds, lifecycles: change.Lifecycles, rules: map[string]Rules{change.Change: {
-			Approval: change.UsualApproval, Urgent: change.IsEmergency, Hold: change.FieldOnHold, Lacking: change.Lacking, Implied: change.Implied,
+			Approval: change.UsualApproval, Urgent: change.IsEmergency, Hold: change.FieldOnHold, Lacking: change.Lacking,
 		}}},
 		{kinds: meeting.Kinds, lifecycles: meeting.Lifecycles},
 		{kinds: release.Kinds, lifecycles: release.Lifecycles, rules: map[string]Rules{release.Release: {Approval: release.UsualApproval}}},

@@ -28,7 +28,7 @@ const (
 	FieldRiskAnswers = "risk_answers" // to the questions from which the risk follows, by question
 	FieldClashReason = "clash_reason" // why it is planned although it gets in the way of something
 	FieldOnHold      = "on_hold"
-	FieldRecorded    = "recorded" // Afterwards, or empty
+	FieldRecorded    = "recorded" // empty is Beforehand
 	FieldResult      = "result"
 	FieldCloseCode   = "close_code"
 )
@@ -40,8 +40,11 @@ const (
 	Emergency = "emergency"
 )
 
-// Afterwards marks an emergency change that is done already when it is written down.
-const Afterwards = "afterwards"
+// When an emergency change is written down: before it is done, as is usual, or once it is.
+const (
+	Beforehand = "beforehand"
+	Afterwards = "afterwards"
+)
 
 // States of a change.
 const (
@@ -85,7 +88,7 @@ func Kinds() []record.Kind {
 			},
 			{
 				Name: FieldRecorded, Label: "Written down", Rule: register, Type: record.TypeChoice, Judged: true,
-				Choices:   []record.Choice{{Key: Afterwards, Label: "Afterwards", Hint: "it is done already"}},
+				Choices:   []record.Choice{{Key: Beforehand, Label: "Beforehand"}, {Key: Afterwards, Label: "Afterwards", Hint: "it is done already"}},
 				ShownWhen: []record.Condition{{Field: FieldType, Values: []string{Emergency}}},
 			},
 			plan(FieldReason, "Reason"),
@@ -182,7 +185,7 @@ func Lifecycles() []workflow.Definition {
 			},
 			{From: Assess, To: New, Label: "Back to whoever asked"},
 			{From: Assess, To: Cancelled, Label: "Cancel"},
-			{From: Authorize, To: Scheduled, Label: "Approve", Roles: judges, When: map[string][]string{FieldRecorded: {""}}},
+			{From: Authorize, To: Scheduled, Label: "Approve", Roles: judges, When: map[string][]string{FieldRecorded: {"", Beforehand}}},
 			{From: Authorize, To: Review, Label: "Approve", Roles: judges, When: map[string][]string{FieldRecorded: {Afterwards}}},
 			{From: Authorize, To: New, Label: "Reject", Roles: judges},
 			{From: Authorize, To: Cancelled, Label: "Cancel"},

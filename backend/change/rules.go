@@ -66,18 +66,10 @@ func IsEmergency(value func(field string) record.Value) bool {
 
 // Lacking has a change that is done already say how it went before it is approved.
 func Lacking(to string, value func(field string) record.Value) []string {
-	if to == Authorize && len(value(FieldRecorded)) > 0 && len(value(FieldCloseCode)) == 0 {
+	if to == Authorize && value(FieldRecorded).AsText() == Afterwards && len(value(FieldCloseCode)) == 0 {
 		return []string{FieldCloseCode}
 	}
 	return nil
-}
-
-// Implied lets nothing but an emergency be written down afterwards.
-func Implied(value func(field string) record.Value) map[string]record.Value {
-	if IsEmergency(value) {
-		return nil
-	}
-	return map[string]record.Value{FieldRecorded: nil}
 }
 
 // reviewDays is within how many working days an emergency change is looked back on.

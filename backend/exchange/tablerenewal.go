@@ -184,6 +184,9 @@ func (r *renewal) isBrought(name string) bool {
 		return len(field.Replaced) == 0
 	case 1:
 		held := &field.Values[0]
+		if held.Edit == r.here.Created.Edit && !isStep(name) && r.madeByHand() { // nobody chose the first state
+			return false
+		}
 		return slices.Contains(r.brought, held.When()) || (isStep(name) || r.hasSeveralSources()) && held.On != 0
 	}
 	return false // people have to settle it

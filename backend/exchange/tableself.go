@@ -56,7 +56,7 @@ func (t *Table) meetRow(item *Item, cells []string) error {
 	}
 	t.as(t.kindNumbered(cells))
 	defer t.as(t.most)
-	if isOwnNumber(t.kind, t.number(cells)) {
+	if isOwnNumber(t.kind, t.number(cells)) || len(t.identifying) > 0 {
 		holder, err := t.holder(cells)
 		if err != nil {
 			return err

@@ -48,6 +48,15 @@ func (t *Table) saidBefore(here *record.State) map[string]string {
 	return said
 }
 
+// factByHand marks a record that a person made before any source told of it.
+const factByHand = "by_hand"
+
+// madeByHand reports whether the values that a record began with are a person's.
+func (r *renewal) madeByHand() bool {
+	facts := r.here.Shown(trait.FieldSource)
+	return r.hasSeveralSources() && (len(facts) == 0 || facts.AsNamed()[factByHand].AsFlag())
+}
+
 // remember adds what the row says to the facts of all sources.
 func (b *rowBuilder) remember() {
 	t := b.table
@@ -55,6 +64,9 @@ func (b *rowBuilder) remember() {
 	said := map[string]string{}
 	if b.renewal != nil {
 		maps.Copy(facts, b.renewal.here.Shown(trait.FieldSource).AsNamed())
+		if b.renewal.madeByHand() {
+			facts[factByHand] = record.Flag(true)
+		}
 		maps.Copy(said, b.renewal.said)
 		maps.DeleteFunc(said, func(field, _ string) bool { return !t.Mapping.Partial && slices.Contains(t.targets, field) })
 	}

@@ -33,6 +33,8 @@ export function program(answers: Record<string, unknown>): Asked[] {
     const key = `${method} ${path}`;
     // What is typed is kept beside whatever a test is about.
     if (['PUT /drafts', 'POST /opened'].includes(key) && !(key in answers)) return Promise.resolve(new Response('{}'));
+    // That a page was left is said a moment later, when the next test may have begun.
+    if (path.endsWith('/presence') && !(key in answers)) return Promise.resolve(new Response('{"people": []}'));
     const one: Asked = { method, path, body: typeof options.body === 'string' ? JSON.parse(options.body) : undefined };
     asked.push(one);
     if (!(key in answers)) return Promise.resolve(problem(404, 'not_found', `No answer for ${key}.`));

@@ -26,6 +26,7 @@ export const changeWords: Readonly<Record<string, string>> = {
   Ended: 'Beendet',
   'Begin the meeting': 'Sitzung beginnen',
   'End the meeting': 'Sitzung beenden',
+  Beforehand: 'Vorher',
   Afterwards: 'Nachträglich',
   'it is done already': 'ist schon geschehen',
   Normal: 'Normal',
