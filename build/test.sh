@@ -114,7 +114,8 @@ stage_go() {
   mapfile -t plod < <(grep -rlE --include='*_test.go' "^func Test[A-Za-z0-9]*($plodding)" ./app ./backend ./sync | xargs dirname | sort -u | grep -vE "$orderly")
   export TMPDIR
   TMPDIR=$(quick_folder)
-  CGO_ENABLED=1 go test -race -count=1 -timeout 20m -skip "$plodding" "${packages[@]}" &&
+  # With their small heaps, tests and compiler would spend a sixth of their time collecting garbage.
+  GOGC=300 CGO_ENABLED=1 go test -race -count=1 -timeout 20m -skip "$plodding" "${packages[@]}" &&
     go test -count=1 -timeout 10m "${alone[@]}" &&
     go test -count=1 -timeout 10m -run "$plodding" "${plod[@]}" &&
     go test -count=1 -tags specimen -run 'OfLoans' ./app/program

@@ -3,7 +3,6 @@ package program
 import (
 	"bytes"
 	"encoding/json"
-	"log/slog"
 	"net/http"
 	"net/http/httptest"
 	"slices"
@@ -17,9 +16,8 @@ import (
 func answered(t *testing.T, p *Program, path string) (int, []byte) {
 	t.Helper()
 	listsFollow(t, p)
-	handler := api.New(api.Config{Program: p, Log: slog.New(slog.DiscardHandler)})
 	answer := httptest.NewRecorder()
-	handler.ServeHTTP(answer, httptest.NewRequest(http.MethodGet, api.Base+path, nil))
+	p.Handler().ServeHTTP(answer, httptest.NewRequest(http.MethodGet, api.Base+path, nil))
 	return answer.Code, answer.Body.Bytes()
 }
 

@@ -4,6 +4,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"sync"
 
 	"holdfast/backend/area"
 	"holdfast/backend/policy"
@@ -57,7 +58,11 @@ const (
 )
 
 // Schemas describes every file of the configuration, for the editor and for people.
-func Schemas() []FileShape {
+func Schemas() []FileShape { return slices.Clone(schemas()) }
+
+var schemas = sync.OnceValue(describeFiles)
+
+func describeFiles() []FileShape {
 	return []FileShape{
 		{fileIncident, "The life cycle of incidents.", true, workflowShape()},
 		{fileRequest, "The life cycle of requests.", true, workflowShape()},
@@ -107,7 +112,7 @@ func (t Tree) Unused() []FileShape {
 
 // SchemaOf gives the description of the file at a path, or false when no such file has a meaning.
 func SchemaOf(file string) (FileShape, bool) {
-	for _, s := range Schemas() {
+	for _, s := range schemas() {
 		if fits, err := path.Match(s.Pattern, file); err == nil && fits {
 			return s, true
 		}

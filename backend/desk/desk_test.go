@@ -6,6 +6,7 @@ import (
 	"crypto/ed25519"
 	"fmt"
 	"log/slog"
+	"sync"
 	"testing"
 	"time"
 
@@ -125,16 +126,25 @@ var (
 	tech  = desk.Actor{Person: ben, Site: "LYO"}
 )
 
-// newBench founds a site with Ana, its administrator, on the device "a", and admits Ben, a technician, on "b".
-func newBench(t *testing.T) *bench {
-	t.Helper()
+// starterRules are read once: that takes longer than most tests.
+var starterRules = sync.OnceValues(func() (*config.Configuration, error) {
 	tree, err := config.Starter()
 	if err != nil {
-		t.Fatal(err)
+		return nil, err
 	}
 	loaded, problems := config.Load(tree)
 	if len(problems) > 0 {
-		t.Fatal(problems)
+		return nil, fmt.Errorf("the starter pack has mistakes: %v", problems)
+	}
+	return loaded, nil
+})
+
+// newBench founds a site with Ana, its administrator, on the device "a", and admits Ben, a technician, on "b".
+func newBench(t *testing.T) *bench {
+	t.Helper()
+	loaded, err := starterRules()
+	if err != nil {
+		t.Fatal(err)
 	}
 	b := &bench{
 		t: t, committed: map[record.ID]*record.State{}, keys: map[string]ed25519.PrivateKey{}, device: "a",
