@@ -21,10 +21,9 @@ const (
 
 // Bounds of a calendar file.
 const (
-	bytesMax      = 4 << 20
-	weeksOfAMonth = 5
-	timesMax      = 1000
-	repeatsMax    = 200_000 // that are gone through, those in the past too
+	bytesMax   = 4 << 20
+	timesMax   = 1000
+	repeatsMax = 200_000 // that are gone through, those in the past too
 )
 
 func parse(op, text string) (*ics.Calendar, error) {
@@ -151,15 +150,17 @@ func (r *reading) spread(event *ics.VEvent) error {
 }
 
 // repetitions reckons in UTC as on a wall clock: the library gets the hours of a clock change wrong.
-func (r *reading) repetitions(text string, first time.Time) ([]time.Time, error) {
+func (r *reading) repetitions(text string, first time.Time) (starts []time.Time, err error) {
 	tooIntricate := fault.New(fault.Invalid, opTimes, "An event repeats in a way that cannot be read, or more than daily. Export its times one by one.")
+	defer func() {
+		if recover() != nil { // it reads beyond its tables for the 53rd Sunday of a month, and in the year 0
+			starts, err = nil, tooIntricate
+		}
+	}()
 	zone := first.Location()
 	options, err := rrule.StrToROptionInLocation(text, zone)
 	if err != nil || options.Freq > rrule.DAILY || options.Interval > timesMax {
 		return nil, tooIntricate
-	}
-	if slices.ContainsFunc(options.Byweekday, func(day rrule.Weekday) bool { return max(day.N(), -day.N()) > weeksOfAMonth }) {
-		return nil, tooIntricate // the library looks for the 53rd Sunday of a month beyond its tables
 	}
 	if options.Until.IsZero() || options.Until.After(r.before) {
 		options.Until = r.before
@@ -169,7 +170,6 @@ func (r *reading) repetitions(text string, first time.Time) ([]time.Time, error)
 	if err != nil {
 		return nil, tooIntricate
 	}
-	var starts []time.Time
 	next := rule.Iterator()
 	for at, more := next(); more; at, more = next() {
 		if r.repeats++; r.repeats > repeatsMax {
