@@ -16,6 +16,7 @@ import (
 	"holdfast/backend/link"
 	"holdfast/backend/query"
 	"holdfast/backend/record"
+	"holdfast/backend/store"
 	"holdfast/backend/trait"
 	"holdfast/backend/workflow"
 )
@@ -57,6 +58,7 @@ type Voter struct {
 type AskedOf struct {
 	Record   Ref          `json:"record"`
 	Approval ApprovalView `json:"approval"`
+	Change   *ChangeBrief `json:"change,omitempty" doc:"where it is a change"`
 }
 
 // AskedOfYou are the records that wait for yours.
@@ -85,6 +87,7 @@ func (s *server) approvals(_ context.Context, _ *struct{}) (*body[AskedOfYou], e
 		return nil, err
 	}
 	all := AskedOfYou{Records: []AskedOf{}}
+	around := v.surroundings()
 	var asked []*query.Table
 	for _, kind := range v.Kinds {
 		if table := v.Tables.For(kind.Name); kind.Has(trait.Approved) && table != nil && !slices.Contains(asked, table) {
@@ -101,7 +104,7 @@ func (s *server) approvals(_ context.Context, _ *struct{}) (*body[AskedOfYou], e
 				continue
 			}
 			if view := v.approval(state); view != nil && view.May && (view.Escalated || view.waitsFor(v.Actor.Person.String())) {
-				all.Records = append(all.Records, AskedOf{*v.ref(id), *view})
+				all.Records = append(all.Records, AskedOf{*v.ref(id), *view, v.briefOf(state, around)})
 			}
 		}
 	}
@@ -176,7 +179,25 @@ func (s *server) vote(ctx context.Context, in *voteInput) (*body[RecordView], er
 	if state, err = v.Desk.Vote(ctx, v.Actor, state.ID, ballot); err != nil {
 		return nil, err
 	}
-	return answer(v.record(state), nil)
+	return answer(v.record(state), v.settleOutrun(ctx, state))
+}
+
+// settleOutrun puts aside a person's votes on a record that came too late, once they have answered anew.
+func (v *Services) settleOutrun(ctx context.Context, state *record.State) error {
+	var outrun []record.EditID
+	_, err := v.parked(ctx, func(p store.ParkedEdit) bool {
+		if reason := p.Outcome.Reason; reason != nil && reason.Code == string(desk.RoundClosed) && p.Edit.Author == v.Actor.Person && p.Edit.Mutations[0].Record == state.ID {
+			outrun = append(outrun, p.Edit.ID)
+		}
+		return false
+	})
+	if err != nil || len(outrun) == 0 {
+		return err
+	}
+	if _, err = v.edited(ctx, state.ID, "settle", record.Mutation{Op: record.OpSettle, Seen: outrun}); fault.Is(err, fault.Forbidden) {
+		return nil // it is left to somebody who may edit
+	}
+	return err
 }
 
 // approval gives how it stands with what a record asks for; nil where nobody was asked.

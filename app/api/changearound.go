@@ -21,13 +21,13 @@ const nearSteps = 2
 // SurroundingsOf gives what a change that is done in a span of time, or later, is held against: the other planned ones, the times for maintenance and the
 // blackouts, and how assets hang together.
 func SurroundingsOf(tables *query.Tables, rules *change.Rules, from time.Time) *change.Surroundings {
-	around := &change.Surroundings{Near: func(of record.ID) []record.ID { return near(tables, of) }}
+	around := &change.Surroundings{Near: remembering(func(of record.ID) []record.ID { return near(tables, of) })}
 	table := tables.For(change.Change)
 	underWay := []string{string(workflow.Open), string(workflow.Paused)}
 	for _, id := range table.Having(map[string][]string{query.FacetPhase: underWay}) {
 		row, listed := table.Row(id)
-		if planned := plannedRow(table, &row); listed && planned.End.After(from) {
-			around.Others = append(around.Others, planned)
+		if listed && planTime(table.Date(&row, trait.FieldEnd)).After(from) && !slices.Contains(table.Values(&row, trait.FieldStatus), change.Review) {
+			around.Others = append(around.Others, plannedRow(table, &row))
 		}
 	}
 	around.Windows = windowsOf(tables, rules)
@@ -40,17 +40,22 @@ func windowsOf(tables *query.Tables, rules *change.Rules) (windows []change.Wind
 		period := &rules.Periods[i]
 		window := change.Window{Label: period.Label, Blackout: period.Blackout, Times: period.Times}
 		if !period.ForAll() {
-			fits := map[record.ID]bool{} // finding out may take a walk through all that hangs on an asset
-			window.Fits = func(id record.ID) bool {
-				if _, known := fits[id]; !known {
-					fits[id] = inPeriod(tables, period, id)
-				}
-				return fits[id]
-			}
+			window.Fits = remembering(func(id record.ID) bool { return inPeriod(tables, period, id) })
 		}
 		windows = append(windows, window)
 	}
 	return windows
+}
+
+// remembering finds out once for each asset what takes a walk through its relations.
+func remembering[T any](find func(record.ID) T) func(record.ID) T {
+	found := map[record.ID]T{}
+	return func(id record.ID) T {
+		if _, known := found[id]; !known {
+			found[id] = find(id)
+		}
+		return found[id]
+	}
 }
 
 func plannedRow(table *query.Table, row *query.Row) change.Planned {

@@ -83,10 +83,10 @@ func (v *Services) eventOf(row *query.Row, planned *change.Planned) icalendar.Ev
 		lines = append(lines, touched.Title)
 	}
 	certainty := icalendar.Confirmed
-	switch shown.Status {
-	case change.New, change.Assess, change.Authorize:
+	switch {
+	case change.Unapproved(shown.Status):
 		certainty = icalendar.Tentative
-	case change.Cancelled:
+	case shown.Status == change.Cancelled:
 		certainty = icalendar.Cancelled
 	}
 	return icalendar.Event{

@@ -118,7 +118,7 @@ func (s *server) clashes(ctx context.Context, in *clashesInput) (*body[ClashList
 		planned.End = in.End
 	}
 	list := ClashList{Clashes: []ClashView{}}
-	if phase := v.Desk.PhaseOf(state); phase != string(workflow.Open) && phase != string(workflow.Paused) {
+	if phase := v.Desk.PhaseOf(state); phase != string(workflow.Open) && phase != string(workflow.Paused) || state.Shown(trait.FieldStatus).AsText() == change.Review {
 		return answer(list, nil)
 	}
 	around := SurroundingsOf(v.Tables, v.Config.Words().Changes(), slices.MinFunc([]time.Time{planned.Start, v.Now()}, time.Time.Compare))
@@ -188,18 +188,12 @@ func (s *server) clashingChanges(_ context.Context, _ *struct{}) (*body[Clashing
 			mine[id] = true
 		}
 	}
-	for i := range around.Others {
-		planned := &around.Others[i]
-		if !mine[planned.ID] {
-			continue
-		}
-		one := ClashingChange{Change: v.linked(planned.ID), Clashes: []ClashView{}}
-		for _, clash := range around.Clashes(planned) {
+	for planned, clashes := range around.Clashing(func(planned *change.Planned) bool { return mine[planned.ID] }) {
+		one := ClashingChange{Change: v.linked(planned.ID)}
+		for _, clash := range clashes {
 			one.Clashes = append(one.Clashes, v.clash(&clash))
 		}
-		if len(one.Clashes) > 0 {
-			all.Changes = append(all.Changes, one)
-		}
+		all.Changes = append(all.Changes, one)
 	}
 	return answer(all, nil)
 }

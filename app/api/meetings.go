@@ -29,11 +29,9 @@ type Agenda struct {
 
 // AgendaItem is a change on an agenda.
 type AgendaItem struct {
-	Part     string        `json:"part" enum:"decide,review,preapproved,discussed"`
-	Change   LinkedView    `json:"change"`
-	Risk     string        `json:"risk"`
-	Start    *time.Time    `json:"start"`
-	Clashes  int           `json:"clashes"`
+	Part   string     `json:"part" enum:"decide,review,preapproved,discussed"`
+	Change LinkedView `json:"change"`
+	ChangeBrief
 	ReviewBy *time.Time    `json:"reviewBy,omitempty" doc:"of an emergency"`
 	Approval *ApprovalView `json:"approval,omitempty"`
 	SpeakFor []Ref         `json:"speakFor" doc:"whose answer yours is as well"`
@@ -107,7 +105,7 @@ func (v *Services) agendaItems(held *record.State) ([]AgendaItem, error) {
 	for _, one := range links {
 		linked[one.To] = true
 	}
-	around := SurroundingsOf(v.Tables, v.Config.Words().Changes(), v.Now())
+	around := v.surroundings()
 	items := []AgendaItem{}
 	for id, pinned := range linked {
 		state, err := v.Store.View(id)
@@ -117,17 +115,15 @@ func (v *Services) agendaItems(held *record.State) ([]AgendaItem, error) {
 		if state == nil || state.Kind != change.Change {
 			continue
 		}
-		topic := meeting.TopicOf(state)
-		part := meeting.PartFor(held, topic, pinned)
+		part := meeting.PartFor(held, meeting.TopicOf(state), pinned)
 		if part == "" {
 			continue
 		}
 		item := AgendaItem{
-			Part: part, Change: v.linked(id), Risk: string(topic.Risk), Start: timeOf(state.Shown(trait.FieldStart).AsInstant()),
+			Part: part, Change: v.linked(id), ChangeBrief: *v.briefOf(state, around),
 			ReviewBy: v.reviewBy(state), Approval: v.approval(state), SpeakFor: []Ref{}, Minutes: meeting.Minutes(held, id),
 		}
 		if part == meeting.ToDecide {
-			item.Clashes = len(around.Clashes(PlannedAs(state, state.Shown)))
 			item.SpeakFor = v.refsOf(v.Desk.SpeaksFor(state, held.ID, v.Actor.Person))
 		}
 		items = append(items, item)

@@ -76,7 +76,11 @@ func (v *Services) noticeOf(state *record.State, reader speech) *change.Notice {
 		Start: at(trait.FieldStart), End: at(trait.FieldEnd), Outage: state.Shown(change.FieldOutage).AsFlag(),
 		Contact: v.Desk.NameOf(cmp.Or(state.Shown(trait.FieldOwner).AsRef(), state.Shown(change.FieldImplementer).AsRef())),
 	}
-	touched := slices.DeleteFunc(v.refsOf(v.hitBy(state)), func(hit Ref) bool { return hit.Kind != catalog.Service })
+	named := change.Named(state, change.FieldServices)
+	touched := v.refsOf(slices.DeleteFunc(v.hitBy(state), func(id record.ID) bool {
+		hit := v.linked(id)
+		return hit.Kind != catalog.Service || hit.Status != catalog.StageLive && !slices.Contains(named, id)
+	}))
 	if len(touched) == 0 {
 		touched = v.refsOf(change.Named(state, change.FieldAssets))
 	}

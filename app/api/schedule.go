@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/change"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/query"
+	"holdfast/backend/record"
 	"holdfast/backend/sla"
 	"holdfast/backend/trait"
 )
@@ -38,9 +39,10 @@ type ScheduleRow struct {
 // ScheduledChange is a change with its time.
 type ScheduledChange struct {
 	LinkedView
-	Start  time.Time `json:"start"`
-	End    time.Time `json:"end"`
-	Outage bool      `json:"outage" doc:"people notice it"`
+	Start   time.Time `json:"start"`
+	End     time.Time `json:"end"`
+	Outage  bool      `json:"outage" doc:"people notice it"`
+	Clashes int       `json:"clashes" doc:"how many things it gets in the way of"`
 }
 
 // SchedulePeriod is a time for maintenance, or one in which nothing is changed.
@@ -68,7 +70,7 @@ func (s *server) schedule(_ context.Context, in *scheduleInput) (*body[Schedule]
 		return nil, fault.New(fault.Invalid, op, "A schedule covers up to 100 days, and ends after it begins.")
 	}
 	rules := v.Config.Words().Changes()
-	schedule := Schedule{Rows: v.scheduleRows(in, windowsOf(v.Tables, rules)), Periods: []SchedulePeriod{}, Holidays: []ScheduleHoliday{}}
+	schedule := Schedule{Rows: v.scheduleRows(in, SurroundingsOf(v.Tables, rules, in.From)), Periods: []SchedulePeriod{}, Holidays: []ScheduleHoliday{}}
 	for noon := in.From.Add(12 * time.Hour); noon.Before(in.To); noon = noon.Add(24 * time.Hour) {
 		day := sla.DateOf(noon.In(rules.Office.Zone()))
 		if name := rules.Office.Holiday(day); name != "" {
@@ -105,12 +107,17 @@ func (v *Services) changesBetween(from, to time.Time) iter.Seq2[*query.Row, *cha
 	}
 }
 
-func (v *Services) scheduleRows(in *scheduleInput, windows []change.Window) []ScheduleRow {
+func (v *Services) scheduleRows(in *scheduleInput, around *change.Surroundings) []ScheduleRow {
+	clashing := map[record.ID]int{}
+	for planned, clashes := range around.Clashing(func(planned *change.Planned) bool { return planned.Start.Before(in.To) }) {
+		clashing[planned.ID] = len(clashes)
+	}
 	table := v.Tables.For(change.Change)
 	byKey := map[string]*ScheduleRow{}
 	for row, planned := range v.changesBetween(in.From, in.To) {
 		scheduled := ScheduledChange{
 			LinkedView: v.linked(row.ID), Start: planned.Start, End: planned.End, Outage: slices.Contains(table.Values(row, change.FieldOutage), query.Yes),
+			Clashes: clashing[row.ID],
 		}
 		if scheduled.Status == change.Cancelled {
 			continue
@@ -126,7 +133,7 @@ func (v *Services) scheduleRows(in *scheduleInput, windows []change.Window) []Sc
 			}
 			line := byKey[key]
 			line.Changes = append(line.Changes, scheduled)
-			for place, window := range windows {
+			for place, window := range around.Windows {
 				if !slices.Contains(line.Periods, place) && (window.Fits == nil || slices.ContainsFunc(planned.Assets, window.Fits)) {
 					line.Periods = append(line.Periods, place)
 				}

@@ -18,6 +18,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
 	"holdfast/backend/record"
+	"holdfast/backend/release"
 )
 
 // changeFor is a change of a service that has all that its approval asks for, planned for tomorrow.
@@ -172,11 +173,11 @@ func TestWhatFollowsAChangeCountsAgainstTheNextOne(t *testing.T) {
 		return id
 	}
 	disk := func() string {
-		return changeFor(t, p, "standard", service, map[string]any{"procedure": "disk", "assets": []string{server}, "close_code": "successful"})
+		return changeFor(t, p, "standard", service, map[string]any{"procedure": "disk", "assets": []string{server}, "close_code": "successful", "timing_reason": "Early"})
 	}
 	incident(0)
 	id := disk()
-	for _, step := range [][2]string{{"scheduled", "Not available meanwhile: Files.\n\nOne has failed"}, {"implement", "has begun"}, {"review", "is done"}} {
+	for _, step := range [][2]string{{"scheduled", "Not available meanwhile: Files.\n\nWhy: One has failed"}, {"implement", "has begun"}, {"review", "is done"}} {
 		takeSteps(t, p, id, step[0])
 		notice := asked[api.ChangeNotice](t, p, "GET", "/changes/"+id+"/notice", nil)
 		if notice.Sent || !strings.Contains(notice.Text, step[1]) || !slices.Equal(notice.Addresses, []string{"mia@example.org"}) {
@@ -229,6 +230,62 @@ func TestACalendarSubscribesToChangesAndWindows(t *testing.T) {
 		if !strings.Contains(string(file), want) {
 			t.Errorf("the calendar lacks %q:\n%s", want, file)
 		}
+	}
+}
+
+func TestNothingIsDoneAtATimeOrWithAChangeThatNobodyApproved(t *testing.T) {
+	p, _, _, now := office(t)
+	writeConfig(t, p, "changes/periods/freeze.yaml", "label: Freeze\nblackout: true\ntimes: [{from: 2026-10-23, to: 2026-10-23}]\n")
+	publish(t, p)
+	refused := func(path string, in any, want string) {
+		t.Helper()
+		if answer := ask(t, p, "POST", path, in); answer.Code == http.StatusOK || !strings.Contains(answer.Body.String(), want) {
+			t.Errorf("%d %.300s, want %q", answer.Code, answer.Body, want)
+		}
+	}
+	step := func(id, to, want string) {
+		t.Helper()
+		refused("/records/"+id+"/changes", map[string]any{"changes": []any{map[string]any{"op": "transition", "to": to}}}, want)
+	}
+	refused("/records/change", fields("title", "x", "type", "normal", "start", "2026-12-30T00:00:00Z", "end", "2026-12-28T00:00:00Z"), "before the start")
+	id := changeFor(t, p, "normal", made(t, p, "service", map[string]any{"title": "Files"}), nil)
+	if mine := asked[api.ClashList](t, p, "GET", "/changes/"+id+"/clashes", nil); len(mine.Clashes) > 0 {
+		t.Fatalf("it is planned into %+v", mine)
+	}
+	rollout := made(t, p, "release", map[string]any{"title": "5.2", "changes": []string{id}, "start": now.wall(), "end": now.wall(), "backout_plan": "5.1"})
+	takeSteps(t, p, rollout, release.Build, release.Test, release.Approve, release.Ready)
+	step(rollout, release.Deploy, "approved first, or taken out: New firmware.")
+	takeSteps(t, p, id, "assess", "authorize", "scheduled")
+	takeSteps(t, p, rollout, release.Deploy)
+	step(id, "implement", "Nothing is changed during “Freeze”")
+	now.now.Add((20 * time.Hour).Milliseconds())
+	step(id, "implement", "outside of the planned time")
+	now.now.Add((10 * time.Hour).Milliseconds())
+	takeSteps(t, p, id, "implement")
+}
+
+func TestAVoteThatWasOutrunShowsWhatChangedUntilItIsGivenAnew(t *testing.T) {
+	ana, ben, _, _ := office(t)
+	writeConfig(t, ana, "approvals/change.yaml", "groups: [{label: Board, people: [Ben]}]\n")
+	publish(t, ana)
+	id := changeFor(t, ana, "normal", made(t, ana, "service", map[string]any{"title": "Files"}), nil)
+	takeSteps(t, ana, id, "assess", "authorize")
+	until(t, ben, func() bool { return len(asked[api.AskedOfYou](t, ben, "GET", "/approvals", nil).Records) == 1 })
+	asked[api.SyncStatus](t, ben, "POST", "/sync/pause", nil)
+	approveWhatWaits(t, ben)
+	rename(t, ana, uuid.MustParse(id), "Other firmware")
+	agreed(t, ana)
+	asked[api.SyncStatus](t, ben, "POST", "/sync/resume", nil)
+	agreed(t, ben)
+	parked := func() []api.Parked { return asked[api.RecordDetail](t, ben, "GET", "/records/"+id, nil).Parked }
+	if got := parked(); len(got) != 1 || len(got[0].Changed) != 1 || got[0].Changed[0].Now != "Other firmware" {
+		t.Fatalf("parked is %+v", got)
+	}
+	approveWhatWaits(t, ben)
+	agreed(t, ben)
+	untilIn(t, id, "scheduled", ben)
+	if got := parked(); len(got) > 0 {
+		t.Errorf("still parked is %+v", got)
 	}
 }
 

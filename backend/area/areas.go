@@ -59,6 +59,8 @@ type Rules struct {
 	Cost string
 	// Approval says who decides on a record where the configuration does not.
 	Approval func() *approval.Policy
+	// Proposed says that a record is its owner's wish: they have no vote on it, and whoever writes it down owns it unless they name another.
+	Proposed bool
 	// Urgent tells a record whose approval cannot wait until a node is reached.
 	Urgent func(value func(field string) record.Value) bool
 	// Hold is the flag that lets a record rest in its state; "": there is none.
@@ -80,10 +82,10 @@ func areas() []area {
 			Lacking: problem.Lacking, Implied: problem.Implied, Usual: problem.Usual,
 		}}},
 		{kinds: change.Kinds, lifecycles: change.Lifecycles, rules: map[string]Rules{change.Change: {
-			Approval: change.UsualApproval, Urgent: change.IsEmergency, Hold: change.FieldOnHold, Lacking: change.Lacking,
+			Approval: change.UsualApproval, Proposed: true, Urgent: change.IsEmergency, Hold: change.FieldOnHold, Lacking: change.Lacking,
 		}}},
 		{kinds: meeting.Kinds, lifecycles: meeting.Lifecycles},
-		{kinds: release.Kinds, lifecycles: release.Lifecycles, rules: map[string]Rules{release.Release: {Approval: release.UsualApproval}}},
+		{kinds: release.Kinds, lifecycles: release.Lifecycles, rules: map[string]Rules{release.Release: {Approval: release.UsualApproval, Proposed: true}}},
 		{kinds: asset.Kinds, lifecycles: asset.Lifecycles, rules: map[string]Rules{asset.Asset: {Emptied: asset.Emptied}}},
 		{kinds: task.Kinds, lifecycles: task.Lifecycles},
 		{kinds: visit.Kinds, rules: map[string]Rules{visit.Visit: {Implied: visit.Implied}}},

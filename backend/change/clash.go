@@ -2,6 +2,7 @@ package change
 
 import (
 	"cmp"
+	"iter"
 	"slices"
 	"strings"
 	"time"
@@ -90,6 +91,27 @@ func (s *Surroundings) Clashes(of *Planned) []Clash {
 	clashes = append(clashes, s.outsideWindows(of)...)
 	slices.SortStableFunc(clashes, func(a, b Clash) int { return cmp.Compare(b.Time, a.Time) })
 	return clashes
+}
+
+// Clashing gives those of the changes that are wanted and get in the way of something, the first to begin first. Each is held against those of its own time only.
+func (s *Surroundings) Clashing(wanted func(*Planned) bool) iter.Seq2[*Planned, []Clash] {
+	return func(yield func(*Planned, []Clash) bool) {
+		all := slices.SortedFunc(slices.Values(s.Others), func(a, b Planned) int { return a.Start.Compare(b.Start) })
+		var running []Planned
+		for i := range all {
+			one := &all[i]
+			running = append(slices.DeleteFunc(running, func(other Planned) bool { return !other.End.After(one.Start) }), *one)
+			if !wanted(one) {
+				continue
+			}
+			later := all[i+1:]
+			during, _ := slices.BinarySearchFunc(later, one.End, func(other Planned, end time.Time) int { return other.Start.Compare(end) })
+			then := Surroundings{Others: slices.Concat(running, later[:during]), Windows: s.Windows, Near: s.Near}
+			if clashes := then.Clashes(one); len(clashes) > 0 && !yield(one, clashes) {
+				return
+			}
+		}
+	}
 }
 
 // overlap gives for how long two changes are done at the same time. One that ends when the other begins does not overlap it.

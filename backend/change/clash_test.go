@@ -177,3 +177,21 @@ func TestOfSeveralWindowsAnyWillDo(t *testing.T) {
 		}
 	}
 }
+
+func TestAllThatClashAreThoseThatDoOneByOne(t *testing.T) {
+	var around change.Surroundings
+	for n := range 200 {
+		start := time.Unix(0, 0).Add(time.Duration(n*n%211) * time.Hour)
+		end := start.Add(time.Duration(n%5) * time.Hour)
+		around.Others = append(around.Others, change.Planned{ID: record.ID{1, byte(n)}, Start: start, End: end, Assets: []record.ID{{2, byte(n % 7)}}})
+	}
+	found := map[record.ID]int{}
+	for one, clashes := range around.Clashing(func(*change.Planned) bool { return true }) {
+		found[one.ID] = len(clashes)
+	}
+	for _, one := range around.Others {
+		if want := len(around.Clashes(&one)); found[one.ID] != want || len(found) == 0 {
+			t.Errorf("%v has %d clashes, want %d", one, found[one.ID], want)
+		}
+	}
+}

@@ -14,23 +14,24 @@ const Change = "change"
 
 // Names of the fields that rules, lists and scripts refer to, beside those of its traits.
 const (
-	FieldType        = "type"
-	FieldProcedure   = "procedure" // the template by which a standard change is done, approved beforehand
-	FieldReason      = "reason"
-	FieldServices    = "services"
-	FieldAssets      = "assets"
-	FieldImplementer = "implementer"
-	FieldPlan        = "plan"
-	FieldTestPlan    = "test_plan"
-	FieldBackoutPlan = "backout_plan"
-	FieldOutage      = "outage" // whether people notice while it is done
-	FieldRisk        = "risk"
-	FieldRiskAnswers = "risk_answers" // to the questions from which the risk follows, by question
-	FieldClashReason = "clash_reason" // why it is planned although it gets in the way of something
-	FieldOnHold      = "on_hold"
-	FieldRecorded    = "recorded" // empty is Beforehand
-	FieldResult      = "result"
-	FieldCloseCode   = "close_code"
+	FieldType         = "type"
+	FieldProcedure    = "procedure" // the template by which a standard change is done, approved beforehand
+	FieldReason       = "reason"
+	FieldServices     = "services"
+	FieldAssets       = "assets"
+	FieldImplementer  = "implementer"
+	FieldPlan         = "plan"
+	FieldTestPlan     = "test_plan"
+	FieldBackoutPlan  = "backout_plan"
+	FieldOutage       = "outage" // whether people notice while it is done
+	FieldRisk         = "risk"
+	FieldRiskAnswers  = "risk_answers"  // to the questions from which the risk follows, by question
+	FieldClashReason  = "clash_reason"  // why it is planned although it gets in the way of something
+	FieldTimingReason = "timing_reason" // why it was begun at another time than was approved
+	FieldOnHold       = "on_hold"
+	FieldRecorded     = "recorded" // empty is Beforehand
+	FieldResult       = "result"
+	FieldCloseCode    = "close_code"
 )
 
 // The types of a change, each with a path of its own through the life cycle.
@@ -105,6 +106,7 @@ func Kinds() []record.Kind {
 			plan(FieldTestPlan, "Test plan"),
 			plan(FieldBackoutPlan, "Back-out plan"),
 			{Name: FieldClashReason, Label: "Reason for planning it in spite of clashes", Rule: register, Type: record.TypeText},
+			{Name: FieldTimingReason, Label: "Reason for beginning outside of the planned time", Rule: register, Type: record.TypeText},
 			{Name: FieldResult, Label: "Result and lessons", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 			CloseCode(),
 			{Name: FieldOnHold, Label: "On hold", Rule: register, Type: record.TypeFlag, Facet: true},
@@ -145,6 +147,9 @@ const Managers = "service-manager"
 // Judges gives the roles that may decide on changes where nobody is asked by name.
 func Judges() []string { return []string{"service-owner", Managers, "administrator"} }
 
+// Unapproved reports whether a change in a state has its approval still before it.
+func Unapproved(state string) bool { return state == New || state == Assess || state == Authorize }
+
 // Planning reports whether a change that comes to a state is planned for its time from then on, so that it has to fit in.
 func Planning(state string) bool { return state == Authorize || state == Scheduled }
 
@@ -167,7 +172,7 @@ func Lifecycles() []workflow.Definition {
 		States: []workflow.State{
 			{Key: New, Label: "New", Phase: workflow.Open, Initial: true, Required: []string{trait.FieldTitle, FieldType}},
 			{Key: Assess, Label: "Assessment", Phase: workflow.Open, Required: []string{FieldServices}},
-			{Key: Authorize, Label: "Approval", Phase: workflow.Open, Required: append([]string{FieldServices, FieldBackoutPlan}, dates...)},
+			{Key: Authorize, Label: "Approval", Phase: workflow.Open, Required: append([]string{FieldServices}, dates...)},
 			{Key: Scheduled, Label: "Scheduled", Phase: workflow.Open, Required: append([]string{FieldImplementer}, dates...)},
 			{Key: Implement, Label: "Under way", Phase: workflow.Open},
 			{Key: Review, Label: "Review", Phase: workflow.Open, Required: []string{FieldCloseCode}},
@@ -176,12 +181,12 @@ func Lifecycles() []workflow.Definition {
 		},
 		Transitions: []workflow.Transition{
 			{From: New, To: Assess, Label: "Assess", When: only(Normal)},
-			{From: New, To: Authorize, Label: "Ask for approval", When: only(Emergency), Required: []string{FieldImplementer}},
-			{From: New, To: Scheduled, Label: "Schedule", When: only(Standard), Required: []string{FieldProcedure}},
+			{From: New, To: Authorize, Label: "Ask for approval", When: only(Emergency), Required: []string{FieldImplementer, FieldBackoutPlan}},
+			{From: New, To: Scheduled, Label: "Schedule", When: only(Standard), Required: []string{FieldProcedure, FieldPlan, FieldBackoutPlan}},
 			{From: New, To: Cancelled, Label: "Cancel"},
 			{
 				From: Assess, To: Authorize, Label: "Ask for approval",
-				Required: []string{FieldImplementer, FieldRisk, FieldPlan, FieldTestPlan, FieldOutage},
+				Required: []string{FieldImplementer, FieldRisk, FieldPlan, FieldTestPlan, FieldBackoutPlan, FieldOutage},
 			},
 			{From: Assess, To: New, Label: "Back to whoever asked"},
 			{From: Assess, To: Cancelled, Label: "Cancel"},

@@ -83,7 +83,7 @@ func (n *Notice) Text(say func(string) string) string {
 		add("You can go on working with: %s.", touched)
 	}
 	if n.State == Scheduled && n.Reason != "" {
-		lines = append(lines, n.Reason)
+		add("Why: %s", n.Reason)
 	}
 	if n.Contact != "" {
 		add("%s answers questions.", n.Contact)

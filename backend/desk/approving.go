@@ -119,7 +119,10 @@ func (d *Decider) ask(
 
 // roundAfter gives who is asked for a step because of an edit. Its id follows from that edit, so that every device knows it beforehand.
 func (d *Decider) roundAfter(r record.Reader, e *record.Edit, state *record.State, former *approval.Round, yes workflow.Transition) approval.Round {
-	round := approval.Round{ID: uuid.NewSHA1(state.ID, []byte("round "+e.ID.String())), Turn: 1, Requester: state.Shown(ticket.FieldCaller).AsRef()}
+	round := approval.Round{ID: roundID(state.ID, e.ID), Turn: 1, Requester: state.Shown(ticket.FieldCaller).AsRef()}
+	if d.desk.rules[state.Kind].Proposed {
+		round.Requester = state.Shown(trait.FieldOwner).AsRef()
+	}
 	if round.Requester == (record.ID{}) {
 		round.Requester = state.Created.Author
 	}
@@ -147,6 +150,10 @@ func (d *Decider) roundAfter(r record.Reader, e *record.Edit, state *record.Stat
 		}
 	}
 	return round
+}
+
+func roundID(of record.ID, asking record.EditID) record.ID {
+	return uuid.NewSHA1(of, []byte("round "+asking.String()))
 }
 
 // wavedThrough takes the step for which nobody has to be asked with these answers.

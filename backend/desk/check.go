@@ -12,6 +12,9 @@ import (
 	"holdfast/backend/workflow"
 )
 
+// EndsBeforeItBegins is said of times that are the wrong way round.
+const EndsBeforeItBegins = "The end lies before the start. Correct one of the two."
+
 // complete fills what the intent leaves open: the id, and the initial state of a kind with a life cycle.
 func (d *Desk) complete(actor Actor, kind *record.Kind, c *Creation) error {
 	if c.ID == (record.ID{}) {
@@ -28,6 +31,14 @@ func (d *Desk) complete(actor Actor, kind *record.Kind, c *Creation) error {
 		}
 	}
 	c.Fields = fields
+	if c.Action != ActionImport && actor.Person != (record.ID{}) {
+		if end := fields[trait.FieldEnd]; len(end) > 0 && end.AsInstant() < fields[trait.FieldStart].AsInstant() {
+			return fault.New(fault.Invalid, "desk.Create", EndsBeforeItBegins)
+		}
+		if d.rules[kind.Name].Proposed && len(fields[trait.FieldOwner]) == 0 {
+			fields[trait.FieldOwner] = record.Ref(actor.Person)
+		}
+	}
 	if lacking := d.lacking(kind, fields); len(lacking) > 0 && actor.Person != (record.ID{}) {
 		return fault.New(workflow.FieldMissing, "desk.Create", needs(kind, lacking))
 	}

@@ -7,6 +7,7 @@ import (
 	"holdfast/backend/approval"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/record"
+	"holdfast/backend/trait"
 	"holdfast/backend/workflow"
 )
 
@@ -170,6 +171,16 @@ func (d *Desk) Differences(kindName string, changes []record.Change, decision *r
 	for i := range changes {
 		if c := &changes[i]; c.Field == lifeCycleField(kind) && machine.Judges(c.From.AsText(), c.To.AsText()) {
 			last = i
+		}
+	}
+	if decision != nil && decision.Mutations[0].Field == trait.FieldVotes { // a vote saw what its round asked about
+		vote := decision.Mutations[0]
+		round := approval.VoteIn(vote.Value, decision.Author, 0).Round
+		decision, last = nil, -1
+		for i := range changes {
+			if roundID(vote.Record, changes[i].Edit) == round {
+				last = i
+			}
 		}
 	}
 	var found []Difference

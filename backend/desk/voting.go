@@ -288,7 +288,7 @@ func (d *Desk) outrun(r record.Reader, e *record.Edit) (*record.Reason, error) {
 	}
 	vote, round := approval.VoteIn(e.Mutations[at].Value, e.Author, e.Time), approval.RoundOn(state)
 	if round == nil || round.ID != vote.Round {
-		return &record.Reason{Code: string(RoundClosed), Sentence: "It was changed before your answer arrived. Look at what it says now, and answer again."}, nil
+		return &record.Reason{Code: string(RoundClosed), Sentence: "It was changed before this answer arrived, and is asked about anew."}, nil
 	}
 	machine, alive := d.machineOf(state)
 	if !alive || d.deciding(state) {
@@ -303,5 +303,5 @@ func (d *Desk) outrun(r record.Reader, e *record.Edit) (*record.Reason, error) {
 	if approval.Tally(round, given).Outcome == agrees || notBegun && (vote.Yes || approval.Tally(round, append(given, vote)).Outcome == agrees) {
 		return nil, nil
 	}
-	return &record.Reason{Code: string(RoundClosed), Sentence: "It had been decided without your answer, which therefore does not count."}, nil
+	return &record.Reason{Code: string(RoundClosed), Sentence: "It had been decided without this answer, which therefore does not count."}, nil
 }

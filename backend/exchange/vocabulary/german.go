@@ -36,6 +36,7 @@ var germanWords = map[string]string{
 	"chair":              `Leitung`,
 	"least_risk":         `Ab diesem Risiko`,
 	"agenda_services":    `Nur diese Services`,
+	"timing_reason":      `Warum außerhalb der geplanten Zeit`,
 	"close_code":         `Wie es lief`,
 	"source_number":      `Nummer im früheren Werkzeug`,
 	"former_numbers":     `Frühere Nummern`,

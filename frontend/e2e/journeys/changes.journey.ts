@@ -49,7 +49,6 @@ journey(
     await asking.getByLabel('Implementation plan').fill('Load it, start anew');
     await asking.getByLabel('Test plan').fill('Call the cellar');
     await asking.getByLabel('Back-out plan').fill('Load the old one');
-    await asking.getByLabel('Outage').check();
     await asking.getByRole('button', { name: 'Ask for approval' }).click();
     await expect(b.page.getByRole('region', { name: 'Approval' })).toContainText('Ada Lovelace has not answered', soon);
 
@@ -57,11 +56,10 @@ journey(
     await a.page.goto(new URL('/my-work', a.page.url()).href);
     await expect(waiting).toContainText('New firmware', soon);
     await a.frame.workOffline(true);
-    await waiting.getByRole('link', { name: 'New firmware' }).focus();
+    await expect(waiting).toContainText('Risk: Moderate');
     await a.page.keyboard.press('y');
     await expect(waiting).toHaveCount(0);
-    const me = await a.device.call<{ person: Created }>('GET', '/me');
-    await planned(a, 'New cables', 21, 23, { ...touches, owner: me.person.id });
+    await planned(a, 'New cables', 21, 23, touches);
     await a.frame.workOffline(false);
 
     await expect(b.page.getByRole('button', { name: /Scheduled/ })).toBeVisible(soon);
@@ -79,6 +77,7 @@ journey(
     await open(a.page, `/changes/schedule?span=day&by=assets&at=${new Date(nextWeek(21)).toLocaleDateString('sv')}`);
     const bar = part(a.page, 'Core switch').getByRole('link', { name: 'New cables' });
     const said = a.page.getByRole('main').getByRole('status');
+    await expect(bar).toHaveAttribute('data-clashing', 'false');
     await bar.hover();
     await a.page.mouse.down();
     await part(a.page, 'Core switch').getByRole('link', { name: 'New firmware' }).hover({ force: true });
@@ -96,7 +95,7 @@ journey(
     await expect(part(b.page, 'To decide')).toContainText('Waits for Ada Lovelace');
     await expect(b.page.getByRole('button', { name: 'Approve: New firmware' })).toHaveCount(0);
     await b.page.getByLabel('Minutes: New firmware').fill('After the cables');
-    await b.page.keyboard.press('Enter');
+    await b.page.keyboard.press('Tab');
     await expect(b.frame.chip).toHaveText('Up to date');
     await open(a.page, `/meetings/${board.id}`);
     await press(a.page, 'I am there');
@@ -131,8 +130,10 @@ journey(
     await press(b.page, 'Tell those affected that it has begun');
     await press(b.page, 'Send the notice');
     await expect(a.page.getByText('Work on “Patch the exchange” has begun').first()).toBeVisible();
-    const task = await b.device.call<Created>('POST', '/records/task', { fields: { title: 'Load it', task_for: id } });
-    await b.device.call('POST', `/records/${task.id}/changes`, { changes: [{ op: 'transition', to: 'failed' }] });
+    await b.device.call('POST', '/records/task', { fields: { title: 'Load it', task_for: id } });
+    await part(b.page, 'Tasks')
+      .getByRole('button', { name: /failed/i })
+      .click();
     await expect(b.page.getByRole('alert').filter({ hasText: 'Failed: Load it' })).toContainText(
       'Load the old firmware',
     );

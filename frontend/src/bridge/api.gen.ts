@@ -3069,8 +3069,12 @@ export interface components {
         AgendaItem: {
             approval?: components["schemas"]["ApprovalView"];
             change: components["schemas"]["LinkedView"];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description while it waits for approval
+             */
             clashes: number;
+            emergency: boolean;
             /** @description what was noted of it in this meeting */
             minutes: string[] | null;
             /** @enum {string} */
@@ -3208,6 +3212,8 @@ export interface components {
         };
         AskedOf: {
             approval: components["schemas"]["ApprovalView"];
+            /** @description where it is a change */
+            change?: components["schemas"]["ChangeBrief"];
             record: components["schemas"]["Ref"];
         };
         AskedOfYou: {
@@ -3625,6 +3631,17 @@ export interface components {
              * @description when the recovery key was made; null when there is none
              */
             recoveryKey: string | null;
+        };
+        ChangeBrief: {
+            /**
+             * Format: int64
+             * @description while it waits for approval
+             */
+            clashes: number;
+            emergency: boolean;
+            risk: string;
+            /** Format: date-time */
+            start: string | null;
         };
         ChangeEvent: {
             config: boolean;
@@ -5737,6 +5754,11 @@ export interface components {
             periods: number[] | null;
         };
         ScheduledChange: {
+            /**
+             * Format: int64
+             * @description how many things it gets in the way of
+             */
+            clashes: number;
             /** Format: date-time */
             end: string;
             /** @description of an asset: the name of its class's picture, such as laptop */

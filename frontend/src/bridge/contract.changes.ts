@@ -65,6 +65,7 @@ export interface ScheduledChange extends LinkedRecord {
   end: string;
   /** people notice it */
   outage: boolean;
+  clashes: number;
 }
 
 export interface ScheduleRow {
@@ -110,12 +111,17 @@ export interface Agenda {
   attending: boolean;
 }
 
-export interface AgendaItem {
-  part: 'decide' | 'review' | 'preapproved' | 'discussed';
-  change: LinkedRecord;
+/** What somebody has to know of a change who decides on it in a list. */
+export interface ChangeBrief {
   risk: string;
+  emergency: boolean;
   start: string | null;
   clashes: number;
+}
+
+export interface AgendaItem extends ChangeBrief {
+  part: 'decide' | 'review' | 'preapproved' | 'discussed';
+  change: LinkedRecord;
   reviewBy?: string;
   approval?: Approval;
   /** whose answer this person's is as well */

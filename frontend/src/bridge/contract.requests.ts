@@ -1,4 +1,4 @@
-import type { Ref } from './contract';
+import type { ChangeBrief, Ref } from './contract';
 
 export type Outcome = 'waiting' | 'approved' | 'refused';
 
@@ -34,6 +34,7 @@ export interface Approval {
 export interface AskedOf {
   record: Ref;
   approval: Approval;
+  change?: ChangeBrief;
 }
 
 /** A step to which the running clock of a ticket has come, or the promise that it broke. */

@@ -13,6 +13,7 @@ export const isTicket = (parked: Parked): boolean => isTicketKind(parked.record.
 /** Refused as they are, whoever tries again and whenever. */
 const never: ReadonlySet<string> = new Set([
   'poison',
+  'round_closed',
   'misfit',
   'exists',
   'wrong_space',

@@ -50,8 +50,8 @@ interface CreateFormProps {
   names?: Readonly<Record<string, string>>;
   /** what fields are proposed to hold, from what others do; a field that somebody filled in otherwise keeps that */
   proposed?: (values: Values) => Values;
-  /** figures whose unit is the next field, which stays on their row */
-  withUnit?: readonly string[];
+  /** fields that the next one belongs with, such as a figure and its unit: both stay on one row */
+  paired?: readonly string[];
   /** text and preview beside each other */
   wideText?: boolean;
   onCreated: (record: RecordView) => void;
@@ -73,7 +73,7 @@ export function CreateForm({
   initial,
   names = {},
   proposed,
-  withUnit = [],
+  paired = [],
   wideText = false,
   onCreated,
   onBack,
@@ -124,7 +124,10 @@ export function CreateForm({
   };
   const submit = async () => {
     setTried(true);
-    if (busy || specs.some((spec) => spec.required && isBlank(draft.values[spec.name]))) return;
+    // A switch that is off says no.
+    const off = specs.filter((spec) => spec.required && spec.type === 'flag').map(({ name }) => [name, false] as const);
+    const values: Values = { ...Object.fromEntries(off), ...initial, ...draft.values };
+    if (busy || specs.some((spec) => spec.required && isBlank(values[spec.name]))) return;
     const unfinished = fieldLeftOpen();
     if (unfinished !== null) {
       unfinished.focus();
@@ -132,9 +135,7 @@ export function CreateForm({
     }
     setBusy(true);
     try {
-      const given = Object.fromEntries(
-        Object.entries({ ...initial, ...draft.values }).filter(([, value]) => !isBlank(value)),
-      );
+      const given = Object.fromEntries(Object.entries(values).filter(([, value]) => !isBlank(value)));
       const template = (draft.template ?? '') === '' ? {} : { template: draft.template ?? '' };
       const record = await api.create(kind, { id: draft.id || newId(), action: 'create', fields: given, ...template });
       pushLasting('create', record);
@@ -202,7 +203,7 @@ export function CreateForm({
         return (
           <div
             key={spec.name}
-            className={spec.name === 'title' ? classes.wide : withUnit.includes(spec.name) ? classes.figure : undefined}
+            className={spec.name === 'title' ? classes.wide : paired.includes(spec.name) ? classes.paired : undefined}
           >
             <FieldInput
               spec={spec}

@@ -16,10 +16,10 @@ function isValues(value: unknown): value is Values {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** What the record says already, else what such a step is mostly filled with. */
+/** What the record says already, else what such a step is mostly filled with. A switch that is off says no. */
 function initialOf(record: RecordView, asked: readonly FormField[]): Values {
   return Object.fromEntries(
-    asked.map(({ name, default: usual = null }) => {
+    asked.map(({ name, type, default: usual = type === 'flag' ? false : null }) => {
       const said = record.fields.find((field) => field.name === name)?.value ?? null;
       return [name, said === null || said === '' ? usual : said];
     }),

@@ -73,8 +73,8 @@ export interface ShownKind {
   asks?: readonly string[];
   /** what its form holds before anything is typed */
   initial?: Values;
-  /** figures whose unit its form asks for next, and keeps beside them */
-  withUnit?: readonly string[];
+  /** fields of its form that stay on one row with the next one, such as a figure and its unit */
+  paired?: readonly string[];
   /** the filters that always stand above its list, where these are not the usual ones */
   filters?: readonly string[];
   /** stands in the New menu, with a hint where its name does not say enough */
@@ -97,6 +97,8 @@ export interface ShownKind {
   beside?: ComponentType;
   /** what else can be done with the records that are marked in its list */
   marked?: ComponentType<MarkedProps>;
+  /** the state in which its tasks are worked through: they stand on top then, and each can fail */
+  checklistIn?: string;
   /** what its page shows first, because somebody has to act on it */
   foremost?: readonly ComponentType<SectionProps>[];
   /** what its page shows between the texts and the conversation */

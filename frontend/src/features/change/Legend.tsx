@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
+import type { ReactNode } from 'react';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import classes from './schedule.module.css';
@@ -13,12 +14,12 @@ function freeFile(taken: readonly string[]): string {
 }
 
 /** Which days a schedule shows, and what its shades mean. */
-export function Legend({ children }: { children: string }) {
+export function Legend({ children }: { children: ReactNode }) {
   const t = useText();
   const files = useQuery(queries.config()).data?.files ?? [];
   return (
     <div className={classes.legend}>
-      <strong>{children}</strong>
+      {children}
       {Object.entries(t.changes.legend).map(([shade, label]) => (
         <span key={shade}>
           <i data-shade={shade} /> {label}

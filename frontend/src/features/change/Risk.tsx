@@ -51,7 +51,7 @@ export function Risk({ record }: SectionProps) {
             placeholder={t.changes.choose}
             data={question.answers.map((answer, place) => ({
               value: String(place),
-              label: t.common.word(answer),
+              label: `${t.common.word(answer)} (+${String(place * question.weight)})`,
               disabled: place < (question.past?.least ?? 0),
             }))}
             description={

@@ -14,6 +14,8 @@ const marking: Record<Span, [number, Intl.DateTimeFormatOptions]> = {
   quarter: [7 * 24, { day: 'numeric', month: 'short' }],
 };
 
+export const markMs = (span: Span): number => marking[span][0] * 3_600_000;
+
 interface ScaleProps {
   span: Span;
   from: number;
@@ -43,7 +45,11 @@ export function Scale({ span, from, to, holidays }: ScaleProps) {
           />
         ))}
         {marks.map((at) => (
-          <span key={at.getTime()} style={{ left: percent(shareOf(at)) }}>
+          <span
+            key={at.getTime()}
+            data-weekend={hours === 24 && at.getDay() % 6 === 0}
+            style={{ left: percent(shareOf(at)) }}
+          >
             {format.format(at)}
           </span>
         ))}

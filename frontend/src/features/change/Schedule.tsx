@@ -1,10 +1,10 @@
-import { ActionIcon, Button, SegmentedControl, Select } from '@mantine/core';
+import { ActionIcon, Button, SegmentedControl, Select, TextInput } from '@mantine/core';
 import { IconChevronLeft, IconChevronRight } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
-import { type DOMAttributes, type SyntheticEvent, useState } from 'react';
+import { type DOMAttributes, type SyntheticEvent, useDeferredValue, useMemo, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { ChangeSchedule, ScheduledChange } from '@/bridge/contract';
+import type { ChangeSchedule, ScheduledChange, ScheduleRow } from '@/bridge/contract';
 import { keys } from '@/bridge/keys';
 import { dayOf, isDay } from '@/lib/days';
 import { useNow } from '@/state/clock';
@@ -17,11 +17,11 @@ import { MorePart, usePart } from '@/ui/Part';
 import { Empty, ErrorState } from '@/ui/states';
 import { ClashLine } from './ClashLine';
 import { Legend } from './Legend';
-import { Scale } from './Scale';
+import { markMs, Scale } from './Scale';
 import classes from './schedule.module.css';
 import { firstOf, midnight, type Span, spans, stepOf } from './timeline';
 import { ToCalendar } from './ToCalendar';
-import { Track } from './Track';
+import { inWindow, percent, Track } from './Track';
 import { useMoving } from './useMoving';
 
 const groupings = ['services', 'assets', 'team', 'implementer'] as const;
@@ -42,6 +42,7 @@ export function ScheduleScreen({ search, setSearch }: ScreenProps) {
     queryKey: keys.changeSchedule(first, end, by),
     queryFn: ({ signal }) => api.changeSchedule({ from: from.toISOString(), to: to.toISOString(), by }, signal),
   });
+  const [sought, setSought] = useState('');
   const see = (next: Record<string, string>) => {
     setSearch({ span, by, at, ...next });
   };
@@ -104,22 +105,60 @@ export function ScheduleScreen({ search, setSearch }: ScreenProps) {
         </div>
       }
     >
-      <Legend>{shown.formatRange(from, to.getTime() - 1)}</Legend>
+      <Legend>
+        <strong>{shown.formatRange(from, to.getTime() - 1)}</strong>
+        <TextInput
+          size="xs"
+          mr="auto"
+          aria-label={t.changes.find}
+          placeholder={t.changes.find}
+          value={sought}
+          onChange={(event) => {
+            setSought(event.currentTarget.value);
+          }}
+        />
+      </Legend>
       {data === undefined && error !== null && <ErrorState error={error} retry={() => void refetch()} />}
       {data !== undefined && (
-        <Tracks key={first + end + by} schedule={data} span={span} from={from.getTime()} to={to.getTime()} />
+        <Tracks
+          key={first + end + by}
+          schedule={data}
+          sought={sought}
+          span={span}
+          from={from.getTime()}
+          to={to.getTime()}
+        />
       )}
     </Page>
   );
 }
 
+/** The rows that are called so, and of the others the changes that are. */
+function narrowed(rows: readonly ScheduleRow[], sought: string): ScheduleRow[] {
+  const fits = (title = '') => title.toLowerCase().includes(sought.trim().toLowerCase());
+  return rows
+    .map((row) => (fits(row.about?.title) ? row : { ...row, changes: row.changes.filter((one) => fits(one.title)) }))
+    .filter((row) => row.changes.length > 0);
+}
+
+interface TracksProps {
+  schedule: ChangeSchedule;
+  sought: string;
+  span: Span;
+  from: number;
+  to: number;
+}
+
 /** The rows of a schedule. A change that is moved says at once what it would get in the way of. */
-function Tracks({ schedule, span, from, to }: { schedule: ChangeSchedule; span: Span; from: number; to: number }) {
+function Tracks({ schedule, sought, span, from, to }: TracksProps) {
   const t = useText();
   const language = useLanguage();
   const navigate = useNavigate();
   const pathOf = usePathOf();
-  const part = usePart(schedule.rows, rowsAtOnce);
+  const rows = useMemo(() => narrowed(schedule.rows, sought), [schedule.rows, sought]);
+  const part = usePart(rows, rowsAtOnce);
+  const whole = useDeferredValue(true, false);
+  const drawn = whole ? part.shown : inWindow(part.shown, from, to);
   const { dragged, landing, handlers, changeAt, forget } = useMoving(schedule.rows, to - from, stepOf(span));
   const [pointed, setPointed] = useState<ScheduledChange>();
   const point = (event: SyntheticEvent) => {
@@ -157,6 +196,7 @@ function Tracks({ schedule, span, from, to }: { schedule: ChangeSchedule; span: 
                 t.changes.fits
               ) : (
                 <strong>
+                  {landing.clashes.length > 1 && `${t.changes.inTheWay(landing.clashes.length)} · `}
                   <ClashLine clash={clash} />
                 </strong>
               )}
@@ -168,13 +208,19 @@ function Tracks({ schedule, span, from, to }: { schedule: ChangeSchedule; span: 
               `${numberOf(pointed)} ${pointed.title}`,
               t.common.word(pointed.statusLabel ?? ''),
               time.formatRange(new Date(pointed.start), new Date(pointed.end)),
+              ...(pointed.clashes > 0 ? [t.changes.inTheWay(pointed.clashes)] : []),
             ].join(' · ')
           )}
         </p>
         <Scale span={span} from={from} to={to} holidays={schedule.holidays} />
       </div>
-      <div {...handlers} {...opening}>
-        {(part.all === 0 ? [unplanned] : part.shown).map((row) => {
+      <div
+        className={classes.rows}
+        style={{ backgroundSize: `${percent(markMs(span) / (to - from))} 100%` }}
+        {...handlers}
+        {...opening}
+      >
+        {(part.all === 0 ? [unplanned] : drawn).map((row) => {
           const own = row.changes.some((one) => one.id === dragged?.id) ? dragged : null;
           return (
             <Track

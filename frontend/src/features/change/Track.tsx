@@ -11,6 +11,19 @@ const laneHeight = 26;
 
 export const percent = (share: number): string => `${(share * 100).toFixed(3)}%`;
 
+const heightOf = (bars: readonly { lane: number }[]): number =>
+  (Math.max(0, ...bars.map((bar) => bar.lane)) + 1) * laneHeight + 6;
+
+/** The first rows, as many as fill the window: they are painted before the others are made. */
+export function inWindow(rows: readonly ScheduleRow[], from: number, to: number): readonly ScheduleRow[] {
+  let filled = 0;
+  const last = rows.findIndex((row) => {
+    filled += heightOf(placed(row.changes, new Date(from), new Date(to)));
+    return filled > window.innerHeight;
+  });
+  return last < 0 ? rows : rows.slice(0, last + 1);
+}
+
 interface TrackProps {
   row: ScheduleRow;
   periods: ChangeSchedule['periods'];
@@ -27,13 +40,12 @@ export const Track = memo(function Track({ row, periods, from, to, dragged, clas
   const t = useText();
   const pathOf = usePathOf();
   const bars = placed(row.changes, new Date(from), new Date(to));
-  const lanes = Math.max(0, ...bars.map((bar) => bar.lane)) + 1;
   const label = row.about?.title ?? t.changes.withoutAny;
   const shareOf = (at: string) => (Date.parse(at) - from) / (to - from);
   return (
     <section className={classes.row} aria-label={label}>
       <h2 title={label}>{row.about === null ? label : <RecordLink record={row.about}>{label}</RecordLink>}</h2>
-      <div className={classes.track} style={{ height: lanes * laneHeight + 6 }}>
+      <div className={classes.track} style={{ height: heightOf(bars) }}>
         {periods.map(
           (period, place) =>
             row.periods.includes(place) &&
@@ -59,7 +71,7 @@ export const Track = memo(function Track({ row, periods, from, to, dragged, clas
             data-title={title}
             data-phase={one.statusPhase}
             data-outage={one.outage}
-            data-clashing={dragged?.id === one.id && clashing}
+            data-clashing={dragged?.id === one.id ? clashing : one.clashes > 0}
             data-free={isMovable(one)}
             style={{
               left: percent(left + (dragged?.id === one.id ? dragged.by / (to - from) : 0)),

@@ -14,8 +14,8 @@ export interface Placed<T> {
 const titleShare = 0.22;
 /** The share that the shortest bar takes. */
 const barShare = 0.012;
-/** With more changes than this, their titles would make a row higher than the window. */
-const titledMost = 40;
+/** With more changes than this, their titles would leave room for few rows. */
+const titledMost = 12;
 
 interface Timed {
   start: string;

@@ -5,7 +5,9 @@ import type { Clash, ScheduledChange, ScheduleRow } from '@/bridge/contract';
 import { queries } from '@/bridge/queries';
 import { changesOf } from '@/state/changes';
 import { saveEdit } from '@/state/edits';
+import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
+import { toastDone, useUndo } from '@/ui/useUndo';
 import { movedBy } from './timeline';
 
 export interface Dragged {
@@ -28,6 +30,8 @@ const slip = 4;
 
 /** Moves changes by pointer and keys. The handlers are those of the whole schedule, as thousands of bars may be on it. length and step are milliseconds. */
 export function useMoving(rows: readonly ScheduleRow[], length: number, step: number) {
+  const t = useText();
+  const undo = useUndo();
   const client = useQueryClient();
   const [dragged, setDragged] = useState<Dragged | null>(null);
   const [landing, setLanding] = useState<Landing | null>(null);
@@ -47,7 +51,7 @@ export function useMoving(rows: readonly ScheduleRow[], length: number, step: nu
     if (looked.current === id + planned.start) setLanding({ start: planned.start, clashes });
   };
   const save = async (id: string, by: number) => {
-    const { fields } = await client.fetchQuery({ ...queries.detail(id), staleTime: 0 });
+    const { fields, title } = await client.fetchQuery({ ...queries.detail(id), staleTime: 0 });
     const [start, end] = ['start', 'end'].map((name) => fields.find((one) => one.name === name));
     if (typeof start?.value !== 'string' || typeof end?.value !== 'string' || Math.round(by / step) === 0) return;
     const planned = movedBy({ start: start.value, end: end.value }, by, step);
@@ -55,6 +59,7 @@ export function useMoving(rows: readonly ScheduleRow[], length: number, step: nu
       ...changesOf(start, start, planned.start),
       ...changesOf(end, end, planned.end),
     ]);
+    toastDone(t, t.changes.moved(title), undo);
     await look(id, planned);
   };
   // Each press of a key goes on from where the one before it ended.

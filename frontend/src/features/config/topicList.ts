@@ -10,6 +10,10 @@ export interface Topic {
 export const topics: readonly Topic[] = [
   { path: 'automation/', label: { en: 'Automation rules', de: 'Automatisierung: Regeln' } },
   { path: 'recurring/', label: { en: 'Recurring tickets', de: 'Wiederkehrende Tickets' } },
+  {
+    path: 'changes/periods/',
+    label: { en: 'Maintenance windows and blackouts', de: 'Wartungsfenster und Sperrzeiten' },
+  },
   { path: 'replies/', label: { en: 'Ready texts (canned replies)', de: 'Fertige Texte (Textbausteine)' } },
   { path: 'macros/', label: { en: 'Macros', de: 'Makros' } },
   { path: 'categories.yaml', label: { en: 'Categories', de: 'Kategorien' } },

@@ -33,7 +33,7 @@ const contracts: ShownKind = {
     'price_period',
   ],
   initial: { notice_unit: 'months', price_period: 'year' },
-  withUnit: ['notice', 'price'],
+  paired: ['notice', 'price'],
   columns: ['number', 'title', 'status', 'supplier', 'owner', 'end', 'notice_until', 'yearly_cost'],
   beside: Ways,
   sections: [Terms],

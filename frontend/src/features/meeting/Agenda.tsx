@@ -42,7 +42,7 @@ export function Agenda({ record }: SectionProps) {
           {inSession && <div className="muted">{t.meetings.attendHint}</div>}
         </Section>
       )}
-      {items.length === 0 && (
+      {items.length === 0 && record.next.length > 0 && (
         <Section title={t.meetings.agenda}>
           <span className="muted">{t.meetings.empty}</span>
         </Section>

@@ -6,6 +6,7 @@ import { dateOrTime } from '@/lib/time';
 import { useDraftText } from '@/state/drafts';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
+import { briefWords } from '@/ui/approval/brief';
 import { Vote } from '@/ui/approval/Vote';
 import { numberOf, RecordLink } from '@/ui/links';
 import classes from './meeting.module.css';
@@ -25,9 +26,7 @@ export function Topic({ item, meeting, inSession }: { item: AgendaItem; meeting:
     .map((voter) => voter.person);
   const spokenFor = speakFor.filter((member) => silent.some((one) => one.id === member.id));
   const facts = [
-    item.start !== null && dateOrTime(new Date(item.start), language),
-    item.risk !== '' && `${t.changes.risk}: ${t.changes.bands(item.risk)}`,
-    item.clashes > 0 && t.changes.inTheWay(item.clashes),
+    briefWords(t, language, item),
     item.reviewBy !== undefined && t.changes.reviewBy(dateOrTime(new Date(item.reviewBy), language)),
     waiting && t.meetings.waitsFor(namesOf(silent)),
     approval !== undefined && approval.outcome !== 'waiting' && t.requests.outcome[approval.outcome],
@@ -50,6 +49,9 @@ export function Topic({ item, meeting, inSession }: { item: AgendaItem; meeting:
           {spokenFor.length > 0 && <span className="muted">{t.meetings.speakFor(namesOf(spokenFor))}</span>}
         </div>
       )}
+      {inSession && waiting && !approval.may && spokenFor.length === 0 && (
+        <div className="muted">{t.meetings.notYours}</div>
+      )}
     </li>
   );
 }
@@ -64,11 +66,14 @@ function Minute({ meeting, about }: { meeting: string; about: AgendaItem['change
     },
     onError: toastError,
   });
+  const add = () => {
+    if (draft.text.trim() !== '' && !adding.isPending) adding.mutate();
+  };
   return (
     <form
       onSubmit={(event) => {
         event.preventDefault();
-        if (draft.text.trim() !== '' && !adding.isPending) adding.mutate();
+        add();
       }}
     >
       <TextInput
@@ -76,6 +81,7 @@ function Minute({ meeting, about }: { meeting: string; about: AgendaItem['change
         aria-label={t.meetings.minuteOf(about.title)}
         placeholder={t.meetings.minute}
         value={draft.text}
+        onBlur={add}
         onChange={(event) => {
           draft.set(event.currentTarget.value);
         }}

@@ -12,6 +12,8 @@ const releases: ShownKind = {
   inNewMenu: { en: 'Changes that go out together', de: 'Änderungen, die zusammen ausgerollt werden' },
   columns: ['number', 'title', 'status', 'owner', 'services', 'start', 'changedAt'],
   asks: ['title', 'owner', 'team', 'description', 'services', 'changes', 'fixes', 'start', 'end'],
+  paired: ['start'],
+  checklistIn: 'deploy',
   sections: [Notes],
   amongOthers: true,
   imported: true,

@@ -5,7 +5,7 @@ import { Link, useNavigate } from '@tanstack/react-router';
 import { queries } from '@/bridge/queries';
 import type { StandingView } from '@/lib/recordQuery';
 import { draftsOf } from '@/state/drafts';
-import { useLanguage, useText } from '@/state/language';
+import { useText } from '@/state/language';
 import { allOf, rememberNeighbours } from '@/state/listMemory';
 import { actionLabel, fieldLabel } from '@/lib/i18n';
 import { EditLine, workOf } from '@/ui/History';
@@ -33,12 +33,11 @@ const decisionsMax = 6;
 /** What waits for this person: decisions, own tickets by next due, and what nobody has taken. */
 export function WorkScreen() {
   const t = useText();
-  const language = useLanguage();
   const mine = useQuery(queries.ticketPage({ view: 'mine', sort: 'due' }, 0, 50));
   const free = useQuery(queries.ticketPage({ view: 'unassigned', sort: 'due' }, 0, shownMax));
   const navigate = useNavigate();
   return (
-    <Page title={t.tickets.work.title} count={mine.data?.total.toLocaleString(language)} actions={<HandOver />}>
+    <Page title={t.tickets.work.title} actions={<HandOver />}>
       <div className={classes.columns}>
         <div>
           <HandoverNotes />

@@ -62,7 +62,11 @@ function Answer({ voter }: { voter: Voter }) {
         {voter.vote === undefined ? t.requests.open : t.requests.vote[voter.vote]}
         {voter.by !== undefined && ` ${t.requests.inPlace(voter.by.title)}`}
       </span>{' '}
-      {voter.at !== undefined && <Ago at={voter.at} className="muted" />}
+      {voter.at !== undefined && (
+        <span className="muted">
+          · <Ago at={voter.at} />
+        </span>
+      )}
       {voter.pending === true && <PendingDot />}
       {voter.reason !== undefined && voter.reason !== '' && <span> “{voter.reason}”</span>}
     </li>

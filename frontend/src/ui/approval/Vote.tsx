@@ -1,4 +1,4 @@
-import { Button, TextInput } from '@mantine/core';
+import { Button, Kbd, TextInput } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
@@ -52,6 +52,12 @@ export function Vote({ id, about, approval, keyboard = false, meeting }: VotePro
         ]
       : [],
   );
+  const hint = (key: string) =>
+    keyboard ? (
+      <Kbd size="xs" aria-hidden>
+        {key}
+      </Kbd>
+    ) : undefined;
   const named = (label: string) => (about === undefined ? undefined : `${label}: ${about}`);
   if (refusing)
     return (
@@ -96,7 +102,7 @@ export function Vote({ id, about, approval, keyboard = false, meeting }: VotePro
         size="compact-sm"
         loading={busy}
         aria-label={named(t.requests.approve)}
-        title={keyboard ? 'Y' : undefined}
+        rightSection={hint('Y')}
         onClick={() => void vote(true)}
       >
         {t.requests.approve}
@@ -106,7 +112,7 @@ export function Vote({ id, about, approval, keyboard = false, meeting }: VotePro
         variant="default"
         disabled={busy}
         aria-label={named(t.requests.refuse)}
-        title={keyboard ? 'D' : undefined}
+        rightSection={hint('D')}
         onClick={refuse}
       >
         {t.requests.refuse}

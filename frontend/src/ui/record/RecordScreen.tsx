@@ -108,6 +108,7 @@ function Shown({ record: read, kind, detail }: { record: RecordDetail; kind: Kno
         ]
       : []),
   ]);
+  const checklist = record.fields.some(({ name, value }) => name === 'status' && value === kind.checklistIn);
   const sections = kind.sections ?? [];
   const opened = unwritten.filter((field) => begun.includes(field.name));
   const offered = unwritten.filter((field) => !begun.includes(field.name) && field.readOnly !== true);
@@ -146,6 +147,7 @@ function Shown({ record: read, kind, detail }: { record: RecordDetail; kind: Kno
           {(kind.foremost ?? []).map((Section, i) => (
             <Section key={i} record={record} edits={edits} />
           ))}
+          {checklist && <Tasks record={record} may={may} checklist />}
           {record.approval !== undefined && <ApprovalCard id={record.id} approval={record.approval} />}
           {[...texts, ...opened].map((field) => (
             <LongText
@@ -179,7 +181,9 @@ function Shown({ record: read, kind, detail }: { record: RecordDetail; kind: Kno
           {sections.map((Section, i) => (
             <Section key={i} record={record} edits={edits} />
           ))}
-          {detail.traits.includes('discussed') && record.kind !== 'task' && <Tasks record={record} may={may} />}
+          {detail.traits.includes('discussed') && record.kind !== 'task' && !checklist && (
+            <Tasks record={record} may={may} />
+          )}
           {record.kind === 'task' && <OnSite record={record} />}
           {has('attachments') && <Attachments id={record.id} />}
           {discussed && (

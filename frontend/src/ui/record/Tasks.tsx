@@ -45,10 +45,12 @@ interface TasksProps {
   may: boolean;
   /** the ids of the tickets that were merged into it, whose tasks come and go with them */
   merged?: readonly string[];
+  /** they are being worked through, and each can fail */
+  checklist?: boolean;
 }
 
 /** What has to be done for a record, in order: typed and ticked off in place. */
-export function Tasks({ record, may, merged = [] }: TasksProps) {
+export function Tasks({ record, may, merged = [], checklist = false }: TasksProps) {
   const t = useText();
   const client = useQueryClient();
   const { detail } = useKind(task);
@@ -79,6 +81,7 @@ export function Tasks({ record, may, merged = [] }: TasksProps) {
               <Line
                 task={one}
                 may={changeable}
+                checklist={checklist}
                 up={sibling(one, i - 1) === undefined ? undefined : () => void move(one.id, sibling(one, i - 1))}
                 down={sibling(one, i + 1) === undefined ? undefined : () => void move(one.id, sibling(one, i + 2))}
               />
@@ -94,11 +97,12 @@ export function Tasks({ record, may, merged = [] }: TasksProps) {
 interface LineProps {
   task: Task;
   may: boolean;
+  checklist: boolean;
   up: (() => void) | undefined;
   down: (() => void) | undefined;
 }
 
-function Line({ task: one, may, up, down }: LineProps) {
+function Line({ task: one, may, checklist, up, down }: LineProps) {
   const t = useText();
   const now = useNow();
   const language = useLanguage();
@@ -138,6 +142,7 @@ function Line({ task: one, may, up, down }: LineProps) {
         )}
         {may && (
           <>
+            {checklist && one.status === 'open' && <Fail id={one.id} />}
             <ActionIcon
               size={22}
               aria-label={t.tasks.details(one.title)}
@@ -166,7 +171,6 @@ const asked = ['assignee', 'team', 'due_on', 'task_part', 'task_compulsory'];
 
 /** Who does a task and until when, and that it went wrong. */
 function Details({ id }: { id: string }) {
-  const t = useText();
   const { data } = useQuery(queries.detail(id));
   const edits = useRecordEdits(id);
   if (data === undefined) return null;
@@ -177,17 +181,23 @@ function Details({ id }: { id: string }) {
           .filter((field) => field.name === name)
           .map((field) => <Property key={name} recordId={id} kind={data.kind} field={field} edits={edits} />),
       )}
-      {data.next.some((step) => step.to === failed) && (
-        <Button
-          size="compact-xs"
-          variant="light"
-          color="red"
-          onClick={() => void edits.save('transition', [{ op: 'transition', to: failed, from: 'open', with: {} }])}
-        >
-          {t.tasks.failed}
-        </Button>
-      )}
+      {data.next.some((step) => step.to === failed) && <Fail id={id} />}
     </div>
+  );
+}
+
+function Fail({ id }: { id: string }) {
+  const t = useText();
+  const edits = useRecordEdits(id);
+  return (
+    <Button
+      size="compact-xs"
+      variant="default"
+      flex="none"
+      onClick={() => void edits.save('transition', [{ op: 'transition', to: failed, from: 'open', with: {} }])}
+    >
+      {t.tasks.failed}
+    </Button>
   );
 }
 

@@ -168,7 +168,7 @@ function NewOf({ kind: name }: { kind: string }) {
   return (
     <Known kind={name}>
       {(kind, detail) => {
-        const { apart = [], asks, initial = {}, withUnit = [] } = kind;
+        const { apart = [], asks, initial = {}, paired = [] } = kind;
         const asked = { ...detail, fields: detail.fields.filter(({ name }) => !apart.includes(name)) };
         const { required, ...usual } = formFields(asked);
         const all = [...usual.first, ...usual.more];
@@ -183,7 +183,7 @@ function NewOf({ kind: name }: { kind: string }) {
                 fields={first}
                 more={more}
                 initial={initial}
-                withUnit={withUnit}
+                paired={paired}
                 required={required}
                 submitLabel={t.record.create}
                 onCreated={(record) => void navigate({ to: pathOf(record) })}

@@ -163,7 +163,9 @@ function timeWords(language: Language, at: unknown): string {
   return words.length > later.length ? words : later;
 }
 
-const isMoment = (field: KindField): boolean => field.type === 'instant' && field.day !== true;
+/** Tells a time that is read as how far it is from now. What is planned is read by its date and hour. */
+const isMoment = (field: KindField): boolean =>
+  field.type === 'instant' && field.day !== true && !['start', 'end'].includes(field.name);
 
 function wordsOf(t: Catalogue, language: Language, row: RecordRow, field: KindField): string {
   const value = (row.values[field.name] ?? null) as FieldValue;

@@ -437,8 +437,8 @@ export const faults: Readonly<Record<string, Fault>> = {
   ),
   round_closed: fault(
     'understood',
-    'It was changed or decided before your answer arrived, so the answer does not count.',
-    'Es wurde geändert oder entschieden, bevor Ihre Antwort ankam; sie zählt deshalb nicht.',
+    'It was changed or decided before this answer arrived, so the answer does not count.',
+    'Es wurde geändert oder entschieden, bevor diese Antwort ankam; sie zählt deshalb nicht.',
   ),
   on_hold: fault(
     'understood',

@@ -185,7 +185,7 @@ export const levels = area(
     update: 'Nächste Meldung',
     resolution: 'Lösung',
     likeAbove: 'wie oben',
-    beyond: 'Freigaben, Schritte, Teams und Lieferanten',
+    beyond: 'Genehmigungen, Schritte, Teams und Lieferanten',
     manner: 'Wie die Uhren laufen',
     keepInformed: 'Die nächste Meldung ist nach jeder Antwort wieder fällig',
     reopened: 'Wenn ein Ticket wieder geöffnet wird',

@@ -16,9 +16,11 @@ export const meetings = area(
     attendHint:
       'The chair notes the answer of everybody who is there. Whoever disagrees answers first, on their own device.',
     leave: 'I leave',
+    notYours:
+      'They answer on their own device: a chair speaks only for those who are there, and never on a change of their own.',
     speakFor: (names: string) => `Your answer is also that of ${names}.`,
     waitsFor: (names: string) => `Waits for ${names}`,
-    minute: 'For the minutes, then Enter',
+    minute: 'For the minutes',
     minuteOf: (title: string) => `Minutes: ${title}`,
   },
   {
@@ -37,9 +39,11 @@ export const meetings = area(
     attendHint:
       'Die Leitung hält die Antwort aller Anwesenden fest. Wer anderer Meinung ist, antwortet vorher am eigenen Gerät.',
     leave: 'Ich gehe',
+    notYours:
+      'Die Gefragten antworten am eigenen Gerät: Die Leitung spricht nur für Anwesende und nie über eine eigene Änderung.',
     speakFor: (names: string) => `Ihre Antwort gilt auch für ${names}.`,
     waitsFor: (names: string) => `Wartet auf ${names}`,
-    minute: 'Fürs Protokoll, dann Eingabetaste',
+    minute: 'Fürs Protokoll',
     minuteOf: (title: string) => `Protokoll: ${title}`,
   },
 );

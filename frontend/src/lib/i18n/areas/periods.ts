@@ -2,7 +2,7 @@ import { area } from '../area';
 
 export const periods = area(
   {
-    blackout: 'Nothing is changed then (otherwise: changes belong into this time)',
+    blackout: 'Blackout: nothing is changed then. Without the tick it is a maintenance window',
     hours: 'Hours',
     hoursBad: 'Write them as 22:00-02:00.',
     zone: 'Time zone',
@@ -21,7 +21,7 @@ export const periods = area(
     next: 'The next times',
   },
   {
-    blackout: 'Dann wird nichts geändert (sonst: Änderungen gehören in diese Zeit)',
+    blackout: 'Sperrzeit: Dann wird nichts geändert. Ohne Haken ist es ein Wartungsfenster',
     hours: 'Uhrzeiten',
     hoursBad: 'Schreiben Sie sie als 22:00-02:00.',
     zone: 'Zeitzone',

@@ -19,6 +19,8 @@ const whole: Record<string, string> = {
   'This file names no times with a start and an end.': 'Diese Datei nennt keine Zeiten mit Beginn und Ende.',
   'An event repeats in a way that cannot be read, or more than daily. Export its times one by one.':
     'Ein Termin wiederholt sich auf eine Art, die sich nicht lesen lässt, oder öfter als täglich. Exportieren Sie seine Zeiten einzeln.',
+  'The end lies before the start. Correct one of the two.':
+    'Das Ende liegt vor dem Beginn. Berichtigen Sie eines von beiden.',
   'Up to date.': 'Aktuell.',
   'This macro is not for records of this kind.': 'Dieses Makro ist nicht für Datensätze dieser Art.',
   'These two are one already. Undo that merge first to have it the other way round.':
@@ -215,6 +217,10 @@ const patterns: readonly [RegExp, (...m: Words) => string][] = [
     /^Did you mean (.+)\? Then ask for an invite for that person, so that your tickets and roles are yours here, too\. If you are somebody else, say that you are new\.$/,
     (names) =>
       `Meinten Sie ${(names ?? '').replaceAll(' or ', ' oder ')}? Dann bitten Sie um eine Einladung für diese Person, damit Ihre Tickets und Rollen auch hier Ihre sind. Sind Sie jemand anderes, sagen Sie, dass Sie neu sind.`,
+  ],
+  [
+    /^These changes have to be approved first, or taken out: (.+)\.$/,
+    (titles) => `Diese Änderungen müssen erst genehmigt oder herausgenommen sein: ${titles ?? ''}.`,
   ],
   [
     /^These tasks have to be done first, or marked as not needed: (.+)\.$/,
@@ -454,7 +460,6 @@ const labels: Record<string, string> = {
   'First response': 'Erste Antwort',
   Resolution: 'Lösung',
   'Next update': 'Nächste Meldung',
-  Approval: 'Freigabe',
 };
 
 const step = /^([^:]+): (?:(\d+)%|(\d+) minutes (before|after))$/;

@@ -40,7 +40,7 @@ export const tasks = area(
     comeWith: (titles: string[]) => `Bringt diese Aufgaben mit: ${titles.join('; ')}.`,
     compulsory: 'Pflicht',
     compulsoryHint: 'Ohne sie geht es nicht weiter.',
-    failed: 'Fehlgeschlagen',
+    failed: 'Fehlschlag melden',
     failedMark: 'fehlgeschlagen',
     by: (when: string, who: string) => (who === '' ? when : `${when}, ${who}`),
     mine: 'Meine Aufgaben',

@@ -1,0 +1,18 @@
+import type { ChangeBrief } from '@/bridge/contract';
+import type { Catalogue, Language } from '@/lib/i18n';
+import { dateOrTime } from '@/lib/time';
+
+/** A change in one line, for whoever decides on it without opening it. */
+export const briefWords = (
+  t: Catalogue,
+  language: Language,
+  { emergency, start, risk, clashes }: ChangeBrief,
+): string =>
+  [
+    emergency && t.common.word('Emergency'),
+    start !== null && dateOrTime(new Date(start), language),
+    risk !== '' && `${t.changes.risk}: ${t.changes.bands(risk)}`,
+    clashes > 0 && t.changes.inTheWay(clashes),
+  ]
+    .filter(Boolean)
+    .join(' · ');
