@@ -289,6 +289,44 @@ func TestAVoteThatWasOutrunShowsWhatChangedUntilItIsGivenAnew(t *testing.T) {
 	}
 }
 
+func TestTwoOfAnEmergencyBoardApproveWithoutANodeAndTheReviewIsDueInFiveWorkingDays(t *testing.T) {
+	ana, ben, cem, now := office(t)
+	dora := atNoon(t, now)
+	if _, err := dora.Join(t.Context(), api.Joining{Invite: inviteFor(t, ana, "desktop"), Person: "Dora"}); err != nil {
+		t.Fatal(err)
+	}
+	writeConfig(t, ana, "approvals/change.yaml", "groups: [{label: Emergency board, people: [Ana, Cem, Dora], quorum: \"2\"}]\n")
+	publish(t, ana)
+	service := made(t, ana, "service", map[string]any{"title": "Telephony"})
+	for _, p := range []*Program{ben, cem, dora} {
+		untilIn(t, service, "", p)
+		until(t, p, func() bool { return len(p.site.config.rulebook().Approvals["change"].Groups) == 1 })
+	}
+	asked[api.SyncStatus](t, ana, "POST", "/sync/pause", nil)
+	id := changeFor(t, ben, "emergency", service, map[string]any{"start": now.wall(), "end": now.wall().Add(time.Hour), "close_code": "successful"})
+	takeSteps(t, ben, id, "authorize")
+	approveWhatWaits(t, cem)
+	untilIn(t, id, "authorize", cem, dora)
+	until(t, dora, func() bool {
+		return asked[api.RecordDetail](t, dora, "GET", "/records/"+id, nil).Approval.Groups[0].Yes == 1
+	})
+	approveWhatWaits(t, dora)
+	untilIn(t, id, "scheduled", ben)
+	takeSteps(t, ben, id, "implement", "review")
+	if heard, _ := ana.site.store.View(uuid.MustParse(id)); heard != nil {
+		t.Fatal("the node was not away")
+	}
+
+	asked[api.SyncStatus](t, ana, "POST", "/sync/resume", nil)
+	agreed(t, ben)
+	if detail := asked[api.RecordDetail](t, ben, "GET", "/records/"+id, nil); len(detail.Parked) > 0 || detail.Approval.Outcome != "approved" {
+		t.Errorf("the node comes to %+v, and parks %+v", detail.Approval, detail.Parked)
+	}
+	if due := asked[api.DueReviews](t, ben, "GET", "/changes/reviews", nil).Reviews; len(due) != 1 || due[0].By.Format(time.DateOnly) != "2026-10-30" {
+		t.Errorf("to be reviewed are %+v", due)
+	}
+}
+
 // BenchmarkChanges asks for what the schedule and the page of a change show, with 5,000 open changes in a year and with ten times as many.
 func BenchmarkChanges(b *testing.B) {
 	p := founded(b, b.TempDir())

@@ -2,6 +2,7 @@ package desk
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -65,10 +66,11 @@ func (d *Desk) Vote(ctx context.Context, actor Actor, id record.ID, b Ballot) (*
 	if b.Seat != (record.ID{}) || len(seats) == 0 {
 		seats = append(seats, b.Seat)
 	}
+	follows := d.lastTentative(state.Space, id, b.Meeting)
 	var mutations []record.Mutation
 	for _, seat := range seats {
 		vote := approval.Vote{Round: round.ID, Seat: seat, Yes: b.Yes, Reason: strings.TrimSpace(b.Reason), Meeting: b.Meeting}
-		mutations = append(mutations, record.Mutation{Op: record.OpAppend, Field: trait.FieldVotes, Value: vote.Entry()})
+		mutations = append(mutations, record.Mutation{Op: record.OpAppend, Field: trait.FieldVotes, Value: vote.Entry(), Seen: follows})
 	}
 	for _, element := range state.Fields[trait.FieldDeciders].Elements {
 		if element.Value.AsRef() == actor.Person {
@@ -83,6 +85,23 @@ func (d *Desk) Vote(ctx context.Context, actor Actor, id record.ID, b Ballot) (*
 		return nil, err
 	}
 	return d.goOnAtOnce(ctx, actor, state)
+}
+
+// lastTentative gives each device's last tentative edit of records in a space. A vote names them, so that the leader counts it after the request, the other votes
+// and the attendance that it rests on.
+func (d *Desk) lastTentative(space record.Space, records ...record.ID) []record.EditID {
+	if d.tentative == nil {
+		return nil
+	}
+	last := map[record.Incarnation]record.EditID{}
+	for _, id := range records {
+		for _, e := range d.tentative(id) {
+			if e.Space == space && e.ID.Sequence > last[e.ID.Incarnation].Sequence {
+				last[e.ID.Incarnation] = e.ID
+			}
+		}
+	}
+	return slices.SortedFunc(maps.Values(last), record.EditID.Compare)
 }
 
 // decideAlone takes the step that an answer means. The reason for a refusal goes where the step asks for one, or into a note.

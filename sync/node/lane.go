@@ -24,6 +24,7 @@ type lane struct {
 	careful   int
 	condemned map[record.EditID]string
 	blocked   map[record.Incarnation]bool
+	patience  patience
 }
 
 // flight is an entry under way.
@@ -67,6 +68,7 @@ func (w *lane) plan(ctx context.Context, now clock.Stamp) (*Plan, error) {
 			return st.PendingAfter(w.space, after, most)
 		},
 		Touching: st.PendingOf,
+		Awaits:   func(next record.EditID) bool { return w.patience.awaits(next, time.Now()) },
 	}
 	if w.careful > 0 {
 		s.EditsMax = 1

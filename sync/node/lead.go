@@ -83,7 +83,7 @@ func (n *Node) lead() bool {
 func (l *leading) tick() <-chan time.Time {
 	busy := l.failed
 	for _, lane := range l.lanes {
-		busy = busy || len(lane.flights) > 0
+		busy = busy || len(lane.flights) > 0 || lane.patience.running
 	}
 	if !busy {
 		return nil
@@ -198,6 +198,7 @@ func (l *leading) fill() {
 // propose plans and sends one entry of a space; false when there is none to send now.
 func (l *leading) propose(lane *lane) bool {
 	n := l.node
+	lane.patience.running = false
 	if !lane.open() {
 		return false
 	}

@@ -61,6 +61,8 @@ type Situation struct {
 	// Redactable gives a redaction the steps that held what it removes (store.Redactable), on what stands at Frontier; nil while entries are under way: then it
 	// waits.
 	Redactable func(ctx context.Context, r *record.Redaction) error
+	// Awaits reports whether an incarnation's next edit is still waited for by steps and log entries of other devices that follow it. Nil: none is.
+	Awaits func(next record.EditID) bool
 	// EditsMax bounds the entry's edits; 0 is limit.EntryEdits.
 	EditsMax int
 }
@@ -187,13 +189,18 @@ func (w *planning) follower(e *record.Edit, taken bool) *record.Edit {
 	return found
 }
 
+// sequence gives where an incarnation stands with what the entry holds so far.
+func (w *planning) sequence(of record.Incarnation) uint64 {
+	if sequence, taken := w.sequences[of]; taken {
+		return sequence
+	}
+	return w.situation.Sequence(of)
+}
+
 // consider takes one edit into the entry if its turn has come.
 func (w *planning) consider(ctx context.Context, e *record.Edit) (taken, full bool) {
 	of := e.ID.Incarnation
-	committed, known := w.sequences[of]
-	if !known {
-		committed = w.situation.Sequence(of)
-	}
+	committed := w.sequence(of)
 	switch {
 	case e.ID.Sequence <= committed:
 		return false, false // under way
@@ -268,6 +275,9 @@ func (w *planning) decide(ctx context.Context, e *record.Edit) (*record.Outcome,
 		if reason := w.situation.Condemned(e.ID); reason != "" {
 			return w.poison(e, reason), nil
 		}
+	}
+	if w.overtakes(e) {
+		return nil, nil
 	}
 	outcome, states, err := w.guarded(ctx, e)
 	if err == nil {

@@ -127,6 +127,36 @@ func TestPlansDecideEverythingOnce(t *testing.T) {
 	})
 }
 
+func TestAStepWaitsForWhatItFollowsWhileThatMayStillCome(t *testing.T) {
+	id := nodetest.NewID()
+	made := sealed(t, 1, 1, 1<<16, nodetest.Ticket(id, "A ticket"))
+	followed := sealed(t, 2, 1, 2<<16, nodetest.Retitle(id, "Seen by the third"))
+	for _, c := range []struct {
+		name             string
+		op               record.Op
+		arrived, awaited bool
+		waiting          int
+	}{
+		{"a step", record.OpTransition, false, true, 1},
+		{"a vote", record.OpAppend, false, true, 1},
+		{"a value", record.OpSet, false, true, 0},
+		{"once it has come", record.OpTransition, true, true, 0},
+		{"once it is given up on", record.OpTransition, false, false, 0},
+	} {
+		follows := nodetest.Retitle(id, "Next")
+		follows.Mutations[0].Op, follows.Mutations[0].Seen = c.op, []record.EditID{followed.ID}
+		pending := []*record.Edit{made, sealed(t, 3, 1, 3<<16, follows)}
+		if c.arrived {
+			pending = append(pending, followed)
+		}
+		s := newBench(pending...).situation(1000 << 16)
+		s.Awaits = func(next record.EditID) bool { return c.awaited && next == followed.ID }
+		if p := plan(t, s); p.Waiting != c.waiting || len(p.Entry.Outcomes) != len(pending)-c.waiting {
+			t.Errorf("%s: %d wait, %d are decided", c.name, p.Waiting, len(p.Entry.Outcomes))
+		}
+	}
+}
+
 func TestAnEntryIsClosedInTime(t *testing.T) {
 	var pending []*record.Edit
 	text := string(make([]byte, 10<<10))
