@@ -22,7 +22,7 @@ import (
 
 // Aftermath is what followed a change.
 type Aftermath struct {
-	Suspects []LinkedView `json:"suspects" doc:"incidents on what it touched, from when it was begun until three days after its end, that have no cause yet; the first 20"`
+	Suspects []LinkedView `json:"suspects" doc:"the first 20 incidents on what it touched, from its start until three days after its end"`
 	More     int          `json:"more" doc:"how many further ones there are"`
 	Caused   int          `json:"caused" doc:"incidents that are linked as caused by it"`
 	ReviewBy *time.Time   `json:"reviewBy,omitempty" doc:"of an emergency that waits for its review"`

@@ -186,7 +186,8 @@ func (s *server) vote(ctx context.Context, in *voteInput) (*body[RecordView], er
 func (v *Services) settleOutrun(ctx context.Context, state *record.State) error {
 	var outrun []record.EditID
 	_, err := v.parked(ctx, func(p store.ParkedEdit) bool {
-		if reason := p.Outcome.Reason; reason != nil && reason.Code == string(desk.RoundClosed) && p.Edit.Author == v.Actor.Person && p.Edit.Mutations[0].Record == state.ID {
+		late := p.Outcome.Reason != nil && p.Outcome.Reason.Code == string(desk.RoundClosed)
+		if late && p.Edit.Author == v.Actor.Person && p.Edit.Mutations[0].Record == state.ID {
 			outrun = append(outrun, p.Edit.ID)
 		}
 		return false

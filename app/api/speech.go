@@ -100,7 +100,8 @@ var inGerman = map[string]string{
 	"Merged with a second record of this device": "Mit einem zweiten Eintrag dieses Geräts zusammengeführt",
 	"I have received these devices.":             "Ich habe diese Geräte erhalten.",
 	"I have given back these devices.":           "Ich habe diese Geräte zurückgegeben.",
-	"Visit report":                               "Einsatzbericht", "Customer": "Kunde", "Phone": "Telefon", "Place": "Ort", "Address": "Adresse", "Belongs to": "Gehört zu", "Date": "Datum",
+
+	"Visit report": "Einsatzbericht", "Customer": "Kunde", "Phone": "Telefon", "Place": "Ort", "Address": "Adresse", "Belongs to": "Gehört zu", "Date": "Datum",
 	"Time on site": "Zeiten", "Technician": "Techniker", "Set off": "Losgefahren", "Arrived": "Angekommen", "Left": "Fertig", "Travel": "Fahrt", "Work": "Arbeit",
 	"Together": "Zusammen", "What was done": "Was getan wurde", "Parts used": "Verbrauchte Teile", "Amount": "Menge", "Part": "Teil", "Photos": "Fotos",
 	"Signature": "Unterschrift", "not on this device": "nicht auf diesem Gerät", "Device": "Gerät", "What was reported": "Was gemeldet wurde",

@@ -17,6 +17,8 @@ import (
 	"sync"
 	"time"
 
+	"golang.org/x/net/netutil"
+
 	"holdfast/backend/core/fault"
 )
 
@@ -40,9 +42,10 @@ type Gateway struct {
 
 // What a stranger can tie up.
 const (
-	headTime     = 10 * time.Second
-	requestTime  = 3 * time.Minute
-	headBytesMax = 16 << 10
+	headTime       = 10 * time.Second
+	requestTime    = 3 * time.Minute
+	headBytesMax   = 16 << 10
+	connectionsMax = 256 // further ones wait, so that the node keeps files and sockets for its own work
 )
 
 // Serve starts serving; Close ends it. Faults: fault.Invalid for the certificate, fault.Unavailable for the address.
@@ -75,6 +78,7 @@ func listen(c Config) (listener net.Listener, origin string, err error) {
 	if listener, err = net.Listen("tcp", c.Address); err != nil {
 		return nil, "", fault.Wrap(err, fault.Unavailable, op, "The address "+c.Address+" cannot be used. Give --gateway a free port of this computer, as HOST:PORT.")
 	}
+	listener = netutil.LimitListener(listener, connectionsMax)
 	host, _, _ := net.SplitHostPort(c.Address) // what listens has both
 	_, port, _ := net.SplitHostPort(listener.Addr().String())
 	if host == "" || net.ParseIP(host).IsUnspecified() {

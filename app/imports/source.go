@@ -160,7 +160,8 @@ func (x *Imports) table(ctx context.Context, s *source, kind string, corrections
 		}
 	}
 	around := exchange.Surroundings{
-		Space: x.space(), Views: x.config.Store, Here: s.here, Choice: x.choice, Phase: x.config.Phase, Initial: x.config.Initial, Zone: namedZone(x.config.Wall().Location()),
+		Space: x.space(), Views: x.config.Store, Here: s.here, Choice: x.choice, Phase: x.config.Phase, Initial: x.config.Initial,
+		Zone:    namedZone(x.config.Wall().Location()),
 		Columns: s.columns, Kept: kept, Surveyed: s.surveyed, Looked: s.looked, Now: x.config.Wall(), Agent: s.agent,
 	}
 	table, err := exchange.ReadTable(s.content, mapping, x.config.Kinds(), around)

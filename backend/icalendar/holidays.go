@@ -46,7 +46,10 @@ func holidayOf(event *ics.VEvent) (Holiday, bool) {
 	if err != nil {
 		return Holiday{}, false
 	}
-	h := Holiday{From: sla.DateOf(first), To: sla.DateOf(first), Name: ics.FromText(said(event, ics.ComponentPropertySummary)), Group: said(event, ics.ComponentPropertyCategories)}
+	h := Holiday{
+		From: sla.DateOf(first), To: sla.DateOf(first),
+		Name: ics.FromText(said(event, ics.ComponentPropertySummary)), Group: said(event, ics.ComponentPropertyCategories),
+	}
 	if end, err := time.Parse(icsDate, said(event, ics.ComponentPropertyDtEnd)); err == nil && end.After(first) && end.Before(first.AddDate(0, 0, holidayDaysMax)) {
 		h.To = sla.DateOf(end).Add(-1)
 	}

@@ -79,7 +79,7 @@ var importRules = []rule{
 		who:    []string{"..."},
 		unless: []string{"./sync/nearby/..."},
 		not:    []string{"golang.org/x/net/..."},
-		but:    []string{"golang.org/x/net/html/..."},
+		but:    []string{"golang.org/x/net/html/...", "golang.org/x/net/netutil"},
 		tests:  true,
 		reason: "one package speaks multicast, whatever it hears there is a hint and no more",
 	},

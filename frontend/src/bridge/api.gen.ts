@@ -3052,7 +3052,7 @@ export interface components {
              * @description of an emergency that waits for its review
              */
             reviewBy?: string;
-            /** @description incidents on what it touched, from when it was begun until three days after its end, that have no cause yet; the first 20 */
+            /** @description the first 20 incidents on what it touched, from its start until three days after its end */
             suspects: components["schemas"]["LinkedView"][] | null;
         };
         Agenda: {
