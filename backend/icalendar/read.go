@@ -84,6 +84,8 @@ func (r *reading) instants(event *ics.VEvent, name ics.ComponentProperty) []time
 		for _, called := range property.ICalParameters["TZID"] {
 			if known, err := time.LoadLocation(called); err == nil {
 				zone = known
+			} else if outlooks := ics.WindowsTimezoneToIANA(called); outlooks != nil {
+				zone = outlooks
 			} else {
 				r.foreign = called
 			}

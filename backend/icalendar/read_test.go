@@ -24,15 +24,17 @@ func TestTheTimesOfACalendarFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	for file, want := range map[string]string{
-		string(windows): "03-01 01:00 3h, 03-08 01:00 3h, 03-15 01:00 3h, 03-22 01:00 3h, 03-29 01:00 2h, 04-11 23:00 4h, 04-19 01:00 3h, ",
+		string(windows): "03-01 00:00 3h, 03-08 00:00 3h, 03-15 00:00 3h, 03-22 00:00 3h, 03-29 00:00 2h, 04-11 21:00 4h, 04-18 23:00 3h, ",
 		fileOf("DTSTART;VALUE=DATE:20261225", "RRULE:FREQ=YEARLY"):                             "12-25 00:00 24h, ",
 		fileOf("DTSTART:20261013T200000Z", "DURATION:PT1H30M", "RRULE:FREQ=MONTHLY;BYDAY=2TU"): "10-13 20:00 1.5h, 11-10 20:00 1.5h, 12-08 20:00 1.5h, ",
-		fileOf("DTSTART;TZID=W. Europe Standard Time:20261221T140000", "DURATION:PT1H"):        "12-21 14:00 1h, W. Europe Standard Time",
+		fileOf("DTSTART;TZID=W. Europe Standard Time:20261221T140000", "DURATION:PT1H"):        "12-21 13:00 1h, ",
+		fileOf(`DTSTART;TZID="Pacific Standard Time":20260701T140000`, "DURATION:PT1H"):        "07-01 21:00 1h, ",
+		fileOf("DTSTART;TZID=Customized Time Zone:20261221T140000", "DURATION:PT1H"):           "12-21 14:00 1h, Customized Time Zone",
 	} {
 		times, foreign, err := icalendar.ReadTimes(file, time.UTC, nextYear)
 		got := ""
 		for _, span := range times {
-			got += fmt.Sprintf("%s %gh, ", span.From.Format("01-02 15:04"), span.To.Sub(span.From).Hours())
+			got += fmt.Sprintf("%s %gh, ", span.From.UTC().Format("01-02 15:04"), span.To.Sub(span.From).Hours())
 		}
 		if got += foreign; err != nil || got != want {
 			t.Errorf("got %s %v\nwant %s", got, err, want)
