@@ -17,6 +17,8 @@ const open = (page: Page, path: string) => page.goto(new URL(path, page.url()).h
 const part = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
 const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).click();
 const personAt = async ({ device }: Desktop) => (await device.call<{ person: Created }>('GET', '/me')).person.id;
+const arrives = ({ device }: Desktop, { id }: Created) =>
+  expect.poll(() => device.call('GET', `/records/${id}`).then(Boolean, () => false)).toBe(true);
 
 async function step(page: Page, from: string, label: string): Promise<void> {
   await press(page, new RegExp(`^Change status: ${from}`));
@@ -112,7 +114,7 @@ journey(
     const service = await a.device.call<Created>('POST', '/records/service', {
       fields: { title: 'Telephony', owner: await personAt(a) },
     });
-    await expect.poll(() => b.device.call('GET', `/records/${service.id}`).then(Boolean, () => false)).toBe(true);
+    await arrives(b, service);
     await node.kill();
     const { id } = await planned(b, 'Patch the exchange', 20, 21, {
       type: 'emergency',
@@ -153,5 +155,50 @@ journey(
     await b.page.getByRole('dialog').getByRole('textbox').first().fill('Try it on the spare one first');
     await b.page.keyboard.press('Control+Enter');
     await expect(b.page.getByRole('button', { name: /^Change status: Closed/ })).toBeVisible();
+  },
+);
+
+journey(
+  'a release is rolled out once its compulsory checks are done, with notes on what it solves',
+  async ({ world }) => {
+    const { a, b } = await world.office();
+    const problem = await b.device.call<Created>('POST', '/records/problem', { fields: { title: 'Calls drop' } });
+    const service = await a.device.call<Created>('POST', '/records/service', {
+      fields: { title: 'Telephony', owner: await personAt(a) },
+    });
+    await arrives(b, service);
+    const { id } = await b.device.call<Created>('POST', '/records/release', {
+      fields: {
+        title: 'Exchange 12',
+        owner: await personAt(b),
+        services: [service.id],
+        fixes: [problem.id],
+        start: nextWeek(20),
+        end: nextWeek(22),
+        backout_plan: 'Load 11',
+      },
+    });
+    await b.device.call('POST', '/records/task', {
+      fields: { title: 'Try the way back', task_for: id, task_compulsory: true },
+    });
+    await open(b.page, `/releases/${id}`);
+    await press(b.page, 'Write the release notes');
+    await expect(part(b.page, 'Release notes')).toContainText('Calls drop');
+    await step(b.page, 'In planning', 'Build');
+    await step(b.page, 'Being built', 'Test');
+    await step(b.page, 'In test', 'Ask for approval');
+    await open(a.page, '/my-work');
+    await press(a.page, 'Approve: Exchange 12');
+
+    await press(b.page, /^Change status: Approved/);
+    const rollOut = b.page.getByRole('menuitem', { name: 'Roll out' });
+    await expect(rollOut).toBeDisabled();
+    await expect(rollOut).toContainText('Try the way back');
+    await expect(b.page.getByRole('menuitem', { name: 'Plan anew' })).toBeFocused();
+    await b.page.keyboard.press('Escape');
+    await part(b.page, 'Tasks').getByRole('checkbox').click();
+    await expect(part(b.page, 'Tasks').getByRole('checkbox')).toBeChecked();
+    await step(b.page, 'Approved', 'Roll out');
+    await expect(b.page.getByRole('button', { name: /^Change status: Being rolled out/ })).toBeVisible();
   },
 );

@@ -18,6 +18,7 @@ import {
   TagsInput,
   Tooltip,
 } from '@mantine/core';
+import { focusPastDisabled } from './menuFocus';
 import {
   accentSteps,
   colors,
@@ -69,6 +70,7 @@ export const theme = createTheme({
     Menu: Menu.extend({
       defaultProps: { withInitialFocusPlaceholder: false, shadow: 'md', transitionProps: { duration: 80 } },
     }),
+    MenuDropdown: { defaultProps: { ref: focusPastDisabled } },
     Popover: Popover.extend({ defaultProps: { shadow: 'md', transitionProps: { duration: 80 } } }),
     Modal: Modal.extend({
       defaultProps: { transitionProps: { duration: 80 }, overlayProps: { backgroundOpacity: 0.35 } },
