@@ -50,3 +50,14 @@ func TestNumbersAreFoundAsPeopleTypeThem(t *testing.T) {
 		t.Errorf("%q is marked", marked)
 	}
 }
+
+func TestANumberThatNoRecordHasFindsNoLongerOne(t *testing.T) {
+	x := open(t, t.TempDir()+"/index", time.Millisecond)
+	defer shut(t, x)
+	x.Put(search.Document{ID: id(70), Kind: "incident", Names: []string{"INC-LYO-00070"}})
+	for text, want := range map[string]int{"INC-LYO-00007": 0, "LYO-00007": 0, "LYO-0007": 1, "LYO-070": 1, "INC-LYO-7": 1} {
+		if got := found(t, x, text); len(got) != want {
+			t.Errorf("%q finds %d, want %d", text, len(got), want)
+		}
+	}
+}

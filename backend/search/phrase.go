@@ -57,7 +57,9 @@ func (m *matcher) candidates(word spellings, open bool) (all []candidate) {
 		if e, there := m.whole(spelling); there {
 			all = append(all, candidate{e, true})
 		}
-		if open {
+		// Typed zeros say how long a number is: 00007 is 7, but not the beginning of 70.
+		unpadded := spelling != word[0] && spelling == string(withoutZeros([]byte(word[0])))
+		if open && !unpadded {
 			for own, e := range m.begins(spelling) {
 				if len(own) > len(spelling) {
 					all = append(all, candidate{e, false})
