@@ -41,6 +41,7 @@ type Mutation struct {
 	Base   Value  `cbor:"6,keyasint,omitzero"` // OpText: the text that the author saw; OpClaim: the value that must still stand
 	// Seen names the edits whose values the author saw: in the field; for OpTransition also in the fields of With; for OpArchive and OpRestore
 	// in the whole record (State.SeenAll); and, on an archived record, the edits that archived it (State.SeenIn adds them).
+	// For OpAppend it does not affect merging: it names tentative edits that the leader is to decide first.
 	Seen  []EditID `cbor:"7,keyasint,omitempty"`
 	From  string   `cbor:"8,keyasint,omitempty"` // OpTransition: the state that the author saw
 	With  []Pair   `cbor:"9,keyasint,omitempty"` // OpTransition: the fields that belong to the step, set together with it
