@@ -41,6 +41,20 @@ type comparison struct {
 	refused map[record.DeviceID]time.Time // when a session last ended because the histories differ: the next one begins as if nothing were wrong
 }
 
+// rift are the nodes that hold other agreed changes than this device, in one generation.
+type rift struct {
+	generation uint64
+	nodes      []record.DeviceID
+}
+
+// in gives the nodes that stand apart in a generation. A recovery ends every rift from before it.
+func (r *rift) in(generation uint64) []record.DeviceID {
+	if r == nil || r.generation != generation {
+		return nil
+	}
+	return r.nodes
+}
+
 func newComparison() *comparison {
 	return &comparison{still: map[meeting]stillness{}, refused: map[record.DeviceID]time.Time{}}
 }
@@ -85,8 +99,13 @@ func (sh *sharing) keepCompared(life context.Context) {
 			return
 		case <-time.After(wholeTick):
 		}
-		found := sh.standApart(seen)
-		if before := sh.apart.Swap(&found); before == nil && len(found) > 0 || before != nil && !slices.Equal(*before, found) {
+		before, found := sh.apart.Load(), &rift{generation: sh.site.book.Generation()}
+		if before != nil && before.generation != found.generation {
+			seen = newComparison()
+		}
+		found.nodes = sh.standApart(seen)
+		sh.apart.Store(found)
+		if !slices.Equal(before.in(found.generation), found.nodes) {
 			sh.site.program.changes.send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true})
 		}
 	}
@@ -131,12 +150,12 @@ func (sh *sharing) comparable() func(*syncer.PeerStatus) bool {
 
 // standingApart says that nodes hold other agreed changes than this device, if that is so.
 func (sh *sharing) standingApart() []api.Check {
-	found := sh.apart.Load()
-	if found == nil || len(*found) == 0 {
+	found := sh.apart.Load().in(sh.site.book.Generation())
+	if len(found) == 0 {
 		return nil
 	}
-	names := make([]string, 0, len(*found))
-	for _, device := range *found {
+	names := make([]string, 0, len(found))
+	for _, device := range found {
 		row, _ := sh.site.tables.Row(record.ID(device))
 		names = append(names, cmp.Or(row.Title, device.String()))
 	}

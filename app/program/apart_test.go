@@ -47,3 +47,11 @@ func TestWhoStandsApartIsToldFromWhoIsLate(t *testing.T) {
 		}
 	}
 }
+
+// Nodes are compared every few seconds only, and a recovery can be quicker than that.
+func TestARecoveryEndsARiftAtOnce(t *testing.T) {
+	found := &rift{generation: 1, nodes: []record.DeviceID{{1}}}
+	if before, after := found.in(1), found.in(2); len(before) != 1 || len(after) != 0 {
+		t.Errorf("%v stand apart before the recovery, %v after it", before, after)
+	}
+}

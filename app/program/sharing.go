@@ -15,7 +15,6 @@ import (
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
 	"holdfast/sync/enrol"
 	"holdfast/sync/node"
 	"holdfast/sync/syncer"
@@ -40,11 +39,11 @@ type sharing struct {
 	masses   *paced     // the store for what the system writes
 	closing  sync.Mutex // held with resolved
 	resolved resolved
-	backing  sync.Mutex                        // one backup at a time: each is proven in the same folder
-	group    sync.Mutex                        // one change of who is in the group, and where, at a time
-	compared atomic.Bool                       // a group of one was compared with what it was before its database was rebuilt
-	whole    atomic.Bool                       // it has its vote again after it took everything over anew
-	apart    atomic.Pointer[[]record.DeviceID] // nodes that hold other agreed changes than this device
+	backing  sync.Mutex  // one backup at a time: each is proven in the same folder
+	group    sync.Mutex  // one change of who is in the group, and where, at a time
+	compared atomic.Bool // a group of one was compared with what it was before its database was rebuilt
+	whole    atomic.Bool // it has its vote again after it took everything over anew
+	apart    atomic.Pointer[rift]
 	running  sync.WaitGroup
 	end      context.CancelFunc
 }
