@@ -114,8 +114,8 @@ stage_go() {
   mapfile -t plod < <(grep -rlE --include='*_test.go' "^func Test[A-Za-z0-9]*($plodding)" ./app ./backend ./sync | xargs dirname | sort -u | grep -vE "$orderly")
   export TMPDIR
   TMPDIR=$(quick_folder)
-  # With their small heaps, tests and compiler would spend a sixth of their time collecting garbage.
-  GOGC=300 CGO_ENABLED=1 go test -race -count=1 -timeout 20m -skip "$plodding" "${packages[@]}" &&
+  # With their small heaps, tests and compiler would spend a sixth of their time collecting garbage. The stage vet has looked at all of it.
+  GOGC=300 CGO_ENABLED=1 go test -race -vet=off -count=1 -timeout 20m -skip "$plodding" "${packages[@]}" &&
     go test -count=1 -timeout 10m "${alone[@]}" &&
     go test -count=1 -timeout 10m -run "$plodding" "${plod[@]}" &&
     go test -count=1 -tags specimen -run 'OfLoans' ./app/program
@@ -129,7 +129,7 @@ quick_folder() {
   echo "$folder"
 }
 
-stage_simulation() { TMPDIR=$(quick_folder) go test -count=1 -timeout 10m -run 'TestSeeds|TestMutants' ./sync/sim -seeds 200 -mutants 2; }
+stage_simulation() { TMPDIR=$(quick_folder) go test -count=1 -timeout 28m -run 'TestSeeds|TestMutants' ./sync/sim -seeds 200 -mutants 2; }
 
 stage_desktop() { program_desktop && go test -count=1 -tags "$desktop_tags" ./app/desktop; }
 stage_window() {
@@ -213,37 +213,45 @@ settle() {
 
 running= # the process group of the stage under way
 mark=
-beside=() # those that run stages at once
+niceness=0
+meanwhile= # the process that runs the patient stages
 stop_all() {
   trap - EXIT INT TERM
-  [ ${#beside[@]} -eq 0 ] || kill "${beside[@]}" 2>/dev/null
+  [ -z "$meanwhile" ] || kill "$meanwhile" 2>/dev/null
   [ -z "$running" ] || kill -KILL -- "-$running" 2>/dev/null
   [ -z "$mark" ] || kill -KILL $(marked "$mark") 2>/dev/null
 }
 trap stop_all EXIT
 trap 'stop_all; exit 130' INT TERM
 
-# Stages that keep one core busy each: two that follow each other run at once.
-slim=" types eslint vitest "
+# The scenarios and journeys mostly wait. These stages only compute, so they run meanwhile, on what the others leave of the processors.
+patient=" cross lint types eslint simulation "
+patient_minutes=30
 
-# at_once NAME NAME: runs both, and reports one after the other.
-at_once() {
-  local name bad=0
-  for name in "$@"; do
-    (
-      beside=()
-      trap stop_all EXIT
-      trap 'exit 130' INT TERM
-      run_stage "$name" "$(limit "$name")"
-    ) >"$out/logs/$name.said" &
-    beside+=($!)
-  done
-  for name in "$@"; do
-    wait "${beside[0]}" || bad=$((bad + 1))
-    beside=("${beside[@]:1}")
-    cat "$out/logs/$name.said"
-    rm "$out/logs/$name.said"
-  done
+# begin_meanwhile NAME…: runs them one after the other, at the lowest priority.
+begin_meanwhile() {
+  (
+    trap stop_all EXIT
+    trap 'exit 130' INT TERM
+    niceness=19
+    bad=0
+    for name in "$@"; do
+      run_stage "$name" "$patient_minutes" || bad=$((bad + 1))
+    done
+    exit $bad
+  ) >"$out/logs/meanwhile.said" &
+  meanwhile=$!
+}
+
+# end_meanwhile: waits for them and reports. Its status is how many failed.
+end_meanwhile() {
+  local bad
+  [ -n "$meanwhile" ] || return 0
+  wait "$meanwhile"
+  bad=$?
+  meanwhile=
+  echo "meanwhile:"
+  cat "$out/logs/meanwhile.said"
   return $bad
 }
 
@@ -254,7 +262,8 @@ run_stage() {
   local name=$1 minutes=$2 log=$out/logs/$1.log notes=$out/logs/$1.notes began=$SECONDS status
   rm -f "$notes"
   mark=$$-$name-$RANDOM
-  HOLDFAST_TEST_STAGE=$mark HOLDFAST_TEST_NOTES=$notes NO_COLOR=1 FORCE_COLOR=0 timeout --kill-after=10 "${minutes}m" "$top/build/test.sh" --inside "$name" >"$log" 2>&1 &
+  HOLDFAST_TEST_STAGE=$mark HOLDFAST_TEST_NOTES=$notes NO_COLOR=1 FORCE_COLOR=0 \
+    timeout --kill-after=10 "${minutes}m" nice -n "$niceness" "$top/build/test.sh" --inside "$name" >"$log" 2>&1 &
   running=$!
   wait "$running"
   status=$?
@@ -281,7 +290,7 @@ main() {
     --help | -h) sed -n '2,3s/^# //p' "$top/build/test.sh"; stages; return 0 ;;
     --inside) "stage_$2"; return ;;
   esac
-  local chosen=("$@") name next wanted=() passed=0 failed=0 bad began=$SECONDS
+  local chosen=("$@") name wanted=() now=() later=() failed=0 began=$SECONDS
   [ $# -gt 0 ] || mapfile -t chosen < <(names)
   for name in "${chosen[@]}"; do
     names | grep -qx -- "$name" || die "There is no stage “$name”. These are: $(names | paste -sd' ')"
@@ -290,23 +299,17 @@ main() {
   need_languages
   need_packages "${wanted[@]}"
   mkdir -p "$out/logs"
-  while [ ${#chosen[@]} -gt 0 ]; do
-    name=${chosen[0]} next=${chosen[1]:-}
-    if [ -n "$next" ] && [[ $slim == *" $name "* && $slim == *" $next "* ]]; then
-      at_once "$name" "$next"
-      bad=$?
-      passed=$((passed + 2 - bad))
-      chosen=("${chosen[@]:2}")
-    else
-      run_stage "$name" "$(limit "$name")"
-      bad=$?
-      passed=$((passed + 1 - bad))
-      chosen=("${chosen[@]:1}")
-    fi
-    failed=$((failed + bad))
+  for name in "${chosen[@]}"; do
+    if [ $# -eq 0 ] && [[ $patient == *" $name "* ]]; then later+=("$name"); else now+=("$name"); fi
   done
+  for name in "${now[@]}"; do
+    [ "$name" != scenarios ] || [ ${#later[@]} -eq 0 ] || begin_meanwhile "${later[@]}"
+    run_stage "$name" "$(limit "$name")" || failed=$((failed + 1))
+  done
+  end_meanwhile
+  failed=$((failed + $?))
   echo "took $(((SECONDS - began) / 60)) min $(((SECONDS - began) % 60)) s"
-  echo "$passed passed, $failed failed"
+  echo "$((${#chosen[@]} - failed)) passed, $failed failed"
   [ $failed -eq 0 ]
 }
 
