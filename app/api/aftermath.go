@@ -85,7 +85,7 @@ func (v *Services) carriedOut(ctx context.Context, state *record.State) (began, 
 
 // hitBy gives the assets and services of a change, with all that hangs on them.
 func (v *Services) hitBy(state *record.State) []record.ID {
-	return v.reached(change.Named(state, change.FieldAssets, change.FieldServices), impact.Breaks)
+	return v.reached(state.Refs(change.FieldAssets, change.FieldServices), impact.Breaks)
 }
 
 // reached gives some records, and those that fail with them or that they fail with.

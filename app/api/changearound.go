@@ -80,7 +80,7 @@ func plannedRow(table *query.Table, row *query.Row) change.Planned {
 func PlannedAs(state *record.State, value func(field string) record.Value) *change.Planned {
 	return &change.Planned{
 		ID: state.ID, Start: planTime(value(trait.FieldStart).AsInstant()), End: planTime(value(trait.FieldEnd).AsInstant()),
-		Implementer: value(change.FieldImplementer).AsRef(), Emergency: change.IsEmergency(value), Assets: change.Named(state, change.FieldAssets),
+		Implementer: value(change.FieldImplementer).AsRef(), Emergency: change.IsEmergency(value), Assets: state.Refs(change.FieldAssets),
 	}
 }
 

@@ -36,8 +36,7 @@ func (s *server) assetLabels(ctx context.Context, in *labelsInput) (*huma.Stream
 	if err != nil {
 		return nil, problemOf(err)
 	}
-	sheets := paper.Sheets()
-	sheet := sheets[slices.IndexFunc(sheets, func(s paper.Sheet) bool { return s.Key == in.Sheet })]
+	sheet := sheetCalled(in.Sheet)
 	if places := sheet.Across * sheet.Down; in.First > places {
 		return nil, problemOf(fault.Newf(fault.Invalid, op, "This sheet has %d labels. Begin at one of them.", places))
 	}
@@ -65,6 +64,12 @@ func (s *server) assetLabels(ctx context.Context, in *labelsInput) (*huma.Stream
 		return nil, problemOf(fault.Wrap(err, fault.Invalid, op, "One of these devices has an asset tag that no code can hold. Shorten it."))
 	}
 	return printed(title, p)
+}
+
+// sheetCalled gives one of paper.Sheets by its key.
+func sheetCalled(key string) paper.Sheet {
+	sheets := paper.Sheets()
+	return sheets[slices.IndexFunc(sheets, func(s paper.Sheet) bool { return s.Key == key })]
 }
 
 // labelOf gives what a scan finds a device by: its tag, else its number, its serial number, or what tells records apart.

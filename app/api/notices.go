@@ -76,13 +76,13 @@ func (v *Services) noticeOf(state *record.State, reader speech) *change.Notice {
 		Start: at(trait.FieldStart), End: at(trait.FieldEnd), Outage: state.Shown(change.FieldOutage).AsFlag(),
 		Contact: v.Desk.NameOf(cmp.Or(state.Shown(trait.FieldOwner).AsRef(), state.Shown(change.FieldImplementer).AsRef())),
 	}
-	named := change.Named(state, change.FieldServices)
+	named := state.Refs(change.FieldServices)
 	touched := v.refsOf(slices.DeleteFunc(v.hitBy(state), func(id record.ID) bool {
 		hit := v.linked(id)
 		return hit.Kind != catalog.Service || hit.Status != catalog.StageLive && !slices.Contains(named, id)
 	}))
 	if len(touched) == 0 {
-		touched = v.refsOf(change.Named(state, change.FieldAssets))
+		touched = v.refsOf(state.Refs(change.FieldAssets))
 	}
 	for _, one := range touched {
 		notice.Touched = append(notice.Touched, one.Title)
@@ -93,7 +93,7 @@ func (v *Services) noticeOf(state *record.State, reader speech) *change.Notice {
 
 // affectedBy gives the people who are to hear of a change, but for whoever tells them and those who have left.
 func (v *Services) affectedBy(state *record.State) ([]*record.State, error) {
-	ids := change.Named(state, trait.FieldWatchers)
+	ids := state.Refs(trait.FieldWatchers)
 	for _, id := range v.hitBy(state) {
 		hit, err := v.Store.View(id)
 		if err != nil {

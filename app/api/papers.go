@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"io"
 	"slices"
 	"strings"
 	"time"
@@ -15,6 +14,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/paper"
 	"holdfast/backend/people"
+	"holdfast/backend/plan"
 	"holdfast/backend/record"
 	"holdfast/backend/ticket"
 	"holdfast/backend/trait"
@@ -46,10 +46,7 @@ func printed(name string, p *paper.Paper) (*huma.StreamResponse, error) {
 	if err := p.Write(&file); err != nil {
 		return nil, problemOf(fault.Wrap(err, fault.Internal, "api.printed", "The document could not be laid out. Print it from the screen instead."))
 	}
-	return download(mediaPDF, attachment.Name(strings.TrimSpace(strings.ReplaceAll(name, "~", ""))+".pdf"), func(_ context.Context, w io.Writer) error {
-		_, err := file.WriteTo(w)
-		return err
-	}), nil
+	return downloadOf(mediaPDF, attachment.Name(strings.TrimSpace(strings.ReplaceAll(name, "~", ""))+".pdf"), file.Bytes()), nil
 }
 
 // letter gives what stands on a document about something of a site.
@@ -98,6 +95,9 @@ func (s *server) recordPaper(ctx context.Context, in *paperInput) (*huma.StreamR
 	if err != nil {
 		return nil, problemOf(err)
 	}
+	if state.Kind == plan.KindEvent {
+		return laidOut(s, (*reading).eventReport)(ctx, &eventReportInput{ByID: in.ByID, Reader: in.Reader})
+	}
 	view := v.record(state)
 	kind, known := v.Kinds.Kind(state.Kind)
 	if !known {
@@ -111,6 +111,11 @@ func (s *server) recordPaper(ctx context.Context, in *paperInput) (*huma.StreamR
 			p.Heading(text.Name)
 		}
 		p.Markdown(text.Value, true)
+	}
+	if state.Kind == plan.KindPlan {
+		if err := v.reading().planOnPaper(ctx, p, state, reader); err != nil {
+			return nil, problemOf(err)
+		}
 	}
 	if err := v.tasksOnPaper(p, state, reader); err != nil {
 		return nil, problemOf(err)

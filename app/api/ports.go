@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"holdfast/app/drafts"
+	"holdfast/app/pack"
 	"holdfast/app/prefs"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
@@ -82,6 +83,7 @@ type Services struct {
 	Bundles  Bundles
 	Files    Files
 	Company  Company
+	Pack     *pack.Keeper
 	Actor    desk.Actor
 	Device   record.DeviceID
 	// Provisional gives a record's provisional number, "" for kinds without numbers.

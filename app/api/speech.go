@@ -80,32 +80,3 @@ func (s speech) span(minutes int64) string {
 	}
 	return strings.TrimSuffix(strconv.FormatInt(minutes/60, 10)+" h "+rest, " 0 min")
 }
-
-// inGerman has what documents say themselves, and what the fields that stand on them are called.
-var inGerman = map[string]string{
-	"“%s” does not take place.":                                   "„%s“ findet nicht statt.",
-	"Work on “%s” has begun. It is to end by %s.":                 "Die Arbeit an „%s“ hat begonnen. Sie soll bis %s dauern.",
-	"“%s” is planned from %s to %s.":                              "„%s“ ist von %s bis %s geplant.",
-	"“%s” is done. Please tell us if anything does not work.":     "„%s“ ist erledigt. Bitte melden Sie sich, wenn etwas nicht geht.",
-	"“%s” was taken back. Everything is as it was before.":        "„%s“ wurde zurückgenommen. Alles ist wie zuvor.",
-	"Work on “%s” has ended, but not everything went as planned.": "Die Arbeit an „%s“ ist beendet, aber nicht alles lief wie geplant.",
-	"Why: %s":                         "Grund: %s",
-	"This concerns: %s.":              "Das betrifft: %s.",
-	"Not available meanwhile: %s.":    "Währenddessen nicht verfügbar: %s.",
-	"You can go on working with: %s.": "Weiter benutzbar: %s.",
-	"%s answers questions.":           "Fragen beantwortet %s.",
-
-	"Labels": "Etiketten", "Handed out": "Ausgegeben", "Given back": "Zurückgegeben", "Asset tag": "Inventarnummer", "Serial number": "Seriennummer",
-	"Back on": "Zurück am", "By": "Von", "Model": "Modell",
-	"Merged with a second record of this device": "Mit einem zweiten Eintrag dieses Geräts zusammengeführt",
-	"I have received these devices.":             "Ich habe diese Geräte erhalten.",
-	"I have given back these devices.":           "Ich habe diese Geräte zurückgegeben.",
-
-	"Visit report": "Einsatzbericht", "Customer": "Kunde", "Phone": "Telefon", "Place": "Ort", "Address": "Adresse", "Belongs to": "Gehört zu", "Date": "Datum",
-	"Time on site": "Zeiten", "Technician": "Techniker", "Set off": "Losgefahren", "Arrived": "Angekommen", "Left": "Fertig", "Travel": "Fahrt", "Work": "Arbeit",
-	"Together": "Zusammen", "What was done": "Was getan wurde", "Parts used": "Verbrauchte Teile", "Amount": "Menge", "Part": "Teil", "Photos": "Fotos",
-	"Signature": "Unterschrift", "not on this device": "nicht auf diesem Gerät", "Device": "Gerät", "What was reported": "Was gemeldet wurde",
-	"Times or parts were changed after this signature. Signed were:": "Nach dieser Unterschrift wurden Zeiten oder Teile geändert. Unterschrieben wurde:",
-	"Created": "Angelegt", "Changed": "Geändert", "Due": "Fällig", "Conversation": "Verlauf", "Internal note": "Interne Notiz", "Files": "Dateien", "Tasks": "Aufgaben",
-	"Status": "Status", "Priority": "Priorität", "Yes": "Ja", "No": "Nein", "Kind": "Art", "Site": "Standort", "Runbook": "Anleitung", "Nobody was there yet.": "Noch war niemand da.",
-}

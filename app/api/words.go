@@ -8,7 +8,9 @@ import (
 	"holdfast/backend/catalog"
 	"holdfast/backend/change"
 	"holdfast/backend/form"
+	"holdfast/backend/major"
 	"holdfast/backend/query"
+	"holdfast/backend/sla"
 	"holdfast/backend/task"
 	"holdfast/backend/ticket"
 	"holdfast/backend/trait"
@@ -30,6 +32,10 @@ type Words interface {
 	Forms() []form.Form
 	// Changes gives how risky changes are, who decides on them and when they are made. Nobody may change it.
 	Changes() *change.Rules
+	// Majors gives which incidents are proposed as major ones. Nobody may change it.
+	Majors() *major.Rules
+	// Calendar gives a calendar by its key; nil, which is always open, for any other.
+	Calendar(key string) *sla.Calendar
 	// Letterhead gives what stands above documents; an empty organisation where the configuration says nothing.
 	Letterhead() (organisation string, lines []string)
 	// Books gives how the value of assets is reckoned, and over how many months those of a class are written off.

@@ -2,8 +2,6 @@ package command
 
 import (
 	"fmt"
-	"io/fs"
-	"regexp"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -12,9 +10,6 @@ import (
 	"holdfast/backend/core/finding"
 	"holdfast/build/docs"
 )
-
-// overview is the page that says which one helps.
-const overview = "README"
 
 func (e *environment) runbookCommand() *cobra.Command {
 	return &cobra.Command{
@@ -27,7 +22,7 @@ func (e *environment) runbookCommand() *cobra.Command {
 			return nil
 		},
 		RunE: func(_ *cobra.Command, args []string) error {
-			name := overview
+			name := docs.Overview
 			if len(args) > 0 {
 				name = strings.TrimSuffix(args[0], ".md")
 			}
@@ -43,29 +38,13 @@ func (e *environment) runbookCommand() *cobra.Command {
 
 // runbookPage gives a page as a terminal shows it well.
 func runbookPage(name string) (string, error) {
-	text, err := fs.ReadFile(docs.Runbooks(), name+".md")
+	text, err := docs.Runbook(name)
 	if err == nil {
-		return linksAsCommands(string(text)), nil
+		return text, nil
 	}
 	sentence := fmt.Sprintf("There is no page %q. \"holdfast runbook\" lists them.", name)
-	if meant := finding.Nearest(name, runbookNames()); meant != "" {
+	if meant := finding.Nearest(name, docs.RunbookNames()); meant != "" {
 		sentence = fmt.Sprintf("There is no page %q. Did you mean \"holdfast runbook %s\"?", name, meant)
 	}
 	return "", fault.New(fault.NotFound, "command.runbook", sentence)
-}
-
-func runbookNames() []string {
-	files, _ := fs.Glob(docs.Runbooks(), "*.md") // the pattern is well formed
-	for i, file := range files {
-		files[i] = strings.TrimSuffix(file, ".md")
-	}
-	return files
-}
-
-// pageLink is a link to another page, perhaps to a part of it.
-var pageLink = regexp.MustCompile(`\[([^\]]+)\]\(([a-z-]+)\.md(?:#[^)]*)?\)`)
-
-// linksAsCommands has each link say how to get to its page from here.
-func linksAsCommands(text string) string {
-	return pageLink.ReplaceAllString(text, "$1 (holdfast runbook $2)")
 }

@@ -6,12 +6,13 @@ import (
 	"testing"
 
 	"holdfast/backend/core/fault"
+	"holdfast/build/docs"
 )
 
 func TestRunbooksLeadToEachOtherInATerminal(t *testing.T) {
 	named := regexp.MustCompile(`holdfast runbook ([a-z-]+)`)
 	reached := map[string]bool{}
-	for next := []string{overview}; len(next) > 0; next = next[1:] {
+	for next := []string{docs.Overview}; len(next) > 0; next = next[1:] {
 		if reached[next[0]] {
 			continue
 		}
@@ -27,7 +28,7 @@ func TestRunbooksLeadToEachOtherInATerminal(t *testing.T) {
 			next = append(next, one[1])
 		}
 	}
-	for _, name := range runbookNames() {
+	for _, name := range docs.RunbookNames() {
 		if !reached[name] {
 			t.Errorf("nothing leads to %s", name)
 		}

@@ -58,7 +58,7 @@ func (s *site) objectToBeginning(planned *change.Planned) (lacking []string, why
 // unapprovedIn names the changes of a release that nobody has approved; "": there are none.
 func (s *site) unapprovedIn(state *record.State) string {
 	var titles []string
-	for _, id := range change.Named(state, release.FieldChanges) {
+	for _, id := range state.Refs(release.FieldChanges) {
 		if one, err := s.store.View(id); err == nil && one != nil && change.Unapproved(one.Shown(trait.FieldStatus).AsText()) {
 			titles = append(titles, one.Shown(trait.FieldTitle).AsText())
 		}

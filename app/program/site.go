@@ -101,6 +101,7 @@ func (s *site) start(ctx context.Context, membership *enrol.Membership) error {
 		}
 	}
 	s.services = s.offer()
+	s.startPacking()
 	return nil
 }
 
@@ -270,7 +271,7 @@ func (s *site) actor() desk.Actor {
 func (s *site) offer() *api.Services {
 	return &api.Services{
 		Desk: s.desk, Kinds: s.desk.Kinds(), Store: s.store, Tables: s.tables, Search: s.index, Config: s.config, Sync: s.sharing, Exchange: s.imports, Audit: s, Bundles: s.bundles,
-		Files: s.files, Company: s.sharing.company,
+		Files: s.files, Company: s.sharing.company, Pack: s.packKeeper(),
 		Actor: s.actor(), Device: s.program.device.ID(), Provisional: s.provisional, Now: s.program.config.Wall, Markdown: markdown.NewForRecords(),
 	}
 }

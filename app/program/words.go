@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/config"
 	"holdfast/backend/desk"
 	"holdfast/backend/form"
+	"holdfast/backend/major"
 	"holdfast/backend/query"
 	"holdfast/backend/record"
 	"holdfast/backend/sla"
@@ -99,6 +100,12 @@ func (w words) Macros() []automation.Macro { return w.of.Macros }
 
 // Forms gives what people can fill in.
 func (w words) Forms() []form.Form { return w.of.Forms }
+
+// Majors gives the rules for major incidents.
+func (w words) Majors() *major.Rules { return &w.of.Majors }
+
+// Calendar gives a calendar by its key.
+func (w words) Calendar(key string) *sla.Calendar { return w.of.Calendars[key] }
 
 // Changes gives the rules for changes.
 func (w words) Changes() *change.Rules { return &w.of.Changes }

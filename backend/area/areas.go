@@ -10,6 +10,7 @@ import (
 
 	"holdfast/backend/approval"
 	"holdfast/backend/asset"
+	"holdfast/backend/bia"
 	"holdfast/backend/catalog"
 	"holdfast/backend/change"
 	"holdfast/backend/continuity"
@@ -17,8 +18,11 @@ import (
 	"holdfast/backend/handover"
 	"holdfast/backend/knowledge"
 	"holdfast/backend/licence"
+	"holdfast/backend/major"
 	"holdfast/backend/meeting"
+	"holdfast/backend/outage"
 	"holdfast/backend/people"
+	"holdfast/backend/plan"
 	"holdfast/backend/policy"
 	"holdfast/backend/problem"
 	"holdfast/backend/record"
@@ -97,6 +101,10 @@ func areas() []area {
 		}},
 		{kinds: licence.Kinds},
 		{kinds: supply.Kinds},
+		{kinds: bia.Kinds},
+		{kinds: plan.Kinds, lifecycles: plan.Lifecycles},
+		{kinds: major.Kinds, lifecycles: major.Lifecycles},
+		{kinds: outage.Kinds},
 	}, specimens()...)
 }
 
@@ -135,8 +143,14 @@ func RulesOf() map[string]Rules {
 func Actions() []policy.Action {
 	var actions []policy.Action
 	for _, kind := range Kinds() {
-		if kind.Like != "" {
-			actions = append(actions, policy.ActionsOf(kind.Name, kind.Like, strings.ToLower(kind.Several()))...)
+		if kind.Like == "" {
+			continue
+		}
+		for _, action := range policy.ActionsOf(kind.Name, kind.Like, strings.ToLower(kind.Several())) {
+			if kind.Curated && action.Name == kind.Name+"."+policy.Create {
+				action.Like = kind.Like + "." + policy.Edit
+			}
+			actions = append(actions, action)
 		}
 	}
 	return actions

@@ -20,6 +20,7 @@ const (
 	FieldTeam            = "team"
 	FieldSLA             = "sla"
 	FieldContinuityClass = "continuity_class"
+	FieldHours           = "hours" // the key of a calendar
 	FieldStage           = "stage"
 )
 
@@ -53,7 +54,7 @@ func Kinds() []record.Kind {
 			}},
 			{Name: "price", Label: "Price", Rule: record.RuleRegister, Type: record.TypeMoney},
 			{Name: "currency", Label: "Currency", Rule: record.RuleRegister, Type: record.TypeText},
-			{Name: "hours", Label: "Service hours", Rule: record.RuleRegister, Type: record.TypeChoice},
+			{Name: FieldHours, Label: "Service hours", Rule: record.RuleRegister, Type: record.TypeChoice},
 			{Name: FieldSLA, Label: "Service level", Rule: record.RuleRegister, Type: record.TypeChoice},
 			{Name: FieldContinuityClass, Label: "Continuity class", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
 				{Key: "critical", Label: "Critical", Hint: "back within an hour"},

@@ -130,17 +130,6 @@ func CloseCode() record.Definition {
 	}}
 }
 
-// Named gives the records that a change names in some of its sets, such as FieldAssets.
-func Named(state *record.State, fields ...string) []record.ID {
-	var ids []record.ID
-	for _, field := range fields {
-		for _, element := range state.Fields[field].Elements {
-			ids = append(ids, element.Value.AsRef())
-		}
-	}
-	return ids
-}
-
 // Managers is the role that looks after changes.
 const Managers = "service-manager"
 

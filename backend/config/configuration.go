@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/automation"
 	"holdfast/backend/change"
 	"holdfast/backend/form"
+	"holdfast/backend/major"
 	"holdfast/backend/policy"
 	"holdfast/backend/priority"
 	"holdfast/backend/record"
@@ -57,6 +58,7 @@ type Configuration struct {
 	Classes    []asset.Class               // of assets, by what people call them
 	Approvals  map[string]*approval.Policy // by the kind of record: who decides on those that no form asks for
 	Books      Books
+	Majors     major.Rules
 	// Fields are the organisation's own, by kind.
 	Fields map[string][]record.Definition
 	kinds  record.Catalogue // with these, once everything is loaded

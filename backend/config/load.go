@@ -49,6 +49,7 @@ func Check(tree Tree) (made *Configuration, mistakes, notices []Mistake) {
 	l.each(filesApprovals, l.approvals)
 	l.usualApprovals()
 	l.books()
+	l.majors()
 	l.each(fileLetterhead, l.letterhead)
 	l.each(filesAutomation, l.automation)
 	l.each(filesRecurring, l.recurring)

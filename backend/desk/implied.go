@@ -101,7 +101,7 @@ func (d *Desk) follows(r record.Reader, state *record.State, value func(field st
 	var derived []record.Mutation
 	for _, field := range slices.Sorted(maps.Keys(implied)) {
 		if !state.Shown(field).Equal(implied[field]) {
-			derived = append(derived, record.Mutation{Op: record.OpSet, Record: state.ID, Field: field, Value: implied[field], Seen: state.SeenIn(field)})
+			derived = append(derived, state.Setting(field, implied[field]))
 		}
 	}
 	return derived

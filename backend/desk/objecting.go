@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/plan"
 	"holdfast/backend/record"
 	"holdfast/backend/task"
 	"holdfast/backend/trait"
@@ -16,6 +17,9 @@ import (
 func (d *Desk) objection(state *record.State, to string, value func(field string) record.Value) (lacking []record.Definition, why string) {
 	if why := d.unfinished(state, to); why != "" {
 		return nil, why
+	}
+	if state.Kind == plan.KindPlan && to == plan.InForce {
+		return nil, d.unfit(state)
 	}
 	if d.objects == nil {
 		return nil, ""

@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/knowledge"
 	"holdfast/backend/people"
+	"holdfast/backend/plan"
 	"holdfast/backend/policy"
 	"holdfast/backend/record"
 	"holdfast/backend/savedview"
@@ -91,6 +92,8 @@ func (d *Desk) permissionFor(kind, action string, m *record.Mutation, creating b
 		return policy.TicketEdit // of a record that is gone nobody knows what it was
 	case kind == continuity.Cluster:
 		return policy.ClusterManage
+	case plan.TakesPart(kind, m):
+		return policy.TicketCreate
 	case kind == Repository:
 		return policy.ConfigPublish
 	case ticket.Is(kind):
@@ -197,6 +200,9 @@ func (d *Desk) permitLocally(op string, draft record.Draft) error {
 		site, number := reason.Args["site"], reason.Args["number"]
 		return fault.Newf(ReasonMoved, op, "This ticket was moved to %s. Go on with %s there; here you can still add a note.", site, cmp.Or(number, "it"))
 	}
+	if err := d.unplannable(op, draft.Mutations); err != nil {
+		return err
+	}
 	if reason, err = d.shortcoming(views{d.store}, draft.Author, draft.Action, draft.Mutations); err != nil || reason == nil {
 		return err
 	}
@@ -205,7 +211,7 @@ func (d *Desk) permitLocally(op string, draft record.Draft) error {
 
 // refusal gives the reason why a person may not do something, or nil when they may. The zero person is the system.
 func (d *Desk) refusal(r record.Reader, author record.ID, action string, mutations []record.Mutation) (*record.Reason, error) {
-	if author == (record.ID{}) {
+	if author == (record.ID{}) || people.OwnContact(author, mutations) {
 		return nil, nil
 	}
 	if own, err := savedview.Own(r, author, mutations); own || err != nil {

@@ -8,6 +8,8 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/link"
+	"holdfast/backend/major"
+	"holdfast/backend/plan"
 	"holdfast/backend/problem"
 	"holdfast/backend/record"
 	"holdfast/backend/task"
@@ -127,8 +129,13 @@ func (d *Desk) saying(state *record.State, field, text string) (record.Mutation,
 func (d *Desk) wake(actor Actor, state *record.State, mutations []record.Mutation) ([]record.Draft, error) {
 	given := givenIn(mutations)[state.ID]
 	to := given[trait.FieldStatus].AsText()
-	if state.Kind == task.Task {
+	switch {
+	case state.Kind == task.Task:
 		return d.openAfter(actor, state, to)
+	case state.Kind == major.Kind && to != "":
+		return d.afterMajorStep(actor, state, to)
+	case state.Kind == plan.KindEvent && to != "":
+		return d.stepTogether(actor, state, mutations)
 	}
 	if state.Kind != problem.Problem || to == "" || to == state.Shown(trait.FieldStatus).AsText() {
 		return nil, nil

@@ -29,7 +29,7 @@ type Topic struct {
 func TopicOf(state *record.State) *Topic {
 	return &Topic{
 		Type: state.Shown(change.FieldType).AsText(), State: state.Shown(trait.FieldStatus).AsText(), CloseCode: state.Shown(change.FieldCloseCode).AsText(),
-		Risk: change.Risk(state.Shown(change.FieldRisk).AsText()), Services: change.Named(state, change.FieldServices), OnHold: state.Shown(change.FieldOnHold).AsFlag(),
+		Risk: change.Risk(state.Shown(change.FieldRisk).AsText()), Services: state.Refs(change.FieldServices), OnHold: state.Shown(change.FieldOnHold).AsFlag(),
 	}
 }
 

@@ -44,7 +44,7 @@ const (
 // Labels writes labels on sheets. The first comes at a place counted from 0, so that a sheet that was begun can be used up.
 func Labels(letter Letter, sheet Sheet, first int, labels []Label) (*Paper, error) {
 	pdf := fpdf.New("P", "mm", "A4", "")
-	p := &Paper{pdf: pdf, letter: letter, widths: map[string]float64{}}
+	p := &Paper{pdf: pdf, letter: letter, widths: map[string]float64{}, textSize: usualTextSize}
 	pdf.SetMargins(0, 0, 0)
 	pdf.SetAutoPageBreak(false, 0)
 	pdf.SetCellMargin(0)

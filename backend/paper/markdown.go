@@ -76,7 +76,7 @@ func (m *marked) list(list *ast.List) {
 			mark = strconv.Itoa(number) + "."
 			number++
 		}
-		height := textSize * pointMM * lineFactor
+		height := m.textSize * pointMM * lineFactor
 		m.need(height)
 		m.draw(m.left+1, m.pdf.GetY(), height, []run{{text: mark, colour: quiet}})
 		m.indented(7, func() { m.blocks(item) })
@@ -92,7 +92,7 @@ func (m *marked) code(node ast.Node) {
 		segment := node.Lines().At(i)
 		code.Write(segment.Value(m.source))
 	}
-	height := textSize * pointMM * lineFactor
+	height := m.textSize * pointMM * lineFactor
 	m.left += 2
 	lines := m.broken([]run{{text: strings.TrimRight(strings.ReplaceAll(code.String(), "\t", "    "), "\n"), style: mono}}, m.room()-2)
 	for _, line := range lines {

@@ -19,6 +19,8 @@ type Letter struct {
 	German       bool     // else English
 	Printed      time.Time
 	Landscape    bool
+	// Large is for bad light: no type below 11 points, and all of it black.
+	Large bool
 	// Fonts are files with fonts for scripts that the program's own lack; nil: those that computers have for them.
 	Fonts []string
 }
@@ -32,13 +34,13 @@ func (l *Letter) fontFiles() []string {
 
 // Sizes in millimetres, and of type in points.
 const (
-	margin       = 18.0
-	footerHeight = 14.0
-	textSize     = 9.5
-	smallSize    = 8.0
-	lineFactor   = 1.45
-	pointMM      = 25.4 / 72
-	blockGap     = 2.6
+	usualTextSize  = 9.5
+	usualSmallSize = 8.0
+	margin         = 18.0
+	footerHeight   = 14.0
+	lineFactor     = 1.45
+	pointMM        = 25.4 / 72
+	blockGap       = 2.6
 )
 
 type colour struct{ r, g, b int }
@@ -62,6 +64,9 @@ type Paper struct {
 	settings map[[2]rune]setting
 	looked   bool // for fonts of this computer
 	borrowed []borrowed
+	chapters int
+
+	textSize, smallSize float64 // in points
 }
 
 // New begins a document with the letterhead.
@@ -72,6 +77,10 @@ func New(letter Letter) *Paper {
 	}
 	pdf := fpdf.New(orientation, "mm", "A4", "")
 	p := &Paper{pdf: pdf, letter: letter, left: margin, widths: map[string]float64{}, lacking: map[int]bool{}, settings: map[[2]rune]setting{}}
+	p.textSize, p.smallSize = usualTextSize, usualSmallSize
+	if letter.Large {
+		p.textSize, p.smallSize = 12, 11
+	}
 	pdf.SetMargins(margin, margin, margin)
 	pdf.SetAutoPageBreak(false, 0)
 	pdf.SetCellMargin(0)
@@ -97,7 +106,7 @@ func (p *Paper) head() {
 	}
 	p.line(run{text: p.letter.Organisation, style: bold, size: 11, colour: accent})
 	if address := strings.Join(p.letter.Address, " · "); address != "" {
-		p.line(run{text: address, size: smallSize, colour: quiet})
+		p.line(run{text: address, size: p.smallSize, colour: quiet})
 	}
 	p.pdf.SetY(p.pdf.GetY() + 1.5)
 	p.ruler()
@@ -111,12 +120,12 @@ func (p *Paper) footer() {
 		said = "Seite %s von " + allPages
 	}
 	said = strings.Replace(said, "%s", strconv.Itoa(p.pdf.PageNo()), 1)
-	top, line := height-footerHeight, smallSize*pointMM*lineFactor
-	number := run{text: strings.Replace(said, allPages, "00", 1), size: smallSize, colour: quiet}
+	top, line := height-footerHeight, p.smallSize*pointMM*lineFactor
+	number := run{text: strings.Replace(said, allPages, "00", 1), size: p.smallSize, colour: quiet}
 	x := width - margin - p.width(number)
 	number.text = said
 	p.draw(x, top, line, []run{number})
-	title := run{text: Moment(p.letter.Printed, p.letter.German) + "  ·  " + p.letter.Title, size: smallSize, colour: quiet}
+	title := run{text: Moment(p.letter.Printed, p.letter.German) + "  ·  " + p.letter.Title, size: p.smallSize, colour: quiet}
 	title.text = p.fitting(title, x-margin-10)
 	p.draw(margin, top, line, []run{title})
 }
@@ -166,12 +175,20 @@ func (p *Paper) need(height float64) {
 
 func (p *Paper) gap(height float64) { p.pdf.SetY(p.pdf.GetY() + height) }
 
+// enlarged gives the size of a heading beside the text of this document.
+func (p *Paper) enlarged(size float64) float64 {
+	if p.letter.Large {
+		return size * 1.25
+	}
+	return size
+}
+
 // Title writes what the document is called, with what it is above it.
 func (p *Paper) Title(what, title string) {
 	if what != "" {
-		p.line(run{text: what, size: textSize, colour: quiet})
+		p.line(run{text: what, size: p.textSize, colour: quiet})
 	}
-	p.paragraph([]run{{text: title, style: bold, size: 16}})
+	p.paragraph([]run{{text: title, style: bold, size: p.enlarged(16)}})
 	p.gap(blockGap)
 }
 
@@ -179,23 +196,30 @@ func (p *Paper) Title(what, title string) {
 func (p *Paper) Heading(text string) { p.heading(text, 12) }
 
 func (p *Paper) heading(text string, size float64) {
-	p.need(size*pointMM*lineFactor + 4*textSize*pointMM*lineFactor)
+	size = p.enlarged(size)
+	p.need(size*pointMM*lineFactor + 4*p.textSize*pointMM*lineFactor)
 	p.gap(blockGap)
 	p.paragraph([]run{{text: text, style: bold, size: size}})
 	p.gap(blockGap / 2)
 }
 
+// Text writes a paragraph in which nothing is markup.
+func (p *Paper) Text(text string) {
+	p.paragraph([]run{{text: text}})
+	p.gap(blockGap)
+}
+
 // Note writes a line that explains.
 func (p *Paper) Note(text string) {
-	p.paragraph([]run{{text: text, size: smallSize, colour: quiet}})
+	p.paragraph([]run{{text: text, size: p.smallSize, colour: quiet}})
 	p.gap(blockGap / 2)
 }
 
 // Said writes who said something when, above what they said.
 func (p *Paper) Said(who, when string) {
-	p.need(4 * textSize * pointMM * lineFactor)
+	p.need(4 * p.textSize * pointMM * lineFactor)
 	p.gap(blockGap / 2)
-	p.paragraph([]run{{text: who, style: bold}, {text: "   " + when, size: smallSize, colour: quiet}})
+	p.paragraph([]run{{text: who, style: bold}, {text: "   " + when, size: p.smallSize, colour: quiet}})
 }
 
 // Field is a name with what stands behind it.
@@ -206,7 +230,7 @@ func (p *Paper) Fields(fields []Field) {
 	half := (p.room() - 6) / 2
 	nameWidth := 0.0
 	for _, field := range fields {
-		nameWidth = max(nameWidth, p.width(run{text: field.Name, size: smallSize}))
+		nameWidth = max(nameWidth, p.width(run{text: field.Name, size: p.smallSize}))
 	}
 	nameWidth = min(nameWidth+4, half*0.45)
 	for i := 0; i < len(fields); i += 2 {
@@ -217,18 +241,18 @@ func (p *Paper) Fields(fields []Field) {
 			columns[at] = p.broken([]run{{text: field.Value}}, half-nameWidth)
 			lines = max(lines, len(columns[at]))
 		}
-		p.need(float64(min(lines, 10)) * textSize * pointMM * lineFactor)
+		p.need(float64(min(lines, 10)) * p.textSize * pointMM * lineFactor)
 		top := p.pdf.GetY()
-		height := textSize * pointMM * lineFactor
+		height := p.textSize * pointMM * lineFactor
 		if top+float64(lines)*height > p.bottom() { // longer than a page: as text, which goes on
 			for _, field := range pair {
-				p.paragraph([]run{{text: field.Name + "  ", size: smallSize, colour: quiet}, {text: field.Value}})
+				p.paragraph([]run{{text: field.Name + "  ", size: p.smallSize, colour: quiet}, {text: field.Value}})
 			}
 			continue
 		}
 		for at, field := range pair {
 			x := p.left + float64(at)*(half+6)
-			p.draw(x, top, height, []run{{text: p.fitting(run{text: field.Name, size: smallSize}, nameWidth-1), size: smallSize, colour: quiet}})
+			p.draw(x, top, height, []run{{text: p.fitting(run{text: field.Name, size: p.smallSize}, nameWidth-1), size: p.smallSize, colour: quiet}})
 			for n, line := range columns[at] {
 				p.draw(x+nameWidth, top+float64(n)*height, height, line)
 			}
@@ -246,7 +270,7 @@ func (p *Paper) Write(to io.Writer) error {
 
 // line writes one line, cut where it is too long.
 func (p *Paper) line(r run) {
-	height := cmp.Or(r.size, textSize) * pointMM * lineFactor
+	height := cmp.Or(r.size, p.textSize) * pointMM * lineFactor
 	p.need(height)
 	r.text = p.fitting(r, p.room())
 	p.draw(p.left, p.pdf.GetY(), height, []run{r})

@@ -33,7 +33,7 @@ const (
 // Pictures writes photos side by side, two in a row. Those that cannot be read leave their caption.
 func (p *Paper) Pictures(pictures []Picture) {
 	width := (p.room() - 6) / 2
-	caption := smallSize * pointMM * lineFactor
+	caption := p.smallSize * pointMM * lineFactor
 	for i := 0; i < len(pictures); i += 2 {
 		pair := pictures[i:min(i+2, len(pictures))]
 		var names [2]string
@@ -48,7 +48,7 @@ func (p *Paper) Pictures(pictures []Picture) {
 		for at, picture := range pair {
 			x := p.left + float64(at)*(width+6)
 			p.place(names[at], x, top, sizes[at])
-			label := run{text: picture.Caption, size: smallSize, colour: quiet}
+			label := run{text: picture.Caption, size: p.smallSize, colour: quiet}
 			label.text = p.fitting(label, width)
 			p.draw(x, top+high+0.8, caption, []run{label})
 		}
@@ -59,7 +59,7 @@ func (p *Paper) Pictures(pictures []Picture) {
 // Signature writes a signature above a line, with who gave it when.
 func (p *Paper) Signature(picture Picture) {
 	name, size := p.load(picture.Content, 80, signatureHigh)
-	caption := smallSize * pointMM * lineFactor
+	caption := p.smallSize * pointMM * lineFactor
 	p.need(size[1] + caption + 4)
 	top := p.pdf.GetY()
 	p.place(name, p.left, top, size)
@@ -67,7 +67,7 @@ func (p *Paper) Signature(picture Picture) {
 	p.pdf.SetDrawColor(quiet.r, quiet.g, quiet.b)
 	p.pdf.SetLineWidth(0.25)
 	p.pdf.Line(p.left, y, p.left+80, y)
-	p.draw(p.left, y+0.8, caption, []run{{text: picture.Caption, size: smallSize, colour: quiet}})
+	p.draw(p.left, y+0.8, caption, []run{{text: picture.Caption, size: p.smallSize, colour: quiet}})
 	p.pdf.SetY(y + caption + 4)
 }
 

@@ -16,17 +16,17 @@ const (
 // Table writes a table whose headings stand on every page.
 func (p *Paper) Table(table Table) {
 	widths := p.columns(table)
-	height := smallSize*pointMM*lineFactor + 0.2
+	height := p.smallSize*pointMM*lineFactor + 0.2
 	p.need(4 * height)
 	heading := func() {
-		p.row(table.Headings, widths, run{style: bold, size: smallSize, colour: quiet}, height)
+		p.row(table.Headings, widths, run{style: bold, size: p.smallSize, colour: quiet}, height)
 	}
 	heading()
 	for _, cells := range table.Rows {
 		lines := 1
 		for i, cell := range cells {
 			if i < len(widths) {
-				lines = max(lines, min(len(p.broken([]run{{text: cell, size: smallSize}}, widths[i])), cellLinesMax))
+				lines = max(lines, min(len(p.broken([]run{{text: cell, size: p.smallSize}}, widths[i])), cellLinesMax))
 			}
 		}
 		if p.pdf.GetY()+float64(lines)*height+1.6 > p.bottom() {
@@ -34,7 +34,7 @@ func (p *Paper) Table(table Table) {
 			p.pdf.SetY(margin)
 			heading()
 		}
-		p.row(cells, widths, run{size: smallSize}, height)
+		p.row(cells, widths, run{size: p.smallSize}, height)
 	}
 	p.gap(blockGap)
 }
@@ -66,8 +66,8 @@ func (p *Paper) columns(table Table) []float64 {
 	measure := func(cells []string, style face) {
 		for i, cell := range cells {
 			if i < len(widths) {
-				for _, line := range p.broken([]run{{text: cell, style: style, size: smallSize}}, 1e6) {
-					widths[i] = max(widths[i], columnMin, p.width(run{text: plainText(line), style: style, size: smallSize})+0.2)
+				for _, line := range p.broken([]run{{text: cell, style: style, size: p.smallSize}}, 1e6) {
+					widths[i] = max(widths[i], columnMin, p.width(run{text: plainText(line), style: style, size: p.smallSize})+0.2)
 				}
 			}
 		}
@@ -80,7 +80,7 @@ func (p *Paper) columns(table Table) []float64 {
 	return shared(widths, room)
 }
 
-// shared lowers the largest widths to one that all of them together fit into room with.
+// shared lowers the largest widths to one that all of them together fit into room with, and shares out what is left.
 func shared(widths []float64, room float64) []float64 {
 	low, high := 0.0, room
 	for range 40 {
@@ -97,6 +97,10 @@ func shared(widths []float64, room float64) []float64 {
 	given := make([]float64, len(widths))
 	for i, width := range widths {
 		given[i] = min(width, low)
+		room -= given[i]
+	}
+	for i := range given {
+		given[i] += room / float64(len(given))
 	}
 	return given
 }

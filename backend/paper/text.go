@@ -35,20 +35,23 @@ func (p *Paper) addFonts() {
 type run struct {
 	text   string
 	style  face
-	size   float64 // textSize when 0
+	size   float64 // that of ordinary text when 0
 	colour colour  // ink when none
 	link   string
 	struck bool
 }
 
 func (p *Paper) set(r run) {
-	size := cmp.Or(r.size, textSize)
+	size := cmp.Or(r.size, p.textSize)
 	if r.style == mono {
 		p.pdf.SetFont(string(mono), "", size*0.92)
 	} else {
 		p.pdf.SetFont(family, string(r.style), size)
 	}
 	c := cmp.Or(r.colour, ink)
+	if p.letter.Large {
+		c = colour{}
+	}
 	p.pdf.SetTextColor(c.r, c.g, c.b)
 }
 
@@ -56,7 +59,7 @@ func (p *Paper) set(r run) {
 func (p *Paper) setStretch(part stretch, r run) {
 	p.set(r)
 	if part.family != "" {
-		p.pdf.SetFont(part.family, "", cmp.Or(r.size, textSize))
+		p.pdf.SetFont(part.family, "", cmp.Or(r.size, p.textSize))
 	}
 }
 
@@ -78,7 +81,7 @@ func printable(text string) string {
 
 // width measures a text. What was measured is kept: documents repeat their words.
 func (p *Paper) width(r run) float64 {
-	size := cmp.Or(r.size, textSize)
+	size := cmp.Or(r.size, p.textSize)
 	key := string(r.style) + "\x00" + r.text
 	if known, ok := p.widths[key]; ok {
 		return known * size
@@ -113,7 +116,7 @@ func (p *Paper) fitting(r run, room float64) string {
 // draw writes runs side by side, their feet on one line in the middle of height.
 func (p *Paper) draw(x, top, height float64, runs []run) {
 	for _, r := range runs {
-		size := cmp.Or(r.size, textSize)
+		size := cmp.Or(r.size, p.textSize)
 		base := top + height/2 + size*pointMM*0.36
 		width := p.width(r)
 		at := x
@@ -138,7 +141,7 @@ func (p *Paper) draw(x, top, height float64, runs []run) {
 func (p *Paper) paragraph(runs []run) {
 	size := 0.0
 	for _, r := range runs {
-		size = max(size, cmp.Or(r.size, textSize))
+		size = max(size, cmp.Or(r.size, p.textSize))
 	}
 	height := size * pointMM * lineFactor
 	for _, line := range p.broken(runs, p.room()) {

@@ -102,6 +102,8 @@ func Kinds() []record.Kind {
 			{Name: FieldRoles, Label: "Roles", Rule: record.RuleSet, Type: record.TypeChoice, Facet: true},
 			{Name: FieldActive, Label: "Active", Rule: record.RuleRegister, Type: record.TypeFlag, Filter: true},
 			{Name: FieldDeputy, Label: "Approves in their place", Rule: record.RuleRegister, Type: record.TypeRef, Target: Person},
+			{Name: FieldEmergencyPhone, Label: "Phone in an emergency", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: FieldConfirmedAt, Label: "Contact confirmed", Rule: record.RuleRegister, Type: record.TypeInstant},
 		}},
 		{Name: Team, Label: "Team", Shared: true, Title: FieldTitle, Fields: []record.Definition{
 			{Name: FieldTitle, Label: "Name", Rule: record.RuleRegister, Type: record.TypeText, Required: true, Searchable: true},

@@ -47,3 +47,8 @@ func (s *State) seenInStep(m *Mutation) []EditID {
 	}
 	return seen
 }
+
+// Setting gives the mutation that replaces whatever a register of s holds.
+func (s *State) Setting(field string, value Value) Mutation {
+	return Mutation{Op: OpSet, Record: s.ID, Field: field, Value: value, Seen: s.SeenIn(field)}
+}

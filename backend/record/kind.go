@@ -90,6 +90,8 @@ type Kind struct {
 	// Like is the area whose grants hold for this kind too, as long as no role names the kind itself: whoever could do the work before may do it with a new
 	// kind, without an edit of the roles.
 	Like string
+	// Curated says that everybody relies on its records from the moment that they are made: to make one is like editing in that area, not like reporting.
+	Curated bool
 	// LinkedAs is what a record of this kind mostly is to one of another kind: the key of a meaning, by that kind.
 	LinkedAs map[string]string
 	// Counted are numbers that lists show beside the fields.
@@ -111,6 +113,9 @@ type Counted struct {
 func (k *Kind) Several() string {
 	if stem, ends := strings.CutSuffix(k.Label, "y"); ends {
 		return stem + "ies"
+	}
+	if stem, ends := strings.CutSuffix(k.Label, "sis"); ends {
+		return stem + "ses"
 	}
 	return k.Label + "s"
 }

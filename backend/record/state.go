@@ -1,6 +1,10 @@
 package record
 
-import "holdfast/backend/core/clock"
+import (
+	"time"
+
+	"holdfast/backend/core/clock"
+)
 
 // Rule names how a field merges (design section 3).
 type Rule string
@@ -100,6 +104,25 @@ func (s *State) Shown(field string) Value {
 		return nil
 	}
 	return f.Values[0].Value
+}
+
+// Refs gives the records that some sets name.
+func (s *State) Refs(fields ...string) []ID {
+	var ids []ID
+	for _, field := range fields {
+		for _, element := range s.Fields[field].Elements {
+			ids = append(ids, element.Value.AsRef())
+		}
+	}
+	return ids
+}
+
+// Time gives the instant that a field shows; the zero time where it is empty.
+func (s *State) Time(field string) time.Time {
+	if at := s.Shown(field).AsInstant(); at != 0 {
+		return at.Time()
+	}
+	return time.Time{}
 }
 
 // Seen gives the edits that a person who looks at the field has seen: what a mutation on top of it must name.

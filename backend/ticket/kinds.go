@@ -29,13 +29,14 @@ const (
 	FieldResolutionCode = "resolution_code"
 	FieldResolutionText = "resolution_text"
 	FieldRejectReason   = "reject_reason"
-	FieldMajor          = "major" // of an incident: it hits so many that it is led and reviewed apart
+	FieldMajor          = "major"        // of an incident: it hits so many that it is led and reviewed apart
+	FieldPaperNumber    = "paper_number" // of an incident that was first written on paper
 )
 
 // Kinds gives the definitions of this area.
 func Kinds() []record.Kind {
 	return []record.Kind{
-		composed(record.Kind{Name: Incident, Label: "Incident", Prefix: "INC", Fields: []record.Definition{major()}}),
+		composed(record.Kind{Name: Incident, Label: "Incident", Prefix: "INC", Fields: []record.Definition{major(), paperNumber()}}),
 		trait.Judging(
 			trait.Extend(composed(record.Kind{Name: Request, Label: "Request", Prefix: "REQ"}), trait.Approved),
 			trait.FieldTitle, trait.FieldDescription, FieldService, FieldCaller, attachment.Field,
@@ -60,6 +61,10 @@ func Is(kind string) bool { return kind == Incident || kind == Request }
 
 func major() record.Definition {
 	return record.Definition{Name: FieldMajor, Label: "Major incident", Rule: record.RuleRegister, Type: record.TypeFlag}
+}
+
+func paperNumber() record.Definition {
+	return record.Definition{Name: FieldPaperNumber, Label: "Number on paper", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true}
 }
 
 // composed gives a kind of ticket: what tickets have by their traits, and what they have of their own.

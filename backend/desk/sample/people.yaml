@@ -1,13 +1,16 @@
 # Who works here, beside whoever begins the site. They have no addresses that anybody could write to.
 - key: mara
   kind: person
-  fields: {title: Mara Lindqvist, login: mara, email: mara.lindqvist@example.org, team: "@network", roles: [technician]}
+  fields: {title: Mara Lindqvist, login: mara, email: mara.lindqvist@example.org,
+    emergency_phone: "+49 30 5550 141", contact_confirmed_at: -20, team: "@network", roles: [technician]}
 - key: tomas
   kind: person
-  fields: {title: Tomás Ferreira, login: tomas, email: tomas.ferreira@example.org, team: "@service-desk", roles: [technician]}
+  fields: {title: Tomás Ferreira, login: tomas, email: tomas.ferreira@example.org,
+    emergency_phone: "+49 30 5550 142", contact_confirmed_at: -45, team: "@service-desk", roles: [technician]}
 - key: jonas
   kind: person
-  fields: {title: Jonas Weber, login: jonas, email: jonas.weber@example.org, team: "@network", roles: [service-owner]}
+  fields: {title: Jonas Weber, login: jonas, email: jonas.weber@example.org,
+    emergency_phone: "+49 30 5550 143", contact_confirmed_at: -200, team: "@network", roles: [service-owner]}
 - key: nadia
   kind: person
   fields: {title: Nadia Haddad, login: nadia, email: nadia.haddad@example.org, phone: "+49 30 5550 112", roles: [requester]}

@@ -23,6 +23,7 @@ import { Initials } from '@/ui/marks';
 import { useUndo } from '@/ui/useUndo';
 import classes from './frame.module.css';
 import { useClockNotices } from './clockNotices';
+import { EmergencyBanner } from './EmergencyBanner';
 import { Notices } from './Notices';
 import { OutageBanner } from './OutageBanner';
 import { OtherPlaces } from './OtherPlaces';
@@ -60,6 +61,7 @@ export function Frame() {
       <TopBar open={setOverlay} />
       <main id="content" className={classes.content} tabIndex={-1}>
         <OutageBanner />
+        <EmergencyBanner />
         <Notices />
         <div className={classes.screen}>
           <Outlet />

@@ -32,6 +32,7 @@ export function OutageBanner() {
     <section className={classes.outage} aria-label={t.frame.outage.title}>
       <IconPlugConnectedX size={16} stroke={1.5} aria-hidden />
       <span>{data.shutOut === true ? t.errors.said(data.state, data.sentence) : words.join(' ')}</span>
+      <Link to="/continuity/cut-off">{t.cutOff.whatNow}</Link>
       <Link to="/sync">{t.frame.outage.more}</Link>
       <CloseButton
         size="sm"

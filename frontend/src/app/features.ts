@@ -2,14 +2,18 @@ import { asset } from '@/features/asset/feature';
 import { catalogue } from '@/features/catalogue/feature';
 import { change } from '@/features/change/feature';
 import { config } from '@/features/config/feature';
+import { continuity } from '@/features/continuity/feature';
 import { contract } from '@/features/contract/feature';
 import { exchange } from '@/features/exchange/feature';
 import { impact } from '@/features/impact/feature';
 import { jobs } from '@/features/jobs/feature';
 import { knowledge } from '@/features/knowledge/feature';
+import { major } from '@/features/major/feature';
 import { meeting } from '@/features/meeting/feature';
 import { newTicket } from '@/features/newticket/feature';
+import { outage } from '@/features/outage/feature';
 import { people } from '@/features/people/feature';
+import { plan } from '@/features/plan/feature';
 import { problem } from '@/features/problem/feature';
 import { release } from '@/features/release/feature';
 import { settings } from '@/features/settings/feature';
@@ -42,6 +46,10 @@ export const features: readonly Feature[] = [
   stock,
   contract,
   impact,
+  continuity,
+  plan,
+  major,
+  outage,
   catalogue,
   knowledge,
   people,

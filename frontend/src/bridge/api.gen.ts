@@ -858,6 +858,279 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/continuity/analyses/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** What an impact analysis needs, and what contradicts it */
+        get: operations["get-analysis"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/continuity/contacts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Who calls whom in an emergency */
+        get: operations["call-tree"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/continuity/contacts/confirm": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Say how you are reached */
+        post: operations["confirm-contact"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/continuity/events/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** An event's steps, forecast and timeline */
+        get: operations["get-event"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/continuity/events/{id}/report": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** How an event went */
+        get: operations["event-report"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/continuity/events/{id}/ticks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Begin, finish or comment on a step */
+        post: operations["tick"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/continuity/now": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Events and major incidents that run, and your part in them */
+        get: operations["emergencies"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/continuity/numbers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Who gives out numbers on paper here */
+        get: operations["number-keeper"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/continuity/numbers/labels": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** A new sheet of numbers for reports on paper */
+        get: operations["paper-numbers"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/continuity/pack": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** What goes into the emergency pack */
+        get: operations["get-pack-order"];
+        /** Say what goes into it, and where it is kept current */
+        put: operations["order-pack"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/continuity/pack/page": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The emergency pack as one file for any browser */
+        get: operations["pack-page"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/continuity/pack/paper": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The emergency pack to print, never encrypted */
+        get: operations["pack-paper"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/continuity/readiness": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Plans, exercises that are due, and what was never exercised */
+        get: operations["readiness"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/continuity/status": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** What works, what does not, and availability */
+        get: operations["service-status"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/continuity/status/page": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The status as one file for any web server */
+        get: operations["status-page"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/continuity/status/paper": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The status in large type, for the door */
+        get: operations["status-paper"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/contracts/reminders": {
         parameters: {
             query?: never;
@@ -1321,6 +1594,57 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/majors/candidates": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Incidents that the rules propose as major */
+        get: operations["major-candidates"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/majors/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** A major incident's clocks and updates */
+        get: operations["get-major"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/majors/{id}/updates": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Tell people how a major incident stands */
+        post: operations["tell"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/markdown/preview": {
         parameters: {
             query?: never;
@@ -1503,6 +1827,74 @@ export interface paths {
         get: operations["list-places"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/plans/from-runbook": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Make a plan of a runbook */
+        post: operations["plan-from-runbook"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/plans/runbooks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The organisation's runbooks, and Holdfast's own */
+        get: operations["plan-runbooks"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/plans/{id}/course": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** A plan's steps, critical path and faults */
+        get: operations["plan-course"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/plans/{id}/start": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Start a plan, or get the event that runs already */
+        post: operations["start-event"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2909,6 +3301,24 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/tickets/{id}/major": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Whether an incident is a major one, or may be */
+        get: operations["ticket-major"];
+        put?: never;
+        /** Propose an incident as a major one */
+        post: operations["propose-major"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/tickets/{id}/move": {
         parameters: {
             query?: never;
@@ -3098,6 +3508,11 @@ export interface components {
             priorities: string[] | null;
             /** @description such as 4 hours */
             within: string;
+        };
+        Analysis: {
+            contradictions: components["schemas"]["Contradiction"][] | null;
+            /** @description all that it cannot work without, the nearest first */
+            needs: components["schemas"]["Need"][] | null;
         };
         AnswerPartsInputBody: {
             /** @description tells what would happen, and changes nothing */
@@ -3596,6 +4011,10 @@ export interface components {
             /** @description who has the thing */
             user?: components["schemas"]["Ref"];
         };
+        CallTree: {
+            contacts: components["schemas"]["RoleContact"][] | null;
+            own?: components["schemas"]["Reach"];
+        };
         Candidate: {
             /** Format: date-time */
             from: string;
@@ -3941,6 +4360,9 @@ export interface components {
             /** @description what else could be configured, in files that the draft does not have */
             unused: components["schemas"]["ConfigPlace"][] | null;
         };
+        ConfirmInputBody: {
+            phone: string;
+        };
         ConflictView: {
             field: string;
             label: string;
@@ -3959,6 +4381,19 @@ export interface components {
             /** @description their record; left out for somebody whom nobody has added */
             person?: string;
             phone?: string;
+        };
+        Contradiction: {
+            analysis: components["schemas"]["Ref"];
+            /**
+             * @description what it needs is back later, or loses more; or its own objective is later than can be borne
+             * @enum {string}
+             */
+            kind: "rto" | "rpo" | "harm";
+            on?: components["schemas"]["Ref"];
+            /** Format: int64 */
+            promised: number;
+            /** Format: int64 */
+            wanted: number;
         };
         ConversationEntry: {
             /** Format: date-time */
@@ -4001,6 +4436,60 @@ export interface components {
             assets: components["schemas"]["CountedAsset"][] | null;
             /** Format: int64 */
             total: number;
+        };
+        CourseStep: {
+            /** @description numbers of steps */
+            after: number[] | null;
+            /** @description of a decision */
+            answers: string[] | null;
+            /** Format: int64 */
+            begin: number;
+            contacts: components["schemas"]["RoleContact"][] | null;
+            /** @description two people changed its record without seeing each other */
+            contested: boolean;
+            /** Format: int64 */
+            end: number;
+            /** @description the included plan that it comes from */
+            from: string;
+            /** @description several where people decided apart */
+            given: string[] | null;
+            /** @description how it is done, sanitised */
+            html: string;
+            key: string;
+            /**
+             * Format: int64
+             * @description its own delay: waiting for others does not count
+             */
+            late: number;
+            mine: boolean;
+            /**
+             * Format: int64
+             * @description as planned
+             */
+            minutes: number;
+            /** Format: int64 */
+            number: number;
+            /** @description the answers with which it is needed */
+            onlyIf: string[] | null;
+            /** @description the plan's own step that it is, or that includes it */
+            own: string;
+            /** @description all who began or did it, or else whose it is */
+            people: components["schemas"]["Ref"][] | null;
+            /** Format: int64 */
+            ready: number;
+            role?: components["schemas"]["RoleContact"];
+            /** @description its path */
+            runbook: string;
+            /**
+             * Format: int64
+             * @description 0 on the critical path
+             */
+            slack: number;
+            /** @enum {string} */
+            standing: "waiting" | "ready" | "begun" | "done" | "left_out";
+            title: string;
+            /** @description it was not taken up in time */
+            toDeputy: boolean;
         };
         CreateInputBody: {
             action?: string;
@@ -4116,6 +4605,11 @@ export interface components {
         Drafts: {
             drafts: components["schemas"]["Draft"][] | null;
         };
+        DueExercise: {
+            /** Format: date-time */
+            due: string;
+            plan: components["schemas"]["LinkedView"];
+        };
         DueReview: {
             /** Format: date-time */
             by: string | null;
@@ -4129,6 +4623,16 @@ export interface components {
             /** @description the commit that the author saw; empty where they saw no such file */
             base: string;
             text: string;
+        };
+        Emergencies: {
+            /** @description you hold a role, and have to confirm your number */
+            confirm?: components["schemas"]["Reach"];
+            events: components["schemas"]["RunningEvent"][] | null;
+            /** @description of your plans, within 30 days */
+            exercises: components["schemas"]["DueExercise"][] | null;
+            majors: components["schemas"]["OpenMajor"][] | null;
+            /** @description why the emergency pack of this device is not current */
+            pack?: string;
         };
         Ending: {
             /** @description of an asset: what people call such */
@@ -4168,6 +4672,46 @@ export interface components {
             count: number;
             /** @enum {string} */
             what: "contract" | "licence" | "expiry" | "warranty";
+        };
+        EventView: {
+            /**
+             * Format: int64
+             * @description minutes from the last restorable copy to the start
+             */
+            dataLost?: number;
+            /** Format: date-time */
+            ended?: string;
+            /** @description who holds one of its roles and has nothing in hand */
+            free: components["schemas"]["Ref"][] | null;
+            /**
+             * Format: int64
+             * @description how many steps are neither done nor left out
+             */
+            open: number;
+            /** @description it is no exercise */
+            real: boolean;
+            /** @description several where people started it while they were cut off from each other */
+            records: components["schemas"]["LinkedView"][] | null;
+            /**
+             * Format: int64
+             * @description when the last service is back
+             */
+            recovery: number;
+            /**
+             * Format: int64
+             * @description 0: there is no objective
+             */
+            rto: number;
+            services: components["schemas"]["ServiceBack"][] | null;
+            /**
+             * Format: date-time
+             * @description of the outage
+             */
+            start: string;
+            /** @description each behind those that it waits for */
+            steps: components["schemas"]["CourseStep"][] | null;
+            /** @description oldest first */
+            timeline: components["schemas"]["TimelineLine"][] | null;
         };
         FacetCount: {
             /** Format: int64 */
@@ -4374,6 +4918,14 @@ export interface components {
             solved: components["schemas"]["WorkaroundGoes"][] | null;
             /** @description only when one of these holds for what the step is filled with */
             when: components["schemas"]["ShownWhen"][] | null;
+        };
+        FromRunbookInputBody: {
+            /** @description of a runbook, such as runbooks/site-cut-off.md or holdfast/lost-node.md */
+            path?: string;
+            /** @description any other one, in Markdown */
+            text?: string;
+            /** @description where the text has none */
+            title?: string;
         };
         Gate: {
             /** @description field and its label */
@@ -4976,6 +5528,45 @@ export interface components {
             edit: string;
             record: string;
         };
+        MajorCandidate: {
+            incident: components["schemas"]["LinkedView"];
+            /** @description where somebody has proposed it, or the incident that it is part of */
+            major?: components["schemas"]["LinkedView"];
+            /** @description the rules that propose it */
+            reasons: ("priority" | "service" | "parts")[] | null;
+        };
+        MajorCandidates: {
+            candidates: components["schemas"]["MajorCandidate"][] | null;
+        };
+        MajorUpdate: {
+            /** Format: date-time */
+            at: string;
+            by?: components["schemas"]["Ref"];
+            others: string;
+            public: boolean;
+            text: string;
+            /**
+             * Format: int64
+             * @description how many got it as a reply
+             */
+            tickets: number;
+        };
+        MajorView: {
+            incident: components["schemas"]["LinkedView"];
+            major: components["schemas"]["LinkedView"];
+            /** @description proposals for the same incident that were made on devices which were cut off */
+            others: components["schemas"]["LinkedView"][] | null;
+            /** @description the status page shows an outage for it that is not over */
+            public: boolean;
+            /** Format: date-time */
+            reviewDue?: string;
+            /** Format: date-time */
+            updateDue?: string;
+            /** @description oldest first, with those of the others */
+            updates: components["schemas"]["MajorUpdate"][] | null;
+            /** @description you lead it, or tell people of it while it is active */
+            yours: boolean;
+        };
         ManyChanged: {
             /** Format: int64 */
             changed: number;
@@ -5084,6 +5675,43 @@ export interface components {
             id: string;
             name: string;
         };
+        Need: {
+            record: components["schemas"]["Ref"];
+            /** Format: int64 */
+            rpo?: number;
+            /**
+             * Format: int64
+             * @description 0: nothing
+             */
+            rto: number;
+        };
+        NewTick: {
+            answer?: string;
+            /**
+             * Format: date-time
+             * @description when it happened, if not now
+             */
+            at?: string;
+            /**
+             * Format: uuid
+             * @description made by the caller, so that a retry says it once
+             */
+            id?: string;
+            /** @description its key; a note needs none */
+            step?: string;
+            text?: string;
+            /** @enum {string} */
+            what: "begun" | "done" | "skipped" | "reopened" | "noted";
+        };
+        NewUpdate: {
+            /** @description as a reply on its ticket and on all open parts of that */
+            callers?: boolean;
+            /** @description whom you have told yourself, and how */
+            others?: string;
+            /** @description on the status page */
+            public?: boolean;
+            text: string;
+        };
         Newest: {
             changes: components["schemas"]["NewestChange"][] | null;
         };
@@ -5110,6 +5738,20 @@ export interface components {
             notes: string;
         };
         Nothing: Record<string, never>;
+        NumberKeeper: {
+            device: components["schemas"]["Ref"];
+            person?: components["schemas"]["Ref"];
+            you: boolean;
+        };
+        OpenMajor: {
+            major: components["schemas"]["LinkedView"];
+            /** Format: date-time */
+            reviewDue?: string;
+            /** Format: date-time */
+            updateDue?: string;
+            /** @description you lead it, or tell people of it while it is active */
+            yours: boolean;
+        };
         OpenSpan: {
             /** Format: date-time */
             from: string;
@@ -5121,6 +5763,48 @@ export interface components {
         };
         OpenedInputBody: {
             id: string;
+        };
+        OutageView: {
+            /** Format: date-time */
+            end?: string;
+            /** Format: date-time */
+            expected?: string;
+            /** @enum {string} */
+            extent: "impaired" | "maintenance" | "down";
+            message: string;
+            /** Format: date-time */
+            nextUpdate?: string;
+            outage: components["schemas"]["Ref"];
+            /** @description with all that need them */
+            services: components["schemas"]["Ref"][] | null;
+            /** Format: date-time */
+            start: string;
+        };
+        OwnStep: {
+            answers: string[] | null;
+            id: string;
+            title: string;
+        };
+        PackOrder: {
+            encrypted?: boolean;
+            /** @description of this computer, in which it is written anew each week */
+            folder?: string;
+            /** @enum {string} */
+            language?: "en" | "de";
+            /** @description at least 12 characters; left out, it stays as it is. It is not kept */
+            passphrase?: string;
+            /** @description an emergency role's id: only the plans in which it has a step */
+            role?: string;
+            /** @description a site's code; all when left out */
+            site?: string;
+            /** @description why it is not current */
+            readonly trouble?: string;
+            /**
+             * Format: date-time
+             * @description into the folder
+             */
+            readonly written?: string;
+            zone?: string;
         };
         Page: {
             facets: {
@@ -5209,6 +5893,12 @@ export interface components {
         Places: {
             places: components["schemas"]["Place"][] | null;
         };
+        PlanFinding: {
+            about?: components["schemas"]["Ref"];
+            /** @description the plan is not put into force with it */
+            blocks: boolean;
+            sentence: string;
+        };
         PlanInputBody: {
             /** @description answers to the table's questions, by what they are about */
             answers?: {
@@ -5230,6 +5920,48 @@ export interface components {
                     [key: string]: string;
                 };
             };
+        };
+        PlanReadiness: {
+            /**
+             * Format: date-time
+             * @description the next exercise
+             */
+            due?: string;
+            /**
+             * Format: date-time
+             * @description when it was last carried out to its end
+             */
+            exercised?: string;
+            /** Format: int64 */
+            findings: number;
+            /** @description it applies at this device's site */
+            here: boolean;
+            plan: components["schemas"]["LinkedView"];
+            /** Format: int64 */
+            recovery: number;
+            /** Format: int64 */
+            rto: number;
+            site?: components["schemas"]["Ref"];
+            /** Format: int64 */
+            steps: number;
+        };
+        PlanView: {
+            findings: components["schemas"]["PlanFinding"][] | null;
+            /** @description its own steps, as they were written */
+            own: components["schemas"]["OwnStep"][] | null;
+            /**
+             * Format: int64
+             * @description when the last service is back
+             */
+            recovery: number;
+            /**
+             * Format: int64
+             * @description 0: there is no objective
+             */
+            rto: number;
+            services: components["schemas"]["ServiceBack"][] | null;
+            /** @description each behind those that it waits for */
+            steps: components["schemas"]["CourseStep"][] | null;
         };
         PresenceInputBody: {
             /**
@@ -5269,6 +6001,26 @@ export interface components {
         };
         PublishInputBody: {
             message: string;
+        };
+        Reach: {
+            /** Format: date-time */
+            confirmed?: string;
+            person: components["schemas"]["Ref"];
+            phone: string;
+            /** @description they have not confirmed it for half a year */
+            stale: boolean;
+        };
+        Readiness: {
+            contradictions: components["schemas"]["Contradiction"][] | null;
+            /** @description those that apply here first */
+            plans: components["schemas"]["PlanReadiness"][] | null;
+            /**
+             * Format: int64
+             * @description how many people have to confirm their number
+             */
+            staleContacts: number;
+            /** @description services with an objective that no event ever brought back, the most urgent first */
+            unproven: components["schemas"]["Unproven"][] | null;
         };
         ReadyReplies: {
             replies: components["schemas"]["ReadyReply"][] | null;
@@ -5649,6 +6401,18 @@ export interface components {
              */
             sum: number;
         };
+        RoleContact: {
+            calledBy?: components["schemas"]["Ref"];
+            /**
+             * Format: int64
+             * @description in the call tree: how many calls lie before it
+             */
+            depth: number;
+            deputy?: components["schemas"]["Reach"];
+            holder?: components["schemas"]["Reach"];
+            hotline: string;
+            role: components["schemas"]["Ref"];
+        };
         RoundView: {
             /** Format: date-time */
             begun: string;
@@ -5704,6 +6468,14 @@ export interface components {
         };
         Runbooks: {
             runbooks: components["schemas"]["Runbook"][] | null;
+        };
+        RunningEvent: {
+            event: components["schemas"]["LinkedView"];
+            real: boolean;
+            /** Format: date-time */
+            start: string;
+            /** @description the titles of the steps that you have in hand */
+            yours: string[] | null;
         };
         SayInputBody: {
             /** @description made by the caller, so that a retry says it once */
@@ -5867,6 +6639,42 @@ export interface components {
         SendNoticeInputBody: {
             text: string;
         };
+        ServiceBack: {
+            /** Format: int64 */
+            back: number;
+            /** Format: int64 */
+            rpo?: number;
+            /**
+             * Format: int64
+             * @description 0: there is no objective
+             */
+            rto: number;
+            service: components["schemas"]["Ref"];
+        };
+        ServiceStatus: {
+            /**
+             * Format: double
+             * @description percent of its agreed hours
+             */
+            availability?: number;
+            /** Format: int64 */
+            down: number;
+            /** @enum {string} */
+            extent: "works" | "impaired" | "maintenance" | "down";
+            /** Format: int64 */
+            failures: number;
+            /**
+             * Format: int64
+             * @description 0 without a failure
+             */
+            mtbf: number;
+            /**
+             * Format: int64
+             * @description 0 without a failure
+             */
+            mttr: number;
+            service: components["schemas"]["Ref"];
+        };
         ServiceView: {
             archived: boolean;
             /** Format: date-time */
@@ -5987,6 +6795,15 @@ export interface components {
             pending: number;
             space: string;
         };
+        StartEventInputBody: {
+            /**
+             * Format: uuid
+             * @description the major incident that it is for: time runs from when its ticket was made
+             */
+            major?: string;
+            /** @enum {string} */
+            occasion: "exercise" | "real";
+        };
         StarterNews: {
             files: string[] | null;
         };
@@ -6041,6 +6858,23 @@ export interface components {
              * @description changes that are not agreed yet
              */
             waiting: number;
+        };
+        StatusBoard: {
+            /** Format: date-time */
+            at: string;
+            coming: components["schemas"]["OutageView"][] | null;
+            current: components["schemas"]["OutageView"][] | null;
+            /**
+             * Format: int64
+             * @description how far availability and the past go back
+             */
+            days: number;
+            /** @description the newest first */
+            past: components["schemas"]["OutageView"][] | null;
+            /** @description live ones and all that an outage concerns; what does not work first */
+            services: components["schemas"]["ServiceStatus"][] | null;
+            /** @description to read out or to paste */
+            text: string;
         };
         StatusView: {
             key: string;
@@ -6264,6 +7098,23 @@ export interface components {
             status: components["schemas"]["StatusView"];
             title: string;
         };
+        TimelineLine: {
+            answer: string;
+            /** Format: date-time */
+            at: string;
+            by?: components["schemas"]["Ref"];
+            id: string;
+            /** @description the one on which a file hangs */
+            record?: string;
+            /**
+             * Format: int64
+             * @description its number; 0: the event as a whole
+             */
+            step: number;
+            text: string;
+            /** @enum {string} */
+            what: "started" | "begun" | "done" | "skipped" | "reopened" | "noted" | "attached";
+        };
         Told: {
             /** Format: int64 */
             told: number;
@@ -6297,6 +7148,13 @@ export interface components {
             passphrase?: string;
             /** @description when nothing else opens the folder */
             recoveryCode?: string;
+        };
+        Unproven: {
+            /** @description there is a plan for it */
+            planned: boolean;
+            /** Format: int64 */
+            rto: number;
+            service: components["schemas"]["Ref"];
         };
         Untidy: {
             asset: components["schemas"]["CountedAsset"];
@@ -8345,6 +9203,570 @@ export interface operations {
             };
         };
     };
+    "get-analysis": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Analysis"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "call-tree": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CallTree"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "confirm-contact": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ConfirmInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecordView"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "get-event": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EventView"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "event-report": {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description How an event went */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/pdf": unknown;
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    tick: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewTick"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EventView"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    emergencies: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Emergencies"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "number-keeper": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NumberKeeper"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "paper-numbers": {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A new sheet of numbers for reports on paper */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/pdf": unknown;
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "get-pack-order": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PackOrder"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "order-pack": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PackOrder"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PackOrder"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "pack-page": {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The emergency pack as one file for any browser */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html; charset=utf-8": unknown;
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "pack-paper": {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The emergency pack to print, never encrypted */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/pdf": unknown;
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    readiness: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Readiness"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "service-status": {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+                days?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StatusBoard"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "status-page": {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+                days?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The status as one file for any web server */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html; charset=utf-8": unknown;
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "status-paper": {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The status in large type, for the door */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/pdf": unknown;
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "list-contract-reminders": {
         parameters: {
             query?: {
@@ -9251,6 +10673,101 @@ export interface operations {
             };
         };
     };
+    "major-candidates": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MajorCandidates"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "get-major": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MajorView"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    tell: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewUpdate"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecordView"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "preview-markdown": {
         parameters: {
             query?: never;
@@ -9641,6 +11158,134 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Places"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "plan-from-runbook": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["FromRunbookInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecordView"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "plan-runbooks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Runbooks"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "plan-course": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PlanView"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "start-event": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["StartEventInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecordView"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -12668,6 +14313,68 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["TicketView"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "ticket-major": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MajorCandidate"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "propose-major": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecordView"];
                 };
             };
             /** @description What went wrong, with a sentence for people */

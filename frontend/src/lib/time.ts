@@ -116,3 +116,8 @@ export function spanText(seconds: number): string {
   if (minutes < 60) return `${String(minutes)} min`;
   return `${String(Math.floor(minutes / 60))} h ${String(minutes % 60)} min`;
 }
+
+/** "0 min", "4 h", "3 h 35 min": a span to the minute. */
+export function minutesText(minutes: number): string {
+  return minutes < 1 ? '0 min' : spanText(Math.floor(minutes) * 60).replace(' 0 min', '');
+}

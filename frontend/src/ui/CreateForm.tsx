@@ -54,6 +54,8 @@ interface CreateFormProps {
   paired?: readonly string[];
   /** text and preview beside each other */
   wideText?: boolean;
+  /** under which what is typed is kept, where the kind has another form too */
+  draftKey?: string;
   onCreated: (record: RecordView) => void;
   onBack: () => void;
 }
@@ -75,13 +77,14 @@ export function CreateForm({
   proposed,
   paired = [],
   wideText = false,
+  draftKey = `new-${kind}`,
   onCreated,
   onBack,
 }: CreateFormProps) {
   const t = useText();
   const meta = useMeta();
   const client = useQueryClient();
-  const [draft, setDraft, drop, restored] = useDraft<Draft>(`new-${kind}`, empty, isDraft);
+  const [draft, setDraft, drop, restored] = useDraft<Draft>(draftKey, empty, isDraft);
   const [tried, setTried] = useState(false);
   const [busy, setBusy] = useState(false);
   const [unfolded, setUnfolded] = useState(false);

@@ -71,6 +71,8 @@ export interface ShownKind {
   opens?: OpenedField;
   /** the fields that its form asks for at once, where these are not the ones that matter in every list */
   asks?: readonly string[];
+  /** the fields that its page shows even while they are empty, beside those that matter in every list */
+  shows?: readonly string[];
   /** what its form holds before anything is typed */
   initial?: Values;
   /** fields of its form that stay on one row with the next one, such as a figure and its unit */

@@ -40,6 +40,7 @@ import { FollowUp } from './FollowUp';
 import { isElsewhere } from './elsewhere';
 import { MergeButton, Merged } from './Merging';
 import { MoveButton, Whereabouts } from './Moving';
+import { Major } from './Major';
 import { Parts } from './Parts';
 import { RecentChanges } from './RecentChanges';
 import { ProblemBehind } from './ProblemBehind';
@@ -154,6 +155,7 @@ function TicketPage({ ticket, focus }: { ticket: Ticket; focus: TicketFocus }) {
             <FollowUp ticket={ticket} />
             {ticket.approval !== undefined && <ApprovalCard id={ticket.id} approval={ticket.approval} />}
             <SinceDecided changed={ticket.sinceDecided ?? []} />
+            {ticket.kind === 'incident' && <Major id={ticket.id} />}
             <RecentChanges id={ticket.id} />
             {unsharedForm && ticket.approval === undefined && (
               <Alert role="note" variant="light">

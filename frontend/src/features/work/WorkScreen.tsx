@@ -23,6 +23,7 @@ import { Reviews } from './Reviews';
 import { HandOver } from './HandOver';
 import { Mentions } from './Mentions';
 import { MyTasks } from './MyTasks';
+import { Preparedness } from './Preparedness';
 import { RunningOut } from './RunningOut';
 import { Watched } from './Watched';
 import classes from './work.module.css';
@@ -78,6 +79,7 @@ export function WorkScreen() {
           </Section>
           <MyTasks />
           <Watched />
+          <Preparedness />
           <Contracts />
           <Articles />
           <Section

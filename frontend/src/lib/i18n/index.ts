@@ -31,6 +31,12 @@ import { picker } from './areas/picker';
 import { problems } from './areas/problems';
 import { changes } from './areas/changes';
 import { meetings } from './areas/meetings';
+import { continuity } from './areas/continuity';
+import { plans } from './areas/plans';
+import { majors } from './areas/majors';
+import { serviceStatus } from './areas/serviceStatus';
+import { emergencyPack } from './areas/emergencyPack';
+import { cutOff } from './areas/cutOff';
 import { periods } from './areas/periods';
 import { releases } from './areas/releases';
 import { sync } from './areas/program';
@@ -104,6 +110,12 @@ const areas = {
   problems,
   changes,
   meetings,
+  continuity,
+  plans,
+  majors,
+  serviceStatus,
+  emergencyPack,
+  cutOff,
   periods,
   releases,
   undo,

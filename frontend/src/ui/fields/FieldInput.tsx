@@ -10,7 +10,7 @@ import { type Beyond, Picker, wordsOf } from './Picker';
 import { fitting, withChosen } from './picking';
 import { RefInput, RefsInput } from './RefInput';
 import type { FieldSpec } from './spec';
-import { SupplierInput } from './SupplierInput';
+import { AddingInput } from './AddingInput';
 
 interface FieldInputProps {
   spec: FieldSpec;
@@ -45,7 +45,11 @@ export function FieldInput(props: FieldInputProps) {
         display: props.display ?? '',
         open: props.autoFocus ?? false,
       };
-      return spec.target === 'supplier' ? <SupplierInput {...field} /> : <RefInput {...field} target={spec.target} />;
+      return spec.target === 'supplier' || spec.target === 'plan_role' ? (
+        <AddingInput {...field} target={spec.target} />
+      ) : (
+        <RefInput {...field} target={spec.target} />
+      );
     }
     case 'markdown':
       return (

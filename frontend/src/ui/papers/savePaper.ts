@@ -6,10 +6,18 @@ import { toast, toastError } from '@/state/toasts';
 const notInNames = /[<>:"/\\|?*~]/g;
 
 /** Saves a document that the program writes. */
-export async function savePaper(t: Catalogue, name: string, address: string): Promise<void> {
-  const file = `${name.replace(notInNames, ' ').replace(/\s+/g, ' ').trim()}.pdf`;
+export async function savePaper(
+  t: Catalogue,
+  name: string,
+  address: string,
+  as: 'pdf' | 'html' = 'pdf',
+): Promise<void> {
+  const file = `${name.replace(notInNames, ' ').replace(/\s+/g, ' ').trim()}.${as}`;
   try {
-    const where = await saveAnswers({ title: t.papers.save, name: file, kind: 'PDF', extensions: ['pdf'] }, [address]);
+    const where = await saveAnswers(
+      { title: as === 'pdf' ? t.papers.save : t.common.save, name: file, kind: as.toUpperCase(), extensions: [as] },
+      [address],
+    );
     if (where !== null) toast({ tone: 'good', sentence: t.exchange.exported(where) });
   } catch (error) {
     toastError(error);

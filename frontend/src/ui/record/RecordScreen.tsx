@@ -66,6 +66,7 @@ function Shown({ record: read, kind, detail }: { record: RecordDetail; kind: Kno
   const { texts, unwritten, people, facts, more } = groupFields(
     record.fields.filter(({ name }) => !apart.includes(name)),
     detail,
+    kind.shows,
   );
   const has = (name: string) => detail.fields.some((field) => field.name === name);
   const discussed = has('notes');

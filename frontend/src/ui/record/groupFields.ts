@@ -38,7 +38,11 @@ function isElsewhere(field: FieldState, kind: KindDetail): boolean {
 /**
  * Puts the fields into groups, each in the order of the kind's definition. An empty one is shown where it matters.
  */
-export function groupFields(fields: readonly FieldState[], kind: KindDetail): GroupedFields {
+export function groupFields(
+  fields: readonly FieldState[],
+  kind: KindDetail,
+  shows: readonly string[] = [],
+): GroupedFields {
   const matters = mattering(kind);
   const values: Values = Object.fromEntries(fields.map(({ name, value }) => [name, value]));
   const groups: GroupedFields = { texts: [], unwritten: [], people: [], facts: [], more: [] };
@@ -52,7 +56,8 @@ export function groupFields(fields: readonly FieldState[], kind: KindDetail): Gr
       (first || !isEmpty(field) || field.conflicts.length > 0 ? groups.texts : groups.unwritten).push(field);
       continue;
     }
-    const shown = defined !== undefined && (matters(defined) || field.name === 'watchers');
+    const shown =
+      defined !== undefined && (matters(defined) || field.name === 'watchers' || shows.includes(field.name));
     if (isEmpty(field) && !shown && field.conflicts.length === 0) groups.more.push(field);
     else if (field.type === 'ref' && peopleKinds.includes(defined?.target ?? '')) groups.people.push(field);
     else groups.facts.push(field);

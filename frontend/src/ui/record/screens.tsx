@@ -22,6 +22,7 @@ import { RecordScreen } from './RecordScreen';
 interface OwnScreens {
   /** what the list is called, where that is not what its records are */
   title?: Words;
+  list?: ComponentType<ScreenProps>;
   page?: ComponentType<{ id: string }>;
   form?: ComponentType;
 }
@@ -30,7 +31,7 @@ interface OwnScreens {
 export function recordScreens({ kind, list, page, form }: ShownKind, own: OwnScreens = {}): Screen[] {
   const { page: Own, form: OwnForm } = own;
   return [
-    { path: list.to, show: (props) => <ListOf kind={kind} title={own.title} {...props} /> },
+    { path: list.to, show: own.list ?? ((props) => <ListOf kind={kind} title={own.title} {...props} />) },
     ...(form === undefined
       ? []
       : [{ path: form.to, show: () => (OwnForm === undefined ? <NewOf kind={kind} /> : <OwnForm />) }]),

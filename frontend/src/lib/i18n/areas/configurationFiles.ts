@@ -32,6 +32,8 @@ export const configurationFiles: Record<string, string> = {
     'Wer Datensätzen zustimmen muss, um die kein Formular bittet, etwa Verträgen. Die Datei heißt wie die Art.',
   'How the value of assets is reckoned, when the fiscal year begins, and on which days letters are sent.':
     'Wie der Wert von Assets berechnet wird, wann das Geschäftsjahr beginnt und an welchen Tagen Briefe abgehen.',
+  'Which incidents are proposed as major ones, and how often people hear of one.':
+    'Welche Störungen als schwere vorgeschlagen werden und wie oft darüber informiert wird.',
   'What stands above documents that people save or print.':
     'Was über Dokumenten steht, die gespeichert oder gedruckt werden.',
   'What Holdfast does by itself when something happens to a record.':

@@ -1,5 +1,6 @@
 import { changeWords } from './changeWords';
 import { configurationFiles } from './configurationFiles';
+import { continuityPatterns, continuitySentences, continuityWords } from './continuityWords';
 import { faults } from './faults';
 import { starterWords } from './starterWords';
 
@@ -9,6 +10,7 @@ import { starterWords } from './starterWords';
  */
 const whole: Record<string, string> = {
   ...configurationFiles,
+  ...continuitySentences,
   'It is on hold. Take the hold off first, or cancel it.': 'Es ruht. Heben Sie das erst auf, oder brechen Sie es ab.',
   'Too many people are affected to tell each of them here. Copy the text into a mail.':
     'Es sind zu viele betroffen, um sie hier einzeln zu benachrichtigen. Kopieren Sie den Text in eine E-Mail.',
@@ -168,6 +170,7 @@ const whole: Record<string, string> = {
 type Words = readonly string[];
 
 const patterns: readonly [RegExp, (...m: Words) => string][] = [
+  ...continuityPatterns,
   [/^(\d+) changes waiting\.$/, (n) => `${n ?? ''} Änderungen warten.`],
   [
     /^No column holds the (title|name)\. There are: (.*)\. Say which one does\.$/,
@@ -363,6 +366,7 @@ const units: Record<string, string> = {
 /** Words that the program brings along: states of services and articles, choices and clocks that no configuration changes. */
 const labels: Record<string, string> = {
   ...changeWords,
+  ...continuityWords,
   Draft: 'Entwurf',
   'In review': 'In Prüfung',
   Assess: 'Prüfen',

@@ -10,19 +10,19 @@ import { mayCreate, useKind } from '../kinds';
 import type { PickerProps } from './Picker';
 import { RefInput } from './RefInput';
 
-/** A supplier, found by name or added under it. */
-export function SupplierInput(field: PickerProps) {
+/** A record that needs nothing but a name, found by it or added under it. */
+export function AddingInput({ target, ...field }: PickerProps & { target: 'supplier' | 'plan_role' }) {
   const t = useText();
   const client = useQueryClient();
-  const suppliers = useKind('supplier');
+  const kind = useKind(target);
   const [adding, setAdding] = useState(false);
-  // The form may have been typed in by the time that the supplier is there.
+  // The form may have been typed in by the time that the record is there.
   const choose = useCallbackRef(field.onChange);
   const add = async (title: string) => {
     setAdding(true);
     try {
-      const { id } = await api.create('supplier', { id: newId(), action: 'create', fields: { title } });
-      void client.invalidateQueries({ queryKey: keys.listOf('supplier') });
+      const { id } = await api.create(target, { id: newId(), action: 'create', fields: { title } });
+      void client.invalidateQueries({ queryKey: keys.listOf(target) });
       toast({ tone: 'good', sentence: t.newTicket.created(title) });
       choose(id, title);
     } catch (error) {
@@ -30,10 +30,11 @@ export function SupplierInput(field: PickerProps) {
     }
     setAdding(false);
   };
-  const beyond = { label: t.assets.addSupplier, take: (title: string) => void add(title), deliberate: true };
+  const label = target === 'supplier' ? t.assets.addSupplier : t.plans.makeRole;
+  const beyond = { label, take: (title: string) => void add(title), deliberate: true };
   return (
     <div data-settling={adding || undefined}>
-      <RefInput {...field} target="supplier" beyond={mayCreate(suppliers) ? beyond : undefined} />
+      <RefInput {...field} target={target} beyond={mayCreate(kind) ? beyond : undefined} />
     </div>
   );
 }

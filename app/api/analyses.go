@@ -1,0 +1,66 @@
+package api
+
+import (
+	"context"
+	"net/http"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/bia"
+	"holdfast/backend/record"
+)
+
+// Analysis is what follows from an impact analysis and the impact graph.
+type Analysis struct {
+	Needs          []Need          `json:"needs" doc:"all that it cannot work without, the nearest first"`
+	Contradictions []Contradiction `json:"contradictions"`
+}
+
+// Need is a service or an asset with what is promised for it, in minutes.
+type Need struct {
+	Record Ref  `json:"record"`
+	RTO    int  `json:"rto" doc:"0: nothing"`
+	RPO    *int `json:"rpo,omitempty"`
+}
+
+// Contradiction is a promise that cannot hold; times are minutes.
+type Contradiction struct {
+	Kind     string `json:"kind" enum:"rto,rpo,harm" doc:"what it needs is back later, or loses more; or its own objective is later than can be borne"`
+	Analysis Ref    `json:"analysis"`
+	On       *Ref   `json:"on,omitempty"`
+	Wanted   int    `json:"wanted"`
+	Promised int    `json:"promised"`
+}
+
+func (s *server) registerAnalyses(api huma.API) {
+	operation(api, http.MethodGet, "/continuity/analyses/{id}", "get-analysis", "What an impact analysis needs, and what contradicts it", read(s, (*reading).analysis))
+}
+
+func (r *reading) analysis(ctx context.Context, in *ByID) (Analysis, error) {
+	state, err := r.find(ctx, bia.Kind, in.ID)
+	if err != nil {
+		return Analysis{}, err
+	}
+	needs := bia.Needs(state, r.Tables.Relations)
+	view := Analysis{Needs: []Need{}, Contradictions: r.contradictions(state, needs)}
+	for _, id := range needs {
+		objective := r.shelf.Objectives()[id]
+		view.Needs = append(view.Needs, Need{Record: *r.ref(id), RTO: objective.RTO, RPO: rpoOf(objective)})
+	}
+	return view, nil
+}
+
+func rpoOf(objective bia.Objective) *int {
+	if !objective.HasRPO {
+		return nil
+	}
+	return &objective.RPO
+}
+
+func (r *reading) contradictions(analysis *record.State, needs []record.ID) []Contradiction {
+	views := []Contradiction{}
+	for _, found := range bia.Contradictions(analysis, needs, r.shelf.Objectives()) {
+		views = append(views, Contradiction{Kind: found.Kind, Analysis: *r.ref(analysis.ID), On: r.ref(found.On), Wanted: found.Wanted, Promised: found.Promised})
+	}
+	return views
+}

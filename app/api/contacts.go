@@ -1,0 +1,107 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"strings"
+	"time"
+	"unicode"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/desk"
+	"holdfast/backend/people"
+	"holdfast/backend/plan"
+	"holdfast/backend/record"
+)
+
+// RoleContact is an emergency role, and how those who hold it are reached.
+type RoleContact struct {
+	Role     Ref    `json:"role"`
+	Holder   *Reach `json:"holder,omitempty"`
+	Deputy   *Reach `json:"deputy,omitempty"`
+	Hotline  string `json:"hotline"`
+	CalledBy *Ref   `json:"calledBy,omitempty"`
+	Depth    int    `json:"depth" doc:"in the call tree: how many calls lie before it"`
+}
+
+// Reach is how a person is reached in an emergency.
+type Reach struct {
+	Person    Ref       `json:"person"`
+	Phone     string    `json:"phone"`
+	Confirmed time.Time `json:"confirmed,omitzero"`
+	Stale     bool      `json:"stale" doc:"they have not confirmed it for half a year"`
+}
+
+// CallTree are all roles, each followed by those that it calls.
+type CallTree struct {
+	Contacts []RoleContact `json:"contacts"`
+	Own      *Reach        `json:"own,omitempty"`
+}
+
+type confirmInput struct {
+	Body struct {
+		Phone string `json:"phone" maxLength:"200"`
+	}
+}
+
+func (s *server) registerContacts(api huma.API) {
+	operation(api, http.MethodGet, "/continuity/contacts", "call-tree", "Who calls whom in an emergency", read(s, (*reading).callTree))
+	operation(api, http.MethodPost, "/continuity/contacts/confirm", "confirm-contact", "Say how you are reached", read(s, (*reading).confirmContact))
+}
+
+func (r *reading) callTree(context.Context, *none) (CallTree, error) {
+	return CallTree{Contacts: r.contacts(), Own: r.reach(r.Actor.Person)}, nil
+}
+
+func (r *reading) contacts() []RoleContact {
+	var roles []plan.Role
+	for _, state := range r.shelf.All(plan.KindRole, nil) {
+		role, _ := plan.RoleOf(r.shelf, state.ID)
+		roles = append(roles, role)
+	}
+	contacts := []RoleContact{}
+	for _, call := range plan.CallTree(roles) {
+		contact := r.contactOf(call.ID)
+		contact.Depth = call.Depth
+		contacts = append(contacts, *contact)
+	}
+	return contacts
+}
+
+// contactOf gives nil for a role that is gone.
+func (r *reading) contactOf(id record.ID) *RoleContact {
+	role, there := plan.RoleOf(r.shelf, id)
+	if !there {
+		return nil
+	}
+	return &RoleContact{Role: *r.ref(id), Holder: r.reach(role.Holder), Deputy: r.reach(role.Deputy), Hotline: role.Hotline, CalledBy: r.ref(role.CalledBy)}
+}
+
+func (r *reading) reach(id record.ID) *Reach {
+	person := r.shelf.One(id)
+	if person == nil {
+		return nil
+	}
+	return &Reach{
+		Person: *r.ref(id), Phone: cmp.Or(person.Shown(people.FieldEmergencyPhone).AsText(), person.Shown(people.FieldPhone).AsText()),
+		Confirmed: person.Time(people.FieldConfirmedAt), Stale: people.ContactStale(person, r.now),
+	}
+}
+
+func (r *reading) confirmContact(ctx context.Context, in *confirmInput) (RecordView, error) {
+	if !strings.ContainsFunc(in.Body.Phone, unicode.IsDigit) {
+		return RecordView{}, fault.New(fault.Invalid, "api.confirmContact", "Give the number at which you are reached when the office is not.")
+	}
+	me, err := r.find(ctx, people.Person, r.Actor.Person.String())
+	if err != nil {
+		return RecordView{}, err
+	}
+	return r.made(r.Desk.Change(ctx, r.Actor, desk.Intent{Record: me.ID, Mutations: []record.Mutation{
+		me.Setting(people.FieldEmergencyPhone, record.Text(strings.TrimSpace(in.Body.Phone))),
+		me.Setting(people.FieldConfirmedAt, record.Instant(clock.At(r.now))),
+	}}))
+}

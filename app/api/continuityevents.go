@@ -1,0 +1,175 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/attachment"
+	"holdfast/backend/link"
+	"holdfast/backend/major"
+	"holdfast/backend/plan"
+	"holdfast/backend/record"
+	"holdfast/backend/trait"
+)
+
+// EventView is how a continuity event stands, or how it went.
+type EventView struct {
+	Course
+	Records  []LinkedView   `json:"records" doc:"several where people started it while they were cut off from each other"`
+	Real     bool           `json:"real" doc:"it is no exercise"`
+	Start    time.Time      `json:"start" doc:"of the outage"`
+	Ended    time.Time      `json:"ended,omitzero"`
+	Open     int            `json:"open" doc:"how many steps are neither done nor left out"`
+	DataLost *int           `json:"dataLost,omitempty" doc:"minutes from the last restorable copy to the start"`
+	Free     []Ref          `json:"free" doc:"who holds one of its roles and has nothing in hand"`
+	Timeline []TimelineLine `json:"timeline" doc:"oldest first"`
+}
+
+// TimelineLine is something that somebody did in an event.
+type TimelineLine struct {
+	ID     string    `json:"id"`
+	At     time.Time `json:"at"`
+	By     *Ref      `json:"by,omitempty"`
+	What   string    `json:"what" enum:"started,begun,done,skipped,reopened,noted,attached"`
+	Step   int       `json:"step" doc:"its number; 0: the event as a whole"`
+	Answer string    `json:"answer"`
+	Text   string    `json:"text"`
+	Record string    `json:"record,omitempty" doc:"the one on which a file hangs"`
+}
+
+type startEventInput struct {
+	ByID
+	Body struct {
+		Occasion string `json:"occasion" enum:"exercise,real"`
+		Major    string `json:"major,omitempty" format:"uuid" doc:"the major incident that it is for: time runs from when its ticket was made"`
+	}
+}
+
+// NewTick is what somebody says of a step.
+type NewTick struct {
+	ID     string    `json:"id,omitempty" format:"uuid" doc:"made by the caller, so that a retry says it once"`
+	Step   string    `json:"step,omitempty" doc:"its key; a note needs none"`
+	What   string    `json:"what" enum:"begun,done,skipped,reopened,noted"`
+	Answer string    `json:"answer,omitempty"`
+	Text   string    `json:"text,omitempty"`
+	At     time.Time `json:"at,omitzero" doc:"when it happened, if not now"`
+}
+
+type tickInput struct {
+	ByID
+	Body NewTick
+}
+
+func (s *server) registerContinuityEvents(api huma.API) {
+	operation(api, http.MethodPost, "/plans/{id}/start", "start-event", "Start a plan, or get the event that runs already", read(s, (*reading).startEvent))
+	operation(api, http.MethodGet, "/continuity/events/{id}", "get-event", "An event's steps, forecast and timeline", read(s, (*reading).getEvent))
+	operation(api, http.MethodPost, "/continuity/events/{id}/ticks", "tick", "Begin, finish or comment on a step", read(s, (*reading).tick))
+	fetching(api, "/continuity/events/{id}/report", "event-report", "How an event went", mediaPDF, laidOut(s, (*reading).eventReport))
+}
+
+func (r *reading) startEvent(ctx context.Context, in *startEventInput) (RecordView, error) {
+	of, err := r.find(ctx, plan.KindPlan, in.ID)
+	if err != nil {
+		return RecordView{}, err
+	}
+	if in.Body.Major == "" {
+		return r.made(r.Desk.StartEvent(ctx, r.Actor, of, in.Body.Occasion, r.now))
+	}
+	cause, err := r.find(ctx, major.Kind, in.Body.Major)
+	if err != nil {
+		return RecordView{}, err
+	}
+	reported := cmp.Or(r.shelf.One(cause.Shown(major.FieldIncident).AsRef()), cause).Created.When().Time()
+	event, err := r.Desk.StartEvent(ctx, r.Actor, of, in.Body.Occasion, reported)
+	if err == nil {
+		_, err = r.Desk.Link(ctx, r.Actor, cause.ID, link.Causes, event.ID)
+	}
+	return r.made(event, err)
+}
+
+func (r *reading) findEvent(ctx context.Context, id string) (*plan.Event, error) {
+	state, err := r.find(ctx, plan.KindEvent, id)
+	if err != nil {
+		return nil, err
+	}
+	return plan.EventOf(plan.RecordsOf(r.shelf, state)), nil
+}
+
+func (r *reading) getEvent(ctx context.Context, in *ByID) (EventView, error) {
+	event, err := r.findEvent(ctx, in.ID)
+	if err != nil {
+		return EventView{}, err
+	}
+	view := r.event(event)
+	view.Course, view.Timeline = r.rendered(view.Course), r.timeline(event)
+	return view, nil
+}
+
+func (r *reading) tick(ctx context.Context, in *tickInput) (EventView, error) {
+	event, err := r.findEvent(ctx, in.ID)
+	if err != nil {
+		return EventView{}, err
+	}
+	id, _ := parseID(in.Body.ID) // without one, the desk makes it
+	tick := plan.Tick{ID: id, Step: in.Body.Step, What: in.Body.What, Answer: in.Body.Answer, Text: in.Body.Text, At: in.Body.At}
+	if err := r.Desk.Tick(ctx, r.Actor, event, tick, r.now); err != nil {
+		return EventView{}, err
+	}
+	*r = *r.Services.reading()
+	return r.getEvent(ctx, &in.ByID)
+}
+
+// event gives all but the timeline and the instructions.
+func (r *reading) event(event *plan.Event) EventView {
+	roles := plan.RolesOf(r.shelf, event.Steps)
+	forecast := event.Forecast(roles, cmp.Or(event.Ended, r.now))
+	view := EventView{
+		Course: r.course(forecast, event.RTO, event.Services), Records: r.allLinked(event.Records), Start: event.Start, Ended: event.Ended,
+		Real: event.Records[0].Shown(plan.FieldOccasion).AsText() == plan.Real, Free: r.refsOf(forecast.Free(roles)),
+	}
+	slices.SortFunc(view.Free, func(a, b Ref) int { return cmp.Compare(a.Title, b.Title) })
+	for i := range forecast.Steps {
+		if forecast.Steps[i].Open() {
+			view.Open++
+		}
+	}
+	if !event.LastCopy.IsZero() {
+		view.DataLost = new(max(plan.Minutes(event.Start.Sub(event.LastCopy)), 0))
+	}
+	return view
+}
+
+func (r *reading) timeline(event *plan.Event) (lines []TimelineLine) {
+	for _, state := range event.Records {
+		add := func(id record.ID, origin record.Origin, what, text string) {
+			lines = append(lines, TimelineLine{ID: id.String(), At: origin.When().Time(), By: r.ref(origin.Author), What: what, Text: text, Record: state.ID.String()})
+		}
+		add(state.ID, state.Created, "started", "")
+		for _, file := range attachment.Of(state) {
+			add(file.ID, file.Origin, "attached", file.Name)
+		}
+		notes := state.Fields[trait.FieldNotes].Items
+		takenBack := trait.TakenBack(notes)
+		for _, note := range notes {
+			if text := note.Value.AsNamed()[trait.ItemText].AsText(); text != "" && !takenBack[note.ID] {
+				add(note.ID, note.Origin, plan.Noted, text)
+			}
+		}
+	}
+	numbers := map[string]int{}
+	for i := range event.Steps {
+		numbers[event.Steps[i].Key] = i + 1
+	}
+	for _, tick := range event.Ticks {
+		lines = append(lines, TimelineLine{
+			ID: tick.ID.String(), At: tick.At, By: r.ref(tick.By), What: cmp.Or(tick.What, plan.Noted), Step: numbers[tick.Step], Answer: tick.Answer, Text: tick.Text,
+		})
+	}
+	slices.SortStableFunc(lines, func(a, b TimelineLine) int { return a.At.Compare(b.At) })
+	return lines
+}

@@ -1,0 +1,86 @@
+package api
+
+import (
+	"context"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/major"
+	"holdfast/backend/plan"
+	"holdfast/backend/query"
+	"holdfast/backend/record"
+	"holdfast/backend/trait"
+	"holdfast/backend/workflow"
+)
+
+// Emergencies is what runs now, and what continuity asks of the person at this device.
+type Emergencies struct {
+	Events    []RunningEvent `json:"events"`
+	Majors    []OpenMajor    `json:"majors"`
+	Exercises []DueExercise  `json:"exercises" doc:"of your plans, within 30 days"`
+	Confirm   *Reach         `json:"confirm,omitempty" doc:"you hold a role, and have to confirm your number"`
+	Pack      string         `json:"pack,omitempty" doc:"why the emergency pack of this device is not current"`
+}
+
+// RunningEvent is an event that nobody has ended.
+type RunningEvent struct {
+	Event LinkedView `json:"event"`
+	Real  bool       `json:"real"`
+	Start time.Time  `json:"start"`
+	Yours []string   `json:"yours" doc:"the titles of the steps that you have in hand"`
+}
+
+// DueExercise is a plan that is to be exercised.
+type DueExercise struct {
+	Plan LinkedView `json:"plan"`
+	Due  time.Time  `json:"due"`
+}
+
+// exerciseAhead is how long before an exercise its plan's owner is reminded.
+const exerciseAhead = 30 * 24 * time.Hour
+
+func (s *server) registerEmergencies(api huma.API) {
+	operation(api, http.MethodGet, "/continuity/now", "emergencies", "Events and major incidents that run, and your part in them", read(s, (*reading).emergencies))
+}
+
+func (r *reading) emergencies(context.Context, *none) (Emergencies, error) {
+	view := Emergencies{Events: r.runningEvents(), Majors: []OpenMajor{}, Exercises: []DueExercise{}, Pack: r.packStanding().Trouble}
+	for _, state := range r.shelf.All(major.Kind, map[string][]string{query.FacetPhase: {string(workflow.Open)}}) {
+		view.Majors = append(view.Majors, r.openMajor(state))
+	}
+	me := r.Actor.Person
+	for _, state := range r.shelf.Naming(plan.KindPlan, trait.FieldOwner, me) {
+		last, _ := plan.Exercised(r.shelf, state.ID)
+		if due := plan.ExerciseDue(state, last); !due.IsZero() && due.Sub(r.now) < exerciseAhead {
+			view.Exercises = append(view.Exercises, DueExercise{Plan: r.linked(state.ID), Due: due})
+		}
+	}
+	roles := slices.Concat(r.shelf.Naming(plan.KindRole, plan.FieldHolder, me), r.shelf.Naming(plan.KindRole, plan.FieldDeputy, me))
+	if reach := r.reach(me); len(roles) > 0 && reach != nil && reach.Stale {
+		view.Confirm = reach
+	}
+	return view, nil
+}
+
+func (r *reading) runningEvents() []RunningEvent {
+	running, met := []RunningEvent{}, map[record.ID]bool{}
+	for _, state := range r.shelf.All(plan.KindEvent, map[string][]string{trait.FieldStatus: {plan.Active}}) {
+		records := plan.RecordsOf(r.shelf, state)
+		if met[records[0].ID] {
+			continue
+		}
+		met[records[0].ID] = true
+		view := r.event(plan.EventOf(records))
+		one := RunningEvent{Event: r.linked(state.ID), Real: view.Real, Start: view.Start, Yours: []string{}}
+		for _, step := range view.Steps {
+			if step.Mine && (step.Standing == string(plan.Ready) || step.Standing == string(plan.UnderWay)) {
+				one.Yours = append(one.Yours, step.Title)
+			}
+		}
+		running = append(running, one)
+	}
+	return running
+}

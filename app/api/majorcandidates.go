@@ -1,0 +1,98 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"holdfast/backend/catalog"
+	"holdfast/backend/core/clock"
+	"holdfast/backend/core/limit"
+	"holdfast/backend/link"
+	"holdfast/backend/major"
+	"holdfast/backend/query"
+	"holdfast/backend/record"
+	"holdfast/backend/ticket"
+	"holdfast/backend/trait"
+	"holdfast/backend/workflow"
+)
+
+// MajorCandidate is an incident as far as it may be a major one.
+type MajorCandidate struct {
+	Incident LinkedView  `json:"incident"`
+	Reasons  []string    `json:"reasons" enum:"priority,service,parts" doc:"the rules that propose it"`
+	Major    *LinkedView `json:"major,omitempty" doc:"where somebody has proposed it, or the incident that it is part of"`
+}
+
+// MajorCandidates are those that nobody has decided on, the newest first.
+type MajorCandidates struct {
+	Candidates []MajorCandidate `json:"candidates"`
+}
+
+// An emergency is news: the rules look at the newest open incidents of the last days.
+const (
+	candidateAge    = 3 * 24 * time.Hour
+	candidatesAmong = 5 * limit.PageRowsMax
+)
+
+var unresolved = []string{string(workflow.Open), string(workflow.Paused)}
+
+func (r *reading) majorCandidates(context.Context, *none) (MajorCandidates, error) {
+	found := MajorCandidates{Candidates: []MajorCandidate{}}
+	newest := query.Request{
+		Filters: map[string][]string{query.FacetKind: {ticket.Incident}, query.FacetPhase: unresolved},
+		Ranges:  map[string][]query.Range{query.OrderCreated: {{From: clock.At(r.now.Add(-candidateAge))}}},
+		Order:   query.OrderCreated, Descending: true, Limit: limit.PageRowsMax,
+	}
+	for among := candidatesAmong; newest.Offset < among; newest.Offset += newest.Limit {
+		page, err := r.Tables.For(ticket.Incident).List(newest)
+		if err != nil {
+			return found, err
+		}
+		among = min(among, page.Total)
+		for i := range page.Rows {
+			if row := &page.Rows[i]; len(r.majorReasons(row)) > 0 && r.majorOf(row.ID) == nil {
+				found.Candidates = append(found.Candidates, MajorCandidate{Incident: r.linked(row.ID), Reasons: r.majorReasons(row)})
+			}
+		}
+	}
+	return found, nil
+}
+
+func (r *reading) ticketMajor(ctx context.Context, in *ByID) (MajorCandidate, error) {
+	incident, err := r.find(ctx, ticket.Incident, in.ID)
+	if err != nil {
+		return MajorCandidate{}, err
+	}
+	view := MajorCandidate{Incident: r.linked(incident.ID), Reasons: []string{}, Major: r.majorOf(incident.ID)}
+	if row, listed := r.Tables.Row(incident.ID); listed && slices.Contains(unresolved, r.Desk.PhaseOf(incident)) {
+		view.Reasons = r.majorReasons(&row)
+	}
+	return view, nil
+}
+
+func (r *reading) majorReasons(row *query.Row) []string {
+	table, class := r.Tables.For(ticket.Incident), ""
+	if id, err := parseID(cmp.Or(table.Values(row, ticket.FieldService)...)); err == nil && r.shelf.One(id) != nil {
+		class = r.shelf.One(id).Shown(catalog.FieldContinuityClass).AsText()
+	}
+	// A link is kept by either of its records, and most incidents have too few to be read for them.
+	rules, parts := r.Config.Words().Majors(), 0
+	if len(table.Values(row, record.FieldLinks))+len(r.Tables.Pointing(row.ID)) >= rules.Parts {
+		parts = len(r.shelf.LinkedAs(link.HasPart, row.ID))
+	}
+	return rules.Reasons(cmp.Or(table.Values(row, trait.FieldPriority)...), class, parts)
+}
+
+// majorOf gives the major incident of a ticket or of the one that it is part of, rather one that was not rejected; nil: there is none.
+func (r *reading) majorOf(id record.ID) (found *LinkedView) {
+	for _, incident := range slices.Insert(r.shelf.LinkedAs(link.PartOf, id), 0, id) {
+		for _, one := range r.allLinked(r.shelf.Naming(major.Kind, major.FieldIncident, incident)) {
+			if found == nil || found.Status == major.Rejected {
+				found = &one
+			}
+		}
+	}
+	return found
+}

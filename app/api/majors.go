@@ -1,0 +1,116 @@
+package api
+
+import (
+	"context"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/desk"
+	"holdfast/backend/major"
+	"holdfast/backend/outage"
+	"holdfast/backend/record"
+	"holdfast/backend/ticket"
+)
+
+// OpenMajor is a major incident with what is due next.
+type OpenMajor struct {
+	Major     LinkedView `json:"major"`
+	UpdateDue time.Time  `json:"updateDue,omitzero"`
+	ReviewDue time.Time  `json:"reviewDue,omitzero"`
+	Yours     bool       `json:"yours" doc:"you lead it, or tell people of it while it is active"`
+}
+
+// MajorView is a major incident with all that hangs on it.
+type MajorView struct {
+	OpenMajor
+	Incident LinkedView    `json:"incident"`
+	Others   []LinkedView  `json:"others" doc:"proposals for the same incident that were made on devices which were cut off"`
+	Public   bool          `json:"public" doc:"the status page shows an outage for it that is not over"`
+	Updates  []MajorUpdate `json:"updates" doc:"oldest first, with those of the others"`
+}
+
+// MajorUpdate is who was told what, and when.
+type MajorUpdate struct {
+	At      time.Time `json:"at"`
+	By      *Ref      `json:"by,omitempty"`
+	Text    string    `json:"text"`
+	Tickets int       `json:"tickets" doc:"how many got it as a reply"`
+	Public  bool      `json:"public"`
+	Others  string    `json:"others"`
+}
+
+// NewUpdate is what people are to be told of a major incident.
+type NewUpdate struct {
+	Text    string `json:"text"`
+	Callers bool   `json:"callers,omitempty" doc:"as a reply on its ticket and on all open parts of that"`
+	Public  bool   `json:"public,omitempty" doc:"on the status page"`
+	Others  string `json:"others,omitempty" doc:"whom you have told yourself, and how"`
+}
+
+type tellInput struct {
+	ByID
+	Body NewUpdate
+}
+
+func (s *server) registerMajors(api huma.API) {
+	operation(api, http.MethodGet, "/majors/candidates", "major-candidates", "Incidents that the rules propose as major", read(s, (*reading).majorCandidates))
+	operation(api, http.MethodGet, "/tickets/{id}/major", "ticket-major", "Whether an incident is a major one, or may be", read(s, (*reading).ticketMajor))
+	operation(api, http.MethodPost, "/tickets/{id}/major", "propose-major", "Propose an incident as a major one", read(s, (*reading).proposeMajor))
+	operation(api, http.MethodGet, "/majors/{id}", "get-major", "A major incident's clocks and updates", read(s, (*reading).getMajor))
+	operation(api, http.MethodPost, "/majors/{id}/updates", "tell", "Tell people how a major incident stands", read(s, (*reading).tell))
+}
+
+func (r *reading) openMajor(state *record.State) OpenMajor {
+	words := r.Config.Words()
+	view := OpenMajor{Major: r.linked(state.ID), UpdateDue: words.Majors().UpdateDue(state)}
+	if resolved := major.Since(state, major.Resolved); !resolved.IsZero() {
+		view.ReviewDue = words.Changes().ReviewDue(resolved)
+	}
+	holds := func(role string) bool { return state.Shown(role).AsRef() == r.Actor.Person }
+	view.Yours = holds(major.FieldLead) || holds(major.FieldCommunication) && !view.UpdateDue.IsZero()
+	return view
+}
+
+func (r *reading) getMajor(ctx context.Context, in *ByID) (MajorView, error) {
+	state, err := r.find(ctx, major.Kind, in.ID)
+	if err != nil {
+		return MajorView{}, err
+	}
+	incident := state.Shown(major.FieldIncident).AsRef()
+	others := slices.DeleteFunc(r.shelf.Naming(major.Kind, major.FieldIncident, incident), func(one *record.State) bool { return one.ID == state.ID })
+	view := MajorView{OpenMajor: r.openMajor(state), Incident: r.linked(incident), Others: r.allLinked(others), Updates: []MajorUpdate{}}
+	view.Public = slices.ContainsFunc(r.shelf.Linked(outage.Kind, state), func(one *record.State) bool { return !outage.Of(one).Over(r.now) })
+	for _, one := range append(others, state) {
+		for _, u := range major.Updates(one) {
+			view.Updates = append(view.Updates, MajorUpdate{At: u.At, By: r.ref(u.By), Text: u.Text, Tickets: u.Tickets, Public: u.Public, Others: u.Others})
+		}
+	}
+	slices.SortStableFunc(view.Updates, func(a, b MajorUpdate) int { return a.At.Compare(b.At) })
+	return view, nil
+}
+
+func (r *reading) proposeMajor(ctx context.Context, in *ByID) (RecordView, error) {
+	incident, err := r.find(ctx, ticket.Incident, in.ID)
+	if err != nil {
+		return RecordView{}, err
+	}
+	return r.made(r.Desk.ProposeMajor(ctx, r.Actor, incident))
+}
+
+func (r *reading) tell(ctx context.Context, in *tellInput) (RecordView, error) {
+	state, err := r.find(ctx, major.Kind, in.ID)
+	if err != nil {
+		return RecordView{}, err
+	}
+	telling := desk.Telling{
+		Update:  major.Update{Text: in.Body.Text, Public: in.Body.Public, Others: in.Body.Others},
+		Callers: in.Body.Callers, Next: r.now.Add(r.Config.Words().Majors().Interval(state)),
+	}
+	if err := r.Desk.Tell(ctx, r.Actor, state, telling); err != nil {
+		return RecordView{}, err
+	}
+	return r.made(r.Store.View(state.ID))
+}

@@ -1,0 +1,105 @@
+package api
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"net/http"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/pack"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/paper"
+	"holdfast/backend/plan"
+	"holdfast/backend/webpage"
+)
+
+// PackOrder is what goes into this device's emergency pack, and how that stands.
+type PackOrder struct {
+	pack.Order
+	Encrypted  bool      `json:"encrypted,omitempty"`
+	Passphrase string    `json:"passphrase,omitempty" writeOnly:"true" doc:"at least 12 characters; left out, it stays as it is. It is not kept"`
+	Written    time.Time `json:"written,omitzero" readOnly:"true" doc:"into the folder"`
+	Trouble    string    `json:"trouble,omitempty" readOnly:"true" doc:"why it is not current"`
+}
+
+func (s *server) registerPacks(api huma.API) {
+	operation(api, http.MethodGet, "/continuity/pack", "get-pack-order", "What goes into the emergency pack", read(s, (*reading).packOrder))
+	operation(api, http.MethodPut, "/continuity/pack", "order-pack", "Say what goes into it, and where it is kept current", read(s, (*reading).orderPack))
+	fetching(api, "/continuity/pack/paper", "pack-paper", "The emergency pack to print, never encrypted", mediaPDF, laidOut(s, (*reading).packPaper))
+	fetching(api, "/continuity/pack/page", "pack-page", "The emergency pack as one file for any browser", mediaHTML, laidOut(s, (*reading).packPage))
+}
+
+func (v *Services) packStanding() PackOrder {
+	kept, err := v.Pack.Kept()
+	if err != nil {
+		kept.Trouble = fault.SentenceOf(err)
+	}
+	return PackOrder{Order: kept.Order, Encrypted: kept.Lock != nil, Written: kept.Written, Trouble: kept.Trouble}
+}
+
+func (r *reading) packOrder(context.Context, *none) (PackOrder, error) { return r.packStanding(), nil }
+
+func (r *reading) orderPack(ctx context.Context, in *body[PackOrder]) (PackOrder, error) {
+	if in.Body.Role != "" {
+		if _, err := r.find(ctx, plan.KindRole, in.Body.Role); err != nil {
+			return PackOrder{}, err
+		}
+	}
+	if site, err := r.siteCalled(in.Body.Site); err != nil || site == nil && in.Body.Site != "" {
+		return PackOrder{}, cmp.Or[error](err, fault.Newf(fault.Invalid, "api.orderPack", "No site has the code %q.", in.Body.Site))
+	}
+	err := r.Pack.Place(ctx, in.Body.Order, in.Body.Encrypted, in.Body.Passphrase)
+	return r.packStanding(), err
+}
+
+func (r *reading) packPaper(ctx context.Context, _ *Reader, reader speech) (*huma.StreamResponse, error) {
+	kept, err := r.Pack.Kept()
+	if err != nil {
+		return nil, err
+	}
+	files, err := r.packFiles(ctx, pack.Kept{Order: kept.Order}, reader)
+	return downloadOf(mediaPDF, pack.PaperName, files.Paper), err
+}
+
+func (r *reading) packPage(ctx context.Context, _ *Reader, reader speech) (*huma.StreamResponse, error) {
+	kept, err := r.Pack.Kept()
+	if err != nil {
+		return nil, err
+	}
+	files, err := r.packFiles(ctx, kept, reader)
+	return downloadOf(mediaHTML, pack.PageName, files.Page), err
+}
+
+// EmergencyPack makes the files of an order from what this device holds now.
+func (v *Services) EmergencyPack(ctx context.Context, kept pack.Kept) (pack.Files, error) {
+	reader, err := (&Reader{Language: kept.Language, Zone: kept.Zone}).speech()
+	if err != nil {
+		return pack.Files{}, err
+	}
+	return v.reading().packFiles(ctx, kept, reader)
+}
+
+func (r *reading) packFiles(ctx context.Context, kept pack.Kept, reader speech) (pack.Files, error) {
+	letter, err := r.letter(reader.say("Emergency pack"), kept.Site, reader)
+	if err != nil {
+		return pack.Files{}, err
+	}
+	letter.Large = true
+	sheets, page := paper.New(letter), webpage.New(letter)
+	if err := (&packing{reading: r, order: kept.Order, reader: reader}).layOut(ctx, sheets, page); err != nil {
+		return pack.Files{}, err
+	}
+	var pdf, html bytes.Buffer
+	if err := sheets.Write(&pdf); err != nil {
+		return pack.Files{}, err
+	}
+	if kept.Lock != nil {
+		err = page.WriteLocked(&html, kept.Lock, pdf.Bytes())
+		return pack.Files{Page: html.Bytes()}, err
+	}
+	err = page.Write(&html)
+	return pack.Files{Paper: pdf.Bytes(), Page: html.Bytes()}, err
+}

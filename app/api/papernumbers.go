@@ -1,0 +1,66 @@
+package api
+
+import (
+	"context"
+	"crypto/rand"
+	"net/http"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/paper"
+	"holdfast/backend/people"
+	"holdfast/backend/plan"
+	"holdfast/backend/record"
+)
+
+// NumberKeeper is the desktop at which numbers on paper are given out, among those of this site that reach each other.
+type NumberKeeper struct {
+	Device Ref  `json:"device"`
+	Person *Ref `json:"person,omitempty"`
+	You    bool `json:"you"`
+}
+
+func (s *server) registerPaperNumbers(api huma.API) {
+	operation(api, http.MethodGet, "/continuity/numbers", "number-keeper", "Who gives out numbers on paper here", read(s, (*reading).numberKeeper))
+	fetching(api, "/continuity/numbers/labels", "paper-numbers", "A new sheet of numbers for reports on paper", mediaPDF, laidOut(s, (*reading).paperNumbers))
+}
+
+func (r *reading) numberKeeper(context.Context, *none) (NumberKeeper, error) {
+	own := people.DeviceRecord(r.Device)
+	desktops := []record.ID{own}
+	for _, peer := range r.Sync.Status().Peers {
+		id, _ := parseID(peer.Device) // any other names no record
+		device := r.shelf.One(id)
+		if peer.Connected && device != nil && device.Shown(people.FieldSite).AsText() == r.Actor.Site && len(device.Shown(people.FieldPerson)) > 0 {
+			desktops = append(desktops, id)
+		}
+	}
+	elected := plan.NumberKeeper(desktops)
+	keeper := NumberKeeper{Device: *r.ref(elected), You: elected == own}
+	if device := r.shelf.One(elected); device != nil {
+		keeper.Person = r.ref(device.Shown(people.FieldPerson).AsRef())
+	}
+	return keeper, nil
+}
+
+// paperNumbers prints each number three times in a row: for the caller, for the slip, and for the thing that is broken.
+func (r *reading) paperNumbers(_ context.Context, _ *Reader, reader speech) (*huma.StreamResponse, error) {
+	const pages = 3
+	var lot [5]byte
+	if _, err := rand.Read(lot[:]); err != nil {
+		return nil, err
+	}
+	sheet := sheetCalled("L7160")
+	var labels []paper.Label
+	for _, number := range plan.PaperNumbers(r.Actor.Site, lot, pages*sheet.Down) {
+		for _, name := range []string{"For the caller", "For the slip", "For the device"} {
+			labels = append(labels, paper.Label{Code: number, Name: reader.say(name)})
+		}
+	}
+	letter := paper.Letter{Title: reader.say("Labels"), German: reader.german, Printed: r.now.In(reader.zone)}
+	p, err := paper.Labels(letter, sheet, 0, labels)
+	if err != nil {
+		return nil, err
+	}
+	return printed(letter.Title, p)
+}

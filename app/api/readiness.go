@@ -1,0 +1,115 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/bia"
+	"holdfast/backend/catalog"
+	"holdfast/backend/people"
+	"holdfast/backend/plan"
+	"holdfast/backend/record"
+)
+
+// Readiness is how well the organisation is prepared.
+type Readiness struct {
+	Plans          []PlanReadiness `json:"plans" doc:"those that apply here first"`
+	Unproven       []Unproven      `json:"unproven" doc:"services with an objective that no event ever brought back, the most urgent first"`
+	Contradictions []Contradiction `json:"contradictions"`
+	StaleContacts  int             `json:"staleContacts" doc:"how many people have to confirm their number"`
+}
+
+// PlanReadiness is how it stands with one plan; times are minutes.
+type PlanReadiness struct {
+	Plan      LinkedView `json:"plan"`
+	Site      *Ref       `json:"site,omitempty"`
+	Here      bool       `json:"here" doc:"it applies at this device's site"`
+	Steps     int        `json:"steps"`
+	Recovery  int        `json:"recovery"`
+	RTO       int        `json:"rto"`
+	Findings  int        `json:"findings"`
+	Exercised time.Time  `json:"exercised,omitzero" doc:"when it was last carried out to its end"`
+	Due       time.Time  `json:"due,omitzero" doc:"the next exercise"`
+}
+
+// Unproven is a service of which nobody knows whether it can be brought back.
+type Unproven struct {
+	Service Ref  `json:"service"`
+	RTO     int  `json:"rto"`
+	Planned bool `json:"planned" doc:"there is a plan for it"`
+}
+
+func (s *server) registerReadiness(api huma.API) {
+	operation(api, http.MethodGet, "/continuity/readiness", "readiness", "Plans, exercises that are due, and what was never exercised", read(s, (*reading).readiness))
+}
+
+func (r *reading) plansInUse() []*record.State {
+	return slices.DeleteFunc(r.shelf.All(plan.KindPlan, nil), func(state *record.State) bool { return !plan.InUse(state) })
+}
+
+func (r *reading) servicesInUse() []*record.State {
+	return slices.DeleteFunc(r.shelf.All(catalog.Service, nil), func(state *record.State) bool {
+		return state.Shown(catalog.FieldStage).AsText() == catalog.StageRetired
+	})
+}
+
+// appliesAt reports whether a plan is one for the site with a code.
+func (r *reading) appliesAt(state *record.State, code string) bool {
+	site := r.shelf.One(state.Shown(plan.FieldSite).AsRef())
+	return site == nil || site.Shown(people.FieldCode).AsText() == code
+}
+
+func (r *reading) readiness(context.Context, *none) (Readiness, error) {
+	view := Readiness{Plans: []PlanReadiness{}, Unproven: []Unproven{}, Contradictions: []Contradiction{}, StaleContacts: r.staleContacts()}
+	planned, proven := map[record.ID]bool{}, map[record.ID]bool{}
+	var elsewhere []PlanReadiness
+	for _, state := range r.plansInUse() {
+		forecast, findings := plan.Check(r.shelf, state)
+		services := slices.Collect(maps.Keys(forecast.Back))
+		for _, service := range services {
+			planned[service] = true
+		}
+		last, back := plan.Exercised(r.shelf, state.ID)
+		for _, service := range back {
+			proven[service] = true
+		}
+		one := PlanReadiness{
+			Plan: r.linked(state.ID), Site: r.ref(state.Shown(plan.FieldSite).AsRef()), Here: r.appliesAt(state, r.Actor.Site), Steps: len(forecast.Steps),
+			Recovery: forecast.Recovery(), RTO: plan.RTO(state, services, r.shelf.Objectives()), Findings: len(findings), Exercised: last, Due: plan.ExerciseDue(state, last),
+		}
+		if one.Here && one.Plan.Status == plan.InForce {
+			view.Plans = append(view.Plans, one)
+		} else {
+			elsewhere = append(elsewhere, one)
+		}
+	}
+	view.Plans = append(view.Plans, elsewhere...)
+	for _, service := range r.servicesInUse() {
+		if rto := r.shelf.Objectives()[service.ID].RTO; rto > 0 && !proven[service.ID] {
+			view.Unproven = append(view.Unproven, Unproven{Service: *r.ref(service.ID), RTO: rto, Planned: planned[service.ID]})
+		}
+	}
+	slices.SortStableFunc(view.Unproven, func(a, b Unproven) int { return cmp.Compare(a.RTO, b.RTO) })
+	for _, analysis := range r.shelf.All(bia.Kind, nil) {
+		view.Contradictions = append(view.Contradictions, r.contradictions(analysis, bia.Needs(analysis, r.Tables.Relations))...)
+	}
+	return view, nil
+}
+
+func (r *reading) staleContacts() int {
+	stale := map[string]bool{}
+	for _, contact := range r.contacts() {
+		for _, reach := range []*Reach{contact.Holder, contact.Deputy} {
+			if reach != nil && reach.Stale {
+				stale[reach.Person.ID] = true
+			}
+		}
+	}
+	return len(stale)
+}

@@ -1,0 +1,167 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/catalog"
+	"holdfast/backend/impact"
+	"holdfast/backend/outage"
+	"holdfast/backend/plan"
+	"holdfast/backend/record"
+	"holdfast/backend/trait"
+)
+
+// StatusBoard is what works and what does not, as far as this device knows.
+type StatusBoard struct {
+	At       time.Time       `json:"at"`
+	Days     int             `json:"days" doc:"how far availability and the past go back"`
+	Services []ServiceStatus `json:"services" doc:"live ones and all that an outage concerns; what does not work first"`
+	Current  []OutageView    `json:"current"`
+	Coming   []OutageView    `json:"coming"`
+	Past     []OutageView    `json:"past" doc:"the newest first"`
+	Text     string          `json:"text" doc:"to read out or to paste"`
+}
+
+// ServiceStatus is how one service does; times are minutes.
+type ServiceStatus struct {
+	Service      Ref      `json:"service"`
+	Extent       string   `json:"extent" enum:"works,impaired,maintenance,down"`
+	Availability *float64 `json:"availability,omitempty" doc:"percent of its agreed hours"`
+	Down         int      `json:"down"`
+	Failures     int      `json:"failures"`
+	MTTR         int      `json:"mttr" doc:"0 without a failure"`
+	MTBF         int      `json:"mtbf" doc:"0 without a failure"`
+}
+
+// OutageView is one outage.
+type OutageView struct {
+	Outage     Ref       `json:"outage"`
+	Extent     string    `json:"extent" enum:"impaired,maintenance,down"`
+	Services   []Ref     `json:"services" doc:"with all that need them"`
+	Message    string    `json:"message"`
+	Start      time.Time `json:"start"`
+	End        time.Time `json:"end,omitzero"`
+	Expected   time.Time `json:"expected,omitzero"`
+	NextUpdate time.Time `json:"nextUpdate,omitzero"`
+}
+
+const works = "works"
+
+type statusInput struct {
+	Reader
+	Days int `query:"days" default:"30" minimum:"1" maximum:"366"`
+}
+
+func (s *server) registerServiceStatus(api huma.API) {
+	operation(api, http.MethodGet, "/continuity/status", "service-status", "What works, what does not, and availability", read(s, (*reading).serviceStatus))
+	fetching(api, "/continuity/status/page", "status-page", "The status as one file for any web server", mediaHTML, laidOut(s, (*reading).statusPage))
+	fetching(api, "/continuity/status/paper", "status-paper", "The status in large type, for the door", mediaPDF, laidOut(s, (*reading).statusPaper))
+}
+
+func (r *reading) serviceStatus(_ context.Context, in *statusInput) (StatusBoard, error) {
+	reader, err := in.speech()
+	if err != nil {
+		return StatusBoard{}, err
+	}
+	board := r.statusBoard(in.Days)
+	board.Text = board.toReadOut(reader)
+	return *board, nil
+}
+
+func (r *reading) statusBoard(days int) *StatusBoard {
+	board := &StatusBoard{At: r.now, Days: days, Current: []OutageView{}, Coming: []OutageView{}, Past: []OutageView{}}
+	from, table := r.now.AddDate(0, 0, -days), r.Tables.For(outage.Kind)
+	hitWith, outages := remembering(r.servicesHitWith), map[record.ID][]outage.Outage{}
+	for _, id := range table.Having(nil) {
+		row, listed := table.Row(id)
+		if !listed || (outage.Outage{To: planTime(table.Date(&row, trait.FieldEnd))}).Over(from) || r.shelf.One(id) == nil {
+			continue
+		}
+		state := r.shelf.One(id)
+		one := outage.Of(state)
+		var hit []record.ID
+		for _, named := range state.Refs(outage.FieldServices) {
+			for _, service := range hitWith(named) {
+				if !slices.Contains(hit, service) {
+					hit = append(hit, service)
+					outages[service] = append(outages[service], one)
+				}
+			}
+		}
+		board.add(one, OutageView{
+			Outage: *r.ref(id), Extent: one.Extent, Services: r.refsOf(hit), Message: state.Shown(outage.FieldMessage).AsText(), Start: one.From, End: one.To,
+			Expected: cmp.Or(one.To, state.Time(outage.FieldExpected)), NextUpdate: state.Time(outage.FieldNextUpdate),
+		})
+	}
+	for _, list := range [][]OutageView{board.Current, board.Coming, board.Past} {
+		slices.SortFunc(list, func(a, b OutageView) int {
+			return cmp.Or(a.Start.Compare(b.Start), cmp.Compare(a.Outage.ID, b.Outage.ID))
+		})
+	}
+	slices.Reverse(board.Past)
+	board.Services = r.serviceStatuses(from, outages)
+	return board
+}
+
+func (b *StatusBoard) add(one outage.Outage, view OutageView) {
+	switch {
+	case one.Lasts(b.At):
+		b.Current = append(b.Current, view)
+	case one.Over(b.At):
+		b.Past = append(b.Past, view)
+	default:
+		b.Coming = append(b.Coming, view)
+	}
+}
+
+// servicesHitWith gives a service and all that do not work without it.
+func (r *reading) servicesHitWith(service record.ID) (hit []record.ID) {
+	graph := impact.Walk([]record.ID{service}, impact.Breaks, r.Tables.Relations, impact.Limits{Steps: impact.DepthMax, Records: impact.RecordsMax})
+	for _, node := range graph.Nodes {
+		row, _ := r.Tables.Row(node.ID)
+		if row.Kind == catalog.Service && !node.Loose && (node.ID == service || r.isLive(node.ID)) {
+			hit = append(hit, node.ID)
+		}
+	}
+	return hit
+}
+
+func (r *reading) isLive(service record.ID) bool {
+	state := r.shelf.One(service)
+	return state != nil && state.Shown(catalog.FieldStage).AsText() == catalog.StageLive
+}
+
+func (r *reading) serviceStatuses(from time.Time, outages map[record.ID][]outage.Outage) []ServiceStatus {
+	services := r.servicesInUse()
+	slices.SortStableFunc(services, func(a, b *record.State) int {
+		return cmp.Compare(a.Shown(trait.FieldTitle).AsText(), b.Shown(trait.FieldTitle).AsText())
+	})
+	troubled, well := []ServiceStatus{}, []ServiceStatus{}
+	for _, service := range services {
+		own := outages[service.ID]
+		if len(own) == 0 && !r.isLive(service.ID) {
+			continue
+		}
+		a := outage.AvailabilityIn(r.Config.Words().Calendar(service.Shown(catalog.FieldHours).AsText()), from, r.now, own)
+		mttr, mtbf := a.Means()
+		status := ServiceStatus{
+			Service: *r.ref(service.ID), Extent: cmp.Or(outage.ExtentAt(own, r.now), works),
+			Down: plan.Minutes(a.Down), Failures: a.Failures, MTTR: plan.Minutes(mttr), MTBF: plan.Minutes(mtbf),
+		}
+		if share, agreed := a.Thousandths(); agreed {
+			status.Availability = new(float64(share) / 1000)
+		}
+		if status.Extent == works {
+			well = append(well, status)
+		} else {
+			troubled = append(troubled, status)
+		}
+	}
+	return append(troubled, well...)
+}

@@ -1,0 +1,50 @@
+package program
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"holdfast/app/api"
+	"holdfast/app/pack"
+	"holdfast/backend/paper/readback"
+)
+
+func TestAnEmergencyPackKeepsItselfCurrent(t *testing.T) {
+	p, now := dated(t)
+	role, stick := made(t, p, "plan_role", facts{"title": "Servers", "hotline": "555 900"}), t.TempDir()
+	plan := made(t, p, "plan", facts{"title": "Power", "lead_role": role})
+	planStep(t, p, plan, "Pull the lever", 5, facts{"step_runbook": "holdfast/lost-node.md"})
+	berlin := made(t, p, "site", facts{"title": "Berlin", "code": "BER"})
+	planStep(t, p, made(t, p, "plan", facts{"title": "Flood", "lead_role": role, "applies_at": berlin}), "Of another site", 5, nil)
+	planStep(t, p, made(t, p, "plan", facts{"title": "Press"}), "Of another role", 5, nil)
+	made(t, p, "asset", facts{"name": "sw-01", "class": "network_device", "own_ip_address": "192.0.2.7"})
+	order := facts{"site": p.site.actor().Site, "role": role, "folder": stick}
+	asked[api.PackOrder](t, p, "PUT", "/continuity/pack", order)
+	fileAfter := func(days time.Duration, name string) string {
+		now.now.Add((days * 24 * time.Hour).Milliseconds())
+		p.site.services.Pack.Renew(t.Context())
+		content, _ := os.ReadFile(filepath.Join(stick, name)) // none is empty
+		return string(content)
+	}
+	saysAll(t, readback.Text([]byte(fileAfter(0, pack.PaperName))), "2 Call tree", "555 900", "1. Pull the lever YOUR STEP", "One node is lost", "192.0.2.7")
+	planStep(t, p, plan, "Open the window", 5, nil)
+	if page := fileAfter(6, pack.PageName); strings.Contains(page, "Of another") || strings.Contains(page, "Open the window") {
+		t.Error("the pack has too much, or was written before its time")
+	}
+	saysAll(t, fileAfter(1, pack.PageName), "Open the window")
+
+	order["encrypted"], order["passphrase"] = true, "four words open it"
+	asked[api.PackOrder](t, p, "PUT", "/continuity/pack", order)
+	first, next := fileAfter(0, pack.PageName), fileAfter(7, pack.PageName)
+	if next == first || strings.Contains(first+next, "Pull the lever") || fileAfter(0, pack.PaperName) != "" {
+		t.Error("an encrypted pack is not renewed, or lies open")
+	}
+	if err := os.RemoveAll(stick); err != nil {
+		t.Fatal(err)
+	}
+	fileAfter(7, pack.PageName)
+	saysAll(t, shownBy[api.Emergencies](t, p, "/continuity/now").Pack, "Plug the stick in")
+}

@@ -1,0 +1,42 @@
+package plan
+
+import (
+	"strings"
+	"testing"
+)
+
+var runbooksAsWritten = []string{
+	"# Power\n\nFirst read.\n\n## 1. Call\n\n```\n## 9. no heading\n```\n\n### Whom\n\n## 2. Switch\n\nRed lever\n\n## If it fails\n\nWait.",
+	"\ufeff---\r\ntitle: x\r\n---\r\n# Power\r\nFirst read.\r\n## Step 1: Call\r\n## Schritt 2\u00a0Switch\r\nRed lever\r\n",
+	"Power\n=====\n\nFirst read.\n\nCall\n----\n\nSwitch\n------\nRed lever",
+	"First read.\n\n1. **Call**\n2. Switch\n   Red lever\n",
+}
+
+func TestRunbooksAsPeopleWriteThemGiveOnePlan(t *testing.T) {
+	for _, text := range runbooksAsWritten {
+		whole, steps := Outline("Power", text)
+		if whole.Title != "Power" || !strings.HasPrefix(whole.Text, "First read.") ||
+			len(steps) != 2 || steps[0].Title != "Call" || steps[1].Title != "Switch" || strings.TrimSpace(steps[1].Text) != "Red lever" {
+			t.Errorf("%q gives %q with %q", text, whole, steps)
+		}
+	}
+}
+
+func FuzzOutline(f *testing.F) {
+	for _, text := range runbooksAsWritten {
+		f.Add(text)
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		whole, steps := Outline("Power", text+"\n\nlast words")
+		all := whole.Text
+		for _, step := range steps {
+			if step.Title == "" {
+				t.Errorf("a step has no title: %q", steps)
+			}
+			all += step.Text
+		}
+		if len(steps) == 0 || !strings.Contains(all, "last words") {
+			t.Errorf("text is lost: %q, %q", whole, steps)
+		}
+	})
+}

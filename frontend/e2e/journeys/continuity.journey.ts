@@ -1,0 +1,164 @@
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Page } from '@playwright/test';
+import { violations } from '../support/accessibility';
+import { follow } from '../support/tour';
+import { type Desktop, expect, journey } from '../support/world';
+
+const region = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
+const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
+const yours = ({ page }: Desktop, step: string) => region(page, 'Your step now').getByRole('group', { name: step });
+
+async function finish({ page }: Desktop, step: string, note = ''): Promise<void> {
+  const row = region(page, 'Steps').getByRole('listitem').filter({ hasText: step });
+  await row.getByRole('button').first().click();
+  await row.getByRole('textbox').fill(note);
+  await row.getByRole('button', { name: 'Done', exact: true }).click();
+  await expect(row.getByRole('button', { name: 'Open again' })).toBeVisible();
+}
+
+journey('an exercise on three desktops, two cut off and one killed, ends in one timeline', async ({ world }) => {
+  const { node, a, b } = await world.office();
+  let c = await world.joined('C', node, 'Carl Gauss');
+  for (const [{ device }, title] of [
+    [a, 'Lead'],
+    [b, 'Network'],
+    [c, 'Storage'],
+  ] as const) {
+    const { person } = await device.call<{ person: { id: string } }>('GET', '/me');
+    await a.device.call('POST', '/records/plan_role', { fields: { title, held_by: person.id } });
+  }
+  await a.frame.goTo('Continuity');
+  await a.page.getByRole('link', { name: 'New plan' }).click();
+  await a.page.getByRole('textbox', { name: 'Title' }).fill('Power cut');
+  await a.page.keyboard.press('Control+Enter');
+  for (const [title, role] of [
+    ['Call everybody', 'Lead'],
+    ['Switches', 'Network'],
+    ['Disks', 'Storage'],
+  ] as const) {
+    await press(a.page, 'Add a step');
+    await a.page.getByRole('dialog').getByRole('textbox', { name: 'Title' }).fill(title);
+    await a.page.getByRole('combobox', { name: 'Emergency role' }).fill(role);
+    await a.page.getByRole('option', { name: role, exact: true }).click();
+    await press(a.page, 'Save');
+    await expect(region(a.page, 'Steps').getByRole('button', { name: title })).toContainText('Critical path');
+  }
+  expect(await violations(a.page, false)).toEqual([]);
+  await b.frame.goTo('Continuity');
+  await expect(region(b.page, 'Plans')).toContainText('takes 45 min');
+  await b.device.call('POST', '/sync/pause');
+
+  await a.page.keyboard.press('x');
+  await expect(yours(a, 'Call everybody')).toBeVisible();
+  await a.page.keyboard.press('d');
+  await expect(region(a.page, 'Timeline')).toContainText('finished Call everybody');
+  const event = new URL(a.page.url()).pathname;
+  await c.frame.goTo('Continuity');
+  await region(c.page, 'What runs now').getByRole('link', { name: 'Power cut' }).click();
+  await expect(region(c.page, 'Timeline')).toContainText('finished Call everybody');
+  await c.device.call('POST', '/sync/pause');
+
+  // Blaise has heard nothing of it, and starts the plan himself.
+  await press(b.page, 'Start exercise');
+  await finish(b, 'Call everybody');
+  await expect(yours(b, 'Switches')).toBeVisible();
+  await finish(b, 'Switches', 'Port 7 is dead');
+  await b.page
+    .locator('input[type=file]')
+    .first()
+    .setInputFiles({ name: 'ports.txt', mimeType: 'text/plain', buffer: Buffer.from('7') });
+  await expect(region(b.page, 'Timeline')).toContainText('ports.txt');
+  await finish(c, 'Switches');
+  await yours(c, 'Disks').getByRole('button', { name: 'Begin' }).click();
+  await expect(yours(c, 'Disks')).toContainText('Under way');
+  await c.page.close();
+  await c.device.kill();
+  c = await world.open(await c.device.start());
+  await expect(region(c.page, 'Exercise: Power cut')).toContainText('Your step: Disks');
+  await follow(c.page, event);
+  await expect(yours(c, 'Disks')).toContainText('Under way');
+  expect(await violations(c.page, false)).toEqual([]);
+  await yours(c, 'Disks').getByRole('button', { name: 'Done' }).click();
+
+  for (const { device } of [b, c]) await device.call('POST', '/sync/resume');
+  const lines = [
+    'Ada Lovelace started the plan',
+    'Ada Lovelace finished Call everybody',
+    'Blaise Pascal started the plan',
+    'Blaise Pascal finished Call everybody',
+    'Blaise Pascal finished Switches Port 7 is dead',
+    'Blaise Pascal attached ports.txt',
+    'Carl Gauss finished Switches',
+    'Carl Gauss began Disks',
+    'Carl Gauss finished Disks',
+  ];
+  for (const { page } of [a, b, c])
+    await expect(region(page, 'Timeline').getByRole('listitem')).toContainText([...lines].reverse());
+  await region(b.page, 'Your step now').getByRole('button', { name: 'Everything works again' }).click();
+  for (const { page, frame } of [a, b, c]) {
+    await expect(page.getByRole('button', { name: 'Report as PDF' })).toBeVisible();
+    await expect(frame.chip).toHaveText('Up to date');
+  }
+});
+
+journey(
+  'a major incident reaches the status page, and the pack opens from a file without Holdfast',
+  async ({ world }) => {
+    const { page, device, frame } = await world.site('A', { starter: true, sample: true });
+    await device.incident({ title: 'The whole floor is dark', impact: '1', urgency: '1' });
+    await frame.goTo('Continuity');
+    await expect(region(page, 'Contradictions')).toContainText(
+      'Taking orders has to be back in 4 h, but needs lyo-vm-files, which promises 8 h.',
+    );
+    await page.getByRole('listitem').filter({ hasText: 'The whole floor is dark' }).getByRole('button').click();
+    await press(page, 'Accept');
+    for (const name of ['Incident lead', 'Technical lead', 'Communication', 'Scribe']) {
+      await page.getByRole('dialog').getByRole('combobox', { name }).fill('Ada L');
+      await page.getByRole('option', { name: 'Ada Lovelace' }).click();
+    }
+    await page.getByRole('dialog').getByRole('button', { name: 'Accept' }).click();
+    await expect(page.getByText('People wait for an update')).toBeVisible();
+    await page.getByLabel('How it stands').fill('The electrician is on the way');
+    await press(page, 'Tell people');
+    await expect(page.getByText('Next update due at')).toBeVisible();
+    await follow(page, '/continuity/status');
+    await expect(region(page, 'Now')).toContainText('The electrician is on the way');
+    expect(await violations(page, false)).toEqual([]);
+
+    await follow(page, '/continuity/cut-off');
+    await press(page, 'Enter a slip');
+    await page.getByRole('textbox', { name: 'Number on paper' }).fill('LYO-KXQFM-07');
+    await page.getByRole('textbox', { name: 'Title' }).fill('The till is dead');
+    await page.getByRole('textbox', { name: 'Caller as written' }).fill('Ms Roux');
+    await page.keyboard.press('Control+Enter');
+    await expect
+      .poll(() => device.call('GET', '/search?q=LYO-KXQFM-07'))
+      .toMatchObject({ hits: [{ title: 'The till is dead' }] });
+
+    await follow(page, '/continuity/pack');
+    const saved = async (name: string) => {
+      const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Copy for a stick')]);
+      await download.saveAs(join(world.folder, name));
+      return pathToFileURL(join(world.folder, name)).href;
+    };
+    const open = await saved('open.html');
+    await page.getByLabel('Encrypt the copy').check();
+    await page.getByRole('textbox', { name: 'Passphrase' }).fill('vier Wörter öffnen sie');
+    const shut = await saved('shut.html');
+    await page.goto(open);
+    await device.kill();
+    const step = page.getByRole('heading', { name: '2. Bring the network up' });
+    await expect(step).toBeVisible();
+    await page.goto(shut);
+    await page.getByLabel('Passphrase').fill('vier andere Wörter');
+    await press(page, 'Open');
+    await expect(page.getByRole('alert')).toBeVisible();
+    await page.getByLabel('Passphrase').fill('vier Wörter öffnen sie '.normalize('NFD'));
+    await press(page, 'Open');
+    await expect(step).toBeVisible();
+    const [pdf] = await Promise.all([page.waitForEvent('download'), page.getByText('Save as PDF').click()]);
+    expect(await readFile(await pdf.path(), 'latin1')).toMatch(/^%PDF/);
+  },
+);

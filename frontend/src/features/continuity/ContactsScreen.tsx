@@ -1,0 +1,68 @@
+import { Button } from '@mantine/core';
+import { IconAlertTriangle, IconPhoneCall } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
+import { continuityQueries } from '@/bridge/continuity';
+import type { Described } from '@/bridge/described';
+import { useText } from '@/state/language';
+import { ConfirmContact } from '@/ui/continuity/ConfirmContact';
+import { Reached } from '@/ui/continuity/Reached';
+import { ContinuityPage } from '@/ui/continuity/Ways';
+import { FigureTable } from '@/ui/figures/FigureTable';
+import { mayCreate, useKind } from '@/ui/kinds';
+import { RecordLink } from '@/ui/links';
+import { Mark } from '@/ui/marks';
+import { Empty, Loaded } from '@/ui/states';
+
+const indentMax = 6;
+
+/** Who calls whom, and at which number. */
+export function ContactsScreen() {
+  const t = useText();
+  const query = useQuery(continuityQueries.contacts());
+  const { role, holder, deputy, calledBy, ways } = t.continuity;
+  const person = (reach: Described<'Reach'> | undefined, hotline = '') => (
+    <>
+      <Reached reach={reach} />
+      <span className="num">{hotline}</span>{' '}
+      {reach?.stale === true && <Mark tone="risk" icon={IconAlertTriangle} label={t.continuity.unconfirmed} />}
+    </>
+  );
+  const actions = mayCreate(useKind('plan_role')) && (
+    <Button component={Link} to="/continuity/contacts/new">
+      {t.continuity.newRole}
+    </Button>
+  );
+  return (
+    <ContinuityPage title={ways.contacts} actions={actions}>
+      <Loaded query={query}>
+        {({ contacts, own }) => (
+          <>
+            {own !== undefined && <ConfirmContact own={own} />}
+            {contacts.length === 0 ? (
+              <Empty icon={IconPhoneCall} title={t.continuity.noRoles} hint={t.continuity.noRolesHint} />
+            ) : (
+              <FigureTable
+                label={ways.contacts}
+                columns={[role, holder, deputy, calledBy].map((label) => ({ label }))}
+                rows={contacts.map((one) => ({
+                  key: one.role.id,
+                  cells: [
+                    <RecordLink
+                      key="role"
+                      record={one.role}
+                      style={{ marginLeft: Math.min(one.depth, indentMax) * 16 }}
+                    />,
+                    person(one.holder, one.hotline),
+                    person(one.deputy),
+                    one.calledBy?.title,
+                  ],
+                }))}
+              />
+            )}
+          </>
+        )}
+      </Loaded>
+    </ContinuityPage>
+  );
+}

@@ -1,0 +1,124 @@
+import { Button } from '@mantine/core';
+import { IconUrgent } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
+import { continuityQueries } from '@/bridge/continuity';
+import type { Described } from '@/bridge/described';
+import { clockTime, minutesText } from '@/lib/time';
+import { useNow } from '@/state/clock';
+import { useLanguage, useText } from '@/state/language';
+import shared from '@/ui/continuity/continuity.module.css';
+import { MajorLines, ProposeButton } from '@/ui/continuity/MajorLines';
+import { PlanList } from '@/ui/continuity/PlanList';
+import { ContinuityPage } from '@/ui/continuity/Ways';
+import { FigureTable } from '@/ui/figures/FigureTable';
+import { mayCreate, useKind } from '@/ui/kinds';
+import { numberOf, RecordLink } from '@/ui/links';
+import { Mark } from '@/ui/marks';
+import { Section } from '@/ui/page';
+import { MorePart, usePart } from '@/ui/Part';
+import { Contradictions } from './Analysis';
+import { FromRunbook } from './FromRunbook';
+
+/** What runs, what can be started, and where the organisation is not prepared. */
+export function OverviewScreen() {
+  const t = useText();
+  const { contradictions = [], unproven = [], staleContacts = 0 } = useQuery(continuityQueries.readiness()).data ?? {};
+  const actions = mayCreate(useKind('plan')) && (
+    <>
+      <FromRunbook />
+      <Button variant="default" component={Link} to="/continuity/plans/new">
+        {t.continuity.newPlan}
+      </Button>
+    </>
+  );
+  return (
+    <ContinuityPage title={t.continuity.title} actions={actions}>
+      <Running />
+      <Section
+        title={t.continuity.ways.plans}
+        action={staleContacts > 0 && <Link to="/continuity/contacts">{t.continuity.stale(staleContacts)}</Link>}
+      >
+        <PlanList />
+      </Section>
+      <Candidates />
+      <Contradictions found={contradictions} />
+      <Unproven services={unproven} />
+    </ContinuityPage>
+  );
+}
+
+function Running() {
+  const t = useText();
+  const language = useLanguage();
+  const now = useNow();
+  const { events = [], majors = [] } = useQuery(continuityQueries.now()).data ?? {};
+  if (events.length + majors.length === 0) return null;
+  return (
+    <Section title={t.continuity.running}>
+      <ul className={shared.lines}>
+        {events.map(({ event, real, start }) => (
+          <li key={event.id}>
+            <Mark
+              tone={real ? 'bad' : 'busy'}
+              icon={IconUrgent}
+              label={real ? t.continuity.real : t.continuity.exercise}
+              filled
+            />
+            <RecordLink record={event} className={shared.wide ?? ''} />
+            <span className="muted">{t.continuity.since(clockTime(new Date(start), now, language))}</span>
+          </li>
+        ))}
+        <MajorLines majors={majors} />
+      </ul>
+    </Section>
+  );
+}
+
+function Candidates() {
+  const t = useText();
+  const part = usePart(useQuery(continuityQueries.candidates()).data?.candidates ?? [], 5);
+  if (part.all === 0) return null;
+  return (
+    <Section title={t.majors.candidates}>
+      <ul className={shared.lines}>
+        {part.shown.map(({ incident, reasons }) => (
+          <li key={incident.id}>
+            <span className="num muted">{numberOf(incident)}</span>
+            <RecordLink record={incident} className={shared.wide ?? ''} />
+            <span className="muted">{reasons.map((one) => t.majors.reasons[one]).join(', ')}</span>
+            <ProposeButton incident={incident.id} />
+          </li>
+        ))}
+      </ul>
+      <MorePart part={part} />
+    </Section>
+  );
+}
+
+function Unproven({ services }: { services: readonly Described<'Unproven'>[] }) {
+  const t = useText();
+  const part = usePart(services, 20);
+  if (part.all === 0) return null;
+  return (
+    <Section title={t.continuity.never} hint={t.continuity.unprovenHint}>
+      <FigureTable
+        label={t.continuity.unprovenHint}
+        columns={[
+          { label: t.continuity.service },
+          { label: t.continuity.ways.plans },
+          { label: t.continuity.objective, figure: true },
+        ]}
+        rows={part.shown.map(({ service, planned, rto }) => ({
+          key: service.id,
+          cells: [
+            <RecordLink key="service" record={service} />,
+            planned ? t.continuity.planned : t.continuity.unplanned,
+            minutesText(rto),
+          ],
+        }))}
+      />
+      <MorePart part={part} />
+    </Section>
+  );
+}

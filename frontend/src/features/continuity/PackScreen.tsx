@@ -1,0 +1,138 @@
+import { Button, Checkbox, Group, Select, Stack, TextInput } from '@mantine/core';
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useState } from 'react';
+import type { PackOrder } from '@/bridge/continuity';
+import { continuityApi, continuityFiles, continuityQueries } from '@/bridge/continuity';
+import { keys } from '@/bridge/keys';
+import { exactTime, hereZone } from '@/lib/time';
+import { useLanguage, useText } from '@/state/language';
+import { useMeta } from '@/state/queries';
+import { toast, toastError } from '@/state/toasts';
+import { ContinuityPage } from '@/ui/continuity/Ways';
+import { savePaper } from '@/ui/papers/savePaper';
+import { Loaded } from '@/ui/states';
+
+/** What goes into the emergency pack of this device, and the ways to get it out. */
+export function PackScreen() {
+  const t = useText();
+  const query = useQuery(continuityQueries.pack());
+  return (
+    <ContinuityPage title={t.continuity.ways.pack}>
+      <Loaded query={query}>{(kept) => <OrderForm kept={kept} />}</Loaded>
+    </ContinuityPage>
+  );
+}
+
+function OrderForm({ kept: { written, trouble, ...kept } }: { kept: PackOrder }) {
+  const t = useText();
+  const words = t.emergencyPack;
+  const language = useLanguage();
+  const client = useQueryClient();
+  const sites = useMeta()?.sites ?? [];
+  const contacts = useQuery(continuityQueries.contacts()).data?.contacts ?? [];
+  const [changed, setChanged] = useState<PackOrder>({});
+  const order = { ...kept, ...changed };
+  const change = (more: PackOrder) => {
+    setChanged({ ...changed, ...more });
+  };
+  const placing = useMutation({
+    mutationFn: async (as: 'pdf' | 'html' | null) => {
+      // A stick that lies in the safe is no reason not to print.
+      if (as === null || Object.keys(changed).length > 0) {
+        await continuityApi.orderPack({ ...order, language, zone: hereZone() });
+        await client.invalidateQueries({ queryKey: keys.searches });
+        setChanged({});
+      }
+      if (as === null) toast({ tone: 'good', sentence: words.kept });
+      else
+        await savePaper(
+          t,
+          t.continuity.ways.pack,
+          continuityFiles[as === 'pdf' ? 'packPaper' : 'packPage'](language),
+          as,
+        );
+    },
+    onError: toastError,
+  });
+  return (
+    <Stack maw={680}>
+      <span className="muted">{words.about}</span>
+      <Group grow>
+        <Select
+          label={t.fields.site}
+          allowDeselect={false}
+          data={[
+            { value: '', label: words.allSites },
+            ...sites.map(({ code, name }) => ({ value: code, label: name })),
+          ]}
+          value={order.site ?? ''}
+          onChange={(site) => {
+            change({ site: site ?? '' });
+          }}
+        />
+        <Select
+          label={t.continuity.role}
+          allowDeselect={false}
+          data={[
+            { value: '', label: words.allRoles },
+            ...contacts.map(({ role }) => ({ value: role.id, label: role.title })),
+          ]}
+          value={order.role ?? ''}
+          onChange={(role) => {
+            change({ role: role ?? '' });
+          }}
+        />
+      </Group>
+      <Checkbox
+        label={words.encrypt}
+        description={words.encryptHint}
+        checked={order.encrypted === true}
+        onChange={(event) => {
+          change({ encrypted: event.currentTarget.checked });
+        }}
+      />
+      {order.encrypted === true && (
+        <TextInput
+          label={words.passphrase}
+          description={kept.encrypted === true ? words.passphraseKept : words.passphraseHint}
+          autoComplete="off"
+          spellCheck={false}
+          value={order.passphrase ?? ''}
+          onChange={(event) => {
+            change({ passphrase: event.currentTarget.value });
+          }}
+        />
+      )}
+      <TextInput
+        label={words.folder}
+        description={words.folderHint}
+        error={trouble !== undefined && t.errors.said('', trouble)}
+        value={order.folder ?? ''}
+        onChange={(event) => {
+          change({ folder: event.currentTarget.value });
+        }}
+      />
+      <Group gap="xs">
+        {(
+          [
+            ['pdf', words.paper],
+            ['html', words.page],
+            [null, words.keep],
+          ] as const
+        ).map(([as, label]) => (
+          <Button
+            key={label}
+            variant={as === 'pdf' ? 'filled' : 'default'}
+            disabled={placing.isPending}
+            onClick={() => {
+              placing.mutate(as);
+            }}
+          >
+            {label}
+          </Button>
+        ))}
+      </Group>
+      {written !== undefined && <span className="muted">{words.written(exactTime(new Date(written), language))}</span>}
+    </Stack>
+  );
+}

@@ -1,0 +1,60 @@
+import { IconFirstAidKit, IconHourglass, IconLifebuoy, IconPhoneCall, IconPlugConnectedX } from '@tabler/icons-react';
+import { Ways } from '@/ui/continuity/Ways';
+import { below, type Feature, type ShownKind } from '@/ui/feature';
+import { recordScreens } from '@/ui/record/screens';
+import { Analysis } from './Analysis';
+import { ContactsScreen } from './ContactsScreen';
+import { CutOffScreen } from './CutOffScreen';
+import { harmFields } from './HarmGrid';
+import { OverviewScreen } from './OverviewScreen';
+import { PackScreen } from './PackScreen';
+
+const judged = ['service', 'bia_asset', 'rto_minutes', 'rpo_minutes', 'bia_needs', 'hourly_loss'];
+
+const analyses: ShownKind = {
+  kind: 'bia',
+  icon: IconHourglass,
+  one: { en: 'Impact analysis', de: 'Folgenanalyse' },
+  many: { en: 'Impact analyses', de: 'Folgenanalysen' },
+  newOne: { en: 'New impact analysis', de: 'Neue Folgenanalyse' },
+  empty: {
+    en: 'Say for a service, an asset or a process what its outage does over time and how soon it has to be back.',
+    de: 'Sagen Sie für einen Service, ein Asset oder einen Prozess, was sein Ausfall anrichtet und wie schnell er enden muss.',
+  },
+  ...below('/continuity/analyses'),
+  columns: ['number', 'title', 'service', 'rto_minutes', 'rpo_minutes', 'owner'],
+  asks: ['title', ...judged, 'least_service'],
+  shows: judged,
+  apart: harmFields,
+  head: Ways,
+  foremost: [Analysis],
+};
+
+const roles: ShownKind = {
+  kind: 'plan_role',
+  icon: IconPhoneCall,
+  one: { en: 'Emergency role', de: 'Notfallrolle' },
+  many: { en: 'Emergency roles', de: 'Notfallrollen' },
+  newOne: { en: 'New emergency role', de: 'Neue Notfallrolle' },
+  ...below('/continuity/contacts'),
+  asks: ['title', 'held_by', 'role_deputy', 'called_by', 'hotline'],
+  shows: ['hotline'],
+};
+
+export const continuity: Feature = {
+  kinds: [analyses, roles],
+  places: [{ to: '/continuity', label: { en: 'Continuity', de: 'Notfall' }, icon: IconLifebuoy, key: 'n' }],
+  innerPlaces: [
+    { ...analyses.list, label: analyses.many, icon: analyses.icon },
+    { ...roles.list, label: { en: 'Call tree', de: 'Telefonkette' }, icon: roles.icon },
+    { to: '/continuity/pack', label: { en: 'Emergency pack', de: 'Notfallmappe' }, icon: IconFirstAidKit },
+    { to: '/continuity/cut-off', label: { en: 'Outage mode', de: 'Inselbetrieb' }, icon: IconPlugConnectedX },
+  ],
+  screens: [
+    { path: '/continuity', show: OverviewScreen },
+    { path: '/continuity/pack', show: PackScreen },
+    { path: '/continuity/cut-off', show: CutOffScreen },
+    ...recordScreens(analyses),
+    ...recordScreens(roles, { list: ContactsScreen }),
+  ],
+};

@@ -1,0 +1,74 @@
+import { Stack } from '@mantine/core';
+import { IconAlertTriangle } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import { continuityQueries } from '@/bridge/continuity';
+import { queries } from '@/bridge/queries';
+import { useText } from '@/state/language';
+import shared from '@/ui/continuity/continuity.module.css';
+import { MajorDue } from '@/ui/continuity/MajorLines';
+import { PlanList } from '@/ui/continuity/PlanList';
+import type { SectionProps } from '@/ui/feature';
+import { numberOf, RecordLink } from '@/ui/links';
+import { Mark } from '@/ui/marks';
+import { Section } from '@/ui/page';
+import { fieldNamed } from '@/ui/RecordPage';
+import { StateButtons } from '@/ui/StateButtons';
+import { Told, UpdateForm } from './Updates';
+
+const isOpen = ({ statusPhase }: { statusPhase?: string | undefined }): boolean =>
+  statusPhase === 'open' || statusPhase === 'paused';
+
+/** What those who lead a major incident have to do next, and with what. */
+export function Command({ record, edits }: SectionProps) {
+  const t = useText();
+  const { data } = useQuery(continuityQueries.major(record.id));
+  const parts =
+    useQuery({ ...queries.ticketParts(data?.incident.id ?? ''), enabled: data !== undefined }).data?.parts ?? [];
+  const status = fieldNamed(record, 'status');
+  if (data === undefined || status === undefined) return null;
+  const active = status.value === 'active';
+  const over = status.value === 'resolved' || status.value === 'reviewed';
+  return (
+    <div>
+      <Stack gap="xs" mb="lg" align="start">
+        <StateButtons
+          record={record}
+          field={status}
+          next={record.next}
+          edits={edits}
+          label={(_, name) => t.common.word(name)}
+        />
+        <MajorDue of={data} />
+        {!active && data.public && <Mark tone="risk" icon={IconAlertTriangle} label={t.majors.stillPublic} wrap />}
+        {over && <span className="muted">{t.majors.actions}</span>}
+        {data.others.filter(isOpen).map((other) => (
+          <div key={other.id}>
+            {t.majors.also} <RecordLink record={other}>{numberOf(other)}</RecordLink>
+          </div>
+        ))}
+      </Stack>
+      {(active || data.public || status.value === 'resolved') && (
+        <UpdateForm id={record.id} tickets={[data.incident, ...parts].filter(isOpen).length} />
+      )}
+      <Section title={t.majors.reports} hint={t.majors.resolveThere}>
+        <ul className={shared.lines}>
+          <li>
+            <span className="num muted">{numberOf(data.incident)}</span>
+            <RecordLink record={data.incident} className={shared.wide ?? ''} />
+            {parts.length > 0 && (
+              <span>
+                {t.parts.title}: {t.parts.progress(parts.filter(isOpen).length, parts.length)}
+              </span>
+            )}
+          </li>
+        </ul>
+      </Section>
+      <Told updates={data.updates} />
+      {active && (
+        <Section title={t.majors.plans}>
+          <PlanList here major={record.id} />
+        </Section>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,70 @@
+import type { Described } from '@/bridge/described';
+import { exactTime, minutesText } from '@/lib/time';
+import { useLanguage, useText } from '@/state/language';
+import { FigureTable } from '@/ui/figures/FigureTable';
+import { RecordLink } from '@/ui/links';
+import { Section } from '@/ui/page';
+import { MorePart, usePart } from '@/ui/Part';
+import { ExtentMark } from './ExtentMark';
+
+export function Availability({ services }: { services: readonly Described<'ServiceStatus'>[] }) {
+  const t = useText();
+  const words = t.serviceStatus;
+  const language = useLanguage();
+  if (services.length === 0) return <span className="muted">{words.noServices}</span>;
+  return (
+    <FigureTable
+      label={words.availability}
+      columns={[
+        { label: t.continuity.service },
+        { label: words.now },
+        ...[words.availability, words.failures, words.down, words.mttr].map((label) => ({
+          label,
+          figure: true as const,
+        })),
+      ]}
+      rows={services.map(({ service, extent, availability, failures, down, mttr }) => ({
+        key: service.id,
+        cells: [
+          <RecordLink key="service" record={service} />,
+          <ExtentMark key="extent" extent={extent} />,
+          availability === undefined ? '–' : `${availability.toLocaleString(language, { minimumFractionDigits: 3 })} %`,
+          failures,
+          ...[down, mttr].map((minutes) => (failures === 0 ? '–' : minutesText(minutes))),
+        ],
+      }))}
+    />
+  );
+}
+
+export function PastOutages({ outages }: { outages: readonly Described<'OutageView'>[] }) {
+  const t = useText();
+  const language = useLanguage();
+  const part = usePart(outages, 20);
+  if (outages.length === 0) return null;
+  return (
+    <Section title={t.serviceStatus.past}>
+      <FigureTable
+        label={t.serviceStatus.past}
+        columns={[
+          { label: t.fields.title },
+          { label: t.fields.services },
+          { label: t.fields.extent },
+          { label: t.fields.start },
+          { label: t.serviceStatus.lasted, figure: true },
+        ]}
+        rows={part.shown.map(({ outage, services, extent, start, end = start }) => ({
+          key: outage.id,
+          cells: [
+            <RecordLink key="outage" record={outage} />,
+            services.map(({ title }) => title).join(', '),
+            t.serviceStatus.extents[extent],
+            exactTime(new Date(start), language),
+            minutesText(Math.round((Date.parse(end) - Date.parse(start)) / 60_000)),
+          ],
+        }))}
+      />
+      <MorePart part={part} />
+    </Section>
+  );
+}

@@ -1,0 +1,73 @@
+import { IconAlertTriangle, IconCheck } from '@tabler/icons-react';
+import type { Described } from '@/bridge/described';
+import type { Catalogue } from '@/lib/i18n';
+import { minutesText } from '@/lib/time';
+import { useText } from '@/state/language';
+import type { Figure } from '@/ui/figures/Figures';
+import { FigureTable } from '@/ui/figures/FigureTable';
+import { RecordLink } from '@/ui/links';
+import { Mark } from '@/ui/marks';
+import { Section } from '@/ui/page';
+
+const against = (t: Catalogue, actual: number, objective: number): string =>
+  actual > objective
+    ? t.plans.missed(minutesText(actual - objective))
+    : t.plans.reached(minutesText(objective - actual));
+
+/** The objective of a plan or an event, with how its time stands to it. */
+export function objectiveFigure(t: Catalogue, { recovery, rto }: { recovery: number; rto: number }): Figure {
+  if (rto === 0) return { label: t.continuity.objective, value: '–' };
+  return {
+    label: t.continuity.objective,
+    value: minutesText(rto),
+    hint: against(t, recovery, rto),
+    bad: recovery > rto,
+  };
+}
+
+/** When each service is back, against what is promised for it. */
+export function ServicesBack({
+  services,
+  dataLost,
+}: {
+  services: readonly Described<'ServiceBack'>[];
+  dataLost?: number | undefined;
+}) {
+  const t = useText();
+  const held = (actual: number | undefined, objective: number | undefined) => {
+    if (objective === undefined) return '–';
+    if (actual === undefined) return minutesText(objective);
+    const missed = actual > objective;
+    return (
+      <Mark
+        tone={missed ? 'bad' : 'good'}
+        icon={missed ? IconAlertTriangle : IconCheck}
+        label={`${minutesText(objective)} (${against(t, actual, objective)})`}
+        wrap
+      />
+    );
+  };
+  if (services.length === 0) return null;
+  return (
+    <Section title={t.serviceStatus.services}>
+      <FigureTable
+        label={t.plans.backAfter}
+        columns={[
+          t.continuity.service,
+          t.plans.backAfter,
+          `${t.continuity.objective} (RTO)`,
+          `${t.plans.dataLost} (RPO)`,
+        ].map((label) => ({ label }))}
+        rows={services.map(({ service, back, rto, rpo }) => ({
+          key: service.id,
+          cells: [
+            <RecordLink key="service" record={service} />,
+            minutesText(back),
+            held(back, rto === 0 ? undefined : rto),
+            held(dataLost, rpo),
+          ],
+        }))}
+      />
+    </Section>
+  );
+}

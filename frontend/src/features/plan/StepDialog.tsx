@@ -1,0 +1,160 @@
+import { Button, Group, Stack } from '@mantine/core';
+import { IconAlertTriangle } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import { api } from '@/bridge/api';
+import type { PlanView } from '@/bridge/continuity';
+import { continuityQueries } from '@/bridge/continuity';
+import type { Choice, RecordView } from '@/bridge/contract';
+import { queries } from '@/bridge/queries';
+import { newId } from '@/lib/ids';
+import { asList } from '@/state/changes';
+import { useRecordEdits } from '@/state/edits';
+import { useText } from '@/state/language';
+import { useMeta } from '@/state/queries';
+import { describeError } from '@/state/toasts';
+import { Dialog } from '@/ui/Dialog';
+import { FieldInput } from '@/ui/fields/FieldInput';
+import { useTitles } from '@/ui/fields/RefInput';
+import { emptyValue, specOf } from '@/ui/fields/spec';
+import { fieldLeftOpen, useSubmission } from '@/ui/fields/useSubmission';
+import { useKind } from '@/ui/kinds';
+import { Mark } from '@/ui/marks';
+import { isEmpty } from '@/ui/record/groupFields';
+import { useStepDraft } from './useStepDraft';
+
+interface StepProps {
+  plan: string;
+  own: PlanView['own'];
+  close: () => void;
+}
+
+const usualMinutes = 15;
+const seldom = ['step_answers', 'if_decision', 'if_answer', 'step_runbook', 'step_contacts', 'includes', 'restores'];
+
+/** Writes a new step of a plan, or changes one. */
+export function StepDialog({ step, ...props }: StepProps & { step: string | undefined }) {
+  const t = useText();
+  const { data } = useQuery({ ...queries.plain(step ?? ''), enabled: step !== undefined });
+  if (step !== undefined && data === undefined) return null;
+  return (
+    <Dialog opened onClose={props.close} title={step === undefined ? t.plans.addStep : t.plans.editStep} size="lg">
+      <StepForm step={data} {...props} />
+    </Dialog>
+  );
+}
+
+function StepForm({ plan, step, own, close }: StepProps & { step: RecordView | undefined }) {
+  const t = useText();
+  const meta = useMeta();
+  const defined = useKind('plan_step').detail?.fields ?? [];
+  const runbooks = useQuery(continuityQueries.runbooks()).data?.runbooks ?? [];
+  const others = own.filter(({ id }) => id !== step?.id);
+  const draft = useStepDraft(plan, step, {
+    step_minutes: usualMinutes,
+    step_after: others.slice(-1).map(({ id }) => id),
+  });
+  const edits = useRecordEdits(step?.id ?? '');
+  const [unfolded, setUnfolded] = useState(() =>
+    seldom.some((name) => !isEmpty({ value: draft.values[name] ?? null })),
+  );
+  const [error, setError] = useState<unknown>(null);
+  const awaited = useTitles(
+    asList(draft.values['step_after'] ?? null).filter((id) => !others.some((one) => one.id === id)),
+  );
+  const asChoice = ({ id, title }: { id: string; title: string }): Choice => ({ key: id, label: title });
+  const choices: Record<string, Choice[]> = {
+    step_after: [
+      ...others.map(asChoice),
+      ...[...awaited].map(([key, title]) => ({ key, label: `${title} (${t.common.archived})` })),
+    ],
+    if_decision: others
+      .filter(({ id, answers }) => answers.length > 0 || id === draft.values['if_decision'])
+      .map(asChoice),
+    if_answer: (others.find(({ id }) => id === draft.values['if_decision'])?.answers ?? []).map((key) => ({
+      key,
+      label: key,
+    })),
+    step_runbook: runbooks.map(({ path, title }) => ({ key: path, label: title })),
+  };
+  const hints: Record<string, string> = t.plans.hints;
+  const input = (name: string) => {
+    const field = defined.find((one) => one.name === name);
+    const offered = choices[name];
+    if (field === undefined || offered?.length === 0) return null;
+    const spec = {
+      ...specOf(t, meta, 'plan_step', field),
+      ...(offered && { type: 'choice' as const, choices: offered }),
+    };
+    return (
+      <FieldInput
+        key={name}
+        spec={spec}
+        value={draft.values[name] ?? emptyValue(spec)}
+        display={draft.nameOf(name)}
+        description={hints[name]}
+
+        onChange={(value, display) => {
+          draft.set(name, value, display);
+        }}
+      />
+    );
+  };
+  const submission = useSubmission(async () => {
+    const unfinished = fieldLeftOpen();
+    if (unfinished === null) await draft.save().then(close, setError);
+    else unfinished.focus();
+  });
+  const failure = describeError(error);
+  return (
+    <form
+      onKeyDownCapture={submission.onKey}
+      onSubmit={(event) => {
+        event.preventDefault();
+        submission.send();
+      }}
+    >
+      <Stack gap="sm">
+        {['title', 'step_minutes', 'step_role', 'step_after', 'description', ...(unfolded ? seldom : [])].map(input)}
+        {!unfolded && (
+          <Button
+            variant="subtle"
+            size="compact-sm"
+            mr="auto"
+            onClick={() => {
+              setUnfolded(true);
+            }}
+          >
+            {t.plans.more}
+          </Button>
+        )}
+        {error !== null && (
+          <div role="alert">
+            <Mark tone="bad" icon={IconAlertTriangle} label={t.errors.said(failure.code, failure.sentence)} wrap />
+          </div>
+        )}
+        <Group gap="xs">
+          <Button type="submit">{t.common.save}</Button>
+          <Button
+            variant="default"
+            onClick={() => {
+              draft.drop();
+              close();
+            }}
+          >
+            {t.common.cancel}
+          </Button>
+          {step !== undefined && (
+            <Button
+              variant="subtle"
+              ml="auto"
+              onClick={() => void edits.save('archive', [{ op: 'archive' }]).then(close)}
+            >
+              {t.plans.removeStep}
+            </Button>
+          )}
+        </Group>
+      </Stack>
+    </form>
+  );
+}

@@ -1,0 +1,50 @@
+import { Group } from '@mantine/core';
+import type { EventView } from '@/bridge/continuity';
+import { clockTime } from '@/lib/time';
+import { useNow } from '@/state/clock';
+import { useLanguage, useText } from '@/state/language';
+import shared from '@/ui/continuity/continuity.module.css';
+import { numberOf, RecordLink } from '@/ui/links';
+import { Section } from '@/ui/page';
+import { MorePart, usePart } from '@/ui/Part';
+
+/** What everybody did, on whichever laptop, the newest first. */
+export function Timeline({ id, event }: { id: string; event: EventView }) {
+  const t = useText();
+  const language = useLanguage();
+  const now = useNow();
+  const part = usePart([...event.timeline].reverse(), 30);
+  return (
+    <Section title={t.plans.timeline}>
+      {event.records.length > 1 && (
+        <Group gap="xs" mb="xs">
+          <span className="muted">{t.plans.together}</span>
+          {event.records.map((one) => (
+            <RecordLink key={one.id} record={one}>
+              {numberOf(one)}
+            </RecordLink>
+          ))}
+        </Group>
+      )}
+      <ol className={shared.lines}>
+        {part.shown.map((line) => (
+          <li key={line.id}>
+            <time className="num muted" dateTime={line.at}>
+              {clockTime(new Date(line.at), now, language)}
+            </time>
+            <div className={shared.wide}>
+              {line.by?.title} <span className="muted">{t.plans.did[line.what]}</span>{' '}
+              {event.steps[line.step - 1]?.title} {line.answer !== '' && `→ ${line.answer}`}
+              {line.what === 'attached' && line.record !== id ? (
+                <RecordLink record={{ id: line.record ?? id, kind: 'continuity_event', title: line.text }} />
+              ) : (
+                <p className={shared.said}>{line.text}</p>
+              )}
+            </div>
+          </li>
+        ))}
+      </ol>
+      <MorePart part={part} />
+    </Section>
+  );
+}

@@ -1,0 +1,60 @@
+import { IconRoute, IconStairs, IconUrgent } from '@tabler/icons-react';
+import { Ways } from '@/ui/continuity/Ways';
+import { below, type Feature, type ShownKind } from '@/ui/feature';
+import { recordScreens } from '@/ui/record/screens';
+import { EventCourse } from './EventCourse';
+import { PlanCourse } from './PlanCourse';
+
+const plans: ShownKind = {
+  kind: 'plan',
+  icon: IconRoute,
+  one: { en: 'Continuity plan', de: 'Notfallplan' },
+  many: { en: 'Continuity plans', de: 'Notfallpläne' },
+  newOne: { en: 'New continuity plan', de: 'Neuer Notfallplan' },
+  empty: {
+    en: 'A plan says who does what, in which order, when something big fails.',
+    de: 'Ein Plan sagt, wer was in welcher Reihenfolge tut, wenn etwas Großes ausfällt.',
+  },
+  ...below('/continuity/plans'),
+  columns: ['number', 'title', 'status', 'applies_at', 'owner'],
+  asks: ['title', 'restores', 'rto_minutes', 'applies_at', 'owner', 'description'],
+  shows: ['restores', 'rto_minutes', 'take_up_minutes', 'exercise_months'],
+  head: Ways,
+  foremost: [PlanCourse],
+};
+
+const steps: ShownKind = {
+  kind: 'plan_step',
+  icon: IconStairs,
+  one: { en: 'Plan step', de: 'Planschritt' },
+  many: { en: 'Plan steps', de: 'Planschritte' },
+  list: { to: '/continuity/steps' },
+  page: '/continuity/steps/$id',
+  columns: ['title', 'of_plan', 'step_role', 'step_minutes'],
+  head: Ways,
+};
+
+const events: ShownKind = {
+  kind: 'continuity_event',
+  icon: IconUrgent,
+  one: { en: 'Continuity event', de: 'Notfallereignis' },
+  many: { en: 'Continuity events', de: 'Notfallereignisse' },
+  empty: {
+    en: 'Exercises and emergencies stand here. Each starts from a plan.',
+    de: 'Hier stehen Übungen und Ernstfälle. Jeder beginnt mit einem Plan.',
+  },
+  list: { to: '/continuity/events' },
+  page: '/continuity/events/$id',
+  columns: ['number', 'title', 'occasion', 'status', 'start'],
+  start: { view: 'all', sort: '-start' },
+  shows: ['last_copy'],
+  apart: ['description'],
+  head: Ways,
+  foremost: [EventCourse],
+};
+
+export const plan: Feature = {
+  kinds: [plans, steps, events],
+  innerPlaces: [plans, events].map(({ list, many, icon }) => ({ ...list, label: many, icon })),
+  screens: [plans, steps, events].flatMap((kind) => recordScreens(kind)),
+};

@@ -1,0 +1,44 @@
+import { Button, Group, TextInput } from '@mantine/core';
+import { useMutation } from '@tanstack/react-query';
+import { useState } from 'react';
+import { continuityApi } from '@/bridge/continuity';
+import type { Described } from '@/bridge/described';
+import { dayText } from '@/lib/time';
+import { useLanguage, useText } from '@/state/language';
+import { toastError } from '@/state/toasts';
+
+/** Where people say that their own number is right. */
+export function ConfirmContact({ own }: { own: Described<'Reach'> }) {
+  const t = useText();
+  const language = useLanguage();
+  const [phone, setPhone] = useState(own.phone);
+  const confirming = useMutation({ mutationFn: () => continuityApi.confirmContact(phone), onError: toastError });
+  const hint =
+    own.stale || own.confirmed === undefined
+      ? t.continuity.ownPhoneHint
+      : t.continuity.confirmed(dayText(new Date(own.confirmed), language));
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        confirming.mutate();
+      }}
+    >
+      <Group align="end" gap="xs" mb="lg">
+        <TextInput
+          type="tel"
+          label={t.continuity.ownPhone}
+          description={hint}
+          inputWrapperOrder={['label', 'description', 'input']}
+          value={phone}
+          onChange={(event) => {
+            setPhone(event.currentTarget.value);
+          }}
+        />
+        <Button type="submit" variant={own.stale ? 'filled' : 'default'} disabled={confirming.isPending}>
+          {t.continuity.confirm}
+        </Button>
+      </Group>
+    </form>
+  );
+}
