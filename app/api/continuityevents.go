@@ -35,7 +35,7 @@ type TimelineLine struct {
 	ID     string    `json:"id"`
 	At     time.Time `json:"at"`
 	By     *Ref      `json:"by,omitempty"`
-	What   string    `json:"what" enum:"started,begun,done,skipped,reopened,noted,attached"`
+	What   string    `json:"what" enum:"started,begun,done,skipped,reopened,noted,attached,ended"`
 	Step   int       `json:"step" doc:"its number; 0: the event as a whole"`
 	Answer string    `json:"answer"`
 	Text   string    `json:"text"`
@@ -160,6 +160,9 @@ func (r *reading) timeline(event *plan.Event) (lines []TimelineLine) {
 				add(note.ID, note.Origin, plan.Noted, text)
 			}
 		}
+	}
+	if !event.Ended.IsZero() {
+		lines = append(lines, TimelineLine{ID: "ended", At: event.Ended, What: "ended"})
 	}
 	numbers := map[string]int{}
 	for i := range event.Steps {

@@ -12,7 +12,7 @@ import (
 	"holdfast/backend/paper"
 )
 
-const mediaHTML = "text/html; charset=utf-8"
+const mediaHTML = "text/html"
 
 // document is paper, or a page for a browser.
 type document interface {

@@ -76,7 +76,7 @@ func (r *reading) runningEvents() []RunningEvent {
 		view := r.event(plan.EventOf(records))
 		one := RunningEvent{Event: r.linked(state.ID), Real: view.Real, Start: view.Start, Yours: []string{}}
 		for _, step := range view.Steps {
-			if step.Mine && (step.Standing == string(plan.Ready) || step.Standing == string(plan.UnderWay)) {
+			if len(step.Given) > 1 || step.Mine && (step.Standing == string(plan.Ready) || step.Standing == string(plan.UnderWay)) {
 				one.Yours = append(one.Yours, step.Title)
 			}
 		}

@@ -22,7 +22,8 @@ type eventReportInput struct {
 
 // happenings are what a report calls the lines of a timeline and the standings of steps.
 var happenings = map[string]string{
-	"started": "Started the plan", "attached": "Attached", plan.Begun: "Begun", plan.Done: "Done", plan.Skipped: "Not needed", plan.Reopened: "Opened again",
+	"started": "Started the plan", "attached": "Attached", "ended": "End",
+	plan.Begun: "Begun", plan.Done: "Done", plan.Skipped: "Not needed", plan.Reopened: "Opened again",
 	plan.Noted: "Note", string(plan.LeftOut): "Not needed", string(plan.Ready): "Not ticked", string(plan.Waiting): "Not ticked",
 }
 
@@ -52,9 +53,9 @@ func (r *reading) eventReport(ctx context.Context, in *eventReportInput, reader 
 			p.Heading(reader.say("Result and lessons"))
 			p.Markdown(result, true)
 		}
-		if err := r.tasksOnPaper(p, state, reader); err != nil {
-			return nil, err
-		}
+	}
+	if err := r.tasksOnPaper(p, first, reader); err != nil {
+		return nil, err
 	}
 	stepsOnPaper(p, &view, reader)
 	p.Heading(reader.say("Timeline"))
@@ -98,7 +99,7 @@ func outcomeOnPaper(p *paper.Paper, event *plan.Event, view *EventView, reader s
 	switch {
 	case view.Ended.IsZero():
 		p.Text(reader.say("It still runs: what is not done yet is a forecast."))
-	case !plan.Proves(event.Records):
+	case plan.CalledOff(event.Records):
 		p.Text(reader.say("It was called off."))
 		p.Fields(facts)
 		return

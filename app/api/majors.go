@@ -27,6 +27,7 @@ type OpenMajor struct {
 type MajorView struct {
 	OpenMajor
 	Incident LinkedView    `json:"incident"`
+	Reports  []LinkedView  `json:"reports" doc:"the incident and its parts"`
 	Others   []LinkedView  `json:"others" doc:"proposals for the same incident that were made on devices which were cut off"`
 	Public   bool          `json:"public" doc:"the status page shows an outage for it that is not over"`
 	Updates  []MajorUpdate `json:"updates" doc:"oldest first, with those of the others"`
@@ -47,6 +48,7 @@ type NewUpdate struct {
 	Text    string `json:"text"`
 	Callers bool   `json:"callers,omitempty" doc:"as a reply on its ticket and on all open parts of that"`
 	Public  bool   `json:"public,omitempty" doc:"on the status page"`
+	Heading string `json:"heading,omitempty" doc:"of the outage that the first public update makes; its service when left out"`
 	Others  string `json:"others,omitempty" doc:"whom you have told yourself, and how"`
 }
 
@@ -89,7 +91,9 @@ func (r *reading) getMajor(ctx context.Context, in *ByID) (MajorView, error) {
 		}
 	}
 	slices.SortStableFunc(view.Updates, func(a, b MajorUpdate) int { return a.At.Compare(b.At) })
-	return view, nil
+	reports, err := r.Desk.Reports(state)
+	view.Reports = r.allLinked(reports)
+	return view, err
 }
 
 func (r *reading) proposeMajor(ctx context.Context, in *ByID) (RecordView, error) {
@@ -107,7 +111,7 @@ func (r *reading) tell(ctx context.Context, in *tellInput) (RecordView, error) {
 	}
 	telling := desk.Telling{
 		Update:  major.Update{Text: in.Body.Text, Public: in.Body.Public, Others: in.Body.Others},
-		Callers: in.Body.Callers, Next: r.now.Add(r.Config.Words().Majors().Interval(state)),
+		Callers: in.Body.Callers, Heading: in.Body.Heading, Next: r.now.Add(r.Config.Words().Majors().Interval(state)),
 	}
 	if err := r.Desk.Tell(ctx, r.Actor, state, telling); err != nil {
 		return RecordView{}, err

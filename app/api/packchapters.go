@@ -205,6 +205,7 @@ func (p *packing) addAssets() {
 		if slices.Contains(networkClasses, class) {
 			table = &network
 		}
+		maker := said(asset.FieldManufacturer)
 		var hosts []record.ID
 		for _, relation := range p.Tables.Relations(state.ID, []string{link.RunsOn, link.PartOf}) {
 			hosts = append(hosts, relation.To)
@@ -213,7 +214,7 @@ func (p *packing) addAssets() {
 			said(asset.FieldName) + "\n" + p.label(asset.Asset, asset.FieldClass, class),
 			joinFilled("\n", said(record.OwnPrefix+"ip_address"), said(record.OwnPrefix+"mac_address")),
 			joinFilled("\n", said(asset.FieldLocation), titlesOf(p.refsOf(hosts))),
-			joinFilled("\n", joinFilled(" ", said(asset.FieldManufacturer), said(asset.FieldModel)), said(asset.FieldSerial)),
+			joinFilled("\n", joinFilled(" ", maker, strings.TrimPrefix(said(asset.FieldModel), maker+" ")), said(asset.FieldSerial)),
 		})
 	}
 	slices.SortFunc(network.Rows, slices.Compare)

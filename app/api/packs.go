@@ -43,32 +43,42 @@ func (v *Services) packStanding() PackOrder {
 func (r *reading) packOrder(context.Context, *none) (PackOrder, error) { return r.packStanding(), nil }
 
 func (r *reading) orderPack(ctx context.Context, in *body[PackOrder]) (PackOrder, error) {
-	if in.Body.Role != "" {
-		if _, err := r.find(ctx, plan.KindRole, in.Body.Role); err != nil {
-			return PackOrder{}, err
-		}
-	}
-	if site, err := r.siteCalled(in.Body.Site); err != nil || site == nil && in.Body.Site != "" {
-		return PackOrder{}, cmp.Or[error](err, fault.Newf(fault.Invalid, "api.orderPack", "No site has the code %q.", in.Body.Site))
+	if err := r.checkOrder(ctx, in.Body.Order); err != nil {
+		return PackOrder{}, err
 	}
 	err := r.Pack.Place(ctx, in.Body.Order, in.Body.Encrypted, in.Body.Passphrase)
 	return r.packStanding(), err
 }
 
-func (r *reading) packPaper(ctx context.Context, _ *Reader, reader speech) (*huma.StreamResponse, error) {
-	kept, err := r.Pack.Kept()
-	if err != nil {
-		return nil, err
+func (r *reading) checkOrder(ctx context.Context, order pack.Order) error {
+	site, err := r.siteCalled(order.Site)
+	if err == nil && site == nil && order.Site != "" {
+		return fault.Newf(fault.Invalid, "api.checkOrder", "No site has the code %q.", order.Site)
 	}
-	files, err := r.packFiles(ctx, pack.Kept{Order: kept.Order}, reader)
+	if err == nil && order.Role != "" {
+		_, err = r.find(ctx, plan.KindRole, order.Role)
+	}
+	return err
+}
+
+// packInput asks for one pack, and changes nothing of the one that is kept current.
+type packInput struct {
+	Reader
+	Site string `query:"site" doc:"a site's code; all when left out"`
+	Role string `query:"role" doc:"an emergency role's id; all when left out"`
+}
+
+func (r *reading) packPaper(ctx context.Context, in *packInput, reader speech) (*huma.StreamResponse, error) {
+	files, err := r.packFiles(ctx, pack.Kept{Order: pack.Order{Site: in.Site, Role: in.Role}}, reader)
 	return downloadOf(mediaPDF, pack.PaperName, files.Paper), err
 }
 
-func (r *reading) packPage(ctx context.Context, _ *Reader, reader speech) (*huma.StreamResponse, error) {
+func (r *reading) packPage(ctx context.Context, in *packInput, reader speech) (*huma.StreamResponse, error) {
 	kept, err := r.Pack.Kept()
 	if err != nil {
 		return nil, err
 	}
+	kept.Site, kept.Role = in.Site, in.Role
 	files, err := r.packFiles(ctx, kept, reader)
 	return downloadOf(mediaHTML, pack.PageName, files.Page), err
 }
@@ -84,7 +94,7 @@ func (v *Services) EmergencyPack(ctx context.Context, kept pack.Kept) (pack.File
 
 func (r *reading) packFiles(ctx context.Context, kept pack.Kept, reader speech) (pack.Files, error) {
 	letter, err := r.letter(reader.say("Emergency pack"), kept.Site, reader)
-	if err != nil {
+	if err := cmp.Or(err, r.checkOrder(ctx, kept.Order)); err != nil {
 		return pack.Files{}, err
 	}
 	letter.Large = true

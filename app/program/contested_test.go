@@ -111,8 +111,12 @@ func TestEveryConflictIsShownAndCanBeSettled(t *testing.T) {
 		id := record.ID(uuid.MustParse(c.make(t, p, kind.Name, 0)))
 		refused := map[string]string{}
 		for _, field := range kind.Fields {
+			from := c
+			if field.Name == "includes" { // a step cannot include the plans that it belongs to
+				from = &clients{kinds: c.kinds, made: map[string][2]string{}}
+			}
 			for which := range 2 {
-				change := map[string]any{"changes": c.change(t, p, field, which)}
+				change := map[string]any{"changes": from.change(t, p, field, which)}
 				if answer := ask(t, p, http.MethodPost, "/records/"+id.String()+"/changes", change); answer.Code != http.StatusOK {
 					refused[field.Name] = answer.Body.String()
 				}

@@ -259,9 +259,10 @@ func BenchmarkIncrementalSync(b *testing.B) {
 // caughtUp waits until p holds what other has agreed.
 func caughtUp(b testing.TB, p, other *Program) {
 	b.Helper()
-	space := record.SiteSpace("LYO")
-	want := other.site.store.Frontier(space).Commit
-	until(b, p, func() bool { return p.site.store.Frontier(space).Commit >= want })
+	for _, space := range []record.Space{record.Organisation, record.SiteSpace("LYO")} {
+		want := other.site.store.Frontier(space).Commit
+		until(b, p, func() bool { return p.site.store.Frontier(space).Commit >= want })
+	}
 }
 
 // retitle gives count tickets other titles, so many in one step, each step agreed before the next.

@@ -17,7 +17,7 @@ func TestAMajorIncidentFromItsRuleToItsReview(t *testing.T) {
 	publish(t, p)
 	me, service := p.site.actor().Person, made(t, p, "service", facts{"title": "Mail", "continuity_class": "critical"})
 	reported := func() string {
-		return made(t, p, "incident", facts{"title": "<b>No mail", "caller": me, "channel": "phone", "impact": "1", "urgency": "1", "service": service})
+		return made(t, p, "incident", facts{"title": "Secret", "caller": me, "channel": "phone", "impact": "1", "urgency": "1", "service": service})
 	}
 	incident := reported()
 	for range 2 {
@@ -39,7 +39,7 @@ func TestAMajorIncidentFromItsRuleToItsReview(t *testing.T) {
 		t.Error("its ticket would close by itself")
 	}
 	tell := func(text string) api.MajorView {
-		asked[api.RecordView](t, p, "POST", "/majors/"+id+"/updates", facts{"text": text, "callers": true, "public": true})
+		asked[api.RecordView](t, p, "POST", "/majors/"+id+"/updates", facts{"text": text, "callers": true, "public": true, "heading": "<b>No mail"})
 		return shownBy[api.MajorView](t, p, "/majors/"+id)
 	}
 	if view := tell("<script>x</script>\n\nWe are at it"); view.Updates[0].Tickets != 3 || view.UpdateDue.Sub(view.Updates[0].At) != 30*time.Minute || !view.Yours {
@@ -47,8 +47,8 @@ func TestAMajorIncidentFromItsRuleToItsReview(t *testing.T) {
 	}
 	page := ask(t, p, "GET", "/continuity/status/page?language=de", nil).Body.String()
 	saysAll(t, page, "&lt;b&gt;No mail", "Geht nicht: Mail.", "Nächste Meldung", "We are at it")
-	if strings.Contains(page, "<script") {
-		t.Error("the status page has a script")
+	if strings.Contains(page, "<script") || strings.Contains(page, "Secret") {
+		t.Error("the status page has a script, or the title of the ticket")
 	}
 
 	now.now.Add(time.Hour.Milliseconds())

@@ -131,6 +131,11 @@ func TestAPlanStartedApartIsOneEvent(t *testing.T) {
 	if len(view.Records) != 2 || len(view.Timeline) != 6 || view.Open != 0 || len(view.Steps[0].People) != 2 || started(t, ana, plan) != bens {
 		t.Fatalf("%+v", view)
 	}
+	takeSteps(t, ana, bens, "cancelled")
+	if left := shownBy[api.EventView](t, ana, "/continuity/events/"+cems); !left.Ended.IsZero() || len(left.Timeline) != 6 {
+		t.Errorf("after a double was called off: %+v", left)
+	}
+	takeSteps(t, ana, bens, "active")
 	takeSteps(t, ana, cems, "validated")
 	changeOn(t, ana, cems, facts{"op": "transition", "to": "closed", "with": facts{"result": "Hang a key by the door"}})
 	agreed(t, ana)

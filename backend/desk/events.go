@@ -30,7 +30,7 @@ func (d *Desk) StartEvent(ctx context.Context, actor Actor, of *record.State, oc
 	shelf := d.Shelf()
 	for _, event := range plan.Together(shelf.Naming(plan.KindEvent, plan.FieldPlan, of.ID)) {
 		if plan.EndOf(event).IsZero() && event[0].Shown(plan.FieldOccasion).AsText() == occasion {
-			return event[0], nil
+			return event[slices.IndexFunc(event, func(one *record.State) bool { return plan.EndOf([]*record.State{one}).IsZero() })], nil
 		}
 	}
 	steps, _ := plan.Course(shelf, of)

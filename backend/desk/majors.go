@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -41,6 +42,7 @@ func (d *Desk) afterMajorStep(actor Actor, state *record.State, to string) ([]re
 type Telling struct {
 	major.Update
 	Callers bool      // to those of its incident and of all open parts of that
+	Heading string    // of the outage that the first public update makes; "": its service. The ticket's title is not for the public
 	Next    time.Time // when the status page promises the next one
 }
 
@@ -57,7 +59,7 @@ func (d *Desk) Tell(ctx context.Context, actor Actor, state *record.State, telli
 	}
 	var drafts []record.Draft
 	if telling.Callers {
-		if drafts, err = d.toCallers(actor, incident, telling.Text); err != nil {
+		if drafts, err = d.toCallers(actor, state, telling.Text); err != nil {
 			return err
 		}
 		telling.Tickets = len(drafts)
@@ -78,12 +80,34 @@ func (d *Desk) Tell(ctx context.Context, actor Actor, state *record.State, telli
 	return err
 }
 
-func (d *Desk) toCallers(actor Actor, incident *record.State, text string) (drafts []record.Draft, err error) {
-	parts, err := d.Parts(incident)
+// Reports gives the ticket of a major incident, followed by those that are part of either.
+func (d *Desk) Reports(state *record.State) ([]*record.State, error) {
+	incident, err := d.store.View(state.Shown(major.FieldIncident).AsRef())
+	if incident == nil {
+		return nil, err
+	}
+	reports, met := []*record.State{incident}, map[record.ID]bool{incident.ID: true}
+	for _, whole := range []*record.State{incident, state} {
+		parts, err := d.Parts(whole)
+		if err != nil {
+			return nil, err
+		}
+		for _, part := range parts {
+			if !met[part.ID] {
+				met[part.ID] = true
+				reports = append(reports, part)
+			}
+		}
+	}
+	return reports, nil
+}
+
+func (d *Desk) toCallers(actor Actor, state *record.State, text string) (drafts []record.Draft, err error) {
+	reports, err := d.Reports(state)
 	if err != nil {
 		return nil, err
 	}
-	for _, one := range append(parts, incident) {
+	for _, one := range reports {
 		if !d.underWay(one) {
 			continue
 		}
@@ -129,7 +153,8 @@ func (d *Desk) toStatusPage(actor Actor, state, incident *record.State, telling 
 	if len(drafts) > 0 || shelf.Err() != nil {
 		return drafts, shelf.Err()
 	}
-	fields[trait.FieldTitle], fields[outage.FieldExtent] = state.Shown(trait.FieldTitle), record.Text(outage.Down)
+	heading := cmp.Or(strings.TrimSpace(telling.Heading), d.NameOf(incident.Shown(ticket.FieldService).AsRef()), "IT")
+	fields[trait.FieldTitle], fields[outage.FieldExtent] = record.Text(heading), record.Text(outage.Down)
 	if len(known) == 0 { // a relapse begins now
 		fields[trait.FieldStart] = record.Instant(incident.Created.When())
 	}

@@ -134,7 +134,7 @@ func (d *Desk) wake(actor Actor, state *record.State, mutations []record.Mutatio
 		return d.openAfter(actor, state, to)
 	case state.Kind == major.Kind && to != "":
 		return d.afterMajorStep(actor, state, to)
-	case state.Kind == plan.KindEvent && to != "":
+	case state.Kind == plan.KindEvent && to != "" && to != plan.Cancelled: // who calls off a double does not mean the other one
 		return d.stepTogether(actor, state, mutations)
 	}
 	if state.Kind != problem.Problem || to == "" || to == state.Shown(trait.FieldStatus).AsText() {

@@ -9,6 +9,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/people"
+	"holdfast/backend/plan"
 	"holdfast/backend/record"
 	"holdfast/backend/task"
 	"holdfast/backend/trait"
@@ -31,7 +32,7 @@ func (d *Desk) Tasks(of record.ID) ([]*record.State, error) {
 	return tasks, nil
 }
 
-// TasksWithMerged gives the tasks of a record, then those of the tickets that were merged into it.
+// TasksWithMerged gives the tasks of a record, then those of the tickets that were merged into it; of an event, those of all its records.
 func (d *Desk) TasksWithMerged(of record.ID) ([]*record.State, error) {
 	state, err := d.store.View(of)
 	if err != nil || state == nil {
@@ -41,8 +42,12 @@ func (d *Desk) TasksWithMerged(of record.ID) ([]*record.State, error) {
 	if err != nil {
 		return nil, err
 	}
+	merged = slices.Insert(merged, 0, state)
+	if state.Kind == plan.KindEvent {
+		merged = plan.RecordsOf(d.Shelf(), state)
+	}
 	var all []*record.State
-	for _, one := range slices.Insert(merged, 0, state) {
+	for _, one := range merged {
 		tasks, err := d.Tasks(one.ID)
 		if err != nil {
 			return nil, err

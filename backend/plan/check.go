@@ -32,6 +32,9 @@ func Check(records Records, plan *record.State) (*Forecast, []Finding) {
 	forecast := (&Event{Steps: steps, TakeUp: usualTakeUp}).Forecast(roles, time.Time{})
 	findings = append(findings, unstaffed(steps, roles)...)
 	for i := range forecast.Steps {
+		if step := &steps[i]; len(step.Answers) == 1 {
+			findings = append(findings, Finding{About: step.Record(), Sentence: fmt.Sprintf("“%s” has only one answer. Enter each by itself.", step.Title)})
+		}
 		if step := &forecast.Steps[i]; step.Behind != nil && step.Slack == 0 {
 			findings = append(findings, Finding{About: step.Record(), Sentence: fmt.Sprintf(
 				"%s has both “%s” and “%s”, which waits %d min for that. Give one of them to somebody else.",

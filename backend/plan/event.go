@@ -32,7 +32,8 @@ type Event struct {
 func Together(states []*record.State) (events [][]*record.State) {
 	for _, state := range states {
 		at := slices.IndexFunc(events, func(event []*record.State) bool {
-			ended := EndOf(event[:1])
+			first := max(slices.IndexFunc(event, isMeant), 0)
+			ended := EndOf(event[first : first+1])
 			return event[0].Shown(FieldOccasion).Equal(state.Shown(FieldOccasion)) && (ended.IsZero() || state.Created.When().Time().Before(ended))
 		})
 		if at < 0 {
@@ -43,6 +44,12 @@ func Together(states []*record.State) (events [][]*record.State) {
 	}
 	return events
 }
+
+// isMeant reports whether nobody has called a record of an event off.
+func isMeant(state *record.State) bool { return state.Shown(trait.FieldStatus).AsText() != Cancelled }
+
+// CalledOff reports whether all records of an event were.
+func CalledOff(states []*record.State) bool { return !slices.ContainsFunc(states, isMeant) }
 
 // EndOf gives when the last of an event's records ended; zero: one of them runs.
 func EndOf(states []*record.State) (ended time.Time) {

@@ -12,15 +12,18 @@ import (
 // usualExerciseMonths hold where a plan says nothing.
 const usualExerciseMonths = 12
 
-// Proves reports whether an event was carried to its end, so that it counts as an exercise of its plan.
-func Proves(states []*record.State) bool {
-	return !EndOf(states).IsZero() && slices.ContainsFunc(states, func(s *record.State) bool { return s.Shown(trait.FieldStatus).AsText() != Cancelled })
+// proves reports whether an event counts as an exercise of its plan: it was brought to an end, and not without a step being done.
+func proves(states []*record.State) bool {
+	worked := func(state *record.State) bool {
+		return slices.ContainsFunc(state.Fields[FieldTicks].Items, func(item record.Item) bool { return tickIn(item).What == Done })
+	}
+	return !EndOf(states).IsZero() && !CalledOff(states) && slices.ContainsFunc(states, worked)
 }
 
 // Exercised gives when a plan was last carried to its end, zero for never, and all services that it has ever brought back.
 func Exercised(records Records, plan record.ID) (last time.Time, services []record.ID) {
 	for _, event := range Together(records.Naming(KindEvent, FieldPlan, plan)) {
-		if !Proves(event) {
+		if !proves(event) {
 			continue
 		}
 		last = later(last, EndOf(event))

@@ -245,6 +245,9 @@ func (p *Progress) earliest(now time.Time) time.Time {
 	return later(later(p.Ready, now), p.turn)
 }
 
+// readingTime is how long a step may be ready before whoever has not begun it is called late.
+const readingTime = 5 * time.Minute
+
 // fix gives a step its times, once all before it have theirs.
 func (f *Forecast) fix(p *Progress, now time.Time) {
 	p.timed = true
@@ -267,7 +270,9 @@ func (f *Forecast) fix(p *Progress, now time.Time) {
 	}
 	switch p.Standing {
 	case Ready:
-		p.Delay = now.Sub(p.Ready)
+		if lying := now.Sub(p.Ready); lying >= readingTime {
+			p.Delay = lying
+		}
 	case UnderWay, Finished:
 		p.Delay = p.End.Sub(p.Ready) - p.planned()
 	}

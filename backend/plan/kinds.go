@@ -158,7 +158,7 @@ func Lifecycles() []workflow.Definition {
 			{Key: Active, Label: "Active", Phase: workflow.Open, Initial: true, Required: []string{trait.FieldTitle}},
 			{Key: Validated, Label: "Recovery validated", Phase: workflow.Resolved},
 			{Key: Closed, Label: "Closed", Phase: workflow.Closed, Required: []string{FieldResult}},
-			{Key: Cancelled, Label: "Cancelled", Phase: workflow.Closed},
+			{Key: Cancelled, Label: "Called off", Phase: workflow.Closed},
 		},
 		Transitions: []workflow.Transition{
 			{From: Active, To: Validated, Label: "Everything works again"},

@@ -16,6 +16,7 @@ type Section struct{ Title, Text string }
 
 var (
 	numbering = regexp.MustCompile(`^(?i:(?:step|schritt)\s+\d+[.):]?|\d+[.):])\s+`)
+	unmarked  = strings.NewReplacer("**", "", "`", "")
 	fileHead  = regexp.MustCompile(`(?s)\A---\n.*?\n---\n`)
 	underline = regexp.MustCompile(`\A(?:=+|-+) *(?:\n|\z)`)
 )
@@ -28,6 +29,7 @@ func Outline(title, markdown string) (whole Section, steps []Section) {
 	marks := marksIn(markdown)
 	isStep := stepsAmong(marks)
 	level := 0 // of the step that is being read; 0: none is
+	lead := "" // what stands under a heading above the next step, such as a warning
 	for i, m := range marks {
 		end := len(markdown)
 		if i+1 < len(marks) {
@@ -38,13 +40,16 @@ func Outline(title, markdown string) (whole Section, steps []Section) {
 		switch {
 		case isStep(m):
 			level = m.level
-			steps = append(steps, Section{Title: numbering.ReplaceAllString(m.title, ""), Text: below})
+			steps = append(steps, Section{Title: numbering.ReplaceAllString(m.title, ""), Text: lead + below})
+			lead = ""
 		case level > 0 && m.level > level:
 			steps[len(steps)-1].Text += markdown[m.at:end]
 		case m.level == 1 && whole.Title == "":
 			level = 0
 			whole.Title = m.title
 			whole.Text += below
+		case m.level > 0 && i+1 < len(marks) && marks[i+1].level > m.level && isStep(marks[i+1]):
+			lead = markdown[m.at:end]
 		default:
 			level = 0
 			whole.Text += markdown[m.at:end]
@@ -77,7 +82,7 @@ func marksIn(markdown string) []mark {
 			return
 		}
 		line := node.Lines().At(0)
-		if title := strings.TrimSpace(strings.ReplaceAll(markdown[line.Start:line.Stop], "**", "")); title != "" {
+		if title := strings.TrimSpace(unmarked.Replace(markdown[line.Start:line.Stop])); title != "" {
 			marks = append(marks, mark{at: strings.LastIndex(markdown[:line.Start], "\n") + 1, level: level, title: title})
 		}
 	}

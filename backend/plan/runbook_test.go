@@ -22,6 +22,13 @@ func TestRunbooksAsPeopleWriteThemGiveOnePlan(t *testing.T) {
 	}
 }
 
+func TestAWarningStaysWithTheStepBelowIt(t *testing.T) {
+	whole, steps := Outline("", "# Attack\n## Contain\n1. Unplug\n## Recover\nOnly after the police agree!\n\n1. Restore `AD`\n")
+	if whole.Text != "" || len(steps) != 2 || steps[1].Title != "Restore AD" || !strings.Contains(steps[1].Text, "police") {
+		t.Errorf("%q with %q", whole, steps)
+	}
+}
+
 func FuzzOutline(f *testing.F) {
 	for _, text := range runbooksAsWritten {
 		f.Add(text)

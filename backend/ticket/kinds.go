@@ -64,7 +64,7 @@ func major() record.Definition {
 }
 
 func paperNumber() record.Definition {
-	return record.Definition{Name: FieldPaperNumber, Label: "Number on paper", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true}
+	return record.Definition{Name: FieldPaperNumber, Label: "Number on paper", Rule: record.RuleUnique, Type: record.TypeText, Searchable: true}
 }
 
 // composed gives a kind of ticket: what tickets have by their traits, and what they have of their own.

@@ -146,6 +146,7 @@ journey(
     const open = await saved('open.html');
     await page.getByLabel('Encrypt the copy').check();
     await page.getByRole('textbox', { name: 'Passphrase' }).fill('vier Wörter öffnen sie');
+    await press(page, 'Save these choices');
     const shut = await saved('shut.html');
     await page.goto(open);
     await device.kill();

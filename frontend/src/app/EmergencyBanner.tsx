@@ -40,6 +40,7 @@ export function EmergencyBanner() {
     ...owed.map((one) => ({ record: one.major, what: t.majors.one, more: <MajorDue of={one} /> })),
     ...events
       .filter(({ real, yours }) => real || yours.length > 0)
+      .sort((a, b) => Number(b.real) - Number(a.real))
       .map(({ event, real, yours }) => ({
         record: event,
         what: real ? t.continuity.real : t.continuity.exercise,
@@ -50,7 +51,12 @@ export function EmergencyBanner() {
     .filter(({ record }) => !here.endsWith(record.id))
     .slice(0, linesMax)
     .map(({ record, what, more }) => (
-      <section key={record.id} className={classes.outage} aria-label={`${what}: ${record.title}`}>
+      <section
+        key={record.id}
+        className={classes.outage}
+        data-real={what !== t.continuity.exercise}
+        aria-label={`${what}: ${record.title}`}
+      >
         <IconUrgent size={16} stroke={1.5} aria-hidden />
         <RecordLink record={record}>
           {what}: {record.title}

@@ -5558,6 +5558,8 @@ export interface components {
             others: components["schemas"]["LinkedView"][] | null;
             /** @description the status page shows an outage for it that is not over */
             public: boolean;
+            /** @description the incident and its parts */
+            reports: components["schemas"]["LinkedView"][] | null;
             /** Format: date-time */
             reviewDue?: string;
             /** Format: date-time */
@@ -5706,6 +5708,8 @@ export interface components {
         NewUpdate: {
             /** @description as a reply on its ticket and on all open parts of that */
             callers?: boolean;
+            /** @description of the outage that the first public update makes; its service when left out */
+            heading?: string;
             /** @description whom you have told yourself, and how */
             others?: string;
             /** @description on the status page */
@@ -7113,7 +7117,7 @@ export interface components {
             step: number;
             text: string;
             /** @enum {string} */
-            what: "started" | "begun" | "done" | "skipped" | "reopened" | "noted" | "attached";
+            what: "started" | "begun" | "done" | "skipped" | "reopened" | "noted" | "attached" | "ended";
         };
         Told: {
             /** Format: int64 */
@@ -9565,6 +9569,10 @@ export interface operations {
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
+                /** @description a site's code; all when left out */
+                site?: string;
+                /** @description an emergency role's id; all when left out */
+                role?: string;
             };
             header?: never;
             path?: never;
@@ -9578,7 +9586,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "text/html; charset=utf-8": unknown;
+                    "text/html": unknown;
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -9601,6 +9609,10 @@ export interface operations {
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
+                /** @description a site's code; all when left out */
+                site?: string;
+                /** @description an emergency role's id; all when left out */
+                role?: string;
             };
             header?: never;
             path?: never;
@@ -9717,7 +9729,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "text/html; charset=utf-8": unknown;
+                    "text/html": unknown;
                 };
             };
             /** @description What went wrong, with a sentence for people */

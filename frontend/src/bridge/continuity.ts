@@ -72,7 +72,9 @@ export const continuityFiles = {
   report: (id: string, language: string) => file(to('/continuity/events/{id}/report', { id }), language),
   statusPage: (language: string, days: string) => file(to('/continuity/status/page'), language, { days }),
   statusPaper: (language: string) => file(to('/continuity/status/paper'), language),
-  packPage: (language: string) => file(to('/continuity/pack/page'), language),
-  packPaper: (language: string) => file(to('/continuity/pack/paper'), language),
+  packPage: (language: string, { site, role }: PackOrder) =>
+    file(to('/continuity/pack/page'), language, { site, role }),
+  packPaper: (language: string, { site, role }: PackOrder) =>
+    file(to('/continuity/pack/paper'), language, { site, role }),
   numbers: (language: string) => file(to('/continuity/numbers/labels'), language),
 };

@@ -36,24 +36,16 @@ function OrderForm({ kept: { written, trouble, ...kept } }: { kept: PackOrder })
     setChanged({ ...changed, ...more });
   };
   const placing = useMutation({
-    mutationFn: async (as: 'pdf' | 'html' | null) => {
-      // A stick that lies in the safe is no reason not to print.
-      if (as === null || Object.keys(changed).length > 0) {
-        await continuityApi.orderPack({ ...order, language, zone: hereZone() });
-        await client.invalidateQueries({ queryKey: keys.searches });
-        setChanged({});
-      }
-      if (as === null) toast({ tone: 'good', sentence: words.kept });
-      else
-        await savePaper(
-          t,
-          t.continuity.ways.pack,
-          continuityFiles[as === 'pdf' ? 'packPaper' : 'packPage'](language),
-          as,
-        );
+    mutationFn: () => continuityApi.orderPack({ ...order, language, zone: hereZone() }),
+    onSuccess: async () => {
+      await client.invalidateQueries({ queryKey: keys.searches });
+      setChanged({});
+      toast({ tone: 'good', sentence: words.kept });
     },
     onError: toastError,
   });
+  const lockUnsaved = (order.encrypted ?? false) !== (kept.encrypted ?? false) || (order.passphrase ?? '') !== '';
+  const name = t.continuity.ways.pack;
   return (
     <Stack maw={680}>
       <span className="muted">{words.about}</span>
@@ -82,6 +74,19 @@ function OrderForm({ kept: { written, trouble, ...kept } }: { kept: PackOrder })
             change({ role: role ?? '' });
           }}
         />
+      </Group>
+      <Group gap="xs" mb="md">
+        <Button onClick={() => void savePaper(t, name, continuityFiles.packPaper(language, order))}>
+          {words.paper}
+        </Button>
+        <Button
+          variant="default"
+          disabled={lockUnsaved}
+          onClick={() => void savePaper(t, name, continuityFiles.packPage(language, order), 'html')}
+        >
+          {words.page}
+        </Button>
+        {lockUnsaved && <span className="muted">{words.saveFirst}</span>}
       </Group>
       <Checkbox
         label={words.encrypt}
@@ -112,26 +117,16 @@ function OrderForm({ kept: { written, trouble, ...kept } }: { kept: PackOrder })
           change({ folder: event.currentTarget.value });
         }}
       />
-      <Group gap="xs">
-        {(
-          [
-            ['pdf', words.paper],
-            ['html', words.page],
-            [null, words.keep],
-          ] as const
-        ).map(([as, label]) => (
-          <Button
-            key={label}
-            variant={as === 'pdf' ? 'filled' : 'default'}
-            disabled={placing.isPending}
-            onClick={() => {
-              placing.mutate(as);
-            }}
-          >
-            {label}
-          </Button>
-        ))}
-      </Group>
+      <Button
+        variant="default"
+        mr="auto"
+        disabled={placing.isPending}
+        onClick={() => {
+          placing.mutate();
+        }}
+      >
+        {words.keep}
+      </Button>
       {written !== undefined && <span className="muted">{words.written(exactTime(new Date(written), language))}</span>}
     </Stack>
   );

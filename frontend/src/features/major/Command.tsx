@@ -2,15 +2,18 @@ import { Stack } from '@mantine/core';
 import { IconAlertTriangle } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { continuityQueries } from '@/bridge/continuity';
-import { queries } from '@/bridge/queries';
+import { api } from '@/bridge/api';
 import { useText } from '@/state/language';
+import { toastError } from '@/state/toasts';
 import shared from '@/ui/continuity/continuity.module.css';
 import { MajorDue } from '@/ui/continuity/MajorLines';
 import { PlanList } from '@/ui/continuity/PlanList';
 import type { SectionProps } from '@/ui/feature';
+import { RefInput } from '@/ui/fields/RefInput';
 import { numberOf, RecordLink } from '@/ui/links';
 import { Mark } from '@/ui/marks';
 import { Section } from '@/ui/page';
+import { MorePart, usePart } from '@/ui/Part';
 import { fieldNamed } from '@/ui/RecordPage';
 import { StateButtons } from '@/ui/StateButtons';
 import { Told, UpdateForm } from './Updates';
@@ -22,8 +25,7 @@ const isOpen = ({ statusPhase }: { statusPhase?: string | undefined }): boolean 
 export function Command({ record, edits }: SectionProps) {
   const t = useText();
   const { data } = useQuery(continuityQueries.major(record.id));
-  const parts =
-    useQuery({ ...queries.ticketParts(data?.incident.id ?? ''), enabled: data !== undefined }).data?.parts ?? [];
+  const part = usePart(data?.reports ?? [], 10);
   const status = fieldNamed(record, 'status');
   if (data === undefined || status === undefined) return null;
   const active = status.value === 'active';
@@ -48,20 +50,31 @@ export function Command({ record, edits }: SectionProps) {
         ))}
       </Stack>
       {(active || data.public || status.value === 'resolved') && (
-        <UpdateForm id={record.id} tickets={[data.incident, ...parts].filter(isOpen).length} />
+        <UpdateForm id={record.id} tickets={data.reports.filter(isOpen).length} announced={data.public} />
       )}
       <Section title={t.majors.reports} hint={t.majors.resolveThere}>
         <ul className={shared.lines}>
-          <li>
-            <span className="num muted">{numberOf(data.incident)}</span>
-            <RecordLink record={data.incident} className={shared.wide ?? ''} />
-            {parts.length > 0 && (
-              <span>
-                {t.parts.title}: {t.parts.progress(parts.filter(isOpen).length, parts.length)}
-              </span>
-            )}
-          </li>
+          {part.shown.map((one) => (
+            <li key={one.id}>
+              <span className="num muted">{numberOf(one)}</span>
+              <RecordLink record={one} className={shared.wide ?? ''} />
+              <span className="muted">{t.common.word(one.statusLabel ?? '')}</span>
+            </li>
+          ))}
         </ul>
+        <MorePart part={part} />
+        <RefInput
+          key={part.all}
+          label={t.majors.addReport}
+          placeholder={t.links.find}
+          target="incident"
+          except={data.incident.id}
+          value={null}
+          display=""
+          onChange={(to) => {
+            if (to !== null) api.link(data.incident.id, { as: 'has_part', to }).catch(toastError);
+          }}
+        />
       </Section>
       <Told updates={data.updates} />
       {active && (

@@ -12,22 +12,25 @@ import shared from '@/ui/continuity/continuity.module.css';
 import { Section } from '@/ui/page';
 
 /** One text for the callers, the status page and the record of who was told. */
-export function UpdateForm({ id, tickets }: { id: string; tickets: number }) {
+export function UpdateForm({ id, tickets, announced }: { id: string; tickets: number; announced: boolean }) {
   const t = useText();
   const text = useDraftText(`${id}/update`, '');
   const others = useDraftText(`${id}/update-others`, '');
+  const heading = useDraftText(`${id}/update-heading`, '');
   const [to, setTo] = useState(['callers', 'public']);
   const telling = useMutation({
     mutationFn: () =>
       continuityApi.tell(id, {
         text: text.text,
         others: others.text,
+        heading: heading.text,
         callers: to.includes('callers'),
         public: to.includes('public'),
       }),
     onSuccess: () => {
       text.set('');
       others.set('');
+      heading.set('');
     },
     onError: toastError,
   });
@@ -55,6 +58,16 @@ export function UpdateForm({ id, tickets }: { id: string; tickets: number }) {
               <Checkbox value="public" label={t.majors.public} />
             </Group>
           </Checkbox.Group>
+          {!announced && to.includes('public') && (
+            <TextInput
+              label={t.majors.heading}
+              placeholder={t.majors.headingHint}
+              value={heading.text}
+              onChange={(event) => {
+                heading.set(event.currentTarget.value);
+              }}
+            />
+          )}
           <Group gap="xs" align="end">
             <TextInput
               flex={1}

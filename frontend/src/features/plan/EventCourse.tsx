@@ -1,5 +1,6 @@
 import { Button, Group } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import type { EventView } from '@/bridge/continuity';
 import { continuityQueries } from '@/bridge/continuity';
@@ -74,10 +75,11 @@ function Yours({ id, event }: { id: string; event: EventView }) {
   // A step that nobody has is everybody's.
   const own = (standing: string) =>
     event.steps.filter((step) => step.standing === standing && (step.mine || step.people.length === 0));
-  const inHand = [...own('begun'), ...own('ready')].slice(0, cardsMax);
+  const disputed = event.steps.filter((step) => step.given.length > 1);
+  const inHand = [...disputed, ...own('begun'), ...own('ready')].slice(0, cardsMax);
   const [next] = own('waiting').sort((a, b) => a.begin - b.begin);
   return (
-    <Section title={t.plans.yours}>
+    <Section title={t.plans.yours} action={<Link to="/continuity/contacts">{t.continuity.ways.contacts}</Link>}>
       {inHand.map((step, i) => (
         <StepCard key={step.key} event={id} step={step} keyboard={i === 0} />
       ))}

@@ -55,7 +55,8 @@ function useOptions(target: Target, typed: string): Offered {
   const found = useQuery({ ...queries.search(q, '', offeredMax), enabled: kind === '' && q !== '' });
   const recent = useStore(recentlyOpened);
   const { isFetching, isPlaceholderData } = isListKind(kind) ? listed : kind === '' ? found : others;
-  const settled = q === typed.trim() && !isFetching && !isPlaceholderData;
+  // Without words nothing is searched, and the last answer stays as a placeholder for ever.
+  const settled = q === typed.trim() && ((kind === '' && q === '') || (!isFetching && !isPlaceholderData));
   if (isListKind(kind)) return { options: asOptions(listed.data?.rows ?? [], t.people.offeredInactive), settled };
   // By name alone, so that one who is typed in full is not offered as a new one.
   if (kind === 'supplier')

@@ -5,6 +5,7 @@ export const continuityWords: Readonly<Record<string, string>> = {
   'Recovery validated': 'Wiederanlauf bestätigt',
   'Everything works again': 'Alles geht wieder',
   'Call it off': 'Abbrechen',
+  'Called off': 'Abgebrochen',
   Exercise: 'Übung',
   'Real emergency': 'Ernstfall',
   Proposed: 'Vorgeschlagen',
@@ -41,6 +42,10 @@ export const continuitySentences: Readonly<Record<string, string>> = {
 
 /** Those with names in them. */
 export const continuityPatterns: readonly [RegExp, (...found: readonly string[]) => string][] = [
+  [
+    /^“(.+)” has only one answer\. Enter each by itself\.$/,
+    (step = '') => `„${step}“ hat nur eine Antwort. Geben Sie jede einzeln ein.`,
+  ],
   [
     /^(.+) has both “(.+)” and “(.+)”, which waits (\d+) min for that\. Give one of them to somebody else\.$/,
     (who = '', one = '', other = '', minutes = '') =>

@@ -2,6 +2,7 @@ import { area } from '../area';
 
 export const emergencyPack = area(
   {
+    saveFirst: 'Save the choices below first.',
     about: 'Call tree, plans, runbooks, network and systems, for the day on which no laptop starts.',
     allSites: 'All sites',
     allRoles: 'All roles',
@@ -20,6 +21,7 @@ export const emergencyPack = area(
     kept: 'Saved.',
   },
   {
+    saveFirst: 'Speichern Sie erst die Auswahl unten.',
     about: 'Telefonkette, Pläne, Runbooks, Netzwerk und Systeme, für den Tag, an dem kein Laptop startet.',
     allSites: 'Alle Standorte',
     allRoles: 'Alle Rollen',
