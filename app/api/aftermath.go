@@ -85,18 +85,7 @@ func (v *Services) carriedOut(ctx context.Context, state *record.State) (began, 
 
 // hitBy gives the assets and services of a change, with all that hangs on them.
 func (v *Services) hitBy(state *record.State) []record.ID {
-	return v.reached(state.Refs(change.FieldAssets, change.FieldServices), impact.Breaks)
-}
-
-// reached gives some records, and those that fail with them or that they fail with.
-func (v *Services) reached(from []record.ID, direction impact.Direction) []record.ID {
-	var all []record.ID
-	for _, node := range impact.Walk(from, direction, v.Tables.Relations, impact.Limits{Steps: impact.DepthMax, Records: impact.RecordsMax}).Nodes {
-		if !node.Loose {
-			all = append(all, node.ID)
-		}
-	}
-	return all
+	return impact.Reach(state.Refs(change.FieldAssets, change.FieldServices), impact.Breaks, v.Tables.Relations)
 }
 
 // troubled gives the service and the other records that a ticket is about; none once a change is known to have caused it.
@@ -168,7 +157,7 @@ func (s *server) recentChanges(ctx context.Context, in *ByID) (*body[RecentChang
 		return answer(found, err)
 	}
 	var needed []string
-	for _, id := range v.reached(about, impact.Needs) {
+	for _, id := range impact.Reach(about, impact.Needs, v.Tables.Relations) {
 		needed = append(needed, id.String())
 	}
 	reported, table := state.Created.When(), v.Tables.For(change.Change)

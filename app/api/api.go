@@ -80,6 +80,8 @@ func (s *server) register(api huma.API) {
 	s.registerServiceStatus(api)
 	s.registerPacks(api)
 	s.registerPaperNumbers(api)
+	s.registerAlerts(api)
+	s.registerChecks(api)
 	s.registerHelping(api)
 	s.registerFeedback(api)
 	s.registerLinks(api)

@@ -101,7 +101,8 @@ func (p *packing) ordered(step CourseStep) bool {
 func (p *packing) addPlans() (runbooks []string) {
 	for _, state := range p.plansInUse() {
 		course, _ := p.planned(state)
-		if len(course.Steps) == 0 || p.order.Site != "" && !p.appliesAt(state, p.order.Site) || p.order.Role != "" && !slices.ContainsFunc(course.Steps, p.ordered) {
+		elsewhere := p.order.Site != "" && !p.shelf.IsFor(state, plan.FieldSite, p.order.Site)
+		if len(course.Steps) == 0 || elsewhere || p.order.Role != "" && !slices.ContainsFunc(course.Steps, p.ordered) {
 			continue
 		}
 		for _, step := range course.Steps {

@@ -12,7 +12,6 @@ import (
 
 	"holdfast/backend/bia"
 	"holdfast/backend/catalog"
-	"holdfast/backend/people"
 	"holdfast/backend/plan"
 	"holdfast/backend/record"
 )
@@ -59,12 +58,6 @@ func (r *reading) servicesInUse() []*record.State {
 	})
 }
 
-// appliesAt reports whether a plan is one for the site with a code.
-func (r *reading) appliesAt(state *record.State, code string) bool {
-	site := r.shelf.One(state.Shown(plan.FieldSite).AsRef())
-	return site == nil || site.Shown(people.FieldCode).AsText() == code
-}
-
 func (r *reading) readiness(context.Context, *none) (Readiness, error) {
 	view := Readiness{Plans: []PlanReadiness{}, Unproven: []Unproven{}, Contradictions: []Contradiction{}, StaleContacts: r.staleContacts()}
 	planned, proven := map[record.ID]bool{}, map[record.ID]bool{}
@@ -80,7 +73,7 @@ func (r *reading) readiness(context.Context, *none) (Readiness, error) {
 			proven[service] = true
 		}
 		one := PlanReadiness{
-			Plan: r.linked(state.ID), Site: r.ref(state.Shown(plan.FieldSite).AsRef()), Here: r.appliesAt(state, r.Actor.Site), Steps: len(forecast.Steps),
+			Plan: r.linked(state.ID), Site: r.ref(state.Shown(plan.FieldSite).AsRef()), Here: r.shelf.IsFor(state, plan.FieldSite, r.Actor.Site), Steps: len(forecast.Steps),
 			Recovery: forecast.Recovery(), RTO: plan.RTO(state, services, r.shelf.Objectives()), Findings: len(findings), Exercised: last, Due: plan.ExerciseDue(state, last),
 		}
 		if one.Here && one.Plan.Status == plan.InForce {

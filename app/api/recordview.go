@@ -8,9 +8,11 @@ import (
 	"strings"
 	"time"
 
+	"holdfast/backend/alert"
 	"holdfast/backend/asset"
 	"holdfast/backend/attachment"
 	"holdfast/backend/automation"
+	"holdfast/backend/check"
 	"holdfast/backend/contract"
 	"holdfast/backend/people"
 	"holdfast/backend/problem"
@@ -204,6 +206,9 @@ func moment(origin record.Origin) time.Time {
 
 // derived tells fields that nobody sets by hand.
 func (v *Services) derived(kind string, definition record.Definition) bool {
+	if kind == alert.Kind || kind == check.KindHistory { // they say what a tool or a node found
+		return definition.Name != trait.FieldStatus && definition.Name != trait.FieldEnd
+	}
 	switch definition.Name {
 	case record.FieldFormerNumbers, trait.FieldMentioned, asset.FieldSeenIn, asset.FieldLentBy, visit.FieldFromStock, visit.FieldTravel, visit.FieldWork,
 		asset.FieldReportedAt, ticket.FieldMovedTo, ticket.FieldMovedAs, ticket.FieldMovedFrom:

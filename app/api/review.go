@@ -7,6 +7,8 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
+	"holdfast/backend/alert"
+	"holdfast/backend/check"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
 	"holdfast/backend/people"
@@ -188,7 +190,7 @@ type Newest struct {
 }
 
 // quiet are the kinds whose changes tell people nothing.
-var quiet = map[string]bool{desk.Repository: true, people.Device: true, people.Invite: true}
+var quiet = []string{desk.Repository, people.Device, people.Invite, alert.Kind, check.KindHistory}
 
 // newest looks into the histories of the records that changed last.
 func (s *server) newest(ctx context.Context, in *newestInput) (*body[Newest], error) {
@@ -197,10 +199,7 @@ func (s *server) newest(ctx context.Context, in *newestInput) (*body[Newest], er
 		return nil, err
 	}
 	newest := Newest{Changes: []NewestChange{}}
-	for _, row := range v.Tables.Newest(min(in.Limit, limit.PageRowsMax)) {
-		if quiet[row.Kind] {
-			continue
-		}
+	for _, row := range v.Tables.Newest(min(in.Limit, limit.PageRowsMax), quiet...) {
 		changes, err := v.Store.History(ctx, row.ID)
 		if err != nil {
 			return nil, err

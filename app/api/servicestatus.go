@@ -44,7 +44,8 @@ type OutageView struct {
 	Outage     Ref       `json:"outage"`
 	Extent     string    `json:"extent" enum:"impaired,maintenance,down"`
 	Services   []Ref     `json:"services" doc:"with all that need them"`
-	Message    string    `json:"message"`
+	Message    string    `json:"message" doc:"in Markdown"`
+	HTML       string    `json:"html" doc:"the same, sanitised"`
 	Start      time.Time `json:"start"`
 	End        time.Time `json:"end,omitzero"`
 	Expected   time.Time `json:"expected,omitzero"`
@@ -76,31 +77,26 @@ func (r *reading) serviceStatus(_ context.Context, in *statusInput) (StatusBoard
 
 func (r *reading) statusBoard(days int) *StatusBoard {
 	board := &StatusBoard{At: r.now, Days: days, Current: []OutageView{}, Coming: []OutageView{}, Past: []OutageView{}}
-	from, table := r.now.AddDate(0, 0, -days), r.Tables.For(outage.Kind)
+	from := r.now.AddDate(0, 0, -days)
 	hitWith, outages := remembering(r.servicesHitWith), map[record.ID][]outage.Outage{}
-	for _, id := range table.Having(nil) {
-		row, listed := table.Row(id)
-		if !listed || (outage.Outage{To: planTime(table.Date(&row, trait.FieldEnd))}).Over(from) || r.shelf.One(id) == nil {
-			continue
-		}
-		state := r.shelf.One(id)
-		one := outage.Of(state)
+	for _, one := range slices.Concat(r.reportedOutages(from), r.eventOutages(from), r.alertedOutages(from)) {
 		var hit []record.ID
-		for _, named := range state.Refs(outage.FieldServices) {
+		for _, named := range one.services {
 			for _, service := range hitWith(named) {
 				if !slices.Contains(hit, service) {
 					hit = append(hit, service)
-					outages[service] = append(outages[service], one)
+					outages[service] = append(outages[service], one.Outage)
 				}
 			}
 		}
-		board.add(one, OutageView{
-			Outage: *r.ref(id), Extent: one.Extent, Services: r.refsOf(hit), Message: state.Shown(outage.FieldMessage).AsText(), Start: one.From, End: one.To,
-			Expected: cmp.Or(one.To, state.Time(outage.FieldExpected)), NextUpdate: state.Time(outage.FieldNextUpdate),
-		})
+		one.view.Extent, one.view.Services, one.view.Start, one.view.End = one.Extent, r.refsOf(hit), one.From, one.To
+		if one.view.Message != "" {
+			one.view.HTML = r.Markdown.HTML(one.view.Message)
+		}
+		board.add(one.Outage, one.view)
 	}
 	for _, list := range [][]OutageView{board.Current, board.Coming, board.Past} {
-		slices.SortFunc(list, func(a, b OutageView) int {
+		slices.SortStableFunc(list, func(a, b OutageView) int {
 			return cmp.Or(a.Start.Compare(b.Start), cmp.Compare(a.Outage.ID, b.Outage.ID))
 		})
 	}
@@ -122,11 +118,9 @@ func (b *StatusBoard) add(one outage.Outage, view OutageView) {
 
 // servicesHitWith gives a service and all that do not work without it.
 func (r *reading) servicesHitWith(service record.ID) (hit []record.ID) {
-	graph := impact.Walk([]record.ID{service}, impact.Breaks, r.Tables.Relations, impact.Limits{Steps: impact.DepthMax, Records: impact.RecordsMax})
-	for _, node := range graph.Nodes {
-		row, _ := r.Tables.Row(node.ID)
-		if row.Kind == catalog.Service && !node.Loose && (node.ID == service || r.isLive(node.ID)) {
-			hit = append(hit, node.ID)
+	for _, id := range impact.Reach([]record.ID{service}, impact.Breaks, r.Tables.Relations) {
+		if row, _ := r.Tables.Row(id); row.Kind == catalog.Service && (id == service || r.isLive(id)) {
+			hit = append(hit, id)
 		}
 	}
 	return hit

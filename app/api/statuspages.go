@@ -45,7 +45,7 @@ func (o *OutageView) facts(now time.Time, reader speech) string {
 func (b *StatusBoard) toReadOut(reader speech) string {
 	paragraphs := []string{reader.say("IT status") + ", " + reader.instant(b.At)}
 	for _, one := range slices.Concat(b.Current, b.Coming) {
-		paragraphs = append(paragraphs, joinFilled("\n", one.Outage.Title, one.facts(b.At, reader), one.Message))
+		paragraphs = append(paragraphs, joinFilled("\n", one.Outage.Title, one.facts(b.At, reader), strings.NewReplacer("**", "", "`", "").Replace(one.Message)))
 	}
 	if len(b.Current) == 0 {
 		paragraphs = slices.Insert(paragraphs, 1, reader.say("No outage is known."))

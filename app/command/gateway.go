@@ -39,6 +39,7 @@ func (g *gatewayFlags) serve(p *program.Program, log *slog.Logger) (*gateway.Gat
 		return nil, err
 	}
 	config := gateway.Config{Address: g.address, Certificate: g.certificate, Secret: secret, Doors: map[string]http.Handler{}, Log: log}
+	config.Alerts = gateway.Alerts(p.AlertsOf)
 	for _, door := range doors {
 		config.Doors[door.name] = door.serve(p)
 	}

@@ -12,6 +12,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/browser"
+	"holdfast/app/gateway"
 	"holdfast/app/program"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
@@ -302,6 +303,9 @@ func (e *environment) sayReady(said readiness, url, file string) error {
 			if address := said.Gateway[door.name]; address != "" {
 				fmt.Fprintln(w, door.purpose, address)
 			}
+		}
+		if address := said.Gateway[gateway.AlertsName]; address != "" {
+			fmt.Fprintf(w, "Monitoring tools post to %sSOURCE\n", address)
 		}
 		fmt.Fprintln(w, "Press Ctrl+C to stop.")
 	})

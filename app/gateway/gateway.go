@@ -19,6 +19,7 @@ import (
 
 	"golang.org/x/net/netutil"
 
+	"holdfast/backend/alert"
 	"holdfast/backend/core/fault"
 )
 
@@ -29,7 +30,9 @@ type Config struct {
 	Secret      []byte // the addresses follow from it
 	// Doors are served by their names. Who knows the address of one learns nothing of another.
 	Doors map[string]http.Handler
-	Log   *slog.Logger
+	// Alerts is served below alert.IntakePath, and knows its callers by their tokens; nil: nothing is.
+	Alerts http.Handler
+	Log    *slog.Logger
 }
 
 // Gateway serves doors to whoever knows their addresses.
@@ -98,16 +101,26 @@ func (g *Gateway) keyOf(door string) string {
 	return hex.EncodeToString(mac.Sum(nil)[:16])
 }
 
+// AlertsName stands among the addresses for what those of all sources of alerts begin with.
+const AlertsName = "alerts"
+
 // Addresses gives the address of each door.
 func (g *Gateway) Addresses() map[string]string {
 	addresses := map[string]string{}
 	for door := range g.config.Doors {
 		addresses[door] = g.origin + "/" + g.keyOf(door) + "/" + door
 	}
+	if g.config.Alerts != nil {
+		addresses[AlertsName] = g.origin + alert.IntakePath
+	}
 	return addresses
 }
 
 func (g *Gateway) admit(w http.ResponseWriter, r *http.Request) {
+	if g.config.Alerts != nil && strings.HasPrefix(r.URL.Path, alert.IntakePath) {
+		g.config.Alerts.ServeHTTP(w, r)
+		return
+	}
 	key, name, _ := strings.Cut(strings.Trim(r.URL.Path, "/"), "/")
 	door := g.config.Doors[name]
 	if door == nil || !hmac.Equal([]byte(key), []byte(g.keyOf(name))) {

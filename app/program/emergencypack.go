@@ -3,7 +3,6 @@ package program
 import (
 	"context"
 	"path/filepath"
-	"sync"
 	"time"
 
 	"holdfast/app/pack"
@@ -23,18 +22,6 @@ func (s *site) packKeeper() *pack.Keeper {
 			return s.services.EmergencyPack(ctx, kept)
 		},
 	}
-}
-
-// startPacking renews the emergency pack for as long as the site is open.
-func (s *site) startPacking() {
-	life, end := context.WithCancel(context.Background())
-	var running sync.WaitGroup
-	running.Go(func() { s.keepPack(life) })
-	s.onClose(func() error {
-		end()
-		running.Wait()
-		return nil
-	})
 }
 
 func (s *site) keepPack(life context.Context) {

@@ -153,6 +153,11 @@ func TestAPlanStartedApartIsOneEvent(t *testing.T) {
 		t.Errorf("the next event: %+v", next)
 	}
 
+	asked[api.RecordView](t, ana, "POST", "/plans/"+plan+"/start", facts{"occasion": "real"})
+	if current := shownBy[api.StatusBoard](t, ana, "/continuity/status").Current; len(current) != 1 || current[0].Expected.Sub(current[0].Start) != 110*time.Minute {
+		t.Errorf("the status in an exercise and an emergency: %+v", current)
+	}
+
 	for op, role := range map[string]string{"add": "requester", "remove": "technician"} {
 		changeOn(t, ana, cem.site.actor().Person.String(), facts{"op": op, "field": "roles", "value": role})
 	}

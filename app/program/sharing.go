@@ -36,6 +36,7 @@ type sharing struct {
 	node     *node.Node // nil on a desktop that joined a cluster
 	syncer   *syncer.Syncer
 	company  *company
+	lookout  lookout
 	masses   *paced     // the store for what the system writes
 	closing  sync.Mutex // held with resolved
 	resolved resolved
@@ -255,6 +256,7 @@ func (sh *sharing) startNode(ctx, life context.Context) error {
 	sh.running.Go(func() { sh.keepMembers(life) })
 	sh.running.Go(func() { sh.keepClosing(life) })
 	sh.running.Go(func() { sh.keepTending(life) })
+	sh.running.Go(func() { sh.keepCorrelating(life) })
 	if sh.place.Embedded {
 		sh.awaitLead(ctx)
 	}

@@ -29,6 +29,7 @@ import (
 
 // site is everything that runs while this device belongs to a site.
 type site struct {
+	intake    intake
 	program   *Program
 	founding  bool // this start founds the cluster
 	trust     *enrol.Credentials
@@ -101,8 +102,23 @@ func (s *site) start(ctx context.Context, membership *enrol.Membership) error {
 		}
 	}
 	s.services = s.offer()
-	s.startPacking()
+	s.startRounds()
 	return nil
+}
+
+// startRounds begins what goes by the clock and needs all other parts: the emergency pack, and on a node the checks.
+func (s *site) startRounds() {
+	life, end := context.WithCancel(context.Background())
+	var running sync.WaitGroup
+	running.Go(func() { s.keepPack(life) })
+	if s.sharing.node != nil {
+		running.Go(func() { s.sharing.keepChecking(life) })
+	}
+	s.onClose(func() error {
+		end()
+		running.Wait()
+		return nil
+	})
 }
 
 func (s *site) onClose(end func() error) { s.closers = append(s.closers, end) }

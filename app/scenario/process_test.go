@@ -183,10 +183,11 @@ func (p *process) ended() bool {
 
 // readiness is what the file of --ready says.
 type readiness struct {
-	URL     string `json:"url"`
-	Token   string `json:"token"`
-	PID     int    `json:"pid"`
-	Address string `json:"address"`
+	URL     string            `json:"url"`
+	Token   string            `json:"token"`
+	PID     int               `json:"pid"`
+	Address string            `json:"address"`
+	Gateway map[string]string `json:"gateway"`
 }
 
 // awaitReady waits for the file of --ready.

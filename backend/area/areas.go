@@ -8,11 +8,13 @@ import (
 	"sync"
 	"time"
 
+	"holdfast/backend/alert"
 	"holdfast/backend/approval"
 	"holdfast/backend/asset"
 	"holdfast/backend/bia"
 	"holdfast/backend/catalog"
 	"holdfast/backend/change"
+	"holdfast/backend/check"
 	"holdfast/backend/continuity"
 	"holdfast/backend/contract"
 	"holdfast/backend/handover"
@@ -105,6 +107,8 @@ func areas() []area {
 		{kinds: plan.Kinds, lifecycles: plan.Lifecycles},
 		{kinds: major.Kinds, lifecycles: major.Lifecycles},
 		{kinds: outage.Kinds},
+		{kinds: alert.Kinds, lifecycles: alert.Lifecycles},
+		{kinds: check.Kinds},
 	}, specimens()...)
 }
 

@@ -63,17 +63,12 @@ func Bearable(analysis *record.State) (minutes int) {
 }
 
 // Needs gives all that the subject of an analysis cannot work without, the nearest first.
-func Needs(analysis *record.State, relations impact.Relations) (needed []record.ID) {
+func Needs(analysis *record.State, relations impact.Relations) []record.ID {
 	from, subject := analysis.Refs(FieldNeeds), Subject(analysis)
 	if subject != (record.ID{}) && !slices.Contains(from, subject) {
 		from = append(from, subject)
 	}
-	for _, node := range impact.Walk(from, impact.Needs, relations, impact.Limits{Steps: impact.DepthMax, Records: impact.RecordsMax}).Nodes {
-		if !node.Loose && node.ID != subject {
-			needed = append(needed, node.ID)
-		}
-	}
-	return needed
+	return slices.DeleteFunc(impact.Reach(from, impact.Needs, relations), func(id record.ID) bool { return id == subject })
 }
 
 // What can contradict an analysis.

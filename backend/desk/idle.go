@@ -55,6 +55,10 @@ func (d *Decider) idle(r record.Reader, e *record.Edit, received clock.Stamp) (b
 		return state == nil || d.stirred(r, state, e, received), nil
 	case ActionRecur:
 		return state != nil, nil
+	case ActionAlert:
+		return heardBefore(state, e), nil
+	case ActionCorrelate:
+		return correlatedBefore(r, e)
 	case ActionForward:
 		return pointless(r, state)
 	}

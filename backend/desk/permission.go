@@ -94,7 +94,7 @@ func (d *Desk) permissionFor(kind, action string, m *record.Mutation, creating b
 		return policy.ClusterManage
 	case plan.TakesPart(kind, m):
 		return policy.TicketCreate
-	case kind == Repository:
+	case kind == Repository, d.catalogue().Has(kind, trait.Operating):
 		return policy.ConfigPublish
 	case ticket.Is(kind):
 		return ticketPermission(m, creating)

@@ -163,7 +163,7 @@ func founding(r record.Reader, e *record.Edit) bool {
 
 // Transition asks the life cycle of the record's kind.
 func (d *Decider) Transition(r record.Reader, s *record.State, e *record.Edit, m *record.Mutation) *record.Reason {
-	if e.Action == ActionImport || arrives(e) {
+	if e.Action == ActionImport || arrives(e) || correlates(e) {
 		return nil
 	}
 	machine, ok := d.desk.machineOf(s)

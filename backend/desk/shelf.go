@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"holdfast/backend/bia"
+	"holdfast/backend/people"
 	"holdfast/backend/record"
 )
 
@@ -13,6 +14,7 @@ import (
 // serves one question, and is not safe for concurrent use.
 type Shelf struct {
 	desk *Desk
+	from record.Reader
 	read map[record.ID]*record.State
 	err  error
 
@@ -20,7 +22,14 @@ type Shelf struct {
 }
 
 // Shelf gives an empty one.
-func (d *Desk) Shelf() *Shelf { return &Shelf{desk: d, read: map[record.ID]*record.State{{}: nil}} }
+func (d *Desk) Shelf() *Shelf { return d.shelfOn(views{d.store}) }
+
+// AgreedShelf gives one that reads what is committed.
+func (d *Desk) AgreedShelf() *Shelf { return d.shelfOn(d.store) }
+
+func (d *Desk) shelfOn(from record.Reader) *Shelf {
+	return &Shelf{desk: d, from: from, read: map[record.ID]*record.State{{}: nil}}
+}
 
 // Err gives the first failure to read.
 func (s *Shelf) Err() error { return s.err }
@@ -30,7 +39,7 @@ func (s *Shelf) One(id record.ID) *record.State {
 	state, known := s.read[id]
 	if !known {
 		var err error
-		state, err = s.desk.store.View(id)
+		state, err = s.from.Committed(id)
 		s.read[id], s.err = state, cmp.Or(s.err, err)
 	}
 	return state
@@ -76,4 +85,10 @@ func (s *Shelf) among(kind string, ids []record.ID) (states []*record.State) {
 		return cmp.Or(cmp.Compare(a.Created.When(), b.Created.When()), bytes.Compare(a.ID[:], b.ID[:]))
 	})
 	return states
+}
+
+// IsFor reports whether a field of a record names the site with a code, or no site.
+func (s *Shelf) IsFor(state *record.State, field, code string) bool {
+	site := s.One(state.Shown(field).AsRef())
+	return site == nil || site.Shown(people.FieldCode).AsText() == code
 }

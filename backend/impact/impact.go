@@ -178,3 +178,13 @@ func (w *walk) markCircles() {
 		}
 	}
 }
+
+// Reach gives some records and all that breaks with them, or that they need, however far away; not what only loses a backup or a connection.
+func Reach(from []record.ID, direction Direction, relations Relations) (reached []record.ID) {
+	for _, node := range Walk(from, direction, relations, Limits{Steps: DepthMax, Records: RecordsMax}).Nodes {
+		if !node.Loose {
+			reached = append(reached, node.ID)
+		}
+	}
+	return reached
+}

@@ -83,3 +83,14 @@ func ExtentAt(outages []Outage, now time.Time) string {
 	}
 	return ""
 }
+
+// Absorb has an outage last as long as another of its extent that began within it, and reports whether that was so.
+func (o *Outage) Absorb(next Outage) bool {
+	if next.Extent != o.Extent || !o.To.IsZero() && next.From.After(o.To) {
+		return false
+	}
+	if !o.To.IsZero() && (next.To.IsZero() || next.To.After(o.To)) {
+		o.To = next.To
+	}
+	return true
+}

@@ -415,3 +415,10 @@ func (t *Table) counted() map[string]int {
 	}
 	return counts
 }
+
+// Revision grows with every change of the table.
+func (t *Table) Revision() uint64 {
+	t.mu.RLock()
+	defer t.mu.RUnlock()
+	return t.revision
+}

@@ -228,10 +228,13 @@ func (t *Tables) Row(id record.ID) (Row, bool) {
 	return Row{}, false
 }
 
-// Newest gives the records that changed last, over all tables, newest first.
-func (t *Tables) Newest(count int) []Row {
+// Newest gives the records that changed last, over all tables but those of some kinds, newest first.
+func (t *Tables) Newest(count int, without ...string) []Row {
 	var rows []Row
 	for _, table := range t.tables() {
+		if slices.ContainsFunc(without, table.Holds) {
+			continue
+		}
 		page, err := table.List(Request{Order: OrderChanged, Descending: true, Limit: min(count, limit.PageRowsMax)})
 		if err == nil {
 			rows = append(rows, page.Rows...)

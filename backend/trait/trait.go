@@ -26,6 +26,7 @@ const (
 	Promised    record.Trait = "promised"    // is under service levels, whose broken promises are noted
 	Movable     record.Trait = "movable"     // can go to another site
 	Brought     record.Trait = "brought"     // may have come from another tool, whose number still finds it
+	Operating   record.Trait = "operating"   // tells the nodes what to do or whom to believe, and so is for those who publish configuration
 	Approved    record.Trait = "approved"    // is decided on by the votes of several people, where its configuration asks for that
 )
 

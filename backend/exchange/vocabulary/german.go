@@ -13,6 +13,27 @@ func GermanField(name string) string {
 }
 
 var germanWords = map[string]string{
+	"alert_origin":     `Gemeldet von`,
+	"severity":         `Schwere`,
+	"alert_host":       `Rechner`,
+	"alert_asset":      `Asset`,
+	"alert_count":      `Wie oft gemeldet`,
+	"alert_unlisted":   `Weitere nicht genannt`,
+	"alert_series":     `Reihe`,
+	"alert_group":      `Gruppe`,
+	"handling":         `Behandlung`,
+	"silenced_by":      `Stumm wegen`,
+	"source_token":     `Token`,
+	"token_until":      `Token gültig bis`,
+	"rule_when":        `Wenn (etwa host=db*)`,
+	"check_method":     `Verfahren`,
+	"check_target":     `Zu prüfende Adresse`,
+	"check_expected":   `Die Antwort muss enthalten`,
+	"certificate_days": `Resttage des Zertifikats`,
+	"check_seconds":    `Sekunden zwischen Prüfungen`,
+	"check_failures":   `Fehlschläge bis zum Alarm`,
+	"check_site":       `Nur vom Standort`,
+
 	"applies_at":            `Gilt am Standort`,
 	"restores":              `Bringt zurück`,
 	"lead_role":             `Leitende Rolle`,

@@ -10,6 +10,7 @@ import { jobs } from '@/features/jobs/feature';
 import { knowledge } from '@/features/knowledge/feature';
 import { major } from '@/features/major/feature';
 import { meeting } from '@/features/meeting/feature';
+import { monitoring } from '@/features/monitoring/feature';
 import { newTicket } from '@/features/newticket/feature';
 import { outage } from '@/features/outage/feature';
 import { people } from '@/features/people/feature';
@@ -46,6 +47,7 @@ export const features: readonly Feature[] = [
   stock,
   contract,
   impact,
+  monitoring,
   continuity,
   plan,
   major,

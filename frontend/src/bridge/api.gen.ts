@@ -4,6 +4,23 @@
  */
 
 export interface paths {
+    "/api/v1/alert-sources/{id}/token": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Make a new token for a source of alerts */
+        post: operations["make-source-token"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/approvals": {
         parameters: {
             query?: never;
@@ -561,6 +578,23 @@ export interface paths {
         put?: never;
         /** Answer questions about the risk of a change */
         post: operations["answer-risk"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/checks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** What the nodes have found */
+        get: operations["check-board"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -3301,6 +3335,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/tickets/{id}/alerts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The alerts behind an incident */
+        get: operations["incident-alerts"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/tickets/{id}/major": {
         parameters: {
             query?: never;
@@ -3508,6 +3559,20 @@ export interface components {
             priorities: string[] | null;
             /** @description such as 4 hours */
             within: string;
+        };
+        AlertView: {
+            alert: components["schemas"]["LinkedView"];
+            /**
+             * Format: int64
+             * @description how often it was reported
+             */
+            count: number;
+            /** Format: date-time */
+            end?: string;
+            /** @description in words */
+            severity: string;
+            /** Format: date-time */
+            start: string;
         };
         Analysis: {
             contradictions: components["schemas"]["Contradiction"][] | null;
@@ -4153,6 +4218,14 @@ export interface components {
             name: string;
             ok: boolean;
             sentence: string;
+        };
+        CheckBoard: {
+            checks: components["schemas"]["CheckView"][] | null;
+        };
+        CheckView: {
+            check: components["schemas"]["Ref"];
+            sites: components["schemas"]["SiteLook"][] | null;
+            target: string;
         };
         Checkup: {
             checks: components["schemas"]["Check"][] | null;
@@ -5215,6 +5288,19 @@ export interface components {
             known: boolean;
             word: string;
         };
+        IncidentAlerts: {
+            /** @description at most 20: firing ones first, then the gravest */
+            alerts: components["schemas"]["AlertView"][] | null;
+            /** Format: int64 */
+            cleared: number;
+            /** Format: int64 */
+            firing: number;
+            /**
+             * Format: int64
+             * @description how many more the tool left out
+             */
+            unlisted: number;
+        };
         Invite: {
             addresses: string[] | null;
             /** Format: date-time */
@@ -5775,6 +5861,9 @@ export interface components {
             expected?: string;
             /** @enum {string} */
             extent: "impaired" | "maintenance" | "down";
+            /** @description the same, sanitised */
+            html: string;
+            /** @description in Markdown */
             message: string;
             /** Format: date-time */
             nextUpdate?: string;
@@ -6781,6 +6870,29 @@ export interface components {
             item: string;
             signer: string;
         };
+        SiteLook: {
+            /** Format: date-time */
+            at: string;
+            /**
+             * Format: date-time
+             * @description when it runs out
+             */
+            certificate?: string;
+            /** @description the last 24: milliseconds of the slowest look, -1 where one failed, 0 where none is known */
+            hours: number[] | null;
+            /**
+             * @description stale: nothing was heard for two hours
+             * @enum {string}
+             */
+            outcome: "passed" | "failed" | "unknown" | "stale";
+            site: string;
+            /**
+             * Format: int64
+             * @description in milliseconds
+             */
+            took: number;
+            why: string;
+        };
         SiteName: {
             code: string;
             name: string;
@@ -6790,6 +6902,12 @@ export interface components {
             site: string;
             /** @description codes of further sites whose data it receives */
             sites: string[] | null;
+        };
+        SourceToken: {
+            /** @description to post to, on the gateway of any node */
+            path: string;
+            /** @description it is shown this once; the one before is void once this is agreed */
+            token: string;
         };
         SpaceStatus: {
             commit: string;
@@ -7400,6 +7518,37 @@ export interface components {
 }
 export type $defs = Record<string, never>;
 export interface operations {
+    "make-source-token": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SourceToken"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "list-approvals": {
         parameters: {
             query?: never;
@@ -8593,6 +8742,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["RiskView"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "check-board": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CheckBoard"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -14325,6 +14503,37 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["TicketView"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "incident-alerts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["IncidentAlerts"];
                 };
             };
             /** @description What went wrong, with a sentence for people */

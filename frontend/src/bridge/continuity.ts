@@ -1,8 +1,9 @@
 import { queryOptions } from '@tanstack/react-query';
 import { hereZone } from '@/lib/time';
+import { asking } from './asking';
 import type { RecordView } from './contract';
 import type { Described } from './described';
-import { addressOf, call, type Query, type Route, to } from './http';
+import { addressOf, call, type Query, to } from './http';
 import { keys } from './keys';
 
 export type CourseStep = Described<'CourseStep'>;
@@ -11,20 +12,6 @@ export type EventView = Described<'EventView'>;
 export type NewTick = Described<'NewTick'>;
 export type PackOrder = Described<'PackOrder'>;
 export type Occasion = 'exercise' | 'real';
-
-/** How often what changes with time alone is asked for again. */
-const passingMs = 20_000;
-
-/** With the searches, because these change with records of many kinds. */
-function asking<T>(route: Route, id = '', query: Query = {}, passes: (data: T) => boolean = () => false) {
-  return queryOptions({
-    queryKey: [...keys.searches, route, id, query],
-    queryFn: ({ signal }) => call<T>('GET', to(route, { id }), { query, signal }),
-    staleTime: passingMs,
-    refetchInterval: ({ state }) => state.data !== undefined && passes(state.data) && passingMs,
-    refetchIntervalInBackground: true,
-  });
-}
 
 export const continuityQueries = {
   now: () => asking<Described<'Emergencies'>>('/continuity/now', '', {}, ({ events }) => events.length > 0),

@@ -4,7 +4,7 @@ import { continuityQueries } from '@/bridge/continuity';
 import type { Described } from '@/bridge/described';
 import { minutesText } from '@/lib/time';
 import { useText } from '@/state/language';
-import shared from '@/ui/continuity/continuity.module.css';
+import shared from '@/ui/area.module.css';
 import type { SectionProps } from '@/ui/feature';
 import { FigureTable } from '@/ui/figures/FigureTable';
 import { RecordLink } from '@/ui/links';

@@ -8,7 +8,7 @@ import { queries } from '@/bridge/queries';
 import { clockTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
-import shared from '@/ui/continuity/continuity.module.css';
+import shared from '@/ui/area.module.css';
 import { PlanList } from '@/ui/continuity/PlanList';
 import { ContinuityPage } from '@/ui/continuity/Ways';
 import { CreateForm } from '@/ui/CreateForm';

@@ -7,7 +7,7 @@ import type { Described } from '@/bridge/described';
 import { clockTime, minutesText } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
-import shared from '@/ui/continuity/continuity.module.css';
+import shared from '@/ui/area.module.css';
 import { MajorLines, ProposeButton } from '@/ui/continuity/MajorLines';
 import { PlanList } from '@/ui/continuity/PlanList';
 import { ContinuityPage } from '@/ui/continuity/Ways';

@@ -5,7 +5,7 @@ import { continuityQueries } from '@/bridge/continuity';
 import { api } from '@/bridge/api';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
-import shared from '@/ui/continuity/continuity.module.css';
+import shared from '@/ui/area.module.css';
 import { MajorDue } from '@/ui/continuity/MajorLines';
 import { PlanList } from '@/ui/continuity/PlanList';
 import type { SectionProps } from '@/ui/feature';

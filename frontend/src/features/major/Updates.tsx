@@ -8,7 +8,7 @@ import { useNow } from '@/state/clock';
 import { useDraftText } from '@/state/drafts';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
-import shared from '@/ui/continuity/continuity.module.css';
+import shared from '@/ui/area.module.css';
 import { Section } from '@/ui/page';
 
 /** One text for the callers, the status page and the record of who was told. */

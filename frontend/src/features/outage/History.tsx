@@ -54,7 +54,7 @@ export function PastOutages({ outages }: { outages: readonly Described<'OutageVi
           { label: t.serviceStatus.lasted, figure: true },
         ]}
         rows={part.shown.map(({ outage, services, extent, start, end = start }) => ({
-          key: outage.id,
+          key: outage.id + outage.title,
           cells: [
             <RecordLink key="outage" record={outage} />,
             services.map(({ title }) => title).join(', '),

@@ -10,9 +10,10 @@ import { clockTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useRecordEdits } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
-import shared from '@/ui/continuity/continuity.module.css';
+import shared from '@/ui/area.module.css';
 import { ContinuityPage } from '@/ui/continuity/Ways';
 import { Figures } from '@/ui/figures/Figures';
+import { Html } from '@/ui/Html';
 import { mayCreate, useKind } from '@/ui/kinds';
 import { RecordLink } from '@/ui/links';
 import { Mark } from '@/ui/marks';
@@ -60,7 +61,12 @@ export function StatusScreen() {
               {current.length === 0 && <Mark tone="good" icon={IconCheck} label={words.allWell} />}
               <ul className={shared.lines}>
                 {current.map((one) => (
-                  <Outage key={one.outage.id} one={one} lasts may={may} />
+                  <Outage
+                    key={one.outage.id + one.outage.title}
+                    one={one}
+                    lasts
+                    may={may && one.outage.kind === 'outage'}
+                  />
                 ))}
               </ul>
             </Section>
@@ -132,7 +138,7 @@ function Outage({ one, lasts, may }: { one: Described<'OutageView'>; lasts: bool
           <RecordLink record={one.outage} />
         </Group>
         <span className="muted">{one.services.map(({ title }) => title).join(', ')}</span>
-        <p className={shared.said}>{one.message}</p>
+        <Html html={one.html} />
         <Figures
           figures={[
             { ...promised(lasts ? words.since : t.fields.start, one.start), bad: false },

@@ -8,7 +8,7 @@ import { newId } from '@/lib/ids';
 import { minutesText } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
-import shared from '@/ui/continuity/continuity.module.css';
+import shared from '@/ui/area.module.css';
 import { numberOf, RecordLink } from '@/ui/links';
 import { Section } from '@/ui/page';
 import { savePaper } from '@/ui/papers/savePaper';

@@ -6,7 +6,7 @@ import { continuityQueries } from '@/bridge/continuity';
 import { minutesText } from '@/lib/time';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
-import shared from '@/ui/continuity/continuity.module.css';
+import shared from '@/ui/area.module.css';
 import { StartButtons } from '@/ui/continuity/StartButtons';
 import type { SectionProps } from '@/ui/feature';
 import { Figures } from '@/ui/figures/Figures';

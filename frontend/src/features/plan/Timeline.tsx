@@ -3,7 +3,7 @@ import type { EventView } from '@/bridge/continuity';
 import { clockTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
-import shared from '@/ui/continuity/continuity.module.css';
+import shared from '@/ui/area.module.css';
 import { numberOf, RecordLink } from '@/ui/links';
 import { Section } from '@/ui/page';
 import { MorePart, usePart } from '@/ui/Part';

@@ -40,6 +40,7 @@ import { FollowUp } from './FollowUp';
 import { isElsewhere } from './elsewhere';
 import { MergeButton, Merged } from './Merging';
 import { MoveButton, Whereabouts } from './Moving';
+import { Alerts } from './Alerts';
 import { Major } from './Major';
 import { Parts } from './Parts';
 import { RecentChanges } from './RecentChanges';
@@ -174,6 +175,7 @@ function TicketPage({ ticket, focus }: { ticket: Ticket; focus: TicketFocus }) {
             {description !== undefined && (
               <LongText recordId={ticket.id} field={description} edits={edits} placeholder={t.ticket.noDescription} />
             )}
+            {ticket.kind === 'incident' && <Alerts id={ticket.id} />}
             <ProblemBehind ticket={ticket} answer={answerWith} />
             <Parts ticket={ticket} />
             <Tasks

@@ -4,7 +4,7 @@ import { continuityQueries } from '@/bridge/continuity';
 import { dayText } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { ConfirmContact } from '@/ui/continuity/ConfirmContact';
-import shared from '@/ui/continuity/continuity.module.css';
+import shared from '@/ui/area.module.css';
 import { MajorLines } from '@/ui/continuity/MajorLines';
 import { RecordLink } from '@/ui/links';
 import { Section } from '@/ui/page';

@@ -37,6 +37,7 @@ import { majors } from './areas/majors';
 import { serviceStatus } from './areas/serviceStatus';
 import { emergencyPack } from './areas/emergencyPack';
 import { cutOff } from './areas/cutOff';
+import { monitoring } from './areas/monitoring';
 import { periods } from './areas/periods';
 import { releases } from './areas/releases';
 import { sync } from './areas/program';
@@ -116,6 +117,7 @@ const areas = {
   serviceStatus,
   emergencyPack,
   cutOff,
+  monitoring,
   periods,
   releases,
   undo,

@@ -8,7 +8,7 @@ import { useLanguage, useText } from '@/state/language';
 import { mayCreate, useKind } from '@/ui/kinds';
 import { numberOf, RecordLink } from '@/ui/links';
 import { Mark } from '@/ui/marks';
-import classes from './continuity.module.css';
+import classes from '../area.module.css';
 import { useOpening } from './useOpening';
 
 type OpenMajor = Described<'OpenMajor'>;

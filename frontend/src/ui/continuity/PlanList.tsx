@@ -9,7 +9,7 @@ import { useLanguage, useText } from '@/state/language';
 import { RecordLink } from '@/ui/links';
 import { Mark } from '@/ui/marks';
 import { Empty, Loaded } from '@/ui/states';
-import classes from './continuity.module.css';
+import classes from '../area.module.css';
 import { StartButtons } from './StartButtons';
 
 /** The plans that can be started, with how far each can be trusted. */

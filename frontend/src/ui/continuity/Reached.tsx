@@ -1,5 +1,5 @@
 import type { Described } from '@/bridge/described';
-import classes from './continuity.module.css';
+import classes from '../area.module.css';
 
 /** A person with the number to call. */
 export function Reached({ reach }: { reach: Described<'Reach'> | undefined }) {

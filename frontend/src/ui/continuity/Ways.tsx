@@ -1,8 +1,5 @@
-import { Link } from '@tanstack/react-router';
-import type { ReactNode } from 'react';
 import { useText } from '@/state/language';
-import { Page } from '@/ui/page';
-import classes from './continuity.module.css';
+import { AreaPage, type AreaPageProps, AreaWays } from '../area';
 
 const ways = [
   ['overview', '/continuity'],
@@ -16,34 +13,11 @@ const ways = [
   ['cutOff', '/continuity/cut-off'],
 ] as const;
 
-/** From each screen of continuity to the others. */
 export function Ways() {
   const t = useText();
   return (
-    <nav className={classes.ways} aria-label={t.continuity.title}>
-      {ways.map(([name, to]) => (
-        <Link key={name} to={to} activeOptions={{ exact: true, includeSearch: false }}>
-          {t.continuity.ways[name]}
-        </Link>
-      ))}
-    </nav>
+    <AreaWays label={t.continuity.title} ways={ways.map(([name, to]) => ({ to, label: t.continuity.ways[name] }))} />
   );
 }
 
-/** One of them that is no list. */
-export function ContinuityPage({
-  title,
-  actions,
-  children,
-}: {
-  title: string;
-  actions?: ReactNode;
-  children: ReactNode;
-}) {
-  return (
-    <Page title={title} actions={actions} bare>
-      <Ways />
-      <div className={classes.body}>{children}</div>
-    </Page>
-  );
-}
+export const ContinuityPage = (props: AreaPageProps) => <AreaPage {...props} ways={<Ways />} />;

@@ -2,6 +2,7 @@ import { changeWords } from './changeWords';
 import { configurationFiles } from './configurationFiles';
 import { continuityPatterns, continuitySentences, continuityWords } from './continuityWords';
 import { faults } from './faults';
+import { monitoringSentences, monitoringWords } from './monitoringWords';
 import { starterWords } from './starterWords';
 
 /**
@@ -11,6 +12,7 @@ import { starterWords } from './starterWords';
 const whole: Record<string, string> = {
   ...configurationFiles,
   ...continuitySentences,
+  ...monitoringSentences,
   'It is on hold. Take the hold off first, or cancel it.': 'Es ruht. Heben Sie das erst auf, oder brechen Sie es ab.',
   'Too many people are affected to tell each of them here. Copy the text into a mail.':
     'Es sind zu viele betroffen, um sie hier einzeln zu benachrichtigen. Kopieren Sie den Text in eine E-Mail.',
@@ -171,6 +173,7 @@ type Words = readonly string[];
 
 const patterns: readonly [RegExp, (...m: Words) => string][] = [
   ...continuityPatterns,
+  [/^It answers with status (\d+)\.$/, (status) => `Die Antwort hat den Status ${status ?? ''}.`],
   [/^(\d+) changes waiting\.$/, (n) => `${n ?? ''} Änderungen warten.`],
   [
     /^No column holds the (title|name)\. There are: (.*)\. Say which one does\.$/,
@@ -367,6 +370,7 @@ const units: Record<string, string> = {
 const labels: Record<string, string> = {
   ...changeWords,
   ...continuityWords,
+  ...monitoringWords,
   Draft: 'Entwurf',
   'In review': 'In Prüfung',
   Assess: 'Prüfen',

@@ -1,0 +1,93 @@
+package api
+
+import (
+	"context"
+	"crypto/rand"
+	"net/http"
+	"time"
+
+	"holdfast/backend/alert"
+	"holdfast/backend/desk"
+	"holdfast/backend/record"
+	"holdfast/backend/ticket"
+	"holdfast/backend/trait"
+
+	"github.com/danielgtaylor/huma/v2"
+)
+
+// SourceToken is what a monitoring tool is given.
+type SourceToken struct {
+	Path  string `json:"path" doc:"to post to, on the gateway of any node"`
+	Token string `json:"token" doc:"it is shown this once; the one before is void once this is agreed"`
+}
+
+// IncidentAlerts are the alerts behind an incident.
+type IncidentAlerts struct {
+	Firing   int         `json:"firing"`
+	Cleared  int         `json:"cleared"`
+	Unlisted int         `json:"unlisted" doc:"how many more the tool left out"`
+	Alerts   []AlertView `json:"alerts" doc:"at most 20: firing ones first, then the gravest"`
+}
+
+// AlertView is one of them.
+type AlertView struct {
+	Alert    LinkedView `json:"alert"`
+	Severity string     `json:"severity" doc:"in words"`
+	Count    int64      `json:"count" doc:"how often it was reported"`
+	Start    time.Time  `json:"start"`
+	End      time.Time  `json:"end,omitzero"`
+}
+
+const alertsShown = 20
+
+func (s *server) registerAlerts(api huma.API) {
+	operation(api, http.MethodPost, "/alert-sources/{id}/token", "make-source-token", "Make a new token for a source of alerts", read(s, (*reading).sourceToken))
+	operation(api, http.MethodGet, "/tickets/{id}/alerts", "incident-alerts", "The alerts behind an incident", read(s, (*reading).incidentAlerts))
+}
+
+func (r *reading) sourceToken(ctx context.Context, in *ByID) (SourceToken, error) {
+	source, err := r.find(ctx, alert.KindSource, in.ID)
+	if err != nil {
+		return SourceToken{}, err
+	}
+	made := SourceToken{Path: alert.IntakePath + source.ID.String(), Token: "HA1-" + rand.Text()}
+	mutations := []record.Mutation{source.Setting(alert.FieldToken, alert.TokenValue(made.Token))}
+	if until := source.Time(alert.FieldTokenUntil); !until.IsZero() && until.Before(r.now) {
+		mutations = append(mutations, source.Setting(alert.FieldTokenUntil, nil))
+	}
+	_, err = r.Desk.Change(ctx, r.Actor, desk.Intent{Record: source.ID, Mutations: mutations})
+	return made, err
+}
+
+func (r *reading) incidentAlerts(ctx context.Context, in *ByID) (IncidentAlerts, error) {
+	view := IncidentAlerts{Alerts: []AlertView{}}
+	incident, err := r.find(ctx, ticket.Incident, in.ID)
+	if err != nil {
+		return view, err
+	}
+	merged, err := r.Desk.Merged(incident)
+	var incidents []string
+	for _, one := range append(merged, incident) {
+		incidents = append(incidents, one.ID.String())
+	}
+	view.Firing = r.addAlerts(&view, incidents, alert.Firing)
+	view.Cleared = r.addAlerts(&view, incidents, alert.Cleared)
+	return view, err
+}
+
+// addAlerts shows those with a status as far as there is room, and counts them all.
+func (r *reading) addAlerts(view *IncidentAlerts, incidents []string, status string) (count int) {
+	for _, severity := range alert.Severities() {
+		ids := r.Tables.For(alert.Kind).Having(map[string][]string{alert.FieldIncident: incidents, trait.FieldStatus: {status}, alert.FieldSeverity: {severity.Key}})
+		count += len(ids)
+		for _, id := range ids[:min(len(ids), alertsShown-len(view.Alerts))] {
+			if one := r.shelf.One(id); one != nil {
+				view.Unlisted = max(view.Unlisted, int(one.Shown(alert.FieldUnlisted).AsInteger()))
+				view.Alerts = append(view.Alerts, AlertView{
+					Alert: r.linked(id), Severity: severity.Label, Count: one.Fields[alert.FieldCount].Sum, Start: one.Time(trait.FieldStart), End: one.Time(trait.FieldEnd),
+				})
+			}
+		}
+	}
+	return count
+}

@@ -1,0 +1,89 @@
+package api
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"holdfast/backend/alert"
+	"holdfast/backend/outage"
+	"holdfast/backend/plan"
+	"holdfast/backend/record"
+	"holdfast/backend/trait"
+)
+
+// knownOutage is an outage with the services that it names and what is said of it.
+type knownOutage struct {
+	outage.Outage
+	services []record.ID
+	view     OutageView
+}
+
+// reportedOutages gives those that people wrote down and that were not over at an instant.
+func (r *reading) reportedOutages(from time.Time) (known []knownOutage) {
+	table := r.Tables.For(outage.Kind)
+	for _, id := range table.Having(nil) {
+		row, listed := table.Row(id)
+		if !listed || (outage.Outage{To: planTime(table.Date(&row, trait.FieldEnd))}).Over(from) || r.shelf.One(id) == nil {
+			continue
+		}
+		state := r.shelf.One(id)
+		known = append(known, knownOutage{Outage: outage.Of(state), services: state.Refs(outage.FieldServices), view: OutageView{
+			Outage: *r.ref(id), Message: state.Shown(outage.FieldMessage).AsText(),
+			Expected: cmp.Or(state.Time(trait.FieldEnd), state.Time(outage.FieldExpected)), NextUpdate: state.Time(outage.FieldNextUpdate),
+		}})
+	}
+	return known
+}
+
+// eventOutages gives those of the services that a real event brings back, each until it is, under the service's name.
+func (r *reading) eventOutages(from time.Time) (known []knownOutage) {
+	for _, state := range r.shelf.All(plan.KindEvent, map[string][]string{plan.FieldOccasion: {plan.Real}}) {
+		records := plan.RecordsOf(r.shelf, state)
+		if records[0] != state || plan.CalledOff(records) || (outage.Outage{To: plan.EndOf(records)}).Over(from) {
+			continue
+		}
+		event := plan.EventOf(records)
+		forecast := event.Forecast(plan.RolesOf(r.shelf, event.Steps), cmp.Or(event.Ended, r.now))
+		for _, service := range plan.Services(event.Steps) {
+			one := outage.Outage{Extent: outage.Down, From: event.Start}
+			back := forecast.Back[service]
+			if !event.Ended.IsZero() || back.Before(r.now) {
+				one.To = back
+			}
+			named := Ref{ID: state.ID.String(), Kind: state.Kind, Title: r.ref(service).name()}
+			known = append(known, knownOutage{Outage: one, services: []record.ID{service}, view: OutageView{Outage: named, Expected: back}})
+		}
+	}
+	return known
+}
+
+// alertedOutages gives those that critical alerts about a service tell of, one for all that overlap. They bear the service's name: what a tool wrote is not
+// meant for the public.
+func (r *reading) alertedOutages(from time.Time) (known []knownOutage) {
+	table := r.Tables.For(alert.Kind)
+	for _, service := range r.servicesInUse() {
+		var own []knownOutage
+		for _, id := range table.Having(map[string][]string{alert.FieldService: {service.ID.String()}, alert.FieldSeverity: {alert.Critical}}) {
+			row, listed := table.Row(id)
+			if !listed {
+				continue
+			}
+			one := outage.Outage{Extent: outage.Down, From: planTime(table.Date(&row, trait.FieldStart)), To: planTime(table.Date(&row, trait.FieldEnd))}
+			if slices.Contains(table.Values(&row, alert.FieldHandling), alert.Silenced) {
+				one.Extent, one.Announced = outage.Maintenance, true
+			}
+			if !one.Over(from) && !one.From.Equal(one.To) {
+				named := Ref{ID: id.String(), Kind: alert.Kind, Title: service.Shown(trait.FieldTitle).AsText()}
+				own = append(own, knownOutage{Outage: one, services: []record.ID{service.ID}, view: OutageView{Outage: named}})
+			}
+		}
+		slices.SortFunc(own, func(a, b knownOutage) int { return cmp.Or(cmp.Compare(a.Extent, b.Extent), a.From.Compare(b.From)) })
+		for i, one := range own {
+			if i == 0 || !known[len(known)-1].Absorb(one.Outage) {
+				known = append(known, one)
+			}
+		}
+	}
+	return known
+}

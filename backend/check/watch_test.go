@@ -1,0 +1,32 @@
+package check
+
+import (
+	"testing"
+	"time"
+)
+
+func TestAWatchTellsNewsAndOtherwiseOnceAnHour(t *testing.T) {
+	start, w := time.Date(2026, 3, 1, 9, 0, 0, 0, time.UTC), Watch{Check: Check{Failures: 2, CertificateDays: 14}}
+	for _, look := range []struct {
+		minute, daysLeft int
+		outcome, want    string // a + for each signal that fires, a - for each that clears
+	}{
+		{0, 14, Passed, "--"}, {1, 14, Passed, ""}, {2, 14, Failed, ""}, {3, 14, Passed, ""}, {4, 14, Failed, ""}, {5, 14, Failed, "+"}, {6, 14, Failed, ""},
+		{7, 14, Unknown, ""}, {8, 14, Passed, "--"}, {130, 13, Passed, "-+"},
+	} {
+		at, got := start.Add(time.Duration(look.minute)*time.Minute), ""
+		signals, tell := w.Take(Result{At: at, Outcome: look.outcome, Took: 7 * time.Millisecond, Certificate: at.AddDate(0, 0, look.daysLeft)})
+		if tell {
+			w.Told()
+		}
+		for _, signal := range signals {
+			got += map[bool]string{true: "-", false: "+"}[signal.Clear]
+		}
+		if got != look.want {
+			t.Errorf("%+v: %q", look, got)
+		}
+	}
+	if want := [24]int{21: FailedHour, 23: 7}; w.Hours != want {
+		t.Errorf("the hours are %v", w.Hours)
+	}
+}

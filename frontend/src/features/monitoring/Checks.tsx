@@ -1,0 +1,102 @@
+import { Button, Group } from '@mantine/core';
+import { IconAlertTriangle, IconCheck, IconCircleX, IconClock } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
+import type { Described } from '@/bridge/described';
+import { monitoringQueries } from '@/bridge/monitoring';
+import { dayText } from '@/lib/time';
+import { useLanguage, useText } from '@/state/language';
+import { Ago } from '@/ui/Ago';
+import { AreaPage } from '@/ui/area';
+import shared from '@/ui/area.module.css';
+import type { SectionProps } from '@/ui/feature';
+import { mayCreate, useKind } from '@/ui/kinds';
+import { RecordLink } from '@/ui/links';
+import { Mark } from '@/ui/marks';
+import { Section } from '@/ui/page';
+import { MorePart, usePart } from '@/ui/Part';
+import { Empty, Loaded } from '@/ui/states';
+import { DayLine } from './DayLine';
+import { Ways } from './Ways';
+
+/** All checks, those that fail first. */
+export function ChecksScreen() {
+  const t = useText();
+  const language = useLanguage();
+  const kind = useKind('check');
+  const query = useQuery(monitoringQueries.checks());
+  const part = usePart(query.data?.checks ?? [], 50);
+  const actions = mayCreate(kind) && (
+    <Button component={Link} to="/monitoring/checks/new">
+      {t.monitoring.newCheck}
+    </Button>
+  );
+  return (
+    <AreaPage title={kind.many[language]} actions={actions} ways={<Ways />}>
+      <Loaded query={query}>
+        {() =>
+          part.all === 0 ? (
+            <Empty icon={kind.icon} title={t.monitoring.noChecks} hint={t.monitoring.noChecksHint} />
+          ) : (
+            <Section title={t.monitoring.found} hint={t.monitoring.foundHint}>
+              <ul className={shared.lines}>
+                {part.shown.map(({ check, target, sites }) => (
+                  <li key={check.id}>
+                    <div className={shared.wide}>
+                      <RecordLink record={check} />
+                      <div className="muted">{target}</div>
+                    </div>
+                    <div className={shared.wide}>
+                      <Looks sites={sites} />
+                    </div>
+                  </li>
+                ))}
+              </ul>
+              <MorePart part={part} />
+            </Section>
+          )
+        }
+      </Loaded>
+    </AreaPage>
+  );
+}
+
+export function Found({ record }: SectionProps) {
+  const t = useText();
+  const found = useQuery(monitoringQueries.checks()).data?.checks.find(({ check }) => check.id === record.id);
+  if (found === undefined) return null;
+  return (
+    <Section title={t.monitoring.found} hint={t.monitoring.foundHint}>
+      <Looks sites={found.sites} />
+    </Section>
+  );
+}
+
+const marks = {
+  passed: { tone: 'good', icon: IconCheck },
+  failed: { tone: 'bad', icon: IconCircleX },
+  unknown: { tone: 'risk', icon: IconAlertTriangle },
+  stale: { tone: 'idle', icon: IconClock },
+} as const;
+
+function Looks({ sites }: { sites: readonly Described<'SiteLook'>[] }) {
+  const t = useText();
+  const language = useLanguage();
+  if (sites.length === 0) return <span className="muted">{t.monitoring.notYet}</span>;
+  return sites.map(({ site, outcome, why, at, took, certificate, hours }) => (
+    <div key={site}>
+      <Group gap="sm">
+        <span className="num muted">{site}</span>
+        <DayLine hours={hours} />
+        <Mark {...marks[outcome]} label={t.monitoring.outcomes[outcome]} />
+        <span className="muted">
+          <Ago at={at} />
+        </span>
+      </Group>
+      <div className="muted">
+        {why === '' ? `${took.toLocaleString(language)} ms` : t.errors.said('', why)}
+        {certificate !== undefined && ` · ${t.monitoring.certificate(dayText(new Date(certificate), language))}`}
+      </div>
+    </div>
+  ));
+}

@@ -1,0 +1,101 @@
+import { IconActivityHeartbeat, IconFilter, IconRadar, IconWebhook } from '@tabler/icons-react';
+import { below, type Feature, type ShownKind } from '@/ui/feature';
+import { recordScreens } from '@/ui/record/screens';
+import { ChecksScreen, Found } from './Checks';
+import { Connecting } from './Connecting';
+import { Ways } from './Ways';
+
+const meaning = ['severity', 'service', 'alert_asset', 'team'];
+
+const alerts: ShownKind = {
+  kind: 'alert',
+  icon: IconActivityHeartbeat,
+  one: { en: 'Alert', de: 'Alarm' },
+  many: { en: 'Alerts', de: 'Alarme' },
+  empty: {
+    en: 'What your monitoring tools report stands here. Begin with an alert source, or with a check.',
+    de: 'Hier steht, was Ihre Überwachung meldet. Beginnen Sie mit einer Alarmquelle oder einer Prüfung.',
+  },
+  list: { to: '/monitoring' },
+  page: '/monitoring/alerts/$id',
+  columns: ['title', 'status', 'severity', 'start', 'of_incident'],
+  filters: ['severity', 'service', 'team'],
+  apart: ['alert_series', 'alert_group', 'handling'],
+  head: Ways,
+};
+
+const checks: ShownKind = {
+  kind: 'check',
+  icon: IconRadar,
+  one: { en: 'Check', de: 'Prüfung' },
+  many: { en: 'Checks', de: 'Prüfungen' },
+  newOne: { en: 'New check', de: 'Neue Prüfung' },
+  ...below('/monitoring/checks'),
+  asks: [
+    'title',
+    'check_method',
+    'check_target',
+    'check_expected',
+    'certificate_days',
+    'check_seconds',
+    'check_failures',
+    ...meaning,
+  ],
+  initial: { check_method: 'http', certificate_days: 14, check_seconds: 60, check_failures: 2, severity: 'high' },
+  foremost: [Found],
+};
+
+/** It is shown with its check. */
+const histories: ShownKind = {
+  kind: 'check_history',
+  icon: IconRadar,
+  one: { en: 'Check history', de: 'Prüfverlauf' },
+  many: { en: 'Check histories', de: 'Prüfverläufe' },
+  list: checks.list,
+  page: checks.list.to,
+};
+
+const sources: ShownKind = {
+  kind: 'alert_source',
+  icon: IconWebhook,
+  one: { en: 'Alert source', de: 'Alarmquelle' },
+  many: { en: 'Alert sources', de: 'Alarmquellen' },
+  newOne: { en: 'New alert source', de: 'Neue Alarmquelle' },
+  empty: {
+    en: 'Each tool that sends alerts gets a source, with an address and a token of its own.',
+    de: 'Jedes Werkzeug, das Alarme sendet, bekommt eine Quelle mit eigener Adresse und eigenem Token.',
+  },
+  ...below('/monitoring/sources'),
+  columns: ['title', 'team', 'token_until'],
+  asks: ['title', 'team'],
+  shows: ['token_until'],
+  head: Ways,
+  foremost: [Connecting],
+};
+
+const rules: ShownKind = {
+  kind: 'alert_rule',
+  icon: IconFilter,
+  one: { en: 'Alert rule', de: 'Alarmregel' },
+  many: { en: 'Alert rules', de: 'Alarmregeln' },
+  newOne: { en: 'New alert rule', de: 'Neue Alarmregel' },
+  empty: {
+    en: 'Alerts find their asset and service by name. A rule says it where the names differ, and can set severity and team.',
+    de: 'Alarme finden Asset und Service am Namen. Eine Regel hilft, wo die Namen abweichen, und kann Schwere und Team setzen.',
+  },
+  ...below('/monitoring/rules'),
+  columns: ['title', ...meaning],
+  asks: ['title', 'rule_when', ...meaning],
+  shows: ['rule_when'],
+  head: Ways,
+};
+
+export const monitoring: Feature = {
+  kinds: [alerts, checks, histories, sources, rules],
+  places: [{ ...alerts.list, label: { en: 'Monitoring', de: 'Überwachung' }, icon: alerts.icon, key: 'u' }],
+  innerPlaces: [checks, sources, rules].map(({ list, many, icon }) => ({ ...list, label: many, icon })),
+  screens: [
+    ...[alerts, sources, rules].flatMap((kind) => recordScreens(kind)),
+    ...recordScreens(checks, { list: ChecksScreen }),
+  ],
+};

@@ -1,0 +1,58 @@
+import { IconBellRinging, IconCheck } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
+import { monitoringQueries } from '@/bridge/monitoring';
+import { clockTime } from '@/lib/time';
+import { useNow } from '@/state/clock';
+import { useLanguage, useText } from '@/state/language';
+import shared from '@/ui/area.module.css';
+import { RecordLink } from '@/ui/links';
+import { Mark } from '@/ui/marks';
+import { Section } from '@/ui/page';
+
+/** The alerts behind an incident. */
+export function Alerts({ id }: { id: string }) {
+  const t = useText();
+  const language = useLanguage();
+  const now = useNow();
+  const { alerts = [], firing = 0, cleared = 0, unlisted = 0 } = useQuery(monitoringQueries.alertsOf(id)).data ?? {};
+  const time = (at: string) => clockTime(new Date(at), now, language);
+  if (alerts.length === 0) return null;
+  return (
+    <Section
+      title={t.monitoring.alerts}
+      hint={[t.monitoring.tally(firing, cleared), unlisted > 0 && t.monitoring.unlisted(unlisted)]
+        .filter(Boolean)
+        .join(', ')}
+      action={
+        <Link to="/monitoring" search={{ view: 'all', filter: `of_incident:${id}` }}>
+          {t.monitoring.all}
+        </Link>
+      }
+    >
+      <ul className={shared.lines}>
+        {alerts.map(({ alert, severity, count, start, end }) => (
+          <li key={alert.id}>
+            <div className={shared.wide}>
+              <RecordLink record={alert} />
+              <div className="muted">
+                {[
+                  t.common.word(severity),
+                  end === undefined ? t.continuity.since(time(start)) : `${time(start)} – ${time(end)}`,
+                  count > 1 && t.monitoring.times(count),
+                ]
+                  .filter(Boolean)
+                  .join(' · ')}
+              </div>
+            </div>
+            <Mark
+              tone={end === undefined ? 'bad' : 'good'}
+              icon={end === undefined ? IconBellRinging : IconCheck}
+              label={t.common.word(alert.statusLabel ?? '')}
+            />
+          </li>
+        ))}
+      </ul>
+    </Section>
+  );
+}
