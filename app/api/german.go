@@ -26,7 +26,8 @@ var inGerman = map[string]string{
 	"Signature": "Unterschrift", "not on this device": "nicht auf diesem Gerät", "Device": "Gerät", "What was reported": "Was gemeldet wurde",
 	"Times or parts were changed after this signature. Signed were:": "Nach dieser Unterschrift wurden Zeiten oder Teile geändert. Unterschrieben wurde:",
 	"Created": "Angelegt", "Changed": "Geändert", "Due": "Fällig", "Conversation": "Verlauf", "Internal note": "Interne Notiz", "Files": "Dateien", "Tasks": "Aufgaben",
-	"Status": "Status", "Priority": "Priorität", "Yes": "Ja", "No": "Nein", "Kind": "Art", "Site": "Standort", "Runbook": "Anleitung", "Nobody was there yet.": "Noch war niemand da.",
+	"Status": "Status", "Priority": "Priorität", "Yes": "Ja", "No": "Nein", "Kind": "Art", "Site": "Standort", "Runbook": "Anleitung",
+	"Nobody was there yet.": "Noch war niemand da.",
 
 	"Started the plan":       "Plan gestartet",
 	"Attached":               "Angehängt",

@@ -67,12 +67,14 @@ func TestWhatALookFinds(t *testing.T) {
 	}
 }
 
+// Without the privilege a node may have to say that it cannot tell, and never says that the target is down.
 func TestThisComputerAnswersAPing(t *testing.T) {
 	got := Prober{}.Look(t.Context(), check.Check{Method: check.Ping, Target: "127.0.0.1"})
-	if strings.Contains(got.Why, "not allowed") {
-		t.Skip(got.Why)
+	raw, forbidden := net.ListenPacket("ip4:icmp", "127.0.0.1")
+	if forbidden == nil {
+		raw.Close()
 	}
-	if got.Outcome != check.Passed {
+	if got.Outcome != check.Passed && (forbidden == nil || got.Outcome != check.Unknown) {
 		t.Errorf("%+v", got)
 	}
 }

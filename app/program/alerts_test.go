@@ -55,7 +55,8 @@ func alerted(t testing.TB, p *Program, source api.SourceToken, bodies ...string)
 	until(t, p, func() bool {
 		p.site.feed.catchUp(t.Context())
 		table := p.site.tables.For(alert.Kind)
-		owed := append(table.Having(map[string][]string{"handling": {alert.Unseen}}), table.Having(map[string][]string{"handling": {alert.Reported}, "status": {alert.Cleared}})...)
+		owed := table.Having(map[string][]string{"handling": {alert.Unseen}})
+		owed = append(owed, table.Having(map[string][]string{"handling": {alert.Reported}, "status": {alert.Cleared}})...)
 		return len(owed) == 0 && p.site.store.PendingCount() == 0
 	})
 	p.site.feed.catchUp(t.Context())
@@ -93,7 +94,8 @@ func TestAlertsMakeOneIncidentAndEndIt(t *testing.T) {
 	}
 	p.site.feed.catchUp(t.Context())
 	all := alerted(t, p, source, slices.Repeat([]string{sample("alertmanager-firing")}, 50)...)
-	if len(all) != 1 || alertsBehind(t, p, all[0]).Alerts[0].Count != 50 || all[0].Shown("priority").AsText() != "1" || all[0].Shown("service").AsRef().String() != service {
+	if len(all) != 1 || alertsBehind(t, p, all[0]).Alerts[0].Count != 50 ||
+		all[0].Shown("priority").AsText() != "1" || all[0].Shown("service").AsRef().String() != service {
 		t.Fatalf("%d incidents, the first %+v", len(all), cmp.Or(all...))
 	}
 	all = alerted(t, p, source, sample("alertmanager-resolved"), sample("alertmanager-firing"))
@@ -106,7 +108,8 @@ func TestAlertsMakeOneIncidentAndEndIt(t *testing.T) {
 	}
 
 	disks := alerted(t, p, source, sample("alertmanager-grouped"))[1]
-	if got := alertsBehind(t, p, disks); got.Firing != 3 || got.Cleared != 1 || got.Unlisted != 2 || disks.Space.Site() != "BER" || disks.Shown("priority").AsText() != "1" {
+	if got := alertsBehind(t, p, disks); got.Firing != 3 || got.Cleared != 1 || got.Unlisted != 2 ||
+		disks.Space.Site() != "BER" || disks.Shown("priority").AsText() != "1" {
 		t.Errorf("%+v in %s", got, disks.Space)
 	}
 	saysAll(t, ask(t, p, "GET", "/records/"+database+"/links", nil).Body.String(), "/var on db2")
@@ -230,5 +233,19 @@ func TestAFailingCheckIsAnOutage(t *testing.T) {
 	status.Store(http.StatusOK)
 	if after := lookAfter(9 * time.Minute)[0].Shown("status").AsText(); after != "resolved" || shownBy[api.StatusBoard](t, p, "/continuity/status").Services[0].Down != 10 {
 		t.Errorf("it is %s, with %+v", after, shownBy[api.StatusBoard](t, p, "/continuity/status"))
+	}
+}
+
+func TestATechnicianSendsNoNodeAnywhere(t *testing.T) {
+	ana, ben, _, _ := office(t)
+	source := newSource(t, ana)
+	caughtUp(t, ben, ana)
+	refusedWith(t, ben, "/alert-sources/"+path.Base(source.Path)+"/token", nil, "forbidden")
+	for _, action := range []string{"create", "import"} {
+		fields := facts{"title": "Port", "check_method": "tcp", "check_target": ana.Address()}
+		refusedWith(t, ben, "/records/check", facts{"action": action, "fields": fields}, "forbidden")
+	}
+	if status := postAlert(ben, source, "title=x"); status != http.StatusServiceUnavailable {
+		t.Errorf("a desktop answers an alert with %d", status)
 	}
 }

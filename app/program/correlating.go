@@ -56,14 +56,12 @@ func (sh *sharing) undecided(id record.EditID) bool {
 }
 
 func (sh *sharing) correlate(ctx context.Context, sweep bool) (proposed []record.EditID, err error) {
-	sh.site.feed.catchUp(ctx)
-	if sh.site.tables.For(alert.Kind).Len() == 0 || ctx.Err() != nil {
-		return nil, nil
+	before := sh.site.store.Revision()
+	drafts, err := sh.site.owedToAlerts(ctx, sweep)
+	if len(drafts) > 0 && sh.site.store.Revision() != before { // it may have seen half of a call
+		drafts, err = sh.site.owedToAlerts(ctx, sweep)
 	}
-	now, shelf := sh.site.program.config.Wall(), sh.site.desk.AgreedShelf()
-	silences := sync.OnceValue(func() map[record.ID]record.ID { return sh.site.silences(shelf, now) })
-	drafts, err := sh.site.desk.Correlate(desk.Correlation{Now: now, Sweep: sweep, Silence: func(id record.ID) record.ID { return silences()[id] }})
-	if err := cmp.Or(err, shelf.Err()); err != nil {
+	if err != nil {
 		return nil, err
 	}
 	for batch := range slices.Chunk(drafts, limit.BatchEdits) {
@@ -73,6 +71,17 @@ func (sh *sharing) correlate(ctx context.Context, sweep bool) (proposed []record
 		}
 	}
 	return proposed, nil
+}
+
+func (s *site) owedToAlerts(ctx context.Context, sweep bool) ([]record.Draft, error) {
+	s.feed.catchUp(ctx)
+	if s.tables.For(alert.Kind).Len() == 0 || ctx.Err() != nil {
+		return nil, nil
+	}
+	now, shelf := s.program.config.Wall(), s.desk.AgreedShelf()
+	silences := sync.OnceValue(func() map[record.ID]record.ID { return s.silences(shelf, now) })
+	drafts, err := s.desk.Correlate(desk.Correlation{Now: now, Sweep: sweep, Silence: func(id record.ID) record.ID { return silences()[id] }})
+	return drafts, cmp.Or(err, shelf.Err())
 }
 
 // silences gives the approved change whose time it is, for what it touches and for all that breaks with that.

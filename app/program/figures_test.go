@@ -259,7 +259,7 @@ func BenchmarkIncrementalSync(b *testing.B) {
 // caughtUp waits until p holds what other has agreed.
 func caughtUp(b testing.TB, p, other *Program) {
 	b.Helper()
-	for _, space := range []record.Space{record.Organisation, record.SiteSpace("LYO")} {
+	for _, space := range []record.Space{record.Organisation, record.SiteSpace(p.site.actor().Site)} {
 		want := other.site.store.Frontier(space).Commit
 		until(b, p, func() bool { return p.site.store.Frontier(space).Commit >= want })
 	}
