@@ -32,14 +32,15 @@ type EventView struct {
 
 // TimelineLine is something that somebody did in an event.
 type TimelineLine struct {
-	ID     string    `json:"id"`
-	At     time.Time `json:"at"`
-	By     *Ref      `json:"by,omitempty"`
-	What   string    `json:"what" enum:"started,begun,done,skipped,reopened,noted,attached,ended"`
-	Step   int       `json:"step" doc:"its number; 0: the event as a whole"`
-	Answer string    `json:"answer"`
-	Text   string    `json:"text"`
-	Record string    `json:"record,omitempty" doc:"the one on which a file hangs"`
+	ID        string    `json:"id"`
+	At        time.Time `json:"at"`
+	By        *Ref      `json:"by,omitempty"`
+	EnteredBy *Ref      `json:"enteredBy,omitempty" doc:"where that is somebody else"`
+	What      string    `json:"what" enum:"started,begun,done,skipped,reopened,noted,attached,ended"`
+	Step      int       `json:"step" doc:"its number; 0: the event as a whole"`
+	Answer    string    `json:"answer"`
+	Text      string    `json:"text"`
+	Record    string    `json:"record,omitempty" doc:"the one on which a file hangs"`
 }
 
 type startEventInput struct {
@@ -58,6 +59,7 @@ type NewTick struct {
 	Answer string    `json:"answer,omitempty"`
 	Text   string    `json:"text,omitempty"`
 	At     time.Time `json:"at,omitzero" doc:"when it happened, if not now"`
+	By     string    `json:"by,omitempty" format:"uuid" doc:"who did it, if not you"`
 }
 
 type tickInput struct {
@@ -116,7 +118,8 @@ func (r *reading) tick(ctx context.Context, in *tickInput) (EventView, error) {
 		return EventView{}, err
 	}
 	id, _ := parseID(in.Body.ID) // without one, the desk makes it
-	tick := plan.Tick{ID: id, Step: in.Body.Step, What: in.Body.What, Answer: in.Body.Answer, Text: in.Body.Text, At: in.Body.At}
+	by, _ := parseID(in.Body.By)
+	tick := plan.Tick{ID: id, By: by, Step: in.Body.Step, What: in.Body.What, Answer: in.Body.Answer, Text: in.Body.Text, At: in.Body.At}
 	if err := r.Desk.Tick(ctx, r.Actor, event, tick, r.now); err != nil {
 		return EventView{}, err
 	}
@@ -170,7 +173,8 @@ func (r *reading) timeline(event *plan.Event) (lines []TimelineLine) {
 	}
 	for _, tick := range event.Ticks {
 		lines = append(lines, TimelineLine{
-			ID: tick.ID.String(), At: tick.At, By: r.ref(tick.By), What: cmp.Or(tick.What, plan.Noted), Step: numbers[tick.Step], Answer: tick.Answer, Text: tick.Text,
+			ID: tick.ID.String(), At: tick.At, By: r.ref(tick.By), EnteredBy: r.ref(tick.EnteredBy),
+			What: cmp.Or(tick.What, plan.Noted), Step: numbers[tick.Step], Answer: tick.Answer, Text: tick.Text,
 		})
 	}
 	slices.SortStableFunc(lines, func(a, b TimelineLine) int { return a.At.Compare(b.At) })

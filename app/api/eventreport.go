@@ -64,7 +64,8 @@ func (r *reading) eventReport(ctx context.Context, in *eventReportInput, reader 
 		if line.Step > 0 {
 			step = view.Steps[line.Step-1].numbered()
 		}
-		p.Text(joinFilled(" · ", reader.clock(&line.At, view.Start), line.By.name(), joinFilled(": ", reader.say(happenings[line.What]), step), line.Answer, line.Text))
+		what, entered := joinFilled(": ", reader.say(happenings[line.What]), step), reader.fact("Entered by", line.EnteredBy.name())
+		p.Text(joinFilled(" · ", reader.clock(&line.At, view.Start), line.By.name(), what, line.Answer, line.Text, entered))
 	}
 	return printed(letter.Title, p)
 }
@@ -110,6 +111,7 @@ func outcomeOnPaper(p *paper.Paper, event *plan.Event, view *EventView, reader s
 	)
 	if view.DataLost != nil {
 		facts = append(facts, paper.Field{Name: reader.say("Data lost"), Value: reader.minutes(*view.DataLost)})
+		facts = append(facts, paper.Field{Name: reader.say("Last copy"), Value: reader.moment(event.LastCopy)})
 	}
 	p.Fields(facts)
 	services := reader.table("Service", "Back after", "RTO", "RPO")

@@ -48,6 +48,8 @@ var inGerman = map[string]string{
 	"It was called off.":     "Es wurde abgebrochen.",
 	"Back after":             "Wieder da nach",
 	"Objective":              "Ziel",
+	"Entered by":             "Eingetragen von",
+	"Last copy":              "Letzte Sicherung",
 	"Data lost":              "Datenverlust",
 	"Step":                   "Schritt",
 	"Steps":                  "Schritte",

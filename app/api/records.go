@@ -313,9 +313,12 @@ func membersWith(kind *record.Kind, wish *ChangeWish) ([]record.Mutation, error)
 	var added []record.Mutation
 	for name, given := range wish.With {
 		definition, known := kind.Field(kind.Called(name))
-		members, several := given.([]any)
-		if !known || !several || definition.Rule != record.RuleSet {
+		if !known || definition.Rule != record.RuleSet {
 			continue
+		}
+		members, several := given.([]any)
+		if !several && given != nil {
+			members = []any{given}
 		}
 		for _, member := range members {
 			value, err := valueOf(definition, member)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
+	"holdfast/backend/alert"
 	"holdfast/backend/record"
 	"holdfast/backend/search"
 	"holdfast/backend/ticket"
@@ -39,7 +40,7 @@ type SearchResult struct {
 
 type searchInput struct {
 	Q     string   `query:"q"`
-	Kind  []string `query:"kind,explode"`
+	Kind  []string `query:"kind,explode" doc:"all but alerts when left out"`
 	Limit int      `query:"limit" default:"20" minimum:"1" maximum:"100"`
 }
 
@@ -53,6 +54,13 @@ func (s *server) search(ctx context.Context, in *searchInput) (*body[SearchResul
 		return nil, err
 	}
 	start := v.Now()
+	if len(in.Kind) == 0 && v.Tables.For(alert.Kind).Len() > 0 { // a storm of alerts would hide all else; their incidents are found
+		for i := range v.Kinds {
+			if name := v.Kinds[i].Name; name != alert.Kind {
+				in.Kind = append(in.Kind, name)
+			}
+		}
+	}
 	hits, err := v.Search.Search(ctx, search.Request{Text: v.Desk.Sought(in.Q), Kinds: in.Kind, Limit: in.Limit})
 	if err != nil {
 		return nil, err

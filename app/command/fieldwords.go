@@ -229,7 +229,8 @@ func wishesOf(ctx context.Context, to *client, kind *api.KindDetail, found *api.
 	}
 	step.With = map[string]any{}
 	wishes = slices.DeleteFunc(wishes, func(w api.ChangeWish) bool {
-		along := asksFor(kind, found, step.To, w.Field)
+		ofSet := w.Op == string(record.OpAdd) || w.Op == string(record.OpRemove) // a step holds one value for a field
+		along := !ofSet && asksFor(kind, found, step.To, w.Field)
 		if along {
 			step.With[w.Field] = w.Value
 		}

@@ -120,6 +120,19 @@ func TestAlertsMakeOneIncidentAndEndIt(t *testing.T) {
 	}
 }
 
+func TestMergedIncidentsWaitForAllTheirAlerts(t *testing.T) {
+	p, _ := dated(t)
+	source := newSource(t, p)
+	alerted(t, p, source, "title=Fan")
+	all := alerted(t, p, source, "title=Heat")
+	changeOn(t, p, all[1].ID.String(), facts{"op": "set", "field": "merged_into", "value": all[0].ID})
+	for told, title := range []string{"Fan", "Heat"} {
+		if into := alerted(t, p, source, "state=clear&title="+title)[0]; into.Shown("status").AsText() != "new" || len(into.Refs("mentioned")) != told {
+			t.Errorf("after %s it is %s, and %v are told", title, into.Shown("status").AsText(), into.Refs("mentioned"))
+		}
+	}
+}
+
 func TestAChangeSilencesAlertsForItsTime(t *testing.T) {
 	p, now := dated(t)
 	service := made(t, p, "service", facts{"title": "Telephony"})

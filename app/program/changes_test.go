@@ -350,3 +350,14 @@ func BenchmarkChanges(b *testing.B) {
 		b.Run(fmt.Sprint(count, "/calendar"), timing(p, api.ChangeCalendarPath))
 	}
 }
+
+func TestAStepTakesOneMemberOfASetAlong(t *testing.T) {
+	p, _ := dated(t)
+	service := made(t, p, "service", facts{"title": "Telephony"})
+	id := changeFor(t, p, "normal", service, facts{"services": []string{}})
+	changeOn(t, p, id, facts{"op": "transition", "to": "assess", "with": facts{"services": service}})
+	agreed(t, p)
+	if state, _ := p.site.store.View(uuid.MustParse(id)); state.Shown("status").AsText() != "assess" || len(state.Refs("services")) != 1 {
+		t.Errorf("it is %s with %v", state.Shown("status").AsText(), state.Refs("services"))
+	}
+}

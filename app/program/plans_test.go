@@ -163,7 +163,11 @@ func TestAPlanStartedApartIsOneEvent(t *testing.T) {
 	}
 	agreed(t, ana)
 	caughtUp(t, cem, ana)
-	tick(cem, started(t, cem, plan), extra, "A requester helps", 0)
+	fromPaper := facts{"step": extra, "what": "done", "by": ben.site.actor().Person}
+	view = asked[api.EventView](t, cem, "POST", "/continuity/events/"+started(t, cem, plan)+"/ticks", fromPaper)
+	if line := view.Timeline[1]; line.By.Title != "Ben" || line.EnteredBy.Title != "Cem" {
+		t.Errorf("a requester enters what Ben did: %+v", line)
+	}
 	refusedWith(t, cem, "/records/plan_step", facts{"fields": facts{"title": "Go home", "of_plan": plan}}, "forbidden")
 
 	asksBen := func() bool { return shownBy[api.Emergencies](t, ben, "/continuity/now").Confirm != nil }

@@ -115,7 +115,8 @@ func (c *correlating) incidentOf(g *gathering) Creation {
 		fields[ticket.FieldCallerName] = origin.Shown(trait.FieldTitle)
 	}
 	if g.storm {
-		fields[trait.FieldTitle] = record.Text("Alert storm: " + first.Shown(trait.FieldTitle).AsText())
+		fields[trait.FieldTitle] = record.Text("Alert storm")
+		fields[trait.FieldUrgency] = record.Text(c.desk.rulebook().Priorities.Urgencies()[0].Key)
 		return Creation{Kind: ticket.Incident, Fields: fields, Elements: map[string][]record.Value{trait.FieldTags: append(tags, record.Text(stormTag))}}
 	}
 	for _, name := range []string{trait.FieldTitle, trait.FieldDescription, trait.FieldTeam, ticket.FieldService} {
@@ -156,10 +157,20 @@ func (d *Desk) graver(incident, one *record.State) (mutations []record.Mutation)
 	return mutations
 }
 
-// allCleared resolves an incident that nobody has touched, and otherwise tells those who have.
-func (d *Desk) allCleared(incident *record.State) ([]record.Mutation, error) {
+// afterClearing gives what happens to an incident when so many of its alerts, or of those merged into it, have cleared. If these were the last, it is resolved
+// where nobody has touched it, and otherwise those who have are told.
+func (d *Desk) afterClearing(incident *record.State, cleared int) ([]record.Mutation, error) {
 	const words = "All its alerts have cleared."
-	people := touchedBy(incident)
+	together, err := d.Merged(incident)
+	together = append(together, incident)
+	var ids []string
+	for _, one := range together {
+		ids = append(ids, one.ID.String())
+	}
+	if err != nil || len(d.having(alert.Kind, map[string][]string{alert.FieldIncident: ids, alert.FieldHandling: {alert.Reported}})) > cleared {
+		return nil, err
+	}
+	people := touchedBy(together...)
 	if step, resolves := d.resolving(incident, incident, Answer{Text: words, Resolve: "went_away"}); resolves && len(people) == 0 {
 		step.Record, step.From = incident.ID, incident.Shown(trait.FieldStatus).AsText()
 		incident.Complete(&step)
@@ -179,15 +190,17 @@ func (d *Desk) allCleared(incident *record.State) ([]record.Mutation, error) {
 	return mutations, err
 }
 
-// touchedBy gives the people of whom something stands on a record.
-func touchedBy(state *record.State) []record.ID {
-	people := []record.ID{state.Changed.Author}
-	for _, field := range state.Fields {
-		for _, held := range field.Values {
-			people = append(people, held.Author)
-		}
-		for _, item := range field.Items {
-			people = append(people, item.Author)
+// touchedBy gives the people of whom something stands on some records.
+func touchedBy(states ...*record.State) (people []record.ID) {
+	for _, state := range states {
+		people = append(people, state.Changed.Author)
+		for _, field := range state.Fields {
+			for _, held := range field.Values {
+				people = append(people, held.Author)
+			}
+			for _, item := range field.Items {
+				people = append(people, item.Author)
+			}
 		}
 	}
 	slices.SortFunc(people, func(a, b record.ID) int { return bytes.Compare(a[:], b[:]) })

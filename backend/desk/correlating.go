@@ -2,7 +2,6 @@ package desk
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"time"
 
@@ -117,37 +116,43 @@ func (c *correlating) report() error {
 
 // settle takes note of alerts that have cleared, and with the last one tells their incident.
 func (c *correlating) settle() error {
-	byIncident := map[string][]*record.State{}
+	byIncident := map[*record.State][]*record.State{}
+	var incidents []*record.State
 	for _, one := range c.some(alert.Reported, alert.Cleared) {
-		key := one.Shown(alert.FieldIncident).AsRef().String()
-		byIncident[key] = append(byIncident[key], one)
+		incident := c.standingFor(c.shelf.One(one.Shown(alert.FieldIncident).AsRef()))
+		if !c.goesOn(incident) || incident.Space != one.Space {
+			c.propose(one.Space, handled(one, alert.Settled))
+			continue
+		}
+		if byIncident[incident] = append(byIncident[incident], one); len(byIncident[incident]) == 1 {
+			incidents = append(incidents, incident)
+		}
 	}
-	for _, key := range slices.Sorted(maps.Keys(byIncident)) {
-		cleared := byIncident[key]
-		var mutations []record.Mutation
-		for _, one := range cleared {
+	for _, incident := range incidents {
+		mutations, err := c.desk.afterClearing(incident, len(byIncident[incident]))
+		if err != nil {
+			return err
+		}
+		for _, one := range byIncident[incident] {
 			mutations = append(mutations, handled(one, alert.Settled))
 		}
-		incident := c.shelf.One(cleared[0].Shown(alert.FieldIncident).AsRef())
-		reported := c.desk.having(alert.Kind, map[string][]string{alert.FieldIncident: {key}, alert.FieldHandling: {alert.Reported}})
-		if len(reported) == len(cleared) && c.goesOn(incident) && incident.Space == cleared[0].Space {
-			told, err := c.desk.allCleared(incident)
-			if err != nil {
-				return err
-			}
-			mutations = append(mutations, told...)
-		}
-		c.propose(cleared[0].Space, mutations...)
+		c.propose(incident.Space, mutations...)
 	}
 	return nil
 }
 
-// goesOn reports whether somebody still has to do with an incident, be it in another one or at another site.
-func (c *correlating) goesOn(incident *record.State) bool {
-	if incident != nil {
+// standingFor gives the incident that one was merged into, also by way of others, or else itself.
+func (c *correlating) standingFor(incident *record.State) *record.State {
+	for met := map[record.ID]bool{}; incident != nil && !met[incident.ID]; {
+		met[incident.ID] = true
 		incident = cmp.Or(c.shelf.One(c.desk.MergedInto(incident)), incident)
 	}
-	if incident == nil || incident.Archived {
+	return incident
+}
+
+// goesOn reports whether somebody still has to do with an incident, be it in another one or at another site.
+func (c *correlating) goesOn(incident *record.State) bool {
+	if incident = c.standingFor(incident); incident == nil || incident.Archived {
 		return false
 	}
 	phase := c.desk.PhaseOf(incident)
@@ -157,7 +162,7 @@ func (c *correlating) goesOn(incident *record.State) bool {
 // sweep has alerts reported anew that outlast their window, or that their tool repeats after their incident has ended.
 func (c *correlating) sweep() error {
 	for _, one := range c.shelf.All(alert.Kind, map[string][]string{trait.FieldStatus: {alert.Firing}}) {
-		incident, heard := c.shelf.One(one.Shown(alert.FieldIncident).AsRef()), one.Changed.At
+		incident, heard := c.standingFor(c.shelf.One(one.Shown(alert.FieldIncident).AsRef())), one.Changed.At
 		switch handling := one.Shown(alert.FieldHandling).AsText(); {
 		case !alert.Fires(one), handling == alert.Unseen, c.goesOn(incident):
 		case handling == alert.Silenced:

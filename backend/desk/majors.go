@@ -153,7 +153,10 @@ func (d *Desk) toStatusPage(actor Actor, state, incident *record.State, telling 
 	if len(drafts) > 0 || shelf.Err() != nil {
 		return drafts, shelf.Err()
 	}
-	heading := cmp.Or(strings.TrimSpace(telling.Heading), d.NameOf(incident.Shown(ticket.FieldService).AsRef()), "IT")
+	heading := cmp.Or(strings.TrimSpace(telling.Heading), d.NameOf(incident.Shown(ticket.FieldService).AsRef()))
+	if heading == "" {
+		return nil, fault.New(fault.Invalid, "desk.Tell", "Its ticket names no service. Give it a heading for the status page.")
+	}
 	fields[trait.FieldTitle], fields[outage.FieldExtent] = record.Text(heading), record.Text(outage.Down)
 	if len(known) == 0 { // a relapse begins now
 		fields[trait.FieldStart] = record.Instant(incident.Created.When())

@@ -30,6 +30,7 @@ type Tick struct {
 	ID, By                   record.ID
 	At                       time.Time // zero in a new one: when it is written
 	Step, What, Answer, Text string
+	EnteredBy                record.ID // where that is not who did it
 	Undoes                   []record.ID
 }
 
@@ -37,6 +38,9 @@ type Tick struct {
 func (t *Tick) Value() record.Value {
 	named := map[string]record.Value{
 		"step": record.Text(t.Step), "what": record.Text(t.What), "answer": record.Text(t.Answer), trait.ItemText: record.Text(t.Text), "undoes": idLines(t.Undoes...),
+	}
+	if t.By != (record.ID{}) {
+		named["for"] = idLines(t.By)
 	}
 	if !t.At.IsZero() {
 		named["happened"] = record.Integer(t.At.Unix())
@@ -49,6 +53,9 @@ func tickIn(item record.Item) Tick {
 	tick := Tick{
 		ID: item.ID, By: item.Author, At: item.When().Time(), Step: named["step"].AsText(), What: named["what"].AsText(),
 		Answer: named["answer"].AsText(), Text: named[trait.ItemText].AsText(), Undoes: idsIn(named["undoes"]),
+	}
+	if other := cmp.Or(idsIn(named["for"])...); other != (record.ID{}) && other != tick.By {
+		tick.By, tick.EnteredBy = other, tick.By
 	}
 	if seconds := named["happened"].AsInteger(); seconds > 0 && seconds < tick.At.Unix() {
 		tick.At = time.Unix(seconds, 0).UTC()

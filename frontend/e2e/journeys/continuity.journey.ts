@@ -121,6 +121,7 @@ journey(
     await page.getByRole('dialog').getByRole('button', { name: 'Accept' }).click();
     await expect(page.getByText('People wait for an update')).toBeVisible();
     await page.getByLabel('How it stands').fill('The electrician is on the way');
+    await page.getByLabel('Heading on the status page').fill('No power upstairs');
     await press(page, 'Tell people');
     await expect(page.getByText('Next update due at')).toBeVisible();
     await follow(page, '/continuity/status');

@@ -5782,6 +5782,11 @@ export interface components {
             at?: string;
             /**
              * Format: uuid
+             * @description who did it, if not you
+             */
+            by?: string;
+            /**
+             * Format: uuid
              * @description made by the caller, so that a retry says it once
              */
             id?: string;
@@ -7225,6 +7230,8 @@ export interface components {
             /** Format: date-time */
             at: string;
             by?: components["schemas"]["Ref"];
+            /** @description where that is somebody else */
+            enteredBy?: components["schemas"]["Ref"];
             id: string;
             /** @description the one on which a file hangs */
             record?: string;
@@ -12984,6 +12991,7 @@ export interface operations {
         parameters: {
             query?: {
                 q?: string;
+                /** @description all but alerts when left out */
                 kind?: string[] | null;
                 limit?: number;
             };

@@ -143,6 +143,7 @@ export function CreateForm({
       const record = await api.create(kind, { id: draft.id || newId(), action: 'create', fields: given, ...template });
       pushLasting('create', record);
       drop();
+      setTried(false);
       void client.invalidateQueries({ queryKey: keys.listOf(kind) });
       toast({ tone: 'good', sentence: t.newTicket.created(record.title) });
       onCreated(record);

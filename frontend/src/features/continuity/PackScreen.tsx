@@ -53,6 +53,8 @@ function OrderForm({ kept: { written, trouble, ...kept } }: { kept: PackOrder })
         <Select
           label={t.fields.site}
           allowDeselect={false}
+          searchable
+          selectFirstOptionOnChange
           data={[
             { value: '', label: words.allSites },
             ...sites.map(({ code, name }) => ({ value: code, label: name })),
@@ -65,6 +67,8 @@ function OrderForm({ kept: { written, trouble, ...kept } }: { kept: PackOrder })
         <Select
           label={t.continuity.role}
           allowDeselect={false}
+          searchable
+          selectFirstOptionOnChange
           data={[
             { value: '', label: words.allRoles },
             ...contacts.map(({ role }) => ({ value: role.id, label: role.title })),

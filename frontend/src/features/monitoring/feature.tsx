@@ -18,7 +18,7 @@ const alerts: ShownKind = {
   },
   list: { to: '/monitoring' },
   page: '/monitoring/alerts/$id',
-  columns: ['title', 'status', 'severity', 'start', 'of_incident'],
+  columns: ['title', 'status', 'severity', 'start', 'of_incident', 'silenced_by'],
   filters: ['severity', 'service', 'team'],
   apart: ['alert_series', 'alert_group', 'handling'],
   head: Ways,
@@ -41,7 +41,7 @@ const checks: ShownKind = {
     'check_failures',
     ...meaning,
   ],
-  initial: { check_method: 'http', certificate_days: 14, check_seconds: 60, check_failures: 2, severity: 'high' },
+  initial: { check_method: 'http', certificate_days: 14, check_seconds: 60, check_failures: 2, severity: 'warning' },
   foremost: [Found],
 };
 

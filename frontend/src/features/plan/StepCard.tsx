@@ -20,6 +20,7 @@ import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { toastError } from '@/state/toasts';
 import { Reached } from '@/ui/continuity/Reached';
+import { RefInput } from '@/ui/fields/RefInput';
 import { Html } from '@/ui/Html';
 import { Mark } from '@/ui/marks';
 import { isRepeated } from '@/ui/useSteps';
@@ -39,6 +40,7 @@ export function StepCard({ event, step, keyboard = false }: StepCardProps) {
   const client = useQueryClient();
   const note = useDraftText(`${event}/tick-${step.key.replace(/.*\//, '')}`, '');
   const [earlier, setEarlier] = useState<string | null>(null);
+  const [who, setWho] = useState<{ id: string; title: string } | undefined>(step.people[0]);
   const ticking = useMutation({
     mutationFn: (tick: NewTick) => continuityApi.tick(event, tick),
     onSuccess: (view) => {
@@ -49,7 +51,8 @@ export function StepCard({ event, step, keyboard = false }: StepCardProps) {
     onError: toastError,
   });
   const say = (what: NewTick['what'], answer = '') => {
-    const at = earlier === null || earlier === '' ? {} : { at: new Date(earlier).toISOString() };
+    const at =
+      earlier === null || earlier === '' ? {} : { at: new Date(earlier).toISOString(), ...(who && { by: who.id }) };
     if (!ticking.isPending) ticking.mutate({ id: newId(), step: step.key, what, answer, text: note.text, ...at });
   };
   const action = (what: NewTick['what'], key = '', answer = '') => ({
@@ -113,6 +116,17 @@ export function StepCard({ event, step, keyboard = false }: StepCardProps) {
           />
         )}
       </Group>
+      {earlier !== null && (
+        <RefInput
+          target="person"
+          label={t.plans.who}
+          value={who?.id ?? null}
+          display={who?.title ?? ''}
+          onChange={(id, title) => {
+            setWho(id === null ? undefined : { id, title });
+          }}
+        />
+      )}
       <form
         onSubmit={(sent) => {
           sent.preventDefault();

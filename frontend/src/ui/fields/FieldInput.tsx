@@ -6,6 +6,7 @@ import { asList } from '@/state/changes';
 import { useText } from '@/state/language';
 import { InstantInput } from './InstantInput';
 import { ManyPicker, type ManyPickerProps } from './ManyPicker';
+import { MinutesInput } from './MinutesInput';
 import { type Beyond, Picker, wordsOf } from './Picker';
 import { fitting, withChosen } from './picking';
 import { RefInput, RefsInput } from './RefInput';
@@ -65,6 +66,11 @@ export function FieldInput(props: FieldInputProps) {
         />
       );
     case 'integer':
+      return spec.name.endsWith('_minutes') ? (
+        <MinutesInput input={labelled(props)} value={value} onChange={onChange} />
+      ) : (
+        <FigureInput {...props} />
+      );
     case 'money':
       return <FigureInput {...props} />;
     case 'instant':

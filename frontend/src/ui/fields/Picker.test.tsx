@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { describe, expect, it, vi } from 'vitest';
 import { show } from '@test/world';
 import { type Beyond, Picker, wordsOf } from './Picker';
-import { fitting, meantBy, meantRather } from './picking';
+import { byName, fitting, meantBy, meantRather } from './picking';
 
 const channels = ['Phone', 'Web form', 'Person at the desk', 'E-mail'].map((label) => ({
   value: label.toLowerCase(),
@@ -153,4 +153,9 @@ describe('a field that chooses from a list', () => {
     await userEvent.click(screen.getByRole('button', { name: 'arrive' }));
     expect(chosen).toHaveBeenCalledExactlyOnceWith('e-mail');
   });
+});
+
+it('what is called so comes before what only speaks of it', () => {
+  const found = ['Backup and restore', 'File storage'].map((label) => ({ value: label, label }));
+  expect(byName(found, 'file st').map(({ label }) => label)).toEqual(['File storage', 'Backup and restore']);
 });

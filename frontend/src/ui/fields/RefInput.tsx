@@ -11,7 +11,7 @@ import { numberOf } from '../links';
 import { asOptions, offeredOf } from './offered';
 import { ManyPicker, type ManyPickerProps } from './ManyPicker';
 import { Picker, type PickerProps, wordsOf } from './Picker';
-import { type Option, withChosen } from './picking';
+import { byName, type Option, withChosen } from './picking';
 
 const offeredMax = 30;
 
@@ -57,11 +57,12 @@ function useOptions(target: Target, typed: string): Offered {
   const { isFetching, isPlaceholderData } = isListKind(kind) ? listed : kind === '' ? found : others;
   // Without words nothing is searched, and the last answer stays as a placeholder for ever.
   const settled = q === typed.trim() && ((kind === '' && q === '') || (!isFetching && !isPlaceholderData));
-  if (isListKind(kind)) return { options: asOptions(listed.data?.rows ?? [], t.people.offeredInactive), settled };
+  if (isListKind(kind))
+    return { options: byName(asOptions(listed.data?.rows ?? [], t.people.offeredInactive), q), settled };
   // By name alone, so that one who is typed in full is not offered as a new one.
   if (kind === 'supplier')
     return { options: (others.data?.records ?? []).map(({ id, title }) => ({ value: id, label: title })), settled };
-  if (kind !== '') return { options: (others.data?.records ?? []).map(named), settled };
+  if (kind !== '') return { options: byName((others.data?.records ?? []).map(named), q), settled };
   const fits = (one: { kind: string }) => several.length === 0 || several.includes(one.kind);
   const options =
     q === ''

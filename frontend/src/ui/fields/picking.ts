@@ -58,3 +58,11 @@ export function meantRather(typed: string, options: readonly Option[]): Option |
 export function withChosen(options: readonly Option[], chosen: readonly Option[]): Option[] {
   return [...chosen.filter((one) => !options.some((option) => option.value === one.value)), ...options];
 }
+
+/** What a search found, those first that are called so, then those with the words in their name: a search also finds by the texts of a record. */
+export function byName(options: readonly Option[], typed: string): Option[] {
+  const begun = options.filter((option) => isBegun(option, typed));
+  const called = options.filter((option) => isCalled(option, typed));
+  const ranked = [...new Set([...called, ...fitting(options, typed), ...begun, ...options])];
+  return [...ranked.filter((option) => option.left !== true), ...ranked.filter((option) => option.left === true)];
+}

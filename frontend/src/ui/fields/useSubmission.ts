@@ -2,7 +2,9 @@ import { type KeyboardEvent, useEffect, useRef } from 'react';
 
 /** The first input that holds something unfinished, such as a date without its year: its value is empty, and would be lost. The browser says what it lacks. */
 export function halfTyped(within: ParentNode): HTMLElement | null {
-  const input = [...within.querySelectorAll('input')].find((one) => one.validity.badInput);
+  const input = [...within.querySelectorAll('input')].find(
+    (one) => one.validity.badInput || one.hasAttribute('data-unread'),
+  );
   input?.reportValidity();
   return input ?? null;
 }

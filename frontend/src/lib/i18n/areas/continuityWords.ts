@@ -29,6 +29,8 @@ export const continuitySentences: Readonly<Record<string, string>> = {
   'Write down what people are told, and say who is.': 'Schreiben Sie, was gesagt wird, und wählen Sie, wem.',
   'Give the number at which you are reached when the office is not.':
     'Geben Sie die Nummer an, unter der Sie auch ohne das Büro erreichbar sind.',
+  'Its ticket names no service. Give it a heading for the status page.':
+    'Das Ticket nennt keinen Service. Geben Sie eine Überschrift für die Statusseite an.',
   'Give the whole path of the folder.': 'Geben Sie den ganzen Pfad des Ordners an.',
   'The passphrase of a pack has at least 12 characters. Take four words.':
     'Die Passphrase einer Mappe hat mindestens 12 Zeichen. Nehmen Sie vier Wörter.',

@@ -2,6 +2,9 @@ import { area } from '../area';
 
 export const plans = area(
   {
+    enteredBy: (name: string) => `entered by ${name}`,
+    who: 'Who did it',
+    noSpan: 'Write it as 90, 4 h or 2 d.',
     briefing: 'What the plan says first',
     steps: 'Steps',
     addStep: 'Add a step',
@@ -79,6 +82,9 @@ export const plans = area(
     improvement: (title: string) => `Improve: ${title}`,
   },
   {
+    enteredBy: (name: string) => `eingetragen von ${name}`,
+    who: 'Wer es getan hat',
+    noSpan: 'Schreiben Sie 90, 4 h oder 2 d.',
     briefing: 'Was der Plan vorab sagt',
     steps: 'Schritte',
     addStep: 'Schritt hinzufügen',
