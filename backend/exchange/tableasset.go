@@ -11,13 +11,14 @@ import (
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/people"
 	"holdfast/backend/record"
+	"holdfast/backend/ticket"
 )
 
 // identifying gives the fields of a kind that tell a record from all others. People have several too, but are known by their names.
 func identifying(kind *record.Kind) []record.Definition {
 	var fields []record.Definition
 	for _, field := range kind.Fields {
-		if field.Rule == record.RuleUnique && !isKnownByName(kind) && !strings.HasPrefix(field.Name, record.OwnPrefix) {
+		if field.Rule == record.RuleUnique && !isKnownByName(kind) && !ticket.Is(kind.Name) && !strings.HasPrefix(field.Name, record.OwnPrefix) {
 			fields = append(fields, field)
 		}
 	}
