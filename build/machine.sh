@@ -30,7 +30,7 @@ need_languages() {
     die "Node $(node --version) is too old. Install Node 20.19 or newer: https://nodejs.org"
 }
 
-# missing_for WHAT…: Debian's packages that are not there, for: compile, window, look, browse, hosts, scripts, peers.
+# missing_for WHAT…: Debian's packages that are not there, for: compile, window, look, browse, hosts, scripts, servers, peers.
 missing_for() {
   local what
   for what in "$@"; do
@@ -57,7 +57,13 @@ missing_for() {
       scripts)
         has curl || echo curl
         has jq || echo jq
+        has openssl || echo openssl
         has git || echo git
+        ;;
+      servers)
+        [ -e /usr/lib/dovecot/imap ] || echo dovecot-imapd
+        [ -e /usr/sbin/slapd ] || echo slapd
+        /usr/bin/python3 -c 'import aiosmtpd' 2>/dev/null || echo python3-aiosmtpd
         ;;
       peers)
         has sqlite3 || echo sqlite3
@@ -73,7 +79,7 @@ missing_for() {
 
 # need_packages WHAT…: installs what missing_for names, or says how.
 need_packages() {
-  local packages sudo=
+  local packages service sudo=
   mapfile -t packages < <(missing_for "$@")
   [ "${#packages[@]}" -eq 0 ] && return 0
   local command="apt-get install -y --no-install-recommends ${packages[*]}"
@@ -86,6 +92,10 @@ need_packages() {
   say "Installing from Debian: ${packages[*]}"
   export DEBIAN_FRONTEND=noninteractive
   $sudo apt-get update -qq >&2 && $sudo $command -qq >&2 || die "Installing failed. Install these yourself and start again: ${packages[*]}"
+  # Debian starts the servers that it installs. The tests start their own, on loopback.
+  for service in dovecot slapd; do
+    [[ ${packages[*]} != *$service* ]] || $sudo systemctl disable --now "$service" 2>/dev/null || $sudo invoke-rc.d "$service" stop >&2 || true
+  done
   mapfile -t packages < <(missing_for "$@")
   [ "${#packages[@]}" -eq 0 ] || die "Still missing after installing: ${packages[*]}"
 }

@@ -187,8 +187,8 @@ needs() {
     vet | desktop | lint) echo compile window ;;
     window) echo compile window look ;;
     journeys) echo browse ;;
-    go) echo compile ;;
-    scenarios) echo hosts ;;
+    go) echo compile servers scripts ;;
+    scenarios) echo hosts servers ;;
     released) echo scripts ;;
   esac
 }

@@ -36,3 +36,8 @@ func Built() bool {
 	_, err := fs.Stat(files, built+"/index.html")
 	return err == nil
 }
+
+// Portal has the portal's style sheet and script in a folder of that name. They are served as they are written.
+//
+//go:embed portal
+var Portal embed.FS

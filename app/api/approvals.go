@@ -86,6 +86,11 @@ func (s *server) approvals(_ context.Context, _ *struct{}) (*body[AskedOfYou], e
 	if err != nil {
 		return nil, err
 	}
+	return answer(v.Approvals())
+}
+
+// Approvals gives what waits for the actor's decision.
+func (v *Services) Approvals() (AskedOfYou, error) {
 	all := AskedOfYou{Records: []AskedOf{}}
 	around := v.surroundings()
 	var asked []*query.Table
@@ -98,7 +103,7 @@ func (s *server) approvals(_ context.Context, _ *struct{}) (*body[AskedOfYou], e
 		for _, id := range undecided(table) {
 			state, err := v.Store.View(id)
 			if err != nil {
-				return nil, err
+				return all, err
 			}
 			if state == nil {
 				continue
@@ -111,7 +116,7 @@ func (s *server) approvals(_ context.Context, _ *struct{}) (*body[AskedOfYou], e
 	slices.SortFunc(all.Records, func(a, b AskedOf) int {
 		return cmp.Or(earlier(a.Approval.Until, b.Approval.Until), cmp.Compare(a.Record.ID, b.Record.ID))
 	})
-	return answer(all, nil)
+	return all, nil
 }
 
 // undecided gives the records for which anybody is waited for, since their time may be over, and the emergencies of which no leader has heard yet.

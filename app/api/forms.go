@@ -93,17 +93,22 @@ func (s *server) forms(ctx context.Context, in *formsInput) (*body[RequestForms]
 	if err != nil {
 		return nil, err
 	}
-	all := RequestForms{Forms: []RequestForm{}}
+	return answer(RequestForms{v.FormsOf(service)}, nil)
+}
+
+// FormsOf gives what can be asked for with a service.
+func (v *Services) FormsOf(service *record.State) []RequestForm {
+	all := []RequestForm{}
 	if !orderable(service) {
-		return answer(all, nil)
+		return all
 	}
 	forms := v.Config.Words().Forms()
 	for i := range forms {
 		if forms[i].Offers(service.Shown(catalog.FieldTitle).AsText()) {
-			all.Forms = append(all.Forms, formView(&forms[i]))
+			all = append(all, formView(&forms[i]))
 		}
 	}
-	return answer(all, nil)
+	return all
 }
 
 // orderable reports whether a service is live: nothing is asked of one that is planned or retired.
@@ -152,17 +157,22 @@ func (s *server) checkForm(_ context.Context, in *answersInput) (*body[FormState
 	if err != nil {
 		return nil, err
 	}
-	f, err := v.formCalled(op, in.Key)
+	return answer(v.CheckForm(in.Key, in.Body.Answers))
+}
+
+// CheckForm says how a form stands with some answers. Faults: fault.NotFound.
+func (v *Services) CheckForm(key string, answers map[string]string) (FormState, error) {
+	f, err := v.formCalled("api.CheckForm", key)
 	if err != nil {
-		return nil, err
+		return FormState{}, err
 	}
-	filled := f.Fill(in.Body.Answers)
+	filled := f.Fill(answers)
 	state := FormState{Asked: append([]string{}, filled.Asked...), Wrong: map[string]string{}, Price: f.Total(filled.Price)}
 	state.Approvers = named(filled.ApproversSoFar())
 	for key, wrong := range filled.Wrong {
 		state.Wrong[key] = string(wrong)
 	}
-	return answer(state, nil)
+	return state, nil
 }
 
 // ownChannel is how a request comes that somebody fills in themselves.
@@ -174,27 +184,46 @@ func (s *server) requestForm(ctx context.Context, in *requestInput) (*body[Ticke
 	if err != nil {
 		return nil, err
 	}
-	f, err := v.formCalled(op, in.Key)
-	if err != nil {
-		return nil, err
-	}
-	if !orderable(service) || !f.Offers(service.Shown(catalog.FieldTitle).AsText()) {
-		return nil, fault.New(fault.Conflict, op, "The service does not offer this now. Ask whoever owns it.")
-	}
 	caller := v.Actor.Person
 	if in.Body.Caller != "" {
 		if caller, err = parseID(in.Body.Caller); err != nil {
 			return nil, err
 		}
 	}
-	given := maps.Clone(in.Body.Answers)
+	c, err := v.Order(service, in.Key, caller, in.Body.Answers)
+	if err != nil {
+		return nil, err
+	}
+	if in.Body.ID != "" {
+		if c.ID, err = parseID(in.Body.ID); err != nil {
+			return nil, err
+		}
+	}
+	state, err := v.Desk.Create(ctx, v.Actor, c)
+	if err != nil {
+		return nil, err
+	}
+	return answer(v.ticket(ctx, state))
+}
+
+// Order gives the request that a form makes. Faults: fault.NotFound, fault.Conflict (it is not on offer), workflow.FieldMissing.
+func (v *Services) Order(service *record.State, key string, caller record.ID, typed map[string]string) (desk.Creation, error) {
+	const op = "api.Order"
+	f, err := v.formCalled(op, key)
+	if err != nil {
+		return desk.Creation{}, err
+	}
+	if !orderable(service) || !f.Offers(service.Shown(catalog.FieldTitle).AsText()) {
+		return desk.Creation{}, fault.New(fault.Conflict, op, "The service does not offer this now. Ask whoever owns it.")
+	}
+	given := maps.Clone(typed)
 	if person := v.ref(caller); person != nil && given != nil && given[form.Caller] == "" {
 		given[form.Caller] = person.Title
 	}
 	filled := f.Fill(given)
 	for _, q := range f.Questions {
 		if filled.Wrong[q.Key] != "" {
-			return nil, fault.Newf(workflow.FieldMissing, op, "%q needs another answer (%s). Nothing was sent.", q.Label, filled.Wrong[q.Key])
+			return desk.Creation{}, fault.Newf(workflow.FieldMissing, op, "%q needs another answer (%s). Nothing was sent.", q.Label, filled.Wrong[q.Key])
 		}
 	}
 	c := desk.Creation{Kind: ticket.Request, Fields: map[string]record.Value{
@@ -213,14 +242,5 @@ func (s *server) requestForm(ctx context.Context, in *requestInput) (*body[Ticke
 			c.Fields[ticket.FieldChannel] = record.Text(choice.Key)
 		}
 	}
-	if in.Body.ID != "" {
-		if c.ID, err = parseID(in.Body.ID); err != nil {
-			return nil, err
-		}
-	}
-	state, err := v.Desk.Create(ctx, v.Actor, c)
-	if err != nil {
-		return nil, err
-	}
-	return answer(v.ticket(ctx, state))
+	return c, nil
 }

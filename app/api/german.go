@@ -99,4 +99,5 @@ var inGerman = map[string]string{
 	"We do not know yet how long it takes.":                     "Wie lange es dauert, wissen wir noch nicht.",
 	"Call people, choose the plan, note the time of each step.": "Anrufen, den Plan wählen, zu jedem Schritt die Uhrzeit notieren.",
 	"Begun ________   Done ________   By ________________":      "Begonnen ________   Erledigt ________   Von ________________",
+	"On call": "Bereitschaft",
 }

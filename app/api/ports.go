@@ -83,9 +83,11 @@ type Services struct {
 	Bundles  Bundles
 	Files    Files
 	Company  Company
-	Pack     *pack.Keeper
-	Actor    desk.Actor
-	Device   record.DeviceID
+	// Seal encrypts the secret of a connection for the nodes.
+	Seal   func(of *record.State, secret string) (record.Value, error)
+	Pack   *pack.Keeper
+	Actor  desk.Actor
+	Device record.DeviceID
 	// Provisional gives a record's provisional number, "" for kinds without numbers.
 	Provisional func(*record.State) string
 	Now         func() time.Time

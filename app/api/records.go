@@ -174,6 +174,11 @@ func fillCreation(kind *record.Kind, creation *desk.Creation, name string, given
 		return fault.Newf(fault.Invalid, "api.createRecord", "%s has no field called %q.", kind.Label, name)
 	}
 	members, many := given.([]any)
+	if tags, are := given.([]string); are { // of a template
+		for _, tag := range tags {
+			members, many = append(members, tag), true
+		}
+	}
 	if !many {
 		value, err := valueOf(definition, given)
 		creation.Fields[name] = value

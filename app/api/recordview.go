@@ -12,7 +12,6 @@ import (
 	"holdfast/backend/asset"
 	"holdfast/backend/attachment"
 	"holdfast/backend/automation"
-	"holdfast/backend/check"
 	"holdfast/backend/contract"
 	"holdfast/backend/people"
 	"holdfast/backend/problem"
@@ -206,7 +205,7 @@ func moment(origin record.Origin) time.Time {
 
 // derived tells fields that nobody sets by hand.
 func (v *Services) derived(kind string, definition record.Definition) bool {
-	if kind == alert.Kind || kind == check.KindHistory { // they say what a tool or a node found
+	if kind == alert.Kind || v.Kinds.Has(kind, trait.Clerical) { // they say what a tool or a node found
 		return definition.Name != trait.FieldStatus && definition.Name != trait.FieldEnd
 	}
 	switch definition.Name {

@@ -8,7 +8,6 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/alert"
-	"holdfast/backend/check"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
 	"holdfast/backend/people"
@@ -16,6 +15,7 @@ import (
 	"holdfast/backend/record"
 	"holdfast/backend/store"
 	"holdfast/backend/ticket"
+	"holdfast/backend/trait"
 )
 
 // ConflictView is a field that holds more than one value.
@@ -190,7 +190,7 @@ type Newest struct {
 }
 
 // quiet are the kinds whose changes tell people nothing.
-var quiet = []string{desk.Repository, people.Device, people.Invite, alert.Kind, check.KindHistory}
+var quiet = append(desk.Kinds().Having(trait.Clerical), desk.Repository, people.Device, people.Invite, alert.Kind)
 
 // newest looks into the histories of the records that changed last.
 func (s *server) newest(ctx context.Context, in *newestInput) (*body[Newest], error) {

@@ -58,6 +58,7 @@ type ConversationEntry struct {
 	At        time.Time `json:"at"`
 	Pending   bool      `json:"pending"`
 	Device    string    `json:"device,omitempty"`
+	Quoted    string    `json:"quoted,omitempty" doc:"the signature and the history below a mail"`
 	TakenBack bool      `json:"takenBack,omitempty" doc:"its author took it back; somebody may have read it"`
 	On        *Ref      `json:"on,omitempty" doc:"the ticket that it was said on, where that was merged into this one"`
 }
@@ -307,7 +308,7 @@ func (v *Services) conversation(state *record.State) []ConversationEntry {
 			text := item.Value.AsNamed()[trait.ItemText].AsText()
 			entries = append(entries, ConversationEntry{
 				Item: item.ID.String(), Kind: list.kind, Text: text, HTML: v.render(text), By: v.ref(item.Author), At: moment(item.Origin),
-				Pending: tentative[item.Edit], Device: v.device(item.Edit.Device).Name, TakenBack: takenBack,
+				Pending: tentative[item.Edit], Device: v.device(item.Edit.Device).Name, TakenBack: takenBack, Quoted: item.Value.AsNamed()[trait.ItemQuoted].AsText(),
 			})
 		}
 	}

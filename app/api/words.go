@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/change"
 	"holdfast/backend/form"
 	"holdfast/backend/major"
+	"holdfast/backend/notice"
 	"holdfast/backend/query"
 	"holdfast/backend/sla"
 	"holdfast/backend/task"
@@ -32,6 +33,8 @@ type Words interface {
 	Forms() []form.Form
 	// Changes gives how risky changes are, who decides on them and when they are made. Nobody may change it.
 	Changes() *change.Rules
+	// Wording gives what mails say. Nobody may change it.
+	Wording() notice.Wording
 	// Majors gives which incidents are proposed as major ones. Nobody may change it.
 	Majors() *major.Rules
 	// Calendar gives a calendar by its key; nil, which is always open, for any other.

@@ -8,7 +8,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"holdfast/app/api"
 	"holdfast/app/gateway"
+	"holdfast/app/portal"
 	"holdfast/app/program"
 )
 
@@ -24,6 +26,7 @@ var doors = []struct {
 }{
 	{"inventory", "Agents post inventories to", func(p *program.Program) http.Handler { return gateway.Agents(p.TakeInventories) }},
 	{"changes.ics", "Calendars subscribe to changes at", func(p *program.Program) http.Handler { return gateway.ChangeCalendar(p.Handler()) }},
+	{"on-call.ics", "Calendars subscribe to who is on call at", func(p *program.Program) http.Handler { return gateway.Calendar(p.Handler(), api.OnCallCalendarPath) }},
 }
 
 func (g *gatewayFlags) addTo(c *cobra.Command) {
@@ -40,6 +43,10 @@ func (g *gatewayFlags) serve(p *program.Program, log *slog.Logger) (*gateway.Gat
 	}
 	config := gateway.Config{Address: g.address, Certificate: g.certificate, Secret: secret, Doors: map[string]http.Handler{}, Log: log}
 	config.Alerts = gateway.Alerts(p.AlertsOf)
+	config.Scripts = gateway.Scripts(p.ScriptOf)
+	config.Portal = func(address string) http.Handler {
+		return portal.New(portal.Config{Node: p.Connector, Secret: secret, Address: address})
+	}
 	for _, door := range doors {
 		config.Doors[door.name] = door.serve(p)
 	}

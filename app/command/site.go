@@ -306,6 +306,8 @@ func (e *environment) sayReady(said readiness, url, file string) error {
 		}
 		if address := said.Gateway[gateway.AlertsName]; address != "" {
 			fmt.Fprintf(w, "Monitoring tools post to %sSOURCE\n", address)
+			fmt.Fprintln(w, "Scripts with a token call", said.Gateway[gateway.ScriptsName])
+			fmt.Fprintln(w, "The portal, once it is set up under Connections, is at", said.Gateway[gateway.PortalName])
 		}
 		fmt.Fprintln(w, "Press Ctrl+C to stop.")
 	})

@@ -13,13 +13,16 @@ import (
 	"net"
 	"net/http"
 	"os"
+	"slices"
 	"strings"
 	"sync"
 	"time"
 
 	"golang.org/x/net/netutil"
 
+	"holdfast/app/api"
 	"holdfast/backend/alert"
+	"holdfast/backend/connection"
 	"holdfast/backend/core/fault"
 )
 
@@ -32,6 +35,10 @@ type Config struct {
 	Doors map[string]http.Handler
 	// Alerts is served below alert.IntakePath, and knows its callers by their tokens; nil: nothing is.
 	Alerts http.Handler
+	// Scripts is served below api.Base in the same way.
+	Scripts http.Handler
+	// Portal makes what is served at an address that ends in connection.PortalPath; nil: nothing is.
+	Portal func(address string) http.Handler
 	Log    *slog.Logger
 }
 
@@ -39,6 +46,7 @@ type Config struct {
 type Gateway struct {
 	config  Config
 	origin  string
+	open    []openDoor
 	server  *http.Server
 	serving sync.WaitGroup
 }
@@ -58,6 +66,11 @@ func Serve(c Config) (*Gateway, error) {
 		return nil, err
 	}
 	g := &Gateway{config: c, origin: origin}
+	g.open = []openDoor{{AlertsName, alert.IntakePath, c.Alerts}, {ScriptsName, api.Base, c.Scripts}}
+	if c.Portal != nil {
+		g.open = append(g.open, openDoor{PortalName, connection.PortalPath, c.Portal(origin + connection.PortalPath)})
+	}
+	g.open = slices.DeleteFunc(g.open, func(door openDoor) bool { return door.handler == nil })
 	g.server = &http.Server{
 		Handler: http.HandlerFunc(g.admit), ReadHeaderTimeout: headTime, IdleTimeout: headTime, ReadTimeout: requestTime, WriteTimeout: requestTime,
 		MaxHeaderBytes: headBytesMax, ErrorLog: slog.NewLogLogger(c.Log.Handler(), slog.LevelDebug),
@@ -101,8 +114,18 @@ func (g *Gateway) keyOf(door string) string {
 	return hex.EncodeToString(mac.Sum(nil)[:16])
 }
 
-// AlertsName stands among the addresses for what those of all sources of alerts begin with.
-const AlertsName = "alerts"
+// openDoor has no secret in its address, because it knows its callers by itself.
+type openDoor struct {
+	name, path string
+	handler    http.Handler
+}
+
+// Their names among the addresses.
+const (
+	AlertsName  = "alerts"
+	ScriptsName = "api"
+	PortalName  = "portal"
+)
 
 // Addresses gives the address of each door.
 func (g *Gateway) Addresses() map[string]string {
@@ -110,16 +133,18 @@ func (g *Gateway) Addresses() map[string]string {
 	for door := range g.config.Doors {
 		addresses[door] = g.origin + "/" + g.keyOf(door) + "/" + door
 	}
-	if g.config.Alerts != nil {
-		addresses[AlertsName] = g.origin + alert.IntakePath
+	for _, door := range g.open {
+		addresses[door.name] = g.origin + door.path
 	}
 	return addresses
 }
 
 func (g *Gateway) admit(w http.ResponseWriter, r *http.Request) {
-	if g.config.Alerts != nil && strings.HasPrefix(r.URL.Path, alert.IntakePath) {
-		g.config.Alerts.ServeHTTP(w, r)
-		return
+	for _, door := range g.open {
+		if strings.HasPrefix(r.URL.Path+"/", door.path) || door.name == PortalName && r.URL.Path == "/" {
+			door.handler.ServeHTTP(w, r)
+			return
+		}
 	}
 	key, name, _ := strings.Cut(strings.Trim(r.URL.Path, "/"), "/")
 	door := g.config.Doors[name]

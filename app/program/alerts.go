@@ -23,7 +23,7 @@ import (
 type intake struct {
 	mu        sync.Mutex
 	matcher   alert.Matcher
-	revisions map[string]listRevision // of the lists that the matcher is made of, by kind
+	revisions map[string]query.Edition // of the lists that the matcher is made of, by kind
 }
 
 // AlertsOf gives what takes the alerts of a source. Faults: fault.Forbidden (no such source, or not its token), fault.Unavailable.
@@ -40,7 +40,7 @@ func (p *Program) AlertsOf(source, token string) (gateway.TakeAlerts, error) {
 	if err != nil {
 		return nil, err
 	}
-	if !alert.Admits(state, token, p.config.Wall()) {
+	if !alert.Admits(alert.KindSource, state, token, p.config.Wall()) {
 		return nil, fault.New(fault.Forbidden, op, "This is not the token of this source, or it has run out. Make a new one on the source's page.")
 	}
 	return func(ctx context.Context, signals []alert.Signal) error {
@@ -95,18 +95,12 @@ func (s *site) matcher() (*alert.Matcher, error) {
 // stale reports whether a list has changed since this was last asked.
 func (i *intake) stale(table *query.Table) bool {
 	if i.revisions == nil {
-		i.revisions = map[string]listRevision{}
+		i.revisions = map[string]query.Edition{}
 	}
-	kind, now := table.Kinds()[0], listRevision{table, table.Revision()}
+	kind, now := table.Kinds()[0], table.Edition()
 	before := i.revisions[kind]
 	i.revisions[kind] = now
 	return before != now
-}
-
-// listRevision names its table too, because lists are made anew when the configuration brings other fields.
-type listRevision struct {
-	table    *query.Table
-	revision uint64
 }
 
 func namesIn(table *query.Table) alert.Names {

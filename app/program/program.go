@@ -63,6 +63,7 @@ type Program struct {
 	drafts  *drafts.Drafts
 	device  *enrol.Device
 	handler http.Handler
+	scripts sync.Map // the same for each person as whom tokens act
 	changes *broadcast
 	key     []byte // of an encrypted folder; nil: plain. Set before the site is entered
 

@@ -11,6 +11,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/bundles"
+	"holdfast/app/connector"
 	"holdfast/app/imports"
 	"holdfast/app/keeping"
 	"holdfast/backend/core/clock"
@@ -29,6 +30,7 @@ import (
 
 // site is everything that runs while this device belongs to a site.
 type site struct {
+	connector *connector.Connector
 	intake    intake
 	program   *Program
 	founding  bool // this start founds the cluster
@@ -102,17 +104,21 @@ func (s *site) start(ctx context.Context, membership *enrol.Membership) error {
 		}
 	}
 	s.services = s.offer()
+	if err := s.startConnector(); err != nil {
+		return err
+	}
 	s.startRounds()
 	return nil
 }
 
-// startRounds begins what goes by the clock and needs all other parts: the emergency pack, and on a node the checks.
+// startRounds begins what goes by the clock and needs all other parts: the emergency pack, and on a node checks and connections.
 func (s *site) startRounds() {
 	life, end := context.WithCancel(context.Background())
 	var running sync.WaitGroup
 	running.Go(func() { s.keepPack(life) })
 	if s.sharing.node != nil {
 		running.Go(func() { s.sharing.keepChecking(life) })
+		running.Go(func() { s.connector.Run(life) })
 	}
 	s.onClose(func() error {
 		end()

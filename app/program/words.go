@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/form"
 	"holdfast/backend/major"
+	"holdfast/backend/notice"
 	"holdfast/backend/query"
 	"holdfast/backend/record"
 	"holdfast/backend/sla"
@@ -177,3 +178,6 @@ func rulebookOf(c *config.Configuration, version string) *desk.Rulebook {
 		},
 	}
 }
+
+// Wording gives what mails say.
+func (w words) Wording() notice.Wording { return w.of.Wording }

@@ -18,9 +18,9 @@ func TokenValue(token string) record.Value {
 	return record.Named(map[string]record.Value{"sha256": record.Text(hex.EncodeToString(hash[:]))})
 }
 
-// Admits reports whether a record is a source, and a token is its own at an instant.
-func Admits(source *record.State, token string, now time.Time) bool {
-	if source == nil || source.Kind != KindSource || source.Archived {
+// Admits reports whether a record is of a kind, and a token is its own at an instant.
+func Admits(kind string, source *record.State, token string, now time.Time) bool {
+	if source == nil || source.Kind != kind || source.Archived {
 		return false
 	}
 	until := source.Time(FieldTokenUntil)

@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/catalog"
 	"holdfast/backend/change"
 	"holdfast/backend/check"
+	"holdfast/backend/connection"
 	"holdfast/backend/continuity"
 	"holdfast/backend/contract"
 	"holdfast/backend/handover"
@@ -29,6 +30,7 @@ import (
 	"holdfast/backend/problem"
 	"holdfast/backend/record"
 	"holdfast/backend/release"
+	"holdfast/backend/rota"
 	"holdfast/backend/savedview"
 	"holdfast/backend/stocktake"
 	"holdfast/backend/supplier"
@@ -109,6 +111,8 @@ func areas() []area {
 		{kinds: outage.Kinds},
 		{kinds: alert.Kinds, lifecycles: alert.Lifecycles},
 		{kinds: check.Kinds},
+		{kinds: connection.Kinds},
+		{kinds: rota.Kinds},
 	}, specimens()...)
 }
 

@@ -58,7 +58,7 @@ func Kinds() []record.Kind {
 		trait.Compose(record.Kind{Name: KindHistory, Label: "Check history", Fields: []record.Definition{
 			{Name: FieldCheck, Label: "Check", Rule: register, Type: record.TypeRef, Target: Kind, Filter: true},
 			{Name: FieldLooks, Label: "Looks", Rule: register, Type: record.TypeEntry},
-		}}, trait.Operating),
+		}}, trait.Operating, trait.Clerical),
 	}
 }
 

@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/change"
 	"holdfast/backend/form"
 	"holdfast/backend/major"
+	"holdfast/backend/notice"
 	"holdfast/backend/policy"
 	"holdfast/backend/priority"
 	"holdfast/backend/record"
@@ -58,6 +59,7 @@ type Configuration struct {
 	Classes    []asset.Class               // of assets, by what people call them
 	Approvals  map[string]*approval.Policy // by the kind of record: who decides on those that no form asks for
 	Books      Books
+	Wording    notice.Wording
 	Majors     major.Rules
 	// Fields are the organisation's own, by kind.
 	Fields map[string][]record.Definition

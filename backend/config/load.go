@@ -50,6 +50,7 @@ func Check(tree Tree) (made *Configuration, mistakes, notices []Mistake) {
 	l.usualApprovals()
 	l.books()
 	l.majors()
+	l.wording()
 	l.each(fileLetterhead, l.letterhead)
 	l.each(filesAutomation, l.automation)
 	l.each(filesRecurring, l.recurring)

@@ -48,6 +48,7 @@ const (
 	filesReply         = "replies/*.yaml"
 	filesForm          = "forms/*.yaml"
 	filesApprovals     = "approvals/*.yaml"
+	fileWording        = "mail/wording.yaml"
 	fileMajors         = "continuity/major-incidents.yaml"
 	fileBooks          = "finance/books.yaml"
 	fileLetterhead     = "paper/letterhead.yaml"
@@ -87,6 +88,7 @@ func describeFiles() []FileShape {
 		{filesApprovals, "Who has to agree to records that no form asks for, such as contracts. The name of the file is the kind's.", false, approvalShape("",
 			may("when", mapOf("only where each field named says one of these", list("", text("a choice's key, as of a change's risk"))))),
 		},
+		{fileWording, "What mails say, by language and occasion.", false, wordingShape()},
 		{fileMajors, "Which incidents are proposed as major ones, and how often people hear of one.", false, majorsShape()},
 		{fileBooks, "How the value of assets is reckoned, when the fiscal year begins, and on which days letters are sent.", false, booksShape()},
 		{fileLetterhead, "What stands above documents that people save or print.", false, letterheadShape()},

@@ -65,7 +65,7 @@ func (d *Desk) events(r record.Reader, state *record.State) []sla.Event {
 			continue // a rule wrote it: nobody has looked at the ticket yet
 		}
 		what := sla.Answered
-		if item.Author == state.Shown(ticket.FieldCaller).AsRef() {
+		if item.Author == state.Shown(ticket.FieldCaller).AsRef() || item.Value.AsNamed()[trait.ItemOutside].AsFlag() {
 			what = sla.Asked
 		}
 		events = append(events, sla.Event{At: item.When().Time(), Tie: item.Edit.String(), What: what})

@@ -17,7 +17,7 @@ func (d *Desk) Document(state *record.State) search.Document {
 	changed := state.LastChange(ticket.NotedByClocks...) // as lists show it: of what was imported, in the tool that it comes from
 	document := search.Document{ID: state.ID, Kind: state.Kind, Changed: changed.Time(), Done: d.isOver(state), Gone: state.Archived}
 	kind, known := d.catalogue().Kind(state.Kind)
-	if !known {
+	if !known || kind.Has(trait.Clerical) {
 		return document
 	}
 	document.Title = state.Shown(kind.Title).AsText()

@@ -56,7 +56,7 @@ func (d *Desk) impliedBy(kind string, said Said) map[string]record.Value {
 		maps.Copy(implied, rules.Implied(said.Value))
 	}
 	if rules := d.rules[kind]; rules.Reckoned != nil {
-		maps.Copy(implied, rules.Reckoned(said.Value, d.zoneOf(said.Space)))
+		maps.Copy(implied, rules.Reckoned(said.Value, d.ZoneOf(said.Space)))
 	}
 	if follows := d.rulebook().Follows[kind]; follows != nil {
 		maps.Copy(implied, follows(said))

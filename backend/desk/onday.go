@@ -64,7 +64,7 @@ func (d *Desk) dayOf(state *record.State, step workflow.Transition) time.Time {
 	if !ofDay(step) || len(value) == 0 {
 		return time.Time{}
 	}
-	zone := d.zoneOf(state.Space)
+	zone := d.ZoneOf(state.Space)
 	return sla.DateMeant(value.AsInstant().Time(), zone).Add(later).Midnight(zone)
 }
 
@@ -74,7 +74,7 @@ func (d *Desk) Prolong(r record.Reader, state *record.State, now time.Time) (dra
 	if rule == nil || state.Archived {
 		return record.Draft{}, false, 0
 	}
-	at, changes := rule(state.Shown, d.zoneOf(state.Space), d.renewed(r, state), now)
+	at, changes := rule(state.Shown, d.ZoneOf(state.Space), d.renewed(r, state), now)
 	if at.IsZero() || at.After(now) {
 		return record.Draft{}, false, stampOf(at)
 	}
@@ -120,8 +120,8 @@ func (d *Decider) notProlonged(r record.Reader, state *record.State, e *record.E
 	return !due || !slices.EqualFunc(owed.Mutations, e.Mutations, func(a, b record.Mutation) bool { return a.Field == b.Field && a.Value.Equal(b.Value) })
 }
 
-// zoneOf gives the time zone of the site that a space belongs to; UTC where it names none.
-func (d *Desk) zoneOf(space record.Space) *time.Location {
+// ZoneOf gives the time zone of the site that a space belongs to; UTC where it names none.
+func (d *Desk) ZoneOf(space record.Space) *time.Location {
 	code := space.Site()
 	if code == "" {
 		return time.UTC

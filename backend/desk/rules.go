@@ -104,7 +104,8 @@ func (d *Decider) Permit(r record.Reader, e *record.Edit) *record.Reason {
 	return reason
 }
 
-// permitDevice holds the author of an edit against the person that its device is enrolled for. A node may write as the system.
+// permitDevice holds the author of an edit against the person that its device is enrolled for. A node may write as the system, and for those
+// who sign in to it, within their roles.
 func (d *Decider) permitDevice(r record.Reader, e *record.Edit) *record.Reason {
 	device, err := r.Committed(people.DeviceRecord(e.ID.Device))
 	if err != nil || device == nil {
@@ -122,7 +123,7 @@ func (d *Decider) permitDevice(r record.Reader, e *record.Edit) *record.Reason {
 		}
 		return &record.Reason{Code: "not_system", Sentence: "Only a sync node may make changes in the system's name."}
 	}
-	if device.Shown(people.FieldPerson).AsRef() == e.Author {
+	if device.Shown(people.FieldPerson).AsRef() == e.Author || device.Text(people.FieldRole) == people.RoleNode {
 		return nil
 	}
 	return &record.Reason{Code: "not_author", Sentence: "The change names somebody who does not work on this device."}

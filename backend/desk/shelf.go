@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"holdfast/backend/bia"
+	"holdfast/backend/connection"
 	"holdfast/backend/people"
 	"holdfast/backend/record"
 )
@@ -91,4 +92,12 @@ func (s *Shelf) among(kind string, ids []record.ID) (states []*record.State) {
 func (s *Shelf) IsFor(state *record.State, field, code string) bool {
 	site := s.One(state.Shown(field).AsRef())
 	return site == nil || site.Shown(people.FieldCode).AsText() == code
+}
+
+// Connections gives all that nodes work for.
+func (s *Shelf) Connections() (all []*record.State) {
+	for _, kind := range connection.Served() {
+		all = append(all, s.All(kind, nil)...)
+	}
+	return all
 }

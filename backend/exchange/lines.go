@@ -13,6 +13,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/check"
+	"holdfast/backend/connection"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/people"
@@ -73,7 +74,10 @@ type Walker interface {
 }
 
 // hidden are the kinds that hold a cluster together; another cluster has its own.
-var hidden = []string{"device", "repository", "cluster", "sequence", "holder", people.Invite, check.KindHistory}
+var hidden = []string{
+	"device", "repository", "cluster", "sequence", "holder", people.Invite, check.KindHistory,
+	connection.KindSecret, connection.KindProgress, connection.KindDelivery, connection.KindToken,
+}
 
 // Write writes every record as a line of JSON: people and services first, so that who is referred to comes before who refers, numbered records by number.
 func Write(ctx context.Context, from Walker, kinds record.Catalogue, to io.Writer) error {

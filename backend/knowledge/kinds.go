@@ -19,6 +19,7 @@ const (
 	FieldStatus = "status"
 
 	FieldReviewOn   = "review_on"
+	FieldInPortal   = "in_portal"
 	FieldHelpful    = "helpful"
 	FieldNotHelpful = "not_helpful"
 	FieldFeedback   = "feedback" // what readers said, and the answers to it
@@ -49,6 +50,7 @@ func Kinds() []record.Kind {
 			{Name: "category", Label: "Category", Rule: record.RuleRegister, Type: record.TypeText, Facet: true},
 			{Name: "services", Label: "Services", Rule: record.RuleSet, Type: record.TypeRef, Target: "service"},
 			{Name: "tags", Label: "Tags", Rule: record.RuleSet, Type: record.TypeText, Facet: true, Searchable: true},
+			{Name: FieldInPortal, Label: "Shown in the portal", Rule: record.RuleRegister, Type: record.TypeFlag, Filter: true},
 			attachment.Definition(),
 			trait.Links(),
 			{Name: FieldHelpful, Label: "Found helpful", Rule: record.RuleCounter, Type: record.TypeInteger},

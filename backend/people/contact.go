@@ -23,7 +23,7 @@ func ContactStale(person *record.State, now time.Time) bool {
 
 // OwnContact reports whether mutations say nothing but how their author is reached. Everybody may do that.
 func OwnContact(author record.ID, mutations []record.Mutation) bool {
-	fields := []string{FieldEmergencyPhone, FieldConfirmedAt}
+	fields := []string{FieldEmergencyPhone, FieldConfirmedAt, FieldLanguage, FieldWishes}
 	return len(mutations) > 0 && !slices.ContainsFunc(mutations, func(m record.Mutation) bool {
 		return m.Record != author || m.Op != record.OpSet || len(m.With) > 0 || !slices.Contains(fields, m.Field)
 	})

@@ -92,7 +92,7 @@ func SitesOf(device *record.State) []string {
 // Kinds gives the definitions of this area.
 func Kinds() []record.Kind {
 	return []record.Kind{
-		{Name: Person, Label: "Person", Shared: true, Title: FieldTitle, Fields: []record.Definition{
+		{Name: Person, Label: "Person", Shared: true, Title: FieldTitle, Fields: append([]record.Definition{
 			{Name: FieldTitle, Label: "Name", Rule: record.RuleRegister, Type: record.TypeText, Required: true, Searchable: true},
 			{Name: FieldLogin, Label: "Login", Rule: record.RuleUnique, Type: record.TypeText, Searchable: true},
 			{Name: FieldEmail, Label: "E-mail", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
@@ -104,7 +104,7 @@ func Kinds() []record.Kind {
 			{Name: FieldDeputy, Label: "Approves in their place", Rule: record.RuleRegister, Type: record.TypeRef, Target: Person},
 			{Name: FieldEmergencyPhone, Label: "Phone in an emergency", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldConfirmedAt, Label: "Contact confirmed", Rule: record.RuleRegister, Type: record.TypeInstant},
-		}},
+		}, reachFields()...)},
 		{Name: Team, Label: "Team", Shared: true, Title: FieldTitle, Fields: []record.Definition{
 			{Name: FieldTitle, Label: "Name", Rule: record.RuleRegister, Type: record.TypeText, Required: true, Searchable: true},
 			{Name: "description", Label: "Description", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},

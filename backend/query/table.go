@@ -422,3 +422,13 @@ func (t *Table) Revision() uint64 {
 	defer t.mu.RUnlock()
 	return t.revision
 }
+
+// Edition is equal to an earlier one for as long as a list has not changed. It names its table too, because lists are made anew when the configuration brings
+// other fields.
+type Edition struct {
+	table    *Table
+	revision uint64
+}
+
+// Edition gives the present one.
+func (t *Table) Edition() Edition { return Edition{t, t.Revision()} }

@@ -117,6 +117,9 @@ func (k *Kind) Several() string {
 	if stem, ends := strings.CutSuffix(k.Label, "sis"); ends {
 		return stem + "ses"
 	}
+	if strings.HasSuffix(k.Label, "x") || strings.HasSuffix(k.Label, "s") {
+		return k.Label + "es"
+	}
 	return k.Label + "s"
 }
 
@@ -192,4 +195,14 @@ func (c Catalogue) Kind(name string) (*Kind, bool) {
 		}
 	}
 	return nil, false
+}
+
+// Having names the kinds with a trait.
+func (c Catalogue) Having(trait Trait) (names []string) {
+	for i := range c {
+		if c[i].Has(trait) {
+			names = append(names, c[i].Name)
+		}
+	}
+	return names
 }

@@ -1,6 +1,7 @@
 package record
 
 import (
+	"strings"
 	"time"
 
 	"holdfast/backend/core/clock"
@@ -104,6 +105,32 @@ func (s *State) Shown(field string) Value {
 		return nil
 	}
 	return f.Values[0].Value
+}
+
+// Text gives the text that a field shows, without space around it.
+func (s *State) Text(field string) string { return strings.TrimSpace(s.Shown(field).AsText()) }
+
+// Ref gives the record that a field names; zero where it is empty.
+func (s *State) Ref(field string) ID { return s.Shown(field).AsRef() }
+
+// Integer gives the number or amount that a field shows; 0 where it is empty.
+func (s *State) Integer(field string) int64 { return s.Shown(field).AsInteger() }
+
+// Texts gives the members of a set of texts or choices.
+func (s *State) Texts(field string) []string {
+	var texts []string
+	for _, element := range s.Fields[field].Elements {
+		texts = append(texts, element.Value.AsText())
+	}
+	return texts
+}
+
+// Origin gives who wrote what a field shows, and when; zero where nobody has.
+func (s *State) Origin(field string) Origin {
+	if values := s.Fields[field].Values; len(values) > 0 {
+		return values[0].Origin
+	}
+	return Origin{}
 }
 
 // Refs gives the records that some sets name.

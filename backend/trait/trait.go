@@ -27,6 +27,7 @@ const (
 	Movable     record.Trait = "movable"     // can go to another site
 	Brought     record.Trait = "brought"     // may have come from another tool, whose number still finds it
 	Operating   record.Trait = "operating"   // tells the nodes what to do or whom to believe, and so is for those who publish configuration
+	Clerical    record.Trait = "clerical"    // is the program's own bookkeeping: people neither make it nor search for it
 	Approved    record.Trait = "approved"    // is decided on by the votes of several people, where its configuration asks for that
 )
 
@@ -71,6 +72,10 @@ const (
 // Names in the map of an entry.
 const (
 	ItemText    = "text"
+	ItemQuoted  = "quoted"  // the signature and the history below a mail
+	ItemOutside = "outside" // a flag: whoever said it does not work on tickets, so it answers nobody
+	ItemMailed  = "mailed"  // a flag: it came by mail, to all outside whom its author meant
+	ItemCalled  = "called"  // the person on call whom it wakes
 	ItemMinutes = "minutes"
 )
 

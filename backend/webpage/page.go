@@ -95,6 +95,9 @@ func (p *Page) Table(table paper.Table) {
 // Write writes the file.
 func (p *Page) Write(to io.Writer) error { return frame(to, &p.letter, "'none'", p.body.String()) }
 
+// Body gives the HTML of what was written, without a frame.
+func (p *Page) Body() string { return p.body.String() }
+
 // frame writes a whole file, which fetches nothing and runs no scripts but those named.
 func frame(to io.Writer, letter *paper.Letter, scripts, body string) error {
 	language := "en"

@@ -8,11 +8,10 @@ import (
 	"log/slog"
 
 	"filippo.io/age"
-	"filippo.io/age/agessh"
-	"golang.org/x/crypto/ssh"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/record"
+	"holdfast/sync/enrol"
 	"holdfast/sync/session"
 	"holdfast/sync/transport"
 )
@@ -47,7 +46,7 @@ type recipients []age.Recipient
 func recipientsOf(keys []ed25519.PublicKey, log *slog.Logger) recipients {
 	var all recipients
 	for _, key := range keys {
-		recipient, err := recipientOf(key)
+		recipient, err := enrol.FileRecipient(key)
 		if err != nil {
 			log.Warn("nothing can be encrypted to a device's key", "device", record.DeviceOf(key), "error", err)
 			continue
@@ -55,19 +54,6 @@ func recipientsOf(keys []ed25519.PublicKey, log *slog.Logger) recipients {
 		all = append(all, recipient)
 	}
 	return all
-}
-
-func recipientOf(key ed25519.PublicKey) (age.Recipient, error) {
-	public, err := ssh.NewPublicKey(key)
-	if err != nil {
-		return nil, err
-	}
-	recipient, err := agessh.NewEd25519Recipient(public)
-	if err != nil {
-		return nil, err
-	}
-	_, err = recipient.Wrap(make([]byte, 16))
-	return recipient, err
 }
 
 // sectionWriter encrypts frames into a part.

@@ -38,7 +38,9 @@ async function look(page: Page, whole: boolean): Promise<string[]> {
 
 async function show(page: Page, colorScheme: 'light' | 'dark'): Promise<void> {
   await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
-  await expect(page.locator('html')).toHaveAttribute('data-mantine-color-scheme', colorScheme);
+  // The portal follows by its style sheet alone.
+  if (!page.url().includes('/portal/'))
+    await expect(page.locator('html')).toHaveAttribute('data-mantine-color-scheme', colorScheme);
   // Colours pass over to each other from one frame to the next, also where nothing moves.
   await page.evaluate(
     () =>

@@ -55,6 +55,16 @@ export class Device {
     return `${url}/?token=${token}`;
   }
 
+  /** Opens its gateway from the next start on. */
+  openGateway(): Promise<void> {
+    this.args.push('--gateway', '127.0.0.1:0');
+    return Promise.resolve();
+  }
+
+  get portal(): string {
+    return this.ready.gateway?.['portal'] ?? '';
+  }
+
   private get ready() {
     if (this.process === null) throw new Error(`${this.name} does not run`);
     return this.process.ready;

@@ -13,6 +13,8 @@ export interface Readiness {
   pid: number;
   /** for other devices */
   address?: string;
+  /** for other programs, by purpose */
+  gateway?: Record<string, string>;
 }
 
 /** Runs a command of a program to its end and gives what it printed; throws with what it said when it fails. */

@@ -33,6 +33,8 @@ import { places } from './features';
 import { ShortcutSheet } from './ShortcutSheet';
 import { SyncChip } from './SyncChip';
 import { useToggleOffline } from './useOffline';
+import { ConnectionBanner } from './ConnectionBanner';
+import { useNotifications } from './notifications';
 
 type Overlay = 'palette' | 'shortcuts' | null;
 
@@ -52,6 +54,7 @@ export function Frame() {
   useGlobalKeys(setOverlay);
   useMenuOfWindow(setOverlay);
   useClockNotices();
+  useNotifications();
   return (
     <div className={classes.frame} data-folded={folded}>
       <a className={classes.skip} href="#content">
@@ -62,6 +65,7 @@ export function Frame() {
       <main id="content" className={classes.content} tabIndex={-1}>
         <OutageBanner />
         <EmergencyBanner />
+        <ConnectionBanner />
         <Notices />
         <div className={classes.screen}>
           <Outlet />

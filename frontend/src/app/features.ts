@@ -10,6 +10,7 @@ import { jobs } from '@/features/jobs/feature';
 import { knowledge } from '@/features/knowledge/feature';
 import { major } from '@/features/major/feature';
 import { meeting } from '@/features/meeting/feature';
+import { connection } from '@/features/connection/feature';
 import { monitoring } from '@/features/monitoring/feature';
 import { newTicket } from '@/features/newticket/feature';
 import { outage } from '@/features/outage/feature';
@@ -56,6 +57,7 @@ export const features: readonly Feature[] = [
   knowledge,
   people,
   sync,
+  connection,
   config,
   exchange,
   settings,

@@ -892,6 +892,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/connections": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** How mailboxes, directories and webhooks stand */
+        get: operations["list-connections"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/connections/{id}/secret": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Give a connection or a script token its secret */
+        post: operations["set-secret"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/continuity/analyses/{id}": {
         parameters: {
             query?: never;
@@ -1798,6 +1832,74 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/notifications": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** What you are to hear of, and how you want to */
+        get: operations["list-notifications"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/notifications/wishes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /** Say how you want to hear of things */
+        put: operations["set-wishes"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/on-call": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Who is on call */
+        get: operations["on-call"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/on-call.ics": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Shifts from a month ago to half a year ahead */
+        get: operations["on-call-calendar"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/opened": {
         parameters: {
             query?: never;
@@ -2476,6 +2578,23 @@ export interface paths {
         };
         /** What has to be done for a record, in its order. A new task is a record of the kind task with the record in task_for */
         get: operations["list-tasks"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/records/{id}/traffic": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The mails and calls of a connection, or about a record */
+        get: operations["traffic"];
         put?: never;
         post?: never;
         delete?: never;
@@ -4448,6 +4567,36 @@ export interface components {
             shown: components["schemas"]["Held"];
             type: string;
         };
+        ConnectionBoard: {
+            connections: components["schemas"]["ConnectionView"][] | null;
+        };
+        ConnectionJob: {
+            /** @description the other side's own words */
+            answer?: string;
+            /** @enum {string} */
+            direction: "in" | "out";
+            /** Format: date-time */
+            since?: string;
+            tried: boolean;
+            trouble?: string;
+        };
+        ConnectionSecret: {
+            /** @description made by Holdfast for webhooks and script tokens */
+            secret?: string;
+        };
+        ConnectionView: {
+            connection: components["schemas"]["LinkedView"];
+            hasSecret: boolean;
+            jobs: components["schemas"]["ConnectionJob"][] | null;
+            paused: boolean;
+            /** @description of a directory: the last one */
+            run?: components["schemas"]["DirectoryRun"];
+            /**
+             * Format: int64
+             * @description mails or calls that have not gone out
+             */
+            waiting: number;
+        };
         Contact: {
             email?: string;
             name: string;
@@ -4481,6 +4630,8 @@ export interface components {
             /** @description the ticket that it was said on, where that was merged into this one */
             on?: components["schemas"]["Ref"];
             pending: boolean;
+            /** @description the signature and the history below a mail */
+            quoted?: string;
             /** @description its author took it back; somebody may have read it */
             takenBack?: boolean;
             text: string;
@@ -4639,6 +4790,14 @@ export interface components {
             now: string;
             /** @description what the decision was made on; empty for an entry that came later */
             then: string;
+        };
+        DirectoryRun: {
+            applied: boolean;
+            changed: components["schemas"]["Some"];
+            leavers: components["schemas"]["Some"];
+            new: components["schemas"]["Some"];
+            /** Format: int64 */
+            read: number;
         };
         Draft: {
             /**
@@ -5833,10 +5992,36 @@ export interface components {
             notes: string;
         };
         Nothing: Record<string, never>;
+        Notification: {
+            /** Format: date-time */
+            at: string;
+            by: string;
+            /** @description stays the same, so that nobody is told twice */
+            id: string;
+            /** @enum {string} */
+            occasion: "assigned" | "reply" | "mention" | "approval" | "call_out";
+            record: components["schemas"]["Ref"];
+        };
+        Notifications: {
+            /** @description where their mail goes; empty: nowhere */
+            email: string;
+            /** @description of the last day, newest first, one for each record; without clocks, which /clock-notices has */
+            news: components["schemas"]["Notification"][] | null;
+            /** @description their quiet hours last */
+            quiet: boolean;
+            wishes: components["schemas"]["Wishes"];
+        };
         NumberKeeper: {
             device: components["schemas"]["Ref"];
             person?: components["schemas"]["Ref"];
             you: boolean;
+        };
+        OnCall: {
+            /** @description in which no rota has anybody */
+            gaps: components["schemas"]["ShiftView"][] | null;
+            /** @description in which several have */
+            overlaps: components["schemas"]["ShiftView"][] | null;
+            rotas: components["schemas"]["RotaView"][] | null;
         };
         OpenMajor: {
             major: components["schemas"]["LinkedView"];
@@ -6511,6 +6696,14 @@ export interface components {
             hotline: string;
             role: components["schemas"]["Ref"];
         };
+        RotaView: {
+            /** @description who would be called now, one after the other */
+            chain: components["schemas"]["Ref"][] | null;
+            rota: components["schemas"]["LinkedView"];
+            shifts: components["schemas"]["ShiftView"][] | null;
+            /** @description the one that counts: UTC where the rota's own is unknown */
+            zone: string;
+        };
         RoundView: {
             /** Format: date-time */
             begun: string;
@@ -6852,6 +7045,13 @@ export interface components {
             /** @description that the data of this device was removed, and on whose word */
             wiped?: string;
         };
+        ShiftView: {
+            /** Format: date-time */
+            end: string;
+            person?: components["schemas"]["Ref"];
+            /** Format: date-time */
+            start: string;
+        };
         ShownWhen: {
             field: string;
             values: string[] | null;
@@ -6907,6 +7107,12 @@ export interface components {
             site: string;
             /** @description codes of further sites whose data it receives */
             sites: string[] | null;
+        };
+        Some: {
+            /** Format: int64 */
+            count: number;
+            /** @description the first 20 */
+            names?: string[] | null;
         };
         SourceToken: {
             /** @description to post to, on the gateway of any node */
@@ -7257,6 +7463,31 @@ export interface components {
              */
             successful: number;
         };
+        Traffic: {
+            /** @description the last 20 each way */
+            lines: components["schemas"]["TrafficLine"][] | null;
+        };
+        TrafficLine: {
+            about?: components["schemas"]["Ref"];
+            answer?: string;
+            /** Format: date-time */
+            at: string;
+            bad: boolean;
+            /** Format: date-time */
+            end?: string;
+            /** Format: date-time */
+            nextTry?: string;
+            /** @description in words */
+            outcome: string;
+            record: components["schemas"]["Ref"];
+            /**
+             * Format: date-time
+             * @description of an invitation
+             */
+            start?: string;
+            /** @description sender or recipient */
+            who: string;
+        };
         Trouble: {
             code: string;
             sentence: string;
@@ -7493,6 +7724,14 @@ export interface components {
             number?: string;
             /** @description the ticket there, when this device holds that site */
             ticket?: components["schemas"]["Ref"];
+        };
+        Wishes: {
+            /** @description such as mail:assigned. Ways: mail, system, window. Occasions: assigned, reply, mention, approval, clock */
+            off: string[] | null;
+            quietFrom: string;
+            quietUntil: string;
+            /** @description of the quiet hours, such as Europe/Berlin */
+            zone: string;
         };
         WorkaroundGoes: {
             /** @description the caller's name */
@@ -9392,6 +9631,70 @@ export interface operations {
             };
         };
     };
+    "list-connections": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ConnectionBoard"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "set-secret": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ConnectionSecret"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ConnectionSecret"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "get-analysis": {
         parameters: {
             query?: never;
@@ -11186,6 +11489,133 @@ export interface operations {
             };
         };
     };
+    "list-notifications": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Notifications"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "set-wishes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Wishes"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Wishes"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "on-call": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OnCall"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "on-call-calendar": {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Shifts from a month ago to half a year ahead */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/calendar": unknown;
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     opened: {
         parameters: {
             query?: never;
@@ -12768,6 +13198,37 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["TaskList"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    traffic: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Traffic"];
                 };
             };
             /** @description What went wrong, with a sentence for people */

@@ -157,6 +157,8 @@ export interface HistoryRow {
 }
 
 export interface Entry {
+  /** the signature and the history below a mail */
+  quoted?: string;
   item: string;
   kind: 'reply' | 'note' | 'event';
   text: string;

@@ -28,7 +28,7 @@ export function ArticleScreen({ id }: { id: string }) {
   );
 }
 
-const properties = ['owner', 'review_on', 'category', 'services', 'tags', 'helpful', 'not_helpful'];
+const properties = ['owner', 'review_on', 'category', 'services', 'tags', 'in_portal', 'helpful', 'not_helpful'];
 
 function ArticlePage({ article }: { article: Article }) {
   const t = useText();

@@ -5,7 +5,14 @@ import { useKind } from '@/ui/kinds';
 export function Ways() {
   const t = useText();
   const language = useLanguage();
-  const kinds = [useKind('alert'), useKind('check'), useKind('alert_source'), useKind('alert_rule')];
+  const kinds = [
+    useKind('alert'),
+    useKind('check'),
+    useKind('alert_source'),
+    useKind('alert_rule'),
+    useKind('rota'),
+    useKind('rota_cover'),
+  ];
   return (
     <AreaWays
       label={t.monitoring.title}

@@ -4,6 +4,8 @@ import { recordScreens } from '@/ui/record/screens';
 import { ChecksScreen, Found } from './Checks';
 import { Connecting } from './Connecting';
 import { Ways } from './Ways';
+import { OnCallScreen } from './OnCall';
+import { covers, rotas } from './rotas';
 
 const meaning = ['severity', 'service', 'alert_asset', 'team'];
 
@@ -91,11 +93,12 @@ const rules: ShownKind = {
 };
 
 export const monitoring: Feature = {
-  kinds: [alerts, checks, histories, sources, rules],
+  kinds: [alerts, checks, histories, sources, rules, rotas, covers],
   places: [{ ...alerts.list, label: { en: 'Monitoring', de: 'Überwachung' }, icon: alerts.icon, key: 'u' }],
-  innerPlaces: [checks, sources, rules].map(({ list, many, icon }) => ({ ...list, label: many, icon })),
+  innerPlaces: [checks, sources, rules, rotas].map(({ list, many, icon }) => ({ ...list, label: many, icon })),
   screens: [
-    ...[alerts, sources, rules].flatMap((kind) => recordScreens(kind)),
+    ...[alerts, sources, rules, covers].flatMap((kind) => recordScreens(kind)),
+    ...recordScreens(rotas, { list: OnCallScreen }),
     ...recordScreens(checks, { list: ChecksScreen }),
   ],
 };

@@ -21,7 +21,9 @@ import type { PeopleKind } from './peopleKinds';
 import classes from './people.module.css';
 import { TheirTickets } from './TheirTickets';
 
-const elsewhere = ['title', 'description', 'roles', 'number', 'source'];
+const elsewhere = ['title', 'description', 'roles', 'number', 'source', 'notice_wishes'];
+/** What the program fills in, and people only ever empty. */
+const noted = ['email_bounced', 'directory_id', 'sign_in_id'];
 
 export function PersonScreen({ kind, id }: { kind: PeopleKind; id: string }) {
   const query = useQuery(queries.plain(id));
@@ -34,7 +36,10 @@ export function PersonScreen({ kind, id }: { kind: PeopleKind; id: string }) {
 
 function PersonPage({ kind, record }: { kind: PeopleKind; record: RecordView }) {
   const t = useText();
-  const properties = record.fields.map((field) => field.name).filter((name) => !elsewhere.includes(name));
+  const properties = record.fields
+    .filter(({ name, value }) => !noted.includes(name) || (value ?? '') !== '')
+    .map((field) => field.name)
+    .filter((name) => !elsewhere.includes(name));
   const description = fieldNamed(record, 'description');
   const roles = kind === 'person' ? fieldNamed(record, 'roles') : undefined;
   return (

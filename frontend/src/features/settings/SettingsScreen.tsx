@@ -14,6 +14,7 @@ import { Page, Section } from '@/ui/page';
 import { ErrorState } from '@/ui/states';
 import { FilePolicy } from './FilePolicy';
 import classes from './settings.module.css';
+import { Notifications } from './Notifications';
 
 /** This device's own settings, the way to the rest, and what this device is. */
 export function SettingsScreen() {
@@ -21,6 +22,7 @@ export function SettingsScreen() {
   return (
     <Page title={t.settings.title} narrow>
       <Appearance />
+      <Notifications />
       <FilePolicy />
       <Nearby />
       <More />

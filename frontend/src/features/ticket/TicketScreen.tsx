@@ -48,6 +48,7 @@ import { ProblemBehind } from './ProblemBehind';
 import { Properties } from './Properties';
 import classes from './ticket.module.css';
 import { WritingHelp } from './WritingHelp';
+import { Traffic } from '@/ui/connection/Traffic';
 
 /** What a list asks a ticket to open with. */
 export type TicketFocus = 'title' | 'status' | 'assign' | '';
@@ -176,6 +177,7 @@ function TicketPage({ ticket, focus }: { ticket: Ticket; focus: TicketFocus }) {
               <LongText recordId={ticket.id} field={description} edits={edits} placeholder={t.ticket.noDescription} />
             )}
             {ticket.kind === 'incident' && <Alerts id={ticket.id} />}
+            <Traffic record={ticket} />
             <ProblemBehind ticket={ticket} answer={answerWith} />
             <Parts ticket={ticket} />
             <Tasks

@@ -38,6 +38,8 @@ import { serviceStatus } from './areas/serviceStatus';
 import { emergencyPack } from './areas/emergencyPack';
 import { cutOff } from './areas/cutOff';
 import { monitoring } from './areas/monitoring';
+import { connections } from './areas/connections';
+import { notifications } from './areas/notifications';
 import { periods } from './areas/periods';
 import { releases } from './areas/releases';
 import { sync } from './areas/program';
@@ -118,6 +120,8 @@ const areas = {
   emergencyPack,
   cutOff,
   monitoring,
+  connections,
+  notifications,
   periods,
   releases,
   undo,

@@ -15,6 +15,7 @@ import { PendingDot } from '../Pending';
 import { Empty } from '../states';
 import { authorOf } from '../authorOf';
 import classes from './conversation.module.css';
+import shared from '../area.module.css';
 
 const spoken = new Set(['replies', 'notes', 'title', 'number', 'mentioned']);
 
@@ -108,6 +109,12 @@ function Said({ id, entry }: { id: string; entry: Entry }) {
         </div>
       ) : (
         <Html html={entry.html} />
+      )}
+      {entry.quoted !== undefined && (
+        <details className="muted">
+          <summary>{t.connections.quoted}</summary>
+          <p className={shared.said}>{entry.quoted}</p>
+        </details>
       )}
     </li>
   );

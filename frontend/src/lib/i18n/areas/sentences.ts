@@ -2,6 +2,7 @@ import { changeWords } from './changeWords';
 import { configurationFiles } from './configurationFiles';
 import { continuityPatterns, continuitySentences, continuityWords } from './continuityWords';
 import { faults } from './faults';
+import { connectionSentences, connectionWords } from './connectionWords';
 import { monitoringSentences, monitoringWords } from './monitoringWords';
 import { starterWords } from './starterWords';
 
@@ -13,6 +14,7 @@ const whole: Record<string, string> = {
   ...configurationFiles,
   ...continuitySentences,
   ...monitoringSentences,
+  ...connectionSentences,
   'It is on hold. Take the hold off first, or cancel it.': 'Es ruht. Heben Sie das erst auf, oder brechen Sie es ab.',
   'Too many people are affected to tell each of them here. Copy the text into a mail.':
     'Es sind zu viele betroffen, um sie hier einzeln zu benachrichtigen. Kopieren Sie den Text in eine E-Mail.',
@@ -371,6 +373,7 @@ const labels: Record<string, string> = {
   ...changeWords,
   ...continuityWords,
   ...monitoringWords,
+  ...connectionWords,
   Draft: 'Entwurf',
   'In review': 'In Prüfung',
   Assess: 'Prüfen',

@@ -1,0 +1,85 @@
+package api
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/notice"
+	"holdfast/backend/people"
+	"holdfast/backend/query"
+	"holdfast/backend/trait"
+)
+
+// Notifications are what the person of this device is to hear of.
+type Notifications struct {
+	Wishes notice.Wishes  `json:"wishes"`
+	Quiet  bool           `json:"quiet" doc:"their quiet hours last"`
+	Email  string         `json:"email" doc:"where their mail goes; empty: nowhere"`
+	News   []Notification `json:"news" doc:"of the last day, newest first, one for each record; without clocks, which /clock-notices has"`
+}
+
+// Notification is the newest that one record has to tell.
+type Notification struct {
+	ID       string    `json:"id" doc:"stays the same, so that nobody is told twice"`
+	Record   Ref       `json:"record"`
+	Occasion string    `json:"occasion" enum:"assigned,reply,mention,approval,call_out"`
+	By       string    `json:"by"`
+	At       time.Time `json:"at"`
+}
+
+const newsTime = 24 * time.Hour
+
+func (s *server) registerNotifications(api huma.API) {
+	operation(api, http.MethodGet, "/notifications", "list-notifications", "What you are to hear of, and how you want to", read(s, (*reading).notifications))
+	operation(api, http.MethodPut, "/notifications/wishes", "set-wishes", "Say how you want to hear of things", read(s, (*reading).setWishes))
+}
+
+func (r *reading) notifications(context.Context, *none) (Notifications, error) {
+	me := r.shelf.One(r.Actor.Person)
+	all := Notifications{Wishes: notice.WishesOf(me), Email: people.Address(me), News: []Notification{}}
+	all.Quiet = all.Wishes.Holds(notice.Reply, r.now)
+	for _, row := range r.touchingMe() {
+		state := r.shelf.One(row.ID)
+		if state == nil {
+			continue
+		}
+		for _, one := range slices.Backward(notice.On(state, r.Desk.PhaseOf(state))) {
+			if one.Person == r.Actor.Person && one.On == 0 && r.now.Sub(one.At.Time()) < newsTime && one.Occasion != notice.Clock && !notice.ForCaller(one.Occasion) {
+				all.News = append(all.News, Notification{one.Key(), *r.ref(state.ID), one.Occasion, r.Desk.NameOf(one.Author), one.At.Time()})
+				break
+			}
+		}
+	}
+	return all, nil
+}
+
+// touchingMe gives the records that name this person and have changed lately, newest first.
+func (r *reading) touchingMe() (rows []query.Row) {
+	for _, field := range []string{trait.FieldAssignee, trait.FieldWatchers, trait.FieldMentioned, trait.FieldDeciders} {
+		for _, id := range r.Tables.Naming(field, r.Actor.Person) {
+			if row, listed := r.Tables.Row(id); listed && r.now.Sub(row.Changed.Time()) < newsTime {
+				rows = append(rows, row)
+			}
+		}
+	}
+	slices.SortFunc(rows, func(a, b query.Row) int {
+		return cmp.Or(cmp.Compare(b.Changed, a.Changed), bytes.Compare(a.ID[:], b.ID[:]))
+	})
+	rows = slices.CompactFunc(rows, func(a, b query.Row) bool { return a.ID == b.ID })
+	return rows[:min(len(rows), noticedMax)]
+}
+
+func (r *reading) setWishes(ctx context.Context, in *body[notice.Wishes]) (notice.Wishes, error) {
+	me, missing := r.find(ctx, people.Person, r.Actor.Person.String())
+	_, err := zoneCalled(in.Body.Zone)
+	if err = cmp.Or(missing, err); err == nil {
+		_, err = r.edited(ctx, me.ID, "edit", me.Setting(people.FieldWishes, in.Body.Value()))
+	}
+	return in.Body, err
+}

@@ -1,0 +1,89 @@
+package api
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"net/http"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/icalendar"
+	"holdfast/backend/rota"
+	"holdfast/backend/sla"
+)
+
+// OnCall says who is on call in the coming four weeks.
+type OnCall struct {
+	Rotas    []RotaView  `json:"rotas"`
+	Gaps     []ShiftView `json:"gaps" doc:"in which no rota has anybody"`
+	Overlaps []ShiftView `json:"overlaps" doc:"in which several have"`
+}
+
+// RotaView is one rota.
+type RotaView struct {
+	Rota   LinkedView  `json:"rota"`
+	Zone   string      `json:"zone" doc:"the one that counts: UTC where the rota's own is unknown"`
+	Chain  []Ref       `json:"chain" doc:"who would be called now, one after the other"`
+	Shifts []ShiftView `json:"shifts"`
+}
+
+// ShiftView is a time on call.
+type ShiftView struct {
+	Person *Ref      `json:"person,omitempty"`
+	Start  time.Time `json:"start"`
+	End    time.Time `json:"end"`
+}
+
+// OnCallCalendarPath gives all shifts as iCalendar.
+const OnCallCalendarPath = "/on-call.ics"
+
+func (s *server) registerOnCall(api huma.API) {
+	operation(api, http.MethodGet, "/on-call", "on-call", "Who is on call", read(s, (*reading).onCall))
+	fetching(api, OnCallCalendarPath, "on-call-calendar", "Shifts from a month ago to half a year ahead", "text/calendar", laidOut(s, (*reading).onCallCalendar))
+}
+
+func (r *reading) onCall(context.Context, *none) (OnCall, error) {
+	return r.onCallBetween(r.now, r.now.AddDate(0, 0, 28)), nil
+}
+
+func (r *reading) onCallBetween(from, to time.Time) OnCall {
+	view := OnCall{Rotas: []RotaView{}}
+	var all []rota.Shift
+	for _, state := range r.shelf.All(rota.Kind, nil) {
+		turns := r.shelf.Rota(state)
+		one := RotaView{Rota: r.linked(state.ID), Zone: turns.First.Location().String(), Chain: []Ref{}, Shifts: []ShiftView{}}
+		for _, person := range turns.Chain(r.now) {
+			one.Chain = append(one.Chain, *r.ref(person))
+		}
+		for _, shift := range turns.Shifts(from, to) {
+			all, one.Shifts = append(all, shift), append(one.Shifts, ShiftView{r.ref(shift.Person), shift.From, shift.To})
+		}
+		view.Rotas = append(view.Rotas, one)
+	}
+	nobody, several := rota.Coverage(all, from, to)
+	view.Gaps, view.Overlaps = nobodysShifts(nobody), nobodysShifts(several)
+	return view
+}
+
+func nobodysShifts(spans []sla.Span) []ShiftView {
+	views := []ShiftView{}
+	for _, span := range spans {
+		views = append(views, ShiftView{Start: span.From, End: span.To})
+	}
+	return views
+}
+
+func (r *reading) onCallCalendar(_ context.Context, _ *Reader, reader speech) (*huma.StreamResponse, error) {
+	var events []icalendar.Event
+	for _, one := range r.onCallBetween(r.now.AddDate(0, -1, 0), r.now.AddDate(0, 6, 0)).Rotas {
+		for _, shift := range one.Shifts {
+			events = append(events, icalendar.Event{
+				UID: fmt.Sprintf("%s-%d", one.Rota.ID, shift.Start.Unix()), Summary: one.Rota.Title + ": " + shift.Person.name(), Status: icalendar.Confirmed,
+				From: shift.Start, To: shift.End, Changed: r.now,
+			})
+		}
+	}
+	return download("text/calendar", "on-call.ics", func(_ context.Context, w io.Writer) error { return icalendar.Write(w, reader.say("On call"), events) }), nil
+}

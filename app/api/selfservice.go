@@ -1,0 +1,51 @@
+package api
+
+import (
+	"time"
+
+	"holdfast/backend/desk"
+	"holdfast/backend/paper"
+	"holdfast/backend/record"
+	"holdfast/backend/trait"
+	"holdfast/backend/webpage"
+)
+
+// As gives the services for somebody who has signed in to a node. On other devices the leader refuses what is written through them.
+func (v *Services) As(person record.ID) *Services {
+	other := *v
+	other.Actor.Person, other.Kinds = person, v.Desk.Kinds()
+	return &other
+}
+
+// Numbered gives the record with a number; nil: it is not here.
+func (v *Services) Numbered(number string) *record.State {
+	row, _ := v.numbered(number)
+	return v.Desk.Shelf().One(row.ID)
+}
+
+// Templated gives a new record as a template has it; without fields where there is no such template.
+func (v *Services) Templated(kind, key string) (desk.Creation, error) {
+	c := desk.Creation{Kind: kind, Fields: map[string]record.Value{}, Elements: map[string][]record.Value{}, Tasks: v.Config.Words().Tasks(kind, key)}
+	definition, _ := v.Desk.Kinds().Kind(kind)
+	err := v.byTemplate(definition, &c, key)
+	return c, err
+}
+
+// StatusOf gives what people call the state of a record.
+func (v *Services) StatusOf(state *record.State) string {
+	return v.label(state.Kind, trait.FieldStatus, state.Text(trait.FieldStatus))
+}
+
+// statusDays is how far the portal's status page looks back.
+const statusDays = 30
+
+// StatusHTML gives the status page as a part of another one, and the titles of the outages that last.
+func (v *Services) StatusHTML(german bool, zone *time.Location) (html string, current []string, err error) {
+	r, page := v.reading(), webpage.New(paper.Letter{German: german})
+	board := r.statusBoard(statusDays)
+	board.layOut(page, speech{german: german, zone: zone}, true)
+	for _, one := range board.Current {
+		current = append(current, one.Outage.Title)
+	}
+	return page.Body(), current, r.shelf.Err()
+}

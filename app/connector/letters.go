@@ -1,0 +1,159 @@
+package connector
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/google/uuid"
+
+	"holdfast/app/remote"
+	"holdfast/backend/attachment"
+	"holdfast/backend/connection"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/desk"
+	"holdfast/backend/mail"
+	"holdfast/backend/notice"
+	"holdfast/backend/people"
+	"holdfast/backend/record"
+	"holdfast/backend/ticket"
+	"holdfast/backend/trait"
+)
+
+const (
+	referencesMax    = 10
+	enclosedBytesMax = 25 << 20
+)
+
+func (c *Connector) letterTo(mailbox *record.State, to mail.Address, subject, text string) *mail.Letter {
+	return &mail.Letter{
+		From: mail.Address{Name: mailbox.Text(trait.FieldTitle), Email: mailbox.Text(people.FieldEmail)}, To: to, Subject: subject, Date: c.Services.Now(),
+		Text: text, HTML: c.Services.Markdown.HTML(text), Submitted: mail.Generated,
+	}
+}
+
+// SendNow sends past the deliveries, from this node: for what is worthless later, and must not be kept.
+func (c *Connector) SendNow(ctx context.Context, mailbox *record.State, to, subject, text string) error {
+	account, err := c.account(mailbox)
+	if err != nil {
+		return err
+	}
+	sender, err := account.OpenSender(ctx)
+	if err != nil {
+		return err
+	}
+	defer sender.Close()
+	letter := c.letterTo(mailbox, mail.Address{Email: to}, subject, text)
+	letter.ID = mail.IDOf("", uuid.New(), letter.From.Email)
+	return sender.Send(letter)
+}
+
+func (p *postman) heading(about *record.State) string {
+	kind, _ := p.desk.Kinds().Kind(about.Kind)
+	return strings.TrimPrefix("["+about.Text(trait.FieldNumber)+"] ", "[] ") + about.Text(cmp.Or(kind, &record.Kind{}).Title)
+}
+
+func (p *postman) say(one *telling, occasion, text string) string {
+	return p.Services.Config.Words().Wording().Say(cmp.Or(one.to.Text(people.FieldLanguage), p.of.Text(people.FieldLanguage)), occasion, notice.Facts{
+		Name: one.to.Text(people.FieldTitle), Number: cmp.Or(one.about.Text(trait.FieldNumber), p.heading(one.about)), Title: one.about.Text(trait.FieldTitle),
+		By: cmp.Or(p.desk.NameOf(one.Author), p.of.Text(trait.FieldTitle)), Text: text,
+	})
+}
+
+// letter is never nil. Its error is a *remote.Refusal: a file is too large, or has not reached this node yet.
+func (p *postman) letter(shelf *desk.Shelf, e envelope) (*mail.Letter, error) {
+	first, abouts := &e[0], map[*record.State]bool{}
+	to := mail.Address{Name: first.to.Text(people.FieldTitle), Email: people.Address(first.to)}
+	var parts, headed []string
+	for _, one := range e {
+		abouts[one.about] = true
+		parts = append(parts, p.say(&one, one.Occasion, one.Text))
+		headed = append(headed, "**"+p.heading(one.about)+"**", parts[len(parts)-1])
+	}
+	if len(abouts) > 1 {
+		digest := p.letterTo(p.of, to, p.say(first, notice.Digest, strconv.Itoa(len(abouts))), strings.Join(headed, "\n\n"))
+		digest.ID = mail.IDOf("", uuid.NewSHA1(first.delivery.ID, nil), digest.From.Email) // an answer to it belongs to none of them
+		return digest, nil
+	}
+	letter := p.letterTo(p.of, to, p.heading(first.about), strings.Join(append(slices.Compact(parts), p.footer(shelf, e)), "\n\n"))
+	letter.ID = mail.IDOf(first.about.Text(trait.FieldNumber), e.naming().delivery.ID, letter.From.Email)
+	letter.References, letter.Submitted = threadOf(shelf, first.about, letter.From.Email), e.submitted()
+	if len(letter.References) > 1 {
+		letter.Subject = "Re: " + letter.Subject
+	}
+	return letter, p.enclose(letter, e)
+}
+
+// naming gives the telling whose delivery names the mail. Where any is internal it is that one, so that an answer becomes a note.
+func (e envelope) naming() *telling {
+	return &e[max(slices.IndexFunc(e, func(one telling) bool { return one.Occasion != notice.Reply && !notice.ForCaller(one.Occasion) }), 0)]
+}
+
+func (e envelope) submitted() string {
+	submitted := mail.AutoReplied
+	for _, one := range e {
+		switch said := one.Occasion == notice.Answer || one.Occasion == notice.Reply; {
+		case one.Occasion == notice.Answer && one.Author != (record.ID{}):
+			return ""
+		case one.Occasion != notice.Receipt && (!said || one.Author != (record.ID{})):
+			submitted = mail.Generated
+		}
+	}
+	return submitted
+}
+
+func (p *postman) footer(shelf *desk.Shelf, e envelope) string {
+	first := e.naming()
+	var lines []string
+	if ticket.Is(first.about.Kind) && slices.Contains(connection.Jobs(p.of), connection.In) && first.Occasion != notice.Approval {
+		lines = append(lines, p.say(first, notice.Footer, ""))
+	}
+	shown := first.Occasion == notice.Approval || ticket.Is(first.about.Kind) && desk.TakesPart(first.about, first.to.ID)
+	if portal := Portal(shelf); shown && portal != nil && connection.PortalAddress(portal) != "" {
+		lines = append(lines, p.say(first, notice.Link, "<"+connection.PortalAddress(portal)+"records/"+first.about.ID.String()+">"))
+	}
+	return strings.Join(lines, "\n")
+}
+
+// Portal gives the one that is served; nil: none is.
+func Portal(shelf *desk.Shelf) *record.State {
+	return cmp.Or(slices.DeleteFunc(shelf.All(connection.KindPortal, nil), func(one *record.State) bool { return !connection.Runs(one) })...)
+}
+
+// threadOf gives an id that all mails about a record share, and those of the last that came in.
+func threadOf(shelf *desk.Shelf, about *record.State, from string) (ids []string) {
+	for _, one := range shelf.Naming(connection.KindMail, connection.FieldAbout, about.ID) {
+		if one.Text(connection.FieldOutcome) != connection.Noted && one.Text(connection.FieldMessageID) != "" {
+			ids = append(ids, one.Text(connection.FieldMessageID))
+		}
+	}
+	return append([]string{mail.IDOf(about.Text(trait.FieldNumber), uuid.NewSHA1(about.ID, nil), from)}, ids[max(len(ids)-referencesMax, 0):]...)
+}
+
+func (p *postman) enclose(letter *mail.Letter, e envelope) error {
+	var size int64
+	for _, one := range e {
+		if one.Occasion != notice.Answer && (one.Occasion != notice.Reply || p.desk.IsAgent(one.to.ID)) {
+			continue
+		}
+		for _, file := range attachment.SentWith(one.about, one.Origin, one.Text) {
+			if size += file.Size; size > enclosedBytesMax {
+				return &remote.Refusal{Answer: "its files are larger than 25 MiB", Final: true}
+			}
+			content, err := p.Store.Blobs().Open(file.Blob)
+			if err != nil {
+				return &remote.Refusal{Answer: "a file has not reached the node yet"}
+			}
+			whole, err := io.ReadAll(content)
+			if err := errors.Join(err, content.Close()); err != nil {
+				return &remote.Refusal{Answer: fault.SentenceOf(err)}
+			}
+			letter.Files = append(letter.Files, mail.File{Name: file.Name, Media: file.Media, Content: whole})
+		}
+	}
+	return nil
+}

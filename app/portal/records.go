@@ -1,0 +1,146 @@
+package portal
+
+import (
+	"cmp"
+	"mime"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/google/uuid"
+
+	"holdfast/app/api"
+	"holdfast/backend/attachment"
+	"holdfast/backend/core/clock"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/desk"
+	"holdfast/backend/knowledge"
+	"holdfast/backend/record"
+	"holdfast/backend/ticket"
+	"holdfast/backend/trait"
+	"holdfast/backend/workflow"
+)
+
+// said is a text with its files.
+type said struct {
+	On       record.ID
+	By, Text string
+	At       clock.Stamp
+	Files    []attachment.File
+}
+
+// shown is all that a visitor sees of a record. Notes and the files that went to nobody are no part of it.
+type shown struct {
+	line
+	Provisional bool
+	Said        []said
+	Outcome     string
+	Takes       bool // an answer
+	Asked       *api.AskedOf
+	state       *record.State
+}
+
+func (v *visit) follows(state *record.State) bool {
+	return ticket.Is(state.Kind) && (desk.TakesPart(state, v.me.ID) || slices.Contains(v.colleagues(), state.Ref(ticket.FieldCaller)))
+}
+
+// shownOf fails for whoever neither follows a record nor is asked about it.
+func (v *visit) shownOf(state *record.State) (*shown, error) {
+	if state == nil {
+		return nil, errNotHere
+	}
+	all, err := v.services.Approvals()
+	if err != nil {
+		return nil, err
+	}
+	current := v.shelf.Current(state)
+	s := &shown{line: v.lineOf(state), Provisional: state.Text(trait.FieldNumber) == "", state: state}
+	if at := slices.IndexFunc(all.Records, func(one api.AskedOf) bool { return one.Record.ID == state.ID.String() }); at >= 0 {
+		s.Asked = &all.Records[at]
+	}
+	s.Said = []said{v.saidIn(state, state.Created, cmp.Or(state.Text(trait.FieldDescription), state.Text(knowledge.FieldBody)))}
+	switch {
+	case !v.follows(state) && s.Asked == nil:
+		return nil, errNotHere
+	case !v.follows(state):
+		return s, nil
+	}
+	replies := state.Fields[trait.FieldReplies].Items
+	unsaid := trait.TakenBack(replies)
+	for _, item := range replies {
+		if _, doesNotCount := unsaid[item.ID]; !doesNotCount {
+			s.Said = append(s.Said, v.saidIn(state, item.Origin, item.Value.AsNamed()[trait.ItemText].AsText()))
+		}
+	}
+	s.Outcome = cmp.Or(state.Text(ticket.FieldResolutionText), state.Text(ticket.FieldRejectReason))
+	s.Takes = v.services.Desk.PhaseOf(current) != string(workflow.Closed)
+	return s, nil
+}
+
+func (v *visit) saidIn(state *record.State, origin record.Origin, text string) said {
+	one := said{On: state.ID, By: cmp.Or(v.services.Desk.NameOf(origin.Author), v.House()), Text: text, At: origin.When()}
+	if origin.On == 0 { // an import or a move brings all files in one edit, internal ones too
+		one.Files = attachment.SentWith(state, origin, text)
+	}
+	return one
+}
+
+func (v *visit) recordPage() error {
+	page, err := v.shownOf(v.named())
+	if err != nil {
+		return err
+	}
+	if current := v.shelf.Current(page.state); current.ID != page.ID && v.follows(current) {
+		return v.goTo("records/" + current.ID.String())
+	}
+	return v.show("record", page.Title, page)
+}
+
+func (v *visit) filesOf(state *record.State) (files []attachment.File, err error) {
+	if article := v.offered(cmp.Or(state, &record.State{}).ID); article != nil {
+		return attachment.Of(article), nil
+	}
+	page, err := v.shownOf(state)
+	if err != nil {
+		return nil, err
+	}
+	for _, one := range page.Said {
+		files = append(files, one.Files...)
+	}
+	return files, nil
+}
+
+func (v *visit) file() error {
+	files, err := v.filesOf(v.named())
+	at := slices.IndexFunc(files, func(f attachment.File) bool { return f.ID.String() == v.r.PathValue("file") })
+	if at < 0 {
+		return cmp.Or[error](err, errNotHere)
+	}
+	content, err := v.services.Files.Open(files[at].Blob)
+	if err != nil {
+		return ours(err)
+	}
+	defer content.Close()
+	v.w.Header().Set("Content-Type", attachment.Served(files[at].Media))
+	v.w.Header().Set("Content-Security-Policy", "sandbox")
+	v.w.Header().Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": files[at].Name}))
+	http.ServeContent(v.w, v.r, "", time.Time{}, content)
+	return nil
+}
+
+func (v *visit) vote() error {
+	page, err := v.shownOf(v.named())
+	if err != nil {
+		return err
+	}
+	round, err := uuid.Parse(v.Typed("round"))
+	if err != nil || page.Asked == nil {
+		return errNotHere
+	}
+	ballot := desk.Ballot{Round: round, Yes: v.Typed("vote") == "yes", Reason: v.Typed("reason"), Alone: page.Asked.Approval.Escalated}
+	if _, err := v.services.Desk.Vote(v.r.Context(), v.services.Actor, page.ID, ballot); err != nil {
+		v.Mistake = fault.SentenceOf(err)
+		return v.recordPage()
+	}
+	return v.goTo("?sent=1")
+}

@@ -1,0 +1,112 @@
+package portal
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"mime/multipart"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/desk"
+	"holdfast/backend/mail"
+	"holdfast/backend/record"
+	"holdfast/backend/ticket"
+	"holdfast/backend/trait"
+)
+
+const (
+	// agreeTime is how long a visitor waits for a number. Where no group is reached they get the provisional one.
+	agreeTime     = 2 * time.Second
+	filesMax      = 20
+	messagesMax   = 60 // of one visitor in linkTime
+	titleRunesMax = 200
+)
+
+func (v *visit) save(drafts []record.Draft, err error) error {
+	if err != nil {
+		return err
+	}
+	ids, err := v.node.Write(v.r.Context(), drafts...)
+	ctx, cancel := context.WithTimeout(v.r.Context(), agreeTime)
+	defer cancel()
+	_ = v.node.Await(ctx, ids) // it is on the disk either way
+	return err
+}
+
+// message has an id that follows from all that was typed: a double click sends once, and going back to write something else sends that too.
+func (v *visit) message() (*desk.Message, error) {
+	m := &desk.Message{ID: uuid.NewSHA1(v.me.ID, []byte(v.Once()+v.r.URL.Path+v.r.Form.Encode())), Action: desk.ActionPortal, From: v.me.ID, Text: v.Typed("text")}
+	files := cmp.Or(v.r.MultipartForm, &multipart.Form{}).File["files"]
+	if len(files) > filesMax {
+		return nil, fault.New(fault.Invalid, "portal", "Go back and send at most 20 files at once.")
+	}
+	if !v.portal.tries.allow(v.me.ID.String(), messagesMax, v.services.Now()) {
+		return nil, fault.New(fault.Invalid, "portal", "That was tried too often. Wait a quarter of an hour.")
+	}
+	for _, sent := range files {
+		content, err := sent.Open()
+		if err != nil {
+			return nil, err
+		}
+		file, err := v.node.StoreFile(v.r.Context(), sent.Filename, sent.Header.Get("Content-Type"), content)
+		if err := errors.Join(err, content.Close()); err != nil {
+			return nil, err
+		}
+		m.Files = append(m.Files, file)
+	}
+	return m, nil
+}
+
+func (v *visit) reportPage() error { return v.show("report", v.Say("Report a problem"), nil) }
+
+func (v *visit) report() error {
+	title := strings.Join(strings.Fields(v.Typed("title")), " ")
+	if title == "" || utf8.RuneCountInString(title) > titleRunesMax {
+		v.Mistake = "Say in one line what does not work."
+		return v.reportPage()
+	}
+	return v.open(desk.Creation{Kind: ticket.Incident, Fields: map[string]record.Value{
+		trait.FieldTitle: record.Text(title), trait.FieldDescription: record.Text(mail.Escaped(v.Typed("text"))), ticket.FieldLocation: record.Text(v.Typed("place")),
+		ticket.FieldCaller: record.Ref(v.me.ID), ticket.FieldChannel: record.Text("self_service"),
+	}})
+}
+
+func (v *visit) open(c desk.Creation) error {
+	m, err := v.message()
+	if err != nil {
+		return err
+	}
+	if c.Site = v.site(); v.shelf.One(m.ID) == nil {
+		draft, err := v.services.Desk.Opening(c, m)
+		if err := v.save([]record.Draft{draft}, err); err != nil {
+			return err
+		}
+	}
+	return v.goTo("records/" + m.ID.String() + "?sent=1")
+}
+
+// answer is taken also where the ticket was closed while it was typed.
+func (v *visit) answer() error {
+	state := v.named()
+	if state == nil || !v.follows(state) {
+		return errNotHere
+	}
+	if v.Typed("text") == "" {
+		v.Mistake = "Write something first."
+		return v.recordPage()
+	}
+	m, err := v.message()
+	if err != nil {
+		return err
+	}
+	m.Text = mail.Escaped(m.Text)
+	if err := v.save(v.services.Desk.Adding(state, m), nil); err != nil {
+		return err
+	}
+	return v.goTo("records/" + state.ID.String() + "?sent=1")
+}

@@ -1,0 +1,71 @@
+package program
+
+import (
+	"net/http"
+
+	"holdfast/app/api"
+	"holdfast/app/connector"
+	"holdfast/app/gateway"
+	"holdfast/backend/alert"
+	"holdfast/backend/connection"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/people"
+	"holdfast/backend/record"
+)
+
+func (s *site) startConnector() error {
+	identity, err := s.program.device.FileIdentity()
+	s.connector = connector.New(connector.Config{
+		Services: s.services, Store: s.store, CatchUp: s.feed.catchUp, Identity: identity, Log: s.program.config.Log,
+		Leads: func() bool { return s.sharing.node.Leader().Self },
+	})
+	s.services.Seal = s.connector.Seal
+	return err
+}
+
+// Connector gives this node's way to other systems. Faults: fault.Unavailable.
+func (p *Program) Connector() (*connector.Connector, error) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.site == nil || !p.site.sharing.member() {
+		return nil, fault.New(fault.Unavailable, "program.Connector", "This device is no sync node, or is still starting. Use the gateway of a node.")
+	}
+	return p.site.connector, nil
+}
+
+// ScriptOf gives what a token opens, as far as that is agreed. Faults: fault.Forbidden, fault.Unavailable.
+func (p *Program) ScriptOf(token string) (gateway.Script, error) {
+	const op = "program.ScriptOf"
+	node, err := p.Connector()
+	if err != nil {
+		return gateway.Script{}, err
+	}
+	shelf := node.Services.Desk.AgreedShelf()
+	state := shelf.One(connection.TokenRecord(token))
+	if !alert.Admits(connection.KindToken, state, token, p.config.Wall()) {
+		return gateway.Script{}, fault.New(fault.Forbidden, op, "This token is not known, or has run out. Make one under Connections, and send it as a bearer token.")
+	}
+	person := shelf.One(state.Ref(connection.FieldActsAs))
+	if person == nil || !people.Works(person) {
+		return gateway.Script{}, fault.New(fault.Forbidden, op, "The person as whom this token acts is inactive. Choose another on its page.")
+	}
+	operations, made := p.scripts.Load(person.ID)
+	if !made {
+		operations, _ = p.scripts.LoadOrStore(person.ID, api.New(api.Config{Version: p.config.Version, Program: actingAs{p, person.ID}, Log: p.config.Log}))
+	}
+	return gateway.Script{Operations: operations.(http.Handler), Writes: state.Text(connection.FieldRights) == connection.Writes}, nil
+}
+
+// actingAs is the program for the person of a token.
+type actingAs struct {
+	*Program
+	person record.ID
+}
+
+// Services implements api.Program.
+func (a actingAs) Services() *api.Services {
+	if own := a.Program.Services(); own != nil {
+		return own.As(a.person)
+	}
+	return nil
+}

@@ -1,0 +1,86 @@
+package remote
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"net/http"
+	"net/url"
+	"strings"
+
+	"golang.org/x/oauth2"
+	"golang.org/x/oauth2/clientcredentials"
+	"golang.org/x/oauth2/jwt"
+
+	"holdfast/backend/connection"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/people"
+	"holdfast/backend/record"
+)
+
+// Account is a mailbox at its servers.
+type Account struct {
+	IMAP, SMTP, Folder string
+	User, Password     string
+	Trust              Trust
+	// Token gives one for OAuth 2; nil: the password is used.
+	Token func(context.Context) (*oauth2.Token, error)
+}
+
+// AccountOf reads a mailbox. Its secret is a password, Microsoft's client secret, or the JSON key of a service account at Google.
+func AccountOf(mailbox *record.State, secret string) (*Account, error) {
+	trust, err := Trusting(mailbox.Text(connection.FieldCertificate))
+	a := &Account{Trust: trust, User: mailbox.Text(people.FieldEmail), Folder: cmp.Or(mailbox.Text(connection.FieldFolder), "INBOX")}
+	a.IMAP, a.SMTP = connection.Servers(mailbox)
+	switch mailbox.Text(connection.FieldSignIn) {
+	case connection.Microsoft:
+		a.Token = microsoft("https://login.microsoftonline.com", mailbox.Text(connection.FieldTenant), mailbox.Text(connection.FieldClient), secret)
+	case connection.Google:
+		a.Token = google("https://oauth2.googleapis.com", a.User, secret)
+	default:
+		a.User, a.Password = cmp.Or(mailbox.Text(connection.FieldUser), a.User), secret
+	}
+	return a, err
+}
+
+func microsoft(authority, tenant, client, secret string) func(context.Context) (*oauth2.Token, error) {
+	return (&clientcredentials.Config{
+		TokenURL: authority + "/" + url.PathEscape(tenant) + "/oauth2/v2.0/token", AuthStyle: oauth2.AuthStyleInParams,
+		ClientID: client, ClientSecret: strings.TrimSpace(secret), Scopes: []string{"https://outlook.office365.com/.default"},
+	}).Token
+}
+
+func google(authority, user, keyFile string) func(context.Context) (*oauth2.Token, error) {
+	return func(ctx context.Context) (*oauth2.Token, error) {
+		var key map[string]string
+		if json.Unmarshal([]byte(strings.TrimPrefix(keyFile, "\ufeff")), &key) != nil || key["private_key"] == "" {
+			return nil, fault.New(fault.Invalid, op, "Google's secret is the whole JSON key of a service account. Enter that.")
+		}
+		return (&jwt.Config{
+			TokenURL: authority + "/token", Email: key["client_email"], PrivateKey: []byte(key["private_key"]), PrivateKeyID: key["private_key_id"],
+			Subject: user, Scopes: []string{"https://mail.google.com/"},
+		}).TokenSource(ctx).Token()
+	}
+}
+
+// bearer asks for a token at each sign-in, so that none is ever stale.
+func (a *Account) bearer(ctx context.Context) (xoauth2, error) {
+	token, err := a.Token(a.Trust.Context(ctx))
+	if answer, is := errors.AsType[*oauth2.RetrieveError](err); is && answer.Response.StatusCode < http.StatusTooManyRequests {
+		return "", fault.Wrap(err, fault.Forbidden, op, "The provider gives no token. Its secret may have run out, or the consent is missing.")
+	}
+	if err != nil {
+		return "", Explained(err)
+	}
+	return xoauth2("user=" + a.User + "\x01auth=Bearer " + token.AccessToken + "\x01\x01"), nil
+}
+
+// xoauth2 is the only mechanism that Microsoft has for tokens; go-sasl leaves it out.
+type xoauth2 string
+
+// Start implements sasl.Client.
+func (x xoauth2) Start() (string, []byte, error) { return "XOAUTH2", []byte(x), nil }
+
+// Next implements sasl.Client. A challenge announces a refusal, which comes after an empty answer.
+func (xoauth2) Next([]byte) ([]byte, error) { return []byte{}, nil }

@@ -1,0 +1,56 @@
+package remotetest
+
+import (
+	"fmt"
+	"os/exec"
+	"strings"
+	"testing"
+)
+
+// Where the directory's people are, and the account that reads them.
+const (
+	Base   = "o=northlake"
+	Reader = "uid=user0," + Base
+)
+
+const slapdSettings = `
+include /etc/ldap/schema/core.schema
+include /etc/ldap/schema/cosine.schema
+include /etc/ldap/schema/inetorgperson.schema
+modulepath /usr/lib/ldap
+moduleload back_mdb
+allow bind_anon_dn
+sizelimit size=500 size.prtotal=unlimited
+TLSCertificateFile $folder/certificate
+TLSCertificateKeyFile $folder/key
+database mdb
+suffix ` + Base + `
+directory $folder
+`
+
+const personEntry = `
+dn: uid=user%[1]d,` + Base + `
+objectClass: inetOrgPerson
+cn: User %[1]d
+sn: User
+mail: user%[1]d@northlake.example
+l: LYO
+manager: ` + Reader + `
+userPassword: $password
+`
+
+// StartLDAP starts OpenLDAP with user0, user1 and so on. Like Active Directory it gives many only in pages, and says yes to an empty password.
+func StartLDAP(t testing.TB, people int) *Server {
+	s := newServer(t)
+	s.certify(t)
+	settings, entries := s.write(t, "settings", slapdSettings), []string{"dn: " + Base + "\nobjectClass: organization\n"}
+	for i := range people {
+		entries = append(entries, fmt.Sprintf(personEntry, i))
+	}
+	if said, err := exec.Command("/usr/sbin/slapadd", "-q", "-f", settings, "-l", s.write(t, "people", strings.Join(entries, ""))).CombinedOutput(); err != nil {
+		t.Fatalf("%v %s", err, said)
+	}
+	s.command = []string{"/usr/sbin/slapd", "-d", "0", "-f", settings, "-h", "ldap://" + s.Address}
+	s.Start(t)
+	return s
+}

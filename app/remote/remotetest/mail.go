@@ -1,0 +1,155 @@
+package remotetest
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/user"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/emersion/go-imap/v2"
+	"github.com/emersion/go-imap/v2/imapclient"
+
+	"holdfast/backend/mail"
+)
+
+const dovecotSettings = `
+base_dir = $folder/run
+state_dir = $folder/state
+log_path = /dev/stderr
+protocols = imap
+listen = 127.0.0.1
+ssl_cert = <$folder/certificate
+ssl_key = <$folder/key
+auth_mechanisms = plain xoauth2
+auth_failure_delay = 0
+mail_location = maildir:$folder/mail/box
+mail_fsync = never
+mail_max_userip_connections = 100
+first_valid_uid = 1
+default_internal_user = %[1]s
+default_login_user = %[1]s
+default_internal_group = %[2]s
+passdb {
+  driver = static
+  args = password=$password nodelay=y
+}
+userdb {
+  driver = static
+  args = uid=%[1]s gid=%[2]s
+}
+service anvil {
+  chroot =
+  unix_listener anvil-auth-penalty {
+    mode = 0
+  }
+}
+service imap-login {
+  chroot =
+  inet_listener imap {
+    port = $port
+  }
+  inet_listener imaps {
+    port = 0
+  }
+}
+`
+
+// IMAP is Dovecot with one mailbox, whatever the user is called.
+type IMAP struct {
+	*Server
+	client *imapclient.Client
+}
+
+// StartIMAP adds settings to Dovecot's.
+func StartIMAP(t testing.TB, settings ...string) *IMAP {
+	s := newServer(t)
+	owner, err := user.Current()
+	if os.Getuid() == 0 { // Dovecot reads no mail as root
+		owner, err = user.Lookup("nobody")
+	}
+	must(t, err)
+	group, err := user.LookupGroupId(owner.Gid)
+	must(t, err)
+	must(t, errors.Join(os.Mkdir(s.folder+"/mail", 0o777), os.Chmod(s.folder+"/mail", 0o777)))
+	s.certify(t)
+	s.command = []string{"/usr/sbin/dovecot", "-F", "-c", s.write(t, "settings", strings.Join(settings, "\n")+fmt.Sprintf(dovecotSettings, owner.Username, group.Name))}
+	s.Start(t)
+	client, err := imapclient.DialInsecure(s.Address, nil)
+	must(t, err)
+	t.Cleanup(func() { client.Close() })
+	must(t, client.Login("tester", Password).Wait())
+	return &IMAP{s, client}
+}
+
+// Deliver puts a mail into the inbox.
+func (s *IMAP) Deliver(t testing.TB, raw string, flags ...imap.Flag) {
+	appending := s.client.Append("INBOX", int64(len(raw)), &imap.AppendOptions{Flags: flags})
+	_, err := io.WriteString(appending, raw)
+	must(t, errors.Join(err, appending.Close()))
+	_, err = appending.Wait()
+	must(t, err)
+}
+
+// Unread counts the mails that nobody has marked.
+func (s *IMAP) Unread(t testing.TB) int {
+	status, err := s.client.Status("INBOX", &imap.StatusOptions{NumUnseen: true}).Wait()
+	must(t, err)
+	return int(*status.NumUnseen)
+}
+
+const smtpProgram = `
+import asyncio, base64, ssl
+from aiosmtpd.handlers import Mailbox
+from aiosmtpd.smtp import SMTP, AuthResult
+
+class Handler(Mailbox):
+    async def handle_RCPT(self, server, session, envelope, address, options):
+        if address.startswith("unknown@"):
+            return "550 5.1.1 No such mailbox here"
+        envelope.rcpt_tos.append(address)
+        return "250 OK"
+
+    async def auth_XOAUTH2(self, server, args):
+        good = base64.b64decode(args[1]).endswith(b"\1auth=Bearer $password\1\1")
+        if not good:
+            await server.challenge_auth('{"status":"401","schemes":"bearer"}')
+        return AuthResult(success=good, handled=False)
+
+def check(server, session, envelope, mechanism, given):
+    return AuthResult(success=given.password == b"$password", handled=False)
+
+tls = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
+tls.load_cert_chain("$folder/certificate", "$folder/key")
+handler, loop = Handler("$folder/mail"), asyncio.new_event_loop()
+session = lambda: SMTP(handler, hostname="test", tls_context=tls, require_starttls=True, auth_required=True, authenticator=check)
+loop.run_until_complete(loop.create_server(session, "127.0.0.1", $port))
+loop.run_forever()
+`
+
+// SMTP is aiosmtpd. It asks for STARTTLS and a sign-in, and refuses addresses that begin with unknown@.
+type SMTP struct{ *Server }
+
+// StartSMTP starts one.
+func StartSMTP(t testing.TB) *SMTP {
+	s := newServer(t)
+	s.certify(t)
+	s.command = []string{"/usr/bin/python3", s.write(t, "server.py", smtpProgram)}
+	s.Start(t)
+	return &SMTP{s}
+}
+
+// Take gives the mails that have arrived since it was last asked.
+func (s *SMTP) Take(t testing.TB) (mails []*mail.Mail) {
+	files, err := filepath.Glob(s.folder + "/mail/new/*")
+	must(t, err)
+	for _, file := range files {
+		raw, err := os.ReadFile(file)
+		must(t, errors.Join(err, os.Remove(file)))
+		mails = append(mails, mail.Read(raw))
+	}
+	return mails
+}

@@ -1,0 +1,70 @@
+package remote
+
+import (
+	"bytes"
+	"context"
+	"crypto/hmac"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/base64"
+	"fmt"
+	"io"
+	"net/http"
+	"strconv"
+	"strings"
+	"time"
+
+	"holdfast/backend/core/fault"
+)
+
+// Webhook is an address that takes signed calls, as Standard Webhooks 1.0 has them.
+type Webhook struct {
+	URL, Secret string
+	Trust       Trust
+}
+
+const (
+	secretPrefix   = "whsec_"
+	answerBytesMax = 200
+	retryAfterMax  = 24 * time.Hour
+)
+
+// NewWebhookSecret draws one.
+func NewWebhookSecret() string {
+	return secretPrefix + base64.StdEncoding.EncodeToString([]byte(rand.Text()))
+}
+
+func signature(secret, id, timestamp string, body []byte) string {
+	key, _ := base64.StdEncoding.DecodeString(strings.TrimPrefix(secret, secretPrefix)) // secrets are made here
+	mac := hmac.New(sha256.New, key)
+	fmt.Fprintf(mac, "%s.%s.%s", id, timestamp, body)
+	return "v1," + base64.StdEncoding.EncodeToString(mac.Sum(nil))
+}
+
+// Call gives the beginning of the answer. Any status but 2xx is a *Refusal, which is final for 410.
+func (w Webhook) Call(ctx context.Context, id string, body []byte, now time.Time) (string, error) {
+	request, err := http.NewRequestWithContext(ctx, http.MethodPost, w.URL, bytes.NewReader(body))
+	if err != nil || !strings.HasPrefix(request.URL.Scheme, "http") {
+		return "", fault.New(fault.Invalid, op, "Write the whole address, beginning with https://.")
+	}
+	timestamp := strconv.FormatInt(now.Unix(), 10)
+	request.Header.Set("Content-Type", "application/json")
+	request.Header.Set("Webhook-Id", id)
+	request.Header.Set("Webhook-Timestamp", timestamp)
+	request.Header.Set("Webhook-Signature", signature(w.Secret, id, timestamp, body))
+	response, err := w.Trust.Client().Do(request)
+	if err != nil {
+		return "", Explained(err)
+	}
+	defer response.Body.Close()
+	said, _ := io.ReadAll(io.LimitReader(response.Body, answerBytesMax)) // the status decides
+	answer := strings.TrimSpace(strconv.Itoa(response.StatusCode) + " " + string(said))
+	if response.StatusCode/100 == 2 {
+		return answer, nil
+	}
+	after, _ := time.ParseDuration(response.Header.Get("Retry-After") + "s")
+	if at, err := http.ParseTime(response.Header.Get("Retry-After")); err == nil {
+		after = at.Sub(now)
+	}
+	return "", &Refusal{Answer: answer, Final: response.StatusCode == http.StatusGone, After: min(after, retryAfterMax)}
+}

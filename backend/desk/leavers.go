@@ -1,0 +1,65 @@
+package desk
+
+import (
+	"cmp"
+	"maps"
+	"strings"
+	"time"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/asset"
+	"holdfast/backend/link"
+	"holdfast/backend/people"
+	"holdfast/backend/query"
+	"holdfast/backend/record"
+	"holdfast/backend/ticket"
+	"holdfast/backend/trait"
+)
+
+// leaverNews is for how long somebody's leaving is news. A checklist that is set up later is not for all who ever left.
+const leaverNews = 7 * 24 * time.Hour
+
+// Leavers gives the system's edits that begin a checklist for each person who has become inactive, however that came about. It names what they still hold.
+func (d *Desk) Leavers(checklist Creation, now time.Time) (drafts []record.Draft, err error) {
+	shelf := d.AgreedShelf()
+	for _, person := range shelf.All(people.Person, map[string][]string{people.FieldActive: {query.No}}) {
+		left, c := person.Origin(people.FieldActive), checklist
+		c.ID = uuid.NewSHA1(person.ID, []byte("left "+left.Edit.String()))
+		if people.Works(person) || left.Edit == person.Created.Edit || now.Sub(left.At.Time()) > leaverNews || shelf.One(c.ID) != nil {
+			continue
+		}
+		c.Action, c.Site, c.Fields = ActionLeaver, shelf.SiteOf(person, c.Site), maps.Clone(c.Fields)
+		c.Fields[trait.FieldTitle] = record.Text(strings.TrimSpace(c.Fields[trait.FieldTitle].AsText()) + " " + person.Text(people.FieldTitle))
+		c.Fields[ticket.FieldCaller] = person.Shown(people.FieldSuperior)
+		draft, _, err := d.DraftOf(Actor{}, c)
+		if err != nil {
+			return nil, err
+		}
+		tasks, err := d.plannedTasks(Actor{}, c.ID, c)
+		if err != nil {
+			return nil, err
+		}
+		for _, held := range shelf.Naming(asset.Asset, asset.FieldUser, person.ID) {
+			tasks = append(tasks, record.Mutation{Op: record.OpAdd, Record: c.ID, Field: record.FieldLinks, Value: record.Link{As: link.Affects, To: held.ID}.Value()})
+		}
+		draft.Mutations = append(draft.Mutations, tasks...)
+		drafts = append(drafts, draft)
+	}
+	return drafts, shelf.Err()
+}
+
+// SiteOf gives the code of a person's site, or another where the organisation knows no such site.
+func (s *Shelf) SiteOf(person *record.State, otherwise string) string {
+	return cmp.Or(s.SiteCalled(person.Text(people.FieldSite)), person.Space.Site(), otherwise)
+}
+
+// SiteCalled gives the code of the site with a name or a code; "": there is none.
+func (s *Shelf) SiteCalled(name string) string {
+	for _, site := range s.All(people.Site, nil) {
+		if strings.EqualFold(name, site.Text(people.FieldCode)) || strings.EqualFold(name, site.Text(people.FieldTitle)) {
+			return site.Text(people.FieldCode)
+		}
+	}
+	return ""
+}

@@ -1,0 +1,128 @@
+package desk
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/attachment"
+	"holdfast/backend/mail"
+	"holdfast/backend/people"
+	"holdfast/backend/policy"
+	"holdfast/backend/record"
+	"holdfast/backend/ticket"
+	"holdfast/backend/trait"
+	"holdfast/backend/workflow"
+)
+
+// Message is what a node writes down for somebody who has no desktop.
+type Message struct {
+	ID           record.ID // so that it is written once
+	Action       string    // ActionMail or ActionPortal
+	From         record.ID // zero: nobody who is known
+	Text, Quoted string
+	Note         bool // it is internal, and moves nothing
+	Mailed       bool
+	Files        []attachment.File
+}
+
+// IsAgent reports whether a person works on tickets, as far as that is agreed.
+func (d *Desk) IsAgent(person record.ID) bool {
+	held, err := roles(d.store, person)
+	return err == nil && d.rulebook().Policy.May(held, policy.TicketEdit).Allowed
+}
+
+// TakesPart reports whether a person is a ticket's caller, or watches it.
+func TakesPart(state *record.State, person record.ID) bool {
+	return person != (record.ID{}) && (state.Ref(ticket.FieldCaller) == person || slices.Contains(state.Refs(trait.FieldWatchers), person))
+}
+
+// hopsMax bounds the merges and moves that are followed.
+const hopsMax = 10
+
+// Current gives the record as which one goes on after merges and moves; nil for nil.
+func (s *Shelf) Current(state *record.State) *record.State {
+	for hops := 0; state != nil && hops < hopsMax; hops++ {
+		next := s.One(s.desk.MergedInto(state))
+		if ticket.MovedTo(state) != "" {
+			var err error
+			_, next, err = ticket.Landing(s.from, state)
+			s.err = cmp.Or(s.err, err)
+		}
+		if next == nil {
+			break
+		}
+		state = next
+	}
+	return state
+}
+
+// Opening gives the system's edit that makes a record of a message, in the name of its sender.
+func (d *Desk) Opening(c Creation, m *Message) (record.Draft, error) {
+	c.ID, c.Action = m.ID, m.Action
+	draft, _, err := d.DraftOf(Actor{}, c)
+	return m.signed(draft, m.ID), err
+}
+
+// Adding gives the system's edits that add a message to a record. Where it is the caller's, a ticket that waited or was resolved goes on.
+func (d *Desk) Adding(state *record.State, m *Message) []record.Draft {
+	entry := record.Mutation{Op: record.OpAppend, Record: state.ID, Field: trait.FieldReplies, Item: m.ID, Value: record.Named(map[string]record.Value{
+		trait.ItemText: record.Text(m.Text), trait.ItemQuoted: record.Text(m.Quoted),
+		trait.ItemOutside: record.Flag(!d.IsAgent(m.From)), trait.ItemMailed: record.Flag(m.Mailed),
+	})}
+	if m.Note {
+		entry.Field = trait.FieldNotes
+	}
+	state.Complete(&entry)
+	drafts := []record.Draft{m.signed(record.Draft{Space: state.Space, Action: m.Action, Mutations: []record.Mutation{entry}}, state.ID)}
+	phase := workflow.Phase(d.PhaseOf(state))
+	waits := phase == workflow.Resolved || phase == workflow.Paused && state.Text(trait.FieldHoldReason) != ""
+	if step := d.goingOn(state); waits && !m.Note && m.From != (record.ID{}) && m.From == state.Ref(ticket.FieldCaller) && step.Op != "" {
+		step.By = m.From
+		drafts = append(drafts, record.Draft{Space: state.Space, Action: m.Action, Mutations: []record.Mutation{step}})
+	}
+	return drafts
+}
+
+func (m *Message) signed(draft record.Draft, on record.ID) record.Draft {
+	for _, file := range m.Files {
+		draft.Mutations = append(draft.Mutations, record.Mutation{Op: record.OpAppend, Record: on, Field: attachment.Field, Item: file.ID, Value: file.Value()})
+	}
+	for i := range draft.Mutations {
+		draft.Mutations[i].By = m.From
+	}
+	draft.Blobs = attachment.Blobs(draft.Mutations)
+	return draft
+}
+
+// Introducing gives the id of whoever has an address, and the system's edit that makes them known where they are not. They get no role.
+func (d *Desk) Introducing(book people.Book, who mail.Address, action string) (record.ID, []record.Draft, error) {
+	if person := book.At(who.Email); person != nil {
+		return person.ID, nil, nil
+	}
+	if who.Email == "" {
+		return record.ID{}, nil, nil
+	}
+	for id := people.IDByAddress(who.Email); ; id = uuid.NewSHA1(id, nil) { // whoever had the address first may have another one by now
+		person, err := d.store.View(id)
+		if err != nil || person != nil && strings.EqualFold(person.Text(people.FieldEmail), who.Email) {
+			return id, nil, err
+		}
+		if person == nil {
+			drafts, err := d.Keeping(Creation{ID: id, Kind: people.Person, Action: action, Fields: map[string]record.Value{
+				people.FieldTitle: record.Text(cmp.Or(who.Name, who.Email)), people.FieldEmail: record.Text(who.Email), people.FieldActive: record.Flag(true),
+			}})
+			return id, drafts, err
+		}
+	}
+}
+
+// inLanguage chooses between two texts that the system writes into records.
+func inLanguage(of *record.State, english, german string) string {
+	if of != nil && of.Text(people.FieldLanguage) == people.German {
+		return german
+	}
+	return english
+}

@@ -1,0 +1,70 @@
+package mail
+
+import (
+	"bytes"
+	"cmp"
+	"path"
+	"strings"
+	"time"
+
+	"github.com/google/uuid"
+	"github.com/jhillyerd/enmime/v2"
+)
+
+// Values of Auto-Submitted (RFC 3834).
+const (
+	Generated   = "auto-generated"
+	AutoReplied = "auto-replied"
+)
+
+// Letter is a mail that goes out.
+type Letter struct {
+	ID         string
+	From, To   Address
+	Subject    string
+	Date       time.Time
+	References []string // the oldest first
+	Submitted  string   // "": a person wrote it
+	Text, HTML string
+	Files      []File
+}
+
+// Bytes gives it as a server takes it.
+func (l *Letter) Bytes() ([]byte, error) {
+	b := enmime.Builder().From(line(l.From.Name), l.From.Email).To(line(l.To.Name), l.To.Email).Subject(line(l.Subject)).Date(l.Date)
+	b = b.Header("Message-ID", "<"+l.ID+">").Header("X-Auto-Response-Suppress", "OOF, AutoReply").Text([]byte(l.Text))
+	if l.HTML != "" {
+		b = b.HTML([]byte(l.HTML))
+	}
+	if len(l.References) > 0 {
+		b = b.Header("In-Reply-To", "<"+l.References[len(l.References)-1]+">").Header("References", "<"+strings.Join(l.References, "> <")+">")
+	}
+	if l.Submitted != "" {
+		b = b.Header("Auto-Submitted", l.Submitted)
+	}
+	for _, file := range l.Files {
+		b = b.AddAttachment(file.Content, file.Media, file.Name)
+	}
+	root, err := b.Build()
+	if err != nil {
+		return nil, err
+	}
+	var out bytes.Buffer
+	err = root.Encode(&out)
+	return out.Bytes(), err
+}
+
+// IDOf gives the Message-ID of a delivery about a record, the same at every try and on every node.
+func IDOf(number string, delivery uuid.UUID, from string) string {
+	return cmp.Or(number, "notice") + "." + delivery.String() + "@" + Domain(from)
+}
+
+// DeliveryIn gives the delivery that a Message-ID names; zero for those of others.
+func DeliveryIn(id string) uuid.UUID {
+	own, _, _ := strings.Cut(id, "@")
+	delivery, err := uuid.Parse(strings.TrimPrefix(path.Ext(own), "."))
+	if err != nil {
+		return uuid.Nil
+	}
+	return delivery
+}

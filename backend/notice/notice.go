@@ -1,0 +1,145 @@
+// Package notice says whom a record has something to tell, and how they want to hear it. Mail and window go by the same notices.
+package notice
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"holdfast/backend/record"
+	"holdfast/backend/ticket"
+	"holdfast/backend/trait"
+	"holdfast/backend/workflow"
+)
+
+// Occasions of those who work on a record.
+const (
+	Assigned = "assigned"
+	Reply    = "reply"
+	Mention  = "mention"
+	Approval = "approval"
+	Clock    = "clock"
+	CallOut  = "call_out" // nobody can switch it off, and it knows no quiet hours
+)
+
+// Occasions of a ticket's caller.
+const (
+	Receipt  = "receipt"
+	Answer   = "answer"
+	Resolved = "resolved"
+	Rejected = "rejected"
+)
+
+// Notice is one thing that one person is to hear of.
+type Notice struct {
+	record.Origin
+	Person   record.ID
+	Occasion string
+	Text     string // Markdown
+	Mailed   bool   // it came by mail, so those outside have it
+	item     record.ID
+}
+
+// Key tells a notice from the others of its record and person.
+func (n *Notice) Key() string { return n.Occasion + " " + n.Edit.String() + " " + n.item.String() }
+
+// OccasionIn gives the occasion of a key.
+func OccasionIn(key string) string {
+	occasion, _, _ := strings.Cut(key, " ")
+	return occasion
+}
+
+// ForCaller reports whether an occasion is part of the conversation with a caller, which is never held back or summed up.
+func ForCaller(occasion string) bool {
+	return slices.Contains([]string{Receipt, Answer, Resolved, Rejected}, occasion)
+}
+
+type notices []Notice
+
+// tell leaves out whoever did it, and names nobody twice.
+func (all *notices) tell(n Notice, people ...record.ID) {
+	for i, person := range people {
+		if n.Person = person; person != (record.ID{}) && (person != n.Author || n.Occasion == Receipt) && !slices.Contains(people[:i], person) {
+			*all = append(*all, n)
+		}
+	}
+}
+
+// On gives the notices that hold for a record as it is, oldest first. What was taken back, removed, answered or handed on has none any more.
+func On(state *record.State, phase string) []Notice {
+	if state == nil || state.Archived {
+		return nil
+	}
+	var all notices
+	if ticket.Is(state.Kind) {
+		all.ofCaller(state, phase)
+	}
+	all.ofConversation(state)
+	assignee := state.Ref(trait.FieldAssignee)
+	if phase == string(workflow.Open) {
+		all.tell(Notice{Origin: state.Origin(trait.FieldAssignee), Occasion: Assigned}, assignee)
+		warned := map[string]bool{}
+		for _, step := range state.Fields[ticket.FieldReminders].Items {
+			if reminder, _ := ticket.ReminderIn(step.Value); !warned[reminder.Metric] { // once for each clock
+				warned[reminder.Metric] = true
+				all.tell(Notice{Origin: step.Origin, Occasion: Clock, item: step.ID}, assignee)
+			}
+		}
+	}
+	if rounds := state.Fields[trait.FieldApprovals].Items; len(rounds) > 0 {
+		all.tell(Notice{Origin: rounds[len(rounds)-1].Origin, Occasion: Approval, Text: state.Text(trait.FieldDescription)}, state.Refs(trait.FieldDeciders)...)
+	}
+	slices.SortStableFunc(all, func(a, b Notice) int { return cmp.Compare(a.At, b.At) })
+	return all
+}
+
+func (all *notices) ofCaller(state *record.State, phase string) {
+	caller, step := state.Ref(ticket.FieldCaller), state.Origin(trait.FieldStatus)
+	if state.Created.Author != (record.ID{}) {
+		all.tell(Notice{Origin: state.Created, Occasion: Receipt}, caller)
+	}
+	if text := state.Text(ticket.FieldResolutionText); text != "" && (phase == string(workflow.Resolved) || phase == string(workflow.Closed)) {
+		all.tell(Notice{Origin: state.Origin(trait.FieldResolvedAt), Occasion: Resolved, Text: text}, caller)
+	}
+	if why := state.Text(ticket.FieldRejectReason); why != "" {
+		all.tell(Notice{Origin: step, Occasion: Rejected, Text: why}, caller)
+	}
+}
+
+func (all *notices) ofConversation(state *record.State) {
+	caller := state.Ref(ticket.FieldCaller)
+	for _, field := range []string{trait.FieldReplies, trait.FieldNotes} {
+		items := state.Fields[field].Items
+		unsaid := trait.TakenBack(items)
+		for _, item := range items {
+			if _, doesNotCount := unsaid[item.ID]; doesNotCount {
+				continue
+			}
+			said := item.Value.AsNamed()
+			as := func(occasion string) Notice {
+				return Notice{Origin: item.Origin, Occasion: occasion, Text: said[trait.ItemText].AsText(), Mailed: said[trait.ItemMailed].AsFlag(), item: item.ID}
+			}
+			switch called := said[trait.ItemCalled].AsRef(); {
+			case called != (record.ID{}):
+				if state.Ref(trait.FieldAssignee) == (record.ID{}) {
+					all.tell(as(CallOut), called)
+				}
+			case field == trait.FieldNotes:
+				all.tell(as(Mention), mentionedBy(state, item.Edit)...)
+			default:
+				others := slices.Concat(state.Refs(trait.FieldWatchers), mentionedBy(state, item.Edit), []record.ID{state.Ref(trait.FieldAssignee)})
+				all.tell(as(Answer), caller)
+				all.tell(as(Reply), slices.DeleteFunc(others, func(id record.ID) bool { return id == caller })...)
+			}
+		}
+	}
+}
+
+func mentionedBy(state *record.State, edit record.EditID) (people []record.ID) {
+	for _, one := range state.Fields[trait.FieldMentioned].Elements {
+		if slices.Contains(one.Adds, edit) {
+			people = append(people, one.Value.AsRef())
+		}
+	}
+	return people
+}

@@ -1,0 +1,62 @@
+package notice
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"holdfast/backend/people"
+)
+
+// Parts of mails that are no occasion.
+const (
+	Footer = "footer"
+	Link   = "link"
+	Digest = "digest"
+)
+
+// Wording has an organisation's own texts for mail, by language and occasion.
+type Wording map[string]map[string]string
+
+var usual = map[string]struct{ english, german string }{
+	Receipt:  {"Thank you. We have your message under the number {number}.", "Vielen Dank. Wir haben Ihr Anliegen unter der Nummer {number} aufgenommen."},
+	Answer:   {"{text}\n\n{by}", "{text}\n\n{by}"},
+	Resolved: {"{number} is resolved:\n\n{text}", "{number} ist erledigt:\n\n{text}"},
+	Rejected: {"{number} was not approved:\n\n{text}", "{number} wurde nicht genehmigt:\n\n{text}"},
+	Assigned: {"{number} is assigned to you.", "{number} ist Ihnen zugewiesen."},
+	Reply:    {"{by} writes:\n\n{text}", "{by} schreibt:\n\n{text}"},
+	Mention:  {"{by} mentions you in an internal note:\n\n{text}", "{by} erwähnt Sie in einer internen Notiz:\n\n{text}"},
+	Approval: {"{number} waits for your approval.\n\n{text}", "{number} wartet auf Ihre Genehmigung.\n\n{text}"},
+	Clock:    {"The time for {number} is running out.", "Die Frist für {number} läuft ab."},
+	CallOut:  {"You are called out: nobody has taken {number}.", "Sie werden gerufen: Niemand hat {number} übernommen."},
+	Footer:   {"Reply to this mail to add something.", "Antworten Sie auf diese Mail, um etwas zu ergänzen."},
+	Link:     {"In the portal: {text}", "Im Portal: {text}"},
+	Digest:   {"News on {text} records", "Neues zu {text} Einträgen"},
+}
+
+// Worded names all that has a text.
+func Worded() []string { return slices.Sorted(maps.Keys(usual)) }
+
+// Facts are what a text can name, each in braces and small letters.
+type Facts struct{ Name, Number, Title, By, Text string }
+
+// Say gives a text with its facts filled in.
+func (w Wording) Say(language, occasion string, f Facts) string {
+	text := cmp.Or(w["en"][occasion], usual[occasion].english)
+	if language == people.German {
+		text = cmp.Or(w[language][occasion], usual[occasion].german)
+	}
+	return strings.TrimSpace(strings.NewReplacer("{name}", f.Name, "{number}", f.Number, "{title}", f.Title, "{by}", f.By, "{text}", f.Text).Replace(text))
+}
+
+// Mistake says what is wrong with an own text; "": nothing.
+func Mistake(occasion, text string) string {
+	if strings.Contains(usual[occasion].english, "{text}") && !strings.Contains(text, "{text}") {
+		return "This needs {text}, which stands for what there is to tell."
+	}
+	if strings.Contains(Wording{"en": {occasion: text}}.Say("en", occasion, Facts{}), "{") {
+		return "A text can name {name}, {number}, {title}, {by} and {text}."
+	}
+	return ""
+}

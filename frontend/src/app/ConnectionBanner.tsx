@@ -1,0 +1,30 @@
+import { IconPlugConnectedX } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import { useLocation } from '@tanstack/react-router';
+import { connectionQueries } from '@/bridge/connections';
+import { useText } from '@/state/language';
+import { mayCreate, useKind } from '@/ui/kinds';
+import { RecordLink } from '@/ui/links';
+import classes from './frame.module.css';
+
+/** Says on every screen that mail does not come or go. Of other connections only those hear who can mend them. */
+export function ConnectionBanner() {
+  const t = useText();
+  const here = useLocation({ select: (location) => location.pathname });
+  const mends = mayCreate(useKind('mailbox'));
+  const [first] = (useQuery(connectionQueries.all()).data?.connections ?? [])
+    .filter(({ paused, connection }) => !paused && (mends || connection.kind === 'mailbox'))
+    .flatMap((one) => one.jobs.filter(({ trouble }) => trouble !== undefined).map((job) => ({ ...one, ...job })));
+  if (first === undefined || here.startsWith('/connections')) return null;
+  const words = t.connections;
+  return (
+    <section className={classes.outage} aria-label={words.title}>
+      <IconPlugConnectedX size={16} stroke={1.5} aria-hidden />
+      <RecordLink record={first.connection} />
+      <span>
+        {words.directions[first.direction]}: {t.errors.said('', first.trouble ?? '')}{' '}
+        {first.waiting > 0 && words.waiting(first.waiting)}
+      </span>
+    </section>
+  );
+}

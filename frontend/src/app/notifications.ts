@@ -1,0 +1,42 @@
+import { useQuery } from '@tanstack/react-query';
+import { useNavigate } from '@tanstack/react-router';
+import { useEffect } from 'react';
+import { connectionQueries } from '@/bridge/connections';
+import { notify } from '@/bridge/window';
+import { useText } from '@/state/language';
+import { toast } from '@/state/toasts';
+import { usePathOf } from '@/ui/kinds';
+import { untold } from './clockNotices';
+
+const dayMs = 86_400_000;
+
+/** Tells the person once of what concerns them, on the ways that they chose. What quiet hours held back comes together when they end. */
+export function useNotifications(): void {
+  const words = useText().notifications;
+  const navigate = useNavigate();
+  const pathOf = usePathOf();
+  const { data } = useQuery(connectionQueries.notifications());
+  useEffect(() => {
+    if (data === undefined) return;
+    const fresh = untold(
+      data.news.filter(({ occasion }) => !data.quiet || occasion === 'call_out'),
+      Date.now(),
+      dayMs,
+    ).sort((a, b) => Number(b.occasion === 'call_out') - Number(a.occasion === 'call_out'));
+    for (const way of ['window', 'system']) {
+      const [first, ...others] = fresh.filter(({ occasion }) => !data.wishes.off.includes(`${way}:${occasion}`));
+      if (first === undefined) continue;
+      const title = [words.occasions[first.occasion], first.by, others.length > 0 && words.several(others.length + 1)]
+        .filter(Boolean)
+        .join(' · ');
+      const to = pathOf(first.record);
+      if (way === 'system') notify(first.id, title, first.record.title);
+      else if (others.length > 0 || location.pathname !== to)
+        toast({
+          tone: 'idle',
+          sentence: `${title}: ${first.record.number ?? first.record.title}`,
+          action: { label: words.open, run: () => void navigate({ to }) },
+        });
+    }
+  }, [data, words, navigate, pathOf]);
+}

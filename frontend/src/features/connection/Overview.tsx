@@ -1,0 +1,69 @@
+import { useQuery } from '@tanstack/react-query';
+import { connectionQueries } from '@/bridge/connections';
+import type { Described } from '@/bridge/described';
+import { useLanguage, useText } from '@/state/language';
+import { AreaPage, AreaWays } from '@/ui/area';
+import shared from '@/ui/area.module.css';
+import { useKind } from '@/ui/kinds';
+import { RecordLink } from '@/ui/links';
+import { Section } from '@/ui/page';
+import { NewButton } from '@/ui/record/NewButton';
+import { Loaded } from '@/ui/states';
+import { Jobs } from './Standing';
+
+export function Ways() {
+  const t = useText();
+  const language = useLanguage();
+  const kinds = [useKind('mail'), useKind('script_token')].map(({ list, many }) => ({
+    to: list.to,
+    label: many[language],
+  }));
+  return (
+    <AreaWays label={t.connections.title} ways={[{ to: '/connections', label: t.connections.overview }, ...kinds]} />
+  );
+}
+
+const served = ['mailbox', 'portal', 'directory', 'webhook'] as const;
+
+export function Overview() {
+  const t = useText();
+  const query = useQuery(connectionQueries.all());
+  return (
+    <AreaPage title={t.connections.title} ways={<Ways />}>
+      <Loaded query={query}>
+        {({ connections }) =>
+          served.map((kind) => (
+            <OfKind key={kind} name={kind} all={connections.filter(({ connection }) => connection.kind === kind)} />
+          ))
+        }
+      </Loaded>
+    </AreaPage>
+  );
+}
+
+function OfKind({ name, all }: { name: (typeof served)[number]; all: readonly Described<'ConnectionView'>[] }) {
+  const t = useText();
+  const language = useLanguage();
+  const kind = useKind(name);
+  return (
+    <Section title={kind.many[language]} hint={t.connections.hints[name]}>
+      <ul className={shared.lines}>
+        {all.map((one) => (
+          <li key={one.connection.id}>
+            <div className={shared.wide}>
+              <RecordLink record={one.connection} />
+            </div>
+            <div className={shared.wide}>
+              <Jobs of={one} />
+            </div>
+          </li>
+        ))}
+        {(name !== 'portal' || all.length === 0) && (
+          <li>
+            <NewButton of={name} />
+          </li>
+        )}
+      </ul>
+    </Section>
+  );
+}

@@ -1,0 +1,107 @@
+import { IconPhoneCall } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import { connectionQueries } from '@/bridge/connections';
+import type { Described } from '@/bridge/described';
+import { exactTime } from '@/lib/time';
+import { useLanguage, useText } from '@/state/language';
+import { AreaPage } from '@/ui/area';
+import type { SectionProps } from '@/ui/feature';
+import { FigureTable } from '@/ui/figures/FigureTable';
+import { RecordLink } from '@/ui/links';
+import { Section } from '@/ui/page';
+import { MorePart, usePart } from '@/ui/Part';
+import { NewButton } from '@/ui/record/NewButton';
+import { fieldNamed } from '@/ui/RecordPage';
+import { Empty, Loaded } from '@/ui/states';
+import { Ways } from './Ways';
+
+export function OnCallScreen() {
+  const words = useText().notifications;
+  const query = useQuery(connectionQueries.onCall());
+  return (
+    <AreaPage
+      title={words.onCall}
+      ways={<Ways />}
+      actions={
+        <>
+          <NewButton of="rota_cover" />
+          <NewButton of="rota" first />
+        </>
+      }
+    >
+      <Loaded query={query}>
+        {({ rotas, gaps, overlaps }) =>
+          rotas.length === 0 ? (
+            <Empty icon={IconPhoneCall} title={words.noRota} hint={words.noRotaHint} />
+          ) : (
+            <>
+              {rotas.map(({ rota, chain, shifts }) => (
+                <Section
+                  key={rota.id}
+                  title={rota.title}
+                  action={<RecordLink record={rota}>{words.open}</RecordLink>}
+                  hint={chain.length === 0 ? words.nobody : words.chain(chain.map(({ title }) => title).join(' → '))}
+                >
+                  <ShiftTable of={rota.title} shifts={shifts} />
+                </Section>
+              ))}
+              {gaps.length > 0 && (
+                <Section title={words.gaps}>
+                  <ShiftTable of={words.gaps} shifts={gaps} />
+                </Section>
+              )}
+              {overlaps.length > 0 && (
+                <Section title={words.overlaps}>
+                  <ShiftTable of={words.overlaps} shifts={overlaps} />
+                </Section>
+              )}
+            </>
+          )
+        }
+      </Loaded>
+    </AreaPage>
+  );
+}
+
+export function Shifts({ record }: SectionProps) {
+  const words = useText().notifications;
+  const own = useQuery(connectionQueries.onCall()).data?.rotas.find(({ rota }) => rota.id === record.id);
+  if (own === undefined) return null;
+  return (
+    <Section title={words.shifts}>
+      {own.zone !== fieldNamed(record, 'zone')?.value && <p role="alert">{words.wrongZone}</p>}
+      <ShiftTable of={own.rota.title} shifts={own.shifts} />
+    </Section>
+  );
+}
+
+const hourMs = 3_600_000;
+
+function ShiftTable({ of, shifts }: { of: string; shifts: readonly Described<'ShiftView'>[] }) {
+  const t = useText();
+  const language = useLanguage();
+  const part = usePart(shifts, 7);
+  return (
+    <>
+      <FigureTable
+        label={`${of}: ${t.notifications.shifts}`}
+        columns={[
+          { label: t.fields.start },
+          { label: t.fields.end },
+          { label: t.fields.person },
+          { label: t.notifications.hours, figure: true },
+        ]}
+        rows={part.shown.map(({ person, start, end }) => ({
+          key: start + end,
+          cells: [
+            exactTime(new Date(start), language),
+            exactTime(new Date(end), language),
+            person?.title ?? '–',
+            ((Date.parse(end) - Date.parse(start)) / hourMs).toLocaleString(language, { maximumFractionDigits: 1 }),
+          ],
+        }))}
+      />
+      <MorePart part={part} />
+    </>
+  );
+}

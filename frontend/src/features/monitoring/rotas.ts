@@ -1,0 +1,34 @@
+import { IconPhoneCall, IconReplace } from '@tabler/icons-react';
+import { hereZone } from '@/lib/time';
+import { below, type ShownKind } from '@/ui/feature';
+import { Shifts } from './OnCall';
+import { Ways } from './Ways';
+
+export const rotas: ShownKind = {
+  kind: 'rota',
+  icon: IconPhoneCall,
+  one: { en: 'Rota', de: 'Bereitschaft' },
+  many: { en: 'On call', de: 'Bereitschaft' },
+  newOne: { en: 'New rota', de: 'Neue Bereitschaft' },
+  ...below('/monitoring/on-call'),
+  asks: ['title', 'members', 'first_hand_over', 'turn_days', 'daily_hours', 'zone', 'team', 'escalate_minutes'],
+  initial: { turn_days: 7, daily_hours: 24, zone: hereZone(), escalate_minutes: 15, call_priority: 1 },
+  shows: ['called_last'],
+  foremost: [Shifts],
+};
+
+export const covers: ShownKind = {
+  kind: 'rota_cover',
+  icon: IconReplace,
+  one: { en: 'Cover', de: 'Vertretung' },
+  many: { en: 'Covers', de: 'Vertretungen' },
+  newOne: { en: 'New cover', de: 'Neue Vertretung' },
+  empty: {
+    en: 'With a cover, somebody takes over the shifts of a rota for a time.',
+    de: 'Mit einer Vertretung übernimmt jemand für eine Zeit die Schichten einer Bereitschaft.',
+  },
+  ...below('/monitoring/covers'),
+  asks: ['title', 'of_rota', 'person', 'start', 'end'],
+  columns: ['title', 'of_rota', 'person', 'start', 'end'],
+  head: Ways,
+};

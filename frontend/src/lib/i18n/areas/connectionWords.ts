@@ -1,0 +1,55 @@
+/** Words that the program brings along with this area. */
+export const connectionWords: Readonly<Record<string, string>> = {
+  'Only read': 'Nur lesen',
+  'Read and write': 'Lesen und schreiben',
+  Waits: 'Wartet',
+  Sent: 'Gesendet',
+  'Not delivered': 'Nicht zugestellt',
+  'No longer needed': 'Nicht mehr nötig',
+  'Opened a ticket': 'Hat ein Ticket eröffnet',
+  'Became a reply': 'Wurde zur Antwort',
+  'Became a note': 'Wurde zur Notiz',
+  'Set aside': 'Beiseitegelegt',
+};
+
+export const connectionSentences: Readonly<Record<string, string>> = {
+  'This needs {text}, which stands for what there is to tell.':
+    'Hier fehlt {text}; es steht für das, was mitzuteilen ist.',
+  'A text can name {name}, {number}, {title}, {by} and {text}.':
+    'Ein Text kann {name}, {number}, {title}, {by} und {text} nennen.',
+  'The certificate to trust cannot be read. Paste it whole, with its BEGIN and END lines.':
+    'Das vertrauenswürdige Zertifikat ist nicht lesbar. Fügen Sie es ganz ein, mit den Zeilen BEGIN und END.',
+  'Write the server as a name with a port, such as mail.example.org:993.':
+    'Schreiben Sie den Server als Namen mit Port, etwa mail.example.org:993.',
+  'The server does not answer, or not as expected. Check its name and port.':
+    'Der Server antwortet nicht, oder nicht wie erwartet. Prüfen Sie Name und Port.',
+  "The node does not trust the server's certificate. If it is your own, add it as the certificate to trust.":
+    'Der Knoten vertraut dem Zertifikat des Servers nicht. Ist es Ihr eigenes, tragen Sie es als vertrauenswürdig ein.',
+  'The server refuses the sign-in. Check the user name, and enter the secret again.':
+    'Der Server lehnt die Anmeldung ab. Prüfen Sie den Benutzernamen und geben Sie das Geheimnis neu ein.',
+  "Google's secret is the whole JSON key of a service account. Enter that.":
+    'Das Geheimnis für Google ist der ganze JSON-Schlüssel eines Dienstkontos. Geben Sie ihn ein.',
+  'The provider gives no token. Its secret may have run out, or the consent is missing.':
+    'Der Anbieter gibt kein Token aus. Das Geheimnis kann abgelaufen sein, oder die Zustimmung fehlt.',
+  "The folder cannot be opened. Check its name, and the account's rights in the mailbox.":
+    'Der Ordner lässt sich nicht öffnen. Prüfen Sie seinen Namen und die Rechte des Kontos am Postfach.',
+  'The server takes no mail from this address. Check the secret, and that the account may send as it.':
+    'Der Server nimmt von dieser Adresse keine Mail an. Prüfen Sie das Geheimnis und ob das Konto so senden darf.',
+  'Write the whole address, beginning with https://.': 'Schreiben Sie die ganze Adresse, mit https:// am Anfang.',
+  'The search fails. Check its base and filter, and how many entries the account may read.':
+    'Die Suche schlägt fehl. Prüfen Sie Basis und Filter, und wie viele Einträge das Konto lesen darf.',
+  'This device knows no sync node yet. Wait until it is up to date.':
+    'Dieses Gerät kennt noch keinen Sync-Knoten. Warten Sie, bis es auf dem Stand ist.',
+  'It has no secret yet. Give it one on its page.':
+    'Das Geheimnis fehlt noch. Hinterlegen Sie es auf der Seite der Verbindung.',
+  'The secret was given for another server, or for other nodes. Enter it again.':
+    'Das Geheimnis galt für einen anderen Server oder andere Knoten. Geben Sie es neu ein.',
+  'The address says that it is gone (410). Change the webhook to have it called again.':
+    'Die Adresse meldet, dass es sie nicht mehr gibt (410). Ändern Sie den Webhook, damit er wieder gerufen wird.',
+  'More than a tenth would leave at once, so nothing was taken over. If that is right, raise the leavers allowed.':
+    'Mehr als ein Zehntel ginge auf einmal, daher wurde nichts übernommen. Stimmt das, erhöhen Sie die erlaubten Abgänge.',
+  'It names a kind of records that there is not. Write them as incident, change, or by their letters: INC.':
+    'Er nennt eine Art von Einträgen, die es nicht gibt. Schreiben Sie incident, change, oder das Kürzel: INC.',
+  'Something was refused. It is tried again for three days.':
+    'Etwas wurde abgewiesen. Es wird drei Tage lang erneut versucht.',
+};

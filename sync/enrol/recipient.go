@@ -1,0 +1,23 @@
+package enrol
+
+import (
+	"crypto/ed25519"
+
+	"filippo.io/age"
+	"filippo.io/age/agessh"
+	"golang.org/x/crypto/ssh"
+)
+
+// FileRecipient gives what encrypts to the FileIdentity of the device with a key.
+func FileRecipient(key ed25519.PublicKey) (age.Recipient, error) {
+	public, err := ssh.NewPublicKey(key)
+	if err != nil {
+		return nil, err
+	}
+	recipient, err := agessh.NewEd25519Recipient(public)
+	if err != nil {
+		return nil, err
+	}
+	_, err = recipient.Wrap(make([]byte, 16))
+	return recipient, err
+}
