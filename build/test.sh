@@ -101,7 +101,7 @@ stage_interface() { interface_build && [ -s frontend/dist/index.html ]; }
 plodding='AStopAtAnyWrite|ADamagedIndexIsMadeAnew|AManifestWithoutItsEnd|ADamagedDatabaseGives|WhatIsRemovedForGood|ACompactionOnAFullDisk'
 plodding="$plodding|WhatATicketTakes|CrashesAtAnyStep|PublicationsFillOneVolume|ListEqualsThePlainWay|MemoryDoesNotGrow|FlippedBits|AnyDamagedFile"
 plodding="$plodding|AnySpoiltLine|FuzzLoad|InEveryOrder|SeveralPublicationsThatWait|AreThoseMadeAnew"
-plodding="$plodding|EncryptedFolderSaysNothing|PassphraseWrong|PublicationsThatMeet|ListThatHoldfastWrote|EveryConflictIsShown"
+plodding="$plodding|EncryptedFolderSaysNothing|PassphraseWrong|PublicationsThatMeet|ListThatHoldfastWrote|EveryConflictIsShown|StraightFromTheLog"
 # Packages whose own tests do one thing after the other. What they do at once with others, the program's tests show.
 orderly='/(backend/exchange|sync/sim)$'
 

@@ -77,10 +77,20 @@ type TableFile struct {
 
 // figures answers with a table of figures.
 func (in *TableFile) figures(name string, headings []string, rows [][]tabular.Cell) *huma.StreamResponse {
-	begin, media := tabular.WriteSeparated, "text/csv; charset=utf-8"
+	return download(in.media(), name+"."+in.Format, func(_ context.Context, w io.Writer) error { return in.write(w, name, headings, rows) })
+}
+
+func (in *TableFile) media() string {
+	if in.Format == "xlsx" {
+		return "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+	}
+	return "text/csv; charset=utf-8"
+}
+
+func (in *TableFile) write(to io.Writer, name string, headings []string, rows [][]tabular.Cell) error {
+	begin := tabular.WriteSeparated
 	if in.Format == "xlsx" {
 		begin = func(to io.Writer) (tabular.Writer, error) { return tabular.WriteWorkbook(to, name) }
-		media = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 	}
 	head := make([]tabular.Cell, len(headings))
 	for i := range headings {
@@ -89,16 +99,14 @@ func (in *TableFile) figures(name string, headings []string, rows [][]tabular.Ce
 			head[i].Text = in.Headings[i]
 		}
 	}
-	return download(media, name+"."+in.Format, func(_ context.Context, w io.Writer) error {
-		table, err := begin(w)
-		if err != nil {
+	table, err := begin(to)
+	if err != nil {
+		return err
+	}
+	for _, row := range append([][]tabular.Cell{head}, rows...) {
+		if err := table.Write(row); err != nil {
 			return err
 		}
-		for _, row := range append([][]tabular.Cell{head}, rows...) {
-			if err := table.Write(row); err != nil {
-				return err
-			}
-		}
-		return table.Close()
-	})
+	}
+	return table.Close()
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
+	"github.com/google/uuid"
 
 	"holdfast/app/remote"
 	"holdfast/backend/alert"
@@ -79,7 +80,7 @@ const trafficShown = 20
 func (s *server) registerConnections(api huma.API) {
 	operation(api, http.MethodGet, "/connections", "list-connections", "How mailboxes, directories and webhooks stand", read(s, (*reading).connections))
 	operation(api, http.MethodPost, "/connections/{id}/secret", "set-secret", "Give a connection or a script token its secret", read(s, (*reading).setSecret))
-	operation(api, http.MethodGet, "/records/{id}/traffic", "traffic", "The mails and calls of a connection, or about a record", read(s, (*reading).traffic))
+	operation(api, http.MethodGet, "/records/{id}/traffic", "traffic", "The mails and calls of a connection, or the mails about a record", read(s, (*reading).traffic))
 }
 
 func (r *reading) connections(context.Context, *none) (ConnectionBoard, error) {
@@ -153,16 +154,18 @@ func (r *reading) setSecret(ctx context.Context, in *secretInput) (made Connecti
 }
 
 func (r *reading) traffic(_ context.Context, in *ByID) (Traffic, error) {
-	all, by := Traffic{Lines: []TrafficLine{}}, connection.FieldAbout
+	all := Traffic{Lines: []TrafficLine{}}
 	id, err := parseID(in.ID)
 	if err != nil {
 		return all, err
 	}
+	mailboxes := uuid.UUIDs(r.Tables.For(connection.KindMailbox).Having(nil)).Strings()
+	filters := map[string][]string{connection.FieldAbout: {id.String()}, connection.FieldConnection: append(mailboxes, query.None)}
 	if slices.Contains(connection.Served(), r.kindOf(id)) {
-		by = connection.FieldConnection
+		filters = map[string][]string{connection.FieldConnection: {id.String()}}
 	}
 	for kind, outcome := range map[string]string{connection.KindMail: connection.FieldOutcome, connection.KindDelivery: connection.FieldStanding} {
-		page, err := r.Tables.For(kind).List(query.Request{Filters: map[string][]string{by: {id.String()}}, Order: query.OrderCreated, Descending: true, Limit: trafficShown})
+		page, err := r.Tables.For(kind).List(query.Request{Filters: filters, Order: query.OrderCreated, Descending: true, Limit: trafficShown})
 		if err != nil {
 			return all, err
 		}

@@ -45,6 +45,7 @@ type LevelEffects struct {
 	Earlier  int           `json:"earlier" doc:"due earlier, or due where nothing was promised"`
 	Later    int           `json:"later" doc:"due later, or no longer"`
 	Overdue  int           `json:"overdue" doc:"of the earlier ones, those that would be overdue at once"`
+	Past     PastLevels    `json:"past"`
 	Examples []LevelEffect `json:"examples" doc:"the first of them, by when they would be due"`
 }
 
@@ -101,4 +102,12 @@ func (s *server) configEffects(ctx context.Context, in *configEffectsInput) (*bo
 	return configuration(s, "api.configEffects", func(c Configuration) (LevelEffects, error) {
 		return c.Effects(ctx, in.Body.Path, in.Body.Text, in.Body.All)
 	})
+}
+
+// PastLevels says which percentage of the clocks of finished tickets was kept, and would have been.
+type PastLevels struct {
+	Tickets int      `json:"tickets" doc:"the newest that were looked at"`
+	Left    int      `json:"left"`
+	Kept    *float64 `json:"kept,omitempty"`
+	Would   *float64 `json:"would,omitempty"`
 }

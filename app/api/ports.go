@@ -8,6 +8,7 @@ import (
 	"holdfast/app/drafts"
 	"holdfast/app/pack"
 	"holdfast/app/prefs"
+	"holdfast/app/tally"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
 	"holdfast/backend/markdown"
@@ -85,6 +86,7 @@ type Services struct {
 	Company  Company
 	// Seal encrypts the secret of a connection for the nodes.
 	Seal   func(of *record.State, secret string) (record.Value, error)
+	Tally  *tally.Tally
 	Pack   *pack.Keeper
 	Actor  desk.Actor
 	Device record.DeviceID

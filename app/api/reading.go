@@ -16,6 +16,9 @@ type reading struct {
 	*Services
 	shelf *desk.Shelf
 	now   time.Time
+	// sites are those whose records count in figures; none: all that are here.
+	sites     []string
+	customers map[string]string // see customersOf
 }
 
 func (v *Services) reading() *reading {
@@ -38,13 +41,9 @@ func read[I, O any](s *server, answers func(*reading, context.Context, *I) (O, e
 // find gives the record of a kind that a request names.
 func (r *reading) find(ctx context.Context, kind, text string) (*record.State, error) {
 	const op = "api.find"
-	id, err := parseID(text)
+	state, err := r.named(ctx, text)
 	if err != nil {
 		return nil, err
-	}
-	state := r.shelf.One(id)
-	if state == nil {
-		return nil, r.missing(ctx, op, id)
 	}
 	if wanted, _ := r.Kinds.Kind(kind); state.Kind != kind {
 		return nil, fault.Newf(fault.NotFound, op, "This is no %s.", strings.ToLower(wanted.Label))
@@ -66,4 +65,13 @@ func (r *reading) allLinked(states []*record.State) []LinkedView {
 		views[i] = r.linked(state.ID)
 	}
 	return views
+}
+
+// named gives the record that a request names, of whichever kind.
+func (r *reading) named(ctx context.Context, text string) (*record.State, error) {
+	id, err := parseID(text)
+	if err == nil && r.shelf.One(id) == nil {
+		err = r.missing(ctx, "api.find", id)
+	}
+	return r.shelf.One(id), err
 }

@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/alert"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
+	"holdfast/backend/figure"
 	"holdfast/backend/people"
 	"holdfast/backend/policy"
 	"holdfast/backend/record"
@@ -190,7 +191,7 @@ type Newest struct {
 }
 
 // quiet are the kinds whose changes tell people nothing.
-var quiet = append(desk.Kinds().Having(trait.Clerical), desk.Repository, people.Device, people.Invite, alert.Kind)
+var quiet = append(desk.Kinds().Having(trait.Clerical), desk.Repository, people.Device, people.Invite, alert.Kind, figure.KindMeasurement)
 
 // newest looks into the histories of the records that changed last.
 func (s *server) newest(ctx context.Context, in *newestInput) (*body[Newest], error) {

@@ -78,6 +78,12 @@ func (r *reading) serviceStatus(_ context.Context, in *statusInput) (StatusBoard
 func (r *reading) statusBoard(days int) *StatusBoard {
 	board := &StatusBoard{At: r.now, Days: days, Current: []OutageView{}, Coming: []OutageView{}, Past: []OutageView{}}
 	from := r.now.AddDate(0, 0, -days)
+	board.Services = r.serviceStatuses(from, r.fillOutages(board, from))
+	return board
+}
+
+// fillOutages lists those on a board that were not over at an instant, and gives them by the services that they hit.
+func (r *reading) fillOutages(board *StatusBoard, from time.Time) map[record.ID][]outage.Outage {
 	hitWith, outages := remembering(r.servicesHitWith), map[record.ID][]outage.Outage{}
 	for _, one := range slices.Concat(r.reportedOutages(from), r.eventOutages(from), r.alertedOutages(from)) {
 		var hit []record.ID
@@ -101,8 +107,7 @@ func (r *reading) statusBoard(days int) *StatusBoard {
 		})
 	}
 	slices.Reverse(board.Past)
-	board.Services = r.serviceStatuses(from, outages)
-	return board
+	return outages
 }
 
 func (b *StatusBoard) add(one outage.Outage, view OutageView) {

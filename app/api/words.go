@@ -7,6 +7,7 @@ import (
 	"holdfast/backend/automation"
 	"holdfast/backend/catalog"
 	"holdfast/backend/change"
+	"holdfast/backend/figure"
 	"holdfast/backend/form"
 	"holdfast/backend/major"
 	"holdfast/backend/notice"
@@ -33,6 +34,10 @@ type Words interface {
 	Forms() []form.Form
 	// Changes gives how risky changes are, who decides on them and when they are made. Nobody may change it.
 	Changes() *change.Rules
+	// Dashboards gives those of the configuration. Nobody may change them.
+	Dashboards() []figure.Dashboard
+	// Clockwork changes with whatever gives tickets other phases or clocks.
+	Clockwork() string
 	// Wording gives what mails say. Nobody may change it.
 	Wording() notice.Wording
 	// Majors gives which incidents are proposed as major ones. Nobody may change it.

@@ -15,6 +15,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/browser"
+	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
 )
 
@@ -138,4 +139,18 @@ func (c *client) send(ctx context.Context, method, path string, in any) (*http.R
 		return nil, fault.Wrap(err, fault.Internal, "command.call", "Holdfast gave an answer that could not be read.")
 	}
 	return nil, fault.New(fault.Code(problem.Code), problem.Op, problem.Detail)
+}
+
+// save writes an answer into a file, whole or not at all.
+func (c *client) save(ctx context.Context, path, file string) error {
+	response, err := c.send(ctx, http.MethodGet, path, nil)
+	if err != nil {
+		return err
+	}
+	defer response.Body.Close()
+	content, err := io.ReadAll(response.Body)
+	if err != nil {
+		return err
+	}
+	return diskfile.Replace(file, content, 0o600)
 }

@@ -323,7 +323,7 @@ func writeRecord(w io.Writer, found *api.RecordDetail, links []api.LinkView, spo
 	}
 	out.Flush()
 	for _, entry := range found.Conversation {
-		by := ""
+		by := "Holdfast"
 		if entry.By != nil {
 			by = entry.By.Title
 		}

@@ -162,6 +162,7 @@ func (e *environment) root() *cobra.Command {
 		e.membersCommand(),
 		e.devicesCommand(),
 		e.listCommand(),
+		e.reportCommand(),
 		e.showCommand(),
 		e.impactCommand(),
 		e.newCommand(),

@@ -77,7 +77,7 @@ func (c *Connector) lead(ctx context.Context) {
 	var running sync.WaitGroup
 	defer running.Wait()
 	defer resign()
-	for _, round := range []func(context.Context) error{crew.muster, c.reseal, leavers.look, c.callOut, news.follow} {
+	for _, round := range []func(context.Context) error{crew.muster, c.reseal, leavers.look, c.callOut, news.follow, c.issueReports} {
 		running.Go(func() { c.repeat(ctx, round) })
 	}
 	for c.Leads() && pause(ctx, tick) {

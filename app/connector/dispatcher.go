@@ -157,7 +157,7 @@ func (n *news) mailboxFor(about *record.State, outlets []*record.State) *record.
 }
 
 func (n *news) deliver(by, about *record.State, id, to record.ID, tells string) {
-	if by == nil || n.shelf.One(id) != nil {
+	if by == nil || n.shelf.One(id) != nil || notice.OccasionIn(tells) == notice.Survey && by.Shown(connection.FieldNoSurveys).AsFlag() {
 		return
 	}
 	draft, _, err := n.desk.DraftOf(desk.Actor{Site: n.Services.Actor.Site}, desk.Creation{

@@ -36,7 +36,8 @@ func (c *Connector) letterTo(mailbox *record.State, to mail.Address, subject, te
 	}
 }
 
-// SendNow sends past the deliveries, from this node: for what is worthless later, and must not be kept.
+// SendNow sends past the deliveries, from this node: for what is worthless later, and must not be kept. Without an address it only connects, and fails as it
+// would with one.
 func (c *Connector) SendNow(ctx context.Context, mailbox *record.State, to, subject, text string) error {
 	account, err := c.account(mailbox)
 	if err != nil {
@@ -47,6 +48,9 @@ func (c *Connector) SendNow(ctx context.Context, mailbox *record.State, to, subj
 		return err
 	}
 	defer sender.Close()
+	if to == "" {
+		return nil
+	}
 	letter := c.letterTo(mailbox, mail.Address{Email: to}, subject, text)
 	letter.ID = mail.IDOf("", uuid.New(), letter.From.Email)
 	return sender.Send(letter)
@@ -88,9 +92,12 @@ func (p *postman) letter(shelf *desk.Shelf, e envelope) (*mail.Letter, error) {
 	return letter, p.enclose(letter, e)
 }
 
-// naming gives the telling whose delivery names the mail. Where any is internal it is that one, so that an answer becomes a note.
+// naming gives the telling whose delivery names the mail, and so says what an answer becomes: a note where any is internal, a mark after a survey.
 func (e envelope) naming() *telling {
-	return &e[max(slices.IndexFunc(e, func(one telling) bool { return one.Occasion != notice.Reply && !notice.ForCaller(one.Occasion) }), 0)]
+	decides := func(one telling) bool {
+		return one.Occasion == notice.Survey || one.Occasion != notice.Reply && !notice.ForCaller(one.Occasion)
+	}
+	return &e[max(slices.IndexFunc(e, decides), 0)]
 }
 
 func (e envelope) submitted() string {
@@ -99,7 +106,7 @@ func (e envelope) submitted() string {
 		switch said := one.Occasion == notice.Answer || one.Occasion == notice.Reply; {
 		case one.Occasion == notice.Answer && one.Author != (record.ID{}):
 			return ""
-		case one.Occasion != notice.Receipt && (!said || one.Author != (record.ID{})):
+		case one.Occasion != notice.Receipt && (!said || one.Author != (record.ID{}) || !ticket.Is(one.about.Kind)):
 			submitted = mail.Generated
 		}
 	}
@@ -109,7 +116,8 @@ func (e envelope) submitted() string {
 func (p *postman) footer(shelf *desk.Shelf, e envelope) string {
 	first := e.naming()
 	var lines []string
-	if ticket.Is(first.about.Kind) && slices.Contains(connection.Jobs(p.of), connection.In) && first.Occasion != notice.Approval {
+	unanswered := []string{notice.Approval, notice.Survey, notice.CallOut} // each says itself what to do
+	if ticket.Is(first.about.Kind) && slices.Contains(connection.Jobs(p.of), connection.In) && !slices.Contains(unanswered, first.Occasion) {
 		lines = append(lines, p.say(first, notice.Footer, ""))
 	}
 	shown := first.Occasion == notice.Approval || ticket.Is(first.about.Kind) && desk.TakesPart(first.about, first.to.ID)
@@ -137,7 +145,7 @@ func threadOf(shelf *desk.Shelf, about *record.State, from string) (ids []string
 func (p *postman) enclose(letter *mail.Letter, e envelope) error {
 	var size int64
 	for _, one := range e {
-		if one.Occasion != notice.Answer && (one.Occasion != notice.Reply || p.desk.IsAgent(one.to.ID)) {
+		if one.Occasion != notice.Answer && (one.Occasion != notice.Reply || ticket.Is(one.about.Kind) && p.desk.IsAgent(one.to.ID)) {
 			continue
 		}
 		for _, file := range attachment.SentWith(one.about, one.Origin, one.Text) {

@@ -13,6 +13,7 @@ import (
 	"holdfast/app/remote"
 	"holdfast/backend/connection"
 	"holdfast/backend/desk"
+	"holdfast/backend/figure"
 	"holdfast/backend/mail"
 	"holdfast/backend/notice"
 	"holdfast/backend/people"
@@ -120,7 +121,7 @@ func (p *postman) fill(tellings []telling) (due []envelope) {
 		case slices.ContainsFunc(e, func(one telling) bool { return one.Occasion == notice.CallOut }):
 			due = append(due, e)
 		case now.Sub(e[0].At.Time()).Abs() < gatherTime:
-		case slices.ContainsFunc(e, func(one telling) bool { return notice.ForCaller(one.Occasion) }) || !p.desk.IsAgent(key[0]):
+		case slices.ContainsFunc(e, func(one telling) bool { return notice.ForCaller(one.Occasion) }), !p.desk.IsAgent(key[0]), e[0].about.Kind == figure.KindReport:
 			due = append(due, e)
 		case p.lastMail[key].IsZero():
 			routine[key[0]] = append(routine[key[0]], e)

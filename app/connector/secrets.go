@@ -56,7 +56,7 @@ func (c *Connector) Secret(of *record.State) (string, error) {
 	const op = "connector.Secret"
 	kept, err := c.Store.Committed(connection.SecretOf(of.ID))
 	if err != nil || kept == nil {
-		return "", cmp.Or[error](err, fault.New(fault.NotFound, op, "It has no secret yet. Give it one on its page."))
+		return "", cmp.Or[error](err, fault.New(fault.NotFound, op, "Its secret is still missing."))
 	}
 	var plain []byte
 	opened, err := age.Decrypt(bytes.NewReader(kept.Shown(connection.FieldSealed).AsNamed()[sealedFile].AsBytes()), c.Identity)
@@ -65,7 +65,7 @@ func (c *Connector) Secret(of *record.State) (string, error) {
 	}
 	secret, meant := strings.CutPrefix(string(plain), connection.Audience(of)+"\n")
 	if err != nil || !meant {
-		return "", fault.New(fault.Forbidden, op, "The secret was given for another server, or for other nodes. Enter it again.")
+		return "", fault.New(fault.Forbidden, op, "The secret was given for another server or certificate, or for other nodes. Enter it again.")
 	}
 	return secret, nil
 }

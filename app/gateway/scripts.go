@@ -19,7 +19,7 @@ type Script struct {
 var scriptRoutes = map[string][]string{
 	http.MethodGet: {
 		"/kinds", "/records", "/records/{id}", "/records/{id}/links", "/records/{id}/history", "/records/{id}/attachments/{item}/content", "/tickets",
-		"/tickets/{id}", "/board", "/calendar", "/search", "/on-call", "/continuity/status", "/openapi.json",
+		"/tickets/{id}", "/board", "/calendar", "/search", "/on-call", "/continuity/status", "/reports", "/reports/{name}", "/openapi.json",
 	},
 	http.MethodPost: {"/records/{kind}", "/records/{id}/changes", "/records/{id}/links"},
 }

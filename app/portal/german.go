@@ -90,4 +90,10 @@ var inGerman = map[string]string{
 	"Has to be approved by:": "Zu genehmigen von:",
 	"Send the order":         "Bestellung senden",
 	"No article fits.":       "Keine Anleitung passt.",
+	"How satisfied are you? 1: not at all, 5: very":           "Wie zufrieden sind Sie? 1: gar nicht, 5: sehr",
+	"Would you recommend us? 0: never, 10: surely (optional)": "Würden Sie uns empfehlen? 0: nie, 10: sicher (optional)",
+	"What should we know? (optional)":                         "Was sollten wir wissen? (optional)",
+	"Send the mark":                                           "Bewertung senden",
+	"Or without a password:":                                  "Oder ohne Passwort:",
+	"each":                                                    "je Stück",
 }

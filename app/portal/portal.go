@@ -48,6 +48,7 @@ func New(c Config) http.Handler {
 	add(guests, map[string]func(*visit) error{
 		"GET {$}": (*visit).home, "GET tickets": (*visit).tickets, "GET report": (*visit).reportPage, "POST report": (*visit).report,
 		"GET records/{id}": (*visit).recordPage, "POST records/{id}": (*visit).answer, "POST records/{id}/vote": (*visit).vote,
+		"POST records/{id}/survey":                    (*visit).rate,
 		"GET records/{id}/attachments/{file}/content": (*visit).file,
 	})
 	add(members, map[string]func(*visit) error{
@@ -83,7 +84,7 @@ func (p *portal) page(who access, handle func(*visit) error) http.HandlerFunc {
 		}
 		switch {
 		case who != anybody && v.me == nil:
-			v.seal(returnCookie, strings.TrimSuffix(r.URL.Path, "/vote"), linkTime)
+			v.seal(returnCookie, strings.NewReplacer("/vote", "", "/survey", "").Replace(r.URL.Path), linkTime)
 			err = v.goTo("sign-in")
 		case who == members && !v.Member():
 			err = errNotHere

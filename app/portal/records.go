@@ -10,6 +10,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
+	"holdfast/backend/approval"
 	"holdfast/backend/attachment"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
@@ -34,8 +35,10 @@ type shown struct {
 	line
 	Provisional bool
 	Said        []said
+	Deciders    []string
 	Outcome     string
 	Takes       bool // an answer
+	Survey      bool // is still to be answered
 	Asked       *api.AskedOf
 	state       *record.State
 }
@@ -44,7 +47,7 @@ func (v *visit) follows(state *record.State) bool {
 	return ticket.Is(state.Kind) && (desk.TakesPart(state, v.me.ID) || slices.Contains(v.colleagues(), state.Ref(ticket.FieldCaller)))
 }
 
-// shownOf fails for whoever neither follows a record nor is asked about it.
+// shownOf fails for whoever neither follows a record nor is or was asked about it.
 func (v *visit) shownOf(state *record.State) (*shown, error) {
 	if state == nil {
 		return nil, errNotHere
@@ -60,7 +63,7 @@ func (v *visit) shownOf(state *record.State) (*shown, error) {
 	}
 	s.Said = []said{v.saidIn(state, state.Created, cmp.Or(state.Text(trait.FieldDescription), state.Text(knowledge.FieldBody)))}
 	switch {
-	case !v.follows(state) && s.Asked == nil:
+	case !v.follows(state) && s.Asked == nil && !slices.ContainsFunc(approval.VotesOn(state), func(vote approval.Vote) bool { return vote.By == v.me.ID }):
 		return nil, errNotHere
 	case !v.follows(state):
 		return s, nil
@@ -72,7 +75,11 @@ func (v *visit) shownOf(state *record.State) (*shown, error) {
 			s.Said = append(s.Said, v.saidIn(state, item.Origin, item.Value.AsNamed()[trait.ItemText].AsText()))
 		}
 	}
+	for _, person := range state.Refs(trait.FieldDeciders) {
+		s.Deciders = append(s.Deciders, v.services.Desk.NameOf(person))
+	}
 	s.Outcome = cmp.Or(state.Text(ticket.FieldResolutionText), state.Text(ticket.FieldRejectReason))
+	s.Survey = v.services.Desk.Rateable(state) && state.Ref(ticket.FieldCaller) == v.me.ID && len(state.Fields[ticket.FieldRatings].Items) == 0
 	s.Takes = v.services.Desk.PhaseOf(current) != string(workflow.Closed)
 	return s, nil
 }

@@ -52,6 +52,9 @@ func (v *visit) mailLink() error {
 	case person == nil && v.ofTheHouse(address), person != nil && people.Works(person):
 		return v.sendLink(address)
 	}
+	if err := v.node.SendNow(v.r.Context(), v.mailbox(), "", "", ""); err != nil {
+		return ours(err)
+	}
 	return v.linkSent()
 }
 

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"mime/multipart"
+	"strconv"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -106,6 +107,27 @@ func (v *visit) answer() error {
 	}
 	m.Text = mail.Escaped(m.Text)
 	if err := v.save(v.services.Desk.Adding(state, m), nil); err != nil {
+		return err
+	}
+	return v.goTo("records/" + state.ID.String() + "?sent=1")
+}
+
+func (v *visit) rate() error {
+	state := v.named()
+	if state == nil || state.Ref(ticket.FieldCaller) != v.me.ID {
+		return errNotHere
+	}
+	m, err := v.message()
+	if err != nil {
+		return err
+	}
+	rating := &ticket.Rating{Text: m.Text}
+	rating.Mark, _ = strconv.ParseInt(v.Typed("mark"), 10, 64) // the desk refuses what is none
+	if recommend, err := strconv.ParseInt(v.Typed("recommend"), 10, 64); err == nil {
+		rating.Recommend = &recommend
+	}
+	draft, err := v.services.Desk.Rating(state, rating, m)
+	if err := v.save([]record.Draft{draft}, err); err != nil {
 		return err
 	}
 	return v.goTo("records/" + state.ID.String() + "?sent=1")

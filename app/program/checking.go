@@ -5,16 +5,21 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"sync"
 	"time"
 
 	"github.com/google/uuid"
 
 	"holdfast/app/probe"
+	"holdfast/backend/alert"
 	"holdfast/backend/check"
+	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
+	"holdfast/backend/figure"
 	"holdfast/backend/people"
 	"holdfast/backend/record"
+	"holdfast/backend/trait"
 )
 
 const (
@@ -119,8 +124,20 @@ func (sh *sharing) lookAt(ctx context.Context, state *record.State, watch *check
 	if err == nil && !kept.Shown(check.FieldLooks).Equal(watch.Value()) {
 		_, err = sh.site.desk.Change(ctx, system, desk.Intent{Record: id, Mutations: []record.Mutation{kept.Setting(check.FieldLooks, watch.Value())}})
 	}
-	if err == nil {
-		watch.Told()
+	if err != nil {
+		return err
 	}
+	watch.Told()
+	took := slices.DeleteFunc(slices.Sorted(slices.Values(watch.Hours[:])), func(milliseconds int) bool { return milliseconds <= 0 })
+	if len(took) == 0 || len(state.Shown(alert.FieldService)) == 0 {
+		return nil
+	}
+	// One measurement a day outlives the history: the median of its hours.
+	_, err = sh.site.desk.Create(ctx, system, desk.Creation{
+		ID: uuid.NewSHA1(id, []byte(now.UTC().Format(time.DateOnly))), Kind: figure.KindMeasurement, Action: desk.ActionKeep, Fields: map[string]record.Value{
+			trait.FieldTitle: state.Shown(trait.FieldTitle), alert.FieldService: state.Shown(alert.FieldService),
+			figure.FieldMeasuredAt: record.Instant(clock.At(now)), figure.FieldMilliseconds: record.Integer(int64(took[len(took)/2])),
+		},
+	})
 	return err
 }

@@ -105,3 +105,12 @@ func TestATokenHasItsRightsAndItsTime(t *testing.T) {
 	now.now.Add(time.Hour.Milliseconds())
 	answers(http.StatusUnauthorized, "GET", "/kinds", token)
 }
+
+func TestALeaverByCSV(t *testing.T) {
+	t.Parallel()
+	p, _ := dated(t)
+	for _, active := range []string{"yes", "no"} {
+		broughtIn(t, p, "Kind,Name,E-mail,Active\nPerson,Carl,carl@n.example,"+active)
+	}
+	untilSays(t, p, "/tickets", "Leaver: Carl")
+}

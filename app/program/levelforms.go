@@ -137,7 +137,13 @@ func (c *configuration) Effects(ctx context.Context, name, text string, all bool
 	if err != nil {
 		return api.LevelEffects{}, err
 	}
-	return c.site.effects(ctx, would, all)
+	effects, err := c.site.effects(ctx, would, all)
+	if err != nil || loaded.Clockwork == c.Words().Clockwork() {
+		return effects, err
+	}
+	rules.At = nil // as if it had always been so
+	effects.Past, err = c.site.pastLevels(ctx, would, all)
+	return effects, err
 }
 
 // effects holds when open tickets are due against when they would be by another desk.

@@ -193,16 +193,19 @@ func TestQuietHoursHoldAllButACall(t *testing.T) {
 		asked[api.RecordView](t, asBen, "POST", "/records/incident", facts{"fields": fields})
 	}
 	grave := made(t, p, "incident", facts{"title": "All down", "caller_name": "Eva", "channel": "phone", "impact": "1", "urgency": "1"})
+	var call string
 	for i, want := range []string{"ana@northlake.example}] You are called out", "ben@northlake.example}] Sie werden gerufen"} {
 		o.now.now.Add(int64(i) * 16 * time.Minute.Milliseconds())
 		until(t, p, func() bool { return o.deliveries("sent") > i })
 		out := o.out.Take(t)
+		call = out[0].ID
 		saysAll(t, fmt.Sprintln(out[0].Others, out[0].Text, len(out), "mail"), want, " 1 mail")
 	}
 	if got := shownBy[api.Notifications](t, p, "/notifications"); !got.Quiet || len(got.News) != 6 || got.News[0].Occasion != notice.CallOut {
 		t.Errorf("%+v", got)
 	}
-	setOn(t, p, grave, "assignee", me)
+	o.receive(t, letterFrom("ben@northlake.example", "In-Reply-To: <"+call+">", "On it"))
+	saysAll(t, p.site.desk.Shelf().One(uuid.MustParse(grave)).Ref("assignee").String(), ben)
 	o.now.now.Add(time.Hour.Milliseconds())
 	until(t, p, func() bool { return o.deliveries("sent") >= 7 })
 	if out := o.out.Take(t); len(out) == 0 || !slices.ContainsFunc(out, func(m *mail.Mail) bool { return strings.Count(m.Text, "assigned to you") == 5 }) {

@@ -3,6 +3,7 @@ package program
 import (
 	"context"
 	"encoding/binary"
+	"errors"
 	"os"
 
 	"holdfast/backend/core/fault"
@@ -26,7 +27,7 @@ func (sh *sharing) purge(ctx context.Context) error {
 			return err
 		}
 	}
-	if err := s.feed.dropKept(); err != nil {
+	if err := errors.Join(s.feed.dropKept(), s.tally.Forget()); err != nil {
 		return fault.Wrap(
 			err,
 			fault.ReadOnly,

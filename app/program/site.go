@@ -14,6 +14,7 @@ import (
 	"holdfast/app/connector"
 	"holdfast/app/imports"
 	"holdfast/app/keeping"
+	"holdfast/app/tally"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
@@ -31,6 +32,7 @@ import (
 // site is everything that runs while this device belongs to a site.
 type site struct {
 	connector *connector.Connector
+	tally     *tally.Tally
 	intake    intake
 	program   *Program
 	founding  bool // this start founds the cluster
@@ -177,6 +179,7 @@ func (s *site) newDesk(kept desk.Store, rulebook func() *desk.Rulebook) (*desk.D
 // startReading fills tables and index and keeps them current.
 func (s *site) startReading(ctx context.Context) error {
 	s.parked.store = s.store
+	s.tally = s.newTally()
 	s.tender = newTender(func(state *record.State) bool {
 		return desk.Owes(state) || desk.BelongsTo(state) != (record.ID{}) || s.desk.MayOweBreaches(state) || s.desk.MayOweWork(state)
 	}, s.program.config.Wall())
@@ -293,7 +296,7 @@ func (s *site) actor() desk.Actor {
 func (s *site) offer() *api.Services {
 	return &api.Services{
 		Desk: s.desk, Kinds: s.desk.Kinds(), Store: s.store, Tables: s.tables, Search: s.index, Config: s.config, Sync: s.sharing, Exchange: s.imports, Audit: s, Bundles: s.bundles,
-		Files: s.files, Company: s.sharing.company, Pack: s.packKeeper(),
+		Files: s.files, Company: s.sharing.company, Pack: s.packKeeper(), Tally: s.tally,
 		Actor: s.actor(), Device: s.program.device.ID(), Provisional: s.provisional, Now: s.program.config.Wall, Markdown: markdown.NewForRecords(),
 	}
 }

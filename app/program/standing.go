@@ -122,7 +122,7 @@ func (s *site) leaveOthers(ctx context.Context) error {
 		return nil
 	}
 	// First what can be made again: nothing is looked for once the spaces are gone, and a crash must not leave it.
-	for _, derived := range []string{"search", listsFolder} {
+	for _, derived := range []string{"search", listsFolder, figuresFile} {
 		if err := os.RemoveAll(s.program.path(derived)); err != nil {
 			return fault.Wrap(
 				err,

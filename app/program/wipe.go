@@ -31,6 +31,7 @@ const wipedFile = "wiped.json"
 var siteParts = []string{
 	"search",
 	listsFolder,
+	figuresFile,
 	draftsFolder,
 	"incoming",
 	"bundles",

@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/change"
 	"holdfast/backend/config"
 	"holdfast/backend/desk"
+	"holdfast/backend/figure"
 	"holdfast/backend/form"
 	"holdfast/backend/major"
 	"holdfast/backend/notice"
@@ -181,3 +182,9 @@ func rulebookOf(c *config.Configuration, version string) *desk.Rulebook {
 
 // Wording gives what mails say.
 func (w words) Wording() notice.Wording { return w.of.Wording }
+
+// Dashboards gives those of the configuration.
+func (w words) Dashboards() []figure.Dashboard { return w.of.Dashboards }
+
+// Clockwork names the version of life cycles and service levels.
+func (w words) Clockwork() string { return w.of.Clockwork }

@@ -54,7 +54,7 @@ func OpenDirectory(ctx context.Context, directory *record.State, password string
 	}
 	d.conn.SetTimeout(patience)
 	d.conn.Start()
-	if l.upgrade != nil {
+	if l.upgrade != nil && !l.local {
 		err = l.within(patience, func() error { return d.conn.StartTLS(l.upgrade) })
 	}
 	if err == nil {

@@ -49,7 +49,7 @@ func (a *Account) OpenInbox(ctx context.Context) (*Inbox, error) {
 
 func (in *Inbox) open(ctx context.Context, a *Account) (err error) {
 	options := &imapclient.Options{TLSConfig: in.line.upgrade, UnilateralDataHandler: &imapclient.UnilateralDataHandler{Mailbox: in.notice}}
-	if in.line.upgrade == nil {
+	if in.line.upgrade == nil || in.line.local {
 		in.client = imapclient.New(in.line, options)
 	} else if in.client, err = imapclient.NewStartTLS(in.line, options); err != nil {
 		return err

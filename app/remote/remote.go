@@ -59,8 +59,9 @@ func (t Trust) Context(ctx context.Context) context.Context {
 // line is a connection that ends with its context.
 type line struct {
 	net.Conn
-	port string
-	// upgrade is for STARTTLS; nil where the line is encrypted, or does not leave this computer and nobody named a certificate.
+	port  string
+	local bool // it does not leave this computer, and nobody named a certificate: it needs no TLS
+	// upgrade is for STARTTLS; nil where the line is encrypted already.
 	upgrade *tls.Config
 	release func() bool
 }
@@ -86,14 +87,14 @@ func (t Trust) dial(ctx context.Context, server, plain, secure, usual string) (*
 		return nil, Explained(err)
 	}
 	l := &line{Conn: conn, port: port, release: context.AfterFunc(ctx, func() { conn.Close() })}
-	local := host == "localhost" || net.ParseIP(host).IsLoopback()
+	l.local = t.roots == nil && (host == "localhost" || net.ParseIP(host).IsLoopback())
 	if wrapped || port == secure {
 		secured := tls.Client(conn, t.of(host))
 		if l.Conn, err = secured, l.within(patience, secured.Handshake); err != nil {
 			l.Close()
 			return nil, Explained(err)
 		}
-	} else if !local || t.roots != nil {
+	} else {
 		l.upgrade = t.of(host)
 	}
 	return l, nil

@@ -34,29 +34,32 @@ type Sender struct {
 	client *smtp.Client
 }
 
-// OpenSender signs in where the server asks for that. Only a relay on port 25 that gets no secret may do without TLS.
+// OpenSender signs in where the server asks for that. Only this computer, and a relay on port 25 that gets no secret, may do without TLS.
 func (a *Account) OpenSender(ctx context.Context) (*Sender, error) {
 	s, err := a.openSender(ctx, false)
-	if err != nil && strings.HasSuffix(a.SMTP, ":25") && strings.Contains(err.Error(), "doesn't support STARTTLS") {
+	if err != nil && strings.Contains(err.Error(), "doesn't support STARTTLS") {
 		return a.openSender(ctx, true)
 	}
 	return s, err
 }
 
-func (a *Account) openSender(ctx context.Context, relay bool) (*Sender, error) {
+func (a *Account) openSender(ctx context.Context, plain bool) (*Sender, error) {
 	l, err := a.Trust.dial(ctx, a.SMTP, "587", "465", "587")
 	if err != nil {
 		return nil, err
 	}
 	s := &Sender{line: l}
 	err = l.within(patience, func() (err error) {
-		if l.upgrade == nil || relay {
+		if plain && !l.local && l.port != "25" {
+			return fault.New(fault.Forbidden, op, "The server offers no TLS on this port. Try 587 or 465.")
+		}
+		if l.upgrade == nil || plain {
 			s.client = smtp.NewClient(l)
 		} else if s.client, err = smtp.NewClientStartTLS(l, l.upgrade); err != nil {
 			return err
 		}
 		name, _ := os.Hostname()
-		if err := s.client.Hello(cmp.Or(name, "localhost")); err != nil || relay {
+		if err := s.client.Hello(cmp.Or(name, "localhost")); err != nil || plain && !l.local {
 			return err
 		}
 		return s.signIn(ctx, a)

@@ -18,6 +18,8 @@ import (
 	"holdfast/backend/connection"
 	"holdfast/backend/continuity"
 	"holdfast/backend/contract"
+	"holdfast/backend/figure"
+	"holdfast/backend/finance"
 	"holdfast/backend/handover"
 	"holdfast/backend/knowledge"
 	"holdfast/backend/licence"
@@ -29,6 +31,7 @@ import (
 	"holdfast/backend/policy"
 	"holdfast/backend/problem"
 	"holdfast/backend/record"
+	"holdfast/backend/relation"
 	"holdfast/backend/release"
 	"holdfast/backend/rota"
 	"holdfast/backend/savedview"
@@ -113,6 +116,9 @@ func areas() []area {
 		{kinds: check.Kinds},
 		{kinds: connection.Kinds},
 		{kinds: rota.Kinds},
+		{kinds: relation.Kinds, lifecycles: relation.Lifecycles},
+		{kinds: figure.Kinds, lifecycles: figure.Lifecycles},
+		{kinds: finance.Kinds},
 	}, specimens()...)
 }
 

@@ -21,11 +21,15 @@ const (
 	FieldSLA             = "sla"
 	FieldContinuityClass = "continuity_class"
 	FieldHours           = "hours" // the key of a calendar
+	FieldValue           = "business_value"
+	FieldRisk            = "service_risk"
+	FieldEffort          = "effort_hours"
 	FieldStage           = "stage"
 )
 
 // Stages of a service's life.
 const (
+	StageDemand   = "demand"
 	StagePipeline = "pipeline"
 	StageLive     = "live"
 	StageRetired  = "retired"
@@ -33,6 +37,7 @@ const (
 
 // Kinds gives the definitions of this area.
 func Kinds() []record.Kind {
+	degrees := []record.Choice{{Key: "high", Label: "High"}, {Key: "medium", Label: "Medium"}, {Key: "low", Label: "Low"}}
 	return []record.Kind{{
 		Name: Service, Label: "Service", Prefix: "SVC", Shared: true, Title: FieldTitle,
 		Traits: []record.Trait{trait.Numbered, trait.Titled, trait.Owned, trait.Linked, trait.Related},
@@ -65,6 +70,9 @@ func Kinds() []record.Kind {
 			{Name: "provider", Label: "Provider", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldStage, Label: "Stage", Rule: record.RuleState, Type: record.TypeChoice, Facet: true},
 			{Name: "depends_on", Label: "Depends on", Rule: record.RuleSet, Type: record.TypeRef, Target: Service, As: link.DependsOn},
+			{Name: FieldValue, Label: "Value to the business", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: degrees},
+			{Name: FieldRisk, Label: "Risk of the service", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: degrees},
+			{Name: FieldEffort, Label: "Effort in hours a month", Rule: record.RuleRegister, Type: record.TypeInteger},
 			trait.Links(),
 		},
 	}}
@@ -88,6 +96,7 @@ func Lifecycles() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: Service,
 		States: []workflow.State{
+			{Key: StageDemand, Label: "Demand", Phase: workflow.Paused},
 			{Key: StagePipeline, Label: "Pipeline", Phase: workflow.Open, Initial: true},
 			{Key: StageLive, Label: "Live", Phase: workflow.Open},
 			{Key: StageRetired, Label: "Retired", Phase: workflow.Closed},
@@ -95,6 +104,9 @@ func Lifecycles() []workflow.Definition {
 		Transitions: []workflow.Transition{
 			{From: StagePipeline, To: StageLive, Label: "Go live", Required: gate},
 			{From: StagePipeline, To: StageRetired, Label: "Retire"},
+			{From: StagePipeline, To: StageDemand, Label: "Keep as demand"},
+			{From: StageDemand, To: StagePipeline, Label: "Plan it"},
+			{From: StageDemand, To: StageRetired, Label: "Retire"},
 			{From: StageLive, To: StageRetired, Label: "Retire"},
 			{From: StageRetired, To: StagePipeline, Label: "Plan again"},
 		},

@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/asset"
 	"holdfast/backend/automation"
 	"holdfast/backend/change"
+	"holdfast/backend/figure"
 	"holdfast/backend/form"
 	"holdfast/backend/major"
 	"holdfast/backend/notice"
@@ -59,6 +60,8 @@ type Configuration struct {
 	Classes    []asset.Class               // of assets, by what people call them
 	Approvals  map[string]*approval.Policy // by the kind of record: who decides on those that no form asks for
 	Books      Books
+	Dashboards []figure.Dashboard
+	Clockwork  string // changes with whatever gives tickets other phases or clocks
 	Wording    notice.Wording
 	Majors     major.Rules
 	// Fields are the organisation's own, by kind.

@@ -34,6 +34,7 @@ const (
 	FieldClient      = "client_id"
 	FieldFolder      = "mail_folder"
 	FieldSite        = "for_site"
+	FieldNoSurveys   = "no_surveys"
 	FieldMachines    = "machine_senders"
 	FieldURL         = "url"
 	FieldBase        = "search_base"
@@ -87,6 +88,7 @@ func Kinds() []record.Kind {
 			{Name: trait.FieldTeam, Label: "Team", Rule: record.RuleRegister, Type: record.TypeRef, Target: people.Team},
 			{Name: FieldSite, Label: "For the site", Rule: record.RuleRegister, Type: record.TypeRef, Target: people.Site},
 			{Name: FieldMachines, Label: "Machines that may open tickets", Rule: record.RuleSet, Type: record.TypeText},
+			{Name: FieldNoSurveys, Label: "Sends no surveys", Rule: record.RuleRegister, Type: record.TypeFlag},
 			people.LanguageField(),
 		}),
 		setUp(KindDirectory, "Directory", server, []record.Definition{

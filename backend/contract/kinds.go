@@ -76,6 +76,7 @@ func Kinds() []record.Kind {
 			},
 			{Name: FieldNoticeUntil, Label: "Notice until", Rule: register, Type: record.TypeInstant, Day: true},
 			{Name: FieldNoticeGiven, Label: "Notice given on", Rule: register, Type: record.TypeInstant, Day: true},
+			{Name: "currency", Label: "Currency", Rule: register, Type: record.TypeText, Judged: true},
 			{Name: FieldPrice, Label: "Price", Rule: register, Type: record.TypeMoney, Judged: true},
 			{Name: FieldPeriod, Label: "Price for", Rule: register, Type: record.TypeChoice, Judged: true, Choices: []record.Choice{
 				{Key: string(PerMonth), Label: "A month"}, {Key: string(PerQuarter), Label: "A quarter"}, {Key: string(PerHalfYear), Label: "Half a year"},

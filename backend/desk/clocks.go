@@ -55,14 +55,16 @@ func (d *Desk) events(r record.Reader, state *record.State) []sla.Event {
 		}
 		before = phase
 	}
+	return append(events, conversationOf(state)...)
+}
+
+// conversationOf tells who asked and who answered.
+func conversationOf(state *record.State) (events []sla.Event) {
 	replies := state.Fields[trait.FieldReplies].Items
 	unsaid := trait.TakenBack(replies)
 	for _, item := range replies {
 		if _, doesNotCount := unsaid[item.ID]; doesNotCount || item.Author == (record.ID{}) { // what the system says by itself answers nobody
 			continue
-		}
-		if item.Author == (record.ID{}) && item.On == 0 {
-			continue // a rule wrote it: nobody has looked at the ticket yet
 		}
 		what := sla.Answered
 		if item.Author == state.Shown(ticket.FieldCaller).AsRef() || item.Value.AsNamed()[trait.ItemOutside].AsFlag() {

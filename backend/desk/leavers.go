@@ -31,7 +31,8 @@ func (d *Desk) Leavers(checklist Creation, now time.Time) (drafts []record.Draft
 		}
 		c.Action, c.Site, c.Fields = ActionLeaver, shelf.SiteOf(person, c.Site), maps.Clone(c.Fields)
 		c.Fields[trait.FieldTitle] = record.Text(strings.TrimSpace(c.Fields[trait.FieldTitle].AsText()) + " " + person.Text(people.FieldTitle))
-		c.Fields[ticket.FieldCaller] = person.Shown(people.FieldSuperior)
+		c.Fields[ticket.FieldCallerName] = person.Shown(people.FieldTitle)
+		c.Fields[trait.FieldDescription] = record.Text(d.describeLeaver(person) + c.Fields[trait.FieldDescription].AsText())
 		draft, _, err := d.DraftOf(Actor{}, c)
 		if err != nil {
 			return nil, err
@@ -62,4 +63,15 @@ func (s *Shelf) SiteCalled(name string) string {
 		}
 	}
 	return ""
+}
+
+func (d *Desk) describeLeaver(person *record.State) (lines string) {
+	kind, _ := d.catalogue().Kind(people.Person)
+	for _, name := range []string{people.FieldTitle, people.FieldLogin, people.FieldEmail, people.FieldDepartment, people.FieldSuperior} {
+		field, _ := kind.Field(name)
+		if said := cmp.Or(d.NameOf(person.Ref(name)), person.Text(name)); said != "" {
+			lines += "- " + field.Label + ": " + said + "\n"
+		}
+	}
+	return lines + "\n"
 }

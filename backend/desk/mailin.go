@@ -78,6 +78,10 @@ func (s *sorting) sort() (outcome string, drafts []record.Draft) {
 		return connection.SetAside, []record.Draft{{Space: record.SiteSpace(s.Site)}}
 	case about != nil && s.Automatic:
 		return connection.Noted, s.automatic(about)
+	case s.rating(about, answered) != nil:
+		draft, err := s.desk.Rating(about, s.rating(about, answered), s.message(about.ID, true))
+		s.err = cmp.Or(s.err, err)
+		return connection.Noted, []record.Draft{draft}
 	case about == nil || about.Archived || s.desk.PhaseOf(about) == string(workflow.Closed):
 		return connection.Opened, s.opening(cmp.Or(about, named))
 	}
@@ -88,6 +92,11 @@ func (s *sorting) sort() (outcome string, drafts []record.Draft) {
 	if answered != nil {
 		occasion := notice.OccasionIn(answered.Text(connection.FieldTells))
 		m.Note = occasion != notice.Reply && !notice.ForCaller(occasion)
+	}
+	if proven && notice.OccasionIn(answered.Text(connection.FieldTells)) == notice.CallOut && about.Ref(trait.FieldAssignee) == (record.ID{}) {
+		taking := record.Draft{Space: about.Space, Action: ActionMail, Mutations: []record.Mutation{about.Setting(trait.FieldAssignee, record.Ref(m.From))}}
+		taking.Mutations[0].By = m.From
+		return connection.Noted, append(s.desk.Adding(about, m), taking)
 	}
 	if m.Note {
 		return connection.Noted, s.desk.Adding(about, m)
@@ -103,6 +112,9 @@ func (s *sorting) thread() (about, answered, named *record.State) {
 			about = s.shelf.Current(s.shelf.One(earlier.Ref(connection.FieldAbout)))
 		} else if slices.ContainsFunc(s.Own, func(own string) bool { return mail.Domain(own) == mail.Domain(reference) }) {
 			about = s.ticketIn(reference)
+			if about != nil && s.Automatic && s.desk.PhaseOf(about) == string(workflow.Closed) { // the number may be that of another tool
+				about = nil
+			}
 		}
 		if about != nil && about.Space != record.Organisation && s.desk.catalogue().Has(about.Kind, trait.Discussed) {
 			return about, answered, nil
@@ -245,4 +257,13 @@ func systemNote(on, item record.ID, text string, mentioned ...record.ID) []recor
 		}
 	}
 	return mutations
+}
+
+// rating gives the mark with which the mail answers a survey; nil for other mail.
+func (s *sorting) rating(about, answered *record.State) *ticket.Rating {
+	if answered == nil || notice.OccasionIn(answered.Text(connection.FieldTells)) != notice.Survey || !s.desk.Rateable(about) {
+		return nil
+	}
+	said, _ := s.Said(true)
+	return ticket.RatingIn(said)
 }

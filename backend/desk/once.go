@@ -15,6 +15,7 @@ const (
 	ActionKeep      = "keep"
 	ActionDirectory = "directory"
 	ActionLeaver    = "leaver"
+	ActionIssue     = "issue"
 	ActionCallOut   = "call_out"
 )
 

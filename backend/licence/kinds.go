@@ -60,6 +60,7 @@ func Kinds() []record.Kind {
 			{Name: FieldValidFrom, Label: "Valid from", Rule: register, Type: record.TypeInstant, Day: true},
 			{Name: FieldValidUntil, Label: "Valid until", Rule: register, Type: record.TypeInstant, Day: true},
 			{Name: FieldSupplier, Label: "Supplier", Rule: register, Type: record.TypeRef, Target: "supplier", Facet: true},
+			{Name: "currency", Label: "Currency", Rule: register, Type: record.TypeText},
 			{Name: FieldPrice, Label: "Price", Rule: register, Type: record.TypeMoney},
 			{Name: FieldOrderNumber, Label: "Order number", Rule: register, Type: record.TypeText, Searchable: true},
 			{Name: FieldPack, Label: "Cores of a seat", Rule: register, Type: record.TypeInteger, ShownWhen: forCores},

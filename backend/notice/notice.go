@@ -27,6 +27,7 @@ const (
 	Receipt  = "receipt"
 	Answer   = "answer"
 	Resolved = "resolved"
+	Survey   = "survey"
 	Rejected = "rejected"
 )
 
@@ -51,7 +52,7 @@ func OccasionIn(key string) string {
 
 // ForCaller reports whether an occasion is part of the conversation with a caller, which is never held back or summed up.
 func ForCaller(occasion string) bool {
-	return slices.Contains([]string{Receipt, Answer, Resolved, Rejected}, occasion)
+	return slices.Contains([]string{Receipt, Answer, Resolved, Rejected, Survey}, occasion)
 }
 
 type notices []Notice
@@ -100,6 +101,9 @@ func (all *notices) ofCaller(state *record.State, phase string) {
 	}
 	if text := state.Text(ticket.FieldResolutionText); text != "" && (phase == string(workflow.Resolved) || phase == string(workflow.Closed)) {
 		all.tell(Notice{Origin: state.Origin(trait.FieldResolvedAt), Occasion: Resolved, Text: text}, caller)
+		if phase == string(workflow.Closed) && len(state.Fields[ticket.FieldRatings].Items) == 0 {
+			all.tell(Notice{Origin: step, Occasion: Survey}, caller)
+		}
 	}
 	if why := state.Text(ticket.FieldRejectReason); why != "" {
 		all.tell(Notice{Origin: step, Occasion: Rejected, Text: why}, caller)
@@ -122,7 +126,9 @@ func (all *notices) ofConversation(state *record.State) {
 			switch called := said[trait.ItemCalled].AsRef(); {
 			case called != (record.ID{}):
 				if state.Ref(trait.FieldAssignee) == (record.ID{}) {
-					all.tell(as(CallOut), called)
+					call := as(CallOut)
+					call.Text = "P" + state.Text(trait.FieldPriority) + " · " + cmp.Or(state.Text(trait.FieldDescription), state.Text(trait.FieldTitle))
+					all.tell(call, called)
 				}
 			case field == trait.FieldNotes:
 				all.tell(as(Mention), mentionedBy(state, item.Edit)...)

@@ -24,15 +24,22 @@ var usual = map[string]struct{ english, german string }{
 	Answer:   {"{text}\n\n{by}", "{text}\n\n{by}"},
 	Resolved: {"{number} is resolved:\n\n{text}", "{number} ist erledigt:\n\n{text}"},
 	Rejected: {"{number} was not approved:\n\n{text}", "{number} wurde nicht genehmigt:\n\n{text}"},
+	Survey: {
+		"How satisfied are you with how we handled {number}? Reply with a number from 1 (not at all) to 5 (very), and below it whatever you want to say.",
+		"Wie zufrieden sind Sie mit {number}? Antworten Sie mit einer Zahl von 1 (gar nicht) bis 5 (sehr), darunter gern mit ein paar Worten.",
+	},
 	Assigned: {"{number} is assigned to you.", "{number} ist Ihnen zugewiesen."},
 	Reply:    {"{by} writes:\n\n{text}", "{by} schreibt:\n\n{text}"},
 	Mention:  {"{by} mentions you in an internal note:\n\n{text}", "{by} erwähnt Sie in einer internen Notiz:\n\n{text}"},
 	Approval: {"{number} waits for your approval.\n\n{text}", "{number} wartet auf Ihre Genehmigung.\n\n{text}"},
 	Clock:    {"The time for {number} is running out.", "Die Frist für {number} läuft ab."},
-	CallOut:  {"You are called out: nobody has taken {number}.", "Sie werden gerufen: Niemand hat {number} übernommen."},
-	Footer:   {"Reply to this mail to add something.", "Antworten Sie auf diese Mail, um etwas zu ergänzen."},
-	Link:     {"In the portal: {text}", "Im Portal: {text}"},
-	Digest:   {"News on {text} records", "Neues zu {text} Einträgen"},
+	CallOut: {
+		"You are called out: nobody has taken {number}. Take it, in Holdfast or by any reply to this mail, or the next person is called.\n\n{text}",
+		"Sie werden gerufen: Niemand hat {number} übernommen. Übernehmen Sie in Holdfast oder mit einer Antwort, sonst wird weitergerufen.\n\n{text}",
+	},
+	Footer: {"Reply to this mail to add something.", "Antworten Sie auf diese Mail, um etwas zu ergänzen."},
+	Link:   {"In the portal: {text}", "Im Portal: {text}"},
+	Digest: {"News on {text} records", "Neues zu {text} Einträgen"},
 }
 
 // Worded names all that has a text.

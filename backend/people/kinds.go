@@ -33,6 +33,8 @@ const (
 	FieldDeputy   = "deputy" // who may approve in this person's place
 	FieldCode     = "code"
 	FieldZone     = "zone" // of a site: its time zone
+	FieldLead     = "team_lead"
+	FieldCapacity = "capacity_hours" // of a team: for its services
 	FieldMembers  = "members"
 	FieldPerson   = "person"    // of a device: who works on it
 	FieldRole     = "role"      // of a device: RoleDesktop or RoleNode
@@ -108,6 +110,8 @@ func Kinds() []record.Kind {
 		{Name: Team, Label: "Team", Shared: true, Title: FieldTitle, Fields: []record.Definition{
 			{Name: FieldTitle, Label: "Name", Rule: record.RuleRegister, Type: record.TypeText, Required: true, Searchable: true},
 			{Name: "description", Label: "Description", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+			{Name: FieldLead, Label: "Team lead", Rule: record.RuleRegister, Type: record.TypeRef, Target: Person},
+			{Name: FieldCapacity, Label: "Hours a month", Rule: record.RuleRegister, Type: record.TypeInteger},
 			{Name: FieldMembers, Label: "Members", Rule: record.RuleSet, Type: record.TypeRef, Target: Person},
 			{Name: FieldSite, Label: "Site", Rule: record.RuleRegister, Type: record.TypeText, Facet: true},
 		}},

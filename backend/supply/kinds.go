@@ -40,6 +40,7 @@ func Kinds() []record.Kind {
 				{Name: FieldStore, Label: "Location", Rule: register, Type: record.TypeText, Facet: true, Searchable: true},
 				{Name: FieldQuantity, Label: "In stock", Rule: record.RuleCounter, Type: record.TypeInteger},
 				{Name: FieldMinimum, Label: "Minimum in stock", Rule: register, Type: record.TypeInteger},
+				{Name: "price", Label: "Price", Rule: register, Type: record.TypeMoney},
 				{Name: "order_number", Label: "Order number", Rule: register, Type: record.TypeText, Searchable: true},
 				{Name: "supplier", Label: "Supplier", Rule: register, Type: record.TypeText, Searchable: true},
 			},

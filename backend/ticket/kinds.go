@@ -85,6 +85,7 @@ func composed(kind record.Kind) record.Kind {
 		{Name: FieldDueReason, Label: "Reason for the due time", Rule: record.RuleRegister, Type: record.TypeText},
 		{Name: FieldBreaches, Label: "Broken promises", Rule: record.RuleList, Type: record.TypeEntry},
 		{Name: FieldReminders, Label: "Steps of the clocks", Rule: record.RuleList, Type: record.TypeEntry},
+		{Name: FieldRatings, Label: "Answers to the survey", Rule: record.RuleList, Type: record.TypeEntry},
 		{Name: FieldTerms, Label: "Former terms", Rule: record.RuleList, Type: record.TypeEntry},
 		{Name: FieldMergedInto, Label: "Merged into", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
 	}, MovingFields(), kind.Fields)

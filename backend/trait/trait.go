@@ -27,6 +27,7 @@ const (
 	Movable     record.Trait = "movable"     // can go to another site
 	Brought     record.Trait = "brought"     // may have come from another tool, whose number still finds it
 	Operating   record.Trait = "operating"   // tells the nodes what to do or whom to believe, and so is for those who publish configuration
+	Reviewed    record.Trait = "reviewed"    // has a day on which its owner is to look at it
 	Clerical    record.Trait = "clerical"    // is the program's own bookkeeping: people neither make it nor search for it
 	Approved    record.Trait = "approved"    // is decided on by the votes of several people, where its configuration asks for that
 )
@@ -51,6 +52,7 @@ const (
 	FieldAssignee       = "assignee"
 	FieldTeam           = "team"
 	FieldWatchers       = "watchers"
+	FieldReviewOn       = "review_on"
 	FieldOwner          = "owner"
 	FieldReplies        = "replies"
 	FieldNotes          = "notes"
@@ -119,6 +121,10 @@ func brings(trait record.Trait) []record.Definition {
 		}
 	case Owned:
 		return []record.Definition{{Name: FieldOwner, Label: "Owner", Rule: register, Type: record.TypeRef, Target: "person", Facet: true}}
+	case Reviewed:
+		return []record.Definition{
+			{Name: FieldReviewOn, Label: "Review on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true},
+		}
 	case Discussed:
 		return []record.Definition{
 			{Name: FieldReplies, Label: "Replies", Rule: list, Type: record.TypeEntry, Searchable: true},

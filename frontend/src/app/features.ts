@@ -11,6 +11,7 @@ import { knowledge } from '@/features/knowledge/feature';
 import { major } from '@/features/major/feature';
 import { meeting } from '@/features/meeting/feature';
 import { connection } from '@/features/connection/feature';
+import { figure } from '@/features/figure/feature';
 import { monitoring } from '@/features/monitoring/feature';
 import { newTicket } from '@/features/newticket/feature';
 import { outage } from '@/features/outage/feature';
@@ -55,6 +56,7 @@ export const features: readonly Feature[] = [
   outage,
   catalogue,
   knowledge,
+  figure,
   people,
   sync,
   connection,

@@ -259,6 +259,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/budgets": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Budgets against actual, with forecast, in cents */
+        get: operations["list-budgets"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/bundles": {
         parameters: {
             query?: never;
@@ -1267,6 +1284,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/dashboards": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Dashboards; /reports has the figures of their tiles */
+        get: operations["list-dashboards"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/dashboards/{key}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /** Write one into the configuration */
+        put: operations["save-dashboard"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/doctor": {
         parameters: {
             query?: never;
@@ -1295,6 +1346,23 @@ export interface paths {
         get: operations["drafts"];
         /** Keep what is being typed, or forget it */
         put: operations["keep-draft"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/due": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Your reviews of the coming two weeks, and those that are late */
+        get: operations["list-due"];
+        put?: never;
         post?: never;
         delete?: never;
         options?: never;
@@ -1571,6 +1639,40 @@ export interface paths {
         put?: never;
         /** Import */
         post: operations["run-import"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/improvements/proposals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** What the trends suggest */
+        get: operations["propose-improvements"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/improvements/{id}/measure": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Note the present figure as baseline or result */
+        post: operations["measure"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2037,6 +2139,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/portfolio": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Services from demand to retired */
+        get: operations["portfolio"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/prefs": {
         parameters: {
             query?: never;
@@ -2364,6 +2483,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/records/{id}/gauge": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The figure that a record asks for */
+        get: operations["gauge"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/records/{id}/history": {
         parameters: {
             query?: never;
@@ -2593,7 +2729,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The mails and calls of a connection, or about a record */
+        /** The mails and calls of a connection, or the mails about a record */
         get: operations["traffic"];
         put?: never;
         post?: never;
@@ -2663,6 +2799,57 @@ export interface paths {
         };
         /** Notes written from what a release contains. Nothing is saved */
         get: operations["draft-release-notes"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/reports": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The figures with their definitions */
+        get: operations["list-figures"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/reports/{name}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** A figure. Days are those of the site unless zone says otherwise */
+        get: operations["report"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/reports/{name}/file": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** A figure, or the service report, as a file */
+        get: operations["report-file"];
         put?: never;
         post?: never;
         delete?: never;
@@ -3352,6 +3539,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/targets": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Whether the agreed targets are reached */
+        get: operations["list-targets"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/tasks/{id}/move": {
         parameters: {
             query?: never;
@@ -3585,6 +3789,24 @@ export interface paths {
         put?: never;
         /** Write to the caller */
         post: operations["reply-ticket"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/tickets/{id}/survey": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** What the caller said of a ticket */
+        get: operations["survey"];
+        put?: never;
+        /** Note the caller's answer, in place of an earlier one */
+        post: operations["answer-survey"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3972,6 +4194,38 @@ export interface components {
             writtenOff: number;
             /** @description such as 2026, or 2026/27 where it does not begin in January */
             year: string;
+        };
+        BudgetLine: {
+            /** Format: int64 */
+            actual: number;
+            /** Format: int64 */
+            amount: number;
+            budget: components["schemas"]["Ref"];
+            /**
+             * Format: int64
+             * @description its share for the months that have begun
+             */
+            due: number;
+            /**
+             * Format: int64
+             * @description the actual, what is agreed for the other months, and work and parts at their monthly mean
+             */
+            forecast: number;
+            from: string;
+            /** Format: int64 */
+            paid: number;
+            /** @description in words */
+            period: string;
+            service?: components["schemas"]["Ref"];
+            /** @description not included */
+            to: string;
+        };
+        BudgetList: {
+            /** @description the newest months first */
+            budgets: components["schemas"]["BudgetLine"][] | null;
+            currency: string;
+            /** @description what is left out */
+            notes?: string[] | null;
         };
         BundleChunkInputBody: {
             /** @description at most 256 KiB, base64 */
@@ -4727,6 +4981,21 @@ export interface components {
             /** @description the template that its fields came from; its tasks come with the record */
             template?: string;
         };
+        Dashboard: {
+            key: string;
+            label: string;
+            period: string;
+            /** @description to whom it is offered; none: to everybody */
+            roles: string[] | null;
+            tiles: components["schemas"]["Tile"][] | null;
+        };
+        DashboardList: {
+            dashboards: components["schemas"]["Dashboard"][] | null;
+        };
+        DashboardSaved: {
+            /** @description false: it is in this device's draft, because that has other changes or this person may not publish */
+            published: boolean;
+        };
         DayOfJobs: {
             /** @description open ones that are not for today, next due first */
             others: components["schemas"]["JobView"][] | null;
@@ -4841,6 +5110,17 @@ export interface components {
             /** Format: date-time */
             due: string;
             plan: components["schemas"]["LinkedView"];
+        };
+        DueList: {
+            /** @description the earliest first */
+            due: components["schemas"]["DueRecord"][] | null;
+        };
+        DueRecord: {
+            /** Format: date-time */
+            on?: string;
+            record: components["schemas"]["LinkedView"];
+            /** @description is to be done, in words */
+            what: string;
         };
         DueReview: {
             /** Format: date-time */
@@ -5006,6 +5286,18 @@ export interface components {
             type: string;
             value: unknown;
         };
+        FigureList: {
+            figures: components["schemas"]["FigureView"][] | null;
+            periods: components["schemas"]["Choice"][] | null;
+        };
+        FigureView: {
+            definition: string;
+            /** @description to group and filter by */
+            fields: components["schemas"]["Choice"][] | null;
+            label: string;
+            name: string;
+            unit: string;
+        };
         FileFigures: {
             /**
              * Format: int64
@@ -5163,6 +5455,23 @@ export interface components {
             /** @description field and its label */
             missing: components["schemas"]["NamedID"][] | null;
             ready: boolean;
+        };
+        Gauge: {
+            by: string;
+            figure: string;
+            /** @description in what the record asks */
+            mistake?: string;
+            period: string;
+            /** @description left out without a target, or without anything to reckon from */
+            reached?: boolean;
+            record: components["schemas"]["LinkedView"];
+            report?: components["schemas"]["Report"];
+            statistic: string;
+            target: string;
+            where: string[] | null;
+        };
+        GaugeList: {
+            targets: components["schemas"]["Gauge"][] | null;
         };
         GiveUpInputBody: {
             edits: string[] | null;
@@ -5651,6 +5960,7 @@ export interface components {
              * @description of the earlier ones, those that would be overdue at once
              */
             overdue: number;
+            past: components["schemas"]["PastLevels"];
             /**
              * Format: int64
              * @description open tickets that were looked at
@@ -5843,6 +6153,10 @@ export interface components {
             };
             person: components["schemas"]["Ref"] | null;
             site: string;
+        };
+        MeasureInputBody: {
+            /** @enum {string} */
+            as: "baseline" | "measured_result";
         };
         Member: {
             address: string;
@@ -6139,6 +6453,19 @@ export interface components {
             statusPhase?: string;
             title: string;
         };
+        PastLevels: {
+            /** Format: double */
+            kept?: number;
+            /** Format: int64 */
+            left: number;
+            /**
+             * Format: int64
+             * @description the newest that were looked at
+             */
+            tickets: number;
+            /** Format: double */
+            would?: number;
+        };
         Peer: {
             address: string;
             connected: boolean;
@@ -6246,6 +6573,27 @@ export interface components {
             /** @description each behind those that it waits for */
             steps: components["schemas"]["CourseStep"][] | null;
         };
+        Portfolio: {
+            stages: components["schemas"]["PortfolioStage"][] | null;
+            teams: components["schemas"]["TeamLoad"][] | null;
+        };
+        PortfolioService: {
+            /** @description of the last 12 months */
+            cost: string;
+            /**
+             * Format: int64
+             * @description hours a month
+             */
+            effort: number;
+            risk: string;
+            service: components["schemas"]["Ref"];
+            value: string;
+        };
+        PortfolioStage: {
+            label: string;
+            /** @description the most valuable first */
+            services: components["schemas"]["PortfolioService"][] | null;
+        };
         PresenceInputBody: {
             /**
              * @description open: again at least once a minute while it is
@@ -6274,6 +6622,17 @@ export interface components {
             overridden: boolean;
             reason: string;
         };
+        Proposal: {
+            fields: {
+                [key: string]: unknown;
+            };
+            id: string;
+            reason: string;
+            title: string;
+        };
+        Proposals: {
+            proposals: components["schemas"]["Proposal"][] | null;
+        };
         Publication: {
             commit: string;
             /** @description files that two people changed in the same lines */
@@ -6284,6 +6643,13 @@ export interface components {
         };
         PublishInputBody: {
             message: string;
+        };
+        Rating: {
+            /** Format: int64 */
+            mark: number;
+            /** Format: int64 */
+            recommend?: number;
+            text?: string;
         };
         Reach: {
             /** Format: date-time */
@@ -6594,6 +6960,74 @@ export interface components {
             /** @description the numbers that it had; it is still found by them */
             former: string[] | null;
             record: components["schemas"]["Ref"];
+        };
+        Report: {
+            /** @description the total of the period before */
+            before?: components["schemas"]["ReportRow"];
+            /**
+             * Format: int64
+             * @description 1: more is better, -1: less is, 0: neither
+             */
+            better: number;
+            /** @description in words */
+            by: string;
+            /**
+             * Format: int64
+             * @description of what is behind it
+             */
+            count: number;
+            definition?: string;
+            /** @description count, statistics and spread in words */
+            detail: string;
+            /** Format: date-time */
+            from?: string;
+            label: string;
+            name: string;
+            /** @description what is left out */
+            notes?: string[] | null;
+            /** @description the rows are steps of time or marks */
+            ordered: boolean;
+            /** @description in words */
+            period: string;
+            records?: components["schemas"]["ReportRecord"][] | null;
+            /** @description by mark, rows count the answers */
+            rowUnit: string;
+            rows: components["schemas"]["ReportRow"][] | null;
+            /** @description of a survey: how often each mark was given, the lowest first */
+            spread?: number[] | null;
+            /** @description median, mean, p90 */
+            statistics?: {
+                [key: string]: number;
+            };
+            /** @description the total as people read it */
+            text: string;
+            /** Format: date-time */
+            to: string;
+            /**
+             * Format: double
+             * @description null: there is nothing to reckon it from
+             */
+            total: number | null;
+            /** @enum {string} */
+            unit: "count" | "minutes" | "milliseconds" | "percent" | "score" | "money";
+            /** @description in words */
+            where: string[] | null;
+        };
+        ReportRecord: {
+            /** Format: date-time */
+            at: string;
+            record: components["schemas"]["LinkedView"];
+            /** @description what it adds */
+            text: string;
+        };
+        ReportRow: {
+            /** Format: int64 */
+            count: number;
+            key: string;
+            label: string;
+            text: string;
+            /** Format: double */
+            value: number | null;
         };
         RequestForm: {
             /** @description who has to agree, as the form names them */
@@ -7285,6 +7719,13 @@ export interface components {
             store: string;
             title: string;
         };
+        Survey: {
+            /** @description the caller, or the agent on whose screen it was given */
+            by?: components["schemas"]["Ref"];
+            /** @description the ticket is resolved, and can be rated */
+            open: boolean;
+            rating?: components["schemas"]["Rating"];
+        };
         SyncStatus: {
             /** @description the first sync of this device, while it goes on */
             arriving?: components["schemas"]["Arriving"];
@@ -7356,6 +7797,15 @@ export interface components {
             steppedBy: string;
             team: components["schemas"]["Ref"] | null;
             title: string;
+        };
+        TeamLoad: {
+            /** Format: int64 */
+            capacity: number;
+            /** Format: int64 */
+            live: number;
+            /** Format: int64 */
+            pipeline: number;
+            team: components["schemas"]["Ref"];
         };
         TermsView: {
             /** @description the contracts that renewed each other, the first one first, this one among them */
@@ -7430,6 +7880,11 @@ export interface components {
             space: string;
             status: components["schemas"]["StatusView"];
             title: string;
+        };
+        Tile: {
+            by?: string;
+            figure: string;
+            where?: string[] | null;
         };
         TimelineLine: {
             answer: string;
@@ -8291,6 +8746,44 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Board"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "list-budgets": {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+                /** @description the day at whose end they are looked at */
+                on?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BudgetList"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -10401,6 +10894,70 @@ export interface operations {
             };
         };
     };
+    "list-dashboards": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DashboardList"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "save-dashboard": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                key: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Dashboard"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DashboardSaved"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     doctor: {
         parameters: {
             query?: never;
@@ -10479,6 +11036,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Nothing"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "list-due": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DueList"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -11001,6 +11587,84 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Import"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "propose-improvements": {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Proposals"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    measure: {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MeasureInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecordView"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -11926,6 +12590,42 @@ export interface operations {
             };
         };
     };
+    portfolio: {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Portfolio"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "get-prefs": {
         parameters: {
             query?: never;
@@ -12724,6 +13424,44 @@ export interface operations {
             };
         };
     };
+    gauge: {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Gauge"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "record-history": {
         parameters: {
             query?: never;
@@ -13368,6 +14106,152 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["NotesDraft"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "list-figures": {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FigureList"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    report: {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+                /** @description such as 30d or last_month, see /reports; left out: all */
+                period?: string;
+                /** @description included: 2026-03-01, today-7, or RFC 3339 */
+                from?: string;
+                /** @description not included */
+                to?: string;
+                /** @description a field, or day, week, month, quarter, year, or time for whichever fits */
+                by?: string;
+                /** @description FIELD=VALUE. Several of one field: any of them */
+                where?: string[] | null;
+                /** @description of times; left out: median */
+                statistic?: "median" | "mean" | "p90";
+                /** @description adds the definition and the records */
+                explain?: boolean;
+                /** @description the key of the row whose records these are */
+                row?: string;
+                offset?: number;
+                /** @description of the records; 0: all */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Report"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "report-file": {
+        parameters: {
+            query?: {
+                format?: "pdf" | "csv" | "xlsx";
+                title?: string;
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+                /** @description such as 30d or last_month, see /reports; left out: all */
+                period?: string;
+                /** @description included: 2026-03-01, today-7, or RFC 3339 */
+                from?: string;
+                /** @description not included */
+                to?: string;
+                /** @description a field, or day, week, month, quarter, year, or time for whichever fits */
+                by?: string;
+                /** @description FIELD=VALUE. Several of one field: any of them */
+                where?: string[] | null;
+                /** @description of times; left out: median */
+                statistic?: "median" | "mean" | "p90";
+            };
+            header?: never;
+            path: {
+                /** @description of a figure, or service for the service report */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A figure, or the service report, as a file */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/pdf": unknown;
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -14736,6 +15620,42 @@ export interface operations {
             };
         };
     };
+    "list-targets": {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GaugeList"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "move-task": {
         parameters: {
             query?: never;
@@ -15267,6 +16187,72 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["TicketView"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    survey: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Survey"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "answer-survey": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Rating"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Survey"];
                 };
             };
             /** @description What went wrong, with a sentence for people */

@@ -9,7 +9,7 @@ const passingMs = 20_000;
 export function asking<T>(route: Route, id = '', query: Query = {}, passes: (data: T) => boolean = () => false) {
   return queryOptions({
     queryKey: [...keys.searches, route, id, query],
-    queryFn: ({ signal }) => call<T>('GET', to(route, { id }), { query, signal }),
+    queryFn: ({ signal }) => call<T>('GET', to(route, { id, name: id }), { query, signal }),
     staleTime: passingMs,
     refetchInterval: ({ state }) => state.data !== undefined && passes(state.data) && passingMs,
     refetchIntervalInBackground: true,

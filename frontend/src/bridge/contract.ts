@@ -512,6 +512,7 @@ export interface Rehearsal {
 
 /** What a change of calendars and service levels would do to open tickets. */
 export interface LevelEffects {
+  past?: { tickets: number; left: number; kept?: number; would?: number };
   tickets: number;
   left: number;
   earlier: number;

@@ -32,6 +32,9 @@ const properties = [
   'continuity_class',
   'provider',
   'depends_on',
+  'business_value',
+  'service_risk',
+  'effort_hours',
 ];
 
 export function ServiceScreen({ id }: { id: string }) {

@@ -2,7 +2,7 @@ import { Button } from '@mantine/core';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { queries } from '@/bridge/queries';
-import { useText } from '@/state/language';
+import { useLanguage, useText } from '@/state/language';
 import { Ago } from '@/ui/Ago';
 import classes from './levels.module.css';
 
@@ -32,6 +32,8 @@ export function Effects({ path = '', text = '', wrong, lacks = '', settled = tru
     retry: false,
   });
   const effects = query.data;
+  const past = effects?.past;
+  const language = useLanguage();
   const examples = effects?.examples ?? [];
   return (
     <section className={classes.section} aria-label={t.levels.effects}>
@@ -47,7 +49,10 @@ export function Effects({ path = '', text = '', wrong, lacks = '', settled = tru
           {effects.left > 0 && t.levels.effectsLeft(effects.left)}
         </p>
       )}
-      {effects !== undefined && effects.left > 0 && !broken && (
+      {past?.kept !== undefined && past.would !== undefined && !broken && (
+        <p>{t.figures.past(past.tickets, past.kept.toLocaleString(language), past.would.toLocaleString(language))}</p>
+      )}
+      {effects !== undefined && effects.left + (past?.left ?? 0) > 0 && !broken && (
         <div className={classes.actions}>
           <Button
             size="compact-xs"
@@ -57,7 +62,7 @@ export function Effects({ path = '', text = '', wrong, lacks = '', settled = tru
               setAllFor(text);
             }}
           >
-            {t.levels.lookAtAll(effects.tickets + effects.left)}
+            {t.levels.lookAtAll(effects.tickets + effects.left + (past?.tickets ?? 0) + (past?.left ?? 0))}
           </Button>
         </div>
       )}

@@ -10,6 +10,7 @@ import type { SectionProps } from '@/ui/feature';
 import { Mark } from '@/ui/marks';
 import { Section } from '@/ui/page';
 import { fieldNamed } from '@/ui/RecordPage';
+import { mayCreate, useKind } from '@/ui/kinds';
 
 export function useConnection(id: string) {
   return useQuery(connectionQueries.all()).data?.connections.find(({ connection }) => connection.id === id);
@@ -46,12 +47,28 @@ export function Jobs({ of }: { of: Described<'ConnectionView'> }) {
   );
 }
 
-export function Standing({ record }: SectionProps) {
+export function Standing({ record, edits }: SectionProps) {
   const t = useText();
   const connection = useConnection(record.id);
+  const kind = useKind(record.kind);
   if (connection === undefined) return null;
+  // Any edit has the leader begin anew.
+  const tryNow = () =>
+    void edits.save('edit', [
+      { op: 'set', field: 'paused', value: false, seen: fieldNamed(record, 'paused')?.seen ?? [] },
+    ]);
   return (
-    <Section title={t.connections.standing}>
+    <Section
+      title={t.connections.standing}
+      action={
+        connection.jobs.length > 0 &&
+        mayCreate(kind) && (
+          <Button size="compact-sm" variant="default" onClick={tryNow}>
+            {t.connections.now}
+          </Button>
+        )
+      }
+    >
       <Jobs of={connection} />
       {record.kind === 'portal' && <p className="muted">{t.connections.portalHint}</p>}
     </Section>

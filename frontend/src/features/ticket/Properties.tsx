@@ -47,6 +47,7 @@ const elsewhere = new Set([
   'phases',
   'terms',
   'reminders',
+  'ratings',
   'due_set',
   'due_reason',
   'source',

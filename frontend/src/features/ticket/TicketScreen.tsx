@@ -48,7 +48,9 @@ import { ProblemBehind } from './ProblemBehind';
 import { Properties } from './Properties';
 import classes from './ticket.module.css';
 import { WritingHelp } from './WritingHelp';
-import { Traffic } from '@/ui/connection/Traffic';
+import { Invitation, Traffic } from '@/ui/connection/Traffic';
+import { Survey } from './Survey';
+import { connectionQueries } from '@/bridge/connections';
 
 /** What a list asks a ticket to open with. */
 export type TicketFocus = 'title' | 'status' | 'assign' | '';
@@ -86,6 +88,8 @@ function TicketPage({ ticket, focus }: { ticket: Ticket; focus: TicketFocus }) {
   const author = ticket.createdBy?.title ?? (brought ? '' : t.common.system);
   const unsharedForm =
     ticket.number === null && ticket.fields.some((field) => field.name === 'form' && (field.value ?? '') !== '');
+  const mails = useQuery(connectionQueries.traffic(ticket.id)).data?.lines ?? [];
+  const mailed = mails.length > 0;
   const description = ticket.fields.find((field) => field.name === 'description');
   const conflicts = ticket.fields.filter((field) => field.conflicts.length > 0).length;
 
@@ -177,7 +181,10 @@ function TicketPage({ ticket, focus }: { ticket: Ticket; focus: TicketFocus }) {
               <LongText recordId={ticket.id} field={description} edits={edits} placeholder={t.ticket.noDescription} />
             )}
             {ticket.kind === 'incident' && <Alerts id={ticket.id} />}
-            <Traffic record={ticket} />
+            {['resolved', 'closed'].includes(ticket.status.phase) && <Survey id={ticket.id} may={mayEdit} />}
+            {mails.map((line) => (
+              <Invitation key={line.record.id} line={line} />
+            ))}
             <ProblemBehind ticket={ticket} answer={answerWith} />
             <Parts ticket={ticket} />
             <Tasks
@@ -192,10 +199,16 @@ function TicketPage({ ticket, focus }: { ticket: Ticket; focus: TicketFocus }) {
               <Tabs.List mb="sm">
                 <Tabs.Tab value="conversation">{t.ticket.conversation}</Tabs.Tab>
                 <Tabs.Tab value="history">{t.ticket.history}</Tabs.Tab>
+                {mailed && <Tabs.Tab value="mail">Mail</Tabs.Tab>}
               </Tabs.List>
               <Tabs.Panel value="conversation">
                 <Conversation id={ticket.id} entries={ticket.conversation ?? []} answered />
               </Tabs.Panel>
+              {mailed && (
+                <Tabs.Panel value="mail">
+                  <Traffic record={ticket} />
+                </Tabs.Panel>
+              )}
               <Tabs.Panel value="history">
                 <History id={ticket.id} />
               </Tabs.Panel>

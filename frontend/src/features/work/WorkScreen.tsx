@@ -27,6 +27,7 @@ import { Preparedness } from './Preparedness';
 import { RunningOut } from './RunningOut';
 import { Watched } from './Watched';
 import classes from './work.module.css';
+import { Due } from './Due';
 
 const shownMax = 12;
 const decisionsMax = 6;
@@ -79,6 +80,7 @@ export function WorkScreen() {
           </Section>
           <MyTasks />
           <Watched />
+          <Due />
           <Preparedness />
           <Contracts />
           <Articles />

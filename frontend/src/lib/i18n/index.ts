@@ -40,6 +40,7 @@ import { cutOff } from './areas/cutOff';
 import { monitoring } from './areas/monitoring';
 import { connections } from './areas/connections';
 import { notifications } from './areas/notifications';
+import { figures } from './areas/figures';
 import { periods } from './areas/periods';
 import { releases } from './areas/releases';
 import { sync } from './areas/program';
@@ -122,6 +123,7 @@ const areas = {
   monitoring,
   connections,
   notifications,
+  figures,
   periods,
   releases,
   undo,

@@ -47,7 +47,6 @@ export function Traffic({ record }: { record: { id: string } }) {
                   .filter(Boolean)
                   .join(' · ')}
               </div>
-              <Invitation line={line} />
             </div>
             {line.bad ? (
               <Mark tone="bad" icon={IconCircleX} label={t.common.word(line.outcome)} />
@@ -65,7 +64,7 @@ export function Traffic({ record }: { record: { id: string } }) {
   );
 }
 
-function Invitation({ line: { record, start, end } }: { line: Described<'TrafficLine'> }) {
+export function Invitation({ line: { record, start, end } }: { line: Described<'TrafficLine'> }) {
   const t = useText();
   const language = useLanguage();
   const navigate = useNavigate();

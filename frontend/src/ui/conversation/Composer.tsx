@@ -13,6 +13,7 @@ import { type Mention, mentioning, useMentions } from './mentions';
 import { Company } from './Company';
 import { useReadyReplies } from './ReadyReplies';
 import classes from './conversation.module.css';
+import { Enclosures } from './Enclosures';
 
 export type ComposerKind = 'reply' | 'note';
 
@@ -179,6 +180,7 @@ export function Composer({ id, kind, onKind, say, focusSignal, help }: ComposerP
         {draft.text !== '' && <span className={classes.composerHint}>{t.common.draftKept}</span>}
       </div>
       <div ref={keepInView} className={classes.help}>
+        {reply && draft.text !== '' && <Enclosures id={id} text={draft.text} add={add} />}
         {help?.(draft.text, add)}
       </div>
     </section>

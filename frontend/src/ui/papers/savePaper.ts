@@ -10,7 +10,7 @@ export async function savePaper(
   t: Catalogue,
   name: string,
   address: string,
-  as: 'pdf' | 'html' = 'pdf',
+  as: 'pdf' | 'html' | 'xlsx' | 'csv' | 'zip' = 'pdf',
 ): Promise<void> {
   const file = `${name.replace(notInNames, ' ').replace(/\s+/g, ' ').trim()}.${as}`;
   try {

@@ -40,10 +40,9 @@ export const connectionSentences: Readonly<Record<string, string>> = {
     'Die Suche schlägt fehl. Prüfen Sie Basis und Filter, und wie viele Einträge das Konto lesen darf.',
   'This device knows no sync node yet. Wait until it is up to date.':
     'Dieses Gerät kennt noch keinen Sync-Knoten. Warten Sie, bis es auf dem Stand ist.',
-  'It has no secret yet. Give it one on its page.':
-    'Das Geheimnis fehlt noch. Hinterlegen Sie es auf der Seite der Verbindung.',
-  'The secret was given for another server, or for other nodes. Enter it again.':
-    'Das Geheimnis galt für einen anderen Server oder andere Knoten. Geben Sie es neu ein.',
+  'Its secret is still missing.': 'Das Geheimnis fehlt noch.',
+  'The secret was given for another server or certificate, or for other nodes. Enter it again.':
+    'Das Geheimnis galt für einen anderen Server, ein anderes Zertifikat oder andere Knoten. Geben Sie es neu ein.',
   'The address says that it is gone (410). Change the webhook to have it called again.':
     'Die Adresse meldet, dass es sie nicht mehr gibt (410). Ändern Sie den Webhook, damit er wieder gerufen wird.',
   'More than a tenth would leave at once, so nothing was taken over. If that is right, raise the leavers allowed.':
@@ -52,4 +51,6 @@ export const connectionSentences: Readonly<Record<string, string>> = {
     'Er nennt eine Art von Einträgen, die es nicht gibt. Schreiben Sie incident, change, oder das Kürzel: INC.',
   'Something was refused. It is tried again for three days.':
     'Etwas wurde abgewiesen. Es wird drei Tage lang erneut versucht.',
+  'The server offers no TLS on this port. Try 587 or 465.':
+    'Der Server bietet auf diesem Port kein TLS. Versuchen Sie 587 oder 465.',
 };

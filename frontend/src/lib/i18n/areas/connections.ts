@@ -2,6 +2,8 @@ import { area } from '../area';
 
 export const connections = area(
   {
+    named: 'A file goes with the reply that names it:',
+    now: 'Try now',
     title: 'Connections',
     overview: 'Overview',
     hints: {
@@ -47,7 +49,7 @@ export const connections = area(
       leavers: 'Leavers',
     },
     apply: 'Take this over, now and every hour',
-    mails: 'Mail and calls',
+    mails: 'Received and sent',
     from: (who: string) => `From ${who}`,
     to: (who: string) => `To ${who}`,
     nextTry: (at: string) => `next try ${at}`,
@@ -56,6 +58,8 @@ export const connections = area(
     quoted: 'Signature and earlier mails',
   },
   {
+    named: 'Eine Datei geht mit der Antwort, die sie nennt:',
+    now: 'Jetzt versuchen',
     title: 'Verbindungen',
     overview: 'Überblick',
     hints: {
@@ -101,7 +105,7 @@ export const connections = area(
       leavers: 'Abgänge',
     },
     apply: 'Übernehmen, jetzt und jede Stunde',
-    mails: 'Mails und Aufrufe',
+    mails: 'Empfangen und gesendet',
     from: (who: string) => `Von ${who}`,
     to: (who: string) => `An ${who}`,
     nextTry: (at: string) => `nächster Versuch ${at}`,

@@ -3,6 +3,7 @@ import { configurationFiles } from './configurationFiles';
 import { continuityPatterns, continuitySentences, continuityWords } from './continuityWords';
 import { faults } from './faults';
 import { connectionSentences, connectionWords } from './connectionWords';
+import { figureSentences, figureWords } from './figureWords';
 import { monitoringSentences, monitoringWords } from './monitoringWords';
 import { starterWords } from './starterWords';
 
@@ -14,6 +15,7 @@ const whole: Record<string, string> = {
   ...configurationFiles,
   ...continuitySentences,
   ...monitoringSentences,
+  ...figureSentences,
   ...connectionSentences,
   'It is on hold. Take the hold off first, or cancel it.': 'Es ruht. Heben Sie das erst auf, oder brechen Sie es ab.',
   'Too many people are affected to tell each of them here. Copy the text into a mail.':
@@ -373,6 +375,7 @@ const labels: Record<string, string> = {
   ...changeWords,
   ...continuityWords,
   ...monitoringWords,
+  ...figureWords,
   ...connectionWords,
   Draft: 'Entwurf',
   'In review': 'In Prüfung',

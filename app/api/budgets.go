@@ -1,0 +1,57 @@
+package api
+
+import (
+	"context"
+	"net/http"
+	"slices"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/figure"
+	"holdfast/backend/finance"
+	"holdfast/backend/sla"
+)
+
+// BudgetList holds budgets against what was spent.
+type BudgetList struct {
+	Currency string       `json:"currency"`
+	Budgets  []BudgetLine `json:"budgets" doc:"the newest months first"`
+	Notes    []string     `json:"notes,omitempty" doc:"what is left out"`
+}
+
+// BudgetLine is one of them.
+type BudgetLine struct {
+	Budget  Ref    `json:"budget"`
+	Service *Ref   `json:"service,omitempty"`
+	From    string `json:"from"`
+	To      string `json:"to" doc:"not included"`
+	Period  string `json:"period" doc:"in words"`
+	finance.Spending
+}
+
+type budgetsInput struct {
+	Reader
+	On string `query:"on" default:"today" doc:"the day at whose end they are looked at"`
+}
+
+func (s *server) registerBudgets(api huma.API) {
+	operation(api, http.MethodGet, "/budgets", "list-budgets", "Budgets against actual, with forecast, in cents", read(s, worded((*reading).budgetList)))
+}
+
+func (r *reading) budgetList(_ context.Context, in *budgetsInput, reader speech) (BudgetList, error) {
+	books, _ := r.Config.Words().Books()
+	list, budgets := BudgetList{Currency: books.Currency, Budgets: []BudgetLine{}}, r.budgets(reader.zone)
+	on, err := boundIn(in.On, r.now, reader.zone)
+	if err != nil || len(budgets) == 0 {
+		return list, err
+	}
+	slices.SortStableFunc(budgets, func(a, b finance.Budget) int { return a.From.DaysUntil(b.From) })
+	last := slices.MinFunc(budgets, func(a, b finance.Budget) int { return a.End().DaysUntil(b.End()) })
+	var ledger []finance.Entry
+	ledger, list.Notes = r.ledger(budgets[len(budgets)-1].From, last.End(), reader)
+	for _, b := range budgets {
+		period := reader.period(figure.Period{From: b.From.Midnight(reader.zone), To: b.End().Midnight(reader.zone)})
+		list.Budgets = append(list.Budgets, BudgetLine{*r.ref(b.ID), r.ref(b.Service), b.From.String(), b.End().String(), period, b.On(sla.DateOf(on), ledger)})
+	}
+	return list, nil
+}

@@ -1,0 +1,118 @@
+package api
+
+import (
+	"bytes"
+	"cmp"
+	"math/big"
+	"slices"
+	"time"
+
+	"holdfast/backend/catalog"
+	"holdfast/backend/contract"
+	"holdfast/backend/figure"
+	"holdfast/backend/finance"
+	"holdfast/backend/licence"
+	"holdfast/backend/record"
+	"holdfast/backend/sla"
+	"holdfast/backend/supply"
+	"holdfast/backend/task"
+	"holdfast/backend/ticket"
+	"holdfast/backend/trait"
+	"holdfast/backend/visit"
+)
+
+// inSites reports whether a record is of the sites that figures are asked of.
+func (r *reading) inSites(state *record.State) bool {
+	return state != nil && (len(r.sites) == 0 || state.Space == record.Organisation || slices.Contains(r.sites, state.Space.Site()))
+}
+
+// within gives the records of a kind whose date lies in a period.
+func (r *reading) within(kind, date string, p figure.Period) (states []*record.State) {
+	table := r.Tables.For(kind)
+	for _, id := range table.Dated(date, nil) {
+		row, listed := table.Row(id)
+		if !listed {
+			continue
+		}
+		if at := table.Date(&row, date).Time(); !at.Before(p.From) && at.Before(p.To) && r.inSites(r.shelf.One(id)) {
+			states = append(states, r.shelf.One(id))
+		}
+	}
+	slices.SortFunc(states, func(a, b *record.State) int {
+		return cmp.Or(a.Time(date).Compare(b.Time(date)), bytes.Compare(a.ID[:], b.ID[:]))
+	})
+	return states
+}
+
+func (r *reading) budgets(zone *time.Location) (all []finance.Budget) {
+	for _, state := range r.shelf.All(finance.KindBudget, nil) {
+		all = append(all, finance.BudgetOf(state, zone))
+	}
+	return all
+}
+
+// ledger gives all cost of the days [from, to), and says what it had to leave out.
+func (r *reading) ledger(from, to sla.Date, reader speech) (entries []finance.Entry, notes []string) {
+	zone := reader.zone
+	payments, unpriced := r.visitPayments(figure.Period{From: from.Midnight(zone), To: to.Midnight(zone)})
+	signed := map[string][]string{trait.FieldStatus: {contract.Approved, contract.Active, contract.Expired, contract.Terminated}}
+	for _, state := range r.shelf.All(contract.Contract, signed) {
+		payments = append(payments, finance.Instalments(r.priced(state, finance.Contracts, contract.FieldStart, contract.FieldEnd, zone), to, zone)...)
+	}
+	for _, state := range r.shelf.All(licence.Licence, nil) {
+		payments = append(payments, r.priced(state, finance.Licences, licence.FieldValidFrom, licence.FieldValidUntil, zone))
+	}
+	for _, state := range r.shelf.All(finance.KindExpense, nil) {
+		payments = append(payments, finance.Payment{
+			Of: state, Source: finance.Expenses, Services: []record.ID{state.Ref(ticket.FieldService)}, Cents: state.Integer(finance.FieldAmount),
+			Currency: state.Text(finance.FieldCurrency), On: dayOf(state, finance.FieldPaidOn, zone), Months: int(min(state.Integer(finance.FieldMonths), finance.MonthsMax)),
+		})
+	}
+	var rates []finance.Rate
+	for _, state := range r.shelf.All(finance.KindRate, nil) {
+		rates = append(rates, finance.Rate{Currency: state.Text(finance.FieldCurrency), Worth: state.Text(finance.FieldRate), From: dayOf(state, finance.FieldFrom, zone)})
+	}
+	books, _ := r.Config.Words().Books()
+	entries, unrated := finance.Ledger(slices.DeleteFunc(payments, func(p finance.Payment) bool { return !r.inSites(p.Of) }), books.Currency, rates, from, to)
+	for _, p := range slices.CompactFunc(unrated, func(a, b *finance.Payment) bool { return a.Of == b.Of }) {
+		notes = append(notes, reader.sayf("Left out: a payment in %s on %s, for lack of an exchange rate.", p.Currency, reader.day(p.On.Midnight(zone))))
+	}
+	if unpriced > 0 {
+		notes = append(notes, reader.sayf("Left out: %s of work, for which no budget names a rate.", reader.span(unpriced)))
+	}
+	return entries, notes
+}
+
+// priced gives the price of a contract or a licence for its whole time. It belongs to the services that it is linked with.
+func (r *reading) priced(state *record.State, source, first, last string, zone *time.Location) finance.Payment {
+	p := finance.Payment{Of: state, Source: source, Cents: state.Integer(contract.FieldPrice), Currency: state.Text(finance.FieldCurrency)}
+	p.On = cmp.Or(dayOf(state, first, zone), sla.DateOf(state.Created.When().Time().In(zone)))
+	p.Months = finance.MonthsBetween(p.On, dayOf(state, last, zone))
+	for _, service := range r.shelf.Linked(catalog.Service, state) {
+		p.Services = append(p.Services, service.ID)
+	}
+	return p
+}
+
+// visitPayments gives the work, travel included, and the parts from stock of the visits that ended in a period, and the minutes that have no rate.
+func (r *reading) visitPayments(p figure.Period) (payments []finance.Payment, unpriced int64) {
+	budgets := r.budgets(p.To.Location())
+	for _, state := range r.within(visit.Visit, visit.FieldLeft, p) {
+		job := cmp.Or(r.shelf.One(state.Ref(visit.FieldFor)), state)
+		service := cmp.Or(r.shelf.One(job.Ref(task.FieldFor)), job).Ref(ticket.FieldService)
+		work := finance.Payment{Of: job, Source: finance.Work, Services: []record.ID{service}, On: sla.DateOf(state.Time(visit.FieldLeft).In(p.To.Location()))}
+		parts, minutes := work, state.Integer(visit.FieldWork)+state.Integer(visit.FieldTravel)
+		if work.Cents = finance.Times(finance.ModelOn(budgets, service, work.On).Hourly, big.NewRat(minutes, 60)); work.Cents == 0 {
+			unpriced += minutes
+		}
+		parts.Source = finance.Parts
+		for _, written := range state.Texts(visit.FieldParts) {
+			part := visit.PartIn(written)
+			if stocked := r.shelf.One(cmp.Or(r.Tables.For(supply.Supply).Called(part.Name)...)); stocked != nil {
+				parts.Cents += finance.Times(stocked.Integer(contract.FieldPrice), part.Amount)
+			}
+		}
+		payments = append(payments, work, parts)
+	}
+	return payments, unpriced
+}

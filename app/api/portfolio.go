@@ -1,0 +1,73 @@
+package api
+
+import (
+	"context"
+	"net/http"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/catalog"
+	"holdfast/backend/people"
+	"holdfast/backend/query"
+	"holdfast/backend/ticket"
+)
+
+// Portfolio has all services by stage, and what they ask of their teams.
+type Portfolio struct {
+	Stages []PortfolioStage `json:"stages"`
+	Teams  []TeamLoad       `json:"teams"`
+}
+
+// PortfolioStage is a column of it.
+type PortfolioStage struct {
+	Label    string             `json:"label"`
+	Services []PortfolioService `json:"services" doc:"the most valuable first"`
+}
+
+// PortfolioService is a card of it, in words.
+type PortfolioService struct {
+	Service Ref    `json:"service"`
+	Value   string `json:"value"`
+	Risk    string `json:"risk"`
+	Cost    string `json:"cost" doc:"of the last 12 months"`
+	Effort  int64  `json:"effort" doc:"hours a month"`
+}
+
+// TeamLoad is in hours a month.
+type TeamLoad struct {
+	Team     Ref   `json:"team"`
+	Capacity int64 `json:"capacity"`
+	Live     int64 `json:"live"`
+	Pipeline int64 `json:"pipeline"`
+}
+
+func (s *server) registerPortfolio(api huma.API) {
+	operation(api, http.MethodGet, "/portfolio", "portfolio", "Services from demand to retired", read(s, worded((*reading).portfolio)))
+}
+
+func (r *reading) portfolio(ctx context.Context, _ *Reader, reader speech) (Portfolio, error) {
+	board := Portfolio{Teams: []TeamLoad{}}
+	spent, err := r.reckon(ctx, "cost", Asking{Period: "12m", By: ticket.FieldService}, Tracing{}, reader)
+	costs, efforts := map[string]string{}, map[string]int64{}
+	for _, row := range spent.Rows {
+		costs[row.Key] = row.Text
+	}
+	for _, stage := range r.choices(catalog.Service, catalog.FieldStage) {
+		column := PortfolioStage{stage.Label, []PortfolioService{}}
+		for _, value := range append(r.choices(catalog.Service, catalog.FieldValue), Choice{Key: query.None}) {
+			for _, one := range r.shelf.All(catalog.Service, map[string][]string{catalog.FieldStage: {stage.Key}, catalog.FieldValue: {value.Key}}) {
+				risk, effort := r.label(one.Kind, catalog.FieldRisk, one.Text(catalog.FieldRisk)), one.Integer(catalog.FieldEffort)
+				efforts[stage.Key+one.Ref(catalog.FieldTeam).String()] += effort
+				column.Services = append(column.Services, PortfolioService{*r.ref(one.ID), value.Label, risk, costs[one.ID.String()], effort})
+			}
+		}
+		board.Stages = append(board.Stages, column)
+	}
+	for _, team := range r.shelf.All(people.Team, nil) {
+		load := TeamLoad{*r.ref(team.ID), team.Integer(people.FieldCapacity), efforts[catalog.StageLive+team.ID.String()], efforts[catalog.StagePipeline+team.ID.String()]}
+		if load.Capacity+load.Live+load.Pipeline > 0 {
+			board.Teams = append(board.Teams, load)
+		}
+	}
+	return board, err
+}

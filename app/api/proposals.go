@@ -1,0 +1,128 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"net/http"
+	"strconv"
+
+	"github.com/danielgtaylor/huma/v2"
+	"github.com/google/uuid"
+
+	"holdfast/backend/figure"
+	"holdfast/backend/link"
+	"holdfast/backend/problem"
+	"holdfast/backend/query"
+	"holdfast/backend/relation"
+	"holdfast/backend/ticket"
+	"holdfast/backend/trait"
+	"holdfast/backend/workflow"
+)
+
+// Proposals are records that what has happened suggests. Nothing is saved.
+type Proposals struct {
+	Proposals []Proposal `json:"proposals"`
+}
+
+// Proposal is taken up by making a record with its id and fields; it is then not made again in this year.
+type Proposal struct {
+	ID     string         `json:"id"`
+	Title  string         `json:"title"`
+	Reason string         `json:"reason"`
+	Fields map[string]any `json:"fields"`
+}
+
+// What is a trend, within trendPeriod.
+const (
+	trendPeriod  = "90d"
+	trendTickets = 10
+	slowFactor   = 2
+	levelLeast   = 90
+	sameCause    = 5
+)
+
+func (s *server) registerProposals(api huma.API) {
+	operation(api, http.MethodGet, "/improvements/proposals", "propose-improvements", "What the trends suggest", read(s, worded((*reading).improvementProposals)))
+}
+
+// proposing gathers those of one kind.
+type proposing struct {
+	*reading
+	speech
+	scope string // in which a proposal is made once
+	all   Proposals
+}
+
+func (p *proposing) add(key, title, reason string, fields map[string]any) {
+	id := uuid.NewSHA1(uuid.NameSpaceURL, fmt.Append(nil, "holdfast:proposal:", p.scope, p.now.Year(), key))
+	if p.shelf.One(id) == nil {
+		maps.DeleteFunc(fields, func(_ string, value any) bool { return value == "" })
+		fields[trait.FieldTitle], fields[trait.FieldDescription] = title, reason
+		p.all.Proposals = append(p.all.Proposals, Proposal{id.String(), title, reason, fields})
+	}
+}
+
+func (r *reading) improvementProposals(ctx context.Context, _ *Reader, reader speech) (Proposals, error) {
+	p := &proposing{r, reader, r.Actor.Site, Proposals{[]Proposal{}}}
+	p.missedTargets(ctx)
+	p.sameCauses()
+	err := cmp.Or(p.missedLevels(ctx), p.slowCategories(ctx))
+	return p.all, err
+}
+
+func improving(report *Report, baseline, target string, where ...string) map[string]any {
+	return map[string]any{
+		figure.FieldFigure: report.Name, figure.FieldPeriod: trendPeriod, figure.FieldWhere: append([]string{}, where...),
+		figure.FieldBaseline: baseline + " (" + report.Period + ")", figure.FieldTarget: target,
+	}
+}
+
+func (p *proposing) missedTargets(ctx context.Context) {
+	for _, state := range p.shelf.All(figure.KindTarget, nil) {
+		g := p.gauge(ctx, state, askedBy(state), p.speech)
+		if !g.missed() {
+			continue
+		}
+		fields := improving(g.Report, g.Report.Text, g.Target, state.Texts(figure.FieldWhere)...)
+		fields[figure.FieldPeriod], fields[figure.FieldStatistic] = g.Period, g.Statistic
+		for _, field := range []string{ticket.FieldService, relation.FieldCustomer, trait.FieldTeam} {
+			fields[field] = keyOfRecord(state.Ref(field))
+		}
+		p.add(g.Record.ID, p.sayf("Reach the target: %s", g.Record.Title), p.sayf("It is at %s, and should be at %s.", g.Report.Text, g.Target), fields)
+	}
+}
+
+func (p *proposing) missedLevels(ctx context.Context) error {
+	levels, err := p.reckon(ctx, "sla", Asking{Period: trendPeriod, By: ticket.FieldService}, Tracing{}, p.speech)
+	for _, row := range levels.Rows {
+		if row.Key != figure.None && row.Count >= trendTickets && *row.Value < levelLeast {
+			fields := improving(&levels, row.Text, strconv.Itoa(levelLeast)+" %")
+			fields[ticket.FieldService] = row.Key
+			p.add(row.Key, p.sayf("Keep the service levels: %s", row.Label), p.sayf("In 90 days, %s of %d clocks were kept.", row.Text, row.Count), fields)
+		}
+	}
+	return err
+}
+
+func (p *proposing) slowCategories(ctx context.Context) error {
+	times, err := p.reckon(ctx, "resolution", Asking{Period: trendPeriod, By: ticket.FieldCategory}, Tracing{}, p.speech)
+	for _, row := range times.Rows {
+		if row.Key != figure.None && row.Count >= trendTickets && *row.Value > *times.Total*slowFactor {
+			reason := p.sayf("Half of its tickets take more than %s; of all tickets, %s.", row.Text, times.Text)
+			p.add(row.Key, p.sayf("Resolve sooner: %s", row.Label), reason, improving(&times, row.Text, times.Text, "category="+row.Key))
+		}
+	}
+	return err
+}
+
+func (p *proposing) sameCauses() {
+	for _, cause := range p.shelf.All(problem.Problem, map[string][]string{query.FacetPhase: {string(workflow.Open), string(workflow.Paused)}}) {
+		if count := len(p.shelf.LinkedAs(link.Causes, cause.ID)); count >= sameCause {
+			fields := map[string]any{figure.FieldFigure: "created", ticket.FieldService: keyOfRecord(cause.Ref(ticket.FieldService))}
+			reason := p.sayf("%d incidents have the same cause, %s.", count, cause.Text(trait.FieldNumber))
+			p.add(cause.ID.String(), p.sayf("Remove the cause: %s", cause.Text(trait.FieldTitle)), reason, fields)
+		}
+	}
+}

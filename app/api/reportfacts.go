@@ -1,0 +1,151 @@
+package api
+
+import (
+	"cmp"
+	"slices"
+	"sync"
+	"time"
+
+	"holdfast/backend/catalog"
+	"holdfast/backend/figure"
+	"holdfast/backend/finance"
+	"holdfast/backend/outage"
+	"holdfast/backend/record"
+	"holdfast/backend/relation"
+	"holdfast/backend/sla"
+	"holdfast/backend/trait"
+)
+
+// factsFor gives those that are kept, or makes those that hang on the period and on many records.
+func (k *reckoning) factsFor(q *figure.Question, kept []figure.Fact) []figure.Fact {
+	switch q.Of {
+	case figure.Up:
+		return k.uptimes(q)
+	case figure.Spent:
+		return k.costs(q)
+	case figure.Charged:
+		return k.charges(q, kept)
+	}
+	return kept
+}
+
+// uptimes says nothing of a service for the months before it was written down or first failed.
+func (k *reckoning) uptimes(q *figure.Question) (facts []figure.Fact) {
+	outages, parts := k.fillOutages(&StatusBoard{At: k.now}, q.From), q.Parts
+	if parts == nil {
+		parts = []figure.Part{{Period: q.Period}}
+	}
+	for _, service := range k.shelf.All(catalog.Service, nil) {
+		own, since := outages[service.ID], service.Created.When().Time()
+		for _, one := range own {
+			since = slices.MinFunc([]time.Time{since, one.From}, time.Time.Compare)
+		}
+		if len(own) == 0 && !k.isLive(service.ID) || !since.Before(q.To) {
+			continue
+		}
+		fact, hours := figure.FactOf(service), k.Config.Words().Calendar(service.Text(catalog.FieldHours))
+		fact.Keys[figure.Service] = service.ID.String()
+		since = finance.FirstOfMonth(sla.DateOf(since.In(k.reader.zone))).Midnight(k.reader.zone)
+		for _, part := range parts {
+			from, to := slices.MaxFunc([]time.Time{part.From, since}, time.Time.Compare), slices.MinFunc([]time.Time{part.To, k.now}, time.Time.Compare)
+			if a := outage.AvailabilityIn(hours, from, to, own); a.Agreed >= time.Millisecond {
+				fact.Add(figure.Point{What: figure.Up, At: from.UnixMilli(), Value: (a.Agreed - a.Down).Milliseconds(), Weight: a.Agreed.Milliseconds()})
+			}
+		}
+		facts = append(facts, fact)
+	}
+	return facts
+}
+
+func keyOfRecord(id record.ID) string {
+	if id == (record.ID{}) {
+		return ""
+	}
+	return id.String()
+}
+
+// entries gives the lines of the ledger whose day has begun within a period.
+func (k *reckoning) entries(q *figure.Question) []finance.Entry {
+	after := func(at time.Time) sla.Date { return sla.DateOf(at.Add(-time.Millisecond).In(k.reader.zone)).Add(1) }
+	entries, notes := k.ledger(after(q.From), after(slices.MinFunc([]time.Time{q.To, k.now}, time.Time.Compare)), k.reader)
+	if q == &k.q {
+		k.report.Notes = notes
+	}
+	return entries
+}
+
+func (k *reckoning) costs(q *figure.Question) (facts []figure.Fact) {
+	for _, e := range k.entries(q) {
+		fact := figure.Fact{ID: e.Of.ID}
+		fact.Keys[figure.Service], fact.Keys[figure.Category], fact.Keys[figure.Site] = keyOfRecord(e.Service), e.Source, e.Of.Space.Site()
+		fact.Note(figure.Spent, e.Day.Midnight(k.reader.zone), e.Cost)
+		facts = append(facts, fact)
+	}
+	return facts
+}
+
+// bill is a service in a month.
+type bill struct {
+	service string
+	month   sla.Date
+}
+
+func (k *reckoning) charges(q *figure.Question, kept []figure.Fact) (facts []figure.Fact) {
+	bills := map[bill]finance.Entry{}
+	for _, e := range k.entries(q) {
+		of := bill{keyOfRecord(e.Service), finance.FirstOfMonth(e.Day)}
+		e.Cost += bills[of].Cost
+		bills[of] = e
+	}
+	budgets, shares := k.budgets(k.reader.zone), k.shares(kept)
+	for of, sum := range bills {
+		customers := k.shelf.Naming(relation.Customer, relation.FieldServices, sum.Service)
+		slices.SortStableFunc(customers, func(a, b *record.State) int { return cmp.Compare(a.Text(trait.FieldTitle), b.Text(trait.FieldTitle)) })
+		var weights []int64
+		for _, customer := range customers {
+			weights = append(weights, shares(finance.ModelOn(budgets, sum.Service, of.month).Split, of, customer.ID.String()))
+		}
+		parts := finance.Split(sum.Cost, weights)
+		if parts == nil {
+			parts, customers = []int64{sum.Cost}, []*record.State{{}}
+		}
+		for i, cents := range parts {
+			fact := figure.Fact{ID: cmp.Or(sum.Service, sum.Of.ID)}
+			fact.Keys[figure.Service], fact.Keys[figure.Caller] = of.service, keyOfRecord(customers[i].ID)
+			fact.Note(figure.Charged, sum.Day.Midnight(k.reader.zone), cents)
+			facts = append(facts, fact)
+		}
+	}
+	return facts
+}
+
+// shares gives the weight of a customer in a bill.
+func (k *reckoning) shares(kept []figure.Fact) func(split string, of bill, customer string) int64 {
+	type share struct {
+		bill
+		customer string
+	}
+	customers, heads := k.customersOf(), map[string]int64{}
+	for person, customer := range customers {
+		heads[customer] += figure.Whether(person != customer)
+	}
+	tickets := sync.OnceValue(func() map[share]int64 {
+		counts := map[share]int64{}
+		for i := range kept {
+			if f := &kept[i]; len(f.Points) > 0 && f.Points[0].What == figure.Created && customers[f.Keys[figure.Caller]] != "" {
+				month := finance.FirstOfMonth(sla.DateOf(time.UnixMilli(f.Points[0].At).In(k.reader.zone)))
+				counts[share{bill{f.Keys[figure.Service], month}, customers[f.Keys[figure.Caller]]}]++
+			}
+		}
+		return counts
+	})
+	return func(split string, of bill, customer string) int64 {
+		switch split {
+		case finance.ByTickets:
+			return tickets()[share{of, customer}]
+		case finance.ByPeople:
+			return heads[customer]
+		}
+		return 1
+	}
+}

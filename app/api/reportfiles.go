@@ -1,0 +1,118 @@
+package api
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/attachment"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/exchange/tabular"
+	"holdfast/backend/figure"
+	"holdfast/backend/mail"
+	"holdfast/backend/people"
+	"holdfast/backend/record"
+	"holdfast/backend/relation"
+	"holdfast/backend/trait"
+)
+
+// serviceReport stands in place of a figure's name for all that a service or a customer is told.
+const serviceReport = "service"
+
+type reportFileInput struct {
+	Name   string `path:"name" doc:"of a figure, or service for the service report"`
+	Format string `query:"format" enum:"pdf,csv,xlsx" default:"pdf"`
+	Title  string `query:"title"`
+	Reader
+	Asking
+}
+
+func (s *server) registerReportFiles(api huma.API) {
+	fetching(api, "/reports/{name}/file", "report-file", "A figure, or the service report, as a file", mediaPDF, laidOut(s, (*reading).reportFile))
+}
+
+func (r *reading) reportFile(ctx context.Context, in *reportFileInput, reader speech) (*huma.StreamResponse, error) {
+	file, err := r.writeReport(ctx, in, r.atSite(reader))
+	return downloadOf(file.Media, file.Name, file.Content), err
+}
+
+// Issue gives the file of a saved report as of now. It has the sites of the device that scheduled it, so that a node tells nobody more than they hold.
+func (v *Services) Issue(ctx context.Context, report *record.State) (mail.File, error) {
+	r := v.reading()
+	if device := r.shelf.One(people.DeviceRecord(report.Origin(figure.FieldSchedule).Edit.Device)); device == nil || device.Text(people.FieldRole) != people.RoleNode {
+		r.sites = append(people.SitesOf(device), report.Space.Site())
+	}
+	return r.writeReport(ctx, &reportFileInput{
+		Name: cmp.Or(report.Text(figure.FieldFigure), serviceReport), Format: cmp.Or(report.Text(figure.FieldFormat), "pdf"),
+		Title: report.Text(trait.FieldTitle), Asking: askedBy(report),
+	}, speech{german: report.Text(people.FieldLanguage) == people.German, zone: v.Desk.ZoneOf(report.Space)})
+}
+
+func (r *reading) writeReport(ctx context.Context, in *reportFileInput, reader speech) (file mail.File, err error) {
+	reports, err := r.reportsFor(ctx, in, reader)
+	if err != nil {
+		return file, err
+	}
+	title := cmp.Or(in.Title, reports[0].Label)
+	if in.Name == serviceReport {
+		title = cmp.Or(in.Title, reader.say("Service report"))
+	}
+	file.Name = attachment.Name(strings.ReplaceAll(title, "/", "-") + " " + reports[0].To.Add(-time.Millisecond).Format(time.DateOnly) + "." + in.Format)
+	var out bytes.Buffer
+	if table := (TableFile{Format: in.Format}); in.Format != "pdf" {
+		headings := reader.table("Figure", "Period", "Of", "Value", "Unit", "Count").Headings
+		file.Media, err = table.media(), table.write(&out, in.Name, headings, reportCells(reports, reader))
+	} else {
+		file.Media, err = mediaPDF, r.printReports(ctx, &out, title, reports, reader)
+	}
+	file.Content = out.Bytes()
+	return file, err
+}
+
+// reportsFor gives of the service report those figures that know all that it is filtered by.
+func (r *reading) reportsFor(ctx context.Context, in *reportFileInput, reader speech) (reports []Report, err error) {
+	tiles := []figure.Tile{{Figure: in.Name, By: in.By}}
+	if in.Name == serviceReport {
+		tiles = []figure.Tile{
+			{Figure: "sla", By: "clock"}, {Figure: "availability", By: "service"}, {Figure: "satisfaction", By: "mark"}, {Figure: "created", By: "category"},
+			{Figure: "resolved", By: figure.Time}, {Figure: "backlog", By: "age"}, {Figure: "resolution", By: "priority"}, {Figure: "change_success"},
+			{Figure: "cost", By: "category"},
+		}
+		if slices.ContainsFunc(in.Where, func(one string) bool { return strings.HasPrefix(one, relation.FieldCustomer) }) {
+			tiles[len(tiles)-1] = figure.Tile{Figure: "charge", By: "service"}
+		}
+	}
+	for _, tile := range tiles {
+		asking := in.Asking
+		asking.By = tile.By
+		if report, err := r.reckon(ctx, tile.Figure, asking, Tracing{}, reader); err == nil {
+			reports = append(reports, report)
+		} else if len(reports) == 0 || !fault.Is(err, fault.Invalid) {
+			return nil, err
+		}
+	}
+	return reports, nil
+}
+
+func reportCells(reports []Report, reader speech) (rows [][]tabular.Cell) {
+	for _, report := range reports {
+		for _, row := range append(report.Rows, ReportRow{Label: reader.say("Total"), Value: report.Total, Count: report.Count}) {
+			value, unit := tabular.Cell{}, report.Unit
+			if row.Value != nil {
+				value = tabular.Cell{Text: strconv.FormatFloat(*row.Value, 'f', -1, 64), Number: true}
+			}
+			if row.Key != "" {
+				unit = report.RowUnit
+			}
+			count := tabular.Cell{Text: strconv.Itoa(row.Count), Number: true}
+			rows = append(rows, []tabular.Cell{{Text: report.Label}, {Text: report.Period}, {Text: row.Label}, value, {Text: unit}, count})
+		}
+	}
+	return rows
+}

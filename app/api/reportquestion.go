@@ -1,0 +1,194 @@
+package api
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/catalog"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/figure"
+	"holdfast/backend/people"
+	"holdfast/backend/record"
+	"holdfast/backend/relation"
+	"holdfast/backend/ticket"
+)
+
+const opReport = "api.report"
+
+func (k *reckoning) choosePeriod(asking Asking) (err error) {
+	zone := k.reader.zone
+	if k.q.Ahead() {
+		asking = Asking{Period: "today"}
+	}
+	if k.q.Period, err = figure.PeriodCalled(cmp.Or(asking.Period, "all"), k.now.In(zone)); err != nil {
+		return err
+	}
+	for end, word := range map[*time.Time]string{&k.q.From: asking.From, &k.q.To: asking.To} {
+		if word == "" {
+			continue
+		}
+		if *end, err = boundIn(word, k.now, zone); err != nil {
+			return err
+		}
+	}
+	if !k.q.From.Before(k.q.To) {
+		return fault.New(fault.Invalid, opReport, "The period ends before it begins. Its end is not included: for one day, name the next.")
+	}
+	k.report.From, k.report.To, k.report.Period = k.q.From, k.q.To, k.reader.period(k.q.Period)
+	return nil
+}
+
+func boundIn(word string, now time.Time, zone *time.Location) (time.Time, error) {
+	for _, layout := range []string{time.DateOnly, time.RFC3339, "2006-01", "2.1.2006", "2006-01-02 15:04", "2006-01-02T15:04", "2006-01-02T15:04:05"} {
+		if at, err := time.ParseInLocation(layout, word, zone); err == nil {
+			return at.In(zone), nil
+		}
+	}
+	at, _, err := instantOf(word, now, zone)
+	if err != nil {
+		return time.Time{}, fault.Newf(fault.Invalid, opReport, "%q is no day. Write 2026-03-01, today-7, or 2026-03-01 14:00.", word)
+	}
+	return at.Time().In(zone), nil
+}
+
+func (k *reckoning) chooseRows(kept []figure.Fact, by string) (err error) {
+	switch {
+	case by == "":
+	case figure.IsStep(by):
+		if k.q.From.IsZero() {
+			k.q.From = figure.Beginning(k.factsFor(&k.q, kept), k.q.Of, k.q.To)
+		}
+		k.report.By, k.report.Ordered = k.reader.say("Period"), true
+		k.q.Parts, err = k.q.Period.Parts(by)
+	default:
+		d, err := k.q.Dimension(by)
+		if err != nil {
+			return err
+		}
+		if d == figure.Customer && k.ofServices() {
+			return fault.New(fault.Invalid, opReport, "Customers share their services. Filter by one customer, and group by service.")
+		}
+		k.q.By, k.report.By, k.report.Ordered = &d, k.reader.say(d.Label()), d == figure.Mark
+		if d == figure.Customer {
+			k.q.Customers = k.customersOf()
+		}
+	}
+	return err
+}
+
+// ofServices reports whether the figure knows customers only by the services that they use.
+func (k *reckoning) ofServices() bool {
+	return slices.Contains([]figure.Happening{figure.Up, figure.Measured, figure.Changed}, k.q.Of)
+}
+
+func (k *reckoning) chooseFilters(facts []figure.Fact, conditions []string) error {
+	wanted := map[figure.Dimension][]string{}
+	for _, condition := range conditions {
+		at := strings.IndexAny(condition, "=:")
+		if at < 0 {
+			return fault.Newf(fault.Invalid, opReport, "%q filters nothing. Write it like priority=1.", condition)
+		}
+		d, err := k.q.Dimension(strings.TrimSpace(condition[:at]))
+		if err != nil {
+			return err
+		}
+		keys, err := k.keysMeant(facts, d, cmp.Or(strings.TrimSpace(condition[at+1:]), figure.None))
+		if err != nil {
+			return err
+		}
+		wanted[d] = append(wanted[d], keys...)
+		k.report.Where = append(k.report.Where, k.reader.say(d.Label())+": "+k.keyLabel(d, cmp.Or(append(keys, figure.None)...)))
+	}
+	for d, keys := range wanted {
+		if d == figure.Customer && k.ofServices() {
+			d, keys = figure.Service, k.servicesOf(keys)
+		} else if d == figure.Customer {
+			k.q.Customers = k.customersOf()
+		}
+		k.q.Where = append(k.q.Where, figure.Filter{Dimension: d, Keys: keys})
+	}
+	if len(k.sites) > 0 {
+		k.q.Where = append(k.q.Where, figure.Filter{Dimension: figure.Site, Keys: append([]string{figure.None}, k.sites...)})
+	}
+	return nil
+}
+
+// kindsNamed gives the kind of record that the keys of a dimension are ids of.
+var kindsNamed = map[figure.Dimension]string{
+	figure.Service: catalog.Service, figure.Team: people.Team, figure.Assignee: people.Person, figure.Caller: people.Person, figure.Customer: relation.Customer,
+}
+
+// keysMeant takes a key or what people call it. A word that means nothing is refused: a slip of the keys must not look like a figure of 0.
+func (k *reckoning) keysMeant(facts []figure.Fact, d figure.Dimension, word string) (keys []string, err error) {
+	switch kind := kindsNamed[d]; {
+	case word == figure.None || k.isHere(word):
+		return []string{word}, nil
+	case word == "me" && kind == people.Person:
+		return []string{k.Actor.Person.String()}, nil
+	case word == "me" && kind == people.Team:
+		return k.myTeams(), nil
+	case kind != "":
+		if keys = uuid.UUIDs(k.Tables.For(kind).Called(word)).Strings(); len(keys) > 0 {
+			return keys, nil
+		}
+	}
+	known := slices.Concat(k.choices(ticket.Incident, d.Name()), k.choices(ticket.Request, d.Name()))
+	if slices.ContainsFunc(known, func(c Choice) bool { return c.Key == word }) || d == figure.Kind && ticket.Is(word) || d == figure.Clock && clockLabels[word] != "" {
+		return []string{word}, nil
+	}
+	for _, key := range k.q.Keys(facts, d) {
+		known = append(known, Choice{Key: key, Label: k.keyLabel(d, key)})
+	}
+	var labels []string
+	for _, one := range known {
+		labels = append(labels, one.Label)
+		if strings.EqualFold(one.Key, word) || strings.EqualFold(one.Label, word) || one.Phase == word {
+			keys = append(keys, one.Key)
+		}
+	}
+	if len(keys) == 0 {
+		slices.Sort(labels)
+		return nil, fault.Newf(fault.Invalid, opReport, "No %s is called %q. There are: %s.", d.Name(), word, enumerated(slices.Compact(labels)))
+	}
+	return keys, nil
+}
+
+func (r *reading) servicesOf(customers []string) (services []string) {
+	for _, customer := range r.shelf.All(relation.Customer, nil) {
+		if slices.Contains(customers, customer.ID.String()) {
+			services = append(services, uuid.UUIDs(customer.Refs(relation.FieldServices)).Strings()...)
+		}
+	}
+	return services
+}
+
+// customersOf gives each person's customer. People are read only where a customer goes by department or domain.
+func (r *reading) customersOf() map[string]string {
+	if r.customers == nil {
+		customers := r.shelf.All(relation.Customer, nil)
+		var persons []*record.State
+		if slices.ContainsFunc(customers, func(one *record.State) bool { return len(one.Texts(relation.FieldGroups)) > 0 }) {
+			persons = r.shelf.All(people.Person, nil)
+		}
+		r.customers = relation.CustomersOf(customers, persons)
+	}
+	return r.customers
+}
+
+// askedBy gives the question that a record asks of a figure.
+func askedBy(state *record.State) Asking {
+	asking := Asking{
+		Period: cmp.Or(state.Text(figure.FieldPeriod), state.Text(figure.FieldSchedule), "30d"), By: state.Text(figure.FieldBy),
+		Statistic: state.Text(figure.FieldStatistic), Where: state.Texts(figure.FieldWhere),
+	}
+	for _, d := range []figure.Dimension{figure.Service, figure.Customer, figure.Team} {
+		if id := state.Ref(d.Name()); id != (record.ID{}) {
+			asking.Where = append(asking.Where, d.Name()+"="+id.String())
+		}
+	}
+	return asking
+}

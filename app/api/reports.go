@@ -1,0 +1,197 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/figure"
+	"holdfast/backend/record"
+)
+
+// Report is a figure with its rows.
+type Report struct {
+	Name       string             `json:"name"`
+	Label      string             `json:"label"`
+	Unit       string             `json:"unit" enum:"count,minutes,milliseconds,percent,score,money"`
+	Total      *float64           `json:"total" doc:"null: there is nothing to reckon it from"`
+	Text       string             `json:"text" doc:"the total as people read it"`
+	Count      int                `json:"count" doc:"of what is behind it"`
+	Detail     string             `json:"detail" doc:"count, statistics and spread in words"`
+	Statistics map[string]float64 `json:"statistics,omitempty" doc:"median, mean, p90"`
+	Spread     []int              `json:"spread,omitempty" doc:"of a survey: how often each mark was given, the lowest first"`
+	Before     *ReportRow         `json:"before,omitempty" doc:"the total of the period before"`
+	Better     int                `json:"better" doc:"1: more is better, -1: less is, 0: neither"`
+	From       time.Time          `json:"from,omitzero"`
+	To         time.Time          `json:"to"`
+	Period     string             `json:"period" doc:"in words"`
+	By         string             `json:"by" doc:"in words"`
+	Where      []string           `json:"where" doc:"in words"`
+	Ordered    bool               `json:"ordered" doc:"the rows are steps of time or marks"`
+	RowUnit    string             `json:"rowUnit" doc:"by mark, rows count the answers"`
+	Rows       []ReportRow        `json:"rows"`
+	Notes      []string           `json:"notes,omitempty" doc:"what is left out"`
+	Definition string             `json:"definition,omitempty"`
+	Records    []ReportRecord     `json:"records,omitempty"`
+
+	asked *figure.Question
+}
+
+// ReportRow is the figure of those with one key.
+type ReportRow struct {
+	Key   string   `json:"key"`
+	Label string   `json:"label"`
+	Value *float64 `json:"value"`
+	Text  string   `json:"text"`
+	Count int      `json:"count"`
+}
+
+// ReportRecord is a record behind a figure.
+type ReportRecord struct {
+	Record LinkedView `json:"record"`
+	At     time.Time  `json:"at"`
+	Text   string     `json:"text" doc:"what it adds"`
+}
+
+// Asking says of which records and which time a figure is.
+type Asking struct {
+	Period    string   `query:"period" doc:"such as 30d or last_month, see /reports; left out: all"`
+	From      string   `query:"from" doc:"included: 2026-03-01, today-7, or RFC 3339"`
+	To        string   `query:"to" doc:"not included"`
+	By        string   `query:"by" doc:"a field, or day, week, month, quarter, year, or time for whichever fits"`
+	Where     []string `query:"where,explode" doc:"FIELD=VALUE. Several of one field: any of them"`
+	Statistic string   `query:"statistic" enum:"median,mean,p90" doc:"of times; left out: median"`
+}
+
+// Tracing says which of the records behind a figure are wanted.
+type Tracing struct {
+	Explain bool   `query:"explain" doc:"adds the definition and the records"`
+	Row     string `query:"row" doc:"the key of the row whose records these are"`
+	Offset  int    `query:"offset" minimum:"0"`
+	Limit   int    `query:"limit" minimum:"0" doc:"of the records; 0: all"`
+}
+
+type reportInput struct {
+	Name string `path:"name"`
+	Reader
+	Asking
+	Tracing
+}
+
+// FigureList is what can be asked for.
+type FigureList struct {
+	Figures []FigureView `json:"figures"`
+	Periods []Choice     `json:"periods"`
+}
+
+// FigureView describes one.
+type FigureView struct {
+	Name       string   `json:"name"`
+	Label      string   `json:"label"`
+	Unit       string   `json:"unit"`
+	Definition string   `json:"definition"`
+	Fields     []Choice `json:"fields" doc:"to group and filter by"`
+}
+
+func (s *server) registerReports(api huma.API) {
+	operation(api, http.MethodGet, "/reports", "list-figures", "The figures with their definitions", read(s, worded((*reading).figures)))
+	operation(api, http.MethodGet, "/reports/{name}", "report", "A figure. Days are those of the site unless zone says otherwise", read(s, worded((*reading).report)))
+}
+
+// worded hands an operation its reader, whose days are the site's unless they say otherwise: colleagues get the same figures wherever they are.
+func worded[I addressed, O any](answers func(*reading, context.Context, I, speech) (O, error)) func(*reading, context.Context, I) (O, error) {
+	return func(r *reading, ctx context.Context, in I) (out O, err error) {
+		reader, err := in.speech()
+		if err != nil {
+			return out, err
+		}
+		return answers(r, ctx, in, r.atSite(reader))
+	}
+}
+
+func (r *reading) atSite(reader speech) speech {
+	if reader.zone == time.Local {
+		reader.zone = r.Desk.ZoneOf(record.SiteSpace(r.Actor.Site))
+	}
+	return reader
+}
+
+func (r *reading) figures(_ context.Context, _ *Reader, reader speech) (list FigureList, err error) {
+	for _, f := range figure.All() {
+		view := FigureView{Name: f.Name, Label: reader.say(f.Label), Unit: f.Unit, Definition: reader.say(f.Definition)}
+		for _, d := range f.Dimensions {
+			view.Fields = append(view.Fields, Choice{Key: d.Name(), Label: reader.say(d.Label())})
+		}
+		list.Figures = append(list.Figures, view)
+	}
+	for _, period := range figure.Periods() {
+		list.Periods = append(list.Periods, Choice{Key: period.Key, Label: reader.say(period.Label)})
+	}
+	return list, nil
+}
+
+func (r *reading) report(ctx context.Context, in *reportInput, reader speech) (Report, error) {
+	return r.reckon(ctx, in.Name, in.Asking, in.Tracing, reader)
+}
+
+// reckoning is one figure on its way from question to report.
+type reckoning struct {
+	*reading
+	q      figure.Question
+	reader speech
+	report Report
+}
+
+// reckon is the one way to a figure, for screens, scripts, papers and targets.
+func (r *reading) reckon(ctx context.Context, name string, asking Asking, tracing Tracing, reader speech) (Report, error) {
+	f, err := figure.Called(name)
+	if err != nil {
+		return Report{}, err
+	}
+	k := &reckoning{reading: r, reader: reader, q: figure.Question{Figure: f, Now: r.now, Statistic: asking.Statistic}}
+	k.report = Report{Name: f.Name, Label: reader.say(f.Label), Unit: f.Unit, Better: f.Better, Where: []string{}, Rows: []ReportRow{}, asked: &k.q}
+	if err := k.choosePeriod(asking); err != nil {
+		return Report{}, err
+	}
+	unread := r.Tally.With(ctx, func(kept []figure.Fact) { err = k.answer(kept, asking, tracing) })
+	return k.report, cmp.Or(unread, err)
+}
+
+func (k *reckoning) answer(kept []figure.Fact, asking Asking, tracing Tracing) error {
+	if err := k.chooseRows(kept, strings.ToLower(strings.TrimSpace(asking.By))); err != nil {
+		return err
+	}
+	facts := k.factsFor(&k.q, kept)
+	if err := k.chooseFilters(facts, asking.Where); err != nil {
+		return err
+	}
+	total, rows := k.q.Answer(facts)
+	r := &k.report
+	r.Total, r.Text, r.Count = total.Value, k.text(total.Value, k.q.Unit), total.Count
+	r.Statistics, r.Spread = total.Statistics, total.Spread
+	r.Detail, r.RowUnit = k.detail(total, facts), k.q.RowUnit()
+	for _, row := range rows {
+		r.Rows = append(r.Rows, ReportRow{row.Key, k.rowLabel(row.Key), row.Value, k.text(row.Value, r.RowUnit), row.Count})
+	}
+	if !r.From.IsZero() && !k.q.Ahead() {
+		earlier := k.q
+		earlier.Period, earlier.By, earlier.Parts = k.q.Before(), nil, nil
+		before, _ := earlier.Answer(k.factsFor(&earlier, kept))
+		r.Before = &ReportRow{"before", k.reader.period(earlier.Period), before.Value, k.text(before.Value, k.q.Unit), before.Count}
+	}
+	if tracing.Explain {
+		r.Definition = k.reader.say(k.q.Definition) + " " + k.reader.say(lateWork)
+		traces := k.q.Traces(facts, tracing.Row)
+		traces = traces[min(tracing.Offset, len(traces)):]
+		for _, one := range traces[:min(cmp.Or(tracing.Limit, len(traces)), len(traces))] {
+			r.Records = append(r.Records, ReportRecord{k.linked(one.ID), time.UnixMilli(one.At).UTC(), k.traceText(one)})
+		}
+	}
+	return nil
+}
+
+const lateWork = "Work that was done without a network and arrives later can change past figures."

@@ -1,0 +1,44 @@
+package api
+
+import (
+	"context"
+	"net/http"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/ticket"
+)
+
+// Survey is what a ticket's caller said of it.
+type Survey struct {
+	Open   bool           `json:"open" doc:"the ticket is resolved, and can be rated"`
+	Rating *ticket.Rating `json:"rating,omitempty"`
+	By     *Ref           `json:"by,omitempty" doc:"the caller, or the agent on whose screen it was given"`
+}
+
+type ratingInput struct {
+	ByID
+	Body ticket.Rating
+}
+
+func (s *server) registerSurveys(api huma.API) {
+	operation(api, http.MethodGet, "/tickets/{id}/survey", "survey", "What the caller said of a ticket", read(s, (*reading).survey))
+	operation(api, http.MethodPost, "/tickets/{id}/survey", "answer-survey", "Note the caller's answer, in place of an earlier one", read(s, (*reading).answerSurvey))
+}
+
+func (r *reading) survey(ctx context.Context, in *ByID) (Survey, error) {
+	state, err := r.named(ctx, in.ID)
+	if err != nil {
+		return Survey{}, err
+	}
+	rating, given := ticket.RatingOn(state)
+	return Survey{r.Desk.Rateable(state), rating, r.ref(given.Author)}, nil
+}
+
+func (r *reading) answerSurvey(ctx context.Context, in *ratingInput) (Survey, error) {
+	state, err := r.named(ctx, in.ID)
+	if err != nil {
+		return Survey{}, err
+	}
+	return Survey{true, &in.Body, r.ref(r.Actor.Person)}, r.Desk.Rate(ctx, r.Actor, state, &in.Body)
+}

@@ -1,0 +1,47 @@
+package connector
+
+import (
+	"bytes"
+	"context"
+	"slices"
+	"time"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/attachment"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/desk"
+	"holdfast/backend/figure"
+	"holdfast/backend/record"
+	"holdfast/backend/trait"
+)
+
+// issueReports makes each scheduled report once for the week or month that has ended, and says so on it. Its watchers get that by mail, with the file.
+func (c *Connector) issueReports(ctx context.Context) error {
+	shelf := c.desk.AgreedShelf()
+	for _, report := range shelf.All(figure.KindReport, nil) {
+		ended, unscheduled := figure.PeriodCalled(report.Text(figure.FieldSchedule), c.Services.Now().In(c.desk.ZoneOf(report.Space)))
+		m := &desk.Message{ID: uuid.NewSHA1(report.ID, []byte(ended.To.Format(time.DateOnly))), Action: desk.ActionIssue}
+		issued := slices.ContainsFunc(report.Fields[trait.FieldReplies].Items, func(item record.Item) bool { return item.ID == m.ID })
+		refused := slices.ContainsFunc(report.Fields[trait.FieldNotes].Items, func(item record.Item) bool { return item.Edit == report.Changed.Edit })
+		if unscheduled != nil || issued || refused && report.Changed.Author == (record.ID{}) {
+			continue
+		}
+		switch file, err := c.Services.Issue(ctx, report); {
+		case fault.Is(err, fault.Invalid): // it asks wrongly, and is tried again once it is changed
+			m.ID, m.Text, m.Note = uuid.NewSHA1(m.ID, []byte(report.Changed.Edit.String())), fault.SentenceOf(err), true
+		case err != nil:
+			return err
+		default:
+			stored, err := c.StoreFile(ctx, file.Name, file.Media, bytes.NewReader(file.Content))
+			if err != nil {
+				return err
+			}
+			m.Text, m.Files = file.Name, []attachment.File{stored}
+		}
+		if err := c.agree(ctx, c.desk.Adding(report, m)...); err != nil {
+			return err
+		}
+	}
+	return shelf.Err()
+}

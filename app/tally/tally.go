@@ -1,0 +1,181 @@
+// Package tally keeps the facts of all records at hand for figures. It does nothing until the first figure is asked for.
+package tally
+
+import (
+	"cmp"
+	"context"
+	"log/slog"
+	"runtime"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"holdfast/backend/desk"
+	"holdfast/backend/figure"
+	"holdfast/backend/record"
+	"holdfast/backend/store"
+)
+
+// Config is what a Tally is made of.
+type Config struct {
+	Store *store.Store
+	Desk  *desk.Desk
+	// Rules names all beside a record that its fact follows from. When that changes, all are read anew.
+	Rules func() string
+	File  string // derived and disposable
+	Key   []byte // of an encrypted folder, or nil
+	Now   func() time.Time
+	Log   *slog.Logger
+}
+
+// Tally is safe for concurrent use.
+type Tally struct {
+	Config
+	mu sync.RWMutex
+	held
+	places   map[record.ID]int // nil before the first use
+	words    map[string]string // each key is kept once
+	revision uint64
+	unsaved  int
+}
+
+// held are the facts, and what they are good for.
+type held struct {
+	Under    string // rules
+	Position store.Position
+	Facts    []figure.Fact
+}
+
+// saveAfter is how many records the next start may have to read again.
+const saveAfter = 2000
+
+// With hands over the facts as the store has them now. They may be neither changed nor kept, and use must not call With.
+func (t *Tally) With(ctx context.Context, use func([]figure.Fact)) error {
+	rules := t.Rules()
+	t.mu.RLock()
+	if t.places == nil || t.revision != t.Store.Revision() || t.Under != rules {
+		t.mu.RUnlock()
+		// A screen that is left must not throw away seconds of work.
+		if err := t.catchUp(context.WithoutCancel(ctx), rules); err != nil {
+			return err
+		}
+		t.mu.RLock()
+	}
+	defer t.mu.RUnlock()
+	use(t.Facts)
+	return nil
+}
+
+func (t *Tally) catchUp(ctx context.Context, rules string) error {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	position, revision := t.Store.Position()
+	if t.places == nil {
+		t.begin(t.load())
+	} else if rules == t.Under && revision == t.revision {
+		return nil
+	}
+	changed, told, err := t.changed(ctx, rules)
+	if err == nil && !told {
+		t.begin(held{})
+		err = t.readAll(ctx)
+	}
+	for i := 0; i < len(changed) && err == nil; i++ {
+		var fact figure.Fact
+		fact, err = Read(ctx, t.Store, t.Desk, changed[i], t.Now())
+		t.put(fact)
+	}
+	if err != nil {
+		t.Under = ""
+		return err
+	}
+	t.Under, t.Position, t.revision = rules, position, revision
+	if t.unsaved >= saveAfter {
+		if err := t.save(); err != nil {
+			t.Log.Warn("the figures are reckoned anew after the next start", "error", err)
+		}
+		t.unsaved = 0
+	}
+	return nil
+}
+
+// changed is false where everything may have.
+func (t *Tally) changed(ctx context.Context, rules string) ([]record.ID, bool, error) {
+	if rules != t.Under {
+		return nil, false, nil
+	}
+	return t.Store.Since(ctx, t.Position, uint64(len(t.Facts)+saveAfter))
+}
+
+func (t *Tally) begin(from held) {
+	t.held, t.places, t.words = from, make(map[record.ID]int, len(from.Facts)), map[string]string{}
+	for i := range t.Facts {
+		t.places[t.Facts[i].ID] = i
+		t.share(&t.Facts[i])
+	}
+}
+
+func (t *Tally) share(f *figure.Fact) {
+	for _, words := range [][]string{f.Keys[:], f.Clocks} {
+		for i, word := range words {
+			if words[i] = t.words[word]; words[i] != word {
+				words[i] = strings.Clone(word) // it may be part of a whole record's bytes
+				t.words[words[i]] = words[i]
+			}
+		}
+	}
+}
+
+func (t *Tally) put(f figure.Fact) {
+	at, known := t.places[f.ID]
+	if !known && len(f.Points) == 0 {
+		return
+	}
+	t.unsaved++
+	f.Points = slices.Clone(f.Points)
+	t.share(&f)
+	if known {
+		t.Facts[at] = f
+		return
+	}
+	t.places[f.ID], t.Facts = len(t.Facts), append(t.Facts, f)
+}
+
+func (t *Tally) readAll(ctx context.Context) error {
+	var readers sync.WaitGroup
+	var putting sync.Mutex
+	var failed error
+	states := make(chan *record.State, 256)
+	for range runtime.GOMAXPROCS(0) {
+		readers.Go(func() {
+			for state := range states {
+				fact, err := factOf(ctx, t.Store, t.Desk, state, t.Now())
+				putting.Lock()
+				t.put(fact)
+				failed = cmp.Or(failed, err)
+				putting.Unlock()
+			}
+		})
+	}
+	err := t.Store.EachView(ctx, func(state *record.State) error {
+		states <- state
+		return nil
+	})
+	close(states)
+	readers.Wait()
+	return cmp.Or(err, failed)
+}
+
+// Read gives the fact of one record as a desk sees it.
+func Read(ctx context.Context, from *store.Store, at *desk.Desk, id record.ID, now time.Time) (figure.Fact, error) {
+	state, err := from.View(id)
+	if err != nil || state == nil {
+		return figure.Fact{ID: id}, err
+	}
+	return factOf(ctx, from, at, state, now)
+}
+
+func factOf(ctx context.Context, from *store.Store, at *desk.Desk, state *record.State, now time.Time) (figure.Fact, error) {
+	return at.Fact(state, func() ([]record.Change, error) { return from.History(ctx, state.ID) }, now)
+}

@@ -1,0 +1,34 @@
+package figure
+
+import (
+	"cmp"
+	"regexp"
+	"strconv"
+	"strings"
+)
+
+var (
+	amountWritten = regexp.MustCompile(`([-+]?\d[\d.,]*)\s*(\pL*)`)
+	thousands     = regexp.MustCompile(`[.,](\d{3})`)
+)
+
+// Read gives a value as people write it: 99,5 %, 4 h 30 min, 1,200.00. A time without a unit is in the figure's own.
+func (f *Figure) Read(written string) (value float64, ok bool) {
+	factors := map[string]map[string]float64{
+		Minutes:      {"": 1, "m": 1, "mi": 1, "h": 60, "ho": 60, "st": 60, "d": 1440, "da": 1440, "t": 1440, "ta": 1440},
+		Milliseconds: {"": 1, "ms": 1, "s": 1000, "se": 1000},
+	}[f.Unit]
+	found := amountWritten.FindAllStringSubmatch(strings.ToLower(written), -1)
+	for _, part := range found {
+		if f.Unit != Percent {
+			part[1] = thousands.ReplaceAllString(part[1], "$1")
+		}
+		number, err := strconv.ParseFloat(strings.Replace(part[1], ",", ".", 1), 64)
+		factor, known := factors[part[2][:min(len(part[2]), 2)]]
+		if err != nil || f.Timed() && !known {
+			return 0, false
+		}
+		value += number * cmp.Or(factor, 1)
+	}
+	return value, len(found) == 1 || len(found) > 1 && f.Timed()
+}

@@ -1,0 +1,37 @@
+package finance
+
+import (
+	"cmp"
+	"math/big"
+	"time"
+
+	"holdfast/backend/contract"
+	"holdfast/backend/sla"
+	"holdfast/backend/trait"
+)
+
+// Instalments repeats a contract's price for each of its periods until it ends, and at most until a day. A last part of a period costs its months.
+func Instalments(whole Payment, until sla.Date, zone *time.Location) (payments []Payment) {
+	state, months := whole.Of, whole.Months
+	lengths := map[contract.Period]int{contract.PerMonth: 1, contract.PerQuarter: 3, contract.PerHalfYear: 6, contract.PerYear: 12}
+	each := lengths[contract.Period(state.Text(contract.FieldPeriod))]
+	if each == 0 {
+		return []Payment{whole}
+	}
+	ended := MonthsBetween(whole.On, sla.DateOf(state.Origin(trait.FieldStatus).When().Time().In(zone)))
+	switch status := state.Text(trait.FieldStatus); {
+	case status == contract.Terminated, status == contract.Expired && months == 0:
+		months = min(cmp.Or(months, ended), ended)
+	case months == 0, status != contract.Expired && contract.TermsOf(state.Shown, zone).GoesOn() && len(state.Shown(contract.FieldNoticeGiven)) == 0:
+		months = MonthsMax
+	}
+	for passed := 0; passed < months && FirstOfMonth(whole.On).AddMonths(passed).Before(until); passed += each {
+		p := whole
+		p.On, p.Months = whole.On.AddMonths(passed), min(each, months-passed)
+		if p.Months < each {
+			p.Cents = Times(p.Cents, big.NewRat(int64(p.Months), int64(each)))
+		}
+		payments = append(payments, p)
+	}
+	return payments
+}

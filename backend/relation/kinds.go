@@ -1,0 +1,81 @@
+// Package relation defines customers, and the reviews held with them.
+package relation
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"holdfast/backend/catalog"
+	"holdfast/backend/mail"
+	"holdfast/backend/people"
+	"holdfast/backend/record"
+	"holdfast/backend/ticket"
+	"holdfast/backend/trait"
+	"holdfast/backend/workflow"
+)
+
+// The names of the kinds.
+const (
+	Customer = "customer"
+	Review   = "service_review"
+)
+
+// Their fields.
+const (
+	FieldServices = "services"
+	FieldContacts = "customer_contacts"
+	FieldGroups   = "customer_groups"
+	FieldCustomer = "customer"
+	FieldMinutes  = "review_minutes"
+)
+
+// Kinds gives the definitions of this area.
+func Kinds() []record.Kind {
+	return []record.Kind{
+		trait.Compose(record.Kind{Name: Customer, Label: "Customer", Shared: true, Title: trait.FieldTitle,
+			Like: catalog.Service, Curated: true, Fields: []record.Definition{
+				{Name: FieldServices, Label: "Services", Rule: record.RuleSet, Type: record.TypeRef, Target: catalog.Service, Filter: true},
+				{Name: FieldContacts, Label: "Contacts", Rule: record.RuleSet, Type: record.TypeRef, Target: people.Person},
+				{Name: people.FieldMembers, Label: "Members", Rule: record.RuleSet, Type: record.TypeRef, Target: people.Person},
+				{Name: FieldGroups, Label: "Departments or mail domains", Rule: record.RuleSet, Type: record.TypeText},
+			}}, trait.Titled, trait.Owned, trait.Reviewed, trait.Discussed, trait.Linked),
+		trait.Compose(record.Kind{Name: Review, Label: "Service review", Shared: true, Title: trait.FieldTitle,
+			Like: catalog.Service, Curated: true, Fields: []record.Definition{
+				{Name: ticket.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
+				{Name: FieldCustomer, Label: "Customer", Rule: record.RuleRegister, Type: record.TypeRef, Target: Customer, Facet: true},
+				{Name: FieldMinutes, Label: "Minutes of the review", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+			}}, trait.Titled, trait.Staged, trait.Owned, trait.Reviewed, trait.Discussed, trait.Linked),
+	}
+}
+
+// Lifecycles gives that of a review, which is not held without minutes.
+func Lifecycles() []workflow.Definition {
+	return []workflow.Definition{{
+		Kind: Review,
+		States: []workflow.State{
+			{Key: "planned", Label: "Planned", Phase: workflow.Open, Initial: true, Required: []string{trait.FieldOwner, trait.FieldReviewOn}},
+			{Key: "held", Label: "Held", Phase: workflow.Closed, Required: []string{FieldMinutes}},
+			{Key: "cancelled", Label: "Cancelled", Phase: workflow.Closed},
+		},
+		Transitions: []workflow.Transition{{From: "planned", To: "held", Label: "It was held"}, {From: "planned", To: "cancelled", Label: "Cancel"}},
+	}}
+}
+
+// CustomersOf gives each person's customer, both by id: the one that names them, or else their department or their mail domain. A customer is its own.
+func CustomersOf(customers, persons []*record.State) map[string]string {
+	of, groups := map[string]string{}, map[string]string{}
+	for _, customer := range slices.Backward(customers) {
+		for _, group := range customer.Texts(FieldGroups) {
+			groups[mail.Domain(group)] = customer.ID.String()
+		}
+		for _, person := range append(customer.Refs(people.FieldMembers, FieldContacts), customer.ID) {
+			of[person.String()] = customer.ID.String()
+		}
+	}
+	for _, person := range persons {
+		id := person.ID.String()
+		of[id] = cmp.Or(of[id], groups[strings.ToLower(person.Text(people.FieldDepartment))], groups[mail.Domain(person.Text(people.FieldEmail))])
+	}
+	return of
+}
