@@ -225,7 +225,7 @@ trap stop_all EXIT
 trap 'stop_all; exit 130' INT TERM
 
 # The scenarios and journeys mostly wait. These stages only compute, so they run meanwhile, on what the others leave of the processors.
-patient=" cross lint types eslint simulation "
+patient=" shape vet advisories cross lint types eslint simulation "
 patient_minutes=30
 
 # begin_meanwhile NAME…: runs them one after the other, at the lowest priority.

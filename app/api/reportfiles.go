@@ -66,8 +66,8 @@ func (r *reading) writeReport(ctx context.Context, in *reportFileInput, reader s
 	file.Name = attachment.Name(strings.ReplaceAll(title, "/", "-") + " " + reports[0].To.Add(-time.Millisecond).Format(time.DateOnly) + "." + in.Format)
 	var out bytes.Buffer
 	if table := (TableFile{Format: in.Format}); in.Format != "pdf" {
-		headings := reader.table("Figure", "Period", "Of", "Value", "Unit", "Count").Headings
-		file.Media, err = table.media(), table.write(&out, in.Name, headings, reportCells(reports, reader))
+		headings := reader.table("Figure", "Period", "Group", "Value", "Unit", "Count").Headings
+		file.Media, err = table.media(), table.write(&out, in.Name, headings, r.reportCells(reports, reader))
 	} else {
 		file.Media, err = mediaPDF, r.printReports(ctx, &out, title, reports, reader)
 	}
@@ -100,7 +100,7 @@ func (r *reading) reportsFor(ctx context.Context, in *reportFileInput, reader sp
 	return reports, nil
 }
 
-func reportCells(reports []Report, reader speech) (rows [][]tabular.Cell) {
+func (r *reading) reportCells(reports []Report, reader speech) (rows [][]tabular.Cell) {
 	for _, report := range reports {
 		for _, row := range append(report.Rows, ReportRow{Label: reader.say("Total"), Value: report.Total, Count: report.Count}) {
 			value, unit := tabular.Cell{}, report.Unit
@@ -109,6 +109,9 @@ func reportCells(reports []Report, reader speech) (rows [][]tabular.Cell) {
 			}
 			if row.Key != "" {
 				unit = report.RowUnit
+			}
+			if books, _ := r.Config.Words().Books(); unit == figure.Money {
+				unit = cmp.Or(books.Currency, unit)
 			}
 			count := tabular.Cell{Text: strconv.Itoa(row.Count), Number: true}
 			rows = append(rows, []tabular.Cell{{Text: report.Label}, {Text: report.Period}, {Text: row.Label}, value, {Text: unit}, count})

@@ -145,5 +145,6 @@ func (r *reading) targetLine(ctx context.Context, target *record.State, period f
 	} else if g.Reached != nil {
 		verdict = "✓ " + reader.say("reached")
 	}
-	return []string{g.Record.Title, g.Target, cmp.Or(g.Report, &Report{}).Text, verdict}
+	report := cmp.Or(g.Report, &Report{})
+	return []string{joinFilled(" · ", append([]string{g.Record.Title, report.Label}, report.Where...)...), g.Target, report.Text, verdict}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -177,6 +178,9 @@ func (k *reckoning) answer(kept []figure.Fact, asking Asking, tracing Tracing) e
 	for _, row := range rows {
 		r.Rows = append(r.Rows, ReportRow{row.Key, k.rowLabel(row.Key), row.Value, k.text(row.Value, r.RowUnit), row.Count})
 	}
+	if k.q.Ranked() {
+		orderEquals(r.Rows)
+	}
 	if !r.From.IsZero() && !k.q.Ahead() {
 		earlier := k.q
 		earlier.Period, earlier.By, earlier.Parts = k.q.Before(), nil, nil
@@ -195,3 +199,15 @@ func (k *reckoning) answer(kept []figure.Fact, asking Asking, tracing Tracing) e
 }
 
 const lateWork = "Work that was done without a network and arrives later can change past figures."
+
+// orderEquals puts neighbours that read the same in the order of their names.
+func orderEquals(rows []ReportRow) {
+	for len(rows) > 0 {
+		end := 1
+		for end < len(rows) && rows[end].Text == rows[0].Text {
+			end++
+		}
+		slices.SortStableFunc(rows[:end], func(a, b ReportRow) int { return strings.Compare(a.Label, b.Label) })
+		rows = rows[end:]
+	}
+}

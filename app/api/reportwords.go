@@ -70,7 +70,7 @@ func (k *reckoning) detail(total figure.Result, facts []figure.Fact) string {
 		asked.Figure, asked.By, asked.Parts = &figure.Figure{Of: figure.Solved, Unit: figure.Count}, nil, nil
 		asked.Where = slices.DeleteFunc(slices.Clone(asked.Where), func(f figure.Filter) bool { return f.Dimension == figure.Mark })
 		resolved, _ := asked.Answer(facts)
-		parts := []string{k.reader.sayf("Answers: %s, to %s resolved", count, k.text(resolved.Value, figure.Count))}
+		parts := []string{k.reader.sayf("Answers: %s, tickets resolved: %s", count, k.text(resolved.Value, figure.Count))}
 		if total.Value != nil {
 			spread := strings.ReplaceAll(strings.Trim(fmt.Sprint(total.Spread), "[]"), " ", "/")
 			parts = append(parts, say("mean")+" "+k.reader.number(total.Statistics[figure.Mean], 2), say("worst to best")+" "+spread)
@@ -95,6 +95,8 @@ func (k *reckoning) rowLabel(key string) string {
 func (k *reckoning) keyLabel(d figure.Dimension, key string) string {
 	id, _ := uuid.Parse(key) // only some dimensions have ids
 	switch kind, isKind := k.Kinds.Kind(key); {
+	case key == figure.None && d == figure.Customer && k.q.Of == figure.Charged:
+		return k.reader.say("Not charged")
 	case key == figure.None:
 		return k.reader.say("None")
 	case kindsNamed[d] != "":

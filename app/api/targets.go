@@ -70,7 +70,7 @@ func (r *reading) gauge(ctx context.Context, state *record.State, asking Asking,
 	if target, readable := report.asked.Read(g.Target); readable && report.Total != nil {
 		g.Reached = new(report.asked.Reaches(*report.Total, target))
 	} else if !readable && g.Target != "" {
-		g.Mistake = reader.say("Write the target as a number, such as 95 %, 4 h or 20.")
+		g.Mistake = reader.say("Write the target in the unit of its figure, such as 95 %, 4 h or 20.")
 	}
 	return g
 }

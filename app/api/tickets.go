@@ -305,10 +305,10 @@ func (v *Services) conversation(state *record.State) []ConversationEntry {
 			if doesNotCount && !takenBack {
 				continue
 			}
-			text := item.Value.AsNamed()[trait.ItemText].AsText()
+			text, quoted := trait.Said(item.Value)
 			entries = append(entries, ConversationEntry{
 				Item: item.ID.String(), Kind: list.kind, Text: text, HTML: v.render(text), By: v.ref(item.Author), At: moment(item.Origin),
-				Pending: tentative[item.Edit], Device: v.device(item.Edit.Device).Name, TakenBack: takenBack, Quoted: item.Value.AsNamed()[trait.ItemQuoted].AsText(),
+				Pending: tentative[item.Edit], Device: v.device(item.Edit.Device).Name, TakenBack: takenBack, Quoted: quoted,
 			})
 		}
 	}

@@ -66,8 +66,7 @@ func (j *job) takePeople(ctx context.Context) error {
 	for batch := range slices.Chunk(updates, limit.BatchEdits) {
 		var all []desk.Creation
 		for _, one := range batch {
-			others := map[string][]record.Value{people.FieldOtherEmails: one.OtherEmails}
-			all = append(all, desk.Creation{ID: one.ID, Kind: people.Person, Action: desk.ActionDirectory, Fields: one.Fields, Elements: others})
+			all = append(all, desk.Creation{ID: one.ID, Kind: people.Person, Action: desk.ActionDirectory, Fields: one.Fields})
 		}
 		if err := j.keep(ctx, all...); err != nil {
 			return err

@@ -72,7 +72,8 @@ func (v *visit) shownOf(state *record.State) (*shown, error) {
 	unsaid := trait.TakenBack(replies)
 	for _, item := range replies {
 		if _, doesNotCount := unsaid[item.ID]; !doesNotCount {
-			s.Said = append(s.Said, v.saidIn(state, item.Origin, item.Value.AsNamed()[trait.ItemText].AsText()))
+			text, _ := trait.Said(item.Value)
+			s.Said = append(s.Said, v.saidIn(state, item.Origin, text))
 		}
 	}
 	for _, person := range state.Refs(trait.FieldDeciders) {

@@ -62,7 +62,7 @@ func TestABudgetAgainstWhatWasSpent(t *testing.T) {
 	made(t, p, "supply", facts{"title": "Cable", "price": 250})
 	made(t, p, "visit", facts{"title": "Elsewhere", "visit_for": licence, "arrived_at": on("06-01"), "left_at": on("06-01"), "parts": []string{"3 × Cable"}})
 	saysAll(t, figured(t, p, "cost"+year), "|11,607.50 EUR|")
-	saysAll(t, figured(t, p, "charge"+year+"&by=customer"), "|11,607.50 EUR|A 3,866.70 EUR|B 3,866.70 EUR|C 3,866.60 EUR|None 7.50 EUR|")
+	saysAll(t, figured(t, p, "charge"+year+"&by=customer"), "|11,607.50 EUR|A 3,866.70 EUR|B 3,866.70 EUR|C 3,866.60 EUR|Not charged 7.50 EUR|")
 }
 
 // On a Friday at 14:00 a mail comes, is answered at 14:30, and resolved on Monday at 09:00, after the clocks were put back.
@@ -185,4 +185,12 @@ func BenchmarkDashboards(b *testing.B) {
 			})
 		}
 	}
+}
+
+func TestASeriesGoesOnInTheNextFile(t *testing.T) {
+	p, _ := dated(t)
+	for _, rows := range []string{"Login,2025-01-01,10\nLogin,2025-01-02,20", "Login,2025-01-02,20\nLogin,2025-01-03,90"} {
+		broughtIn(t, p, "title,measured_at,milliseconds\n"+rows)
+	}
+	saysAll(t, figured(t, p, "performance?statistic=mean"), "|40 ms|")
 }

@@ -68,8 +68,12 @@ func (d *Desk) Opening(c Creation, m *Message) (record.Draft, error) {
 
 // Adding gives the system's edits that add a message to a record. Where it is the caller's, a ticket that waited or was resolved goes on.
 func (d *Desk) Adding(state *record.State, m *Message) []record.Draft {
+	text := m.Text
+	if m.Quoted != "" {
+		text += "\n\n" + m.Quoted
+	}
 	entry := record.Mutation{Op: record.OpAppend, Record: state.ID, Field: trait.FieldReplies, Item: m.ID, Value: record.Named(map[string]record.Value{
-		trait.ItemText: record.Text(m.Text), trait.ItemQuoted: record.Text(m.Quoted),
+		trait.ItemText: record.Text(text), trait.ItemQuoted: record.Integer(int64(len(m.Quoted))),
 		trait.ItemOutside: record.Flag(!d.IsAgent(m.From)), trait.ItemMailed: record.Flag(m.Mailed),
 	})}
 	if m.Note {

@@ -67,7 +67,7 @@ var figures = []*Figure{
 		"Clocks that run out between now and midnight unless somebody acts, whatever the period."},
 	{"availability", "Availability", Percent, Up, More, []Dimension{Service, Team, Customer},
 		"Of a service's agreed hours, less announced maintenance, the time in which neither it nor anything that it needs was down."},
-	{"performance", "Response time", Milliseconds, Measured, Less, []Dimension{Service, Category, Site, Customer},
+	{"performance", "Speed of services", Milliseconds, Measured, Less, []Dimension{Service, Category, Site, Customer},
 		"Of the measurements that checks note each day, or that are imported. Their title is their category."},
 	{"change_success", "Successful changes", Percent, Changed, More, []Dimension{Service, Team, Category, Site, Customer},
 		"Of the changes closed in the period, the successful ones, also with issues. Each counts for its first service; its type is its category."},

@@ -102,7 +102,8 @@ type Point struct {
 
 // Fact is all that figures need of one record.
 type Fact struct {
-	First, Last int64 // no point lies outside
+	First, Last int64  // no point lies outside
+	Tells       uint32 // a bit for each happening among the points
 	Points      []Point
 	ID          record.ID
 	Keys        [Customer]string // as the record is now
@@ -115,6 +116,7 @@ func (f *Fact) Add(p Point) {
 		f.First, f.Last = p.At, p.At
 	}
 	f.Points, f.First, f.Last = append(f.Points, p), min(f.First, p.At), max(f.Last, p.At)
+	f.Tells |= 1 << p.What
 	if p.What == Open {
 		f.Last = max(f.Last, p.Value)
 	}

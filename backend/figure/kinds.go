@@ -55,7 +55,7 @@ func QuestionFields(required bool) []record.Definition {
 		{Name: relation.FieldCustomer, Label: "Customer", Rule: record.RuleRegister, Type: record.TypeRef, Target: relation.Customer, Facet: true},
 		{Name: trait.FieldTeam, Label: "Team", Rule: record.RuleRegister, Type: record.TypeRef, Target: people.Team},
 		{Name: FieldWhere, Label: "Only where", Rule: record.RuleSet, Type: record.TypeText},
-		{Name: FieldStatistic, Label: "Of times, take", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
+		{Name: FieldStatistic, Label: "Statistic for times", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
 			{Key: Median, Label: "Median"},
 			{Key: Mean, Label: "Mean"},
 			{Key: Ninety, Label: "90 % within"},
@@ -86,7 +86,7 @@ func Kinds() []record.Kind {
 		trait.Compose(record.Kind{
 			Name: KindReport, Label: "Report", Title: trait.FieldTitle, Like: "ticket", Curated: true, Fields: append(QuestionFields(false), []record.Definition{
 				{Name: FieldBy, Label: "Grouped by", Rule: record.RuleRegister, Type: record.TypeText},
-				{Name: FieldSchedule, Label: "Made by itself", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
+				{Name: FieldSchedule, Label: "Schedule", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
 					{Key: "last_week", Label: "Every Monday"},
 					{Key: "last_month", Label: "On the first of each month"},
 				}},

@@ -45,12 +45,21 @@ type walk struct {
 	from, to int64
 	ends     []int64  // of the parts
 	since    [3]int64 // when the oldest of each age were made
+	// Points lie elsewhere in memory, so they are looked at only where their fact is wanted.
+	ofFacts, ofPoints []Filter
 }
 
 func (q *Question) walk() *walk {
 	w := &walk{Question: q, from: q.From.UnixMilli(), to: min(q.To.UnixMilli(), q.Now.UnixMilli()+1)}
 	if q.Ahead() {
 		w.from, w.to = q.Now.UnixMilli()+1, q.To.UnixMilli()
+	}
+	for _, filter := range q.Where {
+		if filter.Dimension <= Customer {
+			w.ofFacts = append(w.ofFacts, filter)
+		} else {
+			w.ofPoints = append(w.ofPoints, filter)
+		}
 	}
 	for _, part := range q.Parts {
 		w.ends = append(w.ends, min(part.To.UnixMilli(), w.to))
@@ -79,19 +88,19 @@ func (w *walk) key(d Dimension, f *Fact, p *Point) string {
 func (w *walk) each(facts []Fact, take func(row string, f *Fact, p *Point)) {
 	for i := range facts {
 		f := &facts[i]
-		if f.Last < min(w.from, w.to) || f.First >= w.to {
+		if f.Tells&(1<<w.Of) == 0 || f.Last < min(w.from, w.to) || f.First >= w.to || !w.wanted(w.ofFacts, f, nil) {
 			continue
 		}
 		for k := range f.Points {
-			if p := &f.Points[k]; p.What == w.Of && p.At < w.to && (p.At >= w.from || p.What == Open) && w.wanted(f, p) {
+			if p := &f.Points[k]; p.What == w.Of && p.At < w.to && (p.At >= w.from || p.What == Open) && w.wanted(w.ofPoints, f, p) {
 				w.place(f, p, take)
 			}
 		}
 	}
 }
 
-func (w *walk) wanted(f *Fact, p *Point) bool {
-	for _, filter := range w.Where {
+func (w *walk) wanted(filters []Filter, f *Fact, p *Point) bool {
+	for _, filter := range filters {
 		if !slices.Contains(filter.Keys, w.key(filter.Dimension, f, p)) {
 			return false
 		}
@@ -136,6 +145,11 @@ func (q *Question) RowUnit() string {
 	return q.Unit
 }
 
+// Ranked reports whether the rows stand in the order of their values.
+func (q *Question) Ranked() bool {
+	return q.scale() == nil && q.By != nil && !slices.Contains([]Dimension{Priority, Impact, Urgency}, *q.By)
+}
+
 // Answer gives the figure and its rows: in the order of their scale, or the largest first, and of shares the worst.
 func (q *Question) Answer(facts []Fact) (Result, []Row) {
 	total, tallies, keeps := &tally{}, map[string]*tally{}, q.Timed() || q.Of == Rated || q.Of == Recommended
@@ -150,7 +164,6 @@ func (q *Question) Answer(facts []Fact) (Result, []Row) {
 		into.add(p, keeps)
 	})
 	keys := q.scale()
-	ordered := keys != nil || q.By == nil || slices.Contains([]Dimension{Priority, Impact, Urgency}, *q.By)
 	if keys == nil {
 		keys = slices.Sorted(maps.Keys(tallies))
 	}
@@ -158,7 +171,7 @@ func (q *Question) Answer(facts []Fact) (Result, []Row) {
 	for i, key := range keys {
 		rows[i] = Row{key, cmp.Or(tallies[key], &tally{}).result(q, q.RowUnit())}
 	}
-	if !ordered {
+	if q.Ranked() {
 		slices.SortStableFunc(rows, func(a, b Row) int {
 			if a.Value == nil || b.Value == nil {
 				return b.Count - a.Count

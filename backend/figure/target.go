@@ -9,11 +9,15 @@ import (
 
 var (
 	amountWritten = regexp.MustCompile(`([-+]?\d[\d.,]*)\s*(\pL*)`)
+	timeWritten   = regexp.MustCompile(`^(ms|s|h|d|min.*|hours?|days?|std|stunden?|tage?)$`)
 	thousands     = regexp.MustCompile(`[.,](\d{3})`)
 )
 
 // Read gives a value as people write it: 99,5 %, 4 h 30 min, 1,200.00. A time without a unit is in the figure's own.
 func (f *Figure) Read(written string) (value float64, ok bool) {
+	if f.Unit != Percent && strings.Contains(written, "%") {
+		return 0, false
+	}
 	factors := map[string]map[string]float64{
 		Minutes:      {"": 1, "m": 1, "mi": 1, "h": 60, "ho": 60, "st": 60, "d": 1440, "da": 1440, "t": 1440, "ta": 1440},
 		Milliseconds: {"": 1, "ms": 1, "s": 1000, "se": 1000},
@@ -25,7 +29,7 @@ func (f *Figure) Read(written string) (value float64, ok bool) {
 		}
 		number, err := strconv.ParseFloat(strings.Replace(part[1], ",", ".", 1), 64)
 		factor, known := factors[part[2][:min(len(part[2]), 2)]]
-		if err != nil || f.Timed() && !known {
+		if err != nil || f.Timed() && !known || !f.Timed() && timeWritten.MatchString(part[2]) {
 			return 0, false
 		}
 		value += number * cmp.Or(factor, 1)

@@ -121,7 +121,8 @@ func (all *notices) ofConversation(state *record.State) {
 			}
 			said := item.Value.AsNamed()
 			as := func(occasion string) Notice {
-				return Notice{Origin: item.Origin, Occasion: occasion, Text: said[trait.ItemText].AsText(), Mailed: said[trait.ItemMailed].AsFlag(), item: item.ID}
+				text, _ := trait.Said(item.Value)
+				return Notice{Origin: item.Origin, Occasion: occasion, Text: text, Mailed: said[trait.ItemMailed].AsFlag(), item: item.ID}
 			}
 			switch called := said[trait.ItemCalled].AsRef(); {
 			case called != (record.ID{}):

@@ -45,9 +45,8 @@ type DirectoryRun struct {
 
 // Update is what one person's record is to say.
 type Update struct {
-	ID          record.ID
-	Fields      map[string]record.Value
-	OtherEmails []record.Value
+	ID     record.ID
+	Fields map[string]record.Value
 }
 
 // DirectoryID gives what a person keeps of their entry.
@@ -69,7 +68,7 @@ func Compare(directory record.ID, entries []Entry, here []*record.State) (run Di
 		staying[ids[entry.ID]] = !entry.Off
 		update := entry.update(directory, ids, person)
 		switch {
-		case entry.Off || len(update.Fields)+len(update.OtherEmails) == 0:
+		case entry.Off || len(update.Fields) == 0:
 			continue
 		case person == nil:
 			run.New.add(entry.Texts[FieldTitle])
@@ -125,9 +124,11 @@ func (e *Entry) update(directory record.ID, ids map[string]record.ID, person *re
 	maps.DeleteFunc(u.Fields, func(field string, value record.Value) bool {
 		return len(value) == 0 || value.Equal(person.Shown(field))
 	})
+	others := OtherEmails(person)
 	for _, email := range e.OtherEmails {
-		if !slices.Contains(person.Texts(FieldOtherEmails), email) {
-			u.OtherEmails = append(u.OtherEmails, record.Text(email))
+		if !slices.Contains(others, email) {
+			others = append(others, email)
+			u.Fields[FieldOtherEmails] = record.Text(strings.Join(others, ", "))
 		}
 	}
 	return u

@@ -32,7 +32,7 @@ func reachFields() []record.Definition {
 			{Key: "en", Label: "English"},
 			{Key: German, Label: "Deutsch"},
 		}},
-		{Name: FieldOtherEmails, Label: "Further e-mail addresses", Rule: record.RuleSet, Type: record.TypeText, Searchable: true},
+		{Name: FieldOtherEmails, Label: "Further e-mail addresses", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 		{Name: FieldBounced, Label: "Address that bounced", Rule: record.RuleRegister, Type: record.TypeText},
 		{Name: FieldDepartment, Label: "Department", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 		{Name: FieldSuperior, Label: "Reports to", Rule: record.RuleRegister, Type: record.TypeRef, Target: Person},
@@ -50,6 +50,11 @@ func Address(person *record.State) string {
 	return person.Text(FieldEmail)
 }
 
+// OtherEmails gives a person's further addresses. They are one text, since a set cannot be removed for good.
+func OtherEmails(person *record.State) []string {
+	return strings.Fields(strings.NewReplacer(",", " ", ";", " ").Replace(person.Text(FieldOtherEmails)))
+}
+
 // IDByAddress gives the id of somebody who is known by an address alone, the same on every node.
 func IDByAddress(address string) record.ID {
 	return uuid.NewSHA1(uuid.NameSpaceURL, []byte("mailto:"+strings.ToLower(address)))
@@ -62,7 +67,7 @@ type Book map[string]*record.State
 func NewBook(all []*record.State) Book {
 	book := Book{}
 	for _, person := range all {
-		for _, key := range append(person.Texts(FieldOtherEmails), person.Text(FieldEmail)) {
+		for _, key := range append(OtherEmails(person), person.Text(FieldEmail)) {
 			book.add("mailto:"+strings.ToLower(key), person)
 		}
 		book.add(person.Text(FieldDirectoryID), person)

@@ -74,7 +74,7 @@ const (
 // Names in the map of an entry.
 const (
 	ItemText    = "text"
-	ItemQuoted  = "quoted"  // the signature and the history below a mail
+	ItemQuoted  = "quoted"  // how many bytes at the end of the text are the signature and history of a mail
 	ItemOutside = "outside" // a flag: whoever said it does not work on tickets, so it answers nobody
 	ItemMailed  = "mailed"  // a flag: it came by mail, to all outside whom its author meant
 	ItemCalled  = "called"  // the person on call whom it wakes

@@ -72,10 +72,16 @@ export function Chart({ report, question, table = false, wide = false }: ChartPr
   const top = Math.max(report.rowUnit === 'percent' ? 100 : 0, ...rows.map(({ value }) => value ?? 0)) || 1;
   const short = (label: string) => (report.ordered ? label.replace(/^\d{4}-(?=W|\d\d-)/, '') : t.common.word(label));
   const longest = (texts: string[]) => Math.max(...texts.map(({ length }) => length)) + 1;
-  // Columns have room for so many letters. Where not all words fit, every nth is shown, and the others on pointing.
+  // Columns have room for so many letters. Where not all words fit, the extremes come first; the others are shown on pointing.
+  const ranked = [...rows.keys()]
+    .filter((i) => rows[i]?.value !== null)
+    .sort((a, b) => (rows[b]?.value ?? 0) - (rows[a]?.value ?? 0));
   const said = (texts: string[]) => {
-    const nth = report.ordered ? Math.ceil((longest(texts) * rows.length) / (wide ? 130 : 40)) : 1;
-    return (i: number) => ((rows.length - 1 - i) % nth === 0 ? '' : (classes.unsaid ?? ''));
+    const apart = report.ordered ? Math.ceil((longest(texts) * rows.length) / (wide ? 130 : 40)) : 1;
+    const shown: number[] = [];
+    for (const i of [...ranked.slice(0, 1), ...ranked.slice(-1), ...ranked, ...rows.keys()])
+      if (shown.every((other) => Math.abs(other - i) >= apart)) shown.push(i);
+    return (i: number) => (shown.includes(i) ? '' : (classes.unsaid ?? ''));
   };
   const texts = rows.map(({ text }) =>
     report.ordered && report.unit === 'money' ? text.replace(/[.,]\d\d(\D*)$/, '') : text,

@@ -12,7 +12,7 @@ export const figureWords: Readonly<Record<string, string>> = {
   'Service levels kept': 'Service-Level eingehalten',
   'Runs out today': 'Läuft heute ab',
   Availability: 'Verfügbarkeit',
-  'Response time': 'Antwortzeit',
+  'Speed of services': 'Antwortzeit der Dienste',
   'Successful changes': 'Erfolgreiche Changes',
   Cost: 'Kosten',
   Charges: 'Verrechnung',
