@@ -9,12 +9,16 @@ import (
 	"unicode"
 
 	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/audit"
 )
 
 // Audit gives what an auditor verifies without any device of the cluster.
 type Audit interface {
 	// History writes the agreed history of every space, as package audit reads it.
 	History(ctx context.Context, w io.Writer) error
+	// Signer gives this device, which seals audit packs.
+	Signer() audit.Signer
 }
 
 func (s *server) registerAudit(api huma.API) {

@@ -8,6 +8,8 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
+	"holdfast/backend/governance"
+	"holdfast/backend/record"
 	"holdfast/backend/trait"
 	"holdfast/backend/workflow"
 )
@@ -41,6 +43,33 @@ func (r *reading) due(context.Context, *none) (DueList, error) {
 			}
 		}
 	}
+	list.Due = append(list.Due, r.governanceDue()...)
 	slices.SortStableFunc(list.Due, func(a, b DueRecord) int { return a.On.Compare(b.On) })
 	return list, nil
+}
+
+func (r *reading) governanceDue() (due []DueRecord) {
+	me, soon := r.Actor.Person, r.now.AddDate(0, 0, daysAhead)
+	add := func(so bool, state *record.State, what string, on time.Time) {
+		if so && r.Desk.PhaseOf(state) != string(workflow.Closed) {
+			due = append(due, DueRecord{r.linked(state.ID), what, on})
+		}
+	}
+	for _, state := range r.shelf.All(governance.KindPolicy, nil) {
+		add(governance.InForceOf(state).ID != (record.ID{}) && slices.Contains(r.yetToRead(state), me), state, "To be read", time.Time{})
+	}
+	for _, state := range r.shelf.All(governance.KindCampaign, map[string][]string{trait.FieldStatus: {governance.UnderWay}}) {
+		add(r.awaitsMyAnswer(state), state, "To be answered", state.Time(trait.FieldDueOn))
+	}
+	for _, state := range r.shelf.Naming(governance.KindControl, trait.FieldOwner, me) {
+		test := r.lastTest(state, r.atSite(speech{zone: time.Local}))
+		add(test.Light == governance.Amber || test.Light == governance.Red, state, "To be tested", test.Until)
+	}
+	for _, state := range r.shelf.Naming(governance.KindFinding, trait.FieldOwner, me) {
+		add(state.Time(trait.FieldDueOn).Before(soon), state, "To be mended", state.Time(trait.FieldDueOn))
+	}
+	for _, state := range r.shelf.Naming(governance.KindBreach, trait.FieldOwner, me) {
+		add(true, state, "To be reported", state.Time(governance.FieldReportBy))
+	}
+	return due
 }

@@ -101,6 +101,7 @@ type Store interface {
 	View(id record.ID) (*record.State, error)
 	History(ctx context.Context, id record.ID) ([]record.Change, error)
 	Frontiers() []record.Frontier
+	EachView(ctx context.Context, yield func(*record.State) error) error
 	PendingCount() int
 	PendingOf(id record.ID) []*record.Edit
 	// PendingEdit gives an edit that is here and not decided yet.

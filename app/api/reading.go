@@ -19,10 +19,12 @@ type reading struct {
 	// sites are those whose records count in figures; none: all that are here.
 	sites     []string
 	customers map[string]string // see customersOf
+	proofs    map[string]Proof  // by indicator
+	controls  map[record.ID]ControlView
 }
 
 func (v *Services) reading() *reading {
-	return &reading{Services: v, shelf: v.Desk.Shelf(), now: v.Now()}
+	return &reading{Services: v, shelf: v.Desk.Shelf(), now: v.Now(), proofs: map[string]Proof{}, controls: map[record.ID]ControlView{}}
 }
 
 // read makes an operation of what answers from a reading.

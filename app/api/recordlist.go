@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/people"
 	"holdfast/backend/query"
 	"holdfast/backend/record"
+	"holdfast/backend/workflow"
 )
 
 // RecordRow is a record in a list with its values by field.
@@ -333,7 +334,8 @@ func (v *Services) keysOf(kind *record.Kind, facet, word string) ([]string, erro
 	}
 	flag := definition.Type == record.TypeFlag && (word == query.Yes || word == query.No)
 	refers := definition.Type == record.TypeRef || definition.Type == record.TypeLink
-	if flag || v.Tables.For(kind.Name).Has(facet, word) || refers && v.isHere(word) {
+	phase := facet == query.FacetPhase && slices.Contains([]workflow.Phase{workflow.Open, workflow.Paused, workflow.Resolved, workflow.Closed}, workflow.Phase(word))
+	if flag || phase || v.Tables.For(kind.Name).Has(facet, word) || refers && v.isHere(word) {
 		return []string{word}, nil
 	}
 	page, err := v.Tables.For(kind.Name).List(query.Request{Order: query.OrderChanged, Limit: 1})

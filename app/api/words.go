@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/change"
 	"holdfast/backend/figure"
 	"holdfast/backend/form"
+	"holdfast/backend/governance"
 	"holdfast/backend/major"
 	"holdfast/backend/notice"
 	"holdfast/backend/query"
@@ -36,6 +37,7 @@ type Words interface {
 	Changes() *change.Rules
 	// Dashboards gives those of the configuration. Nobody may change them.
 	Dashboards() []figure.Dashboard
+	Frameworks() ([]governance.Framework, error)
 	// Clockwork changes with whatever gives tickets other phases or clocks.
 	Clockwork() string
 	// Wording gives what mails say. Nobody may change it.

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"bufio"
 	"fmt"
 	"io"
 	"os"
@@ -24,7 +25,7 @@ func (e *environment) auditCommand() *cobra.Command {
 			},
 		},
 		&cobra.Command{
-			Use: "verify FILE", Short: "Check every hash and signature of an exported history; needs no data folder", Args: oneArg("a file"),
+			Use: "verify FILE", Short: "Check every hash and signature of an exported history or an audit pack; needs no data folder", Args: oneArg("a file"),
 			RunE: func(_ *cobra.Command, args []string) error { return e.verify(args[0]) },
 		})
 	return c
@@ -37,7 +38,7 @@ func (e *environment) verify(path string) error {
 		return fault.Wrap(err, fault.NotFound, "command.verify", "The file "+path+" cannot be read.")
 	}
 	defer file.Close()
-	report, err := audit.Verify(file)
+	report, err := verifyEither(bufio.NewReader(file))
 	if fault.Is(err, audit.Altered) {
 		fmt.Fprintln(e.Stderr, fault.SentenceOf(err))
 		return errFindings
@@ -52,6 +53,9 @@ func (e *environment) verify(path string) error {
 			report.Head.Cluster,
 			report.Head.Made.Local().Format("2006-01-02 15:04"),
 		)
+		if report.SealedBy != "" {
+			fmt.Fprintf(w, "No byte of the pack was changed since device %s sealed it.\n", report.SealedBy)
+		}
 		for _, s := range report.Spaces {
 			fmt.Fprintf(w, "%s: %d entries, each one as it was agreed and signed, up to %s\n", s.Space, s.Commits, s.Chain)
 			if s.Redacted > 0 {
@@ -62,4 +66,15 @@ func (e *environment) verify(path string) error {
 			}
 		}
 	})
+}
+
+func verifyEither(file *bufio.Reader) (*audit.Report, error) {
+	if beginning, _ := file.Peek(64); !audit.IsPack(beginning) { // what is shorter is refused as a history
+		return audit.Verify(file)
+	}
+	pack, err := io.ReadAll(file)
+	if err != nil {
+		return nil, err
+	}
+	return audit.VerifyPack(pack)
 }

@@ -163,6 +163,7 @@ func (e *environment) root() *cobra.Command {
 		e.devicesCommand(),
 		e.listCommand(),
 		e.reportCommand(),
+		e.coverageCommand(),
 		e.showCommand(),
 		e.impactCommand(),
 		e.newCommand(),

@@ -19,6 +19,7 @@ import (
 	"holdfast/backend/connection"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
+	"holdfast/backend/governance"
 	"holdfast/backend/people"
 	"holdfast/backend/query"
 	"holdfast/backend/record"
@@ -77,7 +78,11 @@ func (c *Connector) lead(ctx context.Context) {
 	var running sync.WaitGroup
 	defer running.Wait()
 	defer resign()
-	for _, round := range []func(context.Context) error{crew.muster, c.reseal, leavers.look, c.callOut, news.follow, c.issueReports} {
+	for _, round := range []func(context.Context) error{
+		crew.muster, c.reseal, leavers.look, c.callOut, news.follow, c.issueReports,
+		c.whenChanged(c.followAccess, governance.KindGrant, governance.KindCampaign, people.Person),
+		c.whenChanged(c.noteControls, governance.KindControl, governance.KindEvidence),
+	} {
 		running.Go(func() { c.repeat(ctx, round) })
 	}
 	for c.Leads() && pause(ctx, tick) {

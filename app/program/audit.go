@@ -101,3 +101,6 @@ func (h *historian) introduce(device record.DeviceID) error {
 	row, _ := h.site.tables.Row(record.ID(device))
 	return h.file.Device(audit.Device{ID: device.String(), Name: row.Title, Key: key})
 }
+
+// Signer gives this device.
+func (s *site) Signer() audit.Signer { return s.program.device }

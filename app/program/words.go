@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/figure"
 	"holdfast/backend/form"
+	"holdfast/backend/governance"
 	"holdfast/backend/major"
 	"holdfast/backend/notice"
 	"holdfast/backend/query"
@@ -188,3 +189,6 @@ func (w words) Dashboards() []figure.Dashboard { return w.of.Dashboards }
 
 // Clockwork names the version of life cycles and service levels.
 func (w words) Clockwork() string { return w.of.Clockwork }
+
+// Frameworks gives the library that controls refer to.
+func (w words) Frameworks() ([]governance.Framework, error) { return w.of.Frameworks() }

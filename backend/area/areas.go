@@ -20,6 +20,7 @@ import (
 	"holdfast/backend/contract"
 	"holdfast/backend/figure"
 	"holdfast/backend/finance"
+	"holdfast/backend/governance"
 	"holdfast/backend/handover"
 	"holdfast/backend/knowledge"
 	"holdfast/backend/licence"
@@ -119,6 +120,10 @@ func areas() []area {
 		{kinds: relation.Kinds, lifecycles: relation.Lifecycles},
 		{kinds: figure.Kinds, lifecycles: figure.Lifecycles},
 		{kinds: finance.Kinds},
+		{kinds: governance.Kinds, lifecycles: governance.Lifecycles, rules: map[string]Rules{
+			governance.KindGrant:  {Approval: governance.UsualApproval},
+			governance.KindBreach: {Implied: governance.BreachImplied, Proposed: true},
+		}},
 	}, specimens()...)
 }
 

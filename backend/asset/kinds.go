@@ -39,6 +39,7 @@ const (
 	FieldLentBy        = "lent_by"     // who is reminded of that
 	FieldSeenIn        = "seen_in"     // the stock-takes that found it
 	FieldReportedAt    = "reported_at" // when it sent an inventory although it was retired
+	FieldPatchedOn     = "patched_on"
 )
 
 // States of an asset.
@@ -84,6 +85,7 @@ func Kinds() []record.Kind {
 			{Name: FieldLentBy, Label: "Lent by", Rule: register, Type: record.TypeRef, Target: "person", Filter: true},
 			{Name: FieldSeenIn, Label: "Seen in stock-takes", Rule: record.RuleSet, Type: record.TypeRef, Target: "stocktake", Filter: true},
 			{Name: FieldReportedAt, Label: "Seen again on", Rule: register, Type: record.TypeInstant},
+			{Name: FieldPatchedOn, Label: "Patched on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true},
 		},
 	}, trait.Numbered)
 	return []record.Kind{trait.Extend(kind, trait.Owned, trait.Tagged, trait.Discussed, trait.Brought, trait.Linked, trait.Related)}

@@ -19,9 +19,10 @@ import (
 
 // Report says what a verified history holds.
 type Report struct {
-	Head    Head          `json:"head"`
-	Devices int           `json:"devices"`
-	Spaces  []SpaceReport `json:"spaces"`
+	Head     Head          `json:"head"`
+	Devices  int           `json:"devices"`
+	Spaces   []SpaceReport `json:"spaces"`
+	SealedBy string        `json:"sealedBy,omitempty"` // of a pack: the device that made it
 }
 
 // SpaceReport says how far a space was verified.
@@ -41,8 +42,13 @@ const opVerify = "audit.Verify"
 
 // Verify reads a history and checks every hash and signature in it. It fails with Altered, naming the first entry that is not what was agreed;
 // with fault.Invalid when this is no such file; with fault.NewerFormat for one that a newer Holdfast wrote. Memory does not grow with the history.
-func Verify(r io.Reader) (*Report, error) {
-	v := &verifier{report: &Report{Spaces: []SpaceReport{}}, keys: map[record.DeviceID]ed25519.PublicKey{}}
+func Verify(r io.Reader) (*Report, error) { return newVerifier().read(r) }
+
+func newVerifier() *verifier {
+	return &verifier{report: &Report{Spaces: []SpaceReport{}}, keys: map[record.DeviceID]ed25519.PublicKey{}, authors: map[record.DeviceID]bool{}}
+}
+
+func (v *verifier) read(r io.Reader) (*Report, error) {
 	lines := bufio.NewScanner(r)
 	lines.Buffer(make([]byte, 0, 64<<10), lineBytesMax)
 	for v.number = 1; lines.Scan(); v.number++ {
@@ -82,10 +88,11 @@ func notAHistory(err error) error {
 
 // verifier is what a check remembers between two lines.
 type verifier struct {
-	report *Report
-	number int // of the line
-	keys   map[record.DeviceID]ed25519.PublicKey
-	space  *space // under way
+	report  *Report
+	number  int // of the line
+	authors map[record.DeviceID]bool
+	keys    map[record.DeviceID]ed25519.PublicKey
+	space   *space // under way
 }
 
 // space is a space under way.
@@ -178,6 +185,7 @@ func (v *verifier) follow(c *Commit) error {
 	if edit.Redacted() != c.Removed {
 		return v.alteredAt(c, "lacks its content, or should lack it")
 	}
+	v.authors[edit.ID.Device] = true
 	return v.chain(c, &outcome)
 }
 

@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/change"
 	"holdfast/backend/figure"
 	"holdfast/backend/form"
+	"holdfast/backend/governance"
 	"holdfast/backend/major"
 	"holdfast/backend/notice"
 	"holdfast/backend/policy"
@@ -40,30 +41,31 @@ type Mistake struct {
 
 // Configuration is one valid version. Nobody may change it, so it is safe for concurrent use.
 type Configuration struct {
-	Workflows  map[string]*workflow.Machine // by the kind of record
-	Priorities *priority.Matrix
-	Categories []Category
-	Lists      map[string][]Choice // choices of fields such as channel and resolution_code, by the field
-	Calendars  map[string]*sla.Calendar
-	SLA        sla.Policies
-	Policy     *policy.Policy
-	Templates  []Template
-	Replies    []Reply
-	Macros     []automation.Macro
-	Forms      []form.Form
-	Letterhead Letterhead
-	Automation []automation.Rule
-	Recurring  []automation.Recurring
-	Changes    change.Rules
-	Mappings   map[string]Mapping
-	Runbooks   []Runbook
-	Classes    []asset.Class               // of assets, by what people call them
-	Approvals  map[string]*approval.Policy // by the kind of record: who decides on those that no form asks for
-	Books      Books
-	Dashboards []figure.Dashboard
-	Clockwork  string // changes with whatever gives tickets other phases or clocks
-	Wording    notice.Wording
-	Majors     major.Rules
+	Workflows     map[string]*workflow.Machine // by the kind of record
+	Priorities    *priority.Matrix
+	Categories    []Category
+	Lists         map[string][]Choice // choices of fields such as channel and resolution_code, by the field
+	Calendars     map[string]*sla.Calendar
+	SLA           sla.Policies
+	Policy        *policy.Policy
+	Templates     []Template
+	Replies       []Reply
+	Macros        []automation.Macro
+	Forms         []form.Form
+	Letterhead    Letterhead
+	Automation    []automation.Rule
+	Recurring     []automation.Recurring
+	Changes       change.Rules
+	Mappings      map[string]Mapping
+	Runbooks      []Runbook
+	Classes       []asset.Class               // of assets, by what people call them
+	Approvals     map[string]*approval.Policy // by the kind of record: who decides on those that no form asks for
+	Books         Books
+	OwnFrameworks []governance.Framework
+	Dashboards    []figure.Dashboard
+	Clockwork     string // changes with whatever gives tickets other phases or clocks
+	Wording       notice.Wording
+	Majors        major.Rules
 	// Fields are the organisation's own, by kind.
 	Fields map[string][]record.Definition
 	kinds  record.Catalogue // with these, once everything is loaded

@@ -45,6 +45,7 @@ func Check(tree Tree) (made *Configuration, mistakes, notices []Mistake) {
 	l.each(filesLaterTemplate, l.template)
 	l.each(filesReply, l.reply)
 	l.each(filesMacro, l.macro)
+	l.each(filesFramework, l.framework)
 	l.each(filesDashboard, l.dashboard)
 	l.made.Clockwork = clockwork(l.tree)
 	l.each(filesForm, l.form)

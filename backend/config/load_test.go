@@ -458,7 +458,7 @@ func TestSchemasDescribeEveryFileOfTheStarter(t *testing.T) {
 	if _, ok := config.SchemaOf("surveys/x.yaml"); ok {
 		t.Error("an unknown file is described")
 	}
-	if len(config.Schemas()) != 31 {
+	if len(config.Schemas()) != 33 {
 		t.Errorf("%d descriptions", len(config.Schemas()))
 	}
 }

@@ -54,6 +54,7 @@ const (
 	fileLetterhead     = "paper/letterhead.yaml"
 	filesAutomation    = "automation/*.yaml"
 	filesRecurring     = "recurring/*.yaml"
+	filesFramework     = "frameworks/*.yaml"
 	filesDashboard     = "dashboards/*.yaml"
 	filesMacro         = "macros/*.yaml"
 	fileChanges        = "changes/rules.yaml"
@@ -84,6 +85,7 @@ func describeFiles() []FileShape {
 		{filesTemplate, "A ticket filled in advance.", false, templateShape(ticket.Incident, ticket.Request)},
 		{filesLaterTemplate, "A record of another kind filled in advance.", false, templateShape(laterKinds()...)},
 		{filesReply, "A text that people send often, with what it changes. They find it by / where they write.", false, replyShape()},
+		{filesFramework, "Requirements that controls serve.", false, frameworkShape()},
 		{filesDashboard, "Figures side by side, and for whom they are.", false, dashboardShape()},
 		{filesMacro, "Several changes and a text that people make by one key.", false, macroShape()},
 		{filesForm, "What people fill in to ask for something that a service offers, and who has to agree.", false, formShape()},

@@ -7,6 +7,7 @@ import (
 	"holdfast/backend/approval"
 	"holdfast/backend/catalog"
 	"holdfast/backend/change"
+	"holdfast/backend/governance"
 	"holdfast/backend/people"
 	"holdfast/backend/record"
 	"holdfast/backend/ticket"
@@ -34,7 +35,7 @@ func (d *Desk) approvers(state *record.State) *approval.Policy {
 func (d *Decider) called(r record.Reader, state *record.State, asked *approval.Asked) []record.ID {
 	var found []record.ID
 	if asked.Owner {
-		for _, service := range namedOn(r, state, ticket.FieldService, change.FieldServices) {
+		for _, service := range namedOn(r, state, ticket.FieldService, change.FieldServices, governance.FieldRight) {
 			found = append(found, service.Shown(catalog.FieldOwner).AsRef())
 		}
 	}

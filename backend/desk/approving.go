@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -10,6 +11,7 @@ import (
 	"holdfast/backend/approval"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/governance"
 	"holdfast/backend/record"
 	"holdfast/backend/ticket"
 	"holdfast/backend/trait"
@@ -119,7 +121,7 @@ func (d *Decider) ask(
 
 // roundAfter gives who is asked for a step because of an edit. Its id follows from that edit, so that every device knows it beforehand.
 func (d *Decider) roundAfter(r record.Reader, e *record.Edit, state *record.State, former *approval.Round, yes workflow.Transition) approval.Round {
-	round := approval.Round{ID: roundID(state.ID, e.ID), Turn: 1, Requester: state.Shown(ticket.FieldCaller).AsRef()}
+	round := approval.Round{ID: roundID(state.ID, e.ID), Turn: 1, Requester: cmp.Or(state.Ref(ticket.FieldCaller), state.Ref(governance.FieldHolder))}
 	if d.desk.rules[state.Kind].Proposed {
 		round.Requester = state.Shown(trait.FieldOwner).AsRef()
 	}

@@ -7,6 +7,7 @@ import (
 	"holdfast/backend/attachment"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
+	"holdfast/backend/governance"
 	"holdfast/backend/record"
 	"holdfast/backend/trait"
 	"holdfast/backend/workflow"
@@ -31,6 +32,10 @@ func (d *Desk) complete(actor Actor, kind *record.Kind, c *Creation) error {
 		}
 	}
 	c.Fields = fields
+	if kind.Name == governance.KindGrant && len(fields[trait.FieldTitle]) == 0 {
+		right, holder := fields[governance.FieldRight].AsRef(), fields[governance.FieldHolder].AsRef()
+		fields[trait.FieldTitle] = record.Text(governance.GrantTitle(d.NameOf(right), d.NameOf(holder)))
+	}
 	if c.Action != ActionImport && actor.Person != (record.ID{}) {
 		if end := fields[trait.FieldEnd]; len(end) > 0 && end.AsInstant() < fields[trait.FieldStart].AsInstant() {
 			return fault.New(fault.Invalid, "desk.Create", EndsBeforeItBegins)

@@ -33,9 +33,12 @@ func (d *Desk) shortcoming(r record.Reader, author record.ID, action string, mut
 	if reason, err := d.unmergeable(r, mutations); reason != nil || err != nil {
 		return reason, err
 	}
-	given := givenIn(mutations)
+	given, shelf := givenIn(mutations), d.shelfOn(r)
 	for i := range mutations {
 		m := &mutations[i]
+		if why := shelf.againstGovernance(author, m, given[m.Record]); why != "" || shelf.Err() != nil {
+			return &record.Reason{Code: string(fault.Invalid), Sentence: why}, shelf.Err()
+		}
 		if m.Op == record.OpRedact {
 			if reason, err := d.unremovable(r, m); reason != nil || err != nil {
 				return reason, err

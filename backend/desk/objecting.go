@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,7 +16,7 @@ import (
 
 // objection tells what other records have to say to a step: the fields that it lacks because of them, and why it cannot be taken; "": it can.
 func (d *Desk) objection(state *record.State, to string, value func(field string) record.Value) (lacking []record.Definition, why string) {
-	if why := d.unfinished(state, to); why != "" {
+	if why := cmp.Or(d.unfinished(state, to), d.ungoverned(state, to)); why != "" {
 		return nil, why
 	}
 	if state.Kind == plan.KindPlan && to == plan.InForce {

@@ -15,6 +15,7 @@ const (
 	ActionKeep      = "keep"
 	ActionDirectory = "directory"
 	ActionLeaver    = "leaver"
+	ActionAccess    = "access"
 	ActionIssue     = "issue"
 	ActionCallOut   = "call_out"
 )

@@ -6,6 +6,7 @@ import (
 
 	"holdfast/backend/continuity"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/governance"
 	"holdfast/backend/knowledge"
 	"holdfast/backend/people"
 	"holdfast/backend/plan"
@@ -92,7 +93,7 @@ func (d *Desk) permissionFor(kind, action string, m *record.Mutation, creating b
 		return policy.TicketEdit // of a record that is gone nobody knows what it was
 	case kind == continuity.Cluster:
 		return policy.ClusterManage
-	case plan.TakesPart(kind, m):
+	case plan.TakesPart(kind, m), governance.TakesPart(kind, m):
 		return policy.TicketCreate
 	case kind == Repository, d.catalogue().Has(kind, trait.Operating):
 		return policy.ConfigPublish

@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/exchange/dates"
 	"holdfast/backend/exchange/tabular"
 	"holdfast/backend/exchange/vocabulary"
+	"holdfast/backend/governance"
 	"holdfast/backend/record"
 	"holdfast/backend/ticket"
 	"holdfast/backend/trait"
@@ -181,7 +182,7 @@ func (t *Table) arrange(kinds record.Catalogue) error {
 	}
 	t.places = map[string][]string{kind.Name: t.targets}
 	slices.SortStableFunc(t.order, func(a, b int) int { return t.lead(b) - t.lead(a) })
-	if !slices.Contains(t.targets, kind.Title) {
+	if !slices.Contains(t.targets, kind.Title) && kind.Name != governance.KindGrant {
 		return unreadable(fmt.Sprintf("No column holds the %s. There are: %s. Say which one does.", kind.Title, strings.Join(t.Headings, ", ")), nil)
 	}
 	return nil
@@ -248,7 +249,8 @@ func (t *Table) row(row tabular.Row) error {
 		)
 		return nil
 	}
-	title := strings.Join(strings.Fields(t.cellOf(row.Cells, t.kind.Title)), " ")
+	implied := t.impliedTitle(row.Cells)
+	title := strings.Join(strings.Fields(t.cellOf(row.Cells, t.kind.Title)+implied), " ")
 	item := Item{Line: row.Line, Kind: t.kind.Name, Title: title, Steps: 1, Fresh: true}
 	defer t.as(t.most)
 	t.as(t.kindNumbered(row.Cells))
@@ -292,6 +294,9 @@ func (t *Table) row(row tabular.Row) error {
 	}
 	if here != nil {
 		item.tellChanges(t.kind, here)
+	}
+	if item.Fresh && implied != "" {
+		item.Mutations = append(item.Mutations, record.Mutation{Op: record.OpSet, Record: item.Record, Field: t.kind.Title, Value: record.Text(title)})
 	}
 	if item.Fresh {
 		t.leaveOut(&item, row.Cells)

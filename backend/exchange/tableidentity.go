@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/figure"
 	"holdfast/backend/finance"
+	"holdfast/backend/governance"
 	"holdfast/backend/people"
 	"holdfast/backend/record"
 	"holdfast/backend/trait"
@@ -122,7 +123,7 @@ func (t *Table) double(row tabular.Row) (here *record.State, problem string, err
 
 // isDated reports whether the records of a kind come again and again under one name. All that a row says tells them apart.
 func isDated(kind *record.Kind) bool {
-	return slices.Contains([]string{figure.KindMeasurement, finance.KindExpense, finance.KindRate, finance.KindBudget}, kind.Name)
+	return slices.Contains([]string{figure.KindMeasurement, finance.KindExpense, finance.KindRate, finance.KindBudget, governance.KindEvidence}, kind.Name)
 }
 
 // holder gives the record that has the number of a row here, or a value that only one record may have; the zero id is none.
@@ -217,4 +218,12 @@ func (t *Table) complete(item *Item, cells []string, here *record.State) (proble
 		item.Skip = "The " + t.kind.Name + " is here already."
 	}
 	return "", nil
+}
+
+// impliedTitle gives that of a row which says who has a right and has no title; "" for all others.
+func (t *Table) impliedTitle(cells []string) string {
+	if t.kind.Name != governance.KindGrant || t.cellOf(cells, t.kind.Title) != "" {
+		return ""
+	}
+	return governance.GrantTitle(t.cellOf(cells, governance.FieldRight), t.cellOf(cells, governance.FieldHolder))
 }

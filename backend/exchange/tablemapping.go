@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"holdfast/backend/exchange/vocabulary"
+	"holdfast/backend/governance"
 	"holdfast/backend/people"
 	"holdfast/backend/record"
 	"holdfast/backend/ticket"
@@ -156,6 +157,12 @@ func SuggestKind(header []string, kinds record.Catalogue) string {
 			if field == kind.Title {
 				return name
 			}
+		}
+	}
+	if grant, known := kinds.Kind(governance.KindGrant); known {
+		fields := slices.Collect(maps.Values(SuggestTable(header, grant).Fields))
+		if slices.Contains(fields, governance.FieldRight) && slices.Contains(fields, governance.FieldHolder) {
+			return grant.Name
 		}
 	}
 	return ticket.Incident

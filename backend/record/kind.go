@@ -117,7 +117,7 @@ func (k *Kind) Several() string {
 	if stem, ends := strings.CutSuffix(k.Label, "sis"); ends {
 		return stem + "ses"
 	}
-	if strings.HasSuffix(k.Label, "x") || strings.HasSuffix(k.Label, "s") {
+	if strings.HasSuffix(k.Label, "x") || strings.HasSuffix(k.Label, "ch") || strings.HasSuffix(k.Label, "s") {
 		return k.Label + "es"
 	}
 	return k.Label + "s"

@@ -12,6 +12,7 @@ import { major } from '@/features/major/feature';
 import { meeting } from '@/features/meeting/feature';
 import { connection } from '@/features/connection/feature';
 import { figure } from '@/features/figure/feature';
+import { governance } from '@/features/governance/feature';
 import { monitoring } from '@/features/monitoring/feature';
 import { newTicket } from '@/features/newticket/feature';
 import { outage } from '@/features/outage/feature';
@@ -56,6 +57,7 @@ export const features: readonly Feature[] = [
   outage,
   catalogue,
   knowledge,
+  governance,
   figure,
   people,
   sync,

@@ -4,6 +4,40 @@
  */
 
 export interface paths {
+    "/api/v1/access-reviews/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The accesses in a review */
+        get: operations["access-review"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/access-reviews/{id}/answers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Keep, change or take away an access */
+        post: operations["answer-review"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/alert-sources/{id}/token": {
         parameters: {
             query?: never;
@@ -236,6 +270,40 @@ export interface paths {
         put?: never;
         /** The agreed history with every hash and signature, to be verified anywhere */
         post: operations["export-history"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/audits/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The samples and findings of an audit */
+        get: operations["get-audit"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/audits/{id}/pack": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** One sealed page with records, evidence and the whole agreed history */
+        get: operations["audit-pack"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -1284,6 +1352,57 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/controls": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Which controls hold */
+        get: operations["list-controls"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/controls/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** A control with its evidence */
+        get: operations["get-control"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/coverage/{name}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** What serves each entry of a framework */
+        get: operations["coverage"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/dashboards": {
         parameters: {
             query?: never;
@@ -2054,6 +2173,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/people/{id}/data": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Find a person in all records and files */
+        get: operations["personal-data"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/people/{id}/data/file": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The same as one page with the files, to be given out */
+        get: operations["personal-data-file"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/places": {
         parameters: {
             query?: never;
@@ -2133,6 +2286,57 @@ export interface paths {
         put?: never;
         /** Start a plan, or get the event that runs already */
         post: operations["start-event"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/policies/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The versions and readers of a policy */
+        get: operations["get-policy"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/policies/{id}/readings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Confirm that you have read a version */
+        post: operations["read-policy"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/policies/{id}/versions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Put the draft in force */
+        post: operations["publish-policy"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2807,6 +3011,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/removals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Remove texts and files for good, up to the first that is refused */
+        post: operations["remove-places"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/reports": {
         parameters: {
             query?: never;
@@ -2850,6 +3071,75 @@ export interface paths {
         };
         /** A figure, or the service report, as a file */
         get: operations["report-file"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/retention-rules/{id}/run": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** What a retention rule would remove */
+        get: operations["retention-dry-run"];
+        put?: never;
+        /** Remove that for good */
+        post: operations["retention-run"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/risks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The open risks before and under their controls */
+        get: operations["heat-map"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/risks/proposals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Risks that what has happened suggests */
+        get: operations["propose-risks"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/risks/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** A risk with its alternatives compared */
+        get: operations["rated-risk"];
         put?: never;
         post?: never;
         delete?: never;
@@ -3834,6 +4124,9 @@ export interface paths {
 export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
+        AccessReview: {
+            lines: components["schemas"]["ReviewLine"][] | null;
+        };
         AddressWish: {
             /** @description host:port */
             address: string;
@@ -3914,6 +4207,18 @@ export interface components {
             severity: string;
             /** Format: date-time */
             start: string;
+        };
+        Alternative: {
+            chosen: boolean;
+            /** Format: int64 */
+            cost: number;
+            left: components["schemas"]["Exposure"];
+            record: components["schemas"]["LinkedView"];
+            /**
+             * Format: int64
+             * @description with the losses that are left; null without a loss or a rate
+             */
+            yearly: number | null;
         };
         Analysis: {
             contradictions: components["schemas"]["Contradiction"][] | null;
@@ -4120,6 +4425,18 @@ export interface components {
             statusLabel?: string;
             statusPhase?: string;
             title: string;
+        };
+        AuditSample: {
+            list: string;
+            mistake?: string;
+            /** Format: int64 */
+            population: number;
+            records: components["schemas"]["LinkedView"][] | null;
+        };
+        AuditView: {
+            findings: components["schemas"]["LinkedView"][] | null;
+            /** @description none without a seed */
+            samples: components["schemas"]["AuditSample"][] | null;
         };
         Backup: {
             /** Format: date-time */
@@ -4871,6 +5188,27 @@ export interface components {
             /** Format: int64 */
             wanted: number;
         };
+        ControlList: {
+            controls: components["schemas"]["ControlView"][] | null;
+        };
+        ControlView: {
+            aim: string;
+            /** @description of one control: all, the oldest first */
+            evidence?: components["schemas"]["LinkedView"][] | null;
+            /** Format: date-time */
+            lastHeld?: string;
+            level: string;
+            /**
+             * @description the worst of its proofs
+             * @enum {string}
+             */
+            light: "none" | "green" | "amber" | "red";
+            owner: string;
+            proofs: components["schemas"]["Proof"][] | null;
+            record: components["schemas"]["LinkedView"];
+            /** @description of one control: in words */
+            serves?: string[] | null;
+        };
         ConversationEntry: {
             /** Format: date-time */
             at: string;
@@ -4968,6 +5306,21 @@ export interface components {
             title: string;
             /** @description it was not taken up in time */
             toDeputy: boolean;
+        };
+        CoveredEntry: {
+            controls: components["schemas"]["ControlView"][] | null;
+            indicator: string;
+            kinds: string[] | null;
+            /**
+             * @description the worst of its controls; without any, that of its indicator
+             * @enum {string}
+             */
+            light: "none" | "green" | "amber" | "red";
+            number: string;
+            proof?: components["schemas"]["Proof"];
+            /** @enum {string} */
+            tier: "core" | "supporting" | "linked" | "data" | "register" | "reference";
+            title: string;
         };
         CreateInputBody: {
             action?: string;
@@ -5106,6 +5459,23 @@ export interface components {
         Drafts: {
             drafts: components["schemas"]["Draft"][] | null;
         };
+        DryRun: {
+            /**
+             * Format: date-time
+             * @description records that were closed or, of people, made inactive before this
+             */
+            before: string;
+            mayRemove: boolean;
+            /** @description the oldest 100, which one run takes */
+            records: components["schemas"]["LinkedView"][] | null;
+            /**
+             * Format: int64
+             * @description with files, in those
+             */
+            texts: number;
+            /** Format: int64 */
+            total: number;
+        };
         DueExercise: {
             /** Format: date-time */
             due: string;
@@ -5224,6 +5594,19 @@ export interface components {
             steps: components["schemas"]["CourseStep"][] | null;
             /** @description oldest first */
             timeline: components["schemas"]["TimelineLine"][] | null;
+        };
+        Exposure: {
+            /** @enum {string} */
+            band: "unrated" | "low" | "moderate" | "high" | "critical";
+            /** Format: int64 */
+            impact: number;
+            /**
+             * Format: int64
+             * @description 1 to 5; 0: not rated
+             */
+            likelihood: number;
+            /** Format: int64 */
+            score: number;
         };
         FacetCount: {
             /** Format: int64 */
@@ -5435,6 +5818,14 @@ export interface components {
             /** @description what has to be done for a record that is made by it */
             tasks?: string[] | null;
         };
+        FrameworkCoverage: {
+            entries: components["schemas"]["CoveredEntry"][] | null;
+            /** @description all that there are */
+            frameworks: components["schemas"]["Choice"][] | null;
+            label: string;
+            /** @description they add up to the entries */
+            tiers: components["schemas"]["FacetCount"][] | null;
+        };
         Freed: {
             /** @description being worked on: they stay as they are */
             open: components["schemas"]["LinkedView"][] | null;
@@ -5510,6 +5901,11 @@ export interface components {
             id: string;
             pending: boolean;
             team?: components["schemas"]["Ref"];
+        };
+        HeatMap: {
+            /** @description all 25, in rows from the most likely */
+            cells: components["schemas"]["Exposure"][] | null;
+            risks: components["schemas"]["RatedRisk"][] | null;
         };
         Held: {
             /** Format: date-time */
@@ -6496,6 +6892,33 @@ export interface components {
             /** @description left out: that of the calendar office */
             zone?: string;
         };
+        PersonalData: {
+            mayRemove: boolean;
+            /** @description what was looked for */
+            names: string[] | null;
+            /** @description at most 2,000, first those that can be removed */
+            places: components["schemas"]["PersonalPlace"][] | null;
+            /** Format: int64 */
+            total: number;
+            /**
+             * Format: int64
+             * @description files that could not be searched: pictures, PDFs, large ones, and those that are not here
+             */
+            unread: number;
+        };
+        PersonalPlace: {
+            field: string;
+            /**
+             * @description unread: a file that could not be searched, on a record that has the person
+             * @enum {string}
+             */
+            how: "own" | "named" | "wrote" | "linked" | "unread";
+            item?: string;
+            label: string;
+            record: components["schemas"]["LinkedView"];
+            removable: boolean;
+            text: string;
+        };
         Place: {
             code: string;
             name: string;
@@ -6573,6 +6996,35 @@ export interface components {
             /** @description each behind those that it waits for */
             steps: components["schemas"]["CourseStep"][] | null;
         };
+        PolicyReadInputBody: {
+            /** @description the id of the one that was read */
+            version: string;
+        };
+        PolicyReader: {
+            /** Format: date-time */
+            at?: string;
+            id: string;
+            name: string;
+        };
+        PolicyVersion: {
+            /** Format: date-time */
+            at: string;
+            by: string;
+            html: string;
+            id: string;
+            /** Format: int64 */
+            number: number;
+        };
+        PolicyView: {
+            /** @description by you */
+            read: boolean;
+            /** @description first those who still have to */
+            readers: components["schemas"]["PolicyReader"][] | null;
+            /** @description the draft differs from it */
+            unpublished: boolean;
+            /** @description the newest first */
+            versions: components["schemas"]["PolicyVersion"][] | null;
+        };
         Portfolio: {
             stages: components["schemas"]["PortfolioStage"][] | null;
             teams: components["schemas"]["TeamLoad"][] | null;
@@ -6622,6 +7074,14 @@ export interface components {
             overridden: boolean;
             reason: string;
         };
+        Proof: {
+            label: string;
+            /** @enum {string} */
+            light: "none" | "green" | "amber" | "red";
+            /** @description the first 20 that fail, or the evidence that counts */
+            records?: components["schemas"]["LinkedView"][] | null;
+            text: string;
+        };
         Proposal: {
             fields: {
                 [key: string]: unknown;
@@ -6643,6 +7103,16 @@ export interface components {
         };
         PublishInputBody: {
             message: string;
+        };
+        RatedRisk: {
+            /** @description of one risk. The first is the risk itself: doing nothing */
+            alternatives?: components["schemas"]["Alternative"][] | null;
+            before: components["schemas"]["Exposure"];
+            currency?: string;
+            /** @description under those of its controls that hold */
+            now: components["schemas"]["Exposure"];
+            owner: string;
+            record: components["schemas"]["LinkedView"];
         };
         Rating: {
             /** Format: int64 */
@@ -6949,6 +7419,20 @@ export interface components {
             /** @description stays in the history, so it must not repeat what is removed */
             why: string;
         };
+        Removals: {
+            /** Format: int64 */
+            removed: number;
+        };
+        RemovalsInputBody: {
+            places: components["schemas"]["RemovedPlace"][] | null;
+            /** @description stays in the history */
+            why: string;
+        };
+        RemovedPlace: {
+            field: string;
+            item?: string;
+            record: string;
+        };
         Rendered: {
             /** @description sanitised */
             html: string;
@@ -7050,6 +7534,10 @@ export interface components {
             id?: string;
             service: string;
         };
+        RetentionInputBody: {
+            /** @description those of the dry run: nothing else is removed */
+            records: string[] | null;
+        };
         RetryInputBody: {
             edit: string;
         };
@@ -7058,6 +7546,22 @@ export interface components {
             parked: components["schemas"]["Parked"][] | null;
             /** Format: int64 */
             total: number;
+        };
+        ReviewAnswer: {
+            access: string;
+            /** @enum {string} */
+            answer: "keep" | "change" | "take_away";
+            note?: string;
+        };
+        ReviewLine: {
+            /** @enum {string} */
+            answer?: "keep" | "change" | "take_away";
+            /** @description you may answer */
+            may: boolean;
+            note: string;
+            record: components["schemas"]["LinkedView"];
+            /** @description who has answered, or is asked; empty: nobody can be */
+            reviewer: string;
         };
         RiskInputBody: {
             /** @description by question: the place of the answer, from 0. They are added to those that are there */
@@ -8219,6 +8723,72 @@ export interface components {
 }
 export type $defs = Record<string, never>;
 export interface operations {
+    "access-review": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AccessReview"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "answer-review": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReviewAnswer"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecordView"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "make-source-token": {
         parameters: {
             query?: never;
@@ -8699,6 +9269,82 @@ export interface operations {
                 };
                 content: {
                     "application/x-ndjson": unknown;
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "get-audit": {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AuditView"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "audit-pack": {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One sealed page with records, evidence and the whole agreed history */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": unknown;
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -10894,6 +11540,121 @@ export interface operations {
             };
         };
     };
+    "list-controls": {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+                /** @description the id of a record: only those that it names */
+                of?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ControlList"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "get-control": {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ControlView"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    coverage: {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+            };
+            header?: never;
+            path: {
+                /** @description itil, cobit, iso27001, or the key of your own */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FrameworkCoverage"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "list-dashboards": {
         parameters: {
             query?: never;
@@ -12433,6 +13194,86 @@ export interface operations {
             };
         };
     };
+    "personal-data": {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+                /** @description further spellings, former names, numbers */
+                also?: string[] | null;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PersonalData"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "personal-data-file": {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+                /** @description further spellings, former names, numbers */
+                also?: string[] | null;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The same as one page with the files, to be given out */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": unknown;
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "list-places": {
         parameters: {
             query?: never;
@@ -12569,6 +13410,103 @@ export interface operations {
                 "application/json": components["schemas"]["StartEventInputBody"];
             };
         };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecordView"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "get-policy": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PolicyView"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "read-policy": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PolicyReadInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecordView"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "publish-policy": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -14119,6 +15057,39 @@ export interface operations {
             };
         };
     };
+    "remove-places": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RemovalsInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Removals"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "list-figures": {
         parameters: {
             query?: {
@@ -14252,6 +15223,196 @@ export interface operations {
                 };
                 content: {
                     "application/pdf": unknown;
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "retention-dry-run": {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DryRun"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "retention-run": {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RetentionInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Removals"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "heat-map": {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HeatMap"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "propose-risks": {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Proposals"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "rated-risk": {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RatedRisk"];
                 };
             };
             /** @description What went wrong, with a sentence for people */

@@ -23,7 +23,7 @@ export const figureQueries = {
   dashboards: () => asking<Described<'DashboardList'>>('/dashboards'),
   targets: (language: string) => asking<Described<'GaugeList'>>('/targets', '', { language }),
   gauge: (id: string, language: string) => asking<Described<'Gauge'>>('/records/{id}/gauge', id, { language }),
-  proposals: (route: '/improvements/proposals', language: string) =>
+  proposals: (route: '/improvements/proposals' | '/risks/proposals', language: string) =>
     asking<Described<'Proposals'>>(route, '', { language }),
   budgets: (language: string) => asking<Described<'BudgetList'>>('/budgets', '', { language }),
   portfolio: (language: string) => asking<Described<'Portfolio'>>('/portfolio', '', { language }),

@@ -13,7 +13,8 @@ import { NewButton } from '@/ui/record/NewButton';
 import { Loaded } from '@/ui/states';
 import classes from './figure.module.css';
 import { Tile } from './Tile';
-import { explore, ListButton, Ways } from './Ways';
+import { explore, Ways } from './Ways';
+import { ListButton } from '@/ui/record/ListButton';
 
 const amounts = ['amount', 'due', 'actual', 'paid', 'forecast'] as const;
 

@@ -19,7 +19,8 @@ import { Empty, Loaded } from '@/ui/states';
 import { FileButtons, scopeIn, scopes } from './Choosers';
 import classes from './figure.module.css';
 import { Tile } from './Tile';
-import { explore, ListButton, Ways } from './Ways';
+import { explore, Ways } from './Ways';
+import { ListButton } from '@/ui/record/ListButton';
 
 type Gauge = Described<'Gauge'>;
 

@@ -1,5 +1,3 @@
-import { Button } from '@mantine/core';
-import { Link } from '@tanstack/react-router';
 import { useLanguage, useText } from '@/state/language';
 import { AreaWays } from '@/ui/area';
 import { useKind } from '@/ui/kinds';
@@ -27,16 +25,5 @@ export function Ways() {
         { to: '/figures/portfolio', label: t.figures.portfolio },
       ]}
     />
-  );
-}
-
-/** Leads to the list of a kind that has no way of its own. */
-export function ListButton({ of }: { of: string }) {
-  const language = useLanguage();
-  const { list, many } = useKind(of);
-  return (
-    <Button component={Link} to={list.to} variant="subtle" color="gray">
-      {many[language]}
-    </Button>
   );
 }

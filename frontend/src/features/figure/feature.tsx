@@ -153,7 +153,7 @@ const rates: ShownKind = {
   },
   ...below('/figures/rates'),
   asks: ['currency', 'unit_worth', 'valid_from'],
-  columns: ['currency', 'unit_worth', 'valid_from'],
+  columns: ['title', 'unit_worth', 'valid_from'],
   head: Ways,
 };
 

@@ -41,6 +41,7 @@ import { monitoring } from './areas/monitoring';
 import { connections } from './areas/connections';
 import { notifications } from './areas/notifications';
 import { figures } from './areas/figures';
+import { governance } from './areas/governance';
 import { periods } from './areas/periods';
 import { releases } from './areas/releases';
 import { sync } from './areas/program';
@@ -124,6 +125,7 @@ const areas = {
   connections,
   notifications,
   figures,
+  governance,
   periods,
   releases,
   undo,

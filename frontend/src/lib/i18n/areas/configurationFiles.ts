@@ -32,6 +32,7 @@ export const configurationFiles: Record<string, string> = {
     'Wer Datensätzen zustimmen muss, um die kein Formular bittet, etwa Verträgen. Die Datei heißt wie die Art.',
   'How the value of assets is reckoned, when the fiscal year begins, and on which days letters are sent.':
     'Wie der Wert von Assets berechnet wird, wann das Geschäftsjahr beginnt und an welchen Tagen Briefe abgehen.',
+  'Requirements that controls serve.': 'Anforderungen, denen Kontrollen dienen.',
   'Figures side by side, and for whom they are.': 'Kennzahlen nebeneinander, und für wen sie sind.',
   'What mails say, by language and occasion.': 'Was in Mails steht, nach Sprache und Anlass.',
   'Which incidents are proposed as major ones, and how often people hear of one.':

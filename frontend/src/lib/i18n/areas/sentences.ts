@@ -4,6 +4,7 @@ import { continuityPatterns, continuitySentences, continuityWords } from './cont
 import { faults } from './faults';
 import { connectionSentences, connectionWords } from './connectionWords';
 import { figureSentences, figureWords } from './figureWords';
+import { governanceSentences, governanceWords } from './governanceWords';
 import { monitoringSentences, monitoringWords } from './monitoringWords';
 import { starterWords } from './starterWords';
 
@@ -15,6 +16,7 @@ const whole: Record<string, string> = {
   ...configurationFiles,
   ...continuitySentences,
   ...monitoringSentences,
+  ...governanceSentences,
   ...figureSentences,
   ...connectionSentences,
   'It is on hold. Take the hold off first, or cancel it.': 'Es ruht. Heben Sie das erst auf, oder brechen Sie es ab.',
@@ -375,6 +377,7 @@ const labels: Record<string, string> = {
   ...changeWords,
   ...continuityWords,
   ...monitoringWords,
+  ...governanceWords,
   ...figureWords,
   ...connectionWords,
   Draft: 'Entwurf',

@@ -1,0 +1,89 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/governance"
+	"holdfast/backend/record"
+	"holdfast/backend/trait"
+)
+
+// AccessReview is what a review asks about, first what it asks of you.
+type AccessReview struct {
+	Lines []ReviewLine `json:"lines"`
+}
+
+// ReviewLine is one access in it.
+type ReviewLine struct {
+	Record   LinkedView `json:"record"`
+	Reviewer string     `json:"reviewer" doc:"who has answered, or is asked; empty: nobody can be"`
+	May      bool       `json:"may" doc:"you may answer"`
+	Answer   string     `json:"answer,omitempty" enum:"keep,change,take_away"`
+	Note     string     `json:"note"`
+}
+
+// ReviewAnswer is given on one access. The last one counts.
+type ReviewAnswer struct {
+	Access string `json:"access"`
+	Answer string `json:"answer" enum:"keep,change,take_away"`
+	Note   string `json:"note,omitempty" maxLength:"1000"`
+}
+
+type reviewAnswerInput struct {
+	ByID
+	Body ReviewAnswer
+}
+
+func (s *server) registerAccessReviews(api huma.API) {
+	operation(api, http.MethodGet, "/access-reviews/{id}", "access-review", "The accesses in a review", read(s, (*reading).accessReview))
+	operation(api, http.MethodPost, "/access-reviews/{id}/answers", "answer-review", "Keep, change or take away an access", read(s, (*reading).answerReview))
+}
+
+func (r *reading) accessReview(ctx context.Context, in *ByID) (AccessReview, error) {
+	campaign, err := r.find(ctx, governance.KindCampaign, in.ID)
+	if err != nil {
+		return AccessReview{}, err
+	}
+	mine, others := []ReviewLine{}, []ReviewLine{}
+	for _, state := range r.shelf.Naming(governance.KindGrant, governance.FieldCampaigns, campaign.ID) {
+		grant := r.shelf.Grant(state)
+		answer, reviewers := grant.Answer(campaign.ID), grant.Reviewers(campaign.ID)
+		asked := cmp.Or(reviewers...)
+		line := ReviewLine{
+			Record: r.linked(state.ID), Reviewer: r.ref(cmp.Or(answer.Author, asked)).name(), Answer: answer.Word, Note: answer.Note,
+			May: slices.Contains(reviewers, r.Actor.Person) && state.Text(trait.FieldStatus) != governance.Revoked,
+		}
+		if asked == r.Actor.Person {
+			mine = append(mine, line)
+		} else {
+			others = append(others, line)
+		}
+	}
+	return AccessReview{append(mine, others...)}, nil
+}
+
+func (r *reading) answerReview(ctx context.Context, in *reviewAnswerInput) (RecordView, error) {
+	campaign, unknown := r.find(ctx, governance.KindCampaign, in.ID)
+	grant, err := r.find(ctx, governance.KindGrant, in.Body.Access)
+	if err := cmp.Or(unknown, err); err != nil {
+		return RecordView{}, err
+	}
+	if !slices.Contains(grant.Refs(governance.FieldCampaigns), campaign.ID) {
+		return RecordView{}, fault.New(fault.Invalid, "api.answerReview", "This review does not ask about that access.")
+	}
+	return r.made(r.Desk.Append(ctx, r.Actor, grant, governance.FieldAnswers, governance.AnswerEntry(campaign.ID, in.Body.Answer, in.Body.Note)))
+}
+
+func (r *reading) awaitsMyAnswer(campaign *record.State) bool {
+	granted := map[string][]string{governance.FieldCampaigns: {campaign.ID.String()}, trait.FieldStatus: {governance.Granted}}
+	return slices.ContainsFunc(r.shelf.All(governance.KindGrant, granted), func(state *record.State) bool {
+		grant := r.shelf.Grant(state)
+		return grant.Answer(campaign.ID).Word == "" && cmp.Or(grant.Reviewers(campaign.ID)...) == r.Actor.Person
+	})
+}

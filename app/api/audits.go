@@ -1,0 +1,68 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/governance"
+	"holdfast/backend/record"
+)
+
+// AuditView has the samples and the findings of an audit.
+type AuditView struct {
+	Samples  []AuditSample `json:"samples" doc:"none without a seed"`
+	Findings []LinkedView  `json:"findings"`
+}
+
+// AuditSample is drawn from the records of a list that were made in the audited period.
+type AuditSample struct {
+	List       string       `json:"list"`
+	Population int          `json:"population"`
+	Records    []LinkedView `json:"records"`
+	Mistake    string       `json:"mistake,omitempty"`
+	numbers    []string
+}
+
+func (s *server) registerAudits(api huma.API) {
+	operation(api, http.MethodGet, "/audits/{id}", "get-audit", "The samples and findings of an audit", read(s, worded((*reading).auditView)))
+	fetching(api, "/audits/{id}/pack", "audit-pack", "One sealed page with records, evidence and the whole agreed history", "text/html", laidOut(s, (*reading).auditPack))
+}
+
+func (r *reading) auditView(ctx context.Context, in *readerInput, reader speech) (AuditView, error) {
+	state, err := r.find(ctx, governance.KindAudit, in.ID)
+	if err != nil {
+		return AuditView{}, err
+	}
+	return AuditView{r.samples(ctx, state, reader), r.allLinked(r.shelf.Naming(governance.KindFinding, governance.FieldAudit, state.ID))}, nil
+}
+
+func (r *reading) samples(ctx context.Context, of *record.State, reader speech) []AuditSample {
+	samples, seed := []AuditSample{}, of.Text(governance.FieldSeed)
+	if seed == "" {
+		return samples
+	}
+	day := func(field string) string { return governance.DayOf(of, field, reader.zone).Format(time.DateOnly) }
+	size := int(min(cmp.Or(of.Integer(governance.FieldSize), governance.UsualSample), governance.SampleMax))
+	for _, list := range of.Texts(governance.FieldSampled) {
+		ids, err := r.allWritten(ctx, list, reader, "created:"+day(governance.FieldFrom)+".."+day(governance.FieldUntil))
+		sample, called := AuditSample{List: list, Population: len(ids), Records: []LinkedView{}}, map[string]record.ID{}
+		if err != nil {
+			sample.Mistake = fault.SentenceOf(err)
+		}
+		for _, id := range ids {
+			row, _ := r.Tables.Row(id)
+			number := cmp.Or(row.Number, id.String())
+			sample.numbers, called[number] = append(sample.numbers, number), id
+		}
+		for _, number := range governance.Draw(seed, sample.numbers, size) {
+			sample.Records = append(sample.Records, r.linked(called[number]))
+		}
+		samples = append(samples, sample)
+	}
+	return samples
+}

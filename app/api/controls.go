@@ -1,0 +1,158 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"strconv"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/desk"
+	"holdfast/backend/governance"
+	"holdfast/backend/record"
+	"holdfast/backend/trait"
+)
+
+// ControlView says whether a control holds.
+type ControlView struct {
+	Record   LinkedView       `json:"record"`
+	Light    governance.Light `json:"light" enum:"none,green,amber,red" doc:"the worst of its proofs"`
+	LastHeld time.Time        `json:"lastHeld,omitzero"`
+	Owner    string           `json:"owner"`
+	Level    string           `json:"level"`
+	Aim      string           `json:"aim"`
+	Proofs   []Proof          `json:"proofs"`
+	Evidence []LinkedView     `json:"evidence,omitempty" doc:"of one control: all, the oldest first"`
+	Serves   []string         `json:"serves,omitempty" doc:"of one control: in words"`
+}
+
+// ControlList are controls, the worst first.
+type ControlList struct {
+	Controls []ControlView `json:"controls"`
+}
+
+type controlsInput struct {
+	Reader
+	Of string `query:"of" doc:"the id of a record: only those that it names"`
+}
+
+func (s *server) registerControls(api huma.API) {
+	operation(api, http.MethodGet, "/controls", "list-controls", "Which controls hold", read(s, worded((*reading).controlList)))
+	operation(api, http.MethodGet, "/controls/{id}", "get-control", "A control with its evidence", read(s, worded((*reading).oneControl)))
+}
+
+func (r *reading) lastTest(control *record.State, reader speech) governance.Test {
+	return governance.LastTest(control, r.shelf.Naming(governance.KindEvidence, governance.FieldControl, control.ID), r.now.In(reader.zone))
+}
+
+func (r *reading) control(ctx context.Context, state *record.State, reader speech) ControlView {
+	if view, known := r.controls[state.ID]; known {
+		return view
+	}
+	test := r.lastTest(state, reader)
+	view := ControlView{
+		Record: r.linked(state.ID), Light: governance.Unlit, Owner: r.Desk.NameOf(state.Ref(trait.FieldOwner)),
+		Level: state.Text(governance.FieldLevel), Aim: state.Text(governance.FieldAim), Proofs: r.liveProofs(ctx, state, reader),
+	}
+	if test.Light != governance.Unlit {
+		view.Proofs = append(view.Proofs, r.testProof(test, reader))
+	}
+	for _, proof := range view.Proofs {
+		view.Light = view.Light.With(proof.Light)
+	}
+	view.LastHeld = governance.LastHeld(state, view.Light, test, r.now)
+	r.controls[state.ID] = view
+	return view
+}
+
+func (r *reading) liveProofs(ctx context.Context, control *record.State, reader speech) []Proof {
+	proofs := []Proof{}
+	if key := control.Text(governance.FieldIndicator); key != "" {
+		proofs = append(proofs, r.indicated(ctx, key, reader))
+	}
+	if g := r.gauge(ctx, control, askedBy(control), reader); g.Figure != "" {
+		proofs = append(proofs, g.proof(reader))
+	}
+	if list := control.Text(governance.FieldEmptyList); list != "" {
+		first, all, err := r.firstWritten(ctx, list, reader)
+		proof := Proof{list, governance.Green.With(governance.LightOf(all, all)), reader.fact("Count", strconv.Itoa(all)), first}
+		if err != nil {
+			proof.Light, proof.Text = governance.Red, fault.SentenceOf(err)
+		}
+		proofs = append(proofs, proof)
+	}
+	return proofs
+}
+
+func (r *reading) testProof(test governance.Test, reader speech) Proof {
+	proof := Proof{Label: reader.say("Last test"), Light: test.Light, Text: reader.say("never tested")}
+	if test.Evidence == nil {
+		return proof
+	}
+	proof.Records, proof.Text = []LinkedView{r.linked(test.Evidence.ID)}, reader.sayf("valid until %s", reader.day(test.Until))
+	if test.Evidence.Text(governance.FieldResult) != governance.Passed {
+		proof.Text = reader.say("not passed")
+	} else if test.Light == governance.Red {
+		proof.Text = reader.sayf("expired after %s", reader.day(test.Until))
+	}
+	return proof
+}
+
+// controlsOf gives those that a record names and that are not archived.
+func (r *reading) controlsOf(state *record.State) (controls []*record.State) {
+	for _, id := range state.Refs(governance.FieldControls) {
+		if control := r.shelf.One(id); control != nil && !control.Archived {
+			controls = append(controls, control)
+		}
+	}
+	return controls
+}
+
+func (r *reading) controlList(ctx context.Context, in *controlsInput, reader speech) (ControlList, error) {
+	list, controls := ControlList{[]ControlView{}}, r.shelf.All(governance.KindControl, nil)
+	if in.Of != "" {
+		of, err := r.named(ctx, in.Of)
+		if err != nil {
+			return list, err
+		}
+		controls = r.controlsOf(of)
+	}
+	for _, light := range []governance.Light{governance.Red, governance.Amber, governance.Unlit, governance.Green} {
+		for _, control := range controls {
+			if view := r.control(ctx, control, reader); view.Light == light {
+				list.Controls = append(list.Controls, view)
+			}
+		}
+	}
+	return list, nil
+}
+
+func (r *reading) oneControl(ctx context.Context, in *readerInput, reader speech) (ControlView, error) {
+	state, err := r.find(ctx, governance.KindControl, in.ID)
+	if err != nil {
+		return ControlView{}, err
+	}
+	view := r.control(ctx, state, reader)
+	view.Evidence = r.allLinked(r.shelf.Naming(governance.KindEvidence, governance.FieldControl, state.ID))
+	frameworks, err := r.Config.Words().Frameworks()
+	for _, written := range state.Texts(governance.FieldServes) {
+		view.Serves = append(view.Serves, requirementMeant(frameworks, written, reader))
+	}
+	return view, err
+}
+
+// TurnedControls gives what is to be noted on those that have begun or ceased to hold.
+func (v *Services) TurnedControls(ctx context.Context) (turned []desk.Creation, err error) {
+	r := v.reading()
+	for _, state := range r.shelf.All(governance.KindControl, nil) {
+		holds := r.control(ctx, state, r.atSite(speech{zone: time.Local})).Light.Holds()
+		if holds != (state.Text(governance.FieldNoted) == governance.Passed) {
+			result := map[bool]string{true: governance.Passed, false: governance.Failed}[holds]
+			turned = append(turned, desk.Creation{ID: state.ID, Kind: state.Kind, Fields: map[string]record.Value{governance.FieldNoted: record.Text(result)}})
+		}
+	}
+	return turned, cmp.Or(ctx.Err(), r.shelf.Err())
+}

@@ -1,0 +1,113 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/governance"
+	"holdfast/backend/record"
+)
+
+// FrameworkCoverage says what serves each entry of a framework.
+type FrameworkCoverage struct {
+	Label      string         `json:"label"`
+	Frameworks []Choice       `json:"frameworks" doc:"all that there are"`
+	Tiers      []FacetCount   `json:"tiers" doc:"they add up to the entries"`
+	Entries    []CoveredEntry `json:"entries"`
+}
+
+// CoveredEntry is one of them.
+type CoveredEntry struct {
+	Number    string           `json:"number"`
+	Title     string           `json:"title"`
+	Tier      string           `json:"tier" enum:"core,supporting,linked,data,register,reference"`
+	Light     governance.Light `json:"light" enum:"none,green,amber,red" doc:"the worst of its controls; without any, that of its indicator"`
+	Indicator string           `json:"indicator"`
+	Proof     *Proof           `json:"proof,omitempty"`
+	Kinds     []string         `json:"kinds"`
+	Controls  []ControlView    `json:"controls"`
+}
+
+type coverageInput struct {
+	Name string `path:"name" doc:"itil, cobit, iso27001, or the key of your own"`
+	Reader
+}
+
+func (s *server) registerCoverage(api huma.API) {
+	operation(api, http.MethodGet, "/coverage/{name}", "coverage", "What serves each entry of a framework", read(s, worded((*reading).coverage)))
+}
+
+func (r *reading) coverage(ctx context.Context, in *coverageInput, reader speech) (view FrameworkCoverage, err error) {
+	frameworks, err := r.Config.Words().Frameworks()
+	var keys []string
+	for _, one := range frameworks {
+		keys, view.Frameworks = append(keys, one.Key), append(view.Frameworks, Choice{Key: one.Key, Label: one.Label})
+	}
+	at := slices.Index(keys, strings.ToLower(in.Name))
+	if at < 0 {
+		return view, cmp.Or[error](err, fault.Newf(fault.NotFound, "api.coverage", "No %s is called %q. There are: %s.", "framework", in.Name, enumerated(keys)))
+	}
+	view.Label, view.Entries, view.Tiers = frameworks[at].Label, []CoveredEntry{}, []FacetCount{}
+	controls, counts := r.shelf.All(governance.KindControl, nil), map[string]int{}
+	for _, entry := range frameworks[at].Entries {
+		serving := slices.DeleteFunc(slices.Clone(controls), func(control *record.State) bool {
+			return !slices.ContainsFunc(control.Texts(governance.FieldServes), func(written string) bool { return frameworks[at].Means(written, entry.Number) })
+		})
+		covered := r.covered(ctx, entry, serving, reader)
+		view.Entries = append(view.Entries, covered)
+		counts[covered.Tier]++
+	}
+	for _, tier := range governance.Tiers() {
+		if counts[tier] > 0 {
+			view.Tiers = append(view.Tiers, FacetCount{Key: tier, Label: reader.say(tierLabels[tier]), Count: counts[tier]})
+		}
+	}
+	return view, nil
+}
+
+var tierLabels = map[string]string{
+	"core": "in full", "supporting": "supported", "linked": "linked only",
+	"data": "driven by data", "register": "kept as a register", "reference": "for reference",
+}
+
+func (r *reading) covered(ctx context.Context, entry governance.Requirement, controls []*record.State, reader speech) CoveredEntry {
+	view := CoveredEntry{
+		Number: entry.Number, Title: reader.requirement(entry), Tier: cmp.Or(entry.Tier, "register"), Light: governance.Unlit, Indicator: entry.Indicator,
+		Kinds: append([]string{}, entry.Kinds...), Controls: []ControlView{},
+	}
+	for _, state := range controls {
+		control := r.control(ctx, state, reader)
+		view.Controls, view.Light = append(view.Controls, control), view.Light.With(control.Light)
+	}
+	if entry.Indicator != "" {
+		view.Proof, view.Tier = new(r.indicated(ctx, entry.Indicator, reader)), cmp.Or(entry.Tier, "data")
+		if len(controls) == 0 {
+			view.Light = view.Proof.Light
+		}
+	}
+	return view
+}
+
+func (s speech) requirement(entry governance.Requirement) string {
+	if s.german {
+		return cmp.Or(entry.German, entry.Title)
+	}
+	return entry.Title
+}
+
+func requirementMeant(frameworks []governance.Framework, written string, reader speech) string {
+	for _, framework := range frameworks {
+		for _, entry := range framework.Entries {
+			if framework.Means(written, entry.Number) {
+				return framework.Label + " " + entry.Number + ": " + reader.requirement(entry)
+			}
+		}
+	}
+	return reader.sayf("%s is in no framework.", written)
+}

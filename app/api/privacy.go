@@ -1,0 +1,209 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"io"
+	"net/http"
+	"slices"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/attachment"
+	"holdfast/backend/audit"
+	"holdfast/backend/desk"
+	"holdfast/backend/figure"
+	"holdfast/backend/governance"
+	"holdfast/backend/people"
+	"holdfast/backend/policy"
+	"holdfast/backend/record"
+	"holdfast/backend/ticket"
+	"holdfast/backend/trait"
+)
+
+// PersonalData is where a person stands in the records and files of this device.
+type PersonalData struct {
+	Names     []string        `json:"names" doc:"what was looked for"`
+	Places    []PersonalPlace `json:"places" doc:"at most 2,000, first those that can be removed"`
+	Total     int             `json:"total"`
+	Unread    int             `json:"unread" doc:"files that could not be searched: pictures, PDFs, large ones, and those that are not here"`
+	MayRemove bool            `json:"mayRemove"`
+}
+
+// PersonalPlace is one of them.
+type PersonalPlace struct {
+	Record    LinkedView `json:"record"`
+	Field     string     `json:"field"`
+	Label     string     `json:"label"`
+	Item      string     `json:"item,omitempty"`
+	How       string     `json:"how" enum:"own,named,wrote,linked,unread" doc:"unread: a file that could not be searched, on a record that has the person"`
+	Text      string     `json:"text"`
+	Removable bool       `json:"removable"`
+	file      *attachment.File
+}
+
+type personalInput struct {
+	ByID
+	Reader
+	Also []string `query:"also,explode" doc:"further spellings, former names, numbers"`
+}
+
+// RemovedPlace names what is to go.
+type RemovedPlace struct {
+	Record string `json:"record"`
+	Field  string `json:"field"`
+	Item   string `json:"item,omitempty"`
+}
+
+type removalsInput struct {
+	Body struct {
+		Places []RemovedPlace `json:"places" maxItems:"2000"`
+		Why    string         `json:"why" doc:"stays in the history"`
+	}
+}
+
+// Removals says how far a removal came.
+type Removals struct {
+	Removed int `json:"removed"`
+}
+
+const placesShown = 2000
+
+func (s *server) registerPrivacy(api huma.API) {
+	operation(api, http.MethodGet, "/people/{id}/data", "personal-data", "Find a person in all records and files", read(s, worded((*reading).personalData)))
+	fetching(api, "/people/{id}/data/file", "personal-data-file", "The same as one page with the files, to be given out", "text/html", laidOut(s, (*reading).givenOut))
+	operation(api, http.MethodPost, "/removals", "remove-places", "Remove texts and files for good, up to the first that is refused", read(s, (*reading).removePlaces))
+}
+
+// seeking goes through all records for one person.
+type seeking struct {
+	*reading
+	reader speech
+	person record.ID
+	names  governance.Names
+	found  PersonalData
+}
+
+func (r *reading) seek(ctx context.Context, in *personalInput, reader speech) (*seeking, error) {
+	person, err := r.find(ctx, people.Person, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	s := &seeking{reading: r, reader: reader, person: person.ID, names: governance.NamesOf(person, in.Also...)}
+	s.found = PersonalData{Names: append([]string{}, s.names...), Places: []PersonalPlace{}}
+	s.lookInto(person)
+	return s, r.Store.EachView(ctx, func(state *record.State) error {
+		if state.ID != person.ID {
+			s.lookInto(state)
+		}
+		return nil
+	})
+}
+
+func (s *seeking) lookInto(state *record.State) {
+	kind, known := s.Kinds.Kind(state.Kind)
+	if !known {
+		return
+	}
+	var places []PersonalPlace
+	for _, p := range governance.Passages(kind, state) {
+		how, file := s.how(state, &p)
+		if how != "" {
+			if text := s.passageWords(kind, &p, s.reader); text != "" && text != record.Removed {
+				places = append(places, PersonalPlace{s.linked(state.ID), p.Field.Name, p.Field.Label, keyOfRecord(p.Item), how, text, p.Removable(kind.Name), file})
+			}
+		}
+	}
+	if slices.ContainsFunc(places, func(p PersonalPlace) bool { return p.How != "unread" }) {
+		s.found.Places = append(s.found.Places, places...)
+	}
+}
+
+// how tells in which way a passage has the person; "": in none.
+func (s *seeking) how(state *record.State, p *governance.Passage) (how string, file *attachment.File) {
+	text := p.Text()
+	if p.Field.Name == attachment.Field {
+		if attached, is := attachment.Read(p.Value); is {
+			content := s.contentOf(attached, attachment.WordsBytesMax)
+			words, whole := attachment.Words(content)
+			if text, file = text+"\n"+words, &attached; !whole || content == nil {
+				how = "unread"
+				s.found.Unread++
+			}
+		}
+	}
+	switch {
+	case state.ID == s.person:
+		return "own", file
+	case p.Field.Type == record.TypeRef && p.Value.AsRef() == s.person:
+		return "linked", file
+	case text != "" && s.names.In(text):
+		return "named", file
+	case p.By == s.person && p.Written(state.Kind), p.Field.Name == trait.FieldDescription && state.Ref(ticket.FieldCaller) == s.person:
+		return "wrote", file
+	}
+	return how, file
+}
+
+func (r *reading) personalData(ctx context.Context, in *personalInput, reader speech) (PersonalData, error) {
+	s, err := r.seek(ctx, in, reader)
+	if err != nil {
+		return PersonalData{}, err
+	}
+	found := s.found
+	slices.SortStableFunc(found.Places, func(a, b PersonalPlace) int { return int(figure.Whether(b.Removable) - figure.Whether(a.Removable)) })
+	found.Total, found.Places = len(found.Places), found.Places[:min(len(found.Places), placesShown)]
+	found.MayRemove, err = r.mayRemove()
+	return found, err
+}
+
+func (r *reading) mayRemove() (bool, error) {
+	may, err := r.Desk.May(r.Actor.Person, []string{policy.RecordRedact})
+	return may[policy.RecordRedact], err
+}
+
+func (r *reading) givenOut(ctx context.Context, in *personalInput, reader speech) (*huma.StreamResponse, error) {
+	s, err := r.seek(ctx, in, reader)
+	if err != nil {
+		return nil, err
+	}
+	b := &binding{reading: r}
+	b.Title, b.Language, b.Notes = reader.say("Personal data"), in.Language, []string{reader.moment(r.now)}
+	b.Begin(r.Desk.NameOf(s.person))
+	var sheet audit.Sheet
+	for i, place := range s.found.Places {
+		sheet.Title = joinFilled(" ", place.Record.Number, place.Record.Title)
+		if place.file != nil && place.How != "unread" {
+			sheet.Files = append(sheet.Files, b.enclosed(*place.file))
+		} else {
+			sheet.Say(reader.say(place.Label), place.Text)
+		}
+		if rest := s.found.Places[i+1:]; len(rest) == 0 || rest[0].Record.ID != place.Record.ID {
+			b.Add(sheet)
+			sheet = audit.Sheet{}
+		}
+	}
+	return download("text/html", "personal-data.html", func(_ context.Context, w io.Writer) error { return b.Write(w) }), nil
+}
+
+func (r *reading) removePlaces(ctx context.Context, in *removalsInput) (Removals, error) {
+	return r.removeAll(ctx, in.Body.Places, in.Body.Why)
+}
+
+func (r *reading) removeAll(ctx context.Context, places []RemovedPlace, why string) (done Removals, err error) {
+	for _, place := range slices.Compact(places) {
+		id, noRecord := parseID(place.Record)
+		removal := desk.Removal{Field: place.Field, Why: why}
+		if place.Item != "" {
+			removal.Item, err = parseID(place.Item)
+		}
+		if err := cmp.Or(noRecord, err); err != nil {
+			return done, err
+		}
+		if _, err := r.Desk.Redact(ctx, r.Actor, id, removal); err != nil {
+			return done, err
+		}
+		done.Removed++
+	}
+	return done, nil
+}

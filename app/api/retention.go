@@ -1,0 +1,111 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/connection"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/governance"
+	"holdfast/backend/people"
+	"holdfast/backend/record"
+	"holdfast/backend/trait"
+	"holdfast/backend/visit"
+	"holdfast/backend/workflow"
+)
+
+// DryRun says what a retention rule would remove now.
+type DryRun struct {
+	Before    time.Time    `json:"before" doc:"records that were closed or, of people, made inactive before this"`
+	Total     int          `json:"total"`
+	Records   []LinkedView `json:"records" doc:"the oldest 100, which one run takes"`
+	Texts     int          `json:"texts" doc:"with files, in those"`
+	MayRemove bool         `json:"mayRemove"`
+	places    []RemovedPlace
+}
+
+type retentionInput struct {
+	ByID
+	Reader
+	Body struct {
+		Records []string `json:"records" doc:"those of the dry run: nothing else is removed"`
+	}
+}
+
+const recordsInOneRun = 100
+
+func (s *server) registerRetention(api huma.API) {
+	operation(api, http.MethodGet, "/retention-rules/{id}/run", "retention-dry-run", "What a retention rule would remove", read(s, worded((*reading).dryRun)))
+	operation(api, http.MethodPost, "/retention-rules/{id}/run", "retention-run", "Remove that for good", read(s, worded((*reading).runRetention)))
+}
+
+// endOf gives when a record ceased to be in use; zero: it has not.
+func (r *reading) endOf(state *record.State) time.Time {
+	switch {
+	case r.Desk.PhaseOf(state) == string(workflow.Closed):
+		return cmp.Or(state.Time(trait.FieldClosedAt), state.Time(trait.FieldResolvedAt), state.Origin(trait.FieldStatus).When().Time())
+	case state.Kind == people.Person && !people.Works(state):
+		return state.Origin(people.FieldActive).When().Time()
+	case state.Kind == visit.Visit || state.Kind == connection.KindMail:
+		return state.Created.When().Time()
+	}
+	return time.Time{}
+}
+
+func (r *reading) dryRun(ctx context.Context, in *readerInput, reader speech) (run DryRun, err error) {
+	rule, err := r.find(ctx, governance.KindRetention, in.ID)
+	if err != nil {
+		return run, err
+	}
+	months := rule.Integer(governance.FieldKeepMonths)
+	if months < 1 || months > 1200 {
+		return run, fault.New(fault.Invalid, "api.dryRun", "Records are kept for 1 to 1,200 months.")
+	}
+	run.Before, run.Records = r.now.In(reader.zone).AddDate(0, -int(months), 0), []LinkedView{}
+	ids, err := r.allWritten(ctx, rule.Text(governance.FieldRecords), reader)
+	if err != nil {
+		return run, err
+	}
+	for _, id := range ids {
+		state, err := r.Store.View(id)
+		if err := cmp.Or(err, ctx.Err()); err != nil {
+			return run, err
+		}
+		if places := r.outlived(state, run.Before); len(places) > 0 {
+			if run.Total++; run.Total <= recordsInOneRun {
+				run.Records, run.places = append(run.Records, r.linked(id)), append(run.places, places...)
+			}
+		}
+	}
+	run.Texts = len(run.places)
+	run.MayRemove, err = r.mayRemove()
+	return run, err
+}
+
+// outlived gives what people wrote in a record that ended before an instant.
+func (r *reading) outlived(state *record.State, before time.Time) (places []RemovedPlace) {
+	if state == nil || !cmp.Or(r.endOf(state), before).Before(before) {
+		return nil
+	}
+	kind, _ := r.Kinds.Kind(state.Kind)
+	for _, p := range governance.Passages(kind, state) {
+		if p.Written(kind.Name) && p.Removable(kind.Name) {
+			places = append(places, RemovedPlace{state.ID.String(), p.Field.Name, keyOfRecord(p.Item)})
+		}
+	}
+	return places
+}
+
+func (r *reading) runRetention(ctx context.Context, in *retentionInput, reader speech) (Removals, error) {
+	run, err := r.dryRun(ctx, &readerInput{ByID: in.ByID}, reader)
+	if err != nil {
+		return Removals{}, err
+	}
+	seen := slices.DeleteFunc(run.places, func(p RemovedPlace) bool { return !slices.Contains(in.Body.Records, p.Record) })
+	return r.removeAll(ctx, seen, reader.sayf("Retention rule: ended before %s", reader.day(run.Before)))
+}

@@ -1,0 +1,50 @@
+package command
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"strings"
+	"text/tabwriter"
+
+	"github.com/spf13/cobra"
+
+	"holdfast/app/api"
+)
+
+func (e *environment) coverageCommand() *cobra.Command {
+	return &cobra.Command{
+		Use: "coverage itil|cobit|iso27001", Short: "The entries of a framework, with what serves each", Args: oneArg("a framework: itil, cobit or iso27001"),
+		RunE: func(c *cobra.Command, args []string) error {
+			return e.using(c.Context(), func(to *client) error {
+				var coverage api.FrameworkCoverage
+				if err := to.call(c.Context(), http.MethodGet, "/coverage/"+url.PathEscape(args[0]), nil, &coverage); err != nil {
+					return err
+				}
+				return e.print(coverage, func(w io.Writer) { writeCoverage(w, &coverage) })
+			})
+		},
+	}
+}
+
+func writeCoverage(w io.Writer, coverage *api.FrameworkCoverage) {
+	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	defer table.Flush()
+	for _, entry := range coverage.Entries {
+		serving := entry.Kinds
+		for _, control := range entry.Controls {
+			serving = append(serving, called(control.Record))
+		}
+		if entry.Proof != nil {
+			serving = append(serving, entry.Proof.Label+": "+entry.Proof.Text)
+		}
+		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\n", entry.Number, entry.Tier, entry.Light, entry.Title, cmp.Or(strings.Join(serving, "; "), "no control yet"))
+	}
+	var counts []string
+	for _, tier := range coverage.Tiers {
+		counts = append(counts, fmt.Sprint(tier.Count, " ", tier.Label))
+	}
+	fmt.Fprintf(table, "\n%s: %d = %s\n", coverage.Label, len(coverage.Entries), strings.Join(counts, " + "))
+}

@@ -1,0 +1,70 @@
+package desk
+
+import (
+	"context"
+	"slices"
+
+	"holdfast/backend/governance"
+	"holdfast/backend/record"
+	"holdfast/backend/trait"
+)
+
+// ungoverned says why a risk, an audit or an access cannot come to a state; "": it can.
+func (d *Desk) ungoverned(state *record.State, to string) string {
+	switch shelf := d.Shelf(); {
+	case state.Kind == governance.KindRisk && to == governance.Accepted && len(shelf.Naming(governance.KindAlternative, governance.FieldRisk, state.ID)) == 0:
+		return "A risk is accepted only beside an alternative. Add what could be done instead."
+	case state.Kind == governance.KindRisk && to == governance.Treated && shelf.One(state.Ref(governance.FieldChosen)) == nil:
+		return "Choose one of the alternatives first."
+	case state.Kind == governance.KindAudit && to == governance.Closed:
+		if slices.ContainsFunc(shelf.Naming(governance.KindFinding, governance.FieldAudit, state.ID), func(one *record.State) bool { return !d.finished(one) }) {
+			return "Close its findings first."
+		}
+	case state.Kind == governance.KindGrant && to == governance.Granted:
+		if state.Text(governance.FieldEnding) != "" {
+			return "A rule ends this access. Its reviewer can answer anew, or it is requested again."
+		}
+		if shelf.Clashes(state.Ref(governance.FieldHolder), state.Ref(governance.FieldRight)) {
+			return rightsClash
+		}
+	}
+	return ""
+}
+
+const rightsClash = "This person has, or has asked for, a right that nobody may have together with this one. End that first."
+
+// againstGovernance says why a person may not make a mutation; "": they may. given is all that the edit sets in its record.
+func (s *Shelf) againstGovernance(author record.ID, m *record.Mutation, given map[string]record.Value) string {
+	if rate := given[governance.FieldRate].AsText(); rate != "" {
+		if _, readable := governance.Rate(rate); !readable {
+			return "Write the times a year as a number, such as 0.3."
+		}
+	}
+	if m.Op == record.OpCreate && m.Kind == governance.KindGrant && s.Clashes(given[governance.FieldHolder].AsRef(), given[governance.FieldRight].AsRef()) {
+		return rightsClash
+	}
+	guarded := []string{governance.FieldHolder, governance.FieldRight, governance.FieldValidUntil, governance.FieldAnswers, governance.FieldCampaigns, record.FieldArchived}
+	if !slices.Contains(guarded, m.Field) || m.Op == record.OpRedact || s.One(m.Record) == nil || s.One(m.Record).Kind != governance.KindGrant {
+		return ""
+	}
+	switch grant := s.Grant(s.One(m.Record)); {
+	case m.Field == governance.FieldAnswers:
+		if !slices.Contains(grant.Reviewers(governance.CampaignOf(m.Value)), author) {
+			return "Somebody else reviews this access."
+		}
+	case m.Field == record.FieldArchived && (grant.Archived || s.desk.finished(grant.State)), len(grant.Fields[m.Field].Values) > 1:
+	case grant.Text(trait.FieldStatus) != governance.Requested || m.Field == governance.FieldHolder || m.Field == governance.FieldRight:
+		return "An access stays as it was requested until it is taken away. Request another."
+	}
+	return ""
+}
+
+// Append adds an entry to a list of a record, in a person's name.
+func (d *Desk) Append(ctx context.Context, actor Actor, state *record.State, field string, entry record.Value) (*record.State, error) {
+	item, err := d.newID()
+	if err != nil {
+		return nil, err
+	}
+	m := record.Mutation{Op: record.OpAppend, Record: state.ID, Field: field, Item: item, Value: entry}
+	return d.Change(ctx, actor, Intent{Record: state.ID, Mutations: []record.Mutation{m}})
+}

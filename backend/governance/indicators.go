@@ -1,0 +1,78 @@
+package governance
+
+import (
+	"regexp"
+	"strings"
+)
+
+// Indicator is a claim that the daily work proves or refutes.
+type Indicator struct {
+	Key, Label string
+	// Of lists what it is about, as a kind and its filters; Failing those that refute it. Without Failing, each record is looked into.
+	Of, Failing string
+	// Figure stands in place of both. It has to reach Target, in percent, over 90 days.
+	Figure string
+	Target int
+}
+
+// Indicators gives all that there are.
+func Indicators() []Indicator {
+	return []Indicator{
+		{Key: "changes_approved", Label: "Changes of the last 90 days were approved", Of: "change status:closed closed_at:today-90.."},
+		{Key: "backups_restored", Label: "A backup of Holdfast was proven in the last 7 days"},
+		{Key: "access_reviewed", Label: "Access was granted or reviewed within a year", Of: "access status:granted"},
+		{Key: "access_removed", Label: "Access is taken away within two days", Of: "access status:revoking status:revoked"},
+		{Key: "duties_apart", Label: "Nobody has two rights that exclude each other", Of: "access status:granted status:revoking"},
+		{Key: "assets_patched", Label: "Assets with a day of patching were patched within 30 days",
+			Of: "asset status:in_use patched_on:..today", Failing: "asset status:in_use patched_on:..today-31"},
+		{Key: "assets_placed", Label: "Assets in use have a user or a place",
+			Of: "asset status:in_use", Failing: "asset status:in_use user:- location:-"},
+		{Key: "licences_covered", Label: "Licences cover what is installed", Of: "licence"},
+		{Key: "services_valued", Label: "Live services have their value rated", Of: "service stage:live"},
+		{Key: "services_owned", Label: "Services have an owner",
+			Of: "service", Failing: "service owner:-"},
+		{Key: "budgets_kept", Label: "Forecasts stay within their budgets", Of: "budget"},
+		{Key: "reviews_held", Label: "Service reviews are held on time",
+			Of: "service_review", Failing: "service_review status:planned review_on:..today-1"},
+		{Key: "suppliers_reliable", Label: "Suppliers keep nine of ten targets", Of: "supplier"},
+		{Key: "targets_reached", Label: "Agreed targets are reached", Of: "service_target"},
+		{Key: "levels_kept", Label: "Service levels are kept", Figure: "sla", Target: 90},
+		{Key: "services_available", Label: "Services are available", Figure: "availability", Target: 99},
+		{Key: "callers_satisfied", Label: "Callers are satisfied", Figure: "satisfaction", Target: 80},
+		{Key: "changes_succeed", Label: "Changes succeed", Figure: "change_success", Target: 90},
+		{Key: "incidents_moving", Label: "Open incidents are younger than 30 days",
+			Of: "incident phase:open", Failing: "incident phase:open created:..today-30"},
+		{Key: "problems_moving", Label: "Open problems were worked on within 30 days",
+			Of: "problem phase:open", Failing: "problem phase:open changed:..today-31"},
+		{Key: "articles_reviewed", Label: "Articles are reviewed on time",
+			Of: "article status:published", Failing: "article status:published review_on:..today-1"},
+		{Key: "plans_exercised", Label: "Recovery plans are exercised on time", Of: "plan status:in_force"},
+		{Key: "risks_decided", Label: "Risks are decided on within 30 days",
+			Of: "risk phase:open", Failing: "risk status:identified created:..today-31"},
+		{Key: "risks_reviewed", Label: "Risks are reviewed on time",
+			Of: "risk phase:open", Failing: "risk phase:open review_on:..today-1"},
+		{Key: "controls_tested", Label: "No test of a control has failed or is overdue", Of: "control"},
+		{Key: "policies_read", Label: "Policies are published and read", Of: "policy"},
+		{Key: "obligations_served", Label: "Obligations have a control or a policy",
+			Of: "obligation", Failing: "obligation controls:- policies:-"},
+		{Key: "findings_closed", Label: "No finding is overdue",
+			Of: "finding", Failing: "finding phase:open due_on:..today-1"},
+		{Key: "breaches_reported", Label: "Data breaches are reported within 72 hours", Of: "data_breach"},
+	}
+}
+
+// IndicatorKeys gives their keys.
+func IndicatorKeys() (keys []string) {
+	for _, one := range Indicators() {
+		keys = append(keys, one.Key)
+	}
+	return keys
+}
+
+var filterBegins = regexp.MustCompile(`\s+([\w.]+)[:=]`)
+
+// ReadList takes apart a list as people write it: incident priority:1 team:Service desk.
+func ReadList(written string) (kind string, filters []string) {
+	parts := strings.Split(filterBegins.ReplaceAllString(strings.TrimSpace(written), "\n$1:"), "\n")
+	return strings.ToLower(parts[0]), parts[1:]
+}

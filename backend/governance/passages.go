@@ -1,0 +1,127 @@
+package governance
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"golang.org/x/text/unicode/norm"
+
+	"holdfast/backend/attachment"
+	"holdfast/backend/people"
+	"holdfast/backend/record"
+	"holdfast/backend/ticket"
+	"holdfast/backend/trait"
+)
+
+// Passage is a value of a record, or an entry of one of its lists.
+type Passage struct {
+	Field *record.Definition
+	Item  record.ID // zero outside of lists
+	Value record.Value
+	By    record.ID // of an entry
+}
+
+// Passages goes through all that a record holds now.
+func Passages(kind *record.Kind, state *record.State) (all []Passage) {
+	for i := range kind.Fields {
+		definition := &kind.Fields[i]
+		field := state.Fields[definition.Name]
+		for _, held := range field.Values {
+			all = append(all, Passage{Field: definition, Value: held.Value})
+		}
+		for _, element := range field.Elements {
+			all = append(all, Passage{Field: definition, Value: element.Value})
+		}
+		for _, item := range field.Items {
+			all = append(all, Passage{definition, item.ID, item.Value, item.Author})
+		}
+	}
+	return all
+}
+
+// Text gives its words; "" where it has none, or they are removed.
+func (p *Passage) Text() (text string) {
+	switch p.Field.Type {
+	case record.TypeText, record.TypeMarkdown:
+		text = p.Value.AsText()
+	case record.TypeEntry:
+		named := p.Value.AsNamed()
+		if file, is := attachment.Read(p.Value); is {
+			return strings.TrimSpace(file.Name + " " + file.Signer)
+		}
+		if text = named[trait.ItemText].AsText(); text == "" {
+			for _, name := range slices.Sorted(maps.Keys(named)) {
+				text = strings.TrimSpace(text + " " + named[name].AsText())
+			}
+		}
+	}
+	if text == record.Removed {
+		return ""
+	}
+	return text
+}
+
+// Removable reports whether it can be removed for good.
+func (p *Passage) Removable(kind string) bool {
+	return kind != people.Device && slices.Contains([]record.Rule{record.RuleRegister, record.RuleText, record.RuleList}, p.Field.Rule) && p.Text() != ""
+}
+
+var written = []string{
+	trait.FieldTitle, trait.FieldReplies, trait.FieldNotes, trait.FieldWork, trait.FieldAnswers, trait.FieldCancelReason, trait.FieldPriorityReason,
+	ticket.FieldCallerName, ticket.FieldRejectReason, ticket.FieldDueReason, ticket.FieldRatings, attachment.Definition().Name,
+}
+
+// Written reports whether people wrote it, as opposed to what the program keeps its books by.
+func (p *Passage) Written(kind string) bool {
+	name := p.Field.Name
+	if kind == people.Person {
+		return p.Field.Type == record.TypeText && name != people.FieldSite
+	}
+	searched := p.Field.Searchable && name != trait.FieldSourceNumber
+	return searched || p.Field.Type == record.TypeMarkdown || slices.Contains(written, name) || strings.HasPrefix(name, record.OwnPrefix)
+}
+
+// Names are what somebody is known by in texts, in lower case.
+type Names []string
+
+// NamesOf gives a person's name in both orders, addresses, numbers and login, with more that somebody knows of. Fewer than three letters find too much.
+func NamesOf(person *record.State, more ...string) (names Names) {
+	more = slices.Concat(more, people.OtherEmails(person))
+	for _, field := range []string{people.FieldTitle, people.FieldEmail, people.FieldLogin, people.FieldPhone, people.FieldEmergencyPhone} {
+		if text := person.Text(field); text != record.Removed {
+			more = append(more, text)
+		}
+	}
+	if name := person.Text(people.FieldTitle); strings.Contains(name, " ") && name != record.Removed {
+		at := strings.LastIndex(name, " ")
+		more = append(more, name[at+1:]+", "+name[:at])
+	}
+	for _, name := range more {
+		if name = folded(name); len(name) >= 3 {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+func folded(text string) string {
+	return strings.Join(strings.Fields(norm.NFC.String(strings.ToLower(text))), " ")
+}
+
+// In reports whether a text has one of them as whole words.
+func (n Names) In(text string) bool {
+	text = folded(text)
+	joins := func(letter rune, _ int) bool { return unicode.IsLetter(letter) || unicode.IsDigit(letter) }
+	for _, name := range n {
+		for from := 0; strings.Contains(text[from:], name); from++ {
+			from += strings.Index(text[from:], name)
+			if !joins(utf8.DecodeLastRuneInString(text[:from])) && !joins(utf8.DecodeRuneInString(text[from+len(name):])) {
+				return true
+			}
+		}
+	}
+	return false
+}

@@ -1,0 +1,105 @@
+package governance
+
+import (
+	"slices"
+
+	"holdfast/backend/asset"
+	"holdfast/backend/catalog"
+	"holdfast/backend/contract"
+	"holdfast/backend/record"
+	"holdfast/backend/supplier"
+	"holdfast/backend/ticket"
+	"holdfast/backend/trait"
+	"holdfast/backend/workflow"
+)
+
+// A risk, and one way to treat it.
+const (
+	KindRisk        = "risk"
+	KindAlternative = "risk_alternative"
+)
+
+// Their fields. In an alternative, likelihood, impact, loss and rate are what would be left.
+const (
+	FieldLikelihood = "likelihood"
+	FieldImpact     = "risk_impact"
+	FieldLoss       = "risk_loss"
+	FieldRate       = "risk_rate" // a decimal number
+	FieldCause      = "cause"
+	FieldEvent      = "risk_event"
+	FieldEffect     = "risk_effect"
+	FieldAsset      = "of_asset"
+	FieldControls   = "controls"
+	FieldChosen     = "chosen_alternative"
+	FieldDecision   = "decision_reason"
+	FieldRisk       = "of_risk"
+	FieldCost       = "alternative_cost"
+)
+
+// States of a risk.
+const (
+	Identified = "identified"
+	Treated    = "treated"
+	Accepted   = "accepted"
+)
+
+func riskKinds() []record.Kind {
+	estimate := []record.Definition{
+		{Name: FieldLikelihood, Label: "Likelihood", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
+			{Key: "1", Label: "1 Rare"},
+			{Key: "2", Label: "2 Unlikely"},
+			{Key: "3", Label: "3 Possible"},
+			{Key: "4", Label: "4 Likely"},
+			{Key: "5", Label: "5 Almost certain"},
+		}},
+		{Name: FieldImpact, Label: "Impact", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
+			{Key: "1", Label: "1 Slight"},
+			{Key: "2", Label: "2 Minor"},
+			{Key: "3", Label: "3 Serious"},
+			{Key: "4", Label: "4 Major"},
+			{Key: "5", Label: "5 Ruinous"},
+		}},
+		{Name: FieldLoss, Label: "Loss each time", Rule: record.RuleRegister, Type: record.TypeMoney},
+		{Name: FieldRate, Label: "Times a year", Rule: record.RuleRegister, Type: record.TypeText},
+	}
+	return []record.Kind{
+		owned(record.Kind{Name: KindRisk, Label: "Risk", Prefix: "RSK", Like: likeTickets, Fields: slices.Concat(estimate, []record.Definition{
+			{Name: FieldCause, Label: "Cause", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+			{Name: FieldEvent, Label: "What could happen", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+			{Name: FieldEffect, Label: "Effect", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+			{Name: ticket.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
+			{Name: FieldAsset, Label: "Asset", Rule: record.RuleRegister, Type: record.TypeRef, Target: asset.Asset, Filter: true},
+			{Name: contract.FieldSupplier, Label: "Supplier", Rule: record.RuleRegister, Type: record.TypeRef, Target: supplier.Supplier, Filter: true},
+			{Name: FieldControls, Label: "Controls", Rule: record.RuleSet, Type: record.TypeRef, Target: KindControl, Filter: true},
+			{Name: FieldChosen, Label: "Chosen alternative", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindAlternative},
+			{Name: FieldDecision, Label: "Reason for the decision", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
+		})}, trait.Staged, trait.Reviewed),
+		trait.Compose(record.Kind{Name: KindAlternative, Label: "Alternative", Like: likeTickets, Fields: append([]record.Definition{
+			{Name: FieldRisk, Label: "Risk", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindRisk, Required: true, Facet: true},
+			{Name: FieldCost, Label: "Cost a year", Rule: record.RuleRegister, Type: record.TypeMoney},
+		}, estimate...)}, trait.Titled),
+	}
+}
+
+func riskLifecycles() []workflow.Definition {
+	decided := []string{FieldLikelihood, FieldImpact, trait.FieldOwner, trait.FieldReviewOn, FieldDecision}
+	return []workflow.Definition{{
+		Kind: KindRisk,
+		States: []workflow.State{
+			{Key: Identified, Label: "Identified", Phase: workflow.Open, Initial: true},
+			{Key: Treated, Label: "Being treated", Phase: workflow.Open, Required: decided},
+			{Key: Accepted, Label: "Accepted", Phase: workflow.Open, Required: decided},
+			{Key: Closed, Label: "Closed", Phase: workflow.Closed, Required: []string{FieldDecision}},
+		},
+		Transitions: []workflow.Transition{
+			{From: Identified, To: Treated, Label: "Treat"},
+			{From: Identified, To: Accepted, Label: "Accept the risk", Roles: deciders},
+			{From: Identified, To: Closed, Label: "Close", Roles: deciders},
+			{From: Treated, To: Accepted, Label: "Accept what is left", Roles: deciders},
+			{From: Treated, To: Closed, Label: "Close", Roles: deciders},
+			{From: Accepted, To: Identified, Label: "Assess anew"},
+			{From: Accepted, To: Closed, Label: "Close", Roles: deciders},
+			{From: Closed, To: Identified, Label: "Reopen"},
+		},
+	}}
+}

@@ -1,0 +1,111 @@
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Page } from '@playwright/test';
+import { violations } from '../support/accessibility';
+import { command } from '../support/process';
+import { type Desktop, expect, journey } from '../support/world';
+
+const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
+const follow = (page: Page, name: string) => page.getByRole('main').getByRole('link', { name }).first().click();
+const day = (ahead: number) => `${new Date(Date.now() + ahead * 86_400_000).toISOString().slice(0, 10)}T00:00:00Z`;
+const made = async ({ device }: Desktop, kind: string, fields: object) =>
+  (await device.call<{ id: string }>('POST', `/records/${kind}`, { fields })).id;
+const changed = ({ device }: Desktop, id: string, ...changes: object[]) =>
+  device.call('POST', `/records/${id}/changes`, { changes });
+const personOf = async ({ device }: Desktop) => (await device.call<{ person: { id: string } }>('GET', '/me')).person.id;
+
+journey(
+  'a risk goes from its proposal to acceptance, and into an audit pack that is verified without a data folder',
+  async ({ world, program }) => {
+    const a = await world.site('A');
+    const { page, frame } = a;
+    const service = await made(a, 'service', { title: 'Billing', owner: await personOf(a) });
+    for (const ago of [-30, -20, -10])
+      await made(a, 'outage', {
+        title: 'Down',
+        services: [service],
+        extent: 'down',
+        start: day(ago),
+        end: day(ago + 1),
+      });
+    await frame.goTo('Governance');
+    await page.getByRole('button', { name: 'Repeated outages: Billing' }).click();
+    await press(page, 'New alternative');
+    await page.getByRole('dialog').getByRole('textbox', { name: 'Title' }).fill('A second line');
+    await page.getByRole('textbox', { name: 'Cost a year' }).fill('5000');
+    await page.keyboard.press('Control+Enter');
+    await expect(page.getByRole('row', { name: 'A second line' })).toContainText('5,000.00');
+    await changed(
+      a,
+      page.url().slice(-36),
+      { op: 'set', field: 'review_on', value: day(90) },
+      { op: 'set', field: 'risk_impact', value: '2' },
+    );
+    await expect(page.getByRole('row', { name: 'Do nothing' })).toContainText('10 high');
+    expect(await violations(page, false)).toEqual([]);
+    await page.getByRole('button', { name: 'Accept the risk' }).click();
+    await page.getByRole('textbox', { name: 'Reason for the decision' }).fill('The line costs more');
+    await page.keyboard.press('Control+Enter');
+    await expect(page.getByRole('button', { name: 'Assess anew' })).toBeVisible();
+    await frame.goTo('Governance');
+    await press(page, 'Likelihood 5 × Impact 2 (high): 1');
+    await expect(page.getByRole('listitem').filter({ hasText: 'Repeated outages' })).toContainText('Accepted');
+    expect(await violations(page, false)).toEqual([]);
+
+    await made(a, 'audit', {
+      title: 'Yearly check',
+      audited_from: day(-9),
+      audited_until: day(1),
+      sample_lists: ['risk'],
+      sample_seed: '7',
+    });
+    await follow(page, 'Audits');
+    await page.getByText('Yearly check').click();
+    const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Save the audit pack')]);
+    const pack = join(world.folder, 'pack.html');
+    await download.saveAs(pack);
+    await page.goto(pathToFileURL(pack).href);
+    await a.device.kill();
+    await expect(page.getByRole('row', { name: 'Reason for the decision' })).toContainText('The line costs more');
+    const verify = () => command(program, 'audit', 'verify', pack, '--data', join(world.folder, 'nothing'));
+    expect(await verify()).toContain('No byte of the pack was changed');
+    const bytes = await readFile(pack);
+    const at = bytes.indexOf('costs more');
+    await writeFile(pack, bytes.fill('h', at, at + 1));
+    await expect(verify()).rejects.toThrow(`byte ${String(at + 1)},`);
+  },
+);
+
+journey(
+  'a reviewer who is cut off answers by one key each, and that counts after the review has ended',
+  async ({ world }) => {
+    const { a, b } = await world.office();
+    const right = await made(a, 'access_right', { title: 'Payroll', owner: await personOf(b) });
+    for (const title of ['Eva', 'Finn', 'Gus']) {
+      const id = await made(a, 'access', { of_right: right, access_holder: await made(a, 'person', { title }) });
+      await expect(() => b.device.call('POST', `/records/${id}/vote`, { approve: true })).toPass();
+      await expect(() =>
+        changed(a, id, { op: 'transition', to: 'granted', with: { grant_proof: 'In the group' } }),
+      ).toPass();
+    }
+    const review = await made(a, 'access_review', { title: 'Autumn review', due_on: day(7), owner: await personOf(a) });
+    await changed(a, review, { op: 'transition', to: 'under_way' });
+    await b.frame.goTo('My work');
+    await follow(b.page, 'Autumn review');
+    await expect(b.page.getByText('0 of 3 answered')).toBeVisible();
+    await b.device.call('POST', '/sync/pause');
+    await b.page.keyboard.type('13');
+    await expect(b.page.getByText('2 of 3 answered')).toBeVisible();
+    expect(await violations(b.page, false)).toEqual([]);
+
+    await a.frame.goTo('Governance');
+    await follow(a.page, 'Access reviews');
+    await a.page.getByText('Autumn review').click();
+    await changed(a, review, { op: 'transition', to: 'closed' });
+    const lines = a.page.getByRole('region', { name: 'Accesses to review' }).getByRole('listitem');
+    await expect(lines).toContainText(['To be taken away', 'To be taken away', 'To be taken away']);
+    await b.device.call('POST', '/sync/resume');
+    await expect(lines).toContainText(['Granted', 'To be taken away', 'To be taken away']);
+  },
+);

@@ -1,0 +1,67 @@
+import { Button } from '@mantine/core';
+import { useMutation, useQuery } from '@tanstack/react-query';
+import { governanceFiles, governanceQueries } from '@/bridge/governance';
+import { useText } from '@/state/language';
+import type { SectionProps } from '@/ui/feature';
+import { Section } from '@/ui/page';
+import { savePaper } from '@/ui/papers/savePaper';
+import { Adding } from './Adding';
+import { RecordLines } from './RecordLines';
+
+export function Audit({ record }: SectionProps) {
+  const t = useText();
+  const audit = useQuery(governanceQueries.audit(record.id)).data;
+  const saving = useMutation({
+    mutationFn: () => savePaper(t, `${t.governance.pack} ${record.title}`, governanceFiles.pack(record.id), 'html'),
+  });
+  if (audit === undefined) return null;
+  return (
+    <>
+      <Section
+        title={t.governance.pack}
+        action={
+          <Button
+            size="compact-sm"
+            variant="default"
+            loading={saving.isPending}
+            onClick={() => {
+              saving.mutate();
+            }}
+          >
+            {t.governance.savePack}
+          </Button>
+        }
+      >
+        <p className="muted">
+          {t.governance.packHint} <code>{verifying}</code>
+        </p>
+      </Section>
+      <Section
+        title={t.governance.findings}
+        action={
+          <Adding
+            of="finding"
+            to={record.id}
+            initial={{ of_audit: record.id }}
+            fields={['title', 'finding_grade', 'of_control', 'owner', 'due_on', 'description']}
+          />
+        }
+      >
+        <RecordLines records={audit.findings} />
+      </Section>
+      <Section title={t.governance.samples}>
+        {audit.samples.length === 0 && <p className="muted">{t.governance.noSamples}</p>}
+        {audit.samples.map(({ list, mistake, population, records }) => (
+          <div key={list}>
+            <p>
+              <code>{list}</code>: {mistake ?? t.governance.drawn(records.length, population)}
+            </p>
+            <RecordLines records={records} />
+          </div>
+        ))}
+      </Section>
+    </>
+  );
+}
+
+const verifying = 'holdfast audit verify FILE';

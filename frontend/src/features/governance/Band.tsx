@@ -1,0 +1,12 @@
+import type { Described } from '@/bridge/described';
+import { useText } from '@/state/language';
+import classes from './governance.module.css';
+
+export function Band({ of: { score, band } }: { of: Described<'Exposure'> }) {
+  const t = useText();
+  return (
+    <span className={classes.band} data-band={band}>
+      {score > 0 && score} {t.governance.bands[band]}
+    </span>
+  );
+}

@@ -1,0 +1,150 @@
+import { IconShieldCheck } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import type { Described } from '@/bridge/described';
+import { governanceQueries } from '@/bridge/governance';
+import { dayText } from '@/lib/time';
+import { useNow } from '@/state/clock';
+import { useLanguage, useText } from '@/state/language';
+import { AreaPage } from '@/ui/area';
+import shared from '@/ui/area.module.css';
+import type { SectionProps } from '@/ui/feature';
+import { Figures } from '@/ui/figures/Figures';
+import { Light } from '@/ui/figures/Light';
+import { Section } from '@/ui/page';
+import { MorePart, usePart } from '@/ui/Part';
+import { ListButton } from '@/ui/record/ListButton';
+import { NewButton } from '@/ui/record/NewButton';
+import { Empty, Loaded } from '@/ui/states';
+import { Adding } from './Adding';
+import { Numbered, RecordLines } from './RecordLines';
+import { Ways } from './Ways';
+
+type Control = Described<'ControlView'>;
+
+export function Lit({ is }: { is: Control['light'] }) {
+  const t = useText();
+  return <Light is={is} label={t.governance.lights[is]} />;
+}
+
+function ControlLines({ controls }: { controls: readonly Control[] }) {
+  const t = useText();
+  const language = useLanguage();
+  const part = usePart(controls, 50);
+  const about = ({ owner, level, aim, lastHeld, light }: Control) => [
+    owner,
+    level + aim !== '' && t.governance.level(level || '–', aim || '–'),
+    light === 'red' && lastHeld !== undefined && `${t.governance.lastHeld}: ${dayText(new Date(lastHeld), language)}`,
+  ];
+  return (
+    <>
+      <ul className={shared.lines}>
+        {part.shown.map((one) => (
+          <li key={one.record.id}>
+            <div className={shared.wide}>
+              <Numbered record={one.record} />
+              <div className="muted">
+                {[...about(one), ...one.proofs.map(({ text }) => text)].filter(Boolean).join(' · ')}
+              </div>
+            </div>
+            <Lit is={one.light} />
+          </li>
+        ))}
+      </ul>
+      <MorePart part={part} />
+    </>
+  );
+}
+
+export function StandingScreen() {
+  const t = useText();
+  const language = useLanguage();
+  const query = useQuery(governanceQueries.controls(language));
+  return (
+    <AreaPage
+      title={t.fields.controls}
+      ways={<Ways />}
+      actions={
+        <>
+          <ListButton of="control" label={t.governance.asList} />
+          <NewButton of="control" first />
+        </>
+      }
+    >
+      <Loaded query={query}>
+        {({ controls }) =>
+          controls.length === 0 ? (
+            <Empty icon={IconShieldCheck} title={t.governance.noControls} hint={t.governance.noControlsHint} />
+          ) : (
+            <ControlLines controls={controls} />
+          )
+        }
+      </Loaded>
+    </AreaPage>
+  );
+}
+
+/** How the controls stand that a record names. */
+export function ItsControls({ record }: SectionProps) {
+  const t = useText();
+  const language = useLanguage();
+  const controls = useQuery(governanceQueries.controls(language, record.id)).data?.controls ?? [];
+  return controls.length === 0 ? null : (
+    <Section title={t.fields.controls}>
+      <ControlLines controls={controls} />
+    </Section>
+  );
+}
+
+export function Evidence({ record }: SectionProps) {
+  const t = useText();
+  const language = useLanguage();
+  const control = useQuery(governanceQueries.control(record.id, language)).data;
+  const today = new Date(useNow().toDateString()).toISOString();
+  if (control === undefined) return null;
+  const { light, lastHeld, proofs, serves = [], evidence = [] } = control;
+  const required = ['title', 'test_result', 'tested_on'];
+  return (
+    <>
+      <Figures
+        figures={[
+          { label: t.fields.status, value: <Lit is={light} /> },
+          { label: t.governance.lastHeld, value: lastHeld === undefined ? '–' : dayText(new Date(lastHeld), language) },
+        ]}
+      />
+      {serves.length > 0 && <p className={shared.said}>{serves.join('\n')}</p>}
+      <Section
+        title={t.governance.evidence}
+        action={
+          <Adding
+            of="evidence"
+            to={record.id}
+            opens
+            hint={t.governance.evidenceHint}
+            initial={{ of_control: record.id, tested_on: today }}
+            required={required}
+            fields={[...required, 'valid_until', 'description']}
+          />
+        }
+      >
+        {proofs.length === 0 && <p className="muted">{t.governance.noEvidence}</p>}
+        <ul className={shared.lines}>
+          {proofs.map((one) => (
+            <li key={one.label}>
+              <div className={shared.wide}>
+                {one.label}
+                <div className="muted">{one.text}</div>
+                {one.records?.map((other) => (
+                  <div key={other.id}>
+                    <Numbered record={other} />
+                  </div>
+                ))}
+              </div>
+              <Lit is={one.light} />
+            </li>
+          ))}
+        </ul>
+        <RecordLines records={evidence.filter(({ id }) => id !== proofs.at(-1)?.records?.[0]?.id).reverse()} />
+      </Section>
+    </>
+  );
+}

@@ -1,0 +1,112 @@
+import { Group, NativeSelect, TextInput } from '@mantine/core';
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
+import { useState } from 'react';
+import type { Described } from '@/bridge/described';
+import { governanceQueries } from '@/bridge/governance';
+import { wordOf } from '@/lib/search';
+import { useLanguage, useText } from '@/state/language';
+import { AreaPage } from '@/ui/area';
+import shared from '@/ui/area.module.css';
+import type { ScreenProps } from '@/ui/feature';
+import { useKind } from '@/ui/kinds';
+import { Loaded } from '@/ui/states';
+import { Adding } from './Adding';
+import { Lit } from './Controls';
+import classes from './governance.module.css';
+import { Numbered } from './RecordLines';
+import { Ways } from './Ways';
+
+function KindLink({ of }: { of: string }) {
+  const language = useLanguage();
+  const { list, many } = useKind(of);
+  return (
+    <Link to={list.to} search={list.search ?? {}}>
+      {many[language]}
+    </Link>
+  );
+}
+
+function Entry({ entry, tier }: { entry: Described<'CoveredEntry'>; tier: string }) {
+  const t = useText();
+  const { number, title, indicator, proof, controls, kinds, light } = entry;
+  return (
+    <li>
+      <span className={classes.number}>{number}</span>
+      <div className={shared.wide}>
+        {title}
+        <div className={classes.serving}>
+          <span className="muted">{proof === undefined ? tier : `${proof.label}: ${proof.text}`}</span>
+          {kinds.map((kind) => (
+            <KindLink key={kind} of={kind} />
+          ))}
+        </div>
+        {controls.map(({ record, owner, level, aim }) => (
+          <div key={record.id} className={classes.serving}>
+            <Numbered record={record} />
+            <span>{owner}</span>
+            <span>{t.governance.level(level || '–', aim || '–')}</span>
+          </div>
+        ))}
+      </div>
+      <Lit is={light} />
+      <Adding
+        of="control"
+        to={number}
+        opens
+        initial={{ title, indicator, serves: [number] }}
+        fields={['title', 'owner', 'serves', 'indicator', 'test_months', 'maturity', 'maturity_aim']}
+      />
+    </li>
+  );
+}
+
+export function CoverageScreen({ search, setSearch }: ScreenProps) {
+  const t = useText();
+  const language = useLanguage();
+  const name = wordOf(search['framework']) || 'cobit';
+  const query = useQuery({ ...governanceQueries.coverage(name, language), placeholderData: keepPreviousData });
+  const [typed, setTyped] = useState('');
+  return (
+    <AreaPage title={t.governance.coverage} ways={<Ways />}>
+      <Loaded query={query}>
+        {({ frameworks, entries, tiers }) => (
+          <>
+            <Group>
+              <NativeSelect
+                label={t.governance.framework}
+                value={name}
+                data={frameworks.map(({ key, label }) => ({ value: key, label }))}
+                onChange={(event) => {
+                  setSearch({ framework: event.currentTarget.value });
+                }}
+              />
+              <TextInput
+                label={t.governance.narrow}
+                value={typed}
+                onChange={(event) => {
+                  setTyped(event.currentTarget.value);
+                }}
+              />
+            </Group>
+            <p>
+              {t.governance.entries(entries.length)}:{' '}
+              {tiers.map(({ count, label }) => `${String(count)} ${label}`).join(', ')}
+            </p>
+            <ul className={shared.lines}>
+              {entries
+                .filter(({ number, title }) => `${number} ${title}`.toLowerCase().includes(typed.trim().toLowerCase()))
+                .map((entry) => (
+                  <Entry
+                    key={entry.number}
+                    entry={entry}
+                    tier={tiers.find(({ key }) => key === entry.tier)?.label ?? ''}
+                  />
+                ))}
+            </ul>
+          </>
+        )}
+      </Loaded>
+    </AreaPage>
+  );
+}

@@ -1,0 +1,130 @@
+import { Button, Group, SegmentedControl } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
+import { Fragment } from 'react';
+import type { Described } from '@/bridge/described';
+import { governanceQueries } from '@/bridge/governance';
+import { wordOf } from '@/lib/search';
+import { useLanguage, useText } from '@/state/language';
+import { AreaPage } from '@/ui/area';
+import shared from '@/ui/area.module.css';
+import type { ScreenProps } from '@/ui/feature';
+import { Proposed } from '@/ui/figures/Proposed';
+import { useKind } from '@/ui/kinds';
+import { MorePart, usePart } from '@/ui/Part';
+import { ListButton } from '@/ui/record/ListButton';
+import { NewButton } from '@/ui/record/NewButton';
+import { Loaded } from '@/ui/states';
+import { Band } from './Band';
+import classes from './governance.module.css';
+import { Numbered } from './RecordLines';
+import { Ways } from './Ways';
+
+const keyOf = ({ likelihood, impact }: Described<'Exposure'>) => `${String(likelihood)}x${String(impact)}`;
+
+export function HeatMapScreen({ search, setSearch }: ScreenProps) {
+  const t = useText();
+  const language = useLanguage();
+  const kind = useKind('risk');
+  const query = useQuery(governanceQueries.heatMap());
+  const when = wordOf(search['when']) === 'before' ? 'before' : 'now';
+  const cell = wordOf(search['cell']);
+  const within = (key: string) => (query.data?.risks ?? []).filter((risk) => key === '' || keyOf(risk[when]) === key);
+  const part = usePart(within(cell), 30);
+  return (
+    <AreaPage
+      title={kind.many[language]}
+      ways={
+        <>
+          <Ways />
+          <Proposed kind="risk" route="/risks/proposals" />
+        </>
+      }
+      actions={
+        <>
+          <ListButton of="risk" label={t.governance.asList} />
+          <NewButton of="risk" first />
+        </>
+      }
+    >
+      <Group mb="md">
+        <SegmentedControl
+          aria-label={t.governance.heatMap}
+          value={when}
+          data={[
+            { value: 'now', label: t.governance.now },
+            { value: 'before', label: t.governance.before },
+          ]}
+          onChange={(next) => {
+            setSearch({ when: next });
+          }}
+        />
+        {cell !== '' && (
+          <Button
+            variant="subtle"
+            onClick={() => {
+              setSearch({ when });
+            }}
+          >
+            {t.governance.allRisks}
+          </Button>
+        )}
+      </Group>
+      <Loaded query={query}>
+        {({ cells }) => (
+          <div className={classes.beside}>
+            <div className={classes.map} role="group" aria-label={t.governance.heatMap}>
+              <span className={classes.upward}>{t.fields.likelihood} →</span>
+              {cells.map((one) => (
+                <Fragment key={keyOf(one)}>
+                  {one.impact === 1 && <span>{one.likelihood}</span>}
+                  <button
+                    type="button"
+                    className={classes.band}
+                    data-band={one.band}
+                    aria-pressed={keyOf(one) === cell}
+                    disabled={within(keyOf(one)).length === 0}
+                    aria-label={[
+                      t.fields.likelihood,
+                      one.likelihood,
+                      '×',
+                      t.fields.risk_impact,
+                      one.impact,
+                      `(${t.governance.bands[one.band]}):`,
+                      within(keyOf(one)).length,
+                    ].join(' ')}
+                    onClick={() => {
+                      setSearch({ when, cell: keyOf(one) });
+                    }}
+                  >
+                    {within(keyOf(one)).length || ''}
+                  </button>
+                </Fragment>
+              ))}
+              {['', 1, 2, 3, 4, 5].map((step) => (
+                <span key={step}>{step}</span>
+              ))}
+              <span className={classes.across}>{t.fields.risk_impact} →</span>
+            </div>
+            <div>
+              {part.all === 0 && <p className="muted">{t.governance.noRisks}</p>}
+              <ul className={shared.lines}>
+                {part.shown.map((risk) => (
+                  <li key={risk.record.id}>
+                    <div className={shared.wide}>
+                      <Numbered record={risk.record} />
+                      <div className="muted">
+                        {[t.common.word(risk.record.statusLabel ?? ''), risk.owner].filter(Boolean).join(' · ')}
+                      </div>
+                    </div>
+                    <Band of={risk[when]} />
+                  </li>
+                ))}
+              </ul>
+              <MorePart part={part} />
+            </div>
+          </div>
+        )}
+      </Loaded>
+    </AreaPage>
+  );
+}

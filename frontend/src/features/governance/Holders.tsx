@@ -1,0 +1,26 @@
+import { Group } from '@mantine/core';
+import { Link } from '@tanstack/react-router';
+import { useText } from '@/state/language';
+import type { SectionProps } from '@/ui/feature';
+import { useKind } from '@/ui/kinds';
+import { Adding } from './Adding';
+
+export function Holders({ record }: SectionProps) {
+  const t = useText();
+  const { list } = useKind('access');
+  return (
+    <Group mb="md">
+      <Link to={list.to} search={{ filter: `of_right:${record.id}` }}>
+        {t.governance.holders}
+      </Link>
+      <Adding
+        of="access"
+        to={record.id}
+        opens
+        initial={{ of_right: record.id }}
+        required={['access_holder']}
+        fields={['access_holder', 'valid_until', 'description']}
+      />
+    </Group>
+  );
+}

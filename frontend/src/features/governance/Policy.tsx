@@ -1,0 +1,63 @@
+import { Button, Group } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
+import type { Described } from '@/bridge/described';
+import { governanceApi, governanceQueries } from '@/bridge/governance';
+import { dayText, exactTime } from '@/lib/time';
+import { useLanguage, useText } from '@/state/language';
+import { toastError } from '@/state/toasts';
+import shared from '@/ui/area.module.css';
+import type { SectionProps } from '@/ui/feature';
+import { Html } from '@/ui/Html';
+import { mayCreate, useKind } from '@/ui/kinds';
+import { Section } from '@/ui/page';
+import { MorePart, usePart } from '@/ui/Part';
+import classes from './governance.module.css';
+
+export function Policy({ record }: SectionProps) {
+  const t = useText();
+  const language = useLanguage();
+  const mayPublish = mayCreate(useKind('policy'));
+  const policy = useQuery(governanceQueries.policy(record.id)).data;
+  const part = usePart(policy?.readers ?? [], 50);
+  if (policy === undefined) return null;
+  const [inForce, ...earlier] = policy.versions;
+  const named = ({ number, at, by }: Described<'PolicyVersion'>) =>
+    [t.governance.version(number), dayText(new Date(at), language), by].join(' · ');
+  return (
+    <Section title={t.governance.inForce} hint={inForce && named(inForce)}>
+      {inForce === undefined ? <p className="muted">{t.governance.unpublished}</p> : <Html html={inForce.html} />}
+      <Group my="sm">
+        {inForce !== undefined && !policy.read && (
+          <Button onClick={() => void governanceApi.confirm(record.id, inForce.id).catch(toastError)}>
+            {t.governance.confirm}
+          </Button>
+        )}
+        {policy.unpublished && mayPublish && (
+          <Button variant="default" onClick={() => void governanceApi.publish(record.id).catch(toastError)}>
+            {t.governance.publish}
+          </Button>
+        )}
+      </Group>
+      {inForce !== undefined && (
+        <details className={classes.folded}>
+          <summary>{t.governance.readBy(policy.readers.filter(({ at }) => at !== undefined).length, part.all)}</summary>
+          <ul className={shared.lines}>
+            {part.shown.map(({ id, name, at }) => (
+              <li key={id}>
+                <span className={shared.wide}>{name}</span>
+                {at === undefined ? t.governance.notRead : exactTime(new Date(at), language)}
+              </li>
+            ))}
+          </ul>
+          <MorePart part={part} />
+        </details>
+      )}
+      {earlier.map((one) => (
+        <details key={one.id} className={classes.folded}>
+          <summary>{named(one)}</summary>
+          <Html html={one.html} />
+        </details>
+      ))}
+    </Section>
+  );
+}

@@ -1,0 +1,152 @@
+import { Button, Checkbox, Group, TextInput } from '@mantine/core';
+import { useMutation, useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import type { Described } from '@/bridge/described';
+import { governanceApi, governanceFiles } from '@/bridge/governance';
+import { queries } from '@/bridge/queries';
+import { fieldLabel } from '@/lib/i18n';
+import { wordOf } from '@/lib/search';
+import { useLanguage, useText } from '@/state/language';
+import { toastError } from '@/state/toasts';
+import { AreaPage } from '@/ui/area';
+import shared from '@/ui/area.module.css';
+import type { ScreenProps } from '@/ui/feature';
+import { FieldInput } from '@/ui/fields/FieldInput';
+import { savePaper } from '@/ui/papers/savePaper';
+import { MorePart, usePart } from '@/ui/Part';
+import { ListButton } from '@/ui/record/ListButton';
+import classes from './governance.module.css';
+import { Numbered } from './RecordLines';
+import { Removing } from './Removing';
+import { Ways } from './Ways';
+
+type Place = Described<'PersonalPlace'>;
+
+function Places({ found, onRemoved }: { found: Described<'PersonalData'>; onRemoved: () => void }) {
+  const t = useText();
+  const [marked, setMarked] = useState<readonly Place[]>([]);
+  const part = usePart(found.places, 50);
+  const removable = found.places.filter((place) => place.removable);
+  // Their own record goes last: after a failure halfway, it still says what to look for.
+  const remove = () =>
+    governanceApi.remove(
+      removable
+        .filter((place) => marked.includes(place))
+        .reverse()
+        .map(({ record, field, item = '' }) => ({ record: record.id, field, item })),
+      t.governance.why,
+    );
+  return (
+    <>
+      <p role="status">
+        {t.governance.found(found.total, found.names.join('; '))}{' '}
+        {found.unread > 0 && t.governance.unread(found.unread)}
+      </p>
+      <Group mb="sm">
+        <Checkbox
+          label={t.governance.markAll}
+          checked={marked.length > 0 && marked.length === removable.length}
+          onChange={(event) => {
+            setMarked(event.currentTarget.checked ? removable : []);
+          }}
+        />
+        <Removing may={found.mayRemove} count={marked.length} remove={remove} onRemoved={onRemoved} />
+      </Group>
+      <ul className={shared.lines}>
+        {part.shown.map((place, i) => (
+          <li key={i}>
+            <Checkbox
+              aria-label={`${place.record.title}: ${fieldLabel(t, place.field, place.label)}`}
+              disabled={!place.removable}
+              checked={marked.includes(place)}
+              onChange={(event) => {
+                setMarked(event.currentTarget.checked ? [...marked, place] : marked.filter((other) => other !== place));
+              }}
+            />
+            <div className={shared.wide}>
+              <Numbered record={place.record} />
+              <div className={classes.passage}>
+                <span className="muted">{fieldLabel(t, place.field, place.label)}:</span> {place.text}
+              </div>
+            </div>
+            <span className="muted">{t.governance.hows[place.how]}</span>
+          </li>
+        ))}
+      </ul>
+      <MorePart part={part} />
+    </>
+  );
+}
+
+export function PrivacyScreen({ search, setSearch }: ScreenProps) {
+  const t = useText();
+  const language = useLanguage();
+  const person = wordOf(search['person']);
+  const name = useQuery({ ...queries.plain(person), enabled: person !== '' }).data?.title;
+  const [typed, setTyped] = useState('');
+  const also = typed.split(';').filter(Boolean);
+  const {
+    data: found,
+    mutate,
+    reset,
+    isPending,
+  } = useMutation({ mutationFn: () => governanceApi.find(person, also, language), onError: toastError });
+  return (
+    <AreaPage
+      title={t.governance.privacy}
+      ways={<Ways />}
+      actions={['processing', 'data_breach', 'retention_rule'].map((kind) => (
+        <ListButton key={kind} of={kind} />
+      ))}
+    >
+      <p className="muted">{t.governance.findHint}</p>
+      <Group align="end">
+        <FieldInput
+          key={name}
+          spec={{
+            name: 'person',
+            label: t.governance.person,
+            type: 'ref',
+            rule: 'register',
+            choices: [],
+            target: 'person',
+            required: false,
+          }}
+          value={person || null}
+          display={name}
+          onChange={(value) => {
+            reset();
+            setSearch({ person: wordOf(value) });
+          }}
+        />
+        <TextInput
+          label={t.governance.also}
+          value={typed}
+          onChange={(event) => {
+            setTyped(event.currentTarget.value);
+          }}
+        />
+        <Button
+          disabled={person === ''}
+          loading={isPending}
+          onClick={() => {
+            mutate();
+          }}
+        >
+          {t.governance.find}
+        </Button>
+        {found !== undefined && (
+          <Button
+            variant="default"
+            onClick={() =>
+              void savePaper(t, name ?? t.governance.person, governanceFiles.person(person, also, language), 'html')
+            }
+          >
+            {t.governance.giveOut}
+          </Button>
+        )}
+      </Group>
+      {found !== undefined && <Places found={found} onRemoved={reset} />}
+    </AreaPage>
+  );
+}

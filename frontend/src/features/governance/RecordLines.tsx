@@ -1,0 +1,35 @@
+import type { Described } from '@/bridge/described';
+import { useText } from '@/state/language';
+import shared from '@/ui/area.module.css';
+import { RecordLink } from '@/ui/links';
+import { MorePart, usePart } from '@/ui/Part';
+
+type Linked = Described<'LinkedView'>;
+
+export function Numbered({ record }: { record: Linked }) {
+  return (
+    <RecordLink record={record}>
+      {record.number} {record.title}
+    </RecordLink>
+  );
+}
+
+export function RecordLines({ records }: { records: readonly Linked[] }) {
+  const t = useText();
+  const part = usePart(records, 10);
+  return (
+    <>
+      <ul className={shared.lines}>
+        {part.shown.map((one) => (
+          <li key={one.id}>
+            <div className={shared.wide}>
+              <Numbered record={one} />
+            </div>
+            <span className="muted">{t.common.word(one.statusLabel ?? '')}</span>
+          </li>
+        ))}
+      </ul>
+      <MorePart part={part} />
+    </>
+  );
+}
