@@ -128,6 +128,7 @@ func TestAnAccessFromItsRequestToItsEnd(t *testing.T) {
 		asked[any](t, ben, "POST", path+"/answers", facts{"access": access, "answer": "keep"})
 	}
 	now.now.Add(2 * 24 * time.Hour.Milliseconds())
+	sayOn(t, p, review, "notes", "The last day is over") // spares waiting for the next look at the calendar
 	untilSays(t, p, "/records?kind=task", "Take away: Enter · Eva")
 	asked[any](t, ben, "POST", "/sync/resume", nil)
 	untilSays(t, p, "/records?kind=task&view=all&filter=status:dropped", "Eva")

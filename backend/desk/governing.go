@@ -43,7 +43,8 @@ func (s *Shelf) againstGovernance(author record.ID, m *record.Mutation, given ma
 	if m.Op == record.OpCreate && m.Kind == governance.KindGrant && s.Clashes(given[governance.FieldHolder].AsRef(), given[governance.FieldRight].AsRef()) {
 		return rightsClash
 	}
-	guarded := []string{governance.FieldHolder, governance.FieldRight, governance.FieldValidUntil, governance.FieldAnswers, governance.FieldCampaigns, record.FieldArchived}
+	guarded := []string{governance.FieldHolder, governance.FieldRight, governance.FieldValidUntil, governance.FieldAnswers, governance.FieldCampaigns,
+		governance.FieldEnding, record.FieldArchived}
 	if !slices.Contains(guarded, m.Field) || m.Op == record.OpRedact || s.One(m.Record) == nil || s.One(m.Record).Kind != governance.KindGrant {
 		return ""
 	}

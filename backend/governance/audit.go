@@ -35,7 +35,7 @@ func auditKinds() []record.Kind {
 			{Name: FieldFrom, Label: "First day audited", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
 			{Name: FieldUntil, Label: "Last day audited", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
 			{Name: FieldControls, Label: "Controls", Rule: record.RuleSet, Type: record.TypeRef, Target: KindControl, Filter: true},
-			{Name: FieldSampled, Label: "Samples from (change, access)", Rule: record.RuleSet, Type: record.TypeText},
+			{Name: FieldSampled, Label: "Samples from", Rule: record.RuleSet, Type: record.TypeText},
 			{Name: FieldSize, Label: "Size of each sample", Rule: record.RuleRegister, Type: record.TypeInteger},
 			{Name: FieldSeed, Label: "Seed of the samples", Rule: record.RuleRegister, Type: record.TypeText},
 		}}, trait.Staged, trait.Reviewed),

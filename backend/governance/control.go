@@ -50,7 +50,7 @@ func controlKinds() []record.Kind {
 	results := []record.Choice{{Key: Passed, Label: "Passed"}, {Key: Failed, Label: "Not passed"}}
 	return []record.Kind{
 		owned(record.Kind{Name: KindControl, Label: "Control", Prefix: "CTL", Fields: slices.Concat([]record.Definition{
-			{Name: FieldServes, Label: "Serves (BAI06, A.8.32)", Rule: record.RuleSet, Type: record.TypeText, Searchable: true},
+			{Name: FieldServes, Label: "Serves", Rule: record.RuleSet, Type: record.TypeText, Searchable: true},
 			{Name: FieldMethod, Label: "How it is tested", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 			{Name: FieldMonths, Label: "Months between tests", Rule: record.RuleRegister, Type: record.TypeInteger},
 			{Name: FieldLevel, Label: "Level now", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: levels},

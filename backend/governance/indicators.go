@@ -26,7 +26,7 @@ func Indicators() []Indicator {
 		{Key: "assets_patched", Label: "Assets with a day of patching were patched within 30 days",
 			Of: "asset status:in_use patched_on:..today", Failing: "asset status:in_use patched_on:..today-31"},
 		{Key: "assets_placed", Label: "Assets in use have a user or a place",
-			Of: "asset status:in_use", Failing: "asset status:in_use user:- location:-"},
+			Of: "asset status:in_use", Failing: "asset status:in_use user:- location:- parent:- links:-"},
 		{Key: "licences_covered", Label: "Licences cover what is installed", Of: "licence"},
 		{Key: "services_valued", Label: "Live services have their value rated", Of: "service stage:live"},
 		{Key: "services_owned", Label: "Services have an owner",

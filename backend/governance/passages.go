@@ -66,7 +66,8 @@ func (p *Passage) Text() (text string) {
 
 // Removable reports whether it can be removed for good.
 func (p *Passage) Removable(kind string) bool {
-	return kind != people.Device && slices.Contains([]record.Rule{record.RuleRegister, record.RuleText, record.RuleList}, p.Field.Rule) && p.Text() != ""
+	holdsTogether := kind == people.Device || p.Field.Name == people.FieldSite
+	return !holdsTogether && slices.Contains([]record.Rule{record.RuleRegister, record.RuleText, record.RuleList}, p.Field.Rule) && p.Text() != ""
 }
 
 var written = []string{

@@ -69,7 +69,7 @@ func privacyKinds() []record.Kind {
 			{Name: FieldDecision, Label: "Reason for the decision", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 		}}, trait.Staged),
 		owned(record.Kind{Name: KindRetention, Label: "Retention rule", Fields: []record.Definition{
-			{Name: FieldRecords, Label: "Records (incident, request)", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
+			{Name: FieldRecords, Label: "Kind of records", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
 			{Name: FieldKeepMonths, Label: "Months kept after their end", Rule: record.RuleRegister, Type: record.TypeInteger, Required: true},
 		}}, trait.Reviewed),
 	}

@@ -44,10 +44,11 @@ journey(
     );
     await expect(page.getByRole('row', { name: 'Do nothing' })).toContainText('10 high');
     expect(await violations(page, false)).toEqual([]);
-    await page.getByRole('button', { name: 'Accept the risk' }).click();
+    await page.getByRole('button', { name: 'Identified' }).click();
+    await page.getByRole('menuitem', { name: 'Accept the risk' }).click();
     await page.getByRole('textbox', { name: 'Reason for the decision' }).fill('The line costs more');
     await page.keyboard.press('Control+Enter');
-    await expect(page.getByRole('button', { name: 'Assess anew' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Accepted' })).toBeVisible();
     await frame.goTo('Governance');
     await press(page, 'Likelihood 5 × Impact 2 (high): 1');
     await expect(page.getByRole('listitem').filter({ hasText: 'Repeated outages' })).toContainText('Accepted');

@@ -7,6 +7,7 @@ import { Section } from '@/ui/page';
 import { savePaper } from '@/ui/papers/savePaper';
 import { Adding } from './Adding';
 import { RecordLines } from './RecordLines';
+import classes from './governance.module.css';
 
 export function Audit({ record }: SectionProps) {
   const t = useText();
@@ -47,13 +48,14 @@ export function Audit({ record }: SectionProps) {
           />
         }
       >
+        {audit.findings.length === 0 && <p className="muted">{t.governance.noFindings}</p>}
         <RecordLines records={audit.findings} />
       </Section>
       <Section title={t.governance.samples}>
         {audit.samples.length === 0 && <p className="muted">{t.governance.noSamples}</p>}
         {audit.samples.map(({ list, mistake, population, records }) => (
           <div key={list}>
-            <p>
+            <p className={classes.told}>
               <code>{list}</code>: {mistake ?? t.governance.drawn(records.length, population)}
             </p>
             <RecordLines records={records} />

@@ -72,7 +72,7 @@ export function CoverageScreen({ search, setSearch }: ScreenProps) {
       <Loaded query={query}>
         {({ frameworks, entries, tiers }) => (
           <>
-            <Group>
+            <Group mb="sm">
               <NativeSelect
                 label={t.governance.framework}
                 value={name}
@@ -89,7 +89,7 @@ export function CoverageScreen({ search, setSearch }: ScreenProps) {
                 }}
               />
             </Group>
-            <p>
+            <p className={classes.told}>
               {t.governance.entries(entries.length)}:{' '}
               {tiers.map(({ count, label }) => `${String(count)} ${label}`).join(', ')}
             </p>

@@ -38,7 +38,7 @@ function Places({ found, onRemoved }: { found: Described<'PersonalData'>; onRemo
     );
   return (
     <>
-      <p role="status">
+      <p role="status" className={classes.told}>
         {t.governance.found(found.total, found.names.join('; '))}{' '}
         {found.unread > 0 && t.governance.unread(found.unread)}
       </p>
@@ -100,7 +100,7 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
       ))}
     >
       <p className="muted">{t.governance.findHint}</p>
-      <Group align="end">
+      <Group align="end" mt="sm">
         <FieldInput
           key={name}
           spec={{

@@ -116,6 +116,7 @@ const accesses: ShownKind = {
   columns: ['number', 'title', 'status', 'valid_until'],
   filters: ['status', 'access_holder', 'of_right'],
   apart: ['access_reviews'],
+  shows: ['valid_until'],
   imported: true,
 };
 

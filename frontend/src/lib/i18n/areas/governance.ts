@@ -2,6 +2,7 @@ import { area } from '../area';
 
 export const governance = area(
   {
+    noFindings: 'Nothing was found so far.',
     title: 'Governance',
     coverage: 'Coverage',
     privacy: 'Privacy',
@@ -99,6 +100,7 @@ export const governance = area(
     },
   },
   {
+    noFindings: 'Bisher wurde nichts festgestellt.',
     title: 'Governance',
     coverage: 'Abdeckung',
     privacy: 'Datenschutz',

@@ -17,7 +17,7 @@ export const governanceWords: Readonly<Record<string, string>> = {
   Treat: 'Behandeln',
   'Accept what is left': 'Restrisiko akzeptieren',
   'Assess anew': 'Neu bewerten',
-  Likelihood: 'Wahrscheinlichkeit',
+  Likelihood: 'Häufigkeit',
   Impact: 'Auswirkung',
   '0 Absent': '0 Fehlt',
   '2 Practised': '2 Gelebt',
