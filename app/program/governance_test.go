@@ -26,6 +26,7 @@ func stepping(to string, with facts) facts {
 
 // Cases 25 and 26.
 func TestARiskUnderItsControlsAndAlternatives(t *testing.T) {
+	t.Parallel()
 	p, now := dated(t)
 	backup := made(t, p, "control", facts{"title": "Backup", "lowers": "risk_impact", "lowers_steps": 2})
 	patching := made(t, p, "control", facts{"title": "Patching", "lowers": "likelihood"})
@@ -58,6 +59,7 @@ func TestARiskUnderItsControlsAndAlternatives(t *testing.T) {
 }
 
 func TestLiveEvidenceKnowsWhenItLastHeld(t *testing.T) {
+	t.Parallel()
 	p, now := dated(t)
 	laptop := made(t, p, "asset", facts{"name": "LT-1", "class": "laptop", "patched_on": dayFrom(now, -29), "user": p.Services().Actor.Person})
 	takeSteps(t, p, laptop, "in_use")
@@ -71,6 +73,7 @@ func TestLiveEvidenceKnowsWhenItLastHeld(t *testing.T) {
 }
 
 func TestCoverageAddsUpAndEveryIndicatorCanBeJudged(t *testing.T) {
+	t.Parallel()
 	p, _ := dated(t)
 	for name, want := range map[string]string{"itil": "34 20 10 4", "cobit": "40 25 13 2", "iso27001": "93 17 76"} {
 		coverage := shownBy[api.FrameworkCoverage](t, p, "/coverage/"+name)
@@ -96,6 +99,7 @@ func TestCoverageAddsUpAndEveryIndicatorCanBeJudged(t *testing.T) {
 }
 
 func TestAnAccessFromItsRequestToItsEnd(t *testing.T) {
+	t.Parallel()
 	p, ben, cem, now := office(t)
 	enter := made(t, p, "access_right", facts{"title": "Enter", "owner": ben.Services().Actor.Person})
 	release := made(t, p, "access_right", facts{"title": "Release", "excludes": []string{enter}})
@@ -128,7 +132,7 @@ func TestAnAccessFromItsRequestToItsEnd(t *testing.T) {
 		asked[any](t, ben, "POST", path+"/answers", facts{"access": access, "answer": "keep"})
 	}
 	now.now.Add(2 * 24 * time.Hour.Milliseconds())
-	sayOn(t, p, review, "notes", "The last day is over") // spares waiting for the next look at the calendar
+	look(t, p)
 	untilSays(t, p, "/records?kind=task", "Take away: Enter · Eva")
 	asked[any](t, ben, "POST", "/sync/resume", nil)
 	untilSays(t, p, "/records?kind=task&view=all&filter=status:dropped", "Eva")
@@ -140,6 +144,7 @@ func TestAnAccessFromItsRequestToItsEnd(t *testing.T) {
 }
 
 func TestAccessesFromATableShowTheirClashes(t *testing.T) {
+	t.Parallel()
 	p, _ := dated(t)
 	enter := made(t, p, "access_right", facts{"title": "Enter"})
 	made(t, p, "access_right", facts{"title": "Release", "excludes": []string{enter}})
@@ -150,6 +155,7 @@ func TestAccessesFromATableShowTheirClashes(t *testing.T) {
 }
 
 func TestAnAuditPackNamesAnyChangedByte(t *testing.T) {
+	t.Parallel()
 	p, now := dated(t)
 	control := made(t, p, "control", facts{"title": "<script>Restore"})
 	evidence := made(t, p, "evidence", facts{"title": "Log", "of_control": control, "test_result": "passed", "tested_on": dayFrom(now, -1)})
@@ -185,6 +191,7 @@ func TestAnAuditPackNamesAnyChangedByte(t *testing.T) {
 }
 
 func TestEachVersionOfAPolicyIsReadAnew(t *testing.T) {
+	t.Parallel()
 	p, ben, _, _ := office(t)
 	id := made(t, p, "policy", facts{"title": "Passwords", "must_read": []any{ben.Services().Actor.Person}})
 	for i, text := range []string{"Twelve letters", "Sixteen letters"} {
@@ -199,6 +206,7 @@ func TestEachVersionOfAPolicyIsReadAnew(t *testing.T) {
 }
 
 func TestAPersonIsFoundGivenOutAndRemoved(t *testing.T) {
+	t.Parallel()
 	p, _ := dated(t)
 	eva := made(t, p, "person", facts{"title": "Eva Lünd", "email": "eva@n.example"})
 	hers := made(t, p, "incident", facts{"title": "Printer", "caller": eva, "channel": "phone", "description": "My salary slip"})
@@ -226,6 +234,7 @@ func TestAPersonIsFoundGivenOutAndRemoved(t *testing.T) {
 }
 
 func TestRetentionTakesWhatItsDryRunShowed(t *testing.T) {
+	t.Parallel()
 	p, now := dated(t)
 	broughtIn(t, p, "Number,Title,Status,Opened,Closed\n1,Old,Closed,2020-01-01,2020-01-02\n2,Open,New,2020-01-01,\n3,Young,Closed,2020-01-01,"+dayFrom(now, -9))
 	path := "/retention-rules/" + made(t, p, "retention_rule", facts{"title": "Year", "retained_list": "incident", "retained_months": 12}) + "/run"
@@ -240,6 +249,7 @@ func TestRetentionTakesWhatItsDryRunShowed(t *testing.T) {
 }
 
 func TestABreachIsDueAfter72Hours(t *testing.T) {
+	t.Parallel()
 	p, _ := dated(t)
 	made(t, p, "data_breach", facts{"title": "Lost stick", "aware_at": "2025-10-24T16:00:00+02:00"})
 	untilSays(t, p, "/due", "2025-10-27T14:00:00Z")
