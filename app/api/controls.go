@@ -138,7 +138,7 @@ func (r *reading) oneControl(ctx context.Context, in *readerInput, reader speech
 	view := r.control(ctx, state, reader)
 	view.Evidence = r.allLinked(r.shelf.Naming(governance.KindEvidence, governance.FieldControl, state.ID))
 	frameworks, err := r.Config.Words().Frameworks()
-	for _, written := range state.Texts(governance.FieldServes) {
+	for _, written := range governance.Served(state) {
 		view.Serves = append(view.Serves, requirementMeant(frameworks, written, reader))
 	}
 	return view, err

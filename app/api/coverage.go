@@ -57,7 +57,7 @@ func (r *reading) coverage(ctx context.Context, in *coverageInput, reader speech
 	controls, counts := r.shelf.All(governance.KindControl, nil), map[string]int{}
 	for _, entry := range frameworks[at].Entries {
 		serving := slices.DeleteFunc(slices.Clone(controls), func(control *record.State) bool {
-			return !slices.ContainsFunc(control.Texts(governance.FieldServes), func(written string) bool { return frameworks[at].Means(written, entry.Number) })
+			return !slices.ContainsFunc(governance.Served(control), func(written string) bool { return frameworks[at].Means(written, entry.Number) })
 		})
 		covered := r.covered(ctx, entry, serving, reader)
 		view.Entries = append(view.Entries, covered)

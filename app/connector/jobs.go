@@ -109,7 +109,8 @@ func (j *job) complain(ctx context.Context, trouble error) {
 	if before := j.progress(); before != nil && before.Text(connection.FieldTrouble) == sentence && before.Changed.At >= j.changed {
 		return
 	}
-	if err := j.note(ctx, map[string]record.Value{connection.FieldTrouble: record.Text(sentence), connection.FieldAnswer: j.answer(errors.Unwrap(trouble))}); ctx.Err() == nil {
+	told := map[string]record.Value{connection.FieldTrouble: record.Text(sentence), connection.FieldAnswer: j.answer(errors.Unwrap(trouble))}
+	if err := j.note(ctx, told); ctx.Err() == nil {
 		j.Log.Warn("a connection does not work", "connection", j.of.ID, "why", sentence, "noted", err == nil)
 	}
 }

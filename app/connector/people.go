@@ -61,7 +61,9 @@ func (j *job) takePeople(ctx context.Context) error {
 	}
 	if run.Leavers.Count > max(working/leaversShare, 1, int(j.of.Integer(connection.FieldLeavers))) {
 		const tooMany = "More than a tenth would leave at once, so nothing was taken over. If that is right, raise the leavers allowed."
-		return j.note(ctx, map[string]record.Value{connection.FieldTrouble: record.Text(tooMany), connection.FieldAnswer: nil, connection.FieldPosition: connection.Position(run)})
+		return j.note(ctx, map[string]record.Value{
+			connection.FieldTrouble: record.Text(tooMany), connection.FieldAnswer: nil, connection.FieldPosition: connection.Position(run),
+		})
 	}
 	for batch := range slices.Chunk(updates, limit.BatchEdits) {
 		var all []desk.Creation

@@ -4,9 +4,11 @@ import (
 	"bytes"
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"net/url"
 	"slices"
 	"strconv"
+	"strings"
 	"testing"
 	"time"
 
@@ -63,7 +65,7 @@ func TestLiveEvidenceKnowsWhenItLastHeld(t *testing.T) {
 	p, now := dated(t)
 	laptop := made(t, p, "asset", facts{"name": "LT-1", "class": "laptop", "patched_on": dayFrom(now, -29), "user": p.Services().Actor.Person})
 	takeSteps(t, p, laptop, "in_use")
-	control := made(t, p, "control", facts{"title": "Patches", "indicator": "assets_patched", "serves": []string{"8.8", "dss05"}})
+	control := made(t, p, "control", facts{"title": "Patches", "indicator": "assets_patched", "serves": []string{"8.8, dss05"}})
 	untilSays(t, p, "/records/"+control, `"value":"passed"`)
 	now.now.Add(3 * 24 * time.Hour.Milliseconds())
 	untilSays(t, p, "/records/"+control, `"value":"failed"`)
@@ -253,4 +255,25 @@ func TestABreachIsDueAfter72Hours(t *testing.T) {
 	p, _ := dated(t)
 	made(t, p, "data_breach", facts{"title": "Lost stick", "aware_at": "2025-10-24T16:00:00+02:00"})
 	untilSays(t, p, "/due", "2025-10-27T14:00:00Z")
+}
+
+func TestTheHistoryHoldsAfterRemovalsAllAlongALongLog(t *testing.T) {
+	t.Parallel()
+	p, _ := dated(t)
+	broughtIn(t, p, "Title\n"+strings.ReplaceAll(fmt.Sprint(rand.Perm(300)), " ", " jams\n"))
+	var places []api.RemovedPlace
+	for some := range slices.Chunk(p.site.tables.For("incident").Having(nil), 30) {
+		places = append(places, api.RemovedPlace{Record: some[0].String(), Field: "title"})
+	}
+	asked[any](t, p, "POST", "/removals", facts{"places": places, "why": "Old"})
+	agreed(t, p)
+	report, err := audit.Verify(ask(t, p, "POST", "/audits", nil).Body)
+	saysAll(t, fmt.Sprintf("%+v %v", report, err), "Redacted:10 ", "<nil>")
+}
+
+func TestARiskRegisterAsPeopleKeepIt(t *testing.T) {
+	t.Parallel()
+	p, _ := dated(t)
+	broughtIn(t, p, "Risk ID;Risk;Risk Owner;Likelihood;Impact;Status;Review date\nR-1;Ransomware;Ana;4 - Likely;Major;Open;31.03.2027\n")
+	saysAll(t, fmt.Sprint(shownBy[api.HeatMap](t, p, "/risks").Risks), "Ransomware identified", "Ana {4 4 16 critical}")
 }

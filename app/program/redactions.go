@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"os"
+	"time"
 
 	"holdfast/backend/core/fault"
 )
@@ -22,6 +23,7 @@ func (sh *sharing) purge(ctx context.Context) error {
 	if done, err := s.followed(purgedLog); err != nil || done == count {
 		return err
 	}
+	defer s.store.AwaitLull(ctx.Done(), time.Now())
 	if sh.node != nil {
 		if err := sh.node.Purge(ctx); err != nil {
 			return err

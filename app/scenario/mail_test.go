@@ -16,7 +16,8 @@ func TestKilledWhileMailComesIn(t *testing.T) {
 	server, d := remotetest.StartIMAP(t), desktopOn("A", foundSite(t, "LYO", "Ada Lovelace"))
 	d.start(t)
 	var mailbox api.RecordView
-	d.call(t, http.MethodPost, "/records/mailbox", map[string]any{"fields": map[string]any{"title": "IT", "email": "help@n.example", "imap_server": server.Address}}, &mailbox)
+	fields := map[string]any{"title": "IT", "email": "help@n.example", "imap_server": server.Address}
+	d.call(t, http.MethodPost, "/records/mailbox", map[string]any{"fields": fields}, &mailbox)
 	d.call(t, http.MethodPost, "/connections/"+mailbox.ID+"/secret", api.ConnectionSecret{Secret: remotetest.Password}, &api.ConnectionSecret{})
 	count := func(kind string) int {
 		return get[struct{ Total int }](t, d, "/records?view=all&limit=1&kind="+kind).Total

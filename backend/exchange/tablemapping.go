@@ -143,10 +143,20 @@ func keyAmong(header []string, kind *record.Kind) string {
 // kindsOfTables are the kinds that a table may hold, the likeliest first.
 var kindsOfTables = []string{ticket.Incident, people.Person}
 
-// SuggestKind gives the first kind whose title the headings name.
+// SuggestKind gives the kind that two telling columns give away, or else the first whose title the headings name.
 func SuggestKind(header []string, kinds record.Catalogue) string {
 	if kind := vocabulary.KindOf(header); kind != "" {
 		return kind
+	}
+	for _, told := range [][3]string{
+		{governance.KindRisk, governance.FieldLikelihood, governance.FieldImpact}, {governance.KindGrant, governance.FieldRight, governance.FieldHolder},
+	} {
+		if kind, known := kinds.Kind(told[0]); known {
+			fields := slices.Collect(maps.Values(SuggestTable(header, kind).Fields))
+			if slices.Contains(fields, told[1]) && slices.Contains(fields, told[2]) {
+				return kind.Name
+			}
+		}
 	}
 	for _, name := range kindsOfTables {
 		kind, known := kinds.Kind(name)
@@ -157,12 +167,6 @@ func SuggestKind(header []string, kinds record.Catalogue) string {
 			if field == kind.Title {
 				return name
 			}
-		}
-	}
-	if grant, known := kinds.Kind(governance.KindGrant); known {
-		fields := slices.Collect(maps.Values(SuggestTable(header, grant).Fields))
-		if slices.Contains(fields, governance.FieldRight) && slices.Contains(fields, governance.FieldHolder) {
-			return grant.Name
 		}
 	}
 	return ticket.Incident

@@ -60,6 +60,9 @@ func (t *Table) findKey(field, word string) (key string, known bool) {
 			return key, true
 		}
 	}
+	if step := vocabulary.Rating(field, word); step != "" {
+		return t.keyFor(field, step)
+	}
 	if whole, _, below := strings.Cut(word, categoryStep); below && field == ticket.FieldCategory {
 		return t.keyFor(field, whole)
 	}

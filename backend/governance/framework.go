@@ -3,6 +3,8 @@ package governance
 import (
 	"slices"
 	"strings"
+
+	"holdfast/backend/record"
 )
 
 // Framework is a list of what an organisation should see to.
@@ -51,4 +53,9 @@ func (f *Framework) Means(written, number string) bool {
 		return strings.TrimPrefix(strings.TrimPrefix(strings.ToLower(strings.ReplaceAll(text, " ", "")), f.Key+":"), "a.")
 	}
 	return plain(written) == plain(number)
+}
+
+// Served gives the numbers that a control names, also where several were typed as one.
+func Served(control *record.State) []string {
+	return strings.FieldsFunc(strings.Join(control.Texts(FieldServes), ","), func(r rune) bool { return r == ',' || r == ';' })
 }

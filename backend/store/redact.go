@@ -6,6 +6,7 @@ import (
 	"encoding/binary"
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/dgraph-io/badger/v4"
 
@@ -92,7 +93,7 @@ func (s *Store) Redactable(ctx context.Context, space record.Space, r *record.Re
 		return fault.Newf(fault.Invalid, op, "This was changed more than %d times, too often to be removed in one step.", redactedCommitsMax)
 	}
 	if err == nil && len(found) > 0 {
-		err = at.chainAround(ctx, space, found)
+		err = at.chainAround(ctx, space, found, &s.waymarks)
 	}
 	for _, c := range found {
 		r.Commits = append(r.Commits, *c)
@@ -131,35 +132,6 @@ func (r *reader) holds(space record.Space, commit uint64, rows []record.Change, 
 	}
 	edit, err := record.Open(c.Sealed)
 	return err == nil && of.Names(edit) || told, nil
-}
-
-// chainAround computes the chain before and after the steps that were found. Where the log does not begin with the space, nothing is known of it.
-func (r *reader) chainAround(ctx context.Context, space record.Space, found map[uint64]*record.RedactedCommit) error {
-	var chain record.Hash
-	next, left := uint64(1), len(found)
-	known := map[uint64]record.Hash{} // after steps that were redacted before
-	return scan(r.txn, spaceKey(famCommit, space), func(key, value []byte) error {
-		var c Commit
-		if err := record.Decode(value, &c); err != nil {
-			return err
-		}
-		if binary.BigEndian.Uint64(key[len(key)-8:]) != next || left == 0 {
-			return errStop
-		}
-		after := record.ChainHash(chain, c.Outcome)
-		if c.Redacted {
-			after = c.After
-		}
-		if after == (record.Hash{}) {
-			return errStop
-		}
-		if one := found[next]; one != nil {
-			one.Before, one.After = chain, after
-			left--
-		}
-		known[next], chain, next = after, after, next+1
-		return ctx.Err()
-	})
 }
 
 // redact drops what an outcome removes for good from the rows of this replica. What the disk still holds of them goes with purge.
@@ -298,9 +270,25 @@ func (s *Store) purgeLoop() {
 		case <-s.stop:
 			return
 		case <-s.purge:
+			began := time.Now()
 			if err := s.Purge(context.Background()); err != nil && !s.isClosed() {
 				s.cfg.Log.Error("What was removed for good is still on the disk; it goes at the next start.", "error", err)
 			}
+			s.AwaitLull(s.stop, began)
+		}
+	}
+}
+
+// AwaitLull returns once nothing more was removed for as long as a purge took that began at an instant, or for 10 s, or when stop is closed. So a run of
+// removals is followed twice, and not once for each.
+func (s *Store) AwaitLull(stop <-chan struct{}, began time.Time) {
+	lull := min(time.Since(began), 10*time.Second)
+	for count := -1; count != s.Redactions(); {
+		count = s.Redactions()
+		select {
+		case <-stop:
+			return
+		case <-time.After(lull):
 		}
 	}
 }

@@ -55,7 +55,7 @@ var germanWords = map[string]string{
 	"test_result":         `Prüfergebnis`,
 	"of_control":          `Kontrolle`,
 	"noted_result":        `Zuletzt vermerktes Ergebnis`,
-	"empty_list":          `Leere Liste`,
+	"empty_list":          `Leer zu haltende Liste`,
 	"indicator":           `Laufender Nachweis`,
 	"lowers_steps":        `Senkt um Stufen`,
 	"lowers":              `Senkt am Risiko`,

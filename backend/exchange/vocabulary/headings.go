@@ -69,7 +69,7 @@ func Headings(kind, heading string) []string {
 	case "asset":
 		return append(some(assetHeadings[plain]), german...)
 	}
-	return slices.Concat(german, otherFields[plain], some(ticketHeadings[plain]))
+	return slices.Concat(some(governanceHeadings[kind][plain]), german, otherFields[plain], some(ticketHeadings[plain]))
 }
 
 func some(field string) []string {

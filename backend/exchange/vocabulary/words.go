@@ -104,7 +104,7 @@ func Means(field, word string) []string {
 	if field == "status" {
 		keys = slices.Concat(keys, alike[key], some(assetStates[plain]))
 	}
-	return append(keys, some(contractWords[field][plain])...)
+	return slices.Concat(keys, some(contractWords[field][plain]), some(governanceWords[field][plain]))
 }
 
 var rank = regexp.MustCompile(`^\d{1,2}\s*[-–.:)]?\s+`)

@@ -14,12 +14,12 @@ import { shownKinds } from './features';
 import { newRouter } from './routes';
 
 /** A kind that nothing in the interface knows of. */
-const risk: KindDetail = {
-  name: 'risk',
-  label: 'Risk',
-  prefix: 'RSK',
+const hazard: KindDetail = {
+  name: 'hazard',
+  label: 'Hazard',
+  prefix: 'HAZ',
   title: 'title',
-  many: 'Risks',
+  many: 'Hazards',
   asked: ['title'],
   fields: [
     { name: 'title', label: 'Title', type: 'text', rule: 'register', required: true, readOnly: false },
@@ -57,7 +57,7 @@ const flood: RecordDetail = {
       field('status', { type: 'choice', rule: 'state', value: 'seen', display: 'Seen' }),
       field('exposure', { label: 'Exposure', type: 'choice', value: 'high', display: 'High' }),
     ],
-    { id: 'k1', kind: 'risk', number: 'RSK-LYO-00007', title: 'Flooded cellar' },
+    { id: 'k1', kind: 'hazard', number: 'HAZ-LYO-00007', title: 'Flooded cellar' },
   ),
   next: [
     {
@@ -93,7 +93,7 @@ const meanings: RecordLinks['meanings'] = [
   { as: 'caused_by', label: 'is caused by' },
 ];
 const none: RecordLinks = { links: [], meanings };
-const pump = { id: 'k2', kind: 'risk', number: 'RSK-LYO-00008', provisional: '', title: 'Old pump' };
+const pump = { id: 'k2', kind: 'hazard', number: 'HAZ-LYO-00008', provisional: '', title: 'Old pump' };
 const linked: RecordLinks = { links: [{ as: 'relates_to', label: 'relates to', record: pump }], meanings };
 
 let asked: Asked[];
@@ -103,8 +103,8 @@ beforeEach(() => {
   HTMLElement.prototype.scrollTo = () => undefined;
   let links = none;
   asked = program({
-    'GET /kinds': { kinds: [risk] },
-    'GET /meta': { sites: [], kinds: [risk] },
+    'GET /kinds': { kinds: [hazard] },
+    'GET /meta': { sites: [], kinds: [hazard] },
     'GET /me': { person: ana, site: 'LYO', may: {} },
     'GET /records': { records: [row], total: 1, offset: 0, next: null, counts: {}, revision: '1' },
     'GET /records/k1': flood,
@@ -113,7 +113,7 @@ beforeEach(() => {
     'GET /records/k1/links': () => links,
     'POST /records/k1/links': () => (links = linked),
     'POST /records/k1/links/remove': () => (links = none),
-    'POST /records/risk': flood,
+    'POST /records/hazard': flood,
     'GET /search': { hits: [{ ...pump, snippet: '', score: 1 }], took: '' },
   });
 });
@@ -139,20 +139,20 @@ function open(address: string) {
 }
 
 it('has a list that leads to its page, and a place in the sidebar', async () => {
-  open('/records/risk');
-  const grid = await screen.findByRole('grid', { name: 'Risks' });
+  open('/records/hazard');
+  const grid = await screen.findByRole('grid', { name: 'Hazards' });
   expect(await within(grid).findByRole('link', { name: 'Flooded cellar', hidden: true })).toHaveAttribute(
     'href',
-    '/records/risk/k1',
+    '/records/hazard/k1',
   );
   const sidebar = screen.getByRole('navigation', { name: 'Main navigation' });
-  expect(within(sidebar).getByRole('link', { name: 'Risks' })).toHaveAttribute('aria-current', 'page');
+  expect(within(sidebar).getByRole('link', { name: 'Hazards' })).toHaveAttribute('aria-current', 'page');
 });
 
 it('has a page with its number, texts, fields and next steps', async () => {
-  const user = open('/records/risk/k1');
+  const user = open('/records/hazard/k1');
   expect(await screen.findByRole('heading', { level: 1, name: 'Flooded cellar' })).toBeVisible();
-  expect(screen.getByText('RSK-LYO-00007')).toBeVisible();
+  expect(screen.getByText('HAZ-LYO-00007')).toBeVisible();
   expect(screen.getByText('The racks stand there.')).toBeVisible();
   expect(screen.getByRole('button', { name: 'Edit: Exposure' })).toHaveTextContent('High');
   await user.click(screen.getByRole('button', { name: 'Change status: Seen' }));
@@ -161,15 +161,15 @@ it('has a page with its number, texts, fields and next steps', async () => {
 });
 
 it('is linked with another record by keyboard, and apart again', async () => {
-  const user = open('/records/risk/k1');
+  const user = open('/records/hazard/k1');
   await screen.findByText('Not linked with anything');
   await user.keyboard('l');
   await user.type(await screen.findByRole('combobox', { name: /^Record/ }), 'pump');
-  await user.click(await screen.findByRole('option', { name: 'RSK-LYO-00008 Old pump' }));
+  await user.click(await screen.findByRole('option', { name: 'HAZ-LYO-00008 Old pump' }));
   await user.click(screen.getByRole('button', { name: 'Link' }));
   await screen.findByText('Old pump');
   const links = screen.getByRole('list', { name: 'relates to' });
-  expect(within(links).getByRole('link', { name: /Old pump/ })).toHaveAttribute('href', '/records/risk/k2');
+  expect(within(links).getByRole('link', { name: /Old pump/ })).toHaveAttribute('href', '/records/hazard/k2');
   await user.click(within(links).getByRole('button', { name: /Remove the link with/ }));
   await screen.findByText('Not linked with anything');
   const sent = asked.filter((one) => one.method === 'POST' && one.path.includes('/links'));
@@ -180,13 +180,13 @@ it('is linked with another record by keyboard, and apart again', async () => {
 });
 
 it('proposes what records of both kinds mostly are to each other', async () => {
-  meanings[1] = { as: 'caused_by', label: 'is caused by', usualWith: ['risk'] };
-  const user = open('/records/risk/k1');
+  meanings[1] = { as: 'caused_by', label: 'is caused by', usualWith: ['hazard'] };
+  const user = open('/records/hazard/k1');
   await screen.findByText('Not linked with anything');
   await user.keyboard('l');
   expect(await screen.findByRole('combobox', { name: 'This record' })).toHaveValue('relates to');
   await user.type(await screen.findByRole('combobox', { name: /^Record/ }), 'pump');
-  await user.click(await screen.findByRole('option', { name: 'RSK-LYO-00008 Old pump' }));
+  await user.click(await screen.findByRole('option', { name: 'HAZ-LYO-00008 Old pump' }));
   await waitFor(() => {
     expect(screen.getByRole('combobox', { name: 'This record' })).toHaveValue('is caused by');
   });
@@ -200,37 +200,37 @@ it('proposes what records of both kinds mostly are to each other', async () => {
 });
 
 it('has a form that asks for what it requires', async () => {
-  const user = open('/records/risk/new');
+  const user = open('/records/hazard/new');
   await user.type(await screen.findByRole('textbox', { name: /^Title/ }), 'Flooded cellar');
   await user.click(screen.getByRole('button', { name: 'Create' }));
   expect(await screen.findByText('Exposure is required.')).toBeVisible();
-  expect(asked.some((one) => one.path === '/records/risk')).toBe(false);
+  expect(asked.some((one) => one.path === '/records/hazard')).toBe(false);
   await user.click(screen.getByRole('combobox', { name: /^Exposure/ }));
   await user.click(await screen.findByRole('option', { name: 'High' }));
   await user.click(screen.getByRole('button', { name: 'Create' }));
   await screen.findByRole('heading', { level: 1, name: 'Flooded cellar' });
-  expect(asked.find((one) => one.path === '/records/risk')?.body).toMatchObject({
+  expect(asked.find((one) => one.path === '/records/hazard')?.body).toMatchObject({
     fields: { title: 'Flooded cellar', exposure: 'high' },
   });
 });
 
 it('has a form that a template fills in advance', async () => {
-  const user = open('/records/risk/new');
+  const user = open('/records/hazard/new');
   await user.click(await screen.findByRole('combobox', { name: 'Template' }));
   await user.click(await screen.findByRole('option', { name: 'Water damage' }));
   expect(screen.getByRole('textbox', { name: /^Title/ })).toHaveValue('Flooded cellar');
   await user.click(screen.getByRole('button', { name: 'Create' }));
   await screen.findByRole('heading', { level: 1, name: 'Flooded cellar' });
-  expect(asked.find((one) => one.path === '/records/risk')?.body).toMatchObject({
+  expect(asked.find((one) => one.path === '/records/hazard')?.body).toMatchObject({
     fields: { title: 'Flooded cellar', exposure: 'high' },
   });
 });
 
 it('is in the palette: its list, and a new one', async () => {
-  const user = open('/records/risk');
-  await screen.findByRole('grid', { name: 'Risks' });
+  const user = open('/records/hazard');
+  await screen.findByRole('grid', { name: 'Hazards' });
   await user.keyboard('{Control>}k{/Control}');
-  await user.type(await screen.findByRole('combobox', { name: /^Search tickets/ }), 'risk');
-  expect(await screen.findByRole('option', { name: 'New: Risk' })).toBeVisible();
-  expect(screen.getByRole('option', { name: 'Risks' })).toBeVisible();
+  await user.type(await screen.findByRole('combobox', { name: /^Search tickets/ }), 'hazard');
+  expect(await screen.findByRole('option', { name: 'New: Hazard' })).toBeVisible();
+  expect(screen.getByRole('option', { name: 'Hazards' })).toBeVisible();
 });

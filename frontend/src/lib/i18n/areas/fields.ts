@@ -461,7 +461,7 @@ export const fields = area(
     test_result: 'Prüfergebnis',
     of_control: 'Kontrolle',
     noted_result: 'Zuletzt vermerktes Ergebnis',
-    empty_list: 'Liste, die leer sein muss',
+    empty_list: 'Leer zu haltende Liste',
     indicator: 'Laufender Nachweis',
     lowers_steps: 'Senkt um Stufen',
     lowers: 'Senkt am Risiko',
