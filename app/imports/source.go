@@ -151,8 +151,12 @@ func (x *Imports) table(ctx context.Context, s *source, kind string, corrections
 	}
 	kept = kept && kind == "" && corrections.Kind == ""
 	mapping.Kind = cmp.Or(kind, mapping.Kind)
+	proposed := mapping.Fields == nil || cmp.Or(corrections.Kind, mapping.Kind) != mapping.Kind
 	if mapping, err = corrected(mapping, corrections); err != nil {
 		return err
+	}
+	if proposed {
+		mapping.Fields = nil
 	}
 	if s.here == nil {
 		if s.here, err = exchange.NewDirectory(ctx, x.config.Store); err != nil {
@@ -160,7 +164,8 @@ func (x *Imports) table(ctx context.Context, s *source, kind string, corrections
 		}
 	}
 	around := exchange.Surroundings{
-		Space: x.space(), Views: x.config.Store, Here: s.here, Choice: x.choice, Phase: x.config.Phase, Initial: x.config.Initial,
+		Corrected: corrections.Columns,
+		Space:     x.space(), Views: x.config.Store, Here: s.here, Choice: x.choice, Phase: x.config.Phase, Initial: x.config.Initial,
 		Zone:    namedZone(x.config.Wall().Location()),
 		Columns: s.columns, Kept: kept, Surveyed: s.surveyed, Looked: s.looked, Now: x.config.Wall(), Agent: s.agent,
 	}

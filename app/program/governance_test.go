@@ -261,6 +261,7 @@ func TestTheHistoryHoldsAfterRemovalsAllAlongALongLog(t *testing.T) {
 	t.Parallel()
 	p, _ := dated(t)
 	broughtIn(t, p, "Title\n"+strings.ReplaceAll(fmt.Sprint(rand.Perm(300)), " ", " jams\n"))
+	p.site.feed.catchUp(t.Context())
 	var places []api.RemovedPlace
 	for some := range slices.Chunk(p.site.tables.For("incident").Having(nil), 30) {
 		places = append(places, api.RemovedPlace{Record: some[0].String(), Field: "title"})

@@ -34,6 +34,8 @@ type Surroundings struct {
 	Kept    bool           // the mapping is one of an earlier table with the same headings
 	Now     time.Time
 	Agent   bool // the rows are what devices tell of themselves
+	// Corrected are the fields that people named for some columns, where those of the others are still to be proposed.
+	Corrected map[string]string
 	// Surveyed is what was found out when the same file was read with the same mapping; nil: all rows are looked at once before the first becomes a record.
 	Surveyed *Survey
 	Looked   func(rows int) // hears how many rows were looked at; nil: nobody does
@@ -158,6 +160,7 @@ func (t *Table) arrange(kinds record.Catalogue) error {
 	t.kind, t.most, t.identifying = kind, kind, identifying(kind)
 	if t.Mapping.Fields == nil {
 		suggested := SuggestTable(t.Headings, kind)
+		suggested.correct(t.around.Corrected)
 		t.Mapping.Fields = suggested.Fields
 		if t.Mapping.Key == "" {
 			t.Mapping.Key = suggested.Key

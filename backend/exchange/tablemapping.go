@@ -74,6 +74,14 @@ func SuggestTable(header []string, kind *record.Kind) TableMapping {
 	return mapping
 }
 
+// correct lays what people said of some columns over a proposal. A field that they named comes from their column alone.
+func (m *TableMapping) correct(columns map[string]string) {
+	named := slices.Collect(maps.Values(columns))
+	maps.DeleteFunc(m.Fields, func(_, field string) bool { return slices.Contains(named, field) })
+	maps.Copy(m.Fields, columns)
+	maps.DeleteFunc(m.Fields, func(_, field string) bool { return field == "" })
+}
+
 // linkProblems has a column "Problem" beside one with the title hold the number of what is behind a ticket. Alone it says what the matter is.
 func (m *TableMapping) linkProblems(kind *record.Kind) {
 	isTitled := func(column, field string) bool {
