@@ -34,6 +34,7 @@ func dated(t *testing.T) (*Program, *calendar) {
 	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon office", Code: "LYO", Person: "Ana"}); err != nil {
 		t.Fatal(err)
 	}
+	t.Cleanup(func() { shutAt(t, p) })
 	return p, clock
 }
 
