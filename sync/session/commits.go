@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"context"
 
 	"holdfast/backend/core/fault"
@@ -281,7 +282,7 @@ func (s *Session) commitsOf(sh *sharing, front record.Frontier, commits []store.
 	}
 	m.Chain = chain
 	sh.sentCommit, sh.sentChain = sh.sentCommit+uint64(len(m.Rows)), chain
-	sh.toldCommit = max(sh.toldCommit, sh.sentCommit)
+	sh.toldGeneration, sh.toldCommit = cmp.Or(sh.toldGeneration, front.Generation), max(sh.toldCommit, sh.sentCommit)
 	s.launch(size)
 	return m, nil
 }

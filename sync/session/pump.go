@@ -114,10 +114,10 @@ func (s *Session) progress(tails map[record.Space][]store.Tail) *Progress {
 			sh.told[of] = held
 			position.Tails = append(position.Tails, HeldTail{of, held})
 		}
-		if front.Commit != sh.toldCommit || len(position.Tails) > 0 {
+		if front.Commit != sh.toldCommit || front.Generation != sh.toldGeneration || len(position.Tails) > 0 {
 			m.Positions = append(m.Positions, position)
 		}
-		sh.toldCommit = front.Commit
+		sh.toldGeneration, sh.toldCommit = front.Generation, front.Commit
 		clear(sh.touched)
 	}
 	if m.Taken == s.told && len(m.Positions) == 0 {

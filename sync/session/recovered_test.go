@@ -2,6 +2,7 @@ package session_test
 
 import (
 	"crypto/ed25519"
+	"slices"
 	"testing"
 
 	"holdfast/backend/core/fault"
@@ -288,5 +289,25 @@ func TestWhoIsBehindARecoveryAndATrimmedLogTakesTheState(t *testing.T) {
 	wantTalk(t, behind, survivor)
 	if behind.at() != survivor.at() || survivor.at().Commit != 5 || behind.store.PendingCount() != 0 {
 		t.Fatalf("%+v with %d pending, the new group %+v", behind.at(), behind.store.PendingCount(), survivor.at())
+	}
+}
+
+func TestEverySessionTellsOfAStateThatAnotherOneReplaced(t *testing.T) {
+	_, ahead, survivor := split(t)
+	bystander := newRecovered(t, "A")
+	wantTalk(t, bystander, survivor)
+	wantTalk(t, ahead, bystander)
+	waiting, was := ahead.session, ahead.at()
+	wantTalk(t, ahead, survivor)
+	if ahead.at() == was || ahead.at().Commit != was.Commit {
+		t.Fatalf("the test needs another history under the same number: %+v, %+v", was, ahead.at())
+	}
+	said, err := waiting.Poll(t.Context())
+	tells := func(m session.Message) bool {
+		progress, is := m.(*session.Progress)
+		return is && len(progress.Positions) == 1 && progress.Positions[0].Frontier == ahead.at()
+	}
+	if err != nil || !slices.ContainsFunc(said, tells) {
+		t.Errorf("the other session says %+v, %v", said, err)
 	}
 }

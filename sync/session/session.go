@@ -152,7 +152,7 @@ func (s *Session) Start() []Message {
 		s.shared[space] = sh
 		position := Position{Frontier: s.replica.Frontier(space)}
 		position.Frontier.Space = space
-		sh.toldCommit = position.Frontier.Commit
+		sh.toldGeneration, sh.toldCommit = position.Frontier.Generation, position.Frontier.Commit
 		for _, tail := range s.replica.Tails(space) {
 			if tails == TailsMax {
 				break // the peer sends what it holds of the others once more, and is told then

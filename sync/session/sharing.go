@@ -26,10 +26,11 @@ type sharing struct {
 	// sent is how far incarnations are the peer's or under way to it; cursor is the last one that was served, so that all get their turn.
 	sent   map[record.Incarnation]uint64
 	cursor record.Incarnation
-	// toldCommit and told are what the peer knows of this side.
-	toldCommit uint64
-	told       map[record.Incarnation]uint64
-	touched    map[record.Incarnation]bool // to be told even if told before
+	// toldGeneration, toldCommit and told are what the peer knows of this side. After a recovery, one commit number may stand for another history.
+	toldGeneration uint64
+	toldCommit     uint64
+	told           map[record.Incarnation]uint64
+	touched        map[record.Incarnation]bool // to be told even if told before
 	// catchUp is the commit number that the peer offered at its Hello: edits wait until this side stands there, or it would send committed ones.
 	catchUp uint64
 	// rewind is the commit number, and wanted the sequences, that this side asked the peer to start again from; what lies beyond is passed over
