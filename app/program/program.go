@@ -189,10 +189,12 @@ func (p *Program) open(ctx context.Context) error {
 		}
 		return p.holdFolder()
 	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
 	return p.goOn(ctx, membership)
 }
 
-// goOn enters the site of a data folder that is open.
+// goOn enters the site of a data folder that is open. The caller holds mu: the first peer may say to stand down, or to wipe, before the site is in its place.
 func (p *Program) goOn(ctx context.Context, membership *enrol.Membership) (err error) {
 	if err := p.identify(); err != nil {
 		return err
