@@ -2,6 +2,7 @@ package config
 
 import (
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 
@@ -24,6 +25,11 @@ func (l *loader) template(file string) {
 	content.Fields = l.filledIn(d, content.Kind, content.Fields, names)
 	if content.Kind == change.Change && content.Fields[change.FieldType] == change.Standard {
 		content.Fields[change.FieldProcedure] = content.Key // whoever works by it says so
+	}
+	if len(content.Tasks) > 0 && path.Dir(file) != path.Dir(filesLaterTemplate) {
+		l.made.Notices = append(l.made.Notices, ofFile(
+			file, "Devices with the first release of Holdfast stop following the configuration because of this file. Keep it at templates/kinds/"+path.Base(file)+".",
+		))
 	}
 	l.made.Templates = append(l.made.Templates, content)
 }

@@ -83,7 +83,7 @@ func describeFiles() []FileShape {
 		{filesSLA, "A service level: what is promised. The name of the file is its key.", false, slaShape()},
 		{filesManner, "What the service level of the same name says beyond its promises.", false, mannerShape()},
 		{filesTemplate, "A ticket filled in advance.", false, templateShape(ticket.Incident, ticket.Request)},
-		{filesLaterTemplate, "A record of another kind filled in advance.", false, templateShape(laterKinds()...)},
+		{filesLaterTemplate, "A record of any kind filled in advance, with its tasks.", false, templateShape(append(laterKinds(), ticket.Incident, ticket.Request)...)},
 		{filesReply, "A text that people send often, with what it changes. They find it by / where they write.", false, replyShape()},
 		{filesFramework, "Requirements that controls serve.", false, frameworkShape()},
 		{filesDashboard, "Figures side by side, and for whom they are.", false, dashboardShape()},
