@@ -59,7 +59,7 @@ type ImportWord struct {
 
 // ImportQuestion is something that the file leaves open.
 type ImportQuestion struct {
-	About   string         `json:"about" enum:"encoding,separator,sheet,dates,zone,commas"`
+	About   string         `json:"about" enum:"encoding,separator,sheet,dates,zone,commas,inactive"`
 	Answer  string         `json:"answer,omitempty" doc:"what is assumed; left out: nothing can be imported before it is answered"`
 	Choices []ImportAnswer `json:"choices"`
 }

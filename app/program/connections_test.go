@@ -109,8 +109,16 @@ func TestATokenHasItsRightsAndItsTime(t *testing.T) {
 func TestALeaverByCSV(t *testing.T) {
 	t.Parallel()
 	p, _ := dated(t)
-	for _, active := range []string{"yes", "no"} {
-		broughtIn(t, p, "Kind,Name,E-mail,Active\nPerson,Carl,carl@n.example,"+active)
+	const list = "Kind,Name,E-mail,Active\nPerson,Carl,carl@n.example,"
+	broughtIn(t, p, list+"yes")
+	imports := p.Services().Exchange
+	id := begun(t, imports, []byte(list+"no"))
+	if err := imports.Plan(t.Context(), id, "", api.ImportCorrections{Answers: map[string]string{"inactive": "leave"}}); err != nil {
+		t.Fatal(err)
+	}
+	came(t, imports, id, "planned")
+	if err := imports.Run(t.Context(), id); err != nil {
+		t.Fatal(err)
 	}
 	untilSays(t, p, "/tickets", "Leaver: Carl")
 }

@@ -188,11 +188,12 @@ func (t *Table) namesakes(cells []string) (found []Known, column, cell string) {
 	return nil, "", ""
 }
 
-// complete adds what a record that is here lacks and its row tells. What stands stays, but that somebody has left is news.
+// complete adds what a record that is here lacks and its row tells. What stands stays, unless the list is said to tell who has left.
 func (t *Table) complete(item *Item, cells []string, here *record.State) (problem string, err error) {
+	tellsLeaving := func(field string) bool { return field == people.FieldActive && t.Mapping.Inactive == "leave" }
 	lacking := slices.Clone(cells)
 	for i, target := range t.targets {
-		if len(here.Fields[target].Values) > 0 && target != people.FieldActive {
+		if len(here.Fields[target].Values) > 0 && !tellsLeaving(target) {
 			lacking[i] = ""
 		}
 	}
@@ -208,7 +209,7 @@ func (t *Table) complete(item *Item, cells []string, here *record.State) (proble
 		}
 		field, _ := t.kind.Field(m.Field)
 		taken := field.Rule == record.RuleUnique && len(t.around.Here.Match(t.kind.Name, m.Value.AsText())) > 0
-		if m.Field == people.FieldActive && !m.Value.AsFlag() && people.Works(here) {
+		if tellsLeaving(m.Field) && !m.Value.AsFlag() && people.Works(here) {
 			item.Mutations = append(item.Mutations, here.Setting(m.Field, m.Value))
 		} else if completes(here, &m) && !taken {
 			item.Mutations = append(item.Mutations, m)

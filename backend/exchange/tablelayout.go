@@ -124,6 +124,9 @@ func (t *Table) survey() error {
 			QuestionChoice{"belong", s.comma},
 		)
 	}
+	if t.kind.Name == people.Person && slices.Contains(t.targets, people.FieldActive) {
+		t.ask("inactive", cmp.Or(t.Mapping.Inactive, "stay"), QuestionChoice{"stay", ""}, QuestionChoice{"leave", ""})
+	}
 	t.shown = Layout{Samples: t.Samples, Words: t.Words, Questions: t.Questions}
 	return nil
 }

@@ -33,15 +33,16 @@ type Answers struct {
 	Encoding  string `yaml:"encoding,omitempty" json:"encoding,omitempty"`
 	Separator string `yaml:"separator,omitempty" json:"separator,omitempty"`
 	Sheet     string `yaml:"sheet,omitempty" json:"sheet,omitempty"`
-	Dates     string `yaml:"dates,omitempty" json:"dates,omitempty"`   // day-first or month-first
-	Zone      string `yaml:"zone,omitempty" json:"zone,omitempty"`     // of times that name none, such as Europe/Berlin
-	Commas    string `yaml:"commas,omitempty" json:"commas,omitempty"` // in tags: separate or belong
+	Dates     string `yaml:"dates,omitempty" json:"dates,omitempty"`       // day-first or month-first
+	Zone      string `yaml:"zone,omitempty" json:"zone,omitempty"`         // of times that name none, such as Europe/Berlin
+	Commas    string `yaml:"commas,omitempty" json:"commas,omitempty"`     // in tags: separate or belong
+	Inactive  string `yaml:"inactive,omitempty" json:"inactive,omitempty"` // people who work here and are not active in the list: stay or leave
 }
 
 // Give notes an answer by the name of its question.
 func (a *Answers) Give(about, answer string) bool {
 	places := map[string]*string{
-		"encoding": &a.Encoding, "separator": &a.Separator, "sheet": &a.Sheet, "dates": &a.Dates, "zone": &a.Zone, "commas": &a.Commas,
+		"encoding": &a.Encoding, "separator": &a.Separator, "sheet": &a.Sheet, "dates": &a.Dates, "zone": &a.Zone, "commas": &a.Commas, "inactive": &a.Inactive,
 	}
 	place, known := places[about]
 	if known {

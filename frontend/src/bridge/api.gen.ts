@@ -6109,7 +6109,7 @@ export interface components {
         };
         ImportQuestion: {
             /** @enum {string} */
-            about: "encoding" | "separator" | "sheet" | "dates" | "zone" | "commas";
+            about: "encoding" | "separator" | "sheet" | "dates" | "zone" | "commas" | "inactive";
             /** @description what is assumed; left out: nothing can be imported before it is answered */
             answer?: string;
             choices: components["schemas"]["ImportAnswer"][] | null;

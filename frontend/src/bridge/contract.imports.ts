@@ -1,6 +1,6 @@
 import type { Choice } from './contract';
 
-export type ImportQuestion = 'encoding' | 'separator' | 'sheet' | 'dates' | 'zone' | 'commas';
+export type ImportQuestion = 'encoding' | 'separator' | 'sheet' | 'dates' | 'zone' | 'commas' | 'inactive';
 
 /** What was found out about a table. */
 export interface ImportTable {
