@@ -19,7 +19,8 @@ eslint      4  the interface's lint rules, and its layout by Prettier
 vitest     10  the interface's unit tests
 api         5  the API's description is valid OpenAPI 3.1, and the interface's types are those that it gives
 interface   4  the interface builds
-go         35  every Go test but the scenarios, with the race detector but for those that only plod
+go         25  the Go tests, with the race detector
+plodding   15  the Go tests that do one thing after the other, without it
 scenarios  26  the scenarios on the real programs: nodes and desktops on loopback and on hosts of their own
 desktop    10  the program with its window builds, and the window's own tests
 window      3  the real window shows its first screen
@@ -105,22 +106,25 @@ plodding="$plodding|EncryptedFolderSaysNothing|PassphraseWrong|PublicationsThatM
 # Packages whose own tests do one thing after the other. What they do at once with others, the program's tests show.
 orderly='/(backend/exchange|sync/sim)$'
 
-# The scenarios promise times that hold for the program as it is shipped, alone on the machine.
+# With their small heaps, tests and compiler would spend a sixth of their time collecting garbage. The stage vet looks at all of it.
+go_test() { TMPDIR=$(quick_folder) GOGC=300 go test -vet=off -count=1 -timeout 24m "$@"; }
+
 stage_go() {
-  local all packages alone plod
+  local all packages
   all=$(go list ./...) || return 1
   mapfile -t packages < <(grep -vE "/app/scenario$|$orderly" <<<"$all")
-  mapfile -t alone < <(grep -E "$orderly" <<<"$all")
-  mapfile -t plod < <(grep -rlE --include='*_test.go' "^func Test[A-Za-z0-9]*($plodding)" ./app ./backend ./sync | xargs dirname | sort -u | grep -vE "$orderly")
-  export TMPDIR
-  TMPDIR=$(quick_folder)
-  # With their small heaps, tests and compiler would spend a sixth of their time collecting garbage. The stage vet has looked at all of it.
-  GOGC=300 CGO_ENABLED=1 go test -race -vet=off -count=1 -timeout 20m -skip "$plodding" "${packages[@]}" &&
-    go test -count=1 -timeout 10m "${alone[@]}" &&
-    go test -count=1 -timeout 10m -run "$plodding" "${plod[@]}" &&
-    go test -count=1 -tags specimen -run 'OfLoans' ./app/program
+  CGO_ENABLED=1 go_test -race -skip "$plodding" "${packages[@]}"
 }
-stage_scenarios() { go test -count=1 -timeout 24m ./app/scenario/...; }
+
+# Without C, these share what is compiled with the static program.
+stage_plodding() {
+  local alone plod
+  mapfile -t alone < <(go list ./... | grep -E "$orderly")
+  mapfile -t plod < <(grep -rlE --include='*_test.go' "^func Test[A-Za-z0-9]*($plodding)" ./app ./backend ./sync | xargs dirname | sort -u | grep -vE "$orderly")
+  export CGO_ENABLED=0
+  go_test "${alone[@]}" && go_test -run "$plodding" "${plod[@]}" && go_test -tags specimen -run 'OfLoans' ./app/program
+}
+stage_scenarios() { CGO_ENABLED=0 go test -vet=off -v -parallel 2 -count=1 -timeout 24m ./app/scenario/...; }
 
 # quick_folder: in memory where there is room. What a disk takes to sync would be much of the time of tests that cut its power themselves.
 quick_folder() {
@@ -129,7 +133,7 @@ quick_folder() {
   echo "$folder"
 }
 
-stage_simulation() { TMPDIR=$(quick_folder) go test -count=1 -timeout 28m -run 'TestSeeds|TestMutants' ./sync/sim -seeds 200 -mutants 2; }
+stage_simulation() { CGO_ENABLED=0 go_test -run 'TestSeeds|TestMutants' ./sync/sim -seeds 200 -mutants 2; }
 
 stage_desktop() { program_desktop && go test -count=1 -tags "$desktop_tags" ./app/desktop; }
 stage_window() {
@@ -224,7 +228,7 @@ stop_all() {
 trap stop_all EXIT
 trap 'stop_all; exit 130' INT TERM
 
-# The scenarios and journeys mostly wait. These stages only compute, so they run meanwhile, on what the others leave of the processors.
+# Tests, scenarios and journeys often wait. These stages only compute, so they run meanwhile, on what the others leave of the processors.
 patient=" shape vet advisories cross lint types eslint simulation "
 patient_minutes=30
 
@@ -279,7 +283,7 @@ run_stage() {
   printf 'FAIL  %-11s %4d s\n' "$name" $((SECONDS - began))
   [ $status -ne 124 ] && [ $status -ne 137 ] || echo "      it took more than $minutes minutes"
   # What failed comes first: of a test that hung, the end shows only what it left behind.
-  { grep -aE -A4 '^ *--- FAIL|^panic: |running tests:' "$log" | head -n 60; echo "the end of it:"; tail -n 60 "$log"; } | sed -E 's/\x1b\[[0-9;]*m//g; s/^/      /'
+  { grep -aE -A4 '^ *--- FAIL|^panic: |running tests:' "$log" | head -n 60; echo "the end of it:"; tail -n 15 "$log"; } | sed -E 's/\x1b\[[0-9;]*m//g; s/^/      /' | cut -c1-300
   echo "      all of it: ${log#"$top"/}"
   return 1
 }
@@ -303,7 +307,7 @@ main() {
     if [ $# -eq 0 ] && [[ $patient == *" $name "* ]]; then later+=("$name"); else now+=("$name"); fi
   done
   for name in "${now[@]}"; do
-    [ "$name" != scenarios ] || [ ${#later[@]} -eq 0 ] || begin_meanwhile "${later[@]}"
+    [ "$name" != go ] || [ ${#later[@]} -eq 0 ] || begin_meanwhile "${later[@]}"
     run_stage "$name" "$(limit "$name")" || failed=$((failed + 1))
   done
   end_meanwhile

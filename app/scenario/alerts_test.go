@@ -13,6 +13,7 @@ import (
 
 // A tool sends one alert after the other, and each again until it is answered, while the program is killed twenty times.
 func TestKilledWhileAlertsComeIn(t *testing.T) {
+	t.Parallel()
 	d := desktopOn("A", foundSite(t, "LYO", "Ada Lovelace"))
 	d.args = append(d.args, "--gateway", "127.0.0.1:0")
 	d.start(t)

@@ -11,6 +11,7 @@ import (
 // TestANameTypedWithoutItsAccentMakesNoStranger joins with a slip in the name of somebody who is known: nobody becomes a stranger to their own tickets without
 // having said so.
 func TestANameTypedWithoutItsAccentMakesNoStranger(t *testing.T) {
+	t.Parallel()
 	founder := desktopOn("Founder", foundSite(t, "LYO", "Jürgen Weiß"))
 	founder.start(t)
 	fresh := func() string { return filepath.Join(t.TempDir(), "data") }

@@ -15,6 +15,7 @@ const apartTime = time.Minute + agreeTime
 // TestNodesThatAgreedOnDifferentThings puts a node back to an old copy while the one that knows better is away: with a node that was away before, it agrees on
 // other changes in the place of those that it has forgotten. Everybody is told, and the runbook brings all of it together.
 func TestNodesThatAgreedOnDifferentThings(t *testing.T) {
+	t.Parallel()
 	c := startCluster(t)
 	key := c.recoveryKey(t)
 	sound, old, away := c.nodes[0], c.nodes[1], c.nodes[2]

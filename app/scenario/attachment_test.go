@@ -87,6 +87,7 @@ func (l *cutLink) forward(near net.Conn) {
 
 // TestAFileCrossesACutLinkOnce attaches a file on one desktop and gets it on another over a link that is cut every 5 MB.
 func TestAFileCrossesACutLinkOnce(t *testing.T) {
+	t.Parallel()
 	address := freeAddress(t)
 	link := newCutLink(t, address)
 	a := &device{name: "A", folder: foundSite(t, siteCode, "Ada Lovelace")}

@@ -13,6 +13,7 @@ import (
 
 // TestHistoryIsVerifiedWithoutTheDevice exports a site's history, verifies it where there is no data folder, and alters one decision.
 func TestHistoryIsVerifiedWithoutTheDevice(t *testing.T) {
+	t.Parallel()
 	folder := filepath.Join(t.TempDir(), "data")
 	succeed(t, "init", "--data", folder, "--site", "LYO", "--name", "Lyon office", "--person", "Ada Lovelace", "--starter", "--sample")
 	file := filepath.Join(t.TempDir(), "history.jsonl")

@@ -14,6 +14,7 @@ import (
 // TestYesterdaysBackupIsRestored follows the runbooks: a backup of a running node, the loss of every device but one desktop that is ahead of it, and the way
 // back.
 func TestYesterdaysBackupIsRestored(t *testing.T) {
+	t.Parallel()
 	c := startCluster(t)
 	key := c.recoveryKey(t)
 	kept := c.a.create(t, map[string]any{"title": "In the backup, says nobody in plain text"}).ID
@@ -72,6 +73,7 @@ func TestYesterdaysBackupIsRestored(t *testing.T) {
 
 // TestALostNodeIsReplaced follows the runbook: the leader's machine burns.
 func TestALostNodeIsReplaced(t *testing.T) {
+	t.Parallel()
 	c := startCluster(t)
 	id := c.a.create(t, map[string]any{"title": "Before the loss"}).ID
 	awaitSame(t, c.everyone()...)

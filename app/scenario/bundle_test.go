@@ -26,6 +26,7 @@ func oneNode(t *testing.T) *cluster {
 
 // TestWorkCrossesAnAirGap takes A's work to the others on a stick, and what they agreed on back, while A reaches nobody at all.
 func TestWorkCrossesAnAirGap(t *testing.T) {
+	t.Parallel()
 	c := oneNode(t)
 	c.a.pause(t)
 	id := c.a.create(t, map[string]any{"title": "Typed where no network is"}).ID
@@ -154,6 +155,7 @@ func (c *cluster) checkOutside(t *testing.T, stick string) {
 
 // TestABundleInParts writes small parts and reads them in the wrong order, one of them damaged at first.
 func TestABundleInParts(t *testing.T) {
+	t.Parallel()
 	c := oneNode(t)
 	c.a.pause(t)
 	for i := range 9 {
@@ -214,6 +216,7 @@ func agreedIn(spaces []api.BundleSpace) (n int) {
 
 // TestABundleGoesIntoAFolder hands a stick around without a name for the file on it.
 func TestABundleGoesIntoAFolder(t *testing.T) {
+	t.Parallel()
 	founder := desktopOn("Founder", foundSite(t, siteCode, "Ada Lovelace"))
 	founder.start(t)
 	c := &cluster{nodes: []*device{founder}}

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"path/filepath"
@@ -132,6 +133,11 @@ func awaitSameWithin(t *testing.T, deadline time.Duration, devices ...*device) {
 	defer func() {
 		if t.Failed() {
 			t.Log("devices stand at:\n" + last)
+			for _, d := range devices {
+				var sync json.RawMessage
+				err := d.try(http.MethodGet, "/sync", nil, &sync)
+				t.Logf("%s shares so: %s %v", d.name, sync, err)
+			}
 		}
 	}()
 	await(t, "all devices hold the same", deadline, func() bool {

@@ -40,6 +40,7 @@ var commands = []string{
 }
 
 func TestEveryCommandExplainsItself(t *testing.T) {
+	t.Parallel()
 	overview := succeed(t, "--help")
 	for _, command := range commands {
 		if !strings.Contains(overview, "\n  "+command+" ") {
@@ -55,6 +56,7 @@ func TestEveryCommandExplainsItself(t *testing.T) {
 }
 
 func TestWrongCommandLines(t *testing.T) {
+	t.Parallel()
 	folder := filepath.Join(t.TempDir(), "data")
 	for _, args := range [][]string{
 		{"frobnicate"}, {"status", "--nonsense"}, {"status", "superfluous"}, {"init"}, {"init", "--site", "LYO", "--name", "Lyon"},
@@ -71,6 +73,7 @@ func TestWrongCommandLines(t *testing.T) {
 }
 
 func TestVersionAndDescription(t *testing.T) {
+	t.Parallel()
 	if text := succeed(t, "version"); !strings.HasPrefix(text, "holdfast ") {
 		t.Errorf("version says %q", text)
 	}
@@ -90,6 +93,7 @@ func TestVersionAndDescription(t *testing.T) {
 }
 
 func TestSampleTicketsBringWhatTheyAreAbout(t *testing.T) {
+	t.Parallel()
 	folder := filepath.Join(t.TempDir(), "data")
 	if said := succeed(t, "init", "--data", folder, "--site", "LYO", "--name", "Lyon office", "--person", "Ada Lovelace", "--sample"); !strings.Contains(
 		said,
@@ -103,6 +107,7 @@ func TestSampleTicketsBringWhatTheyAreAbout(t *testing.T) {
 }
 
 func TestFirstRunWithStarterPack(t *testing.T) {
+	t.Parallel()
 	folder := filepath.Join(t.TempDir(), "data")
 	args := []string{"init", "--data", folder, "--site", "LYO", "--name", "Lyon office", "--person", "Ada Lovelace", "--starter", "--sample"}
 	setup := printed[api.Setup](t, args...)
@@ -122,6 +127,7 @@ func TestFirstRunWithStarterPack(t *testing.T) {
 
 // TestCommandsWithAndWithoutARunningProgram runs the same commands on a folder that nobody has open and on one that is served.
 func TestCommandsWithAndWithoutARunningProgram(t *testing.T) {
+	t.Parallel()
 	folder := foundSite(t, "LYO", "Ada Lovelace", "--starter", "--sample")
 	alone := useCommands(t, folder)
 	d := desktopOn("desktop", folder)
@@ -185,6 +191,7 @@ func useCommands(t *testing.T, folder string) map[string]int {
 }
 
 func TestSecondProgramOnOneFolder(t *testing.T) {
+	t.Parallel()
 	folder := foundSite(t, "LYO", "Ada Lovelace")
 	first := desktopOn("first", folder)
 	first.start(t)
@@ -206,6 +213,7 @@ func TestSecondProgramOnOneFolder(t *testing.T) {
 
 // TestPeopleAreListedWithWhatTheyMayDoAndWhereTheyWork looks at the list that the people screen shows.
 func TestPeopleAreListedWithWhatTheyMayDoAndWhereTheyWork(t *testing.T) {
+	t.Parallel()
 	d := desktopOn("desktop", foundSite(t, "LYO", "Ada Lovelace"))
 	d.start(t)
 	var made api.RecordView

@@ -47,6 +47,7 @@ func (a *acknowledged) count() int {
 }
 
 func TestKilledWhileSaving(t *testing.T) {
+	t.Parallel()
 	d := desktopOn("desktop", foundSite(t, "LYO", "Ada Lovelace"))
 	saved := &acknowledged{notes: map[string][]string{}}
 	random := rand.New(rand.NewPCG(crashSeed, 0))
@@ -147,6 +148,7 @@ func checkup(t *testing.T, d *device) []api.Check {
 
 // TestTwoDesktopsWithoutNodes lets a second desktop join the one that a site began on, which agrees to changes by itself.
 func TestTwoDesktopsWithoutNodes(t *testing.T) {
+	t.Parallel()
 	a := desktopOn("A", foundSite(t, "LYO", "Ada Lovelace", "--starter", "--sample"))
 	a.start(t)
 	c := &cluster{nodes: []*device{a}}

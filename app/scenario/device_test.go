@@ -186,6 +186,17 @@ func freeAddress(t *testing.T) string {
 		t.Fatal(err)
 	}
 	defer listener.Close()
+	// A port whose side has closed a connection first is given to nobody who asks for any port, for a minute.
+	calling, err := net.Dial("tcp4", listener.Addr().String())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer calling.Close()
+	called, err := listener.Accept()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer called.Close()
 	return listener.Addr().String()
 }
 

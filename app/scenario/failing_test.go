@@ -35,6 +35,7 @@ func failure(t *testing.T, code string, args ...string) string {
 }
 
 func TestInvitesThatDoNotWork(t *testing.T) {
+	t.Parallel()
 	host := desktopOn("host", foundSite(t, "LYO", "Ada Lovelace"))
 	host.start(t)
 	invite := host.invite(t, "desktop")
@@ -97,6 +98,7 @@ func altered(t *testing.T, text string, change func(*enrol.Invite)) string {
 }
 
 func TestFoldersThatCannotBeWritten(t *testing.T) {
+	t.Parallel()
 	file := filepath.Join(t.TempDir(), "file")
 	writeFile(t, file, []byte("not a folder"))
 	for _, folder := range []string{file, filepath.Join(file, "below")} {
@@ -114,6 +116,7 @@ func TestFoldersThatCannotBeWritten(t *testing.T) {
 }
 
 func TestPortsInUse(t *testing.T) {
+	t.Parallel()
 	taken, err := net.Listen("tcp4", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -133,12 +136,14 @@ func TestPortsInUse(t *testing.T) {
 }
 
 func TestNoWindow(t *testing.T) {
+	t.Parallel()
 	if sentence := failure(t, "no_window", "--data", foundSite(t, "LYO", "Ada Lovelace")); !strings.Contains(sentence, "holdfast serve") {
 		t.Errorf("people are not told what to do instead: %s", sentence)
 	}
 }
 
 func TestNotSetUp(t *testing.T) {
+	t.Parallel()
 	folder := filepath.Join(t.TempDir(), "data")
 	for _, command := range [][]string{{"status"}, {"members"}, {"invite"}, {"doctor"}, {"export", "-"}, {"import", "--as", "servicenow-log", incidentLog}} {
 		failure(t, "not_set_up", append(command, "--data", folder)...)
@@ -157,6 +162,7 @@ func TestNotSetUp(t *testing.T) {
 }
 
 func TestDataOfANewerHoldfast(t *testing.T) {
+	t.Parallel()
 	folder := foundSite(t, "LYO", "Ada Lovelace", "--starter", "--sample")
 	format := filepath.Join(folder, "store", "FORMAT")
 	current := readFile(t, format)
@@ -194,6 +200,7 @@ func contents(t *testing.T, folder string) map[string][sha256.Size]byte {
 // TestDamagedDatabase flips bytes in every table of the database. The journal has all that the person saved, so the program sets the damaged
 // files aside, goes on with everything, and says so.
 func TestDamagedDatabase(t *testing.T) {
+	t.Parallel()
 	folder := foundSite(t, "LYO", "Ada Lovelace")
 	d := desktopOn("desktop", folder)
 	d.start(t)

@@ -70,6 +70,7 @@ func callsAllHands(kind api.KindView) bool {
 // TestTheFirstReleaseGoesOnBesideThisOne has a desktop with the program of the first release work in a cluster that uses what came since: it follows the
 // configuration, and what it does not know of a record stays there when it changes the rest.
 func TestTheFirstReleaseGoesOnBesideThisOne(t *testing.T) {
+	t.Parallel()
 	program := buildFirstRelease(t)
 	if program == "" {
 		return

@@ -131,6 +131,7 @@ func (d *device) troubled() string {
 // TestANodeWithAFlippedBitHealsItself flips one bit in the tables of one node, one after the other, while its log still goes back to the beginning: it reads
 // that again, and keeps its vote.
 func TestANodeWithAFlippedBitHealsItself(t *testing.T) {
+	t.Parallel()
 	c := startCluster(t)
 	people := &saver{at: c.b}
 	people.work(t, 60, "Before any damage")
@@ -151,6 +152,7 @@ func TestANodeWithAFlippedBitHealsItself(t *testing.T) {
 // TestANodeThatCannotFollowTakesEverythingOverAnew flips bits in a node whose log does not go back far enough to begin with: it leaves the vote, takes
 // everything over from the others, and votes again.
 func TestANodeThatCannotFollowTakesEverythingOverAnew(t *testing.T) {
+	t.Parallel()
 	c := startCluster(t)
 	people := &saver{at: c.b}
 	people.work(t, 60, "Before any damage")
@@ -187,6 +189,7 @@ func TestANodeThatCannotFollowTakesEverythingOverAnew(t *testing.T) {
 
 // TestTwoDamagedNodesOfThreeHealOneAfterTheOther damages both nodes that do not lead: their votes are needed until the first of them is whole.
 func TestTwoDamagedNodesOfThreeHealOneAfterTheOther(t *testing.T) {
+	t.Parallel()
 	c := startCluster(t)
 	people := &saver{at: c.b}
 	people.work(t, 60, "Before any damage")
@@ -211,6 +214,7 @@ func TestTwoDamagedNodesOfThreeHealOneAfterTheOther(t *testing.T) {
 // TestTheOnlyNodeOfASiteIsDamaged flips one bit in the tables of a node that nobody can give anything to. It goes on with what its tables and its log prove,
 // and says where something may be missing, and which runbook helps.
 func TestTheOnlyNodeOfASiteIsDamaged(t *testing.T) {
+	t.Parallel()
 	d := desktopOn("only", foundSite(t, "LYO", "Ada Lovelace"))
 	d.start(t)
 	people := &saver{at: d}
@@ -230,6 +234,7 @@ func TestTheOnlyNodeOfASiteIsDamaged(t *testing.T) {
 
 // TestADamagedNodeJoinsAgain follows the page for a damaged node, as an administrator may who does not want to wait until it has healed.
 func TestADamagedNodeJoinsAgain(t *testing.T) {
+	t.Parallel()
 	c := startCluster(t)
 	people := &saver{at: c.b}
 	people.work(t, 40, "Before any damage")

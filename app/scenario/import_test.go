@@ -23,6 +23,7 @@ const (
 )
 
 func TestImportIncidentLog(t *testing.T) {
+	t.Parallel()
 	folder := foundSite(t, "LYO", "Ada Lovelace")
 	before := statusOf(t, folder)
 	plan := importLog(t, folder, incidentLog, "--dry-run").Plan
@@ -246,6 +247,7 @@ func dropOwn(value any) {
 
 // TestImportCutOff kills an import under way. The next one completes it.
 func TestImportCutOff(t *testing.T) {
+	t.Parallel()
 	folder := foundSite(t, "LYO", "Ada Lovelace")
 	importing := launch(t, "import", "--data", folder, "--as", "servicenow-log", incidentLog)
 	await(t, "the import is under way", startTime, func() bool {
@@ -269,6 +271,7 @@ func TestImportCutOff(t *testing.T) {
 }
 
 func TestImportSkipsUnreadableRows(t *testing.T) {
+	t.Parallel()
 	folder := foundSite(t, "LYO", "Ada Lovelace")
 	lines := strings.SplitAfterN(string(readFile(t, incidentLog)), "\n", 6)
 	lines[2] = strings.Replace(lines[2], "29-02-2016 08:53", "the day before", 1)
@@ -302,6 +305,7 @@ func TestImportSkipsUnreadableRows(t *testing.T) {
 
 // TestImportTableNamesWhoIsHere brings in tickets from a table whose callers this site knows, one that it does not, and one that lacks a caller.
 func TestImportTableNamesWhoIsHere(t *testing.T) {
+	t.Parallel()
 	folder := foundSite(t, "LYO", "Ada Lovelace")
 	file := filepath.Join(t.TempDir(), "tickets.csv")
 	writeFile(

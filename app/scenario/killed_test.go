@@ -86,6 +86,7 @@ func always() bool { return true }
 // TestANodeIsKilledWhileItReplacesAnother follows the runbook of a lost node, with kills at every step: of the new node while it joins and catches up, and of
 // the leader while the new one has no vote yet.
 func TestANodeIsKilledWhileItReplacesAnother(t *testing.T) {
+	t.Parallel()
 	c := startCluster(t)
 	var tickets []string
 	for i := range 40 {
@@ -138,6 +139,7 @@ func TestANodeIsKilledWhileItReplacesAnother(t *testing.T) {
 
 // TestRecoverIsKilled kills holdfast recover at every part of its work, and then the recovered node while it founds its group.
 func TestRecoverIsKilled(t *testing.T) {
+	t.Parallel()
 	c := startCluster(t)
 	key := c.recoveryKey(t)
 	known := c.a.create(t, map[string]any{"title": "Agreed by all"}).ID
@@ -191,6 +193,7 @@ const elsewhere = "Zanzibarquagga"
 
 // TestADesktopIsKilledWhileItChangesSites lets a desktop receive another site and leave it again, and kills it all the time.
 func TestADesktopIsKilledWhileItChangesSites(t *testing.T) {
+	t.Parallel()
 	founder := desktopOn("Founder", foundSite(t, "LYO", "Ada Lovelace"))
 	founder.start(t)
 	c := &cluster{nodes: []*device{founder}}

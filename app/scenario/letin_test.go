@@ -8,6 +8,7 @@ import (
 
 // TestAMislaidLaptopIsFoundAgain follows the page for a laptop that was shut out as mislaid: it is let in again, and its waiting work comes along.
 func TestAMislaidLaptopIsFoundAgain(t *testing.T) {
+	t.Parallel()
 	founder := desktopOn("Founder", foundSite(t, "LYO", "Ada Lovelace"))
 	founder.start(t)
 	c := &cluster{nodes: []*device{founder}}

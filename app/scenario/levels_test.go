@@ -29,6 +29,7 @@ func explainArgs(config, calendar, start, target string, more ...string) []strin
 }
 
 func TestEveryWorkedDueTime(t *testing.T) {
+	t.Parallel()
 	for _, c := range []struct {
 		calendar, start, target, want string
 		more                          []string
@@ -72,6 +73,7 @@ func TestEveryWorkedDueTime(t *testing.T) {
 }
 
 func TestADueTimeExplainsItselfToPrograms(t *testing.T) {
+	t.Parallel()
 	pause := []string{"--pause", "2026-04-02T17:00/2026-04-07T09:00"}
 	got := printed[explained](t, explainArgs(levelsFolder, "A", "2026-04-02T16:00", "4h", pause...)...)
 	if len(got.Skipped) != 2 || got.Skipped[0].Name != "Good Friday" || got.Skipped[0].Open || len(got.Pauses) != 1 || got.Pauses[0].OpenSeconds != 2*60*60 {
@@ -93,6 +95,7 @@ func TestADueTimeExplainsItselfToPrograms(t *testing.T) {
 
 // TestADueTimeByTheConfigurationOfASite asks for the calendars that a site works by, of which nobody wrote a file.
 func TestADueTimeByTheConfigurationOfASite(t *testing.T) {
+	t.Parallel()
 	data := filepath.Join(t.TempDir(), "data")
 	succeed(t, "--data", data, "init", "--site", "LYO", "--name", "Lyon office", "--person", "Ada Lovelace")
 	for _, folder := range []string{data, filepath.Join(data, "configuration.git")} {
@@ -104,6 +107,7 @@ func TestADueTimeByTheConfigurationOfASite(t *testing.T) {
 }
 
 func TestWrongQuestionsAboutDueTimes(t *testing.T) {
+	t.Parallel()
 	broken := t.TempDir()
 	if err := os.Mkdir(filepath.Join(broken, "calendars"), 0o755); err != nil {
 		t.Fatal(err)

@@ -12,6 +12,7 @@ import (
 
 // Each time that the node has begun to make tickets of a new heap of mail, it is killed.
 func TestKilledWhileMailComesIn(t *testing.T) {
+	t.Parallel()
 	const rounds, heap = 20, 30
 	server, d := remotetest.StartIMAP(t), desktopOn("A", foundSite(t, "LYO", "Ada Lovelace"))
 	d.start(t)

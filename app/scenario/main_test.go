@@ -22,7 +22,7 @@ func TestMain(m *testing.M) {
 func runTests(m *testing.M) int {
 	folder, err := os.MkdirTemp("", "hf") // short: sockets lie in it, and their paths have to be
 	if err == nil {
-		err = os.Setenv("TMPDIR", folder)
+		err = errors.Join(os.Setenv("TMPDIR", folder), os.Chmod(folder, 0o711)) // servers that run as other users have theirs in it
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)

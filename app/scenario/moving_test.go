@@ -19,6 +19,7 @@ const berlinsOwn = "Quaggaquarium"
 // TestATicketIsMovedToAnotherSite moves a ticket of Lyon to Berlin while Berlin's desktop is away, a colleague in Lyon types without a network, and the node
 // that leads is killed.
 func TestATicketIsMovedToAnotherSite(t *testing.T) {
+	t.Parallel()
 	c := startCluster(t)
 	berlin := desktopOn("C", filepath.Join(t.TempDir(), "data"))
 	succeed(t, "join", "--data", berlin.folder, c.nodes[0].invite(t, "desktop", "--site", "BER"), "--person", "Cem Yildiz", "--device", "Desktop C")

@@ -9,6 +9,7 @@ import (
 
 // TestANodeThatWasTakenOutJoinsAgain: it says what to do, and the page for nodes that come back brings it into the group.
 func TestANodeThatWasTakenOutJoinsAgain(t *testing.T) {
+	t.Parallel()
 	c := startCluster(t)
 	leads, others := c.leader(t)
 	lost := others[0]
@@ -26,6 +27,7 @@ func TestANodeThatWasTakenOutJoinsAgain(t *testing.T) {
 
 // TestANodeAtAnotherAddressSaysWhereItIsLookedFor: the others are well, and nothing must be begun anew.
 func TestANodeAtAnotherAddressSaysWhereItIsLookedFor(t *testing.T) {
+	t.Parallel()
 	c := startCluster(t)
 	leads, others := c.leader(t)
 	moved, here := others[0], freeAddress(t)

@@ -21,19 +21,18 @@ const (
 	commandTime = time.Minute
 	agreeTime   = 40 * time.Second
 	pollTime    = 5 * time.Millisecond
+	pollTimeMax = 100 * time.Millisecond
 )
 
 // await asks again and again until ready says yes, and gives how long that took. It fails the test after the deadline.
 func await(t *testing.T, what string, deadline time.Duration, ready func() bool) time.Duration {
 	t.Helper()
 	began := time.Now()
-	ticker := time.NewTicker(pollTime)
-	defer ticker.Stop()
 	for !ready() {
 		if time.Since(began) > deadline {
 			t.Fatalf("waited %v in vain: %s", deadline, what)
 		}
-		<-ticker.C
+		time.Sleep(min(pollTime+time.Since(began)/10, pollTimeMax)) // answering takes the processors from what is awaited
 	}
 	return time.Since(began)
 }

@@ -28,6 +28,7 @@ func (d *device) notice(name string) string {
 // TestYesterdaysCopyOfADeviceIsToldToItsPerson puts an old copy of a desktop's folder in the place of the new one: its person is told, the work in between
 // comes back, and nothing counts twice.
 func TestYesterdaysCopyOfADeviceIsToldToItsPerson(t *testing.T) {
+	t.Parallel()
 	founder := desktopOn("Founder", foundSite(t, "LYO", "Ada Lovelace"))
 	founder.start(t)
 	c := &cluster{nodes: []*device{founder}}

@@ -54,6 +54,7 @@ func (d *device) generation(t *testing.T) string {
 
 // TestTheMajorityIsLost follows the runbook: two of three nodes are lost, and come back later with commits that the recovered group never saw.
 func TestTheMajorityIsLost(t *testing.T) {
+	t.Parallel()
 	c := startCluster(t)
 	key := c.recoveryKey(t)
 	known := c.a.create(t, map[string]any{"title": "Agreed by all"}).ID
@@ -168,6 +169,7 @@ func awaitFormer(t *testing.T, devices []*device, id, number string) {
 
 // TestAllNodesAreLost follows the runbook on a desktop.
 func TestAllNodesAreLost(t *testing.T) {
+	t.Parallel()
 	c := startCluster(t)
 	key := c.recoveryKey(t)
 	agreed := c.a.create(t, map[string]any{"title": "Agreed by all"}).ID

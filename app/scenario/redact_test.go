@@ -45,6 +45,7 @@ func (c *cluster) leak(t *testing.T) (id, note, file string) {
 
 // TestAPastedPasswordIsRemovedEverywhere removes it while a node and a desktop are off, and looks for it on every disk once they have heard of it.
 func TestAPastedPasswordIsRemovedEverywhere(t *testing.T) {
+	t.Parallel()
 	c := startCluster(t)
 	id, note, file := c.leak(t)
 	if found := telling(t, c.everyone()...); len(found) < len(c.everyone()) {

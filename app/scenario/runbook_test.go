@@ -103,6 +103,7 @@ func (r *runbook) words(t *testing.T, line string) []string {
 
 // TestRunbooksNameCommandsThatExist holds every page to the command line: each of its commands is one, with flags that it has.
 func TestRunbooksNameCommandsThatExist(t *testing.T) {
+	t.Parallel()
 	pages, err := os.ReadDir(filepath.Join(moduleRoot, "build", "docs", "runbooks"))
 	if err != nil {
 		t.Fatal(err)

@@ -15,6 +15,7 @@ import (
 
 // TestCluster runs what needs three nodes and two desktops on one cluster, in this order: the last parts take nodes away.
 func TestCluster(t *testing.T) {
+	t.Parallel()
 	c := startCluster(t)
 	t.Run("what one desktop saves the other shows within a second", c.testLive)
 	t.Run("a save that is repeated makes one ticket", c.testRepeated)

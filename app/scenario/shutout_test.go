@@ -13,6 +13,7 @@ import (
 
 // TestDevicesAreShutOut follows scenario 25: what two devices wrote before they were shut out reaches the node through a colleague.
 func TestDevicesAreShutOut(t *testing.T) {
+	t.Parallel()
 	founder := desktopOn("Founder", foundSite(t, "LYO", "Ada Lovelace", "--starter"))
 	founder.start(t)
 	c := &cluster{nodes: []*device{founder}}

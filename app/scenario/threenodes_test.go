@@ -11,6 +11,7 @@ import (
 
 // TestThreeNodesAreSetUpAndALaptopIsStolen follows the page for a new organisation's first day, and the one for its worst.
 func TestThreeNodesAreSetUpAndALaptopIsStolen(t *testing.T) {
+	t.Parallel()
 	setUp := &runbook{page: "three-nodes.md", vars: spare(t, map[string]string{"NODE1": filepath.Join(t.TempDir(), "data"), "ADDRESS1": freeAddress(t)})}
 	setUp.follow(t)
 	first := setUp.devices["NODE1"]
@@ -44,6 +45,7 @@ func TestThreeNodesAreSetUpAndALaptopIsStolen(t *testing.T) {
 
 // TestANodeIsRenamed starts a node that is there already with another name, and then gives it one from elsewhere.
 func TestANodeIsRenamed(t *testing.T) {
+	t.Parallel()
 	node := &device{
 		name:   "node",
 		folder: filepath.Join(t.TempDir(), "data"),
@@ -66,6 +68,7 @@ func TestANodeIsRenamed(t *testing.T) {
 
 // TestANodeBeginsAClusterInGerman: the configuration is in the language that was asked for, for everybody who joins.
 func TestANodeBeginsAClusterInGerman(t *testing.T) {
+	t.Parallel()
 	node := &device{
 		name:   "node",
 		folder: filepath.Join(t.TempDir(), "data"),

@@ -19,7 +19,8 @@ export default defineConfig({
     actionTimeout: 15_000,
     navigationTimeout: 15_000,
     screenshot: 'only-on-failure',
-    trace: 'retain-on-failure',
+    // A trace takes much of a journey's time, also of one that passes: ask for it with --trace on.
+    trace: 'off',
     launchOptions: {
       executablePath: chromium,
       args: [

@@ -7,11 +7,11 @@ import { type Desktop, expect, journey } from '../support/world';
 /** A ticket that both desktops show. */
 async function shared(a: Desktop, b: Desktop, description: string): Promise<[here: TicketPage, there: TicketPage]> {
   const { id } = await a.device.incident({ title: 'Blank pages', description });
-  for (const { page } of [a, b])
-    await expect(async () => {
-      await open(page, id);
-      await expect(new TicketPage(page).title).toHaveText('Blank pages', { timeout: 1000 });
-    }).toPass();
+  for (const { page, device } of [a, b]) {
+    await expect(() => device.call('GET', `/tickets/${id}`)).toPass();
+    await open(page, id);
+    await expect(new TicketPage(page).title).toHaveText('Blank pages');
+  }
   return [new TicketPage(a.page), new TicketPage(b.page)];
 }
 

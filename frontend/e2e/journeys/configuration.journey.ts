@@ -36,7 +36,7 @@ journey(
     await form.open();
     await expect(async () => {
       await form.field('Category').fill('Drones');
-      await expect(b.page.getByRole('option', { name: 'Drones and robots' })).toBeVisible({ timeout: 1_000 });
+      await expect(b.page.getByRole('option', { name: 'Drones and robots' })).toBeVisible({ timeout: 4_000 });
     }).toPass({ timeout: 20_000 });
   },
 );

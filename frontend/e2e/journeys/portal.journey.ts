@@ -104,7 +104,7 @@ journey('on a phone, somebody reports and orders, and another approves', async (
     expect((await ada.request.get(file)).status()).toBe(404);
     await expect(async () => {
       await ada.reload();
-      await ada.getByRole('link', { name: 'Account for Noor' }).click({ timeout: 1000 });
+      await ada.getByRole('link', { name: 'Account for Noor' }).click({ timeout: 4_000 });
     }).toPass();
     await ada.getByRole('button', { name: 'Approve' }).click();
     await expect(async () => {

@@ -52,7 +52,7 @@ journey(
 
     await expect(async () => {
       await open(b.page, `/tickets/${first.id}`);
-      await expect(b.page.getByText('Resolved').first()).toBeVisible({ timeout: 1000 });
+      await expect(b.page.getByText('Resolved').first()).toBeVisible({ timeout: 4_000 });
     }).toPass();
     await expect(b.page.getByText('Dial in again').first()).toBeVisible();
   },

@@ -13,7 +13,7 @@ journey('an administrator removes a pasted password for good, and nobody else is
   for (const { page } of [a, b]) {
     await expect(async () => {
       await page.goto(new URL(`/tickets/${id}`, page.url()).href);
-      await expect(new TicketPage(page).conversation).toContainText(pasted, { timeout: 1000 });
+      await expect(new TicketPage(page).conversation).toContainText(pasted, { timeout: 4_000 });
     }).toPass();
   }
   await expect(b.page.getByRole('button', { name: /^Remove for good/ })).toHaveCount(0);

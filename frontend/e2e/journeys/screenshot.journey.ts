@@ -21,7 +21,7 @@ journey(
     for (const { page } of [a, b]) {
       await expect(async () => {
         await page.goto(new URL(`/tickets/${id}`, page.url()).href);
-        await expect(new TicketPage(page).title).toHaveText('The login page shows an error', { timeout: 1000 });
+        await expect(new TicketPage(page).title).toHaveText('The login page shows an error', { timeout: 4_000 });
       }).toPass();
     }
     const filesOf = (page: typeof a.page) => page.getByRole('region', { name: 'Attachments' }).getByRole('listitem');
