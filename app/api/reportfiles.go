@@ -67,7 +67,13 @@ func (r *reading) writeReport(ctx context.Context, in *reportFileInput, reader s
 	var out bytes.Buffer
 	if table := (TableFile{Format: in.Format}); in.Format != "pdf" {
 		headings := reader.table("Figure", "Period", "Group", "Value", "Unit", "Count").Headings
-		file.Media, err = table.media(), table.write(&out, in.Name, headings, r.reportCells(reports, reader))
+		rows := r.reportCells(reports, reader)
+		if in.Name == serviceReport && in.Format == "xlsx" { // scripts read a CSV file as one table
+			for _, section := range r.happenings(ctx, &reports[0], reader) {
+				rows = append(rows, section.cells(reader)...)
+			}
+		}
+		file.Media, err = table.media(), table.write(&out, in.Name, headings, rows)
 	} else {
 		file.Media, err = mediaPDF, r.printReports(ctx, &out, title, reports, reader)
 	}

@@ -1,8 +1,10 @@
 package program
 
 import (
+	"archive/zip"
 	"bytes"
 	"fmt"
+	"io/fs"
 	"math/rand/v2"
 	"net/url"
 	"os"
@@ -11,6 +13,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"github.com/google/uuid"
 
 	"holdfast/app/api"
 	"holdfast/backend/figure"
@@ -98,10 +102,59 @@ func TestFiguresOfClocksTargetsAndImprovements(t *testing.T) {
 	asked[any](t, p, "POST", "/records/improvement", facts{"id": proposed.ID, "fields": proposed.Fields})
 	takeSteps(t, p, proposed.ID, "under_way")
 	refusedWith(t, p, "/records/"+proposed.ID+"/changes", oneChange(facts{"op": "transition", "to": "done"}), "measured result")
+	setOn(t, p, proposed.ID, "measured_result", "much better")
+	refusedWith(t, p, "/records/"+proposed.ID+"/changes", oneChange(facts{"op": "transition", "to": "done"}), "a value of the figure")
 	saysAll(t, ask(t, p, "POST", "/improvements/"+proposed.ID+"/measure", facts{"as": "measured_result"}).Body.String(), `"value":"66.7 % (`)
 	takeSteps(t, p, proposed.ID, "done")
 	if again := shownBy[api.Proposals](t, p, "/improvements/proposals"); len(again.Proposals) > 0 {
 		t.Error(again)
+	}
+	workbook := ask(t, p, "GET", "/reports/service/file?format=xlsx&from=2026-04-01&to=2026-11-01", nil).Body.Bytes()
+	saysAll(t, sheetOf(t, workbook), ">Targets<", ">In time · Service levels kept<", ">✗ missed<", ">Outages<", ">Down<", ">None in this period.<")
+}
+
+func sheetOf(t *testing.T, workbook []byte) string {
+	t.Helper()
+	parts, err := zip.NewReader(bytes.NewReader(workbook), int64(len(workbook)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	sheet, err := fs.ReadFile(parts, "xl/worksheets/sheet1.xml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(sheet)
+}
+
+// On a Friday at 14:00, priority 3 is answered within an hour under the critical service level, and within four under the usual one.
+func TestATicketGoesByTheServiceLevelOfItsCustomer(t *testing.T) {
+	p, _, _, now := office(t)
+	eva := made(t, p, "person", facts{"title": "Eva", "email": "eva@clinic.example"})
+	tom := made(t, p, "person", facts{"title": "Tom", "email": "tom@bakery.example"})
+	customer := made(t, p, "customer", facts{"title": "Clinic", "sla": "critical", "customer_groups": []string{"clinic.example"}})
+	agreed(t, p)
+	opened := time.UnixMilli(now.now.Load())
+	answerWithin := func(id string) time.Duration {
+		agreed(t, p)
+		return dueAt(t, p, uuid.MustParse(id)).Time().Sub(opened).Round(time.Minute)
+	}
+	calledBy := func(caller string) string {
+		return made(t, p, "incident", facts{"title": "Slow", "caller": caller, "channel": "email", "impact": "2", "urgency": "2"})
+	}
+	hers, his := calledBy(eva), calledBy(tom)
+	usual := answerWithin(his)
+	if got := answerWithin(hers); got != time.Hour || usual <= time.Hour {
+		t.Fatalf("the clinic waits %v, others %v", got, usual)
+	}
+	setOn(t, p, his, "caller", eva)
+	setOn(t, p, hers, "caller", tom)
+	if hers, his := answerWithin(hers), answerWithin(his); hers != usual || his != time.Hour {
+		t.Errorf("with their callers exchanged they wait %v and %v", hers, his)
+	}
+	setOn(t, p, customer, "sla", "standard")
+	setOn(t, p, his, "location", "Ward 2")
+	if got := answerWithin(his); got != time.Hour {
+		t.Errorf("a new agreement made it %v for a ticket of the old one", got)
 	}
 }
 

@@ -190,7 +190,7 @@ func (c *Configuration) Choices(kind, field string) []Choice {
 		return c.roleChoices()
 	case "hours":
 		return c.calendarChoices()
-	case "sla":
+	case "sla", ticket.FieldAgreedLevel:
 		return c.slaChoices()
 	default:
 		return slices.Clone(c.Lists[field])

@@ -106,9 +106,12 @@ func finished(phase string) bool {
 	return phase == string(workflow.Resolved) || phase == string(workflow.Closed)
 }
 
-// serviceLevel names the policy of the ticket's service, or "".
-func (d *Desk) serviceLevel(r record.Reader, state *record.State) string {
-	id := state.Shown(ticket.FieldService).AsRef()
+// serviceLevel names the policy that was agreed for the ticket, or else that of its service, or "".
+func serviceLevel(r record.Reader, value func(field string) record.Value) string {
+	if agreed := value(ticket.FieldAgreedLevel).AsText(); agreed != "" {
+		return agreed
+	}
+	id := value(ticket.FieldService).AsRef()
 	if id == (record.ID{}) {
 		return ""
 	}

@@ -44,7 +44,7 @@ func (d *Desk) Fact(state *record.State, history func() ([]record.Change, error)
 
 func (d *Desk) tellPolicyAndRating(state *record.State, f *figure.Fact) {
 	if promise := d.rulebook().Promise; promise != nil {
-		c := d.chosen(views{d.store}, state)
+		c := chosen(views{d.store}, state.Shown)
 		_, versioned, _ := promise(state.Kind, c.level, c.priority)
 		f.Keys[figure.Policy] = versioned[:max(strings.LastIndex(versioned, " ("), 0)]
 	}

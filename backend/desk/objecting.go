@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/figure"
 	"holdfast/backend/plan"
 	"holdfast/backend/record"
 	"holdfast/backend/task"
@@ -21,6 +22,9 @@ func (d *Desk) objection(state *record.State, to string, value func(field string
 	}
 	if state.Kind == plan.KindPlan && to == plan.InForce {
 		return nil, d.unfit(state)
+	}
+	if state.Kind == figure.KindImprovement && to == figure.Done && figure.Unmeasured(value) {
+		return nil, "The result is a value of the figure, such as 95 %, 4 h or 20. Measure it, or write it so."
 	}
 	if d.objects == nil {
 		return nil, ""

@@ -10,17 +10,17 @@ import (
 	"holdfast/backend/trait"
 )
 
-// choice is what a ticket's promise follows from: the service level that its service names, and its priority.
+// choice is what a ticket's promise follows from: its service level and its priority.
 type choice struct{ level, priority string }
 
-func (d *Desk) chosen(r record.Reader, state *record.State) choice {
-	return choice{d.serviceLevel(r, state), state.Shown(trait.FieldPriority).AsText()}
+func chosen(r record.Reader, value func(field string) record.Value) choice {
+	return choice{serviceLevel(r, value), value(trait.FieldPriority).AsText()}
 }
 
 // promises tells which promises a ticket was under, one after the other, and who had it; false when there never were any.
 func (d *Desk) promises(r record.Reader, state *record.State) (events []sla.Event, promised bool) {
 	former := ticket.TermsOf(state)
-	holds := d.chosen(r, state)
+	holds := chosen(r, state.Shown)
 	from := sla.Event{At: state.Created.When().Time(), Tie: state.Created.Edit.String(), What: sla.Created}
 	add := func(c choice) {
 		from.Promise, from.Policy, from.OnChange = d.rulebook().Promise(state.Kind, c.level, c.priority)
@@ -130,7 +130,7 @@ func (d *Desk) promiseOf(r record.Reader, state *record.State) *sla.Promise {
 	if d.rulebook().Promise == nil {
 		return nil
 	}
-	c := d.chosen(r, state)
+	c := chosen(r, state.Shown)
 	promise, _, _ := d.rulebook().Promise(state.Kind, c.level, c.priority)
 	return promise
 }
@@ -145,12 +145,13 @@ func (d *Decider) formerTerms(r record.Reader, e *record.Edit, state *record.Sta
 		return nil
 	}
 	terms := ticket.Terms{}
-	was, is := d.desk.chosen(r, before), d.desk.chosen(r, state)
+	var derived []record.Pair
 	for i := range follows {
-		if m := &follows[i]; m.Record == state.ID && m.Field == trait.FieldPriority {
-			is.priority = m.Value.AsText()
+		if m := &follows[i]; m.Record == state.ID && m.Op == record.OpSet {
+			derived = append(derived, record.Pair{Field: m.Field, Value: m.Value})
 		}
 	}
+	was, is := chosen(r, before.Shown), chosen(r, after(state, derived))
 	if was != is {
 		terms.Chosen, terms.Level, terms.Priority = true, was.level, was.priority
 	}

@@ -36,6 +36,7 @@ func Kinds() []record.Kind {
 		trait.Compose(record.Kind{Name: Customer, Label: "Customer", Shared: true, Title: trait.FieldTitle,
 			Like: catalog.Service, Curated: true, Fields: []record.Definition{
 				{Name: FieldServices, Label: "Services", Rule: record.RuleSet, Type: record.TypeRef, Target: catalog.Service, Filter: true},
+				{Name: catalog.FieldSLA, Label: "Service level", Rule: record.RuleRegister, Type: record.TypeChoice},
 				{Name: FieldContacts, Label: "Contacts", Rule: record.RuleSet, Type: record.TypeRef, Target: people.Person},
 				{Name: people.FieldMembers, Label: "Members", Rule: record.RuleSet, Type: record.TypeRef, Target: people.Person},
 				{Name: FieldGroups, Label: "Departments or mail domains", Rule: record.RuleSet, Type: record.TypeText},

@@ -83,6 +83,7 @@ func composed(kind record.Kind) record.Kind {
 		{Name: FieldRejectReason, Label: "Reason for rejecting", Rule: record.RuleRegister, Type: record.TypeText},
 		{Name: FieldDueSet, Label: "Due time set by hand", Rule: record.RuleRegister, Type: record.TypeInstant},
 		{Name: FieldDueReason, Label: "Reason for the due time", Rule: record.RuleRegister, Type: record.TypeText},
+		{Name: FieldAgreedLevel, Label: "Agreed service level", Rule: record.RuleRegister, Type: record.TypeChoice},
 		{Name: FieldBreaches, Label: "Broken promises", Rule: record.RuleList, Type: record.TypeEntry},
 		{Name: FieldReminders, Label: "Steps of the clocks", Rule: record.RuleList, Type: record.TypeEntry},
 		{Name: FieldRatings, Label: "Answers to the survey", Rule: record.RuleList, Type: record.TypeEntry},

@@ -19,6 +19,8 @@ const (
 	FieldDueSet = "due_set"
 	// FieldDueReason says why.
 	FieldDueReason = "due_reason"
+	// FieldAgreedLevel is the service level that holds in the place of the service's: that of the caller's customer, or one that a person chose.
+	FieldAgreedLevel = "agreed_sla"
 )
 
 // Names in the map of an item of FieldTerms.

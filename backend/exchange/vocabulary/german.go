@@ -289,6 +289,7 @@ var germanWords = map[string]string{
 	"reject_reason":      `Grund der Ablehnung`,
 	"major":              `Schwere Störung`,
 	"due_set":            `Von Hand gesetzte Fälligkeit`,
+	"agreed_sla":         `Vereinbartes Servicelevel`,
 	"due_reason":         `Grund der Fälligkeit`,
 	"reopen_count":       `Wieder geöffnet`,
 	"source":             `Herkunft`,

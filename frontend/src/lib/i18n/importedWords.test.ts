@@ -21,7 +21,7 @@ const elsewhere = [
     'key',
     'revoked',
   ],
-  ...['shut_out', 'wipe', 'copied', 'clock_off', 'device', 'archived'],
+  ...['shut_out', 'wipe', 'copied', 'clock_off', 'runs', 'device', 'archived'],
   ...['form', 'answers', 'task_after', 'approvals', 'votes', 'deciders', 'risk_answers', 'attendance'], // of the forms and votes of this organisation
   ...['seen_in', 'reported_at', 'unknown_codes', 'from_stock', 'devices', 'direction', 'lent_until', 'lent_by'], // of the stores of this organisation
   'incidents', // is counted, and no field

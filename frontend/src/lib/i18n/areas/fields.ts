@@ -3,6 +3,7 @@ import { area } from '../area';
 /** Names of fields that the program brings along; the program's own label stands for all others. */
 export const fields = area(
   {
+    runs: 'Version of Holdfast',
     patched_on: 'Patched on',
     retained_months: 'Months kept after their end',
     retained_list: 'Kind of records',
@@ -298,6 +299,7 @@ export const fields = area(
     automation: 'Done by rules',
     due_set: 'Due time set by hand',
     due_reason: 'Reason for the due time',
+    agreed_sla: 'Agreed service level',
     moved_to: 'Moved to',
     moved_as: 'New number',
     moved_from: 'Moved from',
@@ -419,6 +421,7 @@ export const fields = area(
     reputation_unbearable: 'Reputation: unbearable after',
   },
   {
+    runs: 'Version von Holdfast',
     patched_on: 'Gepatcht am',
     retained_months: 'Monate Aufbewahrung nach Ende',
     retained_list: 'Art der Einträge',
@@ -817,6 +820,7 @@ export const fields = area(
     automation: 'Von Regeln getan',
     due_set: 'Von Hand gesetzte Fälligkeit',
     due_reason: 'Grund der Fälligkeit',
+    agreed_sla: 'Vereinbartes Servicelevel',
     moved_to: 'Verschoben nach',
     moved_as: 'Neue Nummer',
     moved_from: 'Verschoben von',

@@ -49,6 +49,8 @@ export const figureWords: Readonly<Record<string, string>> = {
 
 export const figureSentences: Readonly<Record<string, string>> = {
   'A dashboard has at most 24 tiles.': 'Ein Dashboard hat höchstens 24 Kacheln.',
+  'The result is a value of the figure, such as 95 %, 4 h or 20. Measure it, or write it so.':
+    'Das Ergebnis ist ein Wert der Kennzahl, etwa 95 %, 4 h oder 20. Messen Sie es, oder schreiben Sie es so.',
   'The period ends before it begins. Its end is not included: for one day, name the next.':
     'Der Zeitraum endet vor seinem Beginn. Korrigieren Sie einen der beiden Tage.',
   'Customers share their services. Filter by one customer, and group by service.':

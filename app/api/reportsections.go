@@ -1,0 +1,115 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/change"
+	"holdfast/backend/exchange/tabular"
+	"holdfast/backend/figure"
+	"holdfast/backend/paper"
+	"holdfast/backend/record"
+	"holdfast/backend/relation"
+	"holdfast/backend/ticket"
+	"holdfast/backend/trait"
+)
+
+// reportSection is a part of the service report that lists records.
+type reportSection struct {
+	heading string
+	table   paper.Table
+}
+
+func (s reportSection) print(p *paper.Paper, reader speech) {
+	p.Heading(reader.say(s.heading))
+	if len(s.table.Rows) == 0 {
+		p.Text(reader.say("None in this period."))
+		return
+	}
+	p.Table(s.table)
+}
+
+// cells gives it as rows that follow another table on a sheet.
+func (s reportSection) cells(reader speech) [][]tabular.Cell {
+	rows := [][]tabular.Cell{nil, {{Text: reader.say(s.heading)}}}
+	if len(s.table.Rows) == 0 {
+		return append(rows, []tabular.Cell{{Text: reader.say("None in this period.")}})
+	}
+	for _, texts := range append([][]string{s.table.Headings}, s.table.Rows...) {
+		row := make([]tabular.Cell, len(texts))
+		for i, text := range texts {
+			row[i].Text = text
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+// concerning gives what tells whether something about some services, for a customer or for nobody, belongs into a report. No customer reads of another.
+func (r *reading) concerning(q *figure.Question) func(customer record.ID, services ...record.ID) bool {
+	return func(customer record.ID, services ...record.ID) bool {
+		return !slices.ContainsFunc(q.Where, func(f figure.Filter) bool {
+			switch {
+			case f.Dimension == figure.Customer && customer != (record.ID{}):
+				return !slices.Contains(f.Keys, customer.String())
+			case f.Dimension == figure.Customer:
+				f.Keys = r.servicesOf(f.Keys)
+			case f.Dimension != figure.Service:
+				return false
+			}
+			return !slices.ContainsFunc(services, func(id record.ID) bool { return slices.Contains(f.Keys, id.String()) })
+		})
+	}
+}
+
+// happenings gives the targets, outages, changes and improvements of a report's period.
+func (r *reading) happenings(ctx context.Context, of *Report, reader speech) []reportSection {
+	concerns, period := r.concerning(of.asked), of.asked.Period
+	targets := reader.table("Agreed", "Target", "Value", "Result")
+	for _, state := range r.shelf.All(figure.KindTarget, nil) {
+		if concerns(state.Ref(relation.FieldCustomer), state.Ref(ticket.FieldService)) {
+			targets.Rows = append(targets.Rows, r.targetLine(ctx, state, period, reader))
+		}
+	}
+	outages, board := reader.table("Outage", "Services", "Start", "End"), &StatusBoard{At: r.now}
+	r.fillOutages(board, period.From)
+	for _, one := range slices.Concat(board.Current, board.Past) {
+		hit := slices.DeleteFunc(one.Services, func(service Ref) bool { return !concerns(record.ID{}, uuid.MustParse(service.ID)) })
+		if len(hit) > 0 && one.Start.Before(period.To) && r.inSites(r.shelf.One(uuid.MustParse(one.Outage.ID))) {
+			outages.Rows = append(outages.Rows, []string{one.Outage.Title, titlesOf(hit), reader.moment(one.Start), reader.clock(&one.End, one.Start)})
+		}
+	}
+	changes := reader.table("Number", "Title", "Result")
+	for _, state := range r.within(change.Change, trait.FieldClosedAt, period) {
+		if code := state.Text(change.FieldCloseCode); code != "" && concerns(record.ID{}, state.Refs(change.FieldServices)...) {
+			result := reader.say(r.label(state.Kind, change.FieldCloseCode, code))
+			changes.Rows = append(changes.Rows, []string{state.Text(trait.FieldNumber), state.Text(trait.FieldTitle), result})
+		}
+	}
+	improved := reader.table("Title", "Before", "Target", "Result")
+	for _, state := range r.within(figure.KindImprovement, trait.FieldClosedAt, period) {
+		if state.Text(trait.FieldStatus) == figure.Done && concerns(state.Ref(relation.FieldCustomer), state.Ref(ticket.FieldService)) {
+			improved.Rows = append(improved.Rows, []string{
+				state.Text(trait.FieldTitle), state.Text(figure.FieldBaseline), state.Text(figure.FieldTarget), state.Text(figure.FieldResult),
+			})
+		}
+	}
+	return []reportSection{{"Targets", targets}, {"Outages", outages}, {"Changes", changes}, {"Improvements", improved}}
+}
+
+func (r *reading) targetLine(ctx context.Context, target *record.State, period figure.Period, reader speech) []string {
+	asking := askedBy(target)
+	asking.From, asking.To = period.From.Format(time.RFC3339), period.To.Format(time.RFC3339)
+	g, verdict := r.gauge(ctx, target, asking, reader), "–"
+	if g.missed() {
+		verdict = "✗ " + reader.say("missed")
+	} else if g.Reached != nil {
+		verdict = "✓ " + reader.say("reached")
+	}
+	report := cmp.Or(g.Report, &Report{})
+	return []string{joinFilled(" · ", append([]string{g.Record.Title, report.Label}, report.Where...)...), g.Target, report.Text, verdict}
+}

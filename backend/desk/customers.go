@@ -1,0 +1,42 @@
+package desk
+
+import (
+	"holdfast/backend/catalog"
+	"holdfast/backend/record"
+	"holdfast/backend/relation"
+	"holdfast/backend/ticket"
+)
+
+// agreedLevel gives a ticket the service level of its caller's customer, when an edit names the caller. The ticket keeps it, so that its clocks follow from
+// the record alone and stay as they were when the customer agrees on another one.
+func (d *Decider) agreedLevel(r record.Reader, e *record.Edit, state *record.State, given map[string]record.Value) []record.Mutation {
+	_, called := given[ticket.FieldCaller]
+	_, byHand := given[ticket.FieldAgreedLevel]
+	if !called || byHand || e.Action == ActionImport || !ticket.Is(state.Kind) {
+		return nil
+	}
+	shelf := d.desk.shelfOn(r)
+	level, former := shelf.levelAgreedFor(state.Ref(ticket.FieldCaller)), ""
+	if before := shelf.One(state.ID); before != nil {
+		former = shelf.levelAgreedFor(before.Ref(ticket.FieldCaller))
+	}
+	if level == former {
+		return nil
+	}
+	return []record.Mutation{state.Setting(ticket.FieldAgreedLevel, record.Text(level))}
+}
+
+// levelAgreedFor names the service level of a person's customer, or "".
+func (s *Shelf) levelAgreedFor(person record.ID) string {
+	customers := s.All(relation.Customer, nil)
+	if len(customers) == 0 || s.One(person) == nil {
+		return ""
+	}
+	of := relation.CustomersOf(customers, []*record.State{s.One(person)})[person.String()]
+	for _, customer := range customers {
+		if customer.ID.String() == of {
+			return customer.Text(catalog.FieldSLA)
+		}
+	}
+	return ""
+}
