@@ -247,3 +247,14 @@ func TestASeriesGoesOnInTheNextFile(t *testing.T) {
 	}
 	saysAll(t, figured(t, p, "performance?statistic=mean"), "|40 ms|")
 }
+
+func TestAnExpenseThatIsHereDoesNotComeAgain(t *testing.T) {
+	p, _ := dated(t)
+	made(t, p, "service", facts{"title": "Scanning"})
+	made(t, p, "expense", facts{"title": "Toner", "amount": 10000, "paid_on": "2025-03-03T12:00:00Z", "service": made(t, p, "service", facts{"title": "Printing"})})
+	agreed(t, p)
+	rows := "title,paid_on,amount,service\nToner,2025-03-03,100.00,Printing\n" +
+		"Toner,2025-03-03,20.00,Printing\nToner,2025-04-03,100.00,Printing\nToner,2025-03-03,100.00,Scanning\n"
+	brought(t, p, "expense", rows, api.ImportCorrections{})
+	saysAll(t, figured(t, p, "cost?from=2025-01-01&to=2026-01-01&by=service"), "|320.00", "|Printing 220.00", "|Scanning 100.00")
+}

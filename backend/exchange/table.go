@@ -64,6 +64,7 @@ type Table struct {
 	own         map[string]record.ID // rows by name and number, where rows refer to each other
 	ownKinds    map[record.ID]string // what these rows become
 	spelt       map[alias]string     // names of what is not here, as the table writes them first
+	dated       map[alias]byDate     // what is here under the names of dated rows
 
 	completed map[record.ID]bool // people who are here and got what they lacked
 	Survey
@@ -91,10 +92,10 @@ func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue,
 		matched:   map[alias]bool{},
 		seen:      map[record.ID]bool{},
 		taken:     map[alias]bool{},
-		completed: map[record.ID]bool{},
-		lines:     map[alias]int{},
-		spelt:     map[alias]string{},
-		meanings:  map[choiceWord]keyOfWord{},
+		completed: map[record.ID]bool{}, dated: map[alias]byDate{},
+		lines:    map[alias]int{},
+		spelt:    map[alias]string{},
+		meanings: map[choiceWord]keyOfWord{},
 	}
 	t.Mapping, t.kinds, t.Headings = mapping, kinds, around.Columns
 	if around.Surveyed != nil {

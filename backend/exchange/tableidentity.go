@@ -7,8 +7,6 @@ import (
 
 	"holdfast/backend/exchange/tabular"
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/figure"
-	"holdfast/backend/finance"
 	"holdfast/backend/governance"
 	"holdfast/backend/people"
 	"holdfast/backend/record"
@@ -107,8 +105,9 @@ func (t *Table) double(row tabular.Row) (here *record.State, problem string, err
 			return nil, "", err
 		}
 	}
-	if isDated(t.kind) {
-		return nil, "", nil
+	if date := datedBy(t.kind.Name); date != "" && t.cellOf(cells, date) != "" {
+		here, err = t.sameDated(cells)
+		return here, "", err
 	}
 	found, column, cell := t.namesakes(cells)
 	switch len(found) {
@@ -119,11 +118,6 @@ func (t *Table) double(row tabular.Row) (here *record.State, problem string, err
 		return here, "", err
 	}
 	return nil, t.ambiguous(column, cell, t.kind.Name, len(found)), nil
-}
-
-// isDated reports whether the records of a kind come again and again under one name. All that a row says tells them apart.
-func isDated(kind *record.Kind) bool {
-	return slices.Contains([]string{figure.KindMeasurement, finance.KindExpense, finance.KindRate, finance.KindBudget, governance.KindEvidence}, kind.Name)
 }
 
 // holder gives the record that has the number of a row here, or a value that only one record may have; the zero id is none.
