@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/attachment"
 	"holdfast/backend/automation"
 	"holdfast/backend/contract"
+	"holdfast/backend/governance"
 	"holdfast/backend/people"
 	"holdfast/backend/problem"
 	"holdfast/backend/query"
@@ -220,6 +221,8 @@ func (v *Services) derived(kind string, definition record.Definition) bool {
 		return v.Kinds.Has(kind, trait.Brought)
 	case trait.FieldForm, trait.FieldDeciders:
 		return v.Kinds.Has(kind, trait.Approved)
+	case governance.FieldReportBy:
+		return kind == governance.KindBreach
 	case problem.FieldKnownError:
 		return kind == problem.Problem
 	case contract.FieldNoticeUntil, contract.FieldYearly, contract.FieldReminded:

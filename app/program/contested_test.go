@@ -9,6 +9,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
+	"holdfast/backend/governance"
 	"holdfast/backend/record"
 	"holdfast/backend/ticket"
 	"holdfast/backend/trait"
@@ -25,6 +26,9 @@ func (c *clients) value(t *testing.T, p *Program, field api.FieldMeta, which int
 	t.Helper()
 	if len(field.Choices) > 0 {
 		return field.Choices[which%len(field.Choices)].Key
+	}
+	if field.Name == governance.FieldRate {
+		return []string{"0.3", "2"}[which]
 	}
 	switch record.Type(field.Type) {
 	case record.TypeText, record.TypeMarkdown, record.TypeChoice:
@@ -130,6 +134,10 @@ func TestEveryConflictIsShownAndCanBeSettled(t *testing.T) {
 		shown := conflictsOf(t, p, id)
 		for _, field := range kind.Fields {
 			held := state.Fields[field.Name]
+			if kind.Name == governance.KindGrant && slices.Contains([]string{governance.FieldHolder, governance.FieldRight}, field.Name) {
+				saysAll(t, refused[field.Name], "stays as it was requested") // nobody can change these, so no two can
+				continue
+			}
 			if len(held.Conflicts()) == 0 {
 				if !field.ReadOnly && slices.Contains(contending, record.Rule(field.Rule)) {
 					t.Errorf("%s: the test brings no conflict about in %s: %.300s", kind.Name, field.Name, refused[field.Name])
