@@ -116,7 +116,9 @@ func marked(t *testing.T, dir string, key []byte, steps int, when string) bool {
 	x := openWith(t, left, key)
 	err := x.Check(t.Context())
 	step := stepOf(x)
-	if x.Fresh() != (step == 0) || err != nil && step > 0 {
+	// Records are put before their mark is set, so the first ones may reach the disk without any.
+	held, _ := x.Search(t.Context(), search.Request{Text: "broken", Limit: 1})
+	if x.Fresh() != (step == 0 && len(held) == 0) || err != nil && step > 0 {
 		t.Errorf("%s: it is new: %v, damaged: %v, and has %d steps", when, x.Fresh(), err, step)
 	}
 	since := filled(true)
