@@ -44,13 +44,16 @@ func window(ctx context.Context, w command.WindowWish) (err error) {
 	}
 	defer func() { err = errors.Join(err, p.Close()) }()
 	again := make(chan struct{}, 1)
-	show := func() {
+	wanted := &desktop.Wanted{}
+	wanted.Set(w.Screen)
+	show := func(screen string) {
+		wanted.Set(screen)
 		select {
 		case again <- struct{}{}:
 		default: // it is about to come already
 		}
 	}
-	control, err := browser.ServeControl(p.DataFolder(), browser.WithWindow(p.Handler(), show), w.Log)
+	control, err := browser.ServeControl(p.DataFolder(), browser.WithScreens(p.Handler(), show), w.Log)
 	if err != nil {
 		return err
 	}
@@ -61,7 +64,8 @@ func window(ctx context.Context, w command.WindowWish) (err error) {
 		Handler: browser.Interface(
 			p.Handler(),
 			frontend.Assets(),
-		), Prefs: p.Prefs(), Changes: changed(watching, p.Changes(watching)), Again: again, ReadyFile: w.Ready, Log: w.Log, Language: w.Language,
+		), Prefs: p.Prefs(), Changes: changed(watching, p.Changes(watching)),
+		Again: again, Wanted: wanted, ReadyFile: w.Ready, Log: w.Log, Language: w.Language,
 	})
 }
 

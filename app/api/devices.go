@@ -21,6 +21,7 @@ type Device struct {
 	ShutOut  string     `json:"shutOut,omitempty" doc:"left or compromised"`
 	Wipe     bool       `json:"wipe,omitempty" doc:"its data is removed at the next contact"`
 	ClockOff int        `json:"clockOff,omitempty" doc:"by how many seconds its clock is ahead of the sync nodes; below zero: behind"`
+	Version  string     `json:"version,omitempty" doc:"of its program, as a node last met it; 0.1 tells none"`
 	Copied   bool       `json:"copied,omitempty" doc:"two copies of it wrote under one name, and nobody has said since that this is settled"`
 	// LeftBehind is on nodes that still are what they were when the cluster was begun anew without them.
 	LeftBehind string `json:"leftBehind,omitempty" doc:"the generation in which the cluster was begun anew without this node; it decides nothing any more"`

@@ -49,6 +49,8 @@ type FirstSite struct {
 	Name, Code, Person string
 	Device             string // what this device is called; the computer's name when empty
 	Starter, Sample    bool
+	Tickets            int    // above 0: the sample organisation with so many in its past
+	Seed               uint32 // of that past
 	Encrypt            bool   // encrypt the data folder
 	Passphrase         string // opens the encrypted folder from day to day; "": the computer's keyring, or the passphrase of the environment
 	Language           string // of the configuration, the starter pack and the sample organisation: "de"; English otherwise

@@ -41,6 +41,8 @@ type firstSiteInput struct {
 		Device  string `json:"device,omitempty" doc:"what this device is called; the computer's name when left out"`
 		Starter bool   `json:"starter,omitempty"`
 		Sample  bool   `json:"sample,omitempty"`
+		Tickets int    `json:"tickets,omitempty" minimum:"0" maximum:"1000000" doc:"the sample organisation with three sites, and so many tickets in three years"`
+		Seed    uint32 `json:"seed,omitempty" doc:"the same one makes the same tickets"`
 		Encrypt bool   `json:"encrypt,omitempty" doc:"encrypt the data folder with passphrase, the keyring or HOLDFAST_PASSPHRASE"`
 		// Passphrase is asked for at each start.
 		Passphrase string `json:"passphrase,omitempty" doc:"opens the encrypted data folder, in place of keyring and HOLDFAST_PASSPHRASE; 12 characters at least"`
@@ -104,6 +106,7 @@ func (s *server) written(context.Context, *none) (*body[nothing], error) {
 func (s *server) found(ctx context.Context, in *firstSiteInput) (*body[Setup], error) {
 	recovery, err := s.program.Found(ctx, FirstSite{
 		Name: in.Body.Name, Code: in.Body.Code, Person: in.Body.Person, Device: in.Body.Device, Starter: in.Body.Starter, Sample: in.Body.Sample,
+		Tickets: in.Body.Tickets, Seed: in.Body.Seed,
 		Encrypt: in.Body.Encrypt, Passphrase: in.Body.Passphrase, Keep: in.Keep, Language: in.Body.Language,
 	})
 	if err != nil {

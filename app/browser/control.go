@@ -10,6 +10,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"net/url"
 	"os"
 	"path/filepath"
 	"strings"
@@ -72,12 +73,17 @@ const showPath = "/window/show"
 
 // WithWindow lets whoever starts the program once more have the window shown that is open already.
 func WithWindow(commands http.Handler, show func()) http.Handler {
+	return WithScreens(commands, func(string) { show() })
+}
+
+// WithScreens is WithWindow for a window that is told the path of the screen that is wanted, or "".
+func WithScreens(commands http.Handler, show func(screen string)) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path != showPath || r.Method != http.MethodPost {
 			commands.ServeHTTP(w, r)
 			return
 		}
-		show()
+		show(r.URL.Query().Get("screen"))
 		w.WriteHeader(http.StatusNoContent)
 	})
 }
@@ -129,12 +135,17 @@ const showTime = 10 * time.Second
 
 // ShowRunning has the Holdfast that runs on a data folder show its window. It is false where none runs; one that has no window is a fault.
 func ShowRunning(ctx context.Context, folder string) (running bool, err error) {
+	return ShowScreen(ctx, folder, "")
+}
+
+// ShowScreen is ShowRunning with the path of a screen to go to.
+func ShowScreen(ctx context.Context, folder, screen string) (running bool, err error) {
 	const op = "browser.ShowRunning"
 	way, running := DialControl(ctx, folder)
 	if !running {
 		return false, nil
 	}
-	request, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://holdfast"+showPath, nil)
+	request, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://holdfast"+showPath+"?screen="+url.QueryEscape(screen), nil)
 	if err != nil {
 		return true, err
 	}

@@ -87,7 +87,7 @@ func (e *environment) devicesCommand() *cobra.Command {
 
 func printDevices(w io.Writer, devices *api.Devices) {
 	table := tabwriter.NewWriter(w, 0, 4, 2, ' ', 0)
-	fmt.Fprintln(table, "ID\tNAME\tROLE\tPERSON\tSITES\tJOINED\tSHUT OUT")
+	fmt.Fprintln(table, "ID\tNAME\tROLE\tPERSON\tSITES\tJOINED\tSHUT OUT\tVERSION")
 	for _, d := range devices.Devices {
 		person := ""
 		if d.Person != nil {
@@ -102,7 +102,7 @@ func printDevices(w io.Writer, devices *api.Devices) {
 		}
 		fmt.Fprintf(
 			table,
-			"%s\t%s\t%s\t%s\t%s\t%s\t%s\n",
+			"%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\n",
 			d.ID,
 			d.Name,
 			d.Role,
@@ -110,6 +110,7 @@ func printDevices(w io.Writer, devices *api.Devices) {
 			strings.Join(append([]string{d.Site}, d.Sites...), ","),
 			d.Enrolled.Local().Format("2006-01-02 15:04"),
 			out,
+			d.Version,
 		)
 	}
 	// The table only fails when the terminal does.

@@ -43,10 +43,11 @@ type Program struct {
 
 // WindowWish is what the command line says about the window.
 type WindowWish struct {
-	Data  string
-	Ready string // file to write once the first screen is shown
-	Keys  program.Keys
-	Log   *slog.Logger
+	Data   string
+	Ready  string // file to write once the first screen is shown
+	Screen string // the path of the one to show; "": the usual
+	Keys   program.Keys
+	Log    *slog.Logger
 	// Language is "de" or "en", as the computer's: for what is said before the interface can speak.
 	Language string
 }
@@ -129,18 +130,22 @@ func (e *environment) root() *cobra.Command {
 		Use:   "holdfast",
 		Short: "IT service management that keeps working without a network",
 		Long: "Holdfast is an IT service management desktop that keeps working when the network does not.\n" +
-			"Without a command it opens its window.",
+			"Without a command it opens its window; with a link such as holdfast://INC-LYO-00042, on that record.",
 		SilenceErrors: true, SilenceUsage: true,
 		Args: func(_ *cobra.Command, args []string) error {
-			if len(args) > 0 {
-				return misuse{fmt.Errorf("there is no command %q", args[0])}
+			for i, argument := range args {
+				if screen, _ := opened(argument); screen == "" || i > 0 {
+					return misuse{fmt.Errorf("there is no command %q", argument)}
+				}
 			}
 			return nil
 		},
-		RunE: func(c *cobra.Command, _ []string) error {
-			return e.openWindow(c.Context(), WindowWish{
-				Data: e.data, Ready: ready, Keys: e.keys(), Log: e.logger(), Language: languageOf(computerLanguage()),
-			})
+		RunE: func(c *cobra.Command, args []string) error {
+			wish := WindowWish{Data: e.data, Ready: ready, Keys: e.keys(), Log: e.logger(), Language: languageOf(computerLanguage())}
+			if len(args) > 0 {
+				return e.openWith(c.Context(), wish, args[0])
+			}
+			return e.openWindow(c.Context(), wish)
 		},
 	}
 	root.Flags().StringVar(&ready, "ready", "", "file to write once the first screen is shown")
@@ -175,6 +180,8 @@ func (e *environment) root() *cobra.Command {
 		e.slaCommand(),
 		e.statusCommand(),
 		e.doctorCommand(),
+		e.diagnosticsCommand(),
+		e.rollbackCommand(),
 		e.auditCommand(),
 		e.redactCommand(),
 		e.recoveryCommand(),

@@ -81,6 +81,7 @@ func (e *environment) connected(ctx context.Context, begins bool, act func(*clie
 func (e *environment) initCommand() *cobra.Command {
 	var site, name, person, device, language, keyFile string
 	var starter, sample, encrypt bool
+	var tickets, seed uint32
 	c := &cobra.Command{
 		Use: "init", Short: "Start a new site on this device", Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
@@ -91,7 +92,7 @@ func (e *environment) initCommand() *cobra.Command {
 				var setup api.Setup
 				err := to.call(c.Context(), http.MethodPost, "/setup/site", map[string]any{
 					"code": site, "name": name, "person": person, "device": device, "starter": starter, "sample": sample, "encrypt": encrypt,
-					"language": language,
+					"language": language, "tickets": tickets, "seed": seed,
 				}, &setup)
 				if err != nil {
 					return err
@@ -121,6 +122,8 @@ func (e *environment) initCommand() *cobra.Command {
 	c.Flags().BoolVar(&starter, "starter", false, "add the starter pack of services, teams and articles")
 	c.Flags().
 		BoolVar(&sample, "sample", false, "add a small organisation at work, to look around: people, tickets, a problem and what helps against it. With the starter pack")
+	c.Flags().Uint32Var(&tickets, "tickets", 0, "add the sample organisation with three sites, 120 people and so many tickets in three years, up to 1000000")
+	c.Flags().Uint32Var(&seed, "seed", 0, "with --tickets: the same seed makes the same people and tickets")
 	encryptFlag(c, &encrypt)
 	recoveryKeyFlag(c, &keyFile)
 	return c

@@ -19,6 +19,7 @@ const (
 	actionSmaller   = "zoom-out"
 	actionUsualSize = "zoom-reset"
 	actionKeyboard  = "keyboard-map"
+	actionManual    = "go-manual"
 	actionAbout     = "about"
 )
 
@@ -66,6 +67,7 @@ func menuGroups() []menuGroup {
 			{"Work offline or go back online", actionOffline, ""},
 		}},
 		{"Help", []menuEntry{
+			{"Manual", actionManual, ""},
 			{"Keyboard map", actionKeyboard, "f1"},
 			{"About Holdfast", actionAbout, ""},
 		}},

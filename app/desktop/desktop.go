@@ -17,6 +17,7 @@ const NoWindow fault.Code = "no_window"
 const (
 	EventChanged = "holdfast:changed" // payload: Changed
 	EventMenu    = "holdfast:menu"    // payload: the name of an action, such as "new-ticket"
+	EventAgain   = "holdfast:again"   // no payload: the program was started once more, perhaps by a link
 	EventClosing = "holdfast:closing" // no payload; answered with Window.HandedOver once nothing that was typed is on its way any more
 )
 
@@ -36,6 +37,9 @@ type Options struct {
 
 	// Again carries a value each time that the window is to come to the front; nil: never.
 	Again <-chan struct{}
+
+	// Wanted is asked by the interface at its start and after each Again; nil: no links are followed.
+	Wanted *Wanted
 
 	// ReadyFile, when not empty, names a file that gets one JSON document (Ready) once the first screen is rendered.
 	ReadyFile string

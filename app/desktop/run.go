@@ -91,6 +91,7 @@ func newHost(ctx context.Context, o Options) *host {
 	h.window = &Window{shell: h.wails, pid: os.Getpid(), handler: o.Handler, handedOver: handedOver, readyFile: o.ReadyFile, failed: func(err error) {
 		o.Log.Error("the ready file could not be written", "path", o.ReadyFile, "error", err)
 	}}
+	h.window.wanted = o.Wanted
 	return h
 }
 
@@ -223,6 +224,7 @@ func (h *host) showAgain() {
 			return
 		case <-h.loaded: // until then it is about to come anyway
 			h.wails.toFront()
+			runtime.EventsEmit(h.wails.ctx, EventAgain)
 		}
 	}
 }

@@ -20,6 +20,7 @@ import (
 type Window struct {
 	shell   shell
 	pid     int
+	wanted  *Wanted
 	handler http.Handler // of the interface and the API, for what is saved without passing through the page
 
 	handedOver func() // the page has nothing left to hand over before the window is closed

@@ -32,7 +32,7 @@ func (s *sharing) Devices(context.Context) ([]api.Device, error) {
 			Site: state.Shown(people.FieldSite).AsText(), Enrolled: row.Created.Time(), Revoked: state.Shown(people.FieldRevoked).AsText(),
 			ShutOut: state.Shown(people.FieldShutOut).AsText(), Wipe: state.Shown(people.FieldWipe).AsFlag(), Copied: state.Shown(people.FieldCopied).AsFlag(),
 			Person: s.site.personRef(state.Shown(people.FieldPerson).AsRef()), LastSeen: s.lastSeen(record.DeviceID(row.ID)),
-			LeftBehind: behind[record.DeviceID(row.ID)], ClockOff: int(state.Shown(people.FieldClockOff).AsInteger()),
+			LeftBehind: behind[record.DeviceID(row.ID)], ClockOff: int(state.Shown(people.FieldClockOff).AsInteger()), Version: s.versionOf(state),
 		}
 		device.Sites = []string{}
 		for _, element := range state.Fields[people.FieldSites].Elements {

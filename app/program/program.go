@@ -17,7 +17,9 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/drafts"
+	"holdfast/app/logbook"
 	"holdfast/app/prefs"
+	"holdfast/app/upgrade"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/sync/enrol"
@@ -127,6 +129,7 @@ func start(ctx context.Context, c Config) (*Program, error) {
 			"The data folder "+c.Data+" cannot be made. Choose another with --data, or change the permissions of the folder around it.",
 		)
 	}
+	c.Log = logbook.Beside(c.Log, c.Data)
 	p := &Program{config: c, changes: newBroadcast()}
 	p.life, p.end = context.WithCancel(context.Background())
 	if err := p.open(ctx); err != nil {
@@ -167,6 +170,9 @@ func (p *Program) open(ctx context.Context) error {
 	}
 	p.drafts = p.draftsUnder(nil)
 	if err := p.finishWipe(); err != nil {
+		return err
+	}
+	if err := upgrade.Prepare(ctx, p.config.Data, p.config.Version, p.config.Wall()); err != nil {
 		return err
 	}
 	membership, err := enrol.LoadMembership(p.path("device", "membership.json"))

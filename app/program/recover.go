@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"path/filepath"
 
+	"holdfast/app/upgrade"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
@@ -349,6 +350,9 @@ const logAside = "raft.before-"
 
 // leaveGroup puts the log of the lost group aside; it is never read again.
 func (r *recovery) leaveGroup() error {
+	if err := upgrade.Drop(r.program.config.Data); err != nil { // it holds that log too
+		return err
+	}
 	aside := r.program.path(logAside + r.program.config.Wall().UTC().Format("20060102T150405.000"))
 	err := diskfile.Rename(r.program.path("raft"), aside)
 	if err == nil || errors.Is(err, fs.ErrNotExist) {

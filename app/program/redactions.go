@@ -7,6 +7,7 @@ import (
 	"os"
 	"time"
 
+	"holdfast/app/upgrade"
 	"holdfast/backend/core/fault"
 )
 
@@ -39,7 +40,7 @@ func (sh *sharing) purge(ctx context.Context) error {
 			)+" yourself; it is made anew.",
 		)
 	}
-	if err := s.dropRemovedDrafts(); err != nil {
+	if err := errors.Join(s.dropRemovedDrafts(), upgrade.Drop(s.program.config.Data)); err != nil {
 		return err
 	}
 	// Files of the index that nobody needs any more go in their own time: the next start makes sure of it.

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	"holdfast/app/upgrade"
 	"holdfast/app/vault"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
@@ -120,7 +121,7 @@ func (r *rejoining) handOver(ctx context.Context, invite enrol.Invite) error {
 	if row, known := p.entered().tables.Row(record.ID(p.device.ID())); known {
 		r.mark.Named = row.Title
 	}
-	if err := p.Close(); err != nil {
+	if err := errors.Join(p.Close(), upgrade.Drop(p.config.Data)); err != nil { // the copy is of the device that it was
 		return err
 	}
 	r.mark.Aside = folderAside + r.program.config.Wall().UTC().Format("20060102T150405.000")

@@ -93,3 +93,32 @@ func checkImpact(t *testing.T, p *Program, list func(query string) api.RecordLis
 		t.Errorf("what the incident is about needs %+v", needed)
 	}
 }
+
+func TestTheSamplesPastIsTheSameByItsSeed(t *testing.T) {
+	const tickets = 300
+	withPast := func(seed uint32, language string) (*Program, string) {
+		p := openAt(t, t.TempDir())
+		t.Cleanup(func() { shutAt(t, p) })
+		if _, err := p.Found(t.Context(), api.FirstSite{Name: "Berlin", Code: "BER", Person: "Ana", Tickets: tickets, Seed: seed, Language: language}); err != nil {
+			t.Fatal(err)
+		}
+		return p, figured(t, p, "created?period=all&by=caller")
+	}
+	p, callers := withPast(1, "en")
+	if _, again := withPast(1, "de"); again != callers {
+		t.Errorf("one seed gave %s and %s", callers, again)
+	}
+	if _, other := withPast(2, "en"); other == callers {
+		t.Error("two seeds gave the same callers")
+	}
+	count := func(query string) int { return shownBy[api.RecordList](t, p, "/records?view=all&"+query).Total }
+	if people, sites, all := count("kind=person"), count("kind=site"), count("kind=incident&kind=request"); people != 120 || sites != 3 || all < tickets {
+		t.Errorf("%d people at %d sites have %d tickets", people, sites, all)
+	}
+	for _, kind := range []string{"asset", "change", "contract", "outage", "major_incident", "risk", "budget", "problem", "plan"} {
+		if count("kind="+kind) == 0 {
+			t.Errorf("there is no %s", kind)
+		}
+	}
+	saysAll(t, ask(t, p, "GET", "/conflicts", nil).Body.String(), `"conflicts":[]`, `"parked":[]`)
+}

@@ -50,15 +50,20 @@ func (p *Program) Found(ctx context.Context, f api.FirstSite) (recovery string, 
 		return "", err
 	}
 	// From here on the device belongs to the site, which nobody could use without its first records: they are written also when whoever asked is gone.
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), beginTime)
+	beginning, cancel := context.WithTimeout(context.WithoutCancel(ctx), beginTime)
 	defer cancel()
-	if err := p.begin(ctx, founding, f); err != nil || !f.Keep {
+	if err := p.begin(beginning, founding, f); err != nil {
 		return recovery, err
 	}
-	if _, err := p.site.sharing.RecoveryKey(ctx, true); err != nil {
-		p.config.Log.Warn("the new site has no recovery key yet; the Sync screen asks for one", "error", err)
+	if f.Keep {
+		if _, err := p.site.sharing.RecoveryKey(beginning, true); err != nil {
+			p.config.Log.Warn("the new site has no recovery key yet; the Sync screen asks for one", "error", err)
+		}
 	}
-	return recovery, nil
+	if f.Tickets > 0 {
+		err = p.site.addPast(ctx, f)
+	}
+	return recovery, err
 }
 
 // beginTime bounds how long a new site's first records may take to be agreed.
@@ -149,7 +154,7 @@ func (p *Program) begin(ctx context.Context, founding desk.Founding, f api.First
 			return err
 		}
 	}
-	if !f.Starter && !f.Sample { // the sample organisation runs the services of the starter pack
+	if f.Tickets > 0 || !f.Starter && !f.Sample { // the sample organisation runs the services of the starter pack; its past brings both
 		return nil
 	}
 	edits, err := s.desk.AddStarterPack(ctx, s.actor(), f.Language, f.Sample, s.program.config.Wall())

@@ -23,6 +23,8 @@ func (sh *sharing) startSyncer(ctx, life context.Context) error {
 		Store: sh.site.store, Credentials: sh.site.trust, Dialer: sh.dialer, Listener: sh.listener.Protocol(transport.Session),
 		Addresses: sh.addresses, Devices: sh.site.roster, Files: sh.site.files, Paused: p.prefs.Get().SyncPaused, Wall: p.config.Wall, Log: p.config.Log,
 	}
+	config.Version = p.config.Version
+	met := make(chan struct{}, 1)
 	config.Generations, config.LeftBehind = sh.site.book, sh.site.former
 	if sh.node != nil {
 		config.Group, config.Generation = sh.node, sh.place.Generation
@@ -32,6 +34,10 @@ func (sh *sharing) startSyncer(ctx, life context.Context) error {
 	config.Met = func(peer transport.Peer) {
 		sh.company.room.Met()
 		sh.running.Go(func() { sh.compareClocks(life, peer) })
+		select {
+		case met <- struct{}{}:
+		default:
+		}
 	}
 	var err error
 	if sh.syncer, err = syncer.New(ctx, config); err != nil {
@@ -40,6 +46,7 @@ func (sh *sharing) startSyncer(ctx, life context.Context) error {
 	sh.site.onClose(sh.syncer.Close)
 	sh.running.Go(func() { sh.tellStatus(life) })
 	sh.running.Go(func() { sh.followRecoveries(life) })
+	sh.running.Go(func() { sh.keepVersions(life, met) })
 	sh.running.Go(func() { sh.keepNumbers(life) })
 	sh.running.Go(func() { sh.keepRenewed(life) })
 	sh.running.Go(func() { sh.keepNearby(life) })

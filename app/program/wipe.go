@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	"holdfast/app/upgrade"
 	"holdfast/backend/config"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
@@ -43,11 +44,12 @@ var siteParts = []string{
 	endingName,
 	endedName,
 	rejoinFile,
+	upgrade.Folder,
 	"device",
 }
 
 // asideParts begin the names of what a recovery or a return has set aside in the data folder: records lie there too.
-var asideParts = []string{logAside, folderAside}
+var asideParts = []string{logAside, folderAside, upgrade.AsideBegins}
 
 // obeyWipe removes this device's data once a node has told it to. It gives false as long as nobody has.
 func (sh *sharing) obeyWipe() bool {

@@ -33,7 +33,7 @@ func runTests(m *testing.M) int {
 		return m.Run()
 	}
 	binary := filepath.Join(folder, "holdfast.exe")
-	build := exec.Command("go", "build", "-o", binary, ".")
+	build := exec.Command("go", "build", "-ldflags", "-X main.version="+release, "-o", binary, ".")
 	build.Dir = moduleRoot
 	build.Env = append(os.Environ(), "CGO_ENABLED=0")
 	build.Stdout, build.Stderr = os.Stdout, os.Stderr

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"embed"
 	"fmt"
+	"io/fs"
 	"maps"
 	"slices"
 	"strconv"
@@ -22,7 +23,7 @@ import (
 
 // sampleFiles are a small organisation at work, told in one file an area. An area that comes adds its file; nothing else is needed.
 //
-//go:embed sample/*.yaml
+//go:embed sample
 var sampleFiles embed.FS
 
 // sampleRecord is a record of the story: a new one, or a change of one that the starter pack brings. A value is a word, "@" and the key of another record, a
@@ -30,6 +31,7 @@ var sampleFiles embed.FS
 type sampleRecord struct {
 	Key    string // what other records call it
 	Kind   string
+	Site   string // its code; that of whoever begins the site when empty
 	Change string // the key of a record of the starter pack, instead of Key and Kind
 	Ago    string // when it was made: "50m", or "3d 09:12" for that time three working days ago
 	By     string
@@ -55,40 +57,66 @@ type sampler struct {
 
 // addSample tells the story in a language, as of now. Everything happened when and by whom it says, so the edits are those of an import.
 func (s *starter) addSample(language string, now time.Time) error {
+	told := s.sampler(language, now)
+	story, err := readStory()
+	if err == nil {
+		err = told.name(story)
+	}
+	if err != nil {
+		return err
+	}
+	return told.tellAll(story)
+}
+
+func (s *starter) sampler(language string, now time.Time) *sampler {
 	if language != "de" {
 		language = "en"
 	}
 	told := &sampler{starter: s, language: language, now: now, known: map[string]record.ID{"me": s.actor.Person}}
 	for _, of := range []map[string]record.ID{s.teams, s.services, s.articles} {
-		for key, id := range of {
-			told.known[key] = id
-		}
+		maps.Copy(told.known, of)
 	}
-	files, err := sampleFiles.ReadDir("sample")
-	if err != nil {
-		return err
-	}
-	var story []sampleRecord
+	return told
+}
+
+func readStory() (story []sampleRecord, err error) {
+	files, err := fs.Glob(sampleFiles, "sample/*.yaml")
 	for _, file := range files {
-		raw, err := sampleFiles.ReadFile("sample/" + file.Name())
-		if err != nil {
-			return err
-		}
 		var part []sampleRecord
-		if err := yaml.UnmarshalWithOptions(raw, &part, yaml.Strict()); err != nil {
-			return fmt.Errorf("%s: %w", file.Name(), err)
+		if err := readSample(file, &part); err != nil {
+			return nil, err
 		}
 		story = append(story, part...)
 	}
+	return story, err
+}
+
+func readSample(file string, into any) error {
+	raw, err := sampleFiles.ReadFile(file)
+	if err == nil {
+		err = yaml.UnmarshalWithOptions(raw, into, yaml.Strict())
+	}
+	if err != nil {
+		return fmt.Errorf("%s: %w", file, err)
+	}
+	return nil
+}
+
+// name gives records their ids before any is told, so that they may name each other.
+func (s *sampler) name(story []sampleRecord) (err error) {
 	for _, r := range story {
 		if r.Key != "" {
-			if told.known[r.Key], err = s.desk.newID(); err != nil {
+			if s.known[r.Key], err = s.desk.newID(); err != nil {
 				return err
 			}
 		}
 	}
+	return nil
+}
+
+func (s *sampler) tellAll(story []sampleRecord) error {
 	for i := range story {
-		if err := told.tell(&story[i]); err != nil {
+		if err := s.tell(&story[i]); err != nil {
 			return fmt.Errorf("the sample's %s: %w", cmp.Or(story[i].Key, story[i].Change), err)
 		}
 	}
@@ -109,6 +137,7 @@ func (s *sampler) tell(r *sampleRecord) error {
 	if !known {
 		return fault.New(fault.Internal, "desk.sample", "There is no kind of record called "+kindName+".")
 	}
+	site := cmp.Or(r.Site, s.actor.Site)
 	t := sampleTale{sampler: s, kind: kind, id: id}
 	if r.Key != "" {
 		if err := t.at(cmp.Or(r.Ago, "40d 09:00"), cmp.Or(r.By, "me")); err != nil {
@@ -116,7 +145,7 @@ func (s *sampler) tell(r *sampleRecord) error {
 		}
 		t.add(record.Mutation{Op: record.OpCreate, Kind: kind.Name})
 		if _, sited := kind.Field(people.FieldSite); sited {
-			t.add(record.Mutation{Op: record.OpSet, Field: people.FieldSite, Value: record.Text(s.actor.Site)})
+			t.add(record.Mutation{Op: record.OpSet, Field: people.FieldSite, Value: record.Text(site)})
 		}
 		if state := s.desk.Initial(kind.Name); state != "" {
 			if err := t.step(state); err != nil {
@@ -139,7 +168,7 @@ func (s *sampler) tell(r *sampleRecord) error {
 	}
 	space := record.Organisation
 	if !kind.Shared {
-		space = record.SiteSpace(s.actor.Site)
+		space = record.SiteSpace(site)
 	}
 	s.drafts = append(s.drafts, record.Draft{Space: space, Author: s.actor.Person, Action: ActionImport, Mutations: t.mutations})
 	return nil
@@ -164,6 +193,9 @@ func (s *sampler) said(value any) any {
 
 // when gives an instant of the story: some time ago, or a time of a working day before today.
 func (s *sampler) when(ago string) (time.Time, error) {
+	if strings.HasPrefix(ago, "-") {
+		return s.day(ago)
+	}
 	days, at, aDay := strings.Cut(ago, "d ")
 	if !aDay {
 		span, err := time.ParseDuration(ago)
@@ -181,6 +213,18 @@ func (s *sampler) when(ago string) (time.Time, error) {
 	}
 	clockTime, err := time.Parse("15:04", at)
 	return time.Date(day.Year(), day.Month(), day.Day(), clockTime.Hour(), clockTime.Minute(), 0, 0, s.now.Location()), err
+}
+
+// day gives a day by how far it is from today, perhaps with a time: "-400", "3 12:30".
+func (s *sampler) day(word string) (time.Time, error) {
+	away, at, timed := strings.Cut(word, " ")
+	days, err := strconv.Atoi(away)
+	var of time.Time
+	if timed && err == nil {
+		of, err = time.Parse("15:04", at)
+	}
+	year, month, day := s.now.Date()
+	return time.Date(year, month, day+days, of.Hour(), of.Minute(), 0, 0, s.now.Location()), err
 }
 
 // sampleTale is the history of one record as it is told.
@@ -264,14 +308,8 @@ func (t *sampleTale) value(field record.Definition, word string) (record.Value, 
 		id, err := t.sampler.id(word)
 		return record.Ref(id), err
 	case record.TypeInstant:
-		away, at, timed := strings.Cut(word, " ")
-		days, err := strconv.Atoi(away)
-		var of time.Time
-		if timed && err == nil {
-			of, err = time.Parse("15:04", at)
-		}
-		year, month, day := t.now.Date()
-		return record.Instant(clock.At(time.Date(year, month, day+days, of.Hour(), of.Minute(), 0, 0, t.now.Location()))), err
+		at, err := t.day(word)
+		return record.Instant(clock.At(at)), err
 	case record.TypeFlag:
 		return record.Flag(word == "yes"), nil
 	case record.TypeInteger:

@@ -67,18 +67,25 @@ type starter struct {
 // AddStarterPack makes the teams, services and articles of the starter pack in a language ("de", English otherwise) and, with sample, a small
 // organisation that works with them, whose last days end now. It gives the edits.
 func (d *Desk) AddStarterPack(ctx context.Context, actor Actor, language string, sample bool, now time.Time) ([]record.EditID, error) {
+	s, err := d.starterPack(actor, language)
+	if err == nil && sample {
+		err = s.addSample(language, now)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return d.store.Append(ctx, s.drafts...)
+}
+
+func (d *Desk) starterPack(actor Actor, language string) (*starter, error) {
 	s := &starter{desk: d, folder: starterFolder(language), actor: actor, teams: map[string]record.ID{}, services: map[string]record.ID{},
 		articles: map[string]record.ID{}, kinds: map[record.ID]string{}}
-	steps := []func() error{s.addTeams, s.addServices, s.addArticles}
-	if sample {
-		steps = append(steps, func() error { return s.addSample(language, now) })
-	}
-	for _, step := range steps {
+	for _, step := range []func() error{s.addTeams, s.addServices, s.addArticles} {
 		if err := step(); err != nil {
 			return nil, err
 		}
 	}
-	return d.store.Append(ctx, s.drafts...)
+	return s, nil
 }
 
 // ActionStarter is the action's name of what a new site begins with: nobody did it on their first day.

@@ -12,6 +12,8 @@ import (
 	rendered "github.com/yuin/goldmark/renderer/html"
 )
 
+var ownPicture = regexp.MustCompile(`^/api/v1/(manual/pictures/[a-z-]+\.png|blobs/[0-9a-f]{64}|records/[0-9a-f-]{36}/attachments/[0-9a-f-]{36}/content)$`)
+
 // Renderer is safe for concurrent use.
 type Renderer struct {
 	markdown goldmark.Markdown
@@ -36,7 +38,7 @@ func with(options ...goldmark.Option) *Renderer {
 	policy.AllowAttrs("alt").OnElements("img")
 	policy.RequireNoReferrerOnLinks(true)
 	policy.AddTargetBlankToFullyQualifiedLinks(true)
-	policy.AllowAttrs("src").Matching(regexp.MustCompile(`^/api/v1/(blobs/[0-9a-f]{64}|records/[0-9a-f-]{36}/attachments/[0-9a-f-]{36}/content)$`)).OnElements("img")
+	policy.AllowAttrs("src").Matching(ownPicture).OnElements("img")
 	policy.AllowAttrs("checked", "disabled").OnElements("input")
 	policy.AllowAttrs("type").Matching(regexp.MustCompile(`^checkbox$`)).OnElements("input")
 	return &Renderer{markdown: goldmark.New(append(options, goldmark.WithExtensions(extension.GFM))...), policy: policy}

@@ -47,6 +47,7 @@ const (
 	FieldShutOut  = "shut_out"  // of a device that is shut out: Left or Compromised
 	FieldCopied   = "copied"    // of a device: two copies of it wrote under one name, and nobody has said since that this is settled
 	FieldWipe     = "wipe"      // of a device that is shut out: its data is to be removed at the next contact
+	FieldRuns     = "runs"      // of a device: the version of its program, as a node last met it; empty: it told none
 	FieldClockOff = "clock_off" // of a device: by how many seconds its clock is ahead of the sync nodes, below zero where it is behind; empty: it agrees
 )
 
@@ -138,6 +139,7 @@ func Kinds() []record.Kind {
 			{Name: FieldShutOut, Label: "Shut out as", Rule: record.RuleRegister, Type: record.TypeChoice},
 			{Name: FieldWipe, Label: "Data to be removed", Rule: record.RuleRegister, Type: record.TypeFlag},
 			{Name: FieldCopied, Label: "Copied", Rule: record.RuleRegister, Type: record.TypeFlag},
+			{Name: FieldRuns, Label: "Version of Holdfast", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldClockOff, Label: "Seconds that its clock is ahead", Rule: record.RuleRegister, Type: record.TypeInteger},
 		}},
 		{Name: Invite, Label: "Used invite", Shared: true, Title: FieldTitle, Fields: []record.Definition{

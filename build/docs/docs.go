@@ -1,4 +1,4 @@
-// Package docs puts the pages for emergencies into the program: whoever needs them may have nothing else at hand.
+// Package docs puts the manual and the pages for emergencies into the program: whoever needs them may have nothing else at hand.
 package docs
 
 import (
@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-//go:embed runbooks/*.md
+//go:embed *.md runbooks/*.md manual
 var files embed.FS
 
 // Runbooks gives the pages in Markdown; README.md says which one helps.

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"crypto/sha256"
+	"regexp"
 	"slices"
 	"time"
 
@@ -28,6 +29,8 @@ type card struct {
 	Held   []byte `cbor:"5,keyasint,omitempty"`
 	// Whole says that Others are in this card, so that no second one comes.
 	Whole bool `cbor:"6,keyasint,omitempty"`
+	// Version is that of the sender's program. The first release tells none.
+	Version string `cbor:"7,keyasint,omitempty"`
 }
 
 type cardOfOther struct {
@@ -53,7 +56,7 @@ const (
 
 // ownCard makes the whole card for a peer.
 func (s *Syncer) ownCard(to enrol.Identity) (card, error) {
-	c := card{Addresses: s.cfg.Addresses(), Whole: true}
+	c := card{Addresses: s.cfg.Addresses(), Whole: true, Version: s.cfg.Version}
 	c.Addresses = c.Addresses[:min(len(c.Addresses), limit.AddressesMax)]
 	if to.Role == enrol.Node && s.cfg.Credentials.Identity().Role == enrol.Node {
 		c.Spaces = s.cfg.Store.Spaces()
@@ -144,7 +147,7 @@ func (s *Syncer) takeCards(from enrol.Identity, c *card, others []cardOfOther) [
 	own := c.Addresses[:min(len(c.Addresses), limit.AddressesMax)]
 	s.hear(from.Device, from.Role, own...)
 	if p := s.peers[from.Device]; p != nil {
-		p.said = slices.Clone(own)
+		p.said, p.version = slices.Clone(own), versionWord.FindString(c.Version)
 	}
 	for _, o := range others[:min(len(others), othersMax)] {
 		s.hear(o.Device, o.Role, o.Addresses[:min(len(o.Addresses), limit.AddressesMax)]...)
@@ -160,4 +163,19 @@ func (s *Syncer) takeCards(from enrol.Identity, c *card, others []cardOfOther) [
 		}
 	}
 	return c.Spaces[:min(len(c.Spaces), spacesMax)]
+}
+
+var versionWord = regexp.MustCompile(`^[0-9][0-9A-Za-z.+-]{0,63}$`)
+
+// VersionOf gives the version that a device told when it was last met in this run; "" where it told none, or none that begins with a digit.
+func (s *Syncer) VersionOf(device record.DeviceID) string {
+	if device == s.cfg.Credentials.Identity().Device {
+		return versionWord.FindString(s.cfg.Version)
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if p := s.peers[device]; p != nil {
+		return p.version
+	}
+	return ""
 }

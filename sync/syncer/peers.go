@@ -29,6 +29,7 @@ type peer struct {
 	Digests bool   `cbor:"10,keyasint,omitempty"`
 	Told    []byte `cbor:"11,keyasint,omitempty"`
 
+	version string // of its program
 	trouble *Trouble
 	covered bool
 	taken   uint64

@@ -47,7 +47,8 @@ type Config struct {
 	LeftBehind func() map[record.DeviceID]bool
 	// Foremost gives the records of a space that people want to see first on a new device; nil: there are none.
 	Foremost func(record.Space) []record.ID
-	Paused   bool // start paused
+	Paused   bool   // start paused
+	Version  string // of this program, as peers are told
 	// Met is told of whomever a session begins with; it must not wait. Nil: nobody wants to know.
 	Met func(transport.Peer)
 	// Whispered is told what other devices whisper; it must not wait. Nil: nobody listens.

@@ -35,6 +35,8 @@ import { SyncChip } from './SyncChip';
 import { useToggleOffline } from './useOffline';
 import { ConnectionBanner } from './ConnectionBanner';
 import { useNotifications } from './notifications';
+import { Tour } from './Tour';
+import { useLinks } from './useLinks';
 
 type Overlay = 'palette' | 'shortcuts' | null;
 
@@ -53,6 +55,7 @@ export function Frame() {
   };
   useGlobalKeys(setOverlay);
   useMenuOfWindow(setOverlay);
+  useLinks();
   useClockNotices();
   useNotifications();
   return (
@@ -67,6 +70,7 @@ export function Frame() {
         <EmergencyBanner />
         <ConnectionBanner />
         <Notices />
+        <Tour />
         <div className={classes.screen}>
           <Outlet />
         </div>

@@ -2,6 +2,7 @@ import { Kbd, Modal } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import {
   IconCloudOff,
+  IconHelp,
   IconHistory,
   IconKeyboard,
   IconSearch,
@@ -15,6 +16,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import type { Hit } from '@/bridge/contract';
+import { helpQueries } from '@/bridge/help';
 import { queries } from '@/bridge/queries';
 import { isTicketKind } from '@/bridge/ticketKinds';
 import { formatSearch } from '@/lib/search';
@@ -99,6 +101,26 @@ function usePageActions(typed: string): Item[] {
     }));
 }
 
+const pagesMax = 3;
+/** Fewer letters are on every page. */
+const manualLettersMin = 3;
+
+function useManualPages(q: string): Item[] {
+  const t = useText();
+  const navigate = useNavigate();
+  const enabled = q.length >= manualLettersMin;
+  const { data, isPlaceholderData } = useQuery({ ...helpQueries.pages(useLanguage(), q), enabled });
+  return (data === undefined || isPlaceholderData || !enabled ? [] : data.pages)
+    .slice(0, pagesMax)
+    .map(({ name, title }) => ({
+      id: name,
+      group: t.help.manual,
+      icon: IconHelp,
+      title,
+      run: () => void navigate({ to: '/manual/$name', params: { name } }),
+    }));
+}
+
 /** How many records are offered; the list of tickets has the others. */
 const hitsMax = 12;
 
@@ -129,6 +151,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
     };
   const saved = useSavedViews();
   const here = usePageActions(typed);
+  const manual = useManualPages(q);
   const matches = (label: string) => label.toLowerCase().includes(typed.trim().toLowerCase());
 
   const hits = q === '' || typed.trim() === '' ? [] : (data?.hits ?? []);
@@ -265,7 +288,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
             run: write({ title: typed.trim() }),
           },
         ];
-  return { items: [...here, ...opened, ...found, ...all, ...commands, ...create], settled };
+  return { items: [...here, ...opened, ...found, ...all, ...commands, ...create, ...manual], settled };
 }
 
 function PaletteBody({ close, showShortcuts }: { close: () => void; showShortcuts: () => void }) {

@@ -13,6 +13,7 @@ import { meeting } from '@/features/meeting/feature';
 import { connection } from '@/features/connection/feature';
 import { figure } from '@/features/figure/feature';
 import { governance } from '@/features/governance/feature';
+import { manual } from '@/features/manual/feature';
 import { monitoring } from '@/features/monitoring/feature';
 import { newTicket } from '@/features/newticket/feature';
 import { outage } from '@/features/outage/feature';
@@ -64,6 +65,7 @@ export const features: readonly Feature[] = [
   connection,
   config,
   exchange,
+  manual,
   settings,
 ];
 

@@ -3,6 +3,7 @@ import { formatSearch, parseSearch, type SearchParams } from '@/lib/search';
 import { rememberWay } from '@/state/listMemory';
 import { leaveToasts } from '@/state/toasts';
 import type { Screen } from '@/ui/feature';
+import { ByNumber } from './ByNumber';
 import { screens } from './features';
 import { Frame } from './Frame';
 import { Crashed, NotFound } from './Problems';
@@ -47,7 +48,9 @@ const anyOther = createRoute({
   component: () => <Navigate to="/my-work" />,
 });
 
-const tree = root.addChildren([home, anyOther, ...screens.map(routeOf)]);
+const byNumber = routeOf({ path: '/open/$number', show: ByNumber });
+
+const tree = root.addChildren([home, anyOther, byNumber, ...screens.map(routeOf)]);
 
 /** The screens by their address. */
 export function newRouter() {

@@ -1437,6 +1437,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/diagnostics": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** How this device is doing, without personal data */
+        get: operations["diagnostics"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/doctor": {
         parameters: {
             query?: never;
@@ -1934,6 +1951,57 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/manual": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The pages of the manual */
+        get: operations["manual"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/manual/pictures/{name}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** A picture of the manual */
+        get: operations["manual-picture"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/manual/{name}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** A page of the manual */
+        get: operations["manual-page"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/markdown/preview": {
         parameters: {
             query?: never;
@@ -2080,6 +2148,23 @@ export interface paths {
         get?: never;
         /** Say how you want to hear of things */
         put: operations["set-wishes"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/numbers/{name}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The record with a number */
+        get: operations["numbered"];
+        put?: never;
         post?: never;
         delete?: never;
         options?: never;
@@ -5380,6 +5465,8 @@ export interface components {
             site?: string;
             /** @description further sites whose data it receives */
             sites: string[] | null;
+            /** @description of its program, as a node last met it; 0.1 tells none */
+            version?: string;
             /** @description its data is removed at the next contact */
             wipe?: boolean;
         };
@@ -5405,6 +5492,10 @@ export interface components {
         };
         Devices: {
             devices: components["schemas"]["Device"][] | null;
+        };
+        Diagnostics: {
+            /** @description versions, counts, codes and the log; no names, addresses, paths or texts of records */
+            text: string;
         };
         DifferenceView: {
             field: string;
@@ -5747,7 +5838,17 @@ export interface components {
             passphrase?: string;
             person: string;
             sample?: boolean;
+            /**
+             * Format: int32
+             * @description the same one makes the same tickets
+             */
+            seed?: number;
             starter?: boolean;
+            /**
+             * Format: int64
+             * @description the sample organisation with three sites, and so many tickets in three years
+             */
+            tickets?: number;
         };
         FittingArticle: {
             article: components["schemas"]["LinkedView"];
@@ -6520,6 +6621,19 @@ export interface components {
             /** @description you lead it, or tell people of it while it is active */
             yours: boolean;
         };
+        Manual: {
+            pages: components["schemas"]["ManualPage"][] | null;
+        };
+        ManualPage: {
+            /** @description not in lists */
+            html?: string;
+            /** @description in which it is written */
+            language: string;
+            name: string;
+            /** @enum {string} */
+            part: "tasks" | "emergencies" | "reference";
+            title: string;
+        };
         ManyChanged: {
             /** Format: int64 */
             changed: number;
@@ -6725,6 +6839,10 @@ export interface components {
             device: components["schemas"]["Ref"];
             person?: components["schemas"]["Ref"];
             you: boolean;
+        };
+        Numbered: {
+            /** @description left out where this device holds none */
+            record?: components["schemas"]["Ref"];
         };
         OnCall: {
             /** @description in which no rota has anybody */
@@ -11719,6 +11837,35 @@ export interface operations {
             };
         };
     };
+    diagnostics: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Diagnostics"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     doctor: {
         parameters: {
             query?: never;
@@ -12693,6 +12840,103 @@ export interface operations {
             };
         };
     };
+    manual: {
+        parameters: {
+            query?: {
+                language?: "en" | "de";
+                /** @description only pages with all these words, the best first */
+                q?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Manual"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "manual-picture": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A picture of the manual */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/png": unknown;
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "manual-page": {
+        parameters: {
+            query?: {
+                language?: "en" | "de";
+            };
+            header?: never;
+            path: {
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ManualPage"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "preview-markdown": {
         parameters: {
             query?: never;
@@ -12963,6 +13207,38 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Wishes"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    numbered: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description such as INC-LYO-00042 */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Numbered"];
                 };
             };
             /** @description What went wrong, with a sentence for people */

@@ -126,6 +126,7 @@ export const api = {
     person: string;
     starter: boolean;
     sample: boolean;
+    tickets?: number;
     encrypt: boolean;
     passphrase?: string;
     language: 'en' | 'de';

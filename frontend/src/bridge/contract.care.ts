@@ -59,6 +59,7 @@ export interface Device {
   copied?: boolean;
   /** by how many seconds its clock is ahead of the sync nodes; below zero: behind */
   clockOff?: number;
+  version?: string;
   /** the generation in which the cluster was begun anew without this node */
   leftBehind?: string;
 }

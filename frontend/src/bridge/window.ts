@@ -18,6 +18,7 @@ interface WindowMethods {
   OpenLink?(address: string): Promise<void>;
   SetTheme?(theme: string): Promise<void>;
   SetTitle?(title: string): Promise<void>;
+  WantedScreen?(): Promise<string>;
   HandedOver?(): Promise<void>;
   Rendered?(title: string, path: string, text: string): Promise<void>;
 }
@@ -54,6 +55,11 @@ export function openLink(address: string): void {
   const opened = methods()?.OpenLink?.(address);
   if (opened !== undefined) void opened.catch(() => undefined);
   else window.open(address, '_blank', 'noopener,noreferrer');
+}
+
+/** The path that a holdfast:// link asked for, once; '' where there is none. */
+export async function wantedScreen(): Promise<string> {
+  return (await methods()?.WantedScreen?.()) ?? '';
 }
 
 /** Opens a screen in a new tab of the browser. */

@@ -4,7 +4,7 @@ import { openLink } from '@/bridge/window';
 import { useText } from '@/state/language';
 import { usePathOf } from './kinds';
 
-/** HTML that the program rendered from Markdown and made safe. Links open outside, but for numbers of records, which open here. */
+/** HTML that the program rendered from Markdown and made safe. Links open outside, but for numbers of records and pages of the manual, which open here. */
 export function Html({ html, className = 'prose' }: { html: string; className?: string }) {
   const t = useText();
   const navigate = useNavigate();
@@ -17,6 +17,11 @@ export function Html({ html, className = 'prose' }: { html: string; className?: 
     if (record !== undefined) {
       event.preventDefault();
       void navigate({ to: pathOf({ id: record, kind: link?.dataset['kind'] ?? '' }) });
+      return;
+    }
+    if (link?.getAttribute('href')?.startsWith('/manual/') === true) {
+      event.preventDefault();
+      void navigate({ to: link.pathname });
       return;
     }
     if (link === null || link.origin === location.origin) return;

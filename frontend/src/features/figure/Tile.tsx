@@ -60,7 +60,7 @@ export function Tile({
   const { data, error } = useQuery({ ...figureQueries.report(question, language), enabled: figure !== undefined });
   if (data === undefined || error !== null)
     return (
-      <div className={classes.tile}>
+      <div className={classes.tile} aria-busy={error === null}>
         <h2>{figure?.label ?? own.figure}</h2>
         <p className="muted">{error === null ? t.figures.reckoning : describeError(error).sentence}</p>
       </div>

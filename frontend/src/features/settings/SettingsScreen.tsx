@@ -12,6 +12,7 @@ import { toast, toastError } from '@/state/toasts';
 import { Mark } from '@/ui/marks';
 import { Page, Section } from '@/ui/page';
 import { ErrorState } from '@/ui/states';
+import { Diagnostics } from './Diagnostics';
 import { FilePolicy } from './FilePolicy';
 import classes from './settings.module.css';
 import { Notifications } from './Notifications';
@@ -27,6 +28,7 @@ export function SettingsScreen() {
       <Nearby />
       <More />
       <Health />
+      <Diagnostics />
       <About />
     </Page>
   );

@@ -10,6 +10,7 @@ import { useLanguage, useText } from '@/state/language';
 import { Encryption, useLock } from './Passphrase';
 import classes from './setup.module.css';
 import { StepProblem, useStep } from './steps';
+import { tourStop } from '@/state/tour';
 
 type Way = 'choose' | 'start' | 'join';
 
@@ -138,6 +139,9 @@ interface FormProps {
   back: () => void;
 }
 
+/** About what 120 people bring in three years. */
+const sampleTickets = 3000;
+
 function StartForm({ onReady, back }: FormProps) {
   const t = useText();
   const language = useLanguage();
@@ -149,6 +153,7 @@ function StartForm({ onReady, back }: FormProps) {
   const [tried, setTried] = useState(false);
   const { busy, problem, run } = useStep((setup) => {
     drop();
+    if (form.sample) tourStop.set(0);
     onReady(setup);
   });
   const lock = useLock(form.encrypt, problem);
@@ -158,7 +163,10 @@ function StartForm({ onReady, back }: FormProps) {
     setTried(true);
     const fits = lock.check();
     if (!fits || form.name.trim() === '' || form.person.trim() === '' || !siteCode.test(form.code)) return;
-    run(() => api.startSite({ ...form, ...lock.given, name: form.name.trim(), person: form.person.trim(), language }));
+    const past = form.sample ? { tickets: sampleTickets } : {};
+    run(() =>
+      api.startSite({ ...form, ...past, ...lock.given, name: form.name.trim(), person: form.person.trim(), language }),
+    );
   };
   return (
     <form className={classes.form} onSubmit={submit} noValidate aria-label={t.setup.startTitle}>

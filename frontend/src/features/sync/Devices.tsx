@@ -71,6 +71,7 @@ export function Devices({ own }: { own: string }) {
                       <th>{t.sync.device}</th>
                       <th>{t.sync.person}</th>
                       <th>{t.sync.site}</th>
+                      <th>{t.settings.version}</th>
                       <th>{t.sync.enrolled}</th>
                       <th>{t.sync.lastSeen}</th>
                       <th>{t.sync.state}</th>
@@ -97,6 +98,9 @@ export function Devices({ own }: { own: string }) {
                           {(device.sites ?? []).length > 0 && (
                             <div className="muted">{(device.sites ?? []).join(', ')}</div>
                           )}
+                        </td>
+                        <td className="num">
+                          {device.version ?? <span className="muted">{t.help.versionUntold}</span>}
                         </td>
                         <td>
                           <Ago at={device.enrolled} />
@@ -197,7 +201,7 @@ export function Devices({ own }: { own: string }) {
 }
 
 function matches(device: Device, words: string): boolean {
-  return [device.name, device.person?.title, device.site, ...(device.sites ?? [])].some(
+  return [device.name, device.person?.title, device.version, device.site, ...(device.sites ?? [])].some(
     (text) => text?.toLowerCase().includes(words) === true,
   );
 }

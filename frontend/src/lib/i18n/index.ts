@@ -42,6 +42,7 @@ import { connections } from './areas/connections';
 import { notifications } from './areas/notifications';
 import { figures } from './areas/figures';
 import { governance } from './areas/governance';
+import { help } from './areas/help';
 import { periods } from './areas/periods';
 import { releases } from './areas/releases';
 import { sync } from './areas/program';
@@ -126,6 +127,7 @@ const areas = {
   notifications,
   figures,
   governance,
+  help,
   periods,
   releases,
   undo,

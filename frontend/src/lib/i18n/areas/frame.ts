@@ -298,7 +298,8 @@ export const setup = area(
     starter: 'Begin with the starter pack',
     starterHint: 'Common IT services, teams and categories, ready to change',
     sample: 'Add a sample organisation',
-    sampleHint: 'To look around: people at work with the starter pack, their tickets, and a problem behind them',
+    sampleHint:
+      'To look around: three invented sites, 120 people, three years of work, and a short tour. Not for real work',
     start: 'Start the site',
     starting: 'Setting up…',
     invite: 'Invite',
@@ -356,7 +357,8 @@ export const setup = area(
     starter: 'Mit dem Starterpaket beginnen',
     starterHint: 'Übliche IT-Services, Teams und Kategorien, frei änderbar',
     sample: 'Eine Beispielorganisation anlegen',
-    sampleHint: 'Zum Umsehen: Personen, die mit dem Starterpaket arbeiten, ihre Tickets und ein Problem dahinter',
+    sampleHint:
+      'Zum Umsehen: drei erfundene Standorte, 120 Personen, drei Jahre Arbeit und ein kurzer Rundgang. Nicht für echte Arbeit',
     start: 'Standort beginnen',
     starting: 'Wird eingerichtet…',
     invite: 'Einladung',

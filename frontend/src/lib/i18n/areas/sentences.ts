@@ -5,6 +5,7 @@ import { faults } from './faults';
 import { connectionSentences, connectionWords } from './connectionWords';
 import { figureSentences, figureWords } from './figureWords';
 import { governanceSentences, governanceWords } from './governanceWords';
+import { helpSentences, helpWords } from './helpWords';
 import { monitoringSentences, monitoringWords } from './monitoringWords';
 import { starterWords } from './starterWords';
 
@@ -16,6 +17,7 @@ const whole: Record<string, string> = {
   ...configurationFiles,
   ...continuitySentences,
   ...monitoringSentences,
+  ...helpSentences,
   ...governanceSentences,
   ...figureSentences,
   ...connectionSentences,
@@ -377,6 +379,7 @@ const labels: Record<string, string> = {
   ...changeWords,
   ...continuityWords,
   ...monitoringWords,
+  ...helpWords,
   ...governanceWords,
   ...figureWords,
   ...connectionWords,

@@ -1,0 +1,76 @@
+package api
+
+import (
+	"context"
+	"net/http"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/markdown"
+	"holdfast/build/docs"
+)
+
+// ManualPage is a page of the manual.
+type ManualPage struct {
+	Name     string `json:"name"`
+	Title    string `json:"title"`
+	Part     string `json:"part" enum:"tasks,emergencies,reference"`
+	Language string `json:"language" doc:"in which it is written"`
+	HTML     string `json:"html,omitempty" doc:"not in lists"`
+}
+
+// Manual lists pages.
+type Manual struct {
+	Pages []ManualPage `json:"pages"`
+}
+
+type manualInput struct {
+	Language string `query:"language" enum:"en,de" default:"en"`
+	Words    string `query:"q" doc:"only pages with all these words, the best first"`
+}
+
+type manualPageInput struct {
+	Language string `query:"language" enum:"en,de" default:"en"`
+	Name     string `path:"name"`
+}
+
+type manualPictureInput struct {
+	Name string `path:"name"`
+}
+
+func (s *server) registerManual(api huma.API) {
+	operation(api, http.MethodGet, "/manual", "manual", "The pages of the manual", manual)
+	operation(api, http.MethodGet, "/manual/{name}", "manual-page", "A page of the manual", manualPage)
+	fetching(api, "/manual/pictures/{name}", "manual-picture", "A picture of the manual", "image/png", manualPicture)
+}
+
+func manual(_ context.Context, in *manualInput) (*body[Manual], error) {
+	pages := []ManualPage{}
+	for _, page := range docs.Find(docs.Manual(in.Language), in.Words) {
+		pages = append(pages, ManualPage{Name: page.Name, Title: page.Title, Part: page.Part, Language: page.Language})
+	}
+	return answer(Manual{pages}, nil)
+}
+
+func manualPage(_ context.Context, in *manualPageInput) (*body[ManualPage], error) {
+	for _, page := range docs.Manual(in.Language) {
+		if page.Name == in.Name {
+			html := markdown.New().HTML(page.Linked("/manual/", Base+"/manual/pictures/"))
+			return answer(ManualPage{Name: page.Name, Title: page.Title, Part: page.Part, Language: page.Language, HTML: html}, nil)
+		}
+	}
+	return nil, notInManual()
+}
+
+func manualPicture(_ context.Context, in *manualPictureInput) (*huma.StreamResponse, error) {
+	picture, err := docs.Picture(in.Name)
+	if err != nil {
+		return nil, problemOf(notInManual())
+	}
+	return downloadOf("image/png", in.Name, picture), nil
+}
+
+func notInManual() error {
+	return fault.New(fault.NotFound, "api.manual", "That is not in the manual. Look through its contents.")
+}

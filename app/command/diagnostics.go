@@ -1,0 +1,28 @@
+package command
+
+import (
+	"fmt"
+	"io"
+	"net/http"
+
+	"github.com/spf13/cobra"
+
+	"holdfast/app/api"
+)
+
+func (e *environment) diagnosticsCommand() *cobra.Command {
+	return &cobra.Command{
+		Use: "diagnostics", Short: "Print how this device is doing without personal data, to read and then send to whoever helps", Args: noArgs,
+		RunE: func(c *cobra.Command, _ []string) error {
+			if !holdsSite(e.data) {
+				return e.noSite()
+			}
+			var found api.Diagnostics
+			err := e.using(c.Context(), func(to *client) error { return to.call(c.Context(), http.MethodGet, "/diagnostics", nil, &found) })
+			if err != nil { // a folder that does not open needs help most
+				found = api.Diagnose(e.Version, e.data, nil, err)
+			}
+			return e.print(found, func(w io.Writer) { fmt.Fprint(w, found.Text) })
+		},
+	}
+}

@@ -1,0 +1,68 @@
+package program
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"holdfast/backend/people"
+	"holdfast/backend/record"
+)
+
+// versionsTick is how often a node looks again: when it met a device, there may have been no leader.
+const versionsTick = time.Minute
+
+// keepVersions has a node note which version it and the devices that it meets run, so that every device can tell.
+func (sh *sharing) keepVersions(life context.Context, met <-chan struct{}) {
+	for sh.node != nil {
+		select {
+		case <-life.Done():
+			return
+		case <-met:
+		case <-time.After(versionsTick):
+		}
+		sh.try(life, "the versions of devices could not be noted yet", sh.noteVersions(life))
+	}
+}
+
+// noteVersions leaves each device to one node: a desktop to the one that it is connected with, and nodes to the leader.
+func (sh *sharing) noteVersions(ctx context.Context) error {
+	group := sh.node.Leader()
+	if sh.syncer.VersionOf(group.Leader) == "" {
+		return nil // a leader of the first release would park the edits
+	}
+	var devices []record.DeviceID
+	for _, peer := range sh.syncer.Status().Peers {
+		if peer.Connected && (group.Self || peer.Role != Node) {
+			devices = append(devices, peer.Device)
+		}
+	}
+	if group.Self && len(devices) > 0 {
+		devices = append(devices, group.Leader)
+	}
+	for _, device := range devices {
+		if err := sh.noteVersion(ctx, device); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (sh *sharing) noteVersion(ctx context.Context, device record.DeviceID) error {
+	version := sh.syncer.VersionOf(device)
+	state, err := sh.site.store.View(people.DeviceRecord(device))
+	if err != nil || state == nil || state.Text(people.FieldRuns) == version {
+		return err
+	}
+	setting := state.Setting(people.FieldRuns, record.Text(version))
+	_, err = sh.site.store.Append(ctx, record.Draft{Space: state.Space, Action: "note_version", Mutations: []record.Mutation{setting}})
+	return err
+}
+
+// versionOf gives what a device runs, as far as that is known here.
+func (sh *sharing) versionOf(device *record.State) string {
+	if record.DeviceID(device.ID) == sh.site.program.device.ID() {
+		return sh.site.program.config.Version
+	}
+	return cmp.Or(device.Text(people.FieldRuns), sh.syncer.VersionOf(record.DeviceID(device.ID)))
+}

@@ -1,0 +1,106 @@
+package scenario
+
+import (
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"holdfast/app/api"
+)
+
+// release is the version that the program under test is built as.
+const release = "9.0.0"
+
+// versionsOn gives by their names which versions the devices run, as one of them shows it.
+func versionsOn(t *testing.T, d *device) map[string]string {
+	t.Helper()
+	versions := map[string]string{}
+	for _, one := range get[api.Devices](t, d, "/devices").Devices {
+		versions[one.Name] = one.Version
+	}
+	return versions
+}
+
+// as ends a device and starts it with another program; "" is that under test.
+func (d *device) as(t *testing.T, program string) {
+	t.Helper()
+	d.running.stop(t)
+	d.program = program
+	d.start(t)
+}
+
+// TestTwoLaptopsAreUpgradedAndPutBack follows the manual's page on upgrades, from the first release on.
+func TestTwoLaptopsAreUpgradedAndPutBack(t *testing.T) {
+	t.Parallel()
+	old := buildFirstRelease(t)
+	if old == "" {
+		return
+	}
+	a, b := desktopOn("A", filepath.Join(t.TempDir(), "data")), desktopOn("B", filepath.Join(t.TempDir(), "data"))
+	a.program, b.program = old, old
+	a.run(t, "init", "--data", a.folder, "--site", siteCode, "--name", "Lyon", "--person", "Ada Lovelace", "--device", "A")
+	a.start(t)
+	b.run(t, "join", "--data", b.folder, a.invite(t, "desktop"), "--person", "Blaise Pascal", "--device", "B")
+	b.start(t)
+	var tickets []string
+	bothWork := func(when string) {
+		t.Helper()
+		await(t, "B knows its person "+when, agreeTime, func() bool { return b.shows(b.person) })
+		for _, d := range []*device{a, b} {
+			tickets = append(tickets, d.create(t, map[string]any{"title": "Written " + when}).ID)
+		}
+		await(t, "both have all tickets with their numbers "+when, agreeTime, func() bool {
+			return !slices.ContainsFunc(tickets, func(id string) bool { return !a.shows(id) || !b.shows(id) || b.ticket(t, id).Number == nil })
+		})
+		awaitSame(t, a, b)
+	}
+	bothWork("before")
+
+	a.as(t, "")
+	bothWork("with mixed versions")
+	if got := versionsOn(t, a); got["A"] != release || got["B"] != "" {
+		t.Errorf("after the first upgrade the versions are %v", got)
+	}
+	b.as(t, "")
+	bothWork("after both upgrades")
+	await(t, "each shows the other's version", agreeTime, func() bool { return versionsOn(t, a)["B"] == release && versionsOn(t, b)["A"] == release })
+
+	if end := holdfast(t, "rollback", "--data", b.folder); end.code == 0 {
+		t.Fatal("the data was put back under a running program")
+	}
+	b.running.stop(t)
+	if said := succeed(t, "rollback", "--data", b.folder); !strings.Contains(said, "as Holdfast 0.1.0 left it") {
+		t.Errorf("the rollback says %q", said)
+	}
+	b.program = old
+	b.start(t)
+	bothWork("after a rollback")
+	await(t, "A shows that B went back", agreeTime, func() bool { return versionsOn(t, a)["B"] == "" })
+
+	a.as(t, old)
+	bothWork("with the old program on the new data")
+}
+
+func TestDiagnosticsNameNobody(t *testing.T) {
+	t.Parallel()
+	d := desktopOn("A", foundSite(t, "LYO", "Ada Lovelace", "--device", "Ada's laptop"))
+	d.start(t)
+	d.create(t, map[string]any{"title": "Payroll leak"})
+	diagnosed := func(wanted string) {
+		t.Helper()
+		text := succeed(t, "diagnostics", "--data", d.folder)
+		for _, personal := range []string{"Ada", "Payroll", "LYO", "127.0.0.1", d.folder} {
+			if strings.Contains(text, personal) {
+				t.Errorf("%q stands in %s", personal, text)
+			}
+		}
+		if !strings.Contains(text, wanted) {
+			t.Errorf("%q is not in %s", wanted, text)
+		}
+	}
+	diagnosed("incident: 1")
+	d.running.stop(t)
+	writeFile(t, filepath.Join(d.folder, "store", "FORMAT"), []byte("holdfast store 999\n"))
+	diagnosed("The data cannot be read: newer_format")
+}

@@ -1,0 +1,50 @@
+package upgrade
+
+import (
+	"context"
+	"errors"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+
+	"holdfast/backend/core/diskfile"
+)
+
+// copyTree copies a folder durably; one that is not there, not at all. It links nothing: Badger empties a table before it removes it.
+func copyTree(ctx context.Context, from, to string) error {
+	entries, err := os.ReadDir(from)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	if err := errors.Join(err, ctx.Err(), os.MkdirAll(to, 0o700)); err != nil {
+		return err
+	}
+	for _, entry := range entries {
+		source, target := filepath.Join(from, entry.Name()), filepath.Join(to, entry.Name())
+		switch {
+		case entry.IsDir():
+			err = copyTree(ctx, source, target)
+		case entry.Name() != "LOCK": // Windows lets nobody read it
+			err = copyFile(source, target)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return diskfile.SyncFolder(to)
+}
+
+func copyFile(from, to string) error {
+	source, err := os.Open(from)
+	if err != nil {
+		return err
+	}
+	defer source.Close()
+	target, err := os.OpenFile(to, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
+	if err != nil {
+		return err
+	}
+	_, err = io.Copy(target, source)
+	return errors.Join(err, target.Sync(), target.Close())
+}

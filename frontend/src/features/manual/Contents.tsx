@@ -1,0 +1,73 @@
+import { Button, TextInput } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
+import { useState } from 'react';
+import { helpQueries } from '@/bridge/help';
+import { useLanguage, useText } from '@/state/language';
+import { tourStop } from '@/state/tour';
+import { Page, Section } from '@/ui/page';
+import { Empty, Loaded } from '@/ui/states';
+import classes from './manual.module.css';
+
+const parts = ['tasks', 'emergencies', 'reference'] as const;
+
+/** All pages of the manual, or those with some words. */
+export function Contents() {
+  const t = useText();
+  const language = useLanguage();
+  const [typed, setTyped] = useState('');
+  const query = useQuery(helpQueries.pages(language, typed.trim()));
+  return (
+    <Page
+      title={t.help.manual}
+      narrow
+      actions={
+        <Button
+          variant="default"
+          onClick={() => {
+            tourStop.set(0);
+          }}
+        >
+          {t.help.takeTour}
+        </Button>
+      }
+    >
+      <TextInput
+        type="search"
+        mb="lg"
+        maw={360}
+        aria-label={t.help.find}
+        placeholder={t.help.find}
+        value={typed}
+        onChange={(event) => {
+          setTyped(event.currentTarget.value);
+        }}
+      />
+      <Loaded query={query}>
+        {({ pages }) =>
+          pages.length === 0 ? (
+            <Empty compact title={t.help.nothing} />
+          ) : (
+            parts
+              .filter((part) => pages.some((page) => page.part === part))
+              .map((part) => (
+                <Section key={part} title={t.help.parts[part]}>
+                  <ul className={classes.contents}>
+                    {pages
+                      .filter((page) => page.part === part)
+                      .map(({ name, title, language: written }) => (
+                        <li key={name} lang={written}>
+                          <Link to="/manual/$name" params={{ name }}>
+                            {title}
+                          </Link>
+                        </li>
+                      ))}
+                  </ul>
+                </Section>
+              ))
+          )
+        }
+      </Loaded>
+    </Page>
+  );
+}

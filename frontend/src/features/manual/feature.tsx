@@ -1,0 +1,12 @@
+import { IconHelp } from '@tabler/icons-react';
+import type { Feature } from '@/ui/feature';
+import { Contents } from './Contents';
+import { ManualPage } from './ManualPage';
+
+export const manual: Feature = {
+  places: [{ to: '/manual', label: { en: 'Manual', de: 'Handbuch' }, icon: IconHelp, lower: true }],
+  screens: [
+    { path: '/manual', show: Contents },
+    { path: '/manual/$name', show: ManualPage },
+  ],
+};

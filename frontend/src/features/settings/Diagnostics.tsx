@@ -1,0 +1,50 @@
+import { Button, Textarea } from '@mantine/core';
+import { useMutation } from '@tanstack/react-query';
+import { helpApi } from '@/bridge/help';
+import { saveText } from '@/bridge/window';
+import { useText } from '@/state/language';
+import { toast, toastError } from '@/state/toasts';
+import { Dialog } from '@/ui/Dialog';
+import { Section } from '@/ui/page';
+
+const fileName = 'holdfast-diagnostics.txt';
+
+/** Shows the diagnostics, and saves the very text that was read. */
+export function Diagnostics() {
+  const t = useText();
+  const { data, mutate, reset, isPending } = useMutation({
+    mutationFn: helpApi.diagnostics,
+    onError: (error) => {
+      toastError(error);
+    },
+  });
+  const text = data?.text ?? '';
+  const save = () => {
+    saveText(
+      { title: t.help.saveDiagnostics, name: fileName, kind: t.help.diagnostics, extensions: ['txt'] },
+      text,
+      'text/plain',
+    ).then((where) => {
+      if (where !== null) toast({ tone: 'good', sentence: t.exchange.exported(where) });
+    }, toastError);
+  };
+  return (
+    <Section title={t.help.diagnostics} hint={t.help.diagnosticsHint}>
+      <Button
+        variant="default"
+        loading={isPending}
+        onClick={() => {
+          mutate();
+        }}
+      >
+        {t.help.showDiagnostics}
+      </Button>
+      <Dialog opened={data !== undefined} onClose={reset} title={t.help.diagnostics} size="xl">
+        <Textarea readOnly rows={20} lang="en" aria-label={t.help.diagnostics} value={text} />
+        <Button mt="md" onClick={save}>
+          {t.help.saveDiagnostics}
+        </Button>
+      </Dialog>
+    </Section>
+  );
+}

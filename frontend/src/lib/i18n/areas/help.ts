@@ -1,0 +1,51 @@
+import { area } from '../area';
+
+export const help = area(
+  {
+    manual: 'Manual',
+    find: 'Find in the manual',
+    nothing: 'No page has all these words. Try fewer.',
+    contents: 'Contents',
+    parts: {
+      tasks: 'Tasks',
+      emergencies: 'When something has happened',
+      reference: 'All rules and limits',
+    },
+    tour: 'Tour',
+    takeTour: 'Take the tour',
+    stop: (n: number, all: number) => `Tour, ${String(n)} of ${String(all)}`,
+    next: 'Next',
+    endTour: 'End the tour',
+    notHere: (number: string) => `${number} is not on this device`,
+    notHereHint: 'It may belong to another site, or has not arrived yet. It opens as soon as it is here.',
+    versionUntold: '0.1, or not met yet',
+    diagnostics: 'Diagnostics',
+    diagnosticsHint: 'For whoever helps you: no names, addresses or texts. Nothing is sent.',
+    showDiagnostics: 'Show diagnostics',
+    saveDiagnostics: 'Save as a file',
+  },
+  {
+    manual: 'Handbuch',
+    find: 'Im Handbuch suchen',
+    nothing: 'Keine Seite enthält all diese Wörter. Versuchen Sie weniger.',
+    contents: 'Inhalt',
+    parts: {
+      tasks: 'Aufgaben',
+      emergencies: 'Wenn etwas passiert ist (englisch)',
+      reference: 'Alle Regeln und Grenzen (englisch)',
+    },
+    tour: 'Rundgang',
+    takeTour: 'Rundgang starten',
+    stop: (n: number, all: number) => `Rundgang, ${String(n)} von ${String(all)}`,
+    next: 'Weiter',
+    endTour: 'Rundgang beenden',
+    notHere: (number: string) => `${number} ist nicht auf diesem Gerät`,
+    notHereHint:
+      'Es gehört vielleicht zu einem anderen Standort oder ist noch nicht angekommen. Es öffnet sich, sobald es da ist.',
+    versionUntold: '0.1 oder noch unbekannt',
+    diagnostics: 'Diagnose',
+    diagnosticsHint: 'Für alle, die Ihnen helfen: ohne Namen, Adressen und Texte. Es wird nichts gesendet.',
+    showDiagnostics: 'Diagnose anzeigen',
+    saveDiagnostics: 'Als Datei speichern',
+  },
+);
