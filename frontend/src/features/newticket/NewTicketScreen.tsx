@@ -215,7 +215,7 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
 
   const submit = async (another: boolean) => {
     setTried(true);
-    const blank = missing[0] ?? (text('title') === '' ? specs.find((spec) => spec.name === 'title') : undefined);
+    const blank = missing[0] ?? (text('title').trim() === '' ? specs.find((spec) => spec.name === 'title') : undefined);
     const unfinished =
       blank === undefined ? fieldLeftOpen() : document.querySelector<HTMLElement>(`[data-field="${blank.name}"]`);
     if (blank !== undefined || unfinished !== null) {
@@ -228,7 +228,11 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
       if (draft.newcomer !== undefined && draft.newcomer !== null && draft.newcomer.id === values['caller'])
         await addPerson(draft.newcomer);
       const given = Object.fromEntries(Object.entries(values).filter(([, value]) => !isMissing(value)));
-      const record = await api.create(kind, { id: draft.id || newId(), action: 'create', fields: given });
+      const record = await api.create(kind, {
+        id: draft.id || newId(),
+        action: 'create',
+        fields: { ...given, title: text('title').trim() },
+      });
       pushLasting('create', record);
       if ((draft.behind ?? '') !== '')
         await api.link(record.id, { as: 'caused_by', to: draft.behind ?? '' }).catch(toastError);
@@ -343,7 +347,7 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
           if (untouched.current && draft.id !== '' && words.length === 1) begin(words);
           else setValue('title', words);
         }}
-        error={tried && text('title') === '' ? t.newTicket.titleMissing : undefined}
+        error={tried && text('title').trim() === '' ? t.newTicket.titleMissing : undefined}
         autoComplete="off"
       />
       {long !== undefined && (
