@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -17,18 +18,19 @@ func TestHistoryIsVerifiedWithoutTheDevice(t *testing.T) {
 	folder := filepath.Join(t.TempDir(), "data")
 	succeed(t, "init", "--data", folder, "--site", "LYO", "--name", "Lyon office", "--person", "Ada Lovelace", "--starter", "--sample")
 	file := filepath.Join(t.TempDir(), "history.jsonl")
+	// The sample's contracts renew themselves meanwhile, so the history ends between two looks at the device.
+	before := commitsOf(t, folder)
 	succeed(t, "audit", "export", file, "--data", folder)
+	after := commitsOf(t, folder)
 
 	nowhere := filepath.Join(t.TempDir(), "nowhere")
 	report := printed[audit.Report](t, "audit", "verify", file, "--data", nowhere)
 	if len(report.Spaces) != 2 || report.Spaces[0].Commits == 0 || report.Devices != 1 {
 		t.Errorf("%+v", report)
 	}
-	for _, s := range statusOf(t, folder).Spaces {
-		for _, verified := range report.Spaces {
-			if string(verified.Space) == s.Space && s.Commit != jsonNumber(t, verified.Commits) {
-				t.Errorf("%s: the device stands at %s, the history at %d", s.Space, s.Commit, verified.Commits)
-			}
+	for _, verified := range report.Spaces {
+		if space := string(verified.Space); verified.Commits < before[space] || verified.Commits > after[space] {
+			t.Errorf("%s: the device stood at %d and then %d, the history at %d", space, before[space], after[space], verified.Commits)
 		}
 	}
 	if _, err := os.Stat(nowhere); !os.IsNotExist(err) {
@@ -42,13 +44,18 @@ func TestHistoryIsVerifiedWithoutTheDevice(t *testing.T) {
 	}
 }
 
-func jsonNumber(t *testing.T, n uint64) string {
+// commitsOf gives how far each space of a folder has come.
+func commitsOf(t *testing.T, folder string) map[string]uint64 {
 	t.Helper()
-	raw, err := json.Marshal(n)
-	if err != nil {
-		t.Fatal(err)
+	commits := map[string]uint64{}
+	for _, s := range statusOf(t, folder).Spaces {
+		count, err := strconv.ParseUint(s.Commit, 10, 64)
+		if err != nil {
+			t.Fatal(err)
+		}
+		commits[s.Space] = count
 	}
-	return string(raw)
+	return commits
 }
 
 // alterDecision flips one bit of the decision in the entry with that number of the first space that has one, and gives the new file.

@@ -187,23 +187,8 @@ func TestKeyringMissingOrChanged(t *testing.T) {
 	withoutKeyring(t)
 	folder := filepath.Join(t.TempDir(), "data")
 	keys := keyring{}
-	end := within(
-		t,
-		keys,
-		"init",
-		"--data",
-		folder,
-		"--site",
-		"LYO",
-		"--name",
-		"Lyon",
-		"--person",
-		"Ada Lovelace",
-		"--encrypt",
-		"--sample",
-		"--starter",
-		"--json",
-	)
+	// No sample organisation: its contracts renew themselves between one export and the next.
+	end := within(t, keys, "init", "--data", folder, "--site", "LYO", "--name", "Lyon", "--person", "Ada Lovelace", "--encrypt", "--starter", "--json")
 	var made struct {
 		Recovery string `json:"recovery"`
 	}
