@@ -135,7 +135,11 @@ func (c *client) send(ctx context.Context, method, path string, in any) (*http.R
 	}
 	defer response.Body.Close()
 	var problem api.Failure
-	if err := json.NewDecoder(response.Body).Decode(&problem); err != nil {
+	err = json.NewDecoder(response.Body).Decode(&problem)
+	if err != nil && response.StatusCode == http.StatusNotFound {
+		return nil, fault.Wrap(err, fault.Unavailable, "command.call", "An older version of Holdfast still runs on this folder. Quit it and start it again.")
+	}
+	if err != nil {
 		return nil, fault.Wrap(err, fault.Internal, "command.call", "Holdfast gave an answer that could not be read.")
 	}
 	return nil, fault.New(fault.Code(problem.Code), problem.Op, problem.Detail)

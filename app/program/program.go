@@ -172,9 +172,6 @@ func (p *Program) open(ctx context.Context) error {
 	if err := p.finishWipe(); err != nil {
 		return err
 	}
-	if err := upgrade.Prepare(ctx, p.config.Data, p.config.Version, p.config.Wall()); err != nil {
-		return err
-	}
 	membership, err := enrol.LoadMembership(p.path("device", "membership.json"))
 	first := fault.Is(err, fault.NotFound)
 	p.handler = api.New(api.Config{Version: p.config.Version, Program: p, Log: p.config.Log})
@@ -190,7 +187,7 @@ func (p *Program) open(ctx context.Context) error {
 	}
 	p.drafts = p.draftsUnder(p.key)
 	if first {
-		if err := p.identify(); err != nil {
+		if err := p.takeOver(ctx); err != nil {
 			return err
 		}
 		return p.holdFolder()
@@ -202,7 +199,7 @@ func (p *Program) open(ctx context.Context) error {
 
 // goOn enters the site of a data folder that is open. The caller holds mu: the first peer may say to stand down, or to wipe, before the site is in its place.
 func (p *Program) goOn(ctx context.Context, membership *enrol.Membership) (err error) {
-	if err := p.identify(); err != nil {
+	if err := p.takeOver(ctx); err != nil {
 		return err
 	}
 	if p.site, err = p.enter(ctx, membership, false); err != nil {
@@ -210,6 +207,14 @@ func (p *Program) goOn(ctx context.Context, membership *enrol.Membership) (err e
 	}
 	p.running.Go(func() { p.keepStanding(p.life) })
 	return nil
+}
+
+// takeOver makes an unlocked data folder this version's, and reads who this device is. A folder that stays locked is not touched.
+func (p *Program) takeOver(ctx context.Context) error {
+	if err := upgrade.Prepare(ctx, p.config.Data, p.config.Version, p.config.Wall()); err != nil {
+		return err
+	}
+	return p.identify()
 }
 
 func (p *Program) settingsFile() string {

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"net/http"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -16,7 +17,7 @@ const release = "9.0.0"
 func versionsOn(t *testing.T, d *device) map[string]string {
 	t.Helper()
 	versions := map[string]string{}
-	for _, one := range get[api.Devices](t, d, "/devices").Devices {
+	for _, one := range get[api.Devices](t, d, "/sync/devices").Devices {
 		versions[one.Name] = one.Version
 	}
 	return versions
@@ -41,7 +42,12 @@ func TestTwoLaptopsAreUpgradedAndPutBack(t *testing.T) {
 	a.program, b.program = old, old
 	a.run(t, "init", "--data", a.folder, "--site", siteCode, "--name", "Lyon", "--person", "Ada Lovelace", "--device", "A")
 	a.start(t)
-	b.run(t, "join", "--data", b.folder, a.invite(t, "desktop"), "--person", "Blaise Pascal", "--device", "B")
+	if end := holdfast(t, "invite", "--data", a.folder, "--role", "desktop"); !strings.Contains(end.stderr, "An older version of Holdfast still runs") {
+		t.Errorf("a new command says to the old program: %s", end.stderr)
+	}
+	var invite api.Invite
+	a.call(t, http.MethodPost, "/sync/invites", map[string]any{"role": "desktop", "hours": 1}, &invite)
+	b.run(t, "join", "--data", b.folder, invite.Text, "--person", "Blaise Pascal", "--device", "B")
 	b.start(t)
 	var tickets []string
 	bothWork := func(when string) {
@@ -101,6 +107,6 @@ func TestDiagnosticsNameNobody(t *testing.T) {
 	}
 	diagnosed("incident: 1")
 	d.running.stop(t)
-	writeFile(t, filepath.Join(d.folder, "store", "FORMAT"), []byte("holdfast store 999\n"))
+	writeFile(t, filepath.Join(d.folder, "store", "FORMAT"), []byte("999\n"))
 	diagnosed("The data cannot be read: newer_format")
 }
