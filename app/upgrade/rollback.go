@@ -74,5 +74,8 @@ func finishReturn(data string) error {
 			return err
 		}
 	}
+	if err := os.Remove(filepath.Join(returning, asideFile)); err != nil { // first: leftovers that cannot be removed must not stop every start
+		return err
+	}
 	return Drop(data)
 }

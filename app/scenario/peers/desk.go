@@ -31,7 +31,7 @@ func (r *rig) openDesk(ctx context.Context, data string) (*desk, error) {
 	if err := os.RemoveAll(ready); err != nil {
 		return nil, err
 	}
-	d := &desk{process: exec.CommandContext(ctx, r.program, "serve", "--data", data, "--ready", ready), client: &http.Client{}}
+	d := &desk{process: exec.CommandContext(ctx, r.program, "serve", "--peers", "127.0.0.1:0", "--data", data, "--ready", ready), client: &http.Client{}}
 	d.process.Cancel = func() error { return d.process.Process.Signal(syscall.SIGTERM) }
 	d.begun = time.Now()
 	if err := d.process.Start(); err != nil {
