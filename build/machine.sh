@@ -30,7 +30,8 @@ need_languages() {
     die "Node $(node --version) is too old. Install Node 20.19 or newer: https://nodejs.org"
 }
 
-# missing_for WHAT…: Debian's packages that are not there, for: compile, window, look, browse, hosts, scripts, servers, peers.
+# missing_for WHAT…: Debian's packages that are not there, for: compile, window, look, browse, hosts, scripts, servers, peers,
+# install, setup, appimage.
 missing_for() {
   local what
   for what in "$@"; do
@@ -64,6 +65,20 @@ missing_for() {
         [ -e /usr/lib/dovecot/imap ] || echo dovecot-imapd
         [ -e /usr/sbin/slapd ] || echo slapd
         /usr/bin/python3 -c 'import aiosmtpd' 2>/dev/null || echo python3-aiosmtpd
+        ;;
+      install)
+        has xdotool || echo xdotool
+        has gio || echo libglib2.0-bin
+        has update-desktop-database || echo desktop-file-utils
+        has update-mime-database || echo shared-mime-info
+        has setpriv || echo util-linux
+        ;;
+      setup)
+        has makensis || echo nsis
+        ;;
+      appimage)
+        has patchelf || echo patchelf
+        has mksquashfs || echo squashfs-tools
         ;;
       peers)
         has sqlite3 || echo sqlite3

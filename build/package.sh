@@ -1,77 +1,104 @@
 #!/usr/bin/env bash
-# Makes what people install, in build/bin. ./build/package.sh [windows] [linux]; without arguments, both.
-#   windows   holdfast.exe with its window and holdfast-console.exe for the command line, cross-compiled; and, where
-#             makensis is, an installer for both
+# Makes what people install, in build/bin. ./build/package.sh [windows] [linux] [appimage] [macos]; without arguments, all.
+#   windows   holdfast.exe with its window, holdfast-console.exe for the command line, and an installer for both.
+#             HOLDFAST_WEBVIEW2 names Microsoft's Evergreen Standalone Installer, which it then brings along
 #   linux     a Debian package and a .tar.gz with the window; the static program beside them
-# On macOS, Wails' own command line makes the bundle: wails build -skipbindings -tags desktop
+#   appimage  the program with WebKitGTK. HOLDFAST_APPIMAGE_RUNTIME names the runtime of github.com/AppImage/type2-runtime;
+#             without it the same folder comes as a .tar.gz
+#   macos     Holdfast.app. Built on a Mac it has the window; elsewhere it opens the interface in the browser
 set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/machine.sh"
+. build/linux/packages.sh
 need_languages
 stamp=$(version)
 version=${stamp%+*}
 arch=$(go env GOARCH)
+work=$(mktemp -d)
+trap 'rm -rf "$work" "$top"/rsrc_windows_*.syso' EXIT
 
 package_windows() {
   interface_build
   go -C build/tools build -o "$bin/go-winres" github.com/tc-hib/go-winres
   # The resources stand beside main.go while it is compiled, because that is where Go looks for them.
-  trap 'rm -f "$top"/rsrc_windows_*.syso' EXIT
   "$bin/go-winres" make --in build/windows/winres.json --out "$top/rsrc" --arch amd64 \
     --file-version "$version.0" --product-version "$version.0"
-  CGO_ENABLED=0 GOOS=windows GOARCH=amd64 go build -trimpath -tags desktop,production -ldflags "-s -w -H windowsgui -X main.version=$stamp" -o "$bin/holdfast.exe" .
-  CGO_ENABLED=0 GOOS=windows GOARCH=amd64 go build -trimpath -ldflags "-s -w -X main.version=$stamp" -o "$bin/holdfast-console.exe" .
+  local build=(env CGO_ENABLED=0 GOOS=windows GOARCH=amd64 go build -trimpath -tags "desktop,production")
+  "${build[@]}" -ldflags "-s -w -H windowsgui -X main.version=$stamp" -o "$bin/holdfast.exe" .
+  "${build[@]}" -ldflags "-s -w -X main.version=$stamp" -o "$bin/holdfast-console.exe" .
   rm -f "$top"/rsrc_windows_*.syso
   say "$bin/holdfast.exe, $bin/holdfast-console.exe"
-  if has makensis; then
-    makensis -V2 -DVERSION="$version" -DPROGRAM="$bin/holdfast.exe" -DCONSOLE="$bin/holdfast-console.exe" -DOUTPUT="$bin/holdfast-$version-setup.exe" build/windows/installer/holdfast.nsi >&2
-    say "$bin/holdfast-$version-setup.exe"
+  need_packages setup
+  local runtime=()
+  if [ -n "${HOLDFAST_WEBVIEW2:-}" ]; then
+    runtime=(-DWEBVIEW2="$HOLDFAST_WEBVIEW2")
   else
-    say "No installer: makensis is missing (Debian package nsis)."
+    say "The installer does not bring WebView2: HOLDFAST_WEBVIEW2 names no file."
   fi
+  makensis -V2 -INPUTCHARSET UTF8 -DVERSION="$version" -DPROGRAM="$bin/holdfast.exe" -DCONSOLE="$bin/holdfast-console.exe" "${runtime[@]}" \
+    -DOUTPUT="$bin/holdfast-$version-setup.exe" build/windows/installer/holdfast.nsi >&2
+  say "$bin/holdfast-$version-setup.exe"
 }
 
 package_linux() {
   need_packages compile window
   program_static -trimpath
   program_desktop -trimpath
-  local tree
-  tree=$(mktemp -d)
-  trap 'rm -rf "$tree"' RETURN
-  install -D -m 755 "$bin/holdfast-desktop" "$tree/usr/bin/holdfast"
-  install -D -m 644 build/linux/holdfast.desktop "$tree/usr/share/applications/holdfast.desktop"
-  install -D -m 644 build/linux/holdfast.svg "$tree/usr/share/icons/hicolor/scalable/apps/holdfast.svg"
-  install -D -m 644 build/appicon.png "$tree/usr/share/icons/hicolor/512x512/apps/holdfast.png"
-  tar -C "$tree/usr" --owner=0 --group=0 -czf "$bin/holdfast-$version-linux-$arch.tar.gz" .
+  linux_tree "$bin/holdfast-desktop" "$work/linux"
+  tar -C "$work/linux/usr" --owner=0 --group=0 -czf "$bin/holdfast-$version-linux-$arch.tar.gz" .
   say "$bin/holdfast-$version-linux-$arch.tar.gz"
   if has dpkg-deb; then
-    mkdir -p "$tree/DEBIAN"
-    control >"$tree/DEBIAN/control"
-    dpkg-deb --root-owner-group --build "$tree" "$bin/holdfast_${version}_$arch.deb" >&2
+    debian_package "$work/linux" "$version" "$bin/holdfast_${version}_$arch.deb"
   else
     say "No Debian package: dpkg-deb is missing."
   fi
 }
 
-control() {
-  cat <<CONTROL
-Package: holdfast
-Version: $version
-Architecture: $arch
-Maintainer: Holdfast <holdfast@localhost>
-Depends: libc6, libgtk-3-0t64 | libgtk-3-0, libwebkit2gtk-4.1-0
-Section: net
-Priority: optional
-Description: IT service management that keeps working when the network does not
- Every desktop holds its own data, accepts every change at once, and shares it
- with whichever peer it can reach.
-CONTROL
+package_appimage() {
+  need_packages compile window appimage
+  program_desktop -trimpath
+  local tree=$work/Holdfast file=$bin/Holdfast-$version-$arch
+  linux_tree "$bin/holdfast-desktop" "$tree"
+  bring_webkit "$tree"
+  if [ -z "${HOLDFAST_APPIMAGE_RUNTIME:-}" ]; then
+    tar -C "$work" --owner=0 --group=0 -czf "$file.AppDir.tar.gz" Holdfast
+    say "No AppImage: HOLDFAST_APPIMAGE_RUNTIME names no file. Its folder is in $file.AppDir.tar.gz"
+    return
+  fi
+  mksquashfs "$tree" "$work/image" -comp zstd -all-root -quiet -no-progress
+  cat "$HOLDFAST_APPIMAGE_RUNTIME" "$work/image" >"$file.AppImage"
+  chmod +x "$file.AppImage"
+  say "$file.AppImage"
 }
 
-[ $# -gt 0 ] || set -- windows linux
+package_macos() {
+  local contents=$work/Holdfast.app/Contents opens=holdfast chip=arm64
+  mkdir -p "$contents/MacOS" "$contents/Resources"
+  if [ "$(uname -s)" = Darwin ]; then
+    CGO_LDFLAGS="-framework UniformTypeIdentifiers" program_desktop -trimpath
+    cp "$bin/holdfast-desktop" "$contents/MacOS/holdfast"
+    chip=$arch
+  else
+    # The window needs Apple's compiler.
+    interface_build
+    CGO_ENABLED=0 GOOS=darwin GOARCH=$chip go build -trimpath -ldflags "-s -w -X main.version=$stamp" -o "$contents/MacOS/holdfast" .
+    opens=in-browser
+    install -m 755 build/darwin/in-browser "$contents/MacOS"
+  fi
+  cp build/darwin/iconfile.icns "$contents/Resources"
+  sed -E "s/\{\{.Info.ProductVersion\}\}/$version/; s/\{\{.OutputFilename\}\}/$opens/; s/\{\{[^}]*\}\}/Holdfast/" build/darwin/Info.plist >"$contents/Info.plist"
+  mkdir -p "$bin"
+  tar -C "$work" -czf "$bin/holdfast-$version-macos-$chip.tar.gz" Holdfast.app
+  say "$bin/holdfast-$version-macos-$chip.tar.gz"
+}
+
+if [ $# -eq 0 ] && on_linux; then
+  set -- windows linux appimage macos
+elif [ $# -eq 0 ]; then
+  set -- macos
+fi
 for target in "$@"; do
   case $target in
-    windows) package_windows ;;
-    linux) package_linux ;;
-    *) die "There is no package for “$target”. These are: windows linux" ;;
+    windows | linux | appimage | macos) "package_$target" ;;
+    *) die "There is no package for “$target”. These are: windows linux appimage macos" ;;
   esac
 done

@@ -24,6 +24,7 @@ plodding   15  the Go tests that do one thing after the other, without it
 scenarios  26  the scenarios on the real programs: nodes and desktops on loopback and on hosts of their own
 desktop    10  the program with its window builds, and the window's own tests
 window      3  the real window shows its first screen
+installed   5  the Debian package is installed, started from its menu entry by an ordinary user, and logs a ticket
 journeys   30  a browser drives two desktops and a node
 released   15  what released programs left on disk still opens, and scripts written for them still work (../shared/released)
 TABLE
@@ -141,6 +142,8 @@ stage_window() {
     "$bin/screen" -program "$bin/holdfast-desktop" -expect "Start a new site" -expect "Join with an invite" -shot "$out/window.png"
 }
 
+stage_installed() { program_desktop && build/linux/installed.sh "$bin/holdfast-desktop"; }
+
 # The journeys get the program to drive, the same with a kind of records that only tests have, and the browser to drive them with.
 stage_journeys() {
   program_static && CGO_ENABLED=0 go build -tags specimen -o "$bin/holdfast-specimen" . && cd frontend &&
@@ -190,6 +193,7 @@ needs() {
   case $1 in
     vet | desktop | lint) echo compile window ;;
     window) echo compile window look ;;
+    installed) echo compile window look install scripts ;;
     journeys) echo browse ;;
     go) echo compile servers scripts ;;
     scenarios) echo hosts servers ;;

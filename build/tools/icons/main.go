@@ -1,5 +1,5 @@
 // Command icons draws Holdfast's mark, a rope turned round a bollard, and writes it in every form that the packages
-// need: SVG, PNG in several sizes, and a Windows icon.
+// need: SVG, PNG in several sizes, and the icons of Windows and macOS.
 //
 //	go run ./icons -root ../..
 package main
@@ -41,11 +41,12 @@ func writeAll(root string) error {
 		return err
 	}
 	for path, content := range map[string][]byte{
-		"build/appicon.svg":        svgBytes(),
-		"build/appicon.png":        app,
-		"build/windows/icon.ico":   ico,
-		"app/desktop/icon.png":     window,
-		"build/linux/holdfast.svg": svgBytes(),
+		"build/appicon.svg":          svgBytes(),
+		"build/appicon.png":          app,
+		"build/windows/icon.ico":     ico,
+		"build/darwin/iconfile.icns": icnsBytes(app),
+		"app/desktop/icon.png":       window,
+		"build/linux/holdfast.svg":   svgBytes(),
 	} {
 		if err := put(filepath.Join(root, path), content); err != nil {
 			return err
@@ -101,4 +102,11 @@ func draw(size int) image.Image {
 		}
 	}
 	return img
+}
+
+// icnsBytes wraps a PNG of 512 pixels as the only entry of an icon for macOS. Each length counts its own head of 8 bytes.
+func icnsBytes(picture []byte) []byte {
+	icon := binary.BigEndian.AppendUint32([]byte("icns"), uint32(16+len(picture)))
+	icon = binary.BigEndian.AppendUint32(append(icon, "ic09"...), uint32(8+len(picture)))
+	return append(icon, picture...)
 }

@@ -1,5 +1,6 @@
 ; The installer for Windows: for one person, without administrator rights. build/package.sh calls it with
 ; makensis -DVERSION=1.2.3 -DPROGRAM=holdfast.exe -DCONSOLE=holdfast-console.exe -DOUTPUT=holdfast-setup.exe
+; and, to bring Microsoft's standalone installer of WebView2 along, -DWEBVIEW2=FILE
 Unicode true
 ManifestDPIAware true
 SetCompressor /SOLID lzma
@@ -7,11 +8,15 @@ RequestExecutionLevel user
 
 !include "MUI2.nsh"
 !include "FileFunc.nsh"
+!include "LogicLib.nsh"
 
 !define NAME "Holdfast"
 !define UNINSTALL "Software\Microsoft\Windows\CurrentVersion\Uninstall\${NAME}"
 ; The key under which Microsoft's WebView2 runtime reports its version.
 !define WEBVIEW "Software\Microsoft\EdgeUpdate\Clients\{F3017226-FE2A-4295-8BDF-00C3A9A7E4C5}"
+; Windows 10 and later have this folder on every person's path, so the path itself, which NSIS would cut off when it is long, stays as it is.
+!define COMMANDS "$LOCALAPPDATA\Microsoft\WindowsApps"
+!define CLASSES "Software\Classes"
 
 Name "${NAME}"
 OutFile "${OUTPUT}"
@@ -35,12 +40,58 @@ VIAddVersionKey "LegalCopyright" "${NAME}"
 !insertmacro MUI_UNPAGE_CONFIRM
 !insertmacro MUI_UNPAGE_INSTFILES
 !insertmacro MUI_LANGUAGE "English"
+!insertmacro MUI_LANGUAGE "German"
+
+LangString NoWebView ${LANG_ENGLISH} "Holdfast shows its window with Microsoft WebView2, which is not on this computer. \
+	Install it from Microsoft's standalone installer, or run $\"holdfast serve$\" and use a browser."
+LangString NoWebView ${LANG_GERMAN} "Holdfast zeigt sein Fenster mit Microsoft WebView2, das auf diesem Computer fehlt. \
+	Installieren Sie es mit Microsofts eigenständigem Installer, oder starten Sie $\"holdfast serve$\" und nutzen Sie einen Browser."
+LangString StillRuns ${LANG_ENGLISH} "Holdfast is running. Close it, then try again."
+LangString StillRuns ${LANG_GERMAN} "Holdfast läuft noch. Schließen Sie es und versuchen Sie es dann erneut."
+LangString RemoveData ${LANG_ENGLISH} "Remove your data in $APPDATA\${NAME} as well? What was neither shared nor backed up is then gone for good."
+LangString RemoveData ${LANG_GERMAN} "Auch Ihre Daten in $APPDATA\${NAME} entfernen? Was weder geteilt noch gesichert wurde, ist dann für immer fort."
+
+; Windows lets nobody write a program that runs. Half of an upgrade would be worse than none.
+!macro AwaitEnd FILE
+	${DoWhile} ${FileExists} "${FILE}"
+		ClearErrors
+		FileOpen $0 "${FILE}" a
+		${IfNot} ${Errors}
+			FileClose $0
+			${Break}
+		${EndIf}
+		${If} ${Cmd} `MessageBox MB_RETRYCANCEL|MB_ICONEXCLAMATION "$(StillRuns)" /SD IDCANCEL IDCANCEL`
+			Abort
+		${EndIf}
+	${Loop}
+!macroend
+
+!macro AwaitEndOfAll
+	!insertmacro AwaitEnd "$INSTDIR\holdfast.exe"
+	!insertmacro AwaitEnd "$INSTDIR\holdfast-console.exe"
+	!insertmacro AwaitEnd "${COMMANDS}\holdfast.exe"
+!macroend
+
+!macro OpensWithHoldfast CLASS TITLE
+	WriteRegStr HKCU "${CLASSES}\${CLASS}" "" "${TITLE}"
+	WriteRegStr HKCU "${CLASSES}\${CLASS}\DefaultIcon" "" "$INSTDIR\holdfast.exe,0"
+	; After -- nothing in a link can pass for a flag.
+	WriteRegStr HKCU "${CLASSES}\${CLASS}\shell\open\command" "" '"$INSTDIR\holdfast.exe" -- "%1"'
+!macroend
 
 Section "Holdfast"
+	!insertmacro AwaitEndOfAll
 	SetOutPath "$INSTDIR"
 	File /oname=holdfast.exe "${PROGRAM}"
 	; A Windows program has either a window or a console: the commands need the second.
 	File /oname=holdfast-console.exe "${CONSOLE}"
+	CreateDirectory "${COMMANDS}"
+	CopyFiles /SILENT "$INSTDIR\holdfast-console.exe" "${COMMANDS}\holdfast.exe"
+	!insertmacro OpensWithHoldfast "holdfast" "URL:${NAME}"
+	WriteRegStr HKCU "${CLASSES}\holdfast" "URL Protocol" ""
+	; Other programs have bundles too, so Holdfast only offers itself.
+	!insertmacro OpensWithHoldfast "Holdfast.Bundle" "${NAME} bundle"
+	WriteRegStr HKCU "${CLASSES}\.bundle\OpenWithProgids" "Holdfast.Bundle" ""
 	CreateShortcut "$SMPROGRAMS\${NAME}.lnk" "$INSTDIR\holdfast.exe"
 	WriteUninstaller "$INSTDIR\uninstall.exe"
 	WriteRegStr HKCU "${UNINSTALL}" "DisplayName" "${NAME}"
@@ -53,28 +104,57 @@ Section "Holdfast"
 	WriteRegDWORD HKCU "${UNINSTALL}" "EstimatedSize" "$0"
 	WriteRegDWORD HKCU "${UNINSTALL}" "NoModify" 1
 	WriteRegDWORD HKCU "${UNINSTALL}" "NoRepair" 1
-	Call TellAboutWebView
+	Call BringWebView
 SectionEnd
 
-; The window needs WebView2. Without it everything else works, so this only tells: a computer without a network cannot
-; download it, and an installer that tries would fail there.
-Function TellAboutWebView
+; Leaves the version of WebView2 in $0; "" where there is none.
+Function FindWebView
 	SetRegView 32
 	ReadRegStr $0 HKLM "${WEBVIEW}" "pv"
 	SetRegView default
-	StrCmp $0 "" 0 done
-	ReadRegStr $0 HKCU "${WEBVIEW}" "pv"
-	StrCmp $0 "" 0 done
-	MessageBox MB_OK|MB_ICONINFORMATION "Holdfast shows its window with Microsoft WebView2, which is not on this computer. Install it from the standalone installer of Microsoft, or run $\"holdfast-console serve$\" and use a browser." /SD IDOK
-	done:
+	${If} $0 == ""
+	${OrIf} $0 == "0.0.0.0"
+		ReadRegStr $0 HKCU "${WEBVIEW}" "pv"
+	${EndIf}
+	${If} $0 == "0.0.0.0"
+		StrCpy $0 ""
+	${EndIf}
 FunctionEnd
 
-; What people wrote lies in the data folder, which uninstalling leaves alone.
+; The window needs WebView2; everything else works without it. Nothing is downloaded: the computer may have no network.
+Function BringWebView
+	Call FindWebView
+!ifdef WEBVIEW2
+	${If} $0 == ""
+		InitPluginsDir
+		File "/oname=$PLUGINSDIR\webview2.exe" "${WEBVIEW2}"
+		ExecWait '"$PLUGINSDIR\webview2.exe" /silent /install'
+		Call FindWebView
+	${EndIf}
+!endif
+	${If} $0 == ""
+		MessageBox MB_OK|MB_ICONINFORMATION "$(NoWebView)" /SD IDOK
+	${EndIf}
+FunctionEnd
+
+; The data stays, unless the person says otherwise, or a script does with /REMOVEDATA.
 Section "Uninstall"
+	!insertmacro AwaitEndOfAll
 	Delete "$SMPROGRAMS\${NAME}.lnk"
+	Delete "${COMMANDS}\holdfast.exe"
 	Delete "$INSTDIR\holdfast.exe"
 	Delete "$INSTDIR\holdfast-console.exe"
 	Delete "$INSTDIR\uninstall.exe"
 	RMDir "$INSTDIR"
 	DeleteRegKey HKCU "${UNINSTALL}"
+	DeleteRegKey HKCU "${CLASSES}\holdfast"
+	DeleteRegKey HKCU "${CLASSES}\Holdfast.Bundle"
+	DeleteRegValue HKCU "${CLASSES}\.bundle\OpenWithProgids" "Holdfast.Bundle"
+	${GetParameters} $0
+	ClearErrors
+	${GetOptions} $0 "/REMOVEDATA" $1
+	${IfNot} ${Errors}
+	${OrIf} ${Cmd} `MessageBox MB_YESNO|MB_DEFBUTTON2|MB_ICONQUESTION "$(RemoveData)" /SD IDNO IDYES`
+		RMDir /r "$APPDATA\${NAME}"
+	${EndIf}
 SectionEnd
