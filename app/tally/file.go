@@ -6,12 +6,16 @@ import (
 	"crypto/rand"
 	"crypto/sha256"
 	"encoding/gob"
+	"io"
 	"os"
+	"slices"
 
 	"github.com/klauspost/compress/s2"
 	"golang.org/x/crypto/chacha20poly1305"
 
 	"holdfast/backend/core/diskfile"
+	"holdfast/backend/figure"
+	"holdfast/backend/store"
 )
 
 // The file is sealed also in a plain folder, with a key that everybody knows: then that is its checksum.
@@ -21,29 +25,82 @@ func (t *Tally) cipher() cipher.AEAD {
 	return sealing
 }
 
-func (t *Tally) save() error {
-	var plain bytes.Buffer
-	if err := gob.NewEncoder(&plain).Encode(t.held); err != nil {
-		return err
-	}
-	nonce := make([]byte, chacha20poly1305.NonceSizeX)
-	rand.Read(nonce)
-	return diskfile.Replace(t.File, t.cipher().Seal(nonce, nonce, s2.Encode(nil, plain.Bytes()), nil), 0o600)
+// pieceFacts is how many facts are packed at a time. All at once would take several times the memory of the facts themselves.
+const pieceFacts = 4096
+
+// heading is the first piece of the file.
+type heading struct {
+	Under    string
+	Position store.Position
+	Count    int
 }
 
-// load gives nothing for a file that is missing, damaged or another's.
-func (t *Tally) load() (kept held) {
-	raw, err := os.ReadFile(t.File)
-	if err != nil || len(raw) < chacha20poly1305.NonceSizeX {
-		return held{}
+func (t *Tally) save() error { return diskfile.Write(t.File, 0o600, t.write) }
+
+func (t *Tally) write(file io.Writer) error {
+	pieces := gob.NewEncoder(file)
+	var before []byte
+	add := func(piece any) error {
+		var plain bytes.Buffer
+		if err := gob.NewEncoder(&plain).Encode(piece); err != nil {
+			return err
+		}
+		nonce := make([]byte, chacha20poly1305.NonceSizeX)
+		rand.Read(nonce)
+		// Each piece is sealed with the nonce of the one before it, so none can stand in another's place.
+		sealed := t.cipher().Seal(nonce, nonce, s2.Encode(nil, plain.Bytes()), before)
+		before = nonce
+		return pieces.Encode(sealed)
 	}
-	if raw, err = t.cipher().Open(nil, raw[:chacha20poly1305.NonceSizeX], raw[chacha20poly1305.NonceSizeX:], nil); err == nil {
-		raw, err = s2.Decode(nil, raw)
+	if err := add(heading{t.Under, t.Position, len(t.Facts)}); err != nil {
+		return err
 	}
-	if err != nil || gob.NewDecoder(bytes.NewReader(raw)).Decode(&kept) != nil {
-		return held{}
+	for facts := range slices.Chunk(t.Facts, pieceFacts) {
+		if err := add(facts); err != nil {
+			return err
+		}
 	}
-	return kept
+	return nil
+}
+
+// load begins with what the file holds; with nothing where it is missing, damaged or another's.
+func (t *Tally) load() {
+	t.begin(held{})
+	file, err := os.Open(t.File)
+	if err != nil {
+		return
+	}
+	defer file.Close()
+	pieces := gob.NewDecoder(file)
+	var before []byte
+	next := func(piece any) bool {
+		var raw []byte
+		if pieces.Decode(&raw) != nil || len(raw) < chacha20poly1305.NonceSizeX {
+			return false
+		}
+		nonce := raw[:chacha20poly1305.NonceSizeX]
+		raw, err := t.cipher().Open(nil, nonce, raw[len(nonce):], before)
+		if err == nil {
+			raw, err = s2.Decode(nil, raw)
+		}
+		before = nonce
+		return err == nil && gob.NewDecoder(bytes.NewReader(raw)).Decode(piece) == nil
+	}
+	var head heading
+	if !next(&head) {
+		return
+	}
+	t.begin(held{Under: head.Under, Position: head.Position, Facts: make([]figure.Fact, 0, head.Count+saveAfter)})
+	for len(t.Facts) < head.Count {
+		var facts []figure.Fact
+		if !next(&facts) {
+			t.begin(held{})
+			return
+		}
+		for _, fact := range facts {
+			t.add(fact)
+		}
+	}
 }
 
 // Forget removes the file, after something was removed for good.

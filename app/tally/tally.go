@@ -6,6 +6,7 @@ import (
 	"context"
 	"log/slog"
 	"runtime"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"sync"
@@ -72,7 +73,7 @@ func (t *Tally) catchUp(ctx context.Context, rules string) error {
 	defer t.mu.Unlock()
 	position, revision := t.Store.Position()
 	if t.places == nil {
-		t.begin(t.load())
+		t.load()
 	} else if rules == t.Under && revision == t.revision {
 		return nil
 	}
@@ -96,6 +97,9 @@ func (t *Tally) catchUp(ctx context.Context, rules string) error {
 			t.Log.Warn("the figures are reckoned anew after the next start", "error", err)
 		}
 		t.unsaved = 0
+		if !told {
+			go debug.FreeOSMemory() // reading all records leaves as much again behind
+		}
 	}
 	return nil
 }
@@ -108,12 +112,9 @@ func (t *Tally) changed(ctx context.Context, rules string) ([]record.ID, bool, e
 	return t.Store.Since(ctx, t.Position, uint64(len(t.Facts)+saveAfter))
 }
 
+// begin starts over from something that has no facts yet.
 func (t *Tally) begin(from held) {
-	t.held, t.places, t.words = from, make(map[record.ID]int, len(from.Facts)), map[string]string{}
-	for i := range t.Facts {
-		t.places[t.Facts[i].ID] = i
-		t.share(&t.Facts[i])
-	}
+	t.held, t.places, t.words = from, make(map[record.ID]int, cap(from.Facts)), map[string]string{}
 }
 
 func (t *Tally) share(f *figure.Fact) {
@@ -134,11 +135,16 @@ func (t *Tally) put(f figure.Fact) {
 	}
 	t.unsaved++
 	f.Points = slices.Clone(f.Points)
-	t.share(&f)
-	if known {
-		t.Facts[at] = f
+	if !known {
+		t.add(f)
 		return
 	}
+	t.share(&f)
+	t.Facts[at] = f
+}
+
+func (t *Tally) add(f figure.Fact) {
+	t.share(&f)
 	t.places[f.ID], t.Facts = len(t.Facts), append(t.Facts, f)
 }
 

@@ -1,5 +1,5 @@
 import { defineConfig } from '@playwright/test';
 import journeys from './playwright.config';
 
-/** Takes the pictures of build/docs/screens with the same browser as the journeys. */
+/** Takes the pictures of the manual, and others to look at, with the same browser as the journeys. */
 export default defineConfig({ ...journeys, testDir: '.', testMatch: 'screens.ts', timeout: 600_000 });

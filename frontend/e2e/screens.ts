@@ -60,3 +60,31 @@ journey('pictures of being cut off', async ({ world }) => {
     { name: 'cut-off-sync', show: at('/sync') },
   ]);
 });
+
+for (const language of ['en', 'de'] as const) {
+  journey(`pictures of the manual: ${language}`, async ({ world }) => {
+    const { device } = await world.site('A', { tickets: 3000, language });
+    const { page } = await world.open(device, { locale: language === 'de' ? 'de-DE' : 'en-GB' });
+    const newest = async (query: string) =>
+      (await device.call<{ records: { id: string }[] }>('GET', `/records?limit=1&${query}`)).records[0]?.id ?? '';
+    const paths = {
+      'my-work': '/my-work',
+      invites: '/sync?tab=invites',
+      'new-ticket': '/tickets/new',
+      ticket: `/tickets/${await newest('kind=incident&filter=status:on_hold')}`,
+      tickets: '/tickets',
+      catalogue: '/catalogue',
+      problem: `/problems/${await newest('kind=problem&filter=status:fixing')}`,
+      change: `/changes/${await newest('kind=change&view=open')}`,
+      assets: '/assets',
+      stock: '/stock',
+      continuity: '/continuity',
+      figures: '/figures?board=management',
+      import: '/import',
+      configuration: '/configuration?file=priorities.yaml',
+      sync: '/sync',
+    };
+    const pictures = Object.entries(paths).map(([name, path]) => ({ name, show: at(path) }));
+    await new Gallery(page, world.folder).illustrate(language, pictures);
+  });
+}

@@ -4,6 +4,15 @@ import { command, Running } from './process';
 /** The code of the site that the journeys' clusters have. */
 export const siteCode = 'LYO';
 
+/** What a new site begins with. */
+export interface Beginning {
+  starter?: boolean;
+  sample?: boolean;
+  /** the sample organisation with its past of so many */
+  tickets?: number;
+  language?: 'en' | 'de';
+}
+
 /** One data folder and, while it runs, the Holdfast on it. */
 export class Device {
   private process: Running | null = null;
@@ -93,8 +102,8 @@ export class Device {
   }
 
   /** Starts a site of its own, before the device is started. */
-  async found(person: string, pack: { starter?: boolean; sample?: boolean } = {}): Promise<this> {
-    const wishes = [...(pack.starter === true ? ['--starter'] : []), ...(pack.sample === true ? ['--sample'] : [])];
+  async found(person: string, pack: Beginning = {}): Promise<this> {
+    const wishes = Object.entries(pack).map(([flag, value]) => `--${flag}=${String(value)}`);
     await command(
       this.program,
       'init',

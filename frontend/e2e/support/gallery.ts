@@ -4,9 +4,13 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, type Page } from '@playwright/test';
+import { surroundings } from './surroundings';
 
-const folder = fileURLToPath(new URL('../../../build/docs/screens', import.meta.url));
+const folder = join(surroundings().out, 'screens');
+const manual = fileURLToPath(new URL('../../../build/docs/manual/pictures', import.meta.url));
 const usual = { width: 1280, height: 800 };
+/** Sections ask for their records once the page is there, and do not say that they wait. */
+const sectionsMs = 700;
 const wide = { width: 1920, height: 1080 };
 
 /** What a picture shows: how to get there, starting from any screen. */
@@ -31,17 +35,27 @@ export class Gallery {
       for (const picture of pictures) {
         for (const size of picture.alsoWide === true ? [usual, wide] : [usual]) {
           await this.page.setViewportSize(size);
-          await picture.show(this.page);
-          await this.settled();
-          const path = join(folder, `${picture.name}-${colorScheme}${size === wide ? '-wide' : ''}.png`);
-          await this.page.screenshot({ path, animations: 'disabled' });
-          await shrink(path);
+          await this.keep(picture, join(folder, `${picture.name}-${colorScheme}${size === wide ? '-wide' : ''}.png`));
         }
       }
     }
   }
 
+  /** Takes those that the manual of a language shows. */
+  async illustrate(language: string, pictures: readonly Picture[]): Promise<void> {
+    await this.page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
+    for (const picture of pictures) await this.keep(picture, join(manual, `${picture.name}-${language}.png`));
+  }
+
+  private async keep(picture: Picture, path: string): Promise<void> {
+    await picture.show(this.page);
+    await this.settled();
+    await this.page.screenshot({ path, animations: 'disabled' });
+    await shrink(path);
+  }
+
   private async settled(): Promise<void> {
+    await this.page.waitForTimeout(sectionsMs);
     await expect(this.page.locator('[aria-busy="true"]')).toHaveCount(0);
     await this.page.evaluate(async (hide) => {
       await document.fonts.ready;

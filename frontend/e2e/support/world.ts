@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { once } from 'node:events';
 import { type Browser, type BrowserContextOptions, test as base, expect, type Page } from '@playwright/test';
 import { Frame } from '../pages/frame';
-import { Device } from './device';
+import { type Beginning, Device } from './device';
 import { surroundings } from './surroundings';
 
 /** A desktop with the browser window that a person has open on it. */
@@ -50,7 +50,7 @@ export class World {
   /** A desktop that is a site of its own, Ada's; prepare does what has to be there before it starts. */
   async site(
     name: string,
-    pack: { starter?: boolean; sample?: boolean } = {},
+    pack: Beginning = {},
     prepare: (device: Device) => Promise<void> = () => Promise.resolve(),
   ): Promise<Desktop> {
     const device = await this.keep(Device.desktop(this.program, name, this.folder)).found('Ada Lovelace', pack);

@@ -1,0 +1,52 @@
+import { FirstRun } from '../pages/firstRun';
+import { load } from '../support/tour';
+import { expect, journey } from '../support/world';
+
+journey('a newcomer takes the tour, finds the manual, and saves diagnostics', async ({ world }) => {
+  const { page, frame } = await world.fresh('First');
+  const heading = page.getByRole('heading', { level: 1 });
+  const firstRun = new FirstRun(page);
+  await firstRun.startSite({ name: 'Lyon office', code: 'LYO', person: 'Ada Lovelace', sample: true });
+  await firstRun.goOn();
+
+  await journey.step('Enter leads through the tour', async () => {
+    const tour = page.getByRole('region', { name: 'Tour' });
+    for (const place of ['My work', 'Tickets', 'Problems', 'Changes', 'Assets', 'Continuity', 'Figures', 'Sync']) {
+      await expect(frame.sidebar.locator('[aria-current="page"]').last()).toContainText(place);
+      await tour
+        .getByRole('button', { name: /^(Next|End the tour)$/ })
+        .last()
+        .press('Enter');
+    }
+    await expect(tour).toBeHidden();
+  });
+
+  await journey.step('Ctrl+K finds a task, which has its picture and leads on', async () => {
+    await frame.openPalette();
+    await page.keyboard.type('second laptop');
+    await page.getByRole('option', { name: /Invite a colleague/ }).click();
+    await expect(heading).toHaveText('Invite a colleague or a second laptop');
+    await expect(page.getByRole('article').getByRole('img')).toHaveJSProperty('naturalWidth', 1280);
+    await page.getByRole('link', { name: 'set up three nodes' }).click();
+    await expect(heading).toContainText(/three nodes/i);
+  });
+
+  await journey.step('The diagnostics are read before they are saved', async () => {
+    await frame.goTo('Settings');
+    await page.getByRole('button', { name: 'Show diagnostics' }).click();
+    const text = page.getByRole('textbox', { name: 'Diagnostics' });
+    await expect(text).toHaveValue(/person: 120/);
+    await expect(text).not.toHaveValue(/Ada|Lyon/);
+    const saved = page.waitForEvent('download');
+    await page.getByRole('button', { name: 'Save as a file' }).click();
+    expect((await saved).suggestedFilename()).toBe('holdfast-diagnostics.txt');
+  });
+
+  await journey.step('A link leads to its record, or says that it is not here', async () => {
+    await load(page, '/open/INC-LYO-00042');
+    await expect(page.getByRole('main')).toContainText('INC-LYO-00042');
+    await expect(page).toHaveURL(/\/tickets\//);
+    await load(page, '/open/INC-XYZ-00001');
+    await expect(page.getByText('INC-XYZ-00001 is not on this device')).toBeVisible();
+  });
+});
