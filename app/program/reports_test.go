@@ -258,3 +258,16 @@ func TestAnExpenseThatIsHereDoesNotComeAgain(t *testing.T) {
 	brought(t, p, "expense", rows, api.ImportCorrections{})
 	saysAll(t, figured(t, p, "cost?from=2025-01-01&to=2026-01-01&by=service"), "|320.00", "|Printing 220.00", "|Scanning 100.00")
 }
+
+func TestABudgetThatWasCorrectedDoesNotComeAgain(t *testing.T) {
+	p, _ := dated(t)
+	service := made(t, p, "service", facts{"title": "Printing"})
+	id := made(t, p, "budget", facts{"title": "Toner", "amount": 10000, "valid_from": "2025-03-01T00:00:00Z", "service": service})
+	agreed(t, p)
+	table, _ := tableOf(t, p, "kind=budget")
+	setOn(t, p, id, "amount", 20000)
+	agreed(t, p)
+	if plan := brought(t, p, "", table, api.ImportCorrections{}).Plan; plan.Skip != 1 || len(plan.Create) > 0 || plan.Change > 0 {
+		t.Errorf("%+v", plan)
+	}
+}

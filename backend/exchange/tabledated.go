@@ -79,7 +79,8 @@ func (t *Table) secondOf(date record.Definition, at time.Time) int64 {
 	return at.Unix()
 }
 
-// contradicts reports whether a row names another amount, number or record than one that is here.
+// contradicts reports whether a row is of something else than a record that is here. Only expenses of one day differ by their amount; of others it may have
+// been corrected.
 func (t *Table) contradicts(cells []string, here *record.State) bool {
 	return slices.ContainsFunc(t.kind.Fields, func(field record.Definition) bool {
 		cell, held := t.cellOf(cells, field.Name), here.Shown(field.Name)
@@ -89,9 +90,9 @@ func (t *Table) contradicts(cells []string, here *record.State) bool {
 		switch field.Type {
 		case record.TypeRef:
 			return !slices.ContainsFunc(t.around.Here.Match(field.Target, cell), func(one Known) bool { return one.ID == held.AsRef() })
-		case record.TypeInteger, record.TypeMoney:
+		case record.TypeMoney:
 			said, _, _ := t.measure(field, slices.Index(t.targets, field.Name), cell) // what cannot be read is nothing, and so not the same
-			return !said.Equal(held)
+			return t.kind.Name == finance.KindExpense && !said.Equal(held)
 		}
 		return false
 	})
