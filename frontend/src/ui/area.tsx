@@ -25,8 +25,7 @@ export interface AreaPageProps {
 /** One of them that is no list. */
 export function AreaPage({ title, actions, ways, children }: AreaPageProps & { ways: ReactNode }) {
   return (
-    <Page title={title} actions={actions} bare>
-      {ways}
+    <Page title={title} actions={actions} ways={ways} bare>
       <div className={classes.body}>{children}</div>
     </Page>
   );

@@ -13,11 +13,13 @@ interface PageProps {
   bare?: boolean;
   /** keeps lines at a length that reads well */
   narrow?: boolean;
+  /** to the other screens of its area */
+  ways?: ReactNode;
   children: ReactNode;
 }
 
 /** One screen: a head with its name, figures and actions, and what it shows. */
-export function Page({ title, count, tools, actions, bare = false, narrow = false, children }: PageProps) {
+export function Page({ title, count, tools, actions, ways, bare = false, narrow = false, children }: PageProps) {
   useEffect(() => {
     nameWindow(`${title} · Holdfast`);
   }, [title]);
@@ -29,6 +31,7 @@ export function Page({ title, count, tools, actions, bare = false, narrow = fals
         {tools}
         {actions !== undefined && <div className={classes.actions}>{actions}</div>}
       </header>
+      {ways}
       {bare ? (
         children
       ) : (

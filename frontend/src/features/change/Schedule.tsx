@@ -12,6 +12,7 @@ import { useLanguage, useText } from '@/state/language';
 import type { ScreenProps } from '@/ui/feature';
 import { usePathOf } from '@/ui/kinds';
 import { numberOf, openedBy } from '@/ui/links';
+import { Ways } from '@/ui/changes/Ways';
 import { Page } from '@/ui/page';
 import { MorePart, usePart } from '@/ui/Part';
 import { Empty, ErrorState } from '@/ui/states';
@@ -51,6 +52,7 @@ export function ScheduleScreen({ search, setSearch }: ScreenProps) {
     <Page
       title={t.changes.schedule}
       actions={<ToCalendar />}
+      ways={<Ways />}
       tools={
         <div className={classes.tools}>
           <ActionIcon

@@ -1,4 +1,5 @@
 import { IconReplace } from '@tabler/icons-react';
+import { Ways } from '@/ui/changes/Ways';
 import { below, type Feature, type ShownKind } from '@/ui/feature';
 import { recordScreens } from '@/ui/record/screens';
 import { Aftermath } from './Aftermath';
@@ -6,7 +7,7 @@ import { Clashes } from './Clashes';
 import { Notice } from './Notice';
 import { Risk } from './Risk';
 import { ScheduleScreen } from './Schedule';
-import { Ways } from './Ways';
+import { Success } from './Success';
 import { WayBack } from './WayBack';
 
 const changes: ShownKind = {
@@ -38,6 +39,7 @@ const changes: ShownKind = {
     'team',
   ],
   head: Ways,
+  beside: Success,
   initial: { type: 'normal' },
   paired: ['start'],
   checklistIn: 'implement',

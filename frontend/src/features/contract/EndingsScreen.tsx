@@ -16,6 +16,7 @@ import { PersonName } from '@/ui/marks';
 import { Page } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
 import classes from './contract.module.css';
+import { Ways } from './Ways';
 
 const spans = ['30', '90', '180', '365'];
 const usual = '90';
@@ -32,6 +33,7 @@ export function EndingsScreen({ search, setSearch }: ScreenProps) {
   return (
     <Page
       title={c.endsSoon}
+      ways={<Ways />}
       count={query.data?.endings.length}
       actions={
         <div className={classes.tools}>

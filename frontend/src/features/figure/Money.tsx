@@ -28,6 +28,7 @@ export function MoneyScreen() {
         <>
           <ListButton of="exchange_rate" />
           <ListButton of="expense" />
+          <ListButton of="budget" />
           <NewButton of="budget" first />
         </>
       }

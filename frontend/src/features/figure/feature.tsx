@@ -118,10 +118,17 @@ const budgets: ShownKind = {
   one: { en: 'Budget', de: 'Budget' },
   many: { en: 'Budgets', de: 'Budgets' },
   newOne: { en: 'New budget', de: 'Neues Budget' },
-  ...below('/figures/money'),
+  empty: {
+    en: 'A budget says what a service may cost, and how its customers are charged.',
+    de: 'Ein Budget sagt, was ein Service kosten darf und wie er seinen Kunden verrechnet wird.',
+  },
+  ...below('/figures/budgets'),
   asks: ['title', 'service', 'amount', 'valid_from', 'for_months', 'hourly_rate', 'charged_by'],
   initial: { for_months: 12, charged_by: 'equally' },
+  columns: ['title', 'service', 'amount', 'valid_from', 'for_months'],
+  head: Ways,
   foremost: [Budgets],
+  imported: true,
 };
 
 const expenses: ShownKind = {
@@ -174,18 +181,18 @@ const measurements: ShownKind = {
   imported: true,
 };
 
-const listed = [reports, improvements, customers, reviews, expenses, rates, measurements];
+const listed = [reports, improvements, customers, reviews, budgets, expenses, rates, measurements];
 
 export const figure: Feature = {
-  kinds: [targets, budgets, ...listed],
+  kinds: [targets, ...listed],
   places: [{ to: '/figures', label: { en: 'Figures', de: 'Kennzahlen' }, icon: IconChartBar, key: 'z' }],
-  innerPlaces: [targets, budgets, ...listed].map(({ list, many, icon }) => ({ ...list, label: many, icon })),
+  innerPlaces: [targets, ...listed].map(({ list, many, icon }) => ({ ...list, label: many, icon })),
   screens: [
     { path: '/figures', show: DashboardsScreen },
     { path: explore, show: ExploreScreen },
+    { path: '/figures/money', show: MoneyScreen },
     { path: '/figures/portfolio', show: PortfolioScreen },
     ...recordScreens(targets, { list: TargetsScreen }),
-    ...recordScreens(budgets, { list: MoneyScreen }),
     ...listed.flatMap((kind) => recordScreens(kind)),
   ],
 };

@@ -1,4 +1,5 @@
 import { IconGavel } from '@tabler/icons-react';
+import { Ways } from '@/ui/changes/Ways';
 import { below, type Feature, type ShownKind } from '@/ui/feature';
 import { recordScreens } from '@/ui/record/screens';
 import { Agenda } from './Agenda';
@@ -17,6 +18,7 @@ const meetings: ShownKind = {
   columns: ['number', 'title', 'status', 'start', 'chair'],
   asks: ['title', 'start', 'chair', 'least_risk', 'agenda_services'],
   foremost: [Agenda],
+  head: Ways,
   amongOthers: true,
 };
 

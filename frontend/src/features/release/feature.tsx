@@ -1,4 +1,5 @@
 import { IconPackages } from '@tabler/icons-react';
+import { Ways } from '@/ui/changes/Ways';
 import { below, type Feature, type ShownKind } from '@/ui/feature';
 import { recordScreens } from '@/ui/record/screens';
 import { Notes } from './Notes';
@@ -8,6 +9,10 @@ const releases: ShownKind = {
   icon: IconPackages,
   one: { en: 'Release', de: 'Release' },
   many: { en: 'Releases', de: 'Releases' },
+  empty: {
+    en: 'A release takes changes out together, with its checks and notes.',
+    de: 'Ein Release rollt Änderungen gemeinsam aus, mit seinen Prüfungen und Hinweisen.',
+  },
   ...below('/releases'),
   inNewMenu: { en: 'Changes that go out together', de: 'Änderungen, die zusammen ausgerollt werden' },
   columns: ['number', 'title', 'status', 'owner', 'services', 'start', 'changedAt'],
@@ -15,6 +20,7 @@ const releases: ShownKind = {
   paired: ['start'],
   checklistIn: 'deploy',
   sections: [Notes],
+  head: Ways,
   amongOthers: true,
   imported: true,
 };
