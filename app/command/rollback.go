@@ -14,7 +14,7 @@ import (
 )
 
 const nodeAfterRollback = "A node that is put back has forgotten what it agreed to. Unless it is the only device, do this before it starts again: " +
-	"take it out of the group and run holdfast rejoin, or holdfast recover where it is the only node."
+	"take it out of the group and run holdfast rejoin. Where it is the only node, run holdfast recover with the recovery key. Both with the older version."
 
 func (e *environment) rollbackCommand() *cobra.Command {
 	var node bool
@@ -37,7 +37,8 @@ func (e *environment) rollbackCommand() *cobra.Command {
 			}
 			return e.print(done, func(w io.Writer) {
 				fmt.Fprintf(w, "The data is as Holdfast %s left it on %s. Install that version now.\n", kept.Release, kept.Made.Format("2006-01-02, 15:04"))
-				fmt.Fprintf(w, "What was shared since comes back from other devices. All that was here until now lies in %s.\n", done.Aside)
+				fmt.Fprintf(w, "Work done since comes back only from devices that are not put back; without one, its numbers are given anew.\n")
+				fmt.Fprintf(w, "All that was here until now lies in %s. holdfast export with that as --data gets it out.\n", done.Aside)
 				if noLog == nil {
 					fmt.Fprintln(w, nodeAfterRollback)
 				}

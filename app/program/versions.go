@@ -9,17 +9,24 @@ import (
 	"holdfast/backend/record"
 )
 
-// versionsTick is how often a node looks again: when it met a device, there may have been no leader.
-const versionsTick = time.Minute
+// How often a node looks again: when it met a device, there may have been no leader yet.
+const (
+	versionsTick   = time.Minute
+	leaderlessTick = time.Second
+)
 
 // keepVersions has a node note which version it and the devices that it meets run, so that every device can tell.
 func (sh *sharing) keepVersions(life context.Context, met <-chan struct{}) {
 	for sh.node != nil {
+		tick := versionsTick
+		if sh.node.Leader().Leader == (record.DeviceID{}) {
+			tick = leaderlessTick
+		}
 		select {
 		case <-life.Done():
 			return
 		case <-met:
-		case <-time.After(versionsTick):
+		case <-time.After(tick):
 		}
 		sh.try(life, "the versions of devices could not be noted yet", sh.noteVersions(life))
 	}

@@ -79,6 +79,10 @@ func TestTwoLaptopsAreUpgradedAndPutBack(t *testing.T) {
 	if said := succeed(t, "rollback", "--data", b.folder); !strings.Contains(said, "as Holdfast 0.1.0 left it") {
 		t.Errorf("the rollback says %q", said)
 	}
+	aside, _ := filepath.Glob(filepath.Join(b.folder, "rolled-back-*"))
+	if len(aside) != 1 || !strings.Contains(succeed(t, "export", "--data", aside[0], "-"), "Written after both upgrades") {
+		t.Errorf("the work since the upgrade is not in %v", aside)
+	}
 	b.program = old
 	b.start(t)
 	bothWork("after a rollback")

@@ -117,9 +117,10 @@ func (c *chronicle) staff() (made []sampleRecord) {
 }
 
 func (c *chronicle) budgets() (made []sampleRecord) {
+	firstOfMonth := -200 - c.now.AddDate(0, 0, -200).Day() + 1
 	for _, budget := range c.words.Budgets {
 		made = append(made, sampleRecord{Key: "budget-" + budget.Service, Kind: "budget", Fields: fieldsOf(
-			"title", budget.Title, "service", budget.Service, "amount", budget.Amount, "valid_from", -200, "for_months", 12,
+			"title", budget.Title, "service", budget.Service, "amount", budget.Amount, "valid_from", firstOfMonth, "for_months", 12,
 		)})
 	}
 	return made

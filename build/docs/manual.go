@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 )
 
 // The parts of the manual. Tasks are told in each language, the others in English.
@@ -85,14 +86,27 @@ func (p Page) Linked(pages, pictures string) string {
 // Picture gives a PNG by the name of its file.
 func Picture(name string) ([]byte, error) { return files.ReadFile("manual/pictures/" + name) }
 
-// Find keeps the pages that have all the words, in any case. Those with more of them in the title come first, and tasks before others.
+// Find keeps the pages that have all the words, in any case. Those whose title fits them best come first, and tasks before others.
 func Find(pages []Page, typed string) []Page {
 	words := strings.Fields(strings.ToLower(typed))
-	lacking := func(text string) int {
-		text = strings.ToLower(text)
-		return len(slices.DeleteFunc(slices.Clone(words), func(word string) bool { return strings.Contains(text, word) }))
-	}
-	found := slices.DeleteFunc(slices.Clone(pages), func(p Page) bool { return lacking(p.Title+" "+p.Text) > 0 })
-	slices.SortStableFunc(found, func(a, b Page) int { return lacking(a.Title) - lacking(b.Title) })
+	found := slices.DeleteFunc(slices.Clone(pages), func(p Page) bool {
+		text := strings.ToLower(p.Title + " " + p.Text)
+		return slices.ContainsFunc(words, func(word string) bool { return !strings.Contains(text, word) })
+	})
+	slices.SortStableFunc(found, func(a, b Page) int { return fit(b.Title, words) - fit(a.Title, words) })
 	return found
+}
+
+// fit counts the words that stand in a title, twice where they stand whole. Two words of it may be typed as one, as "back up" is.
+func fit(title string, words []string) (points int) {
+	title = strings.ToLower(title)
+	parts := strings.FieldsFunc(title, func(r rune) bool { return !unicode.IsLetter(r) })
+	for _, word := range words {
+		if slices.Contains(parts, word) || word == strings.Join(parts, "") {
+			points += 2
+		} else if strings.Contains(title, word) {
+			points++
+		}
+	}
+	return points
 }

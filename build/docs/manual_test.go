@@ -41,6 +41,7 @@ func TestEveryLinkLeadsSomewhere(t *testing.T) {
 func TestWordsFindTheirTaskFirst(t *testing.T) {
 	for typed, want := range map[[2]string]string{
 		{"en", "Back up"}: "back-up", {"en", "second laptop"}: "add-a-laptop", {"de", "sichern"}: "back-up", {"de", "INVENTUR"}: "take-stock",
+		{"en", "help"}: "get-help", {"en", "backup"}: "back-up",
 	} {
 		if found := Find(Manual(typed[0]), typed[1]); len(found) == 0 || found[0].Name != want {
 			t.Errorf("%s does not find %s first", typed, want)

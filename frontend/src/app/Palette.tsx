@@ -23,6 +23,7 @@ import { formatSearch } from '@/lib/search';
 import { useStore } from '@/lib/store';
 import { parseInstant, relativeTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
+import { tourStop } from '@/state/tour';
 import { useLanguage, useText } from '@/state/language';
 import { useSavePrefs } from '@/state/prefs';
 import { allOf, rememberNeighbours } from '@/state/listMemory';
@@ -190,7 +191,9 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
   const newOnes = kinds
     .filter(mayCreate)
     .filter((kind) => !idle || (kind.inNewMenu !== undefined && kind !== kinds[0]));
-  const lists = idle ? [] : kinds.filter(({ list }) => !places.some((place) => sameAddress(place, list)));
+  const lists = idle
+    ? []
+    : kinds.filter(({ list }) => ![...places, ...innerPlaces].some((place) => sameAddress(place, list)));
   const newOf = (kind: KnownKind): Item => ({
     id: `new-${kind.kind}`,
     group: t.palette.commands,
@@ -237,6 +240,19 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
       shortcut: '?',
       run: showShortcuts,
     },
+    ...(idle
+      ? []
+      : [
+          {
+            id: 'tour',
+            group: t.palette.commands,
+            icon: IconHelp,
+            title: t.help.takeTour,
+            run: () => {
+              tourStop.set(0);
+            },
+          },
+        ]),
     ...(idle ? places : [...places, ...innerPlaces]).map((place): Item => ({
       id: place.to + formatSearch(place.search ?? {}),
       group: t.palette.places,

@@ -1,0 +1,20 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+
+const top = join(import.meta.dirname, '../../../..');
+
+function filesIn(folder: string, named: RegExp): string[] {
+  return readdirSync(join(top, folder), { recursive: true, encoding: 'utf8' })
+    .filter((name) => named.test(name) && !/[._]test\./.test(name))
+    .map((name) => readFileSync(join(top, folder, name), 'utf8'));
+}
+
+it('the manual calls buttons and screens as the program does', () => {
+  const program = [...filesIn('frontend/src', /\.tsx?$/), ...filesIn('backend', /\.go$/)].join('\n');
+  const names = filesIn('build/docs/manual', /\.md$/).flatMap((page) =>
+    [...page.matchAll(/\*([^*\n]+)\*/g)].map((found) => found[1] ?? ''),
+  );
+  expect(names.length).toBeGreaterThan(100);
+  expect(names.filter((name) => !program.includes(`'${name}'`) && !program.includes(`"${name}"`))).toEqual([]);
+});
