@@ -278,3 +278,20 @@ func TestARiskRegisterAsPeopleKeepIt(t *testing.T) {
 	broughtIn(t, p, "Risk ID;Risk;Risk Owner;Likelihood;Impact;Status;Review date\nR-1;Ransomware;Ana;4 - Likely;Major;Open;31.03.2027\n")
 	saysAll(t, fmt.Sprint(shownBy[api.HeatMap](t, p, "/risks").Risks), "Ransomware identified", "Ana {4 4 16 critical}")
 }
+
+func TestRisksAreProposedAtTheThirdTime(t *testing.T) {
+	t.Parallel()
+	p, now := dated(t)
+	service := made(t, p, "service", facts{"title": "Billing"})
+	made(t, p, "supplier", facts{"title": "Slowpost"})
+	for round := range 3 {
+		if early := shownBy[api.Proposals](t, p, "/risks/proposals").Proposals; len(early) > 0 {
+			t.Errorf("after %d times: %+v", round, early)
+		}
+		made(t, p, "outage", facts{"title": "Down", "services": []string{service}, "extent": "down", "start": dayFrom(now, -9+2*round), "end": dayFrom(now, -8+2*round)})
+		laptop := made(t, p, "asset", facts{"name": fmt.Sprint("LT-", round), "class": "laptop", "supplier": "Slowpost", "expected_on": dayFrom(now, -5)})
+		takeSteps(t, p, laptop, "ordered")
+		agreed(t, p)
+	}
+	saysAll(t, fmt.Sprint(shownBy[api.Proposals](t, p, "/risks/proposals")), "Repeated outages: Billing", "unreliable: Slowpost", "It missed 3 of 3")
+}

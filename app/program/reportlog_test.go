@@ -16,6 +16,9 @@ import (
 	"holdfast/app/api"
 )
 
+// promisedInTheLog is the time to resolution that the test publishes for all priorities, around the clock.
+const promisedInTheLog = 48 * time.Hour
+
 // straightFrom reckons figures by priority from the rows of the incident log alone: for each, the values that count in [from, to).
 func straightFrom(incidents [][]map[string]string, from, to time.Time) map[string]map[string][]float64 {
 	all := map[string]map[string][]float64{}
@@ -34,10 +37,14 @@ func straightFrom(incidents [][]map[string]string, from, to time.Time) map[strin
 		}
 		opened := when(rows[0]["opened_at"])
 		turns, team, handed := []time.Time{opened}, "?", to.AddDate(99, 0, 0)
+		var resolved time.Time
 		for _, row := range rows {
 			at, done := when(row["sys_updated_at"]), row["incident_state"] == "Resolved" || row["incident_state"] == "Closed"
 			if done == (len(turns)%2 == 1) {
 				turns = append(turns, at)
+				if row["incident_state"] == "Resolved" {
+					resolved = at
+				}
 				note(map[bool]string{true: "resolved", false: "reopened"}[done], at, 1)
 			}
 			if group := row["assignment_group"]; group != "?" && group != team {
@@ -54,6 +61,12 @@ func straightFrom(incidents [][]map[string]string, from, to time.Time) map[strin
 		}
 		if last := turns[len(turns)-1]; len(turns)%2 == 0 {
 			note("resolution", last, last.Sub(opened).Minutes())
+		}
+		ended := cmp.Or(resolved, turns[len(turns)-1]) // some are closed without being resolved
+		if due := opened.Add(promisedInTheLog); len(turns)%2 == 1 || ended.After(due) {
+			note("sla", due, 0)
+		} else {
+			note("sla", ended, 100)
 		}
 		if len(turns) > 1 {
 			first := handed.After(turns[1]) && (len(turns) == 2 || turns[2].Sub(turns[1]).Hours() > 7*24)
@@ -76,6 +89,15 @@ func TestFiguresEqualThoseStraightFromTheLog(t *testing.T) {
 	random, numbers := rand.New(rand.NewPCG(19, 1)), slices.Sorted(maps.Keys(byNumber))
 	random.Shuffle(len(numbers), func(i, k int) { numbers[i], numbers[k] = numbers[k], numbers[i] })
 	p, _ := dated(t)
+	policy := "label: Standard\nkind: incident\ndefault: true\ncalendar: always\npromises:\n"
+	for priority := range 5 {
+		policy += fmt.Sprintf("  - {priority: \"%d\", resolution: %.0f hours}\n", priority+1, promisedInTheLog.Hours())
+	}
+	before, _ := p.Services().Config.File(t.Context(), "sla/standard.yaml", "")
+	if _, err := p.Services().Config.Edit(t.Context(), before.Path, policy, before.Commit); err != nil {
+		t.Fatal(err)
+	}
+	publish(t, p)
 	var incidents [][]map[string]string
 	for part := range slices.Chunk(numbers, 300) { // a random third, two thirds, and all
 		file := lines[:1:1]
