@@ -84,8 +84,8 @@ func TestEveryMethodSurvivesABrokenWindowSystem(t *testing.T) {
 	w := reflect.ValueOf(&Window{shell: &deskShell{broken: true}})
 	for i := range w.NumMethod() {
 		name := w.Type().Method(i).Name
-		if name == "Rendered" {
-			continue // does not ask the window system
+		if name == "Rendered" || name == "WantedScreen" {
+			continue // they do not ask the window system
 		}
 		method := w.Method(i)
 		args := make([]reflect.Value, method.Type().NumIn())
@@ -231,5 +231,14 @@ func TestReadyFileThatCannotBeWrittenIsReported(t *testing.T) {
 	w := &Window{readyFile: filepath.Join(t.TempDir(), "missing", "ready.json"), failed: func(err error) { reported = err }}
 	if err := w.Rendered("T", "/", "x"); err != nil || !errors.Is(reported, os.ErrNotExist) {
 		t.Fatalf("got %v, reported %v", err, reported)
+	}
+}
+
+func TestALinkWaitsForTheInterfaceAndIsFollowedOnce(t *testing.T) {
+	w := &Window{wanted: &Wanted{}}
+	w.wanted.Set("/open/INC-LYO-00042")
+	w.wanted.Set("") // started once more, without a link
+	if first, second := w.WantedScreen(), w.WantedScreen(); first != "/open/INC-LYO-00042" || second != "" {
+		t.Errorf("it leads to %q, and then to %q", first, second)
 	}
 }

@@ -29,6 +29,7 @@ func TestANodePassesWhispersOn(t *testing.T) {
 			return false
 		})
 	}
+	n.until("what its election wrote is applied", func() bool { return n.node.Barrier(t.Context()) == nil })
 	said := session.Whisper{Space: nodetest.Lyon, Record: nodetest.NewID(), Device: a.credentials.Device().ID(), Number: 1, Says: 3}
 	before := n.store.Revision()
 	a.syncer.Whisper(said)
