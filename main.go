@@ -53,7 +53,7 @@ func window(ctx context.Context, w command.WindowWish) (err error) {
 		default: // it is about to come already
 		}
 	}
-	control, err := browser.ServeControl(p.DataFolder(), browser.WithScreens(p.Handler(), show), w.Log)
+	control, err := browser.ServeControl(p.DataFolder(), browser.WithWindow(p.Handler(), show), w.Log)
 	if err != nil {
 		return err
 	}

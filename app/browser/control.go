@@ -71,13 +71,9 @@ func ServeControl(folder string, handler http.Handler, log *slog.Logger) (*Contr
 // showPath is where a data folder's socket is asked to bring the window to the front. It is no operation of the API: nobody else has such a window.
 const showPath = "/window/show"
 
-// WithWindow lets whoever starts the program once more have the window shown that is open already.
-func WithWindow(commands http.Handler, show func()) http.Handler {
-	return WithScreens(commands, func(string) { show() })
-}
-
-// WithScreens is WithWindow for a window that is told the path of the screen that is wanted, or "".
-func WithScreens(commands http.Handler, show func(screen string)) http.Handler {
+// WithWindow lets whoever starts the program once more have the window shown that is open already. show is told the path of the screen that
+// is wanted, or "".
+func WithWindow(commands http.Handler, show func(screen string)) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path != showPath || r.Method != http.MethodPost {
 			commands.ServeHTTP(w, r)
@@ -133,13 +129,9 @@ func RunningAddress(ctx context.Context, folder string) string {
 // showTime bounds how long a running program may take to say that it shows its window.
 const showTime = 10 * time.Second
 
-// ShowRunning has the Holdfast that runs on a data folder show its window. It is false where none runs; one that has no window is a fault.
-func ShowRunning(ctx context.Context, folder string) (running bool, err error) {
-	return ShowScreen(ctx, folder, "")
-}
-
-// ShowScreen is ShowRunning with the path of a screen to go to.
-func ShowScreen(ctx context.Context, folder, screen string) (running bool, err error) {
+// ShowRunning has the Holdfast that runs on a data folder show its window, on the screen with a path unless that is "". It is false where none runs; one that
+// has no window is a fault.
+func ShowRunning(ctx context.Context, folder, screen string) (running bool, err error) {
 	const op = "browser.ShowRunning"
 	way, running := DialControl(ctx, folder)
 	if !running {

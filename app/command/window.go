@@ -19,7 +19,7 @@ const (
 // for the window: whoever started the program from its icon sees nothing that it prints.
 func (e *environment) openWindow(ctx context.Context, wish WindowWish) error {
 	e.GiveWay()
-	running, err := browser.ShowScreen(ctx, e.data, wish.Screen)
+	running, err := browser.ShowRunning(ctx, e.data, wish.Screen)
 	if !running {
 		err = e.Window(ctx, wish)
 	}
@@ -47,7 +47,7 @@ func (e *environment) showOther(ctx context.Context, screen string, inUse error)
 			return inUse
 		case <-look.C:
 		}
-		if running, err := browser.ShowScreen(ctx, e.data, screen); running {
+		if running, err := browser.ShowRunning(ctx, e.data, screen); running {
 			return err
 		}
 	}

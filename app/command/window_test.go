@@ -45,7 +45,7 @@ func serving(t *testing.T, folder string, handler http.Handler) {
 
 func TestASecondStartShowsTheFirstOnesWindow(t *testing.T) {
 	folder, shown := t.TempDir(), 0
-	first := browser.WithWindow(http.NotFoundHandler(), func() { shown++ })
+	first := browser.WithWindow(http.NotFoundHandler(), func(string) { shown++ })
 	serving(t, folder, first)
 	if code, told, opened := started(t, nil, "--data", folder); code != 0 || told != "" || opened != 0 || shown != 1 {
 		t.Errorf("it ends with %d, tells %q, opens %d windows and has %d shown", code, told, opened, shown)

@@ -25,7 +25,8 @@ export const configurationFiles: Record<string, string> = {
   'A text that people send often, with what it changes. They find it by / where they write.':
     'Ein Text, der oft gesendet wird, mit dem, was er ändert. Zu finden mit / beim Schreiben.',
   'Several changes and a text that people make by one key.': 'Mehrere Änderungen und ein Text, mit einer Taste.',
-  'A record of any kind filled in advance, with its tasks.': 'Ein vorausgefüllter Datensatz beliebiger Art, mit seinen Aufgaben.',
+  'A record of any kind filled in advance, with its tasks.':
+    'Ein vorausgefüllter Datensatz beliebiger Art, mit seinen Aufgaben.',
   'What people fill in to ask for something that a service offers, and who has to agree.':
     'Was man ausfüllt, um zu bekommen, was ein Service anbietet, und wer zustimmen muss.',
   "Who has to agree to records that no form asks for, such as contracts. The name of the file is the kind's.":

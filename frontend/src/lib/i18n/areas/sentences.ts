@@ -5,7 +5,7 @@ import { faults } from './faults';
 import { connectionSentences, connectionWords } from './connectionWords';
 import { figureSentences, figureWords } from './figureWords';
 import { governanceSentences, governanceWords } from './governanceWords';
-import { helpSentences, helpWords } from './helpWords';
+import { helpSentences } from './helpWords';
 import { monitoringSentences, monitoringWords } from './monitoringWords';
 import { starterWords } from './starterWords';
 
@@ -379,7 +379,6 @@ const labels: Record<string, string> = {
   ...changeWords,
   ...continuityWords,
   ...monitoringWords,
-  ...helpWords,
   ...governanceWords,
   ...figureWords,
   ...connectionWords,
