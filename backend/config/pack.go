@@ -129,10 +129,33 @@ func readPack(pack []byte) (map[plumbing.Hash]packed, []plumbing.Hash, error) {
 	if in.rest.Len() > 0 {
 		return nil, nil, badPack("Bytes are left over at its end.")
 	}
-	return objects, inOrder(objects), nil
+	return objects, linkedFirst(objects), nil
 }
 
-// inOrder puts files before folders before commits, so that a crash in between leaves nothing that leads nowhere for long.
+// linkedFirst puts each object behind all that it leads to. A commit that is on the disk is taken to be whole, so a stop must not come between it and its
+// parent.
+func linkedFirst(objects map[plumbing.Hash]packed) []plumbing.Hash {
+	order := make([]plumbing.Hash, 0, len(objects))
+	placed := make(map[plumbing.Hash]bool, len(objects))
+	var place func(hash plumbing.Hash)
+	place = func(hash plumbing.Hash) {
+		o, inPack := objects[hash]
+		if !inPack || placed[hash] {
+			return
+		}
+		placed[hash] = true
+		for _, l := range o.links {
+			place(l.hash)
+		}
+		order = append(order, hash)
+	}
+	for _, hash := range inOrder(objects) {
+		place(hash)
+	}
+	return order
+}
+
+// inOrder puts files before folders before commits, the same way on every device.
 func inOrder(objects map[plumbing.Hash]packed) []plumbing.Hash {
 	order := make([]plumbing.Hash, 0, len(objects))
 	for hash := range objects {
