@@ -56,8 +56,9 @@ journey('A call is written down in 30 keys, and done in 60 more', async ({ world
     await expect(ticket.status).toHaveAccessibleName('Change status: New');
     await keys.press('d');
     const form = page.getByRole('dialog');
-    await form.getByRole('combobox', { name: 'Service' }).waitFor();
+    await expect(form.getByRole('combobox', { name: 'Service' })).toBeFocused();
     await keys.type('netw');
+    await expect(page.getByRole('option').first()).toContainText(/netw/i);
     await keys.press('Enter');
     await keys.to('Resolution code');
     await keys.type('Expl');
