@@ -39,8 +39,8 @@ it('takes on Tab the one match of what is typed', async () => {
   await userEvent.tab();
   await waitFor(() => {
     expect(chosen).toHaveBeenCalledExactlyOnceWith(['p-ana']);
+    expect(field()).toHaveValue('');
   });
-  expect(field()).toHaveValue('');
 });
 
 it('keeps on Tab the words that may mean several, and says so', async () => {
