@@ -23,6 +23,8 @@ export default defineConfig({
     trace: 'off',
     launchOptions: {
       executablePath: chromium,
+      // The quickest typist's milliseconds between two actions. Without any, a key overtakes the dialog that the one before it opens.
+      slowMo: 50,
       args: [
         '--headless',
         '--no-sandbox',

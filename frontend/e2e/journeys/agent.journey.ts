@@ -217,7 +217,9 @@ journey('Many tickets are changed at once, with a preview and one undo', async (
   await expect(dialog.getByRole('status')).toContainText('1 ticket will change');
   await dialog.getByRole('button', { name: 'Send', exact: true }).click();
   await expect(list.row('On hold')).toHaveCount(1);
+  await expect(dialog).toBeHidden();
   await page.keyboard.press('m');
+  await expect(dialog.getByRole('button', { name: /Take it over and begin/ })).toBeFocused();
   await page.keyboard.press('2');
   await expect(dialog.getByRole('status')).toContainText('1 ticket will change');
   await expect(dialog.getByRole('button', { name: 'Do it' })).toBeFocused();
