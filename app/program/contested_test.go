@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/google/uuid"
 
@@ -39,8 +40,8 @@ func (c *clients) value(t *testing.T, p *Program, field api.FieldMeta, which int
 		return which == 0
 	case record.TypeInteger, record.TypeMoney:
 		return which + 1
-	case record.TypeInstant:
-		return []string{"2026-03-10T12:00:00Z", "2026-03-11T12:00:00Z"}[which]
+	case record.TypeInstant: // ahead: the leader ends what has expired, and would be a third party to the conflict
+		return time.Now().UTC().Truncate(24*time.Hour).AddDate(0, 0, 30+which).Format(time.RFC3339)
 	}
 	return map[string]any{"text": []string{"one", "two"}[which]}
 }
