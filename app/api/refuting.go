@@ -19,7 +19,7 @@ import (
 // refuting gives those of some records that an indicator is not true of, where no filter of a list can tell.
 func (r *reading) refuting(ctx context.Context, indicator string, ids []record.ID, reader speech) (failing []record.ID, err error) {
 	plans := sync.OnceValues(func() (Readiness, error) { return r.readiness(ctx, nil) })
-	budgets := sync.OnceValues(func() (BudgetList, error) { return r.budgetList(ctx, &budgetsInput{}, reader) })
+	budgets := sync.OnceValues(func() (BudgetList, error) { return r.budgetList(ctx, &budgetsInput{On: "today"}, reader) })
 	for _, id := range ids {
 		state, fails := cmp.Or(r.shelf.One(id), &record.State{}), false
 		switch indicator {

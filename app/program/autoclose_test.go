@@ -25,8 +25,13 @@ func (c *calendar) pass(d time.Duration) { c.now.Add(d.Milliseconds()) }
 // dated founds a site whose clock the test holds.
 func dated(t *testing.T) (*Program, *calendar) {
 	t.Helper()
+	return foundedOn(t, time.Now())
+}
+
+func foundedOn(t *testing.T, day time.Time) (*Program, *calendar) {
+	t.Helper()
 	clock := &calendar{}
-	clock.now.Store(time.Now().UnixMilli())
+	clock.now.Store(day.UnixMilli())
 	p, err := Open(t.Context(), Config{Data: t.TempDir(), Version: "test", Listen: "127.0.0.1:0", Wall: clock.wall, Log: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		t.Fatal(err)

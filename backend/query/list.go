@@ -118,13 +118,22 @@ func (t *Table) filters(wanted map[string][]string) []*roaring.Bitmap {
 		i := t.facet(name)
 		kept := make([]*roaring.Bitmap, 0, len(keys))
 		for _, key := range keys {
-			if code, ok := t.facets[i].codes[key]; ok {
-				kept = append(kept, t.facets[i].bitmaps[code])
-			}
+			kept = append(kept, t.rowsWith(i, key))
 		}
 		filters[i] = roaring.FastOr(kept...)
 	}
 	return filters
+}
+
+// rowsWith gives the rows that have a key in a facet. Nobody may change them.
+func (t *Table) rowsWith(facet int, key string) *roaring.Bitmap {
+	if code, known := t.facets[facet].codes[key]; known {
+		return t.facets[facet].bitmaps[code]
+	}
+	if key == None && t.spec.Facets[facet].Set {
+		return roaring.AndNot(t.live, roaring.FastOr(t.facets[facet].bitmaps...))
+	}
+	return roaring.New()
 }
 
 // Having gives the records that have at least one of the keys in each facet named, in no order.
@@ -279,11 +288,7 @@ func (t *Table) counts(base, matching *roaring.Bitmap, filters []*roaring.Bitmap
 func (t *Table) countsOf(facet int, keys []string, within *roaring.Bitmap) []Count {
 	counts := make([]Count, 0, len(keys))
 	for _, key := range keys {
-		n := 0
-		if code, known := t.facets[facet].codes[key]; known {
-			n = int(t.facets[facet].bitmaps[code].AndCardinality(within))
-		}
-		counts = append(counts, Count{key, n})
+		counts = append(counts, Count{key, int(t.rowsWith(facet, key).AndCardinality(within))})
 	}
 	return counts
 }

@@ -78,7 +78,11 @@ func (x toy) keys(facet string) []string {
 
 func (x toy) passes(filters map[string][]string, without string) bool {
 	for facet, wanted := range filters {
-		if facet != without && len(wanted) > 0 && !slices.ContainsFunc(x.keys(facet), func(k string) bool { return slices.Contains(wanted, k) }) {
+		keys := x.keys(facet)
+		if len(keys) == 0 {
+			keys = []string{query.None}
+		}
+		if facet != without && len(wanted) > 0 && !slices.ContainsFunc(keys, func(k string) bool { return slices.Contains(wanted, k) }) {
 			return false
 		}
 	}
@@ -130,7 +134,7 @@ func forget(t *rapid.T, table *query.Table, model map[int]toy) {
 
 func compare(t *rapid.T, table *query.Table, model map[int]toy) {
 	filters := map[string][]string{}
-	for facet, keys := range map[string][]string{"status": {"new", "held", "closed"}, "team": {"red", "none"}, "tags": {"vip", "vpn"}} {
+	for facet, keys := range map[string][]string{"status": {"new", "held", "closed"}, "team": {"red", "none"}, "tags": {"vip", "vpn", query.None}} {
 		filters[facet] = rapid.SliceOfNDistinct(rapid.SampledFrom(keys), 0, len(keys), rapid.ID).Draw(t, facet)
 	}
 	q := query.Request{

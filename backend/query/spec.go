@@ -65,7 +65,7 @@ func SpecFor(kinds []record.Kind, phase Phase) Spec {
 			state = field.Name
 		}
 		if isCounted(field) {
-			spec.Facets = append(spec.Facets, Facet{Name: field.Name, Values: valuesOf(field)})
+			spec.Facets = append(spec.Facets, Facet{Name: field.Name, Values: valuesOf(field), Set: field.Rule == record.RuleSet})
 			spec.Orders = append(spec.Orders, Order{Name: field.Name, Facet: field.Name})
 		}
 		if field.Type == record.TypeInstant && field.Rule == record.RuleRegister {
@@ -79,7 +79,7 @@ func SpecFor(kinds []record.Kind, phase Phase) Spec {
 			spec.Orders = append(spec.Orders, Order{Name: field.Name, Figure: true, Date: func(r *Row) clock.Stamp { return r.moment(place) }})
 		}
 		if field.Filter {
-			spec.Facets = append(spec.Facets, Facet{Name: field.Name, Values: valuesOf(field), Quiet: true})
+			spec.Facets = append(spec.Facets, Facet{Name: field.Name, Values: valuesOf(field), Quiet: true, Set: field.Rule == record.RuleSet})
 		}
 		if field.Filter && !isCounted(field) && field.Type == record.TypeText && field.Rule != record.RuleSet {
 			spec.Orders = append(spec.Orders, Order{Name: field.Name, Facet: field.Name})

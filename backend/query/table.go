@@ -29,6 +29,8 @@ type Facet struct {
 	Values func(*Source) []string
 	// Quiet facets have too many keys to choose from: only those that a request filters by are counted.
 	Quiet bool
+	// Set says that a row without a value has no key, so that it is not counted. A filter finds it under None all the same.
+	Set bool
 }
 
 // Key is a sort key: Number first, then Text.
