@@ -103,9 +103,9 @@ stage_interface() { interface_build && [ -s frontend/dist/index.html ]; }
 plodding='AStopAtAnyWrite|ADamagedIndexIsMadeAnew|AManifestWithoutItsEnd|ADamagedDatabaseGives|WhatIsRemovedForGood|ACompactionOnAFullDisk'
 plodding="$plodding|WhatATicketTakes|CrashesAtAnyStep|PublicationsFillOneVolume|ListEqualsThePlainWay|MemoryDoesNotGrow|FlippedBits|AnyDamagedFile"
 plodding="$plodding|AnySpoiltLine|FuzzLoad|InEveryOrder|SeveralPublicationsThatWait|AreThoseMadeAnew"
-plodding="$plodding|EncryptedFolderSaysNothing|PassphraseWrong|PublicationsThatMeet|ListThatHoldfastWrote|EveryConflictIsShown|StraightFromTheLog"
+plodding="$plodding|EncryptedFolderSaysNothing|PassphraseWrong|PublicationsThatMeet|ListThatHoldfastWrote|EveryConflictIsShown|StraightFromTheLog|APersonIsFound|EveryIndicatorTurns"
 # Packages whose own tests do one thing after the other. What they do at once with others, the program's tests show.
-orderly='/(backend/exchange|sync/sim)$'
+orderly='/(backend/exchange|backend/transcript|sync/sim)$'
 
 # With their small heaps, tests and compiler would spend a sixth of their time collecting garbage. The stage vet looks at all of it.
 go_test() { TMPDIR=$(quick_folder) GOGC=300 go test -vet=off -count=1 -timeout 24m "$@"; }

@@ -102,6 +102,7 @@ type Services struct {
 type Store interface {
 	View(id record.ID) (*record.State, error)
 	History(ctx context.Context, id record.ID) ([]record.Change, error)
+	EachOverwritten(ctx context.Context, yield func(record.ID, *record.Change) error) error
 	Frontiers() []record.Frontier
 	EachView(ctx context.Context, yield func(*record.State) error) error
 	PendingCount() int

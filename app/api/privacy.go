@@ -19,6 +19,7 @@ import (
 	"holdfast/backend/record"
 	"holdfast/backend/ticket"
 	"holdfast/backend/trait"
+	"holdfast/backend/transcript"
 )
 
 // PersonalData is where a person stands in the records and files of this device.
@@ -26,7 +27,7 @@ type PersonalData struct {
 	Names     []string        `json:"names" doc:"what was looked for"`
 	Places    []PersonalPlace `json:"places" doc:"at most 2,000, first those that can be removed"`
 	Total     int             `json:"total"`
-	Unread    int             `json:"unread" doc:"files that could not be searched: pictures, PDFs, large ones, and those that are not here"`
+	Unread    int             `json:"unread" doc:"files that could not be searched: pictures, scans, large ones, those with a password, and those that are not here"`
 	MayRemove bool            `json:"mayRemove"`
 }
 
@@ -36,7 +37,7 @@ type PersonalPlace struct {
 	Field     string     `json:"field"`
 	Label     string     `json:"label"`
 	Item      string     `json:"item,omitempty"`
-	How       string     `json:"how" enum:"own,named,wrote,linked,unread" doc:"unread: a file that could not be searched, on a record that has the person"`
+	How       string     `json:"how" enum:"own,named,wrote,linked,former,unread" doc:"former: in a text that was overwritten since; unread: a file that could not be searched, on a record that has the person"`
 	Text      string     `json:"text"`
 	Removable bool       `json:"removable"`
 	file      *attachment.File
@@ -82,6 +83,8 @@ type seeking struct {
 	person record.ID
 	names  governance.Names
 	found  PersonalData
+	files  transcript.Reader
+	former map[record.ID][]record.Change // changes that overwrote a text with the person
 }
 
 func (r *reading) seek(ctx context.Context, in *personalInput, reader speech) (*seeking, error) {
@@ -91,41 +94,73 @@ func (r *reading) seek(ctx context.Context, in *personalInput, reader speech) (*
 	}
 	s := &seeking{reading: r, reader: reader, person: person.ID, names: governance.NamesOf(person, in.Also...)}
 	s.found = PersonalData{Names: append([]string{}, s.names...), Places: []PersonalPlace{}}
-	s.lookInto(person)
+	defer s.files.Close()
+	if err := s.lookBack(ctx); err != nil {
+		return nil, err
+	}
+	s.lookInto(ctx, person)
 	return s, r.Store.EachView(ctx, func(state *record.State) error {
 		if state.ID != person.ID {
-			s.lookInto(state)
+			s.lookInto(ctx, state)
 		}
 		return nil
 	})
 }
 
-func (s *seeking) lookInto(state *record.State) {
+// lookBack finds the person in the histories, which go on showing what was corrected.
+func (s *seeking) lookBack(ctx context.Context) error {
+	s.former = map[record.ID][]record.Change{}
+	return s.Store.EachOverwritten(ctx, func(id record.ID, change *record.Change) error {
+		if s.names.In(change.From.AsText()) {
+			s.former[id] = append(s.former[id], *change)
+		}
+		return nil
+	})
+}
+
+// formerPlaces gives the fields of a record that had the person, and are not among its places for what they hold now.
+func (s *seeking) formerPlaces(kind *record.Kind, state *record.State, present []PersonalPlace) (places []PersonalPlace) {
+	for _, change := range s.former[state.ID] {
+		field, known := kind.Field(change.Field)
+		listed := func(place PersonalPlace) bool { return place.Field == change.Field }
+		if !known || slices.ContainsFunc(present, listed) || slices.ContainsFunc(places, listed) {
+			continue
+		}
+		if p := (governance.Passage{Field: &field, Value: change.From}); p.Text() != "" {
+			removable := p.Removable(kind.Name) && len(state.Fields[field.Name].Values) > 0
+			places = append(places, PersonalPlace{Record: s.linked(state.ID), Field: field.Name, Label: field.Label, How: "former", Text: p.Text(), Removable: removable})
+		}
+	}
+	return places
+}
+
+func (s *seeking) lookInto(ctx context.Context, state *record.State) {
 	kind, known := s.Kinds.Kind(state.Kind)
 	if !known {
 		return
 	}
 	var places []PersonalPlace
 	for _, p := range governance.Passages(kind, state) {
-		how, file := s.how(state, &p)
+		how, file := s.how(ctx, state, &p)
 		if how != "" {
 			if text := s.passageWords(kind, &p, s.reader); text != "" && text != record.Removed {
 				places = append(places, PersonalPlace{s.linked(state.ID), p.Field.Name, p.Field.Label, keyOfRecord(p.Item), how, text, p.Removable(kind.Name), file})
 			}
 		}
 	}
+	places = append(places, s.formerPlaces(kind, state, places)...)
 	if slices.ContainsFunc(places, func(p PersonalPlace) bool { return p.How != "unread" }) {
 		s.found.Places = append(s.found.Places, places...)
 	}
 }
 
 // how tells in which way a passage has the person; "": in none.
-func (s *seeking) how(state *record.State, p *governance.Passage) (how string, file *attachment.File) {
+func (s *seeking) how(ctx context.Context, state *record.State, p *governance.Passage) (how string, file *attachment.File) {
 	text := p.Text()
 	if p.Field.Name == attachment.Field {
 		if attached, is := attachment.Read(p.Value); is {
-			content := s.contentOf(attached, attachment.WordsBytesMax)
-			words, whole := attachment.Words(content)
+			content := s.contentOf(attached, transcript.BytesMax)
+			words, whole := s.files.Words(ctx, content)
 			if text, file = text+"\n"+words, &attached; !whole || content == nil {
 				how = "unread"
 				s.found.Unread++

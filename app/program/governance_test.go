@@ -5,12 +5,16 @@ import (
 	"fmt"
 	"io"
 	"math/rand/v2"
+	"net/http"
 	"net/url"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
 	"time"
+
+	"codeberg.org/go-pdf/fpdf"
+	"github.com/google/uuid"
 
 	"holdfast/app/api"
 	"holdfast/backend/audit"
@@ -215,7 +219,11 @@ func TestAPersonIsFoundGivenOutAndRemoved(t *testing.T) {
 	other := made(t, p, "incident", facts{"title": "Ask Eva Lündgren", "caller_name": "Finn", "channel": "phone"})
 	sayOn(t, p, other, "notes", "Called EVA\nLÜND.")
 	attach(t, p, other, "staff.csv", "text/csv", []byte("L\xfcnd, Eva;7"))
-	attach(t, p, hers, "scan.pdf", "application/pdf", []byte("%PDF-1.4"))
+	attach(t, p, hers, "scan.png", "image/png", smallPicture(t))
+	corrected := made(t, p, "problem", facts{"title": "Eva Lünd's mailbox"})
+	attach(t, p, corrected, "letter.pdf", "application/pdf", letterTo(t, "Eva Lünd"))
+	agreed(t, p)
+	rename(t, p, uuid.MustParse(corrected), "A mailbox")
 	agreed(t, p)
 	var said string
 	var places []api.RemovedPlace
@@ -224,8 +232,8 @@ func TestAPersonIsFoundGivenOutAndRemoved(t *testing.T) {
 			places = append(places, api.RemovedPlace{Record: place.Record.ID, Field: place.Field, Item: place.Item})
 		}
 	}
-	saysAll(t, said, "email own", "caller linked", "description wrote", "notes named", "attachments named", "attachments unread")
-	saysAll(t, ask(t, p, "GET", "/people/"+eva+"/data/file", nil).Body.String(), "My salary slip", `download="staff.csv"`)
+	saysAll(t, said, "email own", "caller linked", "description wrote", "notes named", "attachments named", "attachments unread", "attachments named|title former")
+	saysAll(t, ask(t, p, "GET", "/people/"+eva+"/data/file", nil).Body.String(), "My salary slip", `download="staff.csv"`, `download="letter.pdf"`)
 	asked[any](t, p, "POST", "/removals", facts{"places": places, "why": "Asked for"})
 	agreed(t, p)
 	left := shownBy[api.PersonalData](t, p, "/people/"+eva+"/data?also=Eva+Lünd&also=eva@n.example")
@@ -233,6 +241,22 @@ func TestAPersonIsFoundGivenOutAndRemoved(t *testing.T) {
 		t.Errorf("%+v", left)
 	}
 	untilSays(t, p, "/records/"+other, "Ask Eva Lündgren")
+	if history := ask(t, p, "GET", "/records/"+corrected+"/history", nil); history.Code != http.StatusOK || strings.Contains(history.Body.String(), "Lünd") {
+		t.Errorf("the history: %d %s", history.Code, history.Body)
+	}
+}
+
+func letterTo(t *testing.T, name string) []byte {
+	t.Helper()
+	letter := fpdf.New("P", "mm", "A4", "")
+	letter.SetFont("Helvetica", "", 11)
+	letter.AddPage()
+	letter.Text(20, 20, letter.UnicodeTranslatorFromDescriptor("")("Dear "+name+","))
+	var file bytes.Buffer
+	if err := letter.Output(&file); err != nil {
+		t.Fatal(err)
+	}
+	return file.Bytes()
 }
 
 func TestRetentionTakesWhatItsDryRunShowed(t *testing.T) {

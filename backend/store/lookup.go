@@ -2,6 +2,7 @@ package store
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/hex"
 	"slices"
@@ -195,6 +196,34 @@ func (s *Store) History(ctx context.Context, id record.ID) ([]record.Change, err
 		return nil, err
 	}
 	return append(all, tentativeChanges(id, committed, tentative)...), nil
+}
+
+// EachOverwritten goes through the committed changes of all records that took a value's place, in one pass over the disk. An error of yield ends it.
+func (s *Store) EachOverwritten(ctx context.Context, yield func(record.ID, *record.Change) error) error {
+	s.mu.RLock()
+	spaces := s.spacesLocked(record.ID{})
+	r, err := s.readerLocked()
+	s.mu.RUnlock()
+	if err != nil {
+		return err
+	}
+	defer r.close()
+	for _, space := range spaces {
+		prefix := spaceKey(famHistory, space)
+		err := scan(r.txn, prefix, func(key, value []byte) error {
+			rows, err := record.DecodeChanges(bytes.Clone(value))
+			for i := 0; i < len(rows) && err == nil; i++ {
+				if len(rows[i].From) > 0 {
+					err = yield(record.ID(key[len(prefix):]), &rows[i])
+				}
+			}
+			return cmp.Or(err, ctx.Err())
+		})
+		if err != nil {
+			return r.db.readFault(err, "store.EachOverwritten")
+		}
+	}
+	return nil
 }
 
 // tentativeChanges derives the rows of tentative edits, each on top of those before it.

@@ -72,6 +72,8 @@ var importRules = []rule{
 	},
 	{who: []string{"..."}, unless: []string{"./backend/config/..."}, not: []string{"github.com/go-git/..."}, tests: true,
 		reason: "go-git is safe only behind one mutex and one writer of references"},
+	{who: []string{"..."}, unless: []string{"./backend/transcript/..."}, not: []string{"github.com/klippa-app/...", "github.com/tetratelabs/..."}, tests: true,
+		reason: "strangers' PDFs are opened in one place, within its limits"},
 	{who: []string{"..."}, unless: []string{"./app/desktop/..."}, not: []string{"github.com/wailsapp/..."}, tests: true,
 		reason: "every other part builds, runs and is tested without a window"},
 	{who: []string{"..."}, unless: []string{"./sync/node/...", "./sync/transport/..."}, not: []string{"github.com/hashicorp/raft/..."}, tests: true,

@@ -7020,17 +7020,17 @@ export interface components {
             total: number;
             /**
              * Format: int64
-             * @description files that could not be searched: pictures, PDFs, large ones, and those that are not here
+             * @description files that could not be searched: pictures, scans, large ones, those with a password, and those that are not here
              */
             unread: number;
         };
         PersonalPlace: {
             field: string;
             /**
-             * @description unread: a file that could not be searched, on a record that has the person
+             * @description former: in a text that was overwritten since; unread: a file that could not be searched, on a record that has the person
              * @enum {string}
              */
-            how: "own" | "named" | "wrote" | "linked" | "unread";
+            how: "own" | "named" | "wrote" | "linked" | "former" | "unread";
             item?: string;
             label: string;
             record: components["schemas"]["LinkedView"];

@@ -88,7 +88,7 @@ export const governance = area(
     findHint:
       'Find where somebody stands in the records and files of this device. Give that out, open a record to correct it, or remove it for good.',
     found: (all: number, names: string) => `Places found: ${String(all)}. Looked for: ${names}.`,
-    unread: (all: number) => `Files that could not be searched, such as pictures and PDFs: ${String(all)}.`,
+    unread: (all: number) => `Files that could not be searched, such as pictures and scans: ${String(all)}.`,
     giveOut: 'Save to give out',
     markAll: 'Mark all that can be removed',
     hows: {
@@ -96,6 +96,7 @@ export const governance = area(
       named: 'named',
       wrote: 'their words',
       linked: 'points to their record',
+      former: 'in the history; removing takes today’s text too',
       unread: 'not searched',
     },
   },
@@ -188,7 +189,7 @@ export const governance = area(
     findHint:
       'Finden Sie, wo jemand in den Einträgen und Dateien dieses Geräts steht. Geben Sie Auskunft, öffnen Sie einen Eintrag zum Berichtigen, oder entfernen Sie endgültig.',
     found: (all: number, names: string) => `Gefundene Stellen: ${String(all)}. Gesucht: ${names}.`,
-    unread: (all: number) => `Nicht durchsuchbare Dateien, etwa Bilder und PDFs: ${String(all)}.`,
+    unread: (all: number) => `Nicht durchsuchbare Dateien, etwa Bilder und Scans: ${String(all)}.`,
     giveOut: 'Als Auskunft speichern',
     markAll: 'Alles Entfernbare markieren',
     hows: {
@@ -196,6 +197,7 @@ export const governance = area(
       named: 'genannt',
       wrote: 'eigene Worte',
       linked: 'verweist auf den Eintrag',
+      former: 'im Verlauf; Entfernen löscht auch den heutigen Text',
       unread: 'nicht durchsucht',
     },
   },
