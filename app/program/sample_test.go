@@ -115,10 +115,14 @@ func TestTheSamplesPastIsTheSameByItsSeed(t *testing.T) {
 	if people, sites, all := count("kind=person"), count("kind=site"), count("kind=incident&kind=request"); people != 120 || sites != 3 || all < tickets {
 		t.Errorf("%d people at %d sites have %d tickets", people, sites, all)
 	}
-	for _, kind := range []string{"asset", "change", "contract", "outage", "major_incident", "risk", "budget", "problem", "plan"} {
+	for _, kind := range strings.Fields(`asset change contract outage major_incident risk budget problem plan alert visit improvement service_review expense
+		evidence access access_review audit finding policy obligation processing data_breach retention_rule`) {
 		if count("kind="+kind) == 0 {
 			t.Errorf("there is no %s", kind)
 		}
+	}
+	if answers := shownBy[api.Report](t, p, "/reports/satisfaction?period=all"); answers.Total == nil {
+		t.Errorf("only %d callers have answered the survey", answers.Count)
 	}
 	saysAll(t, ask(t, p, "GET", "/conflicts", nil).Body.String(), `"conflicts":[]`, `"parked":[]`)
 }

@@ -17,6 +17,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/people"
 	"holdfast/backend/record"
+	"holdfast/backend/ticket"
 	"holdfast/backend/trait"
 	"holdfast/backend/workflow"
 )
@@ -45,6 +46,7 @@ type sampleStep struct {
 	Ago, By        string
 	Fields         yaml.MapSlice
 	Notes, Replies any
+	Rating         *ticket.Rating
 }
 
 // sampler turns the story into edits that end today.
@@ -58,7 +60,7 @@ type sampler struct {
 // addSample tells the story in a language, as of now. Everything happened when and by whom it says, so the edits are those of an import.
 func (s *starter) addSample(language string, now time.Time) error {
 	told := s.sampler(language, now)
-	story, err := readStory()
+	story, err := readStory("sample/*.yaml")
 	if err == nil {
 		err = told.name(story)
 	}
@@ -79,8 +81,8 @@ func (s *starter) sampler(language string, now time.Time) *sampler {
 	return told
 }
 
-func readStory() (story []sampleRecord, err error) {
-	files, err := fs.Glob(sampleFiles, "sample/*.yaml")
+func readStory(pattern string) (story []sampleRecord, err error) {
+	files, err := fs.Glob(sampleFiles, pattern)
 	for _, file := range files {
 		var part []sampleRecord
 		if err := readSample(file, &part); err != nil {
@@ -343,6 +345,11 @@ func (t *sampleTale) later(step *sampleStep) error {
 	if err := t.fields(step.Fields); err != nil {
 		return err
 	}
+	if step.Rating != nil {
+		if err := t.appendEntry(ticket.FieldRatings, step.Rating.Value()); err != nil {
+			return err
+		}
+	}
 	for _, entry := range []struct {
 		field string
 		text  any
@@ -382,7 +389,11 @@ func (t *sampleTale) step(state string) error {
 
 // append adds an entry with a text to a list.
 func (t *sampleTale) append(list, text string) error {
+	return t.appendEntry(list, record.Named(map[string]record.Value{trait.ItemText: record.Text(text)}))
+}
+
+func (t *sampleTale) appendEntry(list string, entry record.Value) error {
 	item, err := t.desk.newID()
-	t.add(record.Mutation{Op: record.OpAppend, Field: list, Item: item, Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(text)})})
+	t.add(record.Mutation{Op: record.OpAppend, Field: list, Item: item, Value: entry})
 	return err
 }

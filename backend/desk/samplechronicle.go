@@ -42,7 +42,8 @@ type pastWords struct {
 	Matters   []pastMatter
 	Changes   []pastMatter
 	BackedOut any `yaml:"backed_out"`
-	Outage    []sampleRecord
+	Praise    []any
+	Complaint any
 }
 
 // pastMatter is something that happens again and again. Its texts may name {computer}, {room} and {department}.
@@ -210,13 +211,25 @@ func (c *chronicle) ticket(n int) sampleRecord {
 	then := func(when time.Time, step sampleStep) {
 		at = when
 		if at.Before(c.now) {
-			step.Ago, step.By = c.ago(at), agent
+			step.Ago, step.By = c.ago(at), cmp.Or(step.By, agent)
 			r.Then = append(r.Then, step)
 		}
 	}
 	then(c.after(at, 20*time.Minute), sampleStep{Fields: fieldsOf("assignee", agent, "status", working), Replies: drawn(c, c.words.Replies...)})
 	then(c.after(at, time.Hour), sampleStep{Notes: say(drawn(c, c.words.Notes...))})
 	then(c.after(at, 12*time.Hour), sampleStep{Fields: fieldsOf("status", done, "resolution_code", "solved", "resolution_text", say(matter.Resolution))})
+	if c.dice.IntN(5) == 0 {
+		then(at.Add(time.Hour), sampleStep{By: personKey(caller), Rating: c.rating()})
+	}
 	then(at.AddDate(0, 0, 5), sampleStep{Fields: fieldsOf("status", "closed")})
 	return r
+}
+
+func (c *chronicle) rating() *ticket.Rating {
+	rating := &ticket.Rating{Mark: drawn[int64](c, 5, 5, 5, 5, 5, 5, 4, 4, 4, 4, 3, 2), Text: fmt.Sprint(c.said(drawn(c, c.words.Praise...)))}
+	rating.Recommend = new(2*rating.Mark - c.dice.Int64N(2))
+	if rating.Mark < 4 {
+		rating.Text = fmt.Sprint(c.said(c.words.Complaint))
+	}
+	return rating
 }

@@ -28,13 +28,14 @@ func (d *Desk) TellPast(actor Actor, past Past, keep func([]record.Draft) error)
 		return err
 	}
 	c := &chronicle{sampler: pack.sampler(past.Language, past.Now), tickets: past.Tickets, dice: rand.New(rand.NewPCG(past.Seed, 0))}
-	story, err := readStory()
-	if err := errors.Join(err, readSample("sample/past/words.yaml", &c.words)); err != nil {
+	story, noStory := readStory("sample/*.yaml")
+	events, noEvents := readStory("sample/past/events/*.yaml")
+	if err := errors.Join(noStory, noEvents, readSample("sample/past/words.yaml", &c.words)); err != nil {
 		return err
 	}
 	// People come before what names them, and the last days after the years before, so that numbers rise with time.
 	var cast, lastDays []sampleRecord
-	for _, r := range slices.Concat(story, c.words.Outage) {
+	for _, r := range slices.Concat(story, events) {
 		if r.Kind == people.Person || r.Change != "" {
 			cast = append(cast, r)
 		} else {

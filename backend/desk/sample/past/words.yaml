@@ -149,45 +149,7 @@ changes:
     description: {en: "The maker has mended faults.", de: "Der Hersteller hat Fehler behoben."}
     resolution: {en: "Test pages came out on every floor.", de: "Testseiten kamen auf jeder Etage."}
 backed_out: {en: "The test failed, so we went back.", de: "Der Test schlug fehl, daher zurückgenommen."}
-# What lay behind the outage of the last days.
-outage:
-  - key: vpn-down
-    kind: incident
-    ago: "-8 09:10"
-    by: "@tomas"
-    fields:
-      title: {en: Nobody gets into the VPN, de: Niemand kommt ins VPN}
-      caller: "@nadia"
-      service: "@vpn"
-      team: "@network"
-      assignee: "@mara"
-      impact: "1"
-      urgency: "1"
-      channel: phone
-      category: network
-    then:
-      - ago: "-8 10:25"
-        by: "@mara"
-        fields: {status: resolved, resolution_code: solved, resolution_text: {en: Renewed the certificate., de: Das Zertifikat erneuert.}}
-  - key: vpn-review
-    kind: major_incident
-    ago: "-8 09:20"
-    by: "@jonas"
-    fields:
-      title: {en: No work from home, de: Keine Arbeit von zu Hause}
-      of_incident: "@vpn-down"
-      major_lead: "@jonas"
-      major_technical: "@mara"
-      major_communication: "@tomas"
-      major_scribe: "@me"
-      status: active
-    then:
-      - {ago: "-8 10:25", by: "@jonas", fields: {status: resolved}}
-      - ago: 2d 14:00
-        by: "@jonas"
-        fields:
-          status: reviewed
-          result:
-            en: The gateway's certificate had expired. The reminder went to somebody who has left. From now on a check watches it.
-            de: Das Zertifikat des Gateways war abgelaufen. Die Erinnerung ging an jemanden, der nicht mehr hier ist. Künftig wacht eine Prüfung darüber.
-      - {ago: 1d 09:00, by: "@jonas", fields: {status: closed}}
+praise:
+  - {en: "Quick, thank you.", de: "Schnell, danke."}
+  - {en: "", de: ""}
+complaint: {en: It took too long., de: Das hat zu lange gedauert.}
