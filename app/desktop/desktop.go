@@ -44,7 +44,7 @@ type Options struct {
 	// ReadyFile, when not empty, names a file that gets one JSON document (Ready) once the first screen is rendered.
 	ReadyFile string
 
-	// Language is "de" or "en": in which Windows is told what is missing. The interface has its own.
+	// Language is "de" or "en": the computer's. Windows is told in it what is missing, and the menu has it where the settings name none.
 	Language string
 
 	Log *slog.Logger

@@ -20,7 +20,7 @@ func TestEveryShortcutIsOneThatWailsKnows(t *testing.T) {
 
 func TestMenuEntriesChooseTheirAction(t *testing.T) {
 	var chosen []string
-	bar := menuBar(func(action string) { chosen = append(chosen, action) })
+	bar := menuBar("en", func(action string) { chosen = append(chosen, action) })
 	var want []string
 	for _, group := range menuGroups() {
 		for _, entry := range group.entries {
@@ -50,6 +50,20 @@ func click(m *menu.Menu) {
 	for _, item := range m.Items {
 		if item.Click != nil {
 			item.Click(&menu.CallbackData{MenuItem: item})
+		}
+	}
+}
+
+func TestTheMenuSpeaksGerman(t *testing.T) {
+	bar := menuBar("de-AT", func(string) {})
+	if last := bar.Items[len(bar.Items)-1]; last.Label != "Hilfe" {
+		t.Errorf("the last menu is called %q", last.Label)
+	}
+	for _, group := range menuGroups() {
+		for _, entry := range append(group.entries, menuEntry{label: group.label}) {
+			if entry.label != "" && menuLabel(entry.label, "de") == "" {
+				t.Errorf("%q has no German", entry.label)
+			}
 		}
 	}
 }

@@ -3,6 +3,7 @@
 package desktop
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -109,7 +110,7 @@ func (h *host) config() *options.App {
 		EnableDefaultContextMenu: true,
 		BackgroundColour:         background(h.o.Prefs.Get().Theme),
 		AssetServer:              &assetserver.Options{Handler: inWindow(h.o.Handler, h.o.Log)},
-		Menu:                     menuBar(h.choose),
+		Menu:                     menuBar(cmp.Or(h.o.Prefs.Get().Language, h.o.Language), h.choose),
 		Logger:                   wailsLog{h.o.Log},
 		LogLevelProduction:       logger.WARNING,
 		ErrorFormatter:           problem,
