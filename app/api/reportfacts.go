@@ -17,14 +17,14 @@ import (
 )
 
 // factsFor gives those that are kept, or makes those that hang on the period and on many records.
-func (k *reckoning) factsFor(q *figure.Question, kept []figure.Fact) []figure.Fact {
+func (k *reckoning) factsFor(q *figure.Question, kept *figure.Facts) *figure.Facts {
 	switch q.Of {
 	case figure.Up:
-		return k.uptimes(q)
+		return figure.FactsOf(k.uptimes(q)...)
 	case figure.Spent:
-		return k.costs(q)
+		return figure.FactsOf(k.costs(q)...)
 	case figure.Charged:
-		return k.charges(q, kept)
+		return figure.FactsOf(k.charges(q, kept)...)
 	}
 	return kept
 }
@@ -90,7 +90,7 @@ type bill struct {
 	month   sla.Date
 }
 
-func (k *reckoning) charges(q *figure.Question, kept []figure.Fact) (facts []figure.Fact) {
+func (k *reckoning) charges(q *figure.Question, kept *figure.Facts) (facts []figure.Fact) {
 	bills := map[bill]finance.Entry{}
 	for _, e := range k.entries(q) {
 		of := bill{keyOfRecord(e.Service), finance.FirstOfMonth(e.Day)}
@@ -120,7 +120,7 @@ func (k *reckoning) charges(q *figure.Question, kept []figure.Fact) (facts []fig
 }
 
 // shares gives the weight of a customer in a bill.
-func (k *reckoning) shares(kept []figure.Fact) func(split string, of bill, customer string) int64 {
+func (k *reckoning) shares(kept *figure.Facts) func(split string, of bill, customer string) int64 {
 	type share struct {
 		bill
 		customer string
@@ -131,10 +131,13 @@ func (k *reckoning) shares(kept []figure.Fact) func(split string, of bill, custo
 	}
 	tickets := sync.OnceValue(func() map[share]int64 {
 		counts := map[share]int64{}
-		for i := range kept {
-			if f := &kept[i]; len(f.Points) > 0 && f.Points[0].What == figure.Created && customers[f.Keys[figure.Caller]] != "" {
-				month := finance.FirstOfMonth(sla.DateOf(time.UnixMilli(f.Points[0].At).In(k.reader.zone)))
-				counts[share{bill{f.Keys[figure.Service], month}, customers[f.Keys[figure.Caller]]}]++
+		for i := range kept.Packed {
+			f := &kept.Packed[i]
+			for created := range kept.Points(f, figure.Created) {
+				if customer := customers[kept.Key(f, figure.Caller)]; customer != "" {
+					month := finance.FirstOfMonth(sla.DateOf(time.UnixMilli(created.At).In(k.reader.zone)))
+					counts[share{bill{kept.Key(f, figure.Service), month}, customer}]++
+				}
 			}
 		}
 		return counts

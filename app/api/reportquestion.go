@@ -55,7 +55,7 @@ func boundIn(word string, now time.Time, zone *time.Location) (time.Time, error)
 	return at.Time().In(zone), nil
 }
 
-func (k *reckoning) chooseRows(kept []figure.Fact, by string) (err error) {
+func (k *reckoning) chooseRows(kept *figure.Facts, by string) (err error) {
 	switch {
 	case by == "":
 	case figure.IsStep(by):
@@ -85,7 +85,7 @@ func (k *reckoning) ofServices() bool {
 	return slices.Contains([]figure.Happening{figure.Up, figure.Measured, figure.Changed}, k.q.Of)
 }
 
-func (k *reckoning) chooseFilters(facts []figure.Fact, conditions []string) error {
+func (k *reckoning) chooseFilters(facts *figure.Facts, conditions []string) error {
 	wanted := map[figure.Dimension][]string{}
 	for _, condition := range conditions {
 		at := strings.IndexAny(condition, "=:")
@@ -123,7 +123,7 @@ var kindsNamed = map[figure.Dimension]string{
 }
 
 // keysMeant takes a key or what people call it. A word that means nothing is refused: a slip of the keys must not look like a figure of 0.
-func (k *reckoning) keysMeant(facts []figure.Fact, d figure.Dimension, word string) (keys []string, err error) {
+func (k *reckoning) keysMeant(facts *figure.Facts, d figure.Dimension, word string) (keys []string, err error) {
 	switch kind := kindsNamed[d]; {
 	case word == figure.None || k.isHere(word):
 		return []string{word}, nil

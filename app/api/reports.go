@@ -158,11 +158,11 @@ func (r *reading) reckon(ctx context.Context, name string, asking Asking, tracin
 	if err := k.choosePeriod(asking); err != nil {
 		return Report{}, err
 	}
-	unread := r.Tally.With(ctx, func(kept []figure.Fact) { err = k.answer(kept, asking, tracing) })
+	unread := r.Tally.With(ctx, func(kept *figure.Facts) { err = k.answer(kept, asking, tracing) })
 	return k.report, cmp.Or(unread, err)
 }
 
-func (k *reckoning) answer(kept []figure.Fact, asking Asking, tracing Tracing) error {
+func (k *reckoning) answer(kept *figure.Facts, asking Asking, tracing Tracing) error {
 	if err := k.chooseRows(kept, strings.ToLower(strings.TrimSpace(asking.By))); err != nil {
 		return err
 	}

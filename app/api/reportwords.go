@@ -61,7 +61,7 @@ func (k *reckoning) text(value *float64, unit string) string {
 }
 
 // detail keeps a share or a time from standing alone.
-func (k *reckoning) detail(total figure.Result, facts []figure.Fact) string {
+func (k *reckoning) detail(total figure.Result, facts *figure.Facts) string {
 	say, count := k.reader.say, k.reader.number(float64(total.Count), 0)
 	statistic := func(label, key string) string { return say(label) + " " + k.text(new(total.Statistics[key]), k.q.Unit) }
 	switch {

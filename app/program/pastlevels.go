@@ -45,8 +45,8 @@ func (s *site) pastLevels(ctx context.Context, would *desk.Desk, all bool) (past
 	}
 	kept, err := figure.Called("sla")
 	q := figure.Question{Figure: kept, Period: figure.Period{To: now.Add(time.Second)}, Now: now}
-	before, _ := q.Answer(facts[s.desk])
-	after, _ := q.Answer(facts[would])
+	before, _ := q.Answer(figure.FactsOf(facts[s.desk]...))
+	after, _ := q.Answer(figure.FactsOf(facts[would]...))
 	past.Kept, past.Would = before.Value, after.Value
 	return past, err
 }

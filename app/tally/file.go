@@ -20,7 +20,7 @@ import (
 
 // The file is sealed also in a plain folder, with a key that everybody knows: then that is its checksum.
 func (t *Tally) cipher() cipher.AEAD {
-	key := sha256.Sum256(append([]byte("holdfast figures 1 "), t.Key...))
+	key := sha256.Sum256(append([]byte("holdfast figures 2 "), t.Key...))
 	sealing, _ := chacha20poly1305.NewX(key[:]) // the key has its length
 	return sealing
 }
@@ -33,6 +33,7 @@ type heading struct {
 	Under    string
 	Position store.Position
 	Count    int
+	Words    []string
 }
 
 func (t *Tally) save() error { return diskfile.Write(t.File, 0o600, t.write) }
@@ -52,10 +53,10 @@ func (t *Tally) write(file io.Writer) error {
 		before = nonce
 		return pieces.Encode(sealed)
 	}
-	if err := add(heading{t.Under, t.Position, len(t.Facts)}); err != nil {
+	if err := add(heading{t.Under, t.Position, len(t.Facts.Packed), t.Facts.Words}); err != nil {
 		return err
 	}
-	for facts := range slices.Chunk(t.Facts, pieceFacts) {
+	for facts := range slices.Chunk(t.Facts.Packed, pieceFacts) {
 		if err := add(facts); err != nil {
 			return err
 		}
@@ -90,9 +91,10 @@ func (t *Tally) load() {
 	if !next(&head) {
 		return
 	}
-	t.begin(held{Under: head.Under, Position: head.Position, Facts: make([]figure.Fact, 0, head.Count+saveAfter)})
-	for len(t.Facts) < head.Count {
-		var facts []figure.Fact
+	room := make([]figure.Packed, 0, head.Count+saveAfter)
+	t.begin(held{Under: head.Under, Position: head.Position, Facts: figure.Facts{Packed: room, Words: head.Words}})
+	for len(t.Facts.Packed) < head.Count {
+		var facts []figure.Packed
 		if !next(&facts) {
 			t.begin(held{})
 			return

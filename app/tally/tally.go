@@ -7,8 +7,6 @@ import (
 	"log/slog"
 	"runtime"
 	"runtime/debug"
-	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -35,8 +33,7 @@ type Tally struct {
 	Config
 	mu sync.RWMutex
 	held
-	places   map[record.ID]int // nil before the first use
-	words    map[string]string // each key is kept once
+	places   map[record.ID]int32 // nil before the first use
 	revision uint64
 	unsaved  int
 }
@@ -45,14 +42,14 @@ type Tally struct {
 type held struct {
 	Under    string // rules
 	Position store.Position
-	Facts    []figure.Fact
+	Facts    figure.Facts
 }
 
 // saveAfter is how many records the next start may have to read again.
 const saveAfter = 2000
 
 // With hands over the facts as the store has them now. They may be neither changed nor kept, and use must not call With.
-func (t *Tally) With(ctx context.Context, use func([]figure.Fact)) error {
+func (t *Tally) With(ctx context.Context, use func(*figure.Facts)) error {
 	rules := t.Rules()
 	t.mu.RLock()
 	if t.places == nil || t.revision != t.Store.Revision() || t.Under != rules {
@@ -64,7 +61,7 @@ func (t *Tally) With(ctx context.Context, use func([]figure.Fact)) error {
 		t.mu.RLock()
 	}
 	defer t.mu.RUnlock()
-	use(t.Facts)
+	use(&t.Facts)
 	return nil
 }
 
@@ -109,23 +106,12 @@ func (t *Tally) changed(ctx context.Context, rules string) ([]record.ID, bool, e
 	if rules != t.Under {
 		return nil, false, nil
 	}
-	return t.Store.Since(ctx, t.Position, uint64(len(t.Facts)+saveAfter))
+	return t.Store.Since(ctx, t.Position, uint64(len(t.Facts.Packed)+saveAfter))
 }
 
 // begin starts over from something that has no facts yet.
 func (t *Tally) begin(from held) {
-	t.held, t.places, t.words = from, make(map[record.ID]int, cap(from.Facts)), map[string]string{}
-}
-
-func (t *Tally) share(f *figure.Fact) {
-	for _, words := range [][]string{f.Keys[:], f.Clocks} {
-		for i, word := range words {
-			if words[i] = t.words[word]; words[i] != word {
-				words[i] = strings.Clone(word) // it may be part of a whole record's bytes
-				t.words[words[i]] = words[i]
-			}
-		}
-	}
+	t.held, t.places = from, make(map[record.ID]int32, cap(from.Facts.Packed))
 }
 
 func (t *Tally) put(f figure.Fact) {
@@ -134,18 +120,15 @@ func (t *Tally) put(f figure.Fact) {
 		return
 	}
 	t.unsaved++
-	f.Points = slices.Clone(f.Points)
-	if !known {
-		t.add(f)
-		return
+	if known {
+		t.Facts.Packed[at] = t.Facts.Pack(&f)
+	} else {
+		t.add(t.Facts.Pack(&f))
 	}
-	t.share(&f)
-	t.Facts[at] = f
 }
 
-func (t *Tally) add(f figure.Fact) {
-	t.share(&f)
-	t.places[f.ID], t.Facts = len(t.Facts), append(t.Facts, f)
+func (t *Tally) add(f figure.Packed) {
+	t.places[f.ID], t.Facts.Packed = int32(len(t.Facts.Packed)), append(t.Facts.Packed, f)
 }
 
 func (t *Tally) readAll(ctx context.Context) error {

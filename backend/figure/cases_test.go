@@ -20,7 +20,7 @@ var march = Period{day("2026-03-01"), day("2026-04-01")}
 
 func answer(name string, by *Dimension, facts []Fact) string {
 	f, _ := Called(name)
-	total, rows := (&Question{Figure: f, Period: march, Now: day("2026-12-01"), By: by}).Answer(facts)
+	total, rows := (&Question{Figure: f, Period: march, Now: day("2026-12-01"), By: by}).Answer(FactsOf(facts...))
 	said := fmt.Sprint(*cmp.Or(total.Value, new(math.NaN())), total.Count, total.Statistics)
 	for _, row := range rows {
 		said += fmt.Sprint(" ", row.Key, ":", *row.Value)

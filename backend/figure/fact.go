@@ -97,7 +97,7 @@ const (
 type Point struct {
 	At, Value, Weight int64
 	What              Happening
-	Clock             uint16 // its place in Fact.Clocks
+	Clock             string // of a promise
 }
 
 // Fact is all that figures need of one record.
@@ -107,7 +107,6 @@ type Fact struct {
 	Points      []Point
 	ID          record.ID
 	Keys        [Customer]string // as the record is now
-	Clocks      []string
 }
 
 // Add takes a point in.

@@ -97,7 +97,7 @@ func (l *Life) tellClocks(f *Fact) {
 		case c.Metric == sla.Resolution:
 			worked = append(worked, c.Elapsed)
 		}
-		p := Point{What: Promised, Clock: uint16(len(f.Clocks))}
+		p := Point{What: Promised, Clock: cmp.Or(c.Party, string(c.Metric))}
 		switch {
 		case len(c.Breaches) > 0:
 			p.At = c.Breaches[0].At.UnixMilli()
@@ -108,7 +108,6 @@ func (l *Life) tellClocks(f *Fact) {
 		default:
 			continue
 		}
-		f.Clocks = append(f.Clocks, cmp.Or(c.Party, string(c.Metric)))
 		f.Add(p)
 	}
 	if end := l.Ended(); end.To == Resolved && len(worked) > 0 {

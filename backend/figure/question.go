@@ -42,15 +42,16 @@ var ages = []string{"0-7", "8-30", "31-90", "over 90"}
 // walk goes through the points that a question is about.
 type walk struct {
 	*Question
+	facts    *Facts
 	from, to int64
 	ends     []int64  // of the parts
 	since    [3]int64 // when the oldest of each age were made
-	// Points lie elsewhere in memory, so they are looked at only where their fact is wanted.
+	// Points are unpacked only where their fact is wanted.
 	ofFacts, ofPoints []Filter
 }
 
-func (q *Question) walk() *walk {
-	w := &walk{Question: q, from: q.From.UnixMilli(), to: min(q.To.UnixMilli(), q.Now.UnixMilli()+1)}
+func (q *Question) walk(facts *Facts) *walk {
+	w := &walk{Question: q, facts: facts, from: q.From.UnixMilli(), to: min(q.To.UnixMilli(), q.Now.UnixMilli()+1)}
 	if q.Ahead() {
 		w.from, w.to = q.Now.UnixMilli()+1, q.To.UnixMilli()
 	}
@@ -70,36 +71,37 @@ func (q *Question) walk() *walk {
 	return w
 }
 
-func (w *walk) key(d Dimension, f *Fact, p *Point) string {
+func (w *walk) key(d Dimension, f *Packed, p *Point) string {
 	switch d {
 	case Customer:
-		return cmp.Or(w.Customers[f.Keys[Caller]], None)
+		return cmp.Or(w.Customers[w.facts.Key(f, Caller)], None)
 	case Clock:
-		return f.Clocks[p.Clock]
+		return p.Clock
 	case Mark:
 		return strconv.FormatInt(p.Value, 10)
 	case Age:
 		return ages[Whether(p.Weight < w.since[0])+Whether(p.Weight < w.since[1])+Whether(p.Weight < w.since[2])]
 	}
-	return cmp.Or(f.Keys[d], None)
+	return cmp.Or(w.facts.Key(f, d), None)
 }
 
 // each hands over every point with the key of each row that it counts in, and with "" where it counts in the total.
-func (w *walk) each(facts []Fact, take func(row string, f *Fact, p *Point)) {
-	for i := range facts {
-		f := &facts[i]
+func (w *walk) each(take func(row string, f *Packed, p *Point)) {
+	var p Point // one for all: what take is handed cannot stay on the stack
+	for i := range w.facts.Packed {
+		f := &w.facts.Packed[i]
 		if f.Tells&(1<<w.Of) == 0 || f.Last < min(w.from, w.to) || f.First >= w.to || !w.wanted(w.ofFacts, f, nil) {
 			continue
 		}
-		for k := range f.Points {
-			if p := &f.Points[k]; p.What == w.Of && p.At < w.to && (p.At >= w.from || p.What == Open) && w.wanted(w.ofPoints, f, p) {
-				w.place(f, p, take)
+		for p = range w.facts.Points(f, w.Of) {
+			if p.At < w.to && (p.At >= w.from || p.What == Open) && w.wanted(w.ofPoints, f, &p) {
+				w.place(f, &p, take)
 			}
 		}
 	}
 }
 
-func (w *walk) wanted(filters []Filter, f *Fact, p *Point) bool {
+func (w *walk) wanted(filters []Filter, f *Packed, p *Point) bool {
 	for _, filter := range filters {
 		if !slices.Contains(filter.Keys, w.key(filter.Dimension, f, p)) {
 			return false
@@ -108,7 +110,7 @@ func (w *walk) wanted(filters []Filter, f *Fact, p *Point) bool {
 	return true
 }
 
-func (w *walk) place(f *Fact, p *Point, take func(string, *Fact, *Point)) {
+func (w *walk) place(f *Packed, p *Point, take func(string, *Packed, *Point)) {
 	if p.What != Open || p.Value >= w.to {
 		if take("", f, p); w.By != nil {
 			take(w.key(*w.By, f, p), f, p)
@@ -151,9 +153,9 @@ func (q *Question) Ranked() bool {
 }
 
 // Answer gives the figure and its rows: in the order of their scale, or the largest first, and of shares the worst.
-func (q *Question) Answer(facts []Fact) (Result, []Row) {
+func (q *Question) Answer(facts *Facts) (Result, []Row) {
 	total, tallies, keeps := &tally{}, map[string]*tally{}, q.Timed() || q.Of == Rated || q.Of == Recommended
-	q.walk().each(facts, func(row string, _ *Fact, p *Point) {
+	q.walk(facts).each(func(row string, _ *Packed, p *Point) {
 		into := total
 		if row != "" {
 			if into = tallies[row]; into == nil {
@@ -184,22 +186,16 @@ func (q *Question) Answer(facts []Fact) (Result, []Row) {
 
 // Trace is one point behind a figure.
 type Trace struct {
-	ID    record.ID
-	Clock string
+	ID record.ID
 	Point
 }
 
 // Traces gives what is behind a row, or behind the total for "": the worst first, then the newest.
-func (q *Question) Traces(facts []Fact, row string) (traces []Trace) {
-	q.walk().each(facts, func(in string, f *Fact, p *Point) {
-		if in != row {
-			return
+func (q *Question) Traces(facts *Facts, row string) (traces []Trace) {
+	q.walk(facts).each(func(in string, f *Packed, p *Point) {
+		if in == row {
+			traces = append(traces, Trace{f.ID, *p})
 		}
-		one := Trace{ID: f.ID, Point: *p}
-		if p.What == Promised {
-			one.Clock = f.Clocks[p.Clock]
-		}
-		traces = append(traces, one)
 	})
 	slices.SortFunc(traces, func(a, b Trace) int {
 		if q.Of == Open || q.Ahead() {
@@ -211,11 +207,11 @@ func (q *Question) Traces(facts []Fact, row string) (traces []Trace) {
 }
 
 // Beginning gives the instant of the first point; the fallback where none is before it.
-func Beginning(facts []Fact, of Happening, fallback time.Time) time.Time {
+func Beginning(facts *Facts, of Happening, fallback time.Time) time.Time {
 	first := fallback.UnixMilli()
-	for i := range facts {
-		for k := 0; facts[i].First < first && k < len(facts[i].Points); k++ {
-			if p := facts[i].Points[k]; p.What == of {
+	for i := range facts.Packed {
+		if f := &facts.Packed[i]; f.First < first {
+			for p := range facts.Points(f, of) {
 				first = min(first, p.At)
 			}
 		}
@@ -224,14 +220,16 @@ func Beginning(facts []Fact, of Happening, fallback time.Time) time.Time {
 }
 
 // Keys gives all that facts have in a dimension, at any time; none of customers, which are records.
-func (q *Question) Keys(facts []Fact, d Dimension) []string {
+func (q *Question) Keys(facts *Facts, d Dimension) []string {
 	seen := map[string]bool{}
-	for i := range facts {
-		if d < Customer {
-			seen[facts[i].Keys[d]] = true
-		}
-		for k := 0; d == Clock && k < len(facts[i].Clocks); k++ {
-			seen[facts[i].Clocks[k]] = true
+	for i := range facts.Packed {
+		switch f := &facts.Packed[i]; {
+		case d < Customer:
+			seen[facts.Key(f, d)] = true
+		case d == Clock:
+			for p := range facts.Points(f, Promised) {
+				seen[p.Clock] = true
+			}
 		}
 	}
 	delete(seen, "")
