@@ -49,7 +49,7 @@ func (sh *sharing) Care(context.Context) (api.Care, error) {
 	if err != nil {
 		return care, err
 	}
-	care.Checks = slices.Concat(care.Checks, sh.lacking(), sh.standingApart(), sh.putBack(), copies, s.ended, configuration)
+	care.Checks = slices.Concat(care.Checks, sh.lacking(), sh.standingApart(), sh.putBack(), sh.olderNode(sh.syncer.Status().Peers), copies, s.ended, configuration)
 	care.MayManage, err = sh.manages()
 	return care, err
 }

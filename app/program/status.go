@@ -147,7 +147,7 @@ func (sh *sharing) Status() api.SyncStatus {
 			"This computer's clock is %s behind those of the sync nodes. What you write bears their time. Set the clock right.", behind.Round(time.Minute),
 		)}
 	}
-	view.Notices = sh.notices()
+	view.Notices = append(sh.notices(), sh.olderNode(status.Peers)...)
 	if wrong := slices.Concat(sh.stopped(), sh.standingApart()); len(wrong) > 0 { // what it holds is not what the others hold, whatever the sessions say
 		view.Sentence = wrong[0].Sentence
 		if status.State == syncer.UpToDate {

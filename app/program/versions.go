@@ -5,8 +5,12 @@ import (
 	"context"
 	"time"
 
+	"golang.org/x/mod/semver"
+
+	"holdfast/app/api"
 	"holdfast/backend/people"
 	"holdfast/backend/record"
+	"holdfast/sync/syncer"
 )
 
 // How often a node looks again: when it met a device, there may have been no leader yet.
@@ -72,4 +76,19 @@ func (sh *sharing) versionOf(device *record.State) string {
 		return sh.site.program.config.Version
 	}
 	return cmp.Or(device.Text(people.FieldRuns), sh.syncer.VersionOf(record.DeviceID(device.ID)))
+}
+
+// olderNode warns of a node that lets changes of this version wait, which nothing else would explain.
+func (sh *sharing) olderNode(peers []syncer.PeerStatus) []api.Check {
+	own := "v" + sh.syncer.VersionOf(sh.site.program.device.ID())
+	for _, peer := range peers {
+		// The first release tells no version, which counts as the oldest.
+		if peer.Role == Node && peer.Connected && semver.Compare("v"+sh.syncer.VersionOf(peer.Device), own) < 0 {
+			return []api.Check{{
+				Name: "older_node", About: peer.Name,
+				Sentence: "A sync node runs an older Holdfast. Changes that it does not know wait, with all that you do after them, until the nodes are upgraded. Nothing is lost.",
+			}}
+		}
+	}
+	return nil
 }

@@ -1,7 +1,6 @@
 package scenario
 
 import (
-	"net/http"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -45,9 +44,7 @@ func TestTwoLaptopsAreUpgradedAndPutBack(t *testing.T) {
 	if end := holdfast(t, "invite", "--data", a.folder, "--role", "desktop"); !strings.Contains(end.stderr, "An older version of Holdfast still runs") {
 		t.Errorf("a new command says to the old program: %s", end.stderr)
 	}
-	var invite api.Invite
-	a.call(t, http.MethodPost, "/sync/invites", map[string]any{"role": "desktop", "hours": 1}, &invite)
-	b.run(t, "join", "--data", b.folder, invite.Text, "--person", "Blaise Pascal", "--device", "B")
+	b.run(t, "join", "--data", b.folder, a.inviteOverAPI(t, "desktop"), "--person", "Blaise Pascal", "--device", "B")
 	b.start(t)
 	var tickets []string
 	bothWork := func(when string) {

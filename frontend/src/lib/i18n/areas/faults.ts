@@ -569,6 +569,11 @@ export const faults: Readonly<Record<string, Fault>> = {
     'Some changes were made by a newer Holdfast and wait for it. They are kept; update Holdfast on the nodes and on this device.',
     'Einige Änderungen stammen von einem neueren Holdfast und warten darauf. Sie bleiben erhalten; aktualisieren Sie Holdfast auf den Knoten und auf diesem Gerät.',
   ),
+  older_node: fault(
+    'waiting',
+    'A sync node runs an older Holdfast. Changes that it does not know wait, with all that you do after them, until the nodes are upgraded. Nothing is lost.',
+    'Ein Knoten läuft mit einem älteren Holdfast. Änderungen, die es nicht kennt, warten samt allem, was Sie danach tun, bis die Knoten aktualisiert sind. Nichts geht verloren.',
+  ),
   device_copied: fault(
     'devices',
     'Two copies of a device wrote under one name. Nothing is lost; if both are in use, let one of them join anew.',
