@@ -20,6 +20,7 @@ const (
 	holdfast = "holdfast"
 	byHand   = 500 // so often is done what people do one by one
 	searches = 200
+	apart    = 1000 // so many tickets are changed on two replicas that are cut off, in another field on each
 )
 
 // runHoldfast goes the way of a new site: its tickets come in from a file, people work, the program is started anew, and a second desktop joins.
@@ -202,6 +203,9 @@ func (r *rig) joining(ctx context.Context, d *desk, first, second string) error 
 	}
 	if err == nil {
 		r.note(measurement{holdfast, syncFound, time.Since(begun).Seconds(), "s", "from the join"})
+	}
+	if err == nil {
+		err = r.merging(ctx, d, other)
 	}
 	return errors.Join(err, other.close())
 }

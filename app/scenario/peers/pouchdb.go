@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os/exec"
 	"path/filepath"
+	"strconv"
 	"strings"
 )
 
@@ -22,7 +23,8 @@ func runPouchDB(ctx context.Context, r *rig) error {
 	if err := r.writeExport(file); err != nil {
 		return err
 	}
-	script := exec.CommandContext(ctx, "node", "--max-old-space-size=4096", "--input-type=module", "-", r.modules, filepath.Join(r.folder, "pouchdb"), file)
+	script := exec.CommandContext(ctx, "node", "--max-old-space-size=4096", "--input-type=module", "-", r.modules, filepath.Join(r.folder, "pouchdb"), file,
+		strconv.Itoa(apart))
 	script.Stdin = strings.NewReader(pouchdbScript)
 	var said strings.Builder
 	script.Stderr = &said

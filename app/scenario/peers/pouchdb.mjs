@@ -1,11 +1,12 @@
-// PouchDB on LevelDB, and a second one that it replicates from over HTTP on loopback. Arguments: the folder of npm's modules, a folder to work in, the file of tickets.
+// PouchDB on LevelDB, and a second one that it replicates from over HTTP on loopback. Arguments: the folder of npm's modules, a folder to work in, the file of tickets,
+// and how many of them are changed apart.
 // @ts-check
 import { createReadStream, mkdirSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { createInterface } from 'node:readline';
 import { join } from 'node:path';
 
-const [modules, folder, file] = process.argv.slice(2);
+const [modules, folder, file, apart] = process.argv.slice(2);
 const load = createRequire(join(modules, 'package.json'));
 const PouchDB = load('pouchdb').plugin(load('pouchdb-find'));
 const batch = 1000;
@@ -51,6 +52,15 @@ for (let i = 0; i < 100; i++) {
 }
 took.sort((a, b) => a - b);
 say('page of 50, p50', took[50], 'ms', 'without counts');
+const creating = [];
+for (let i = 0; i < 500; i++) {
+  begun = now();
+  await db.put({ ...docs[i % docs.length], _id: `new-${i}` });
+  creating.push(now() - begun);
+}
+creating.sort((a, b) => a - b);
+say('create, p50', creating[250], 'ms', 'not synced to the disk, not yet in the index');
+await page();
 await db.close();
 begun = now();
 db = new PouchDB(join(folder, 'own'));
@@ -64,4 +74,28 @@ const replica = new PouchDB(join(folder, 'replica'));
 await replica.replicate.from(url, { batch_size: batch });
 if ((await replica.info()).doc_count !== docs.length) throw new Error('the replica lacks tickets');
 say('first sync, listed', (now() - begun) / 1000, 's', 'both sides in one process');
+
+// PouchDB keeps two versions of a document that both sides changed. Joining them is the application's work, and is counted.
+const remote = new PouchDB(url);
+const keys = docs.slice(0, Number(apart)).map((doc) => doc._id);
+/** @param {any} db @param {object} options */
+const read = async (db, options = {}) => (await db.allDocs({ keys, include_docs: true, ...options })).rows.map((row) => row.doc);
+const meet = () => replica.sync(remote, { batch_size: batch });
+await meet(); // sets the checkpoints of both directions
+await remote.bulkDocs((await read(remote)).map((doc) => ({ ...doc, location: 'Cellar' })));
+await replica.bulkDocs((await read(replica)).map((doc) => ({ ...doc, caller_name: 'Eva' })));
+begun = now();
+await meet();
+const winners = await read(replica, { conflicts: true });
+const { results } = await replica.bulkGet({ docs: winners.map((doc) => ({ id: doc._id, rev: doc._conflicts[0] })) });
+const losers = new Map(results.map((found) => [found.id, found.docs[0].ok]));
+await replica.bulkDocs(
+  winners.flatMap(({ _conflicts, ...doc }) => [
+    { ...losers.get(doc._id), ...doc },
+    { _id: doc._id, _rev: _conflicts[0], _deleted: true },
+  ]),
+);
+await meet();
+say('merging what two did apart', now() - begun, 'ms', `${keys.length} tickets, joined by the application`);
+if (!(await read(remote)).every((doc) => doc.location === 'Cellar' && doc.caller_name === 'Eva')) throw new Error('merging lost a change');
 process.exit(0);

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 	"text/tabwriter"
 )
 
@@ -21,23 +22,24 @@ const (
 	createMeanwhile = "create during the import, slowest"
 	syncListed      = "first sync, listed"
 	syncFound       = "first sync, searchable"
+	merging         = "merging what two did apart"
 	memoryIdle      = "memory, idle"
 	memoryPeak      = "memory, peak"
 	processorIdle   = "processors, idle after the import"
 )
 
-// goal is what Holdfast is to reach: so much at most, and ahead of a peer where ahead names one.
+// goal is what Holdfast is to reach.
 type goal struct {
 	what  string
 	most  float64 // in the measurement's unit; 0: no bound
-	ahead string
+	ahead bool    // of every peer that can do it
 }
 
 // goals are for 100,000 tickets on two cores.
 var goals = []goal{
-	{firstPage, 1000, ""}, {searchTypical, 0, "sqlite"}, {searchSlow, 0, "sqlite"}, {createTypical, 1.5, ""}, {createSlow, 7, ""},
-	{pageTypical, 1, ""}, {pageSlow, 5, ""}, {importListed, 10, ""}, {importFound, 15, ""}, {createMeanwhile, 50, ""}, {syncListed, 5, ""}, {syncFound, 8, ""},
-	{memoryIdle, 300, ""}, {memoryPeak, 600, ""}, {processorIdle, 0.05, ""},
+	{firstPage, 1000, false}, {searchTypical, 0, true}, {searchSlow, 0, true}, {createTypical, 1.5, true}, {createSlow, 7, false},
+	{pageTypical, 1, true}, {pageSlow, 5, false}, {importListed, 10, true}, {importFound, 15, true}, {createMeanwhile, 50, false},
+	{syncListed, 5, true}, {syncFound, 8, false}, {merging, 0, true}, {memoryIdle, 300, false}, {memoryPeak, 600, false}, {processorIdle, 0.05, false},
 }
 
 // printTable sets Holdfast's figures beside those of the others, with the ratio to each.
@@ -56,7 +58,7 @@ func printTable(to io.Writer, found []measurement) {
 				continue
 			}
 			others += fmt.Sprintf("%s %.3g (%.2g x)  ", m.Who, m.Value, value/m.Value)
-			met = met && (m.Who != g.ahead || value <= m.Value)
+			met = met && (!g.ahead || value <= m.Value)
 		}
 		fmt.Fprintf(out, "%s\t%.3g %s\t%s\t%s\t%s\n", g.what, value, found[ours].Unit, others, g.text(found[ours].Unit), verdict(met))
 	}
@@ -66,10 +68,14 @@ func printTable(to io.Writer, found []measurement) {
 }
 
 func (g goal) text(unit string) string {
-	if g.ahead != "" {
-		return "ahead of " + g.ahead
+	var wanted []string
+	if g.most > 0 {
+		wanted = append(wanted, fmt.Sprintf("%g %s", g.most, unit))
 	}
-	return fmt.Sprintf("%g %s", g.most, unit)
+	if g.ahead {
+		wanted = append(wanted, "ahead of all")
+	}
+	return strings.Join(wanted, ", ")
 }
 
 func verdict(met bool) string {
