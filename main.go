@@ -14,6 +14,7 @@ import (
 	"holdfast/app/browser"
 	"holdfast/app/command"
 	"holdfast/app/desktop"
+	"holdfast/app/heap"
 	"holdfast/app/program"
 	"holdfast/app/vault"
 	"holdfast/frontend"
@@ -29,6 +30,7 @@ func main() {
 func run() int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
+	go heap.KeepTight(ctx)
 	return command.Execute(ctx, command.Program{Version: version, Stdout: os.Stdout, Stderr: os.Stderr, Keyring: vault.System{}, Crash: crashOutput,
 		Window: window, GiveWay: desktop.LetForeground, Tell: desktop.Tell}, os.Args[1:])
 }

@@ -138,8 +138,9 @@ func (t *Tally) readAll(ctx context.Context) error {
 	states := make(chan *record.State, 256)
 	for range runtime.GOMAXPROCS(0) {
 		readers.Go(func() {
+			reader := t.Desk.FactReader()
 			for state := range states {
-				fact, err := factOf(ctx, t.Store, t.Desk, state, t.Now())
+				fact, err := factOf(ctx, t.Store, reader, state, t.Now())
 				putting.Lock()
 				t.put(fact)
 				failed = cmp.Or(failed, err)
@@ -162,9 +163,9 @@ func Read(ctx context.Context, from *store.Store, at *desk.Desk, id record.ID, n
 	if err != nil || state == nil {
 		return figure.Fact{ID: id}, err
 	}
-	return factOf(ctx, from, at, state, now)
+	return factOf(ctx, from, at.FactReader(), state, now)
 }
 
-func factOf(ctx context.Context, from *store.Store, at *desk.Desk, state *record.State, now time.Time) (figure.Fact, error) {
-	return at.Fact(state, func() ([]record.Change, error) { return from.History(ctx, state.ID) }, now)
+func factOf(ctx context.Context, from *store.Store, reader *desk.FactReader, state *record.State, now time.Time) (figure.Fact, error) {
+	return reader.Fact(state, func() ([]record.Change, error) { return from.History(ctx, state.ID) }, now)
 }

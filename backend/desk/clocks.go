@@ -14,7 +14,11 @@ import (
 
 // Clocks gives a ticket's service-level clocks at an instant, from the phases, replies and times that the record itself holds.
 func (d *Desk) Clocks(state *record.State, now time.Time) []sla.Clock {
-	events := d.events(views{d.store}, state)
+	return d.clocksBy(views{d.store}, state, now)
+}
+
+func (d *Desk) clocksBy(r record.Reader, state *record.State, now time.Time) []sla.Clock {
+	events := d.events(r, state)
 	if events == nil {
 		return nil
 	}

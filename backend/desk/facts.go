@@ -18,9 +18,37 @@ import (
 	"holdfast/backend/workflow"
 )
 
+// FactReader gives the facts of records one after the other, and reads what they name, such as their services, only once. It is for one goroutine and a short
+// while.
+type FactReader struct {
+	views
+	desk  *Desk
+	named map[record.ID]*record.State
+}
+
+// namedMax bounds the records that a FactReader keeps.
+const namedMax = 1000
+
+// FactReader gives a new one.
+func (d *Desk) FactReader() *FactReader {
+	return &FactReader{views: views{d.store}, desk: d, named: map[record.ID]*record.State{}}
+}
+
+// Committed gives a record as people saw it when it was first asked for.
+func (r *FactReader) Committed(id record.ID) (*record.State, error) {
+	if state, known := r.named[id]; known {
+		return state, nil
+	}
+	state, err := r.views.Committed(id)
+	if err == nil && len(r.named) < namedMax {
+		r.named[id] = state
+	}
+	return state, err
+}
+
 // Fact gives what figures need of a record; it has no points where they need nothing. history is asked only where the record alone does not tell.
-func (d *Desk) Fact(state *record.State, history func() ([]record.Change, error), now time.Time) (figure.Fact, error) {
-	f := figure.FactOf(state)
+func (r *FactReader) Fact(state *record.State, history func() ([]record.Change, error), now time.Time) (figure.Fact, error) {
+	d, f := r.desk, figure.FactOf(state)
 	switch {
 	case state.Archived:
 	case state.Kind == figure.KindMeasurement:
@@ -35,16 +63,16 @@ func (d *Desk) Fact(state *record.State, history func() ([]record.Change, error)
 		if err != nil {
 			return f, err
 		}
-		life.Clocks = d.Clocks(state, max(clock.At(now), state.Changed.At).Time())
+		life.Clocks = d.clocksBy(r, state, max(clock.At(now), state.Changed.At).Time())
 		life.Tell(&f)
-		d.tellPolicyAndRating(state, &f)
+		d.tellPolicyAndRating(r, state, &f)
 	}
 	return f, nil
 }
 
-func (d *Desk) tellPolicyAndRating(state *record.State, f *figure.Fact) {
+func (d *Desk) tellPolicyAndRating(r record.Reader, state *record.State, f *figure.Fact) {
 	if promise := d.rulebook().Promise; promise != nil {
-		c := chosen(views{d.store}, state.Shown)
+		c := chosen(r, state.Shown)
 		_, versioned, _ := promise(state.Kind, c.level, c.priority)
 		f.Keys[figure.Policy] = versioned[:max(strings.LastIndex(versioned, " ("), 0)]
 	}

@@ -59,7 +59,7 @@ type moment struct {
 	seconds int
 }
 
-// at is Date.at in the calendar's zone, reckoned once.
+// at is At for the times at which windows open and close, reckoned once. All others would fill the memory.
 func (c *Calendar) at(d Date, seconds int) time.Time {
 	key := moment{d, seconds}
 	if known, found := c.moments.Load(key); found {

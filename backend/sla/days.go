@@ -99,5 +99,5 @@ func (c *Calendar) sameTime(start time.Time, day Date) time.Time {
 			clipped = w.Close
 		}
 	}
-	return c.at(day, clipped)
+	return c.At(day, clipped)
 }
