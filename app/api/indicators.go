@@ -5,7 +5,6 @@ import (
 	"context"
 	"slices"
 	"strconv"
-	"strings"
 
 	"holdfast/backend/continuity"
 	"holdfast/backend/core/clock"
@@ -28,10 +27,8 @@ const failingShown = 20
 // writtenList gives the list that a kind with its filters means. Days are those of the reader.
 func (r *reading) writtenList(ctx context.Context, written string, reader speech, more ...string) (*query.Table, query.Request, error) {
 	kind, filters := governance.ReadList(written)
-	for i := range r.Kinds {
-		if one := &r.Kinds[i]; strings.EqualFold(kind, one.Label) || strings.EqualFold(kind, one.Several()) {
-			kind = one.Name
-		}
+	if called, known := r.Kinds.Called(kind); known {
+		kind = called.Name
 	}
 	_, q, _, err := r.chosen(ctx, "api.writtenList", &RecordsChoice{Kind: []string{kind}, View: "all", Filter: append(filters, more...), Zone: reader.zone.String()})
 	if err != nil {

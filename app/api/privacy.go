@@ -3,14 +3,14 @@ package api
 import (
 	"cmp"
 	"context"
-	"io"
 	"net/http"
 	"slices"
+	"time"
 
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/attachment"
-	"holdfast/backend/audit"
+	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
 	"holdfast/backend/figure"
 	"holdfast/backend/governance"
@@ -40,13 +40,15 @@ type PersonalPlace struct {
 	How       string     `json:"how" enum:"own,named,wrote,linked,former,unread" doc:"former: in a text that was overwritten since; unread: a file that could not be searched, on a record that has the person"`
 	Text      string     `json:"text"`
 	Removable bool       `json:"removable"`
+	Shared    bool       `json:"shared,omitempty" doc:"a file that records of others have too, and would lose"`
 	file      *attachment.File
+	created   time.Time // of its record
 }
 
 type personalInput struct {
-	ByID
 	Reader
-	Also []string `query:"also,explode" doc:"further spellings, former names, numbers"`
+	Person string   `query:"person" doc:"the id of their record, where they have one"`
+	Also   []string `query:"also,explode" doc:"further spellings, former names, numbers"`
 }
 
 // RemovedPlace names what is to go.
@@ -71,40 +73,62 @@ type Removals struct {
 const placesShown = 2000
 
 func (s *server) registerPrivacy(api huma.API) {
-	operation(api, http.MethodGet, "/people/{id}/data", "personal-data", "Find a person in all records and files", read(s, worded((*reading).personalData)))
-	fetching(api, "/people/{id}/data/file", "personal-data-file", "The same as one page with the files, to be given out", "text/html", laidOut(s, (*reading).givenOut))
+	operation(api, http.MethodGet, "/personal-data", "personal-data", "Find a person in all records and files", read(s, worded((*reading).personalData)))
+	fetching(api, "/personal-data/file", "personal-data-file", "The same as one page with the files, to be given out", "text/html", laidOut(s, (*reading).givenOut))
 	operation(api, http.MethodPost, "/removals", "remove-places", "Remove texts and files for good, up to the first that is refused", read(s, (*reading).removePlaces))
 }
 
 // seeking goes through all records for one person.
 type seeking struct {
 	*reading
-	reader speech
-	person record.ID
-	names  governance.Names
-	found  PersonalData
-	files  transcript.Reader
-	former map[record.ID][]record.Change // changes that overwrote a text with the person
+	reader   speech
+	person   record.ID
+	names    governance.Names
+	found    PersonalData
+	files    transcript.Reader
+	attached map[record.Hash]int           // how often each file is, in all records
+	former   map[record.ID][]record.Change // changes that overwrote a text with the person
 }
 
-func (r *reading) seek(ctx context.Context, in *personalInput, reader speech) (*seeking, error) {
-	person, err := r.find(ctx, people.Person, in.ID)
-	if err != nil {
-		return nil, err
+func (r *reading) seek(ctx context.Context, in *personalInput, reader speech) (s *seeking, err error) {
+	person := &record.State{}
+	if in.Person != "" {
+		if person, err = r.find(ctx, people.Person, in.Person); err != nil {
+			return nil, err
+		}
 	}
-	s := &seeking{reading: r, reader: reader, person: person.ID, names: governance.NamesOf(person, in.Also...)}
-	s.found = PersonalData{Names: append([]string{}, s.names...), Places: []PersonalPlace{}}
+	s = &seeking{reading: r, reader: reader, person: person.ID, names: governance.NamesOf(person, in.Also...), attached: map[record.Hash]int{}}
+	if len(s.names.Written) == 0 && in.Person == "" {
+		return nil, fault.New(fault.Invalid, "api.seek", "Choose a person, or write a name of at least three letters.")
+	}
+	s.found = PersonalData{Names: append([]string{}, s.names.Written...), Places: []PersonalPlace{}}
 	defer s.files.Close()
 	if err := s.lookBack(ctx); err != nil {
 		return nil, err
 	}
 	s.lookInto(ctx, person)
-	return s, r.Store.EachView(ctx, func(state *record.State) error {
+	err = r.Store.EachView(ctx, func(state *record.State) error {
 		if state.ID != person.ID {
 			s.lookInto(ctx, state)
 		}
 		return nil
 	})
+	s.spareSharedFiles()
+	return s, err
+}
+
+// spareSharedFiles keeps what others have too, such as a logo or a form: a file goes by its content, from wherever it is attached.
+func (s *seeking) spareSharedFiles() {
+	for _, place := range s.found.Places {
+		if place.file != nil {
+			s.attached[place.file.Blob]--
+		}
+	}
+	for i, place := range s.found.Places {
+		if place.file != nil && s.attached[place.file.Blob] > 0 {
+			s.found.Places[i].Shared, s.found.Places[i].Removable = true, false
+		}
+	}
 }
 
 // lookBack finds the person in the histories, which go on showing what was corrected.
@@ -144,13 +168,19 @@ func (s *seeking) lookInto(ctx context.Context, state *record.State) {
 		how, file := s.how(ctx, state, &p)
 		if how != "" {
 			if text := s.passageWords(kind, &p, s.reader); text != "" && text != record.Removed {
-				places = append(places, PersonalPlace{s.linked(state.ID), p.Field.Name, p.Field.Label, keyOfRecord(p.Item), how, text, p.Removable(kind.Name), file})
+				places = append(places, PersonalPlace{
+					Record: s.linked(state.ID), Field: p.Field.Name, Label: p.Field.Label, Item: keyOfRecord(p.Item),
+					How: how, Text: text, Removable: p.Removable(kind.Name), file: file,
+				})
 			}
 		}
 	}
 	places = append(places, s.formerPlaces(kind, state, places)...)
 	if slices.ContainsFunc(places, func(p PersonalPlace) bool { return p.How != "unread" }) {
-		s.found.Places = append(s.found.Places, places...)
+		for _, place := range places {
+			place.created = state.Created.When().Time()
+			s.found.Places = append(s.found.Places, place)
+		}
 	}
 }
 
@@ -159,6 +189,7 @@ func (s *seeking) how(ctx context.Context, state *record.State, p *governance.Pa
 	text := p.Text()
 	if p.Field.Name == attachment.Field {
 		if attached, is := attachment.Read(p.Value); is {
+			s.attached[attached.Blob]++
 			content := s.contentOf(attached, transcript.BytesMax)
 			words, whole := s.files.Words(ctx, content)
 			if text, file = text+"\n"+words, &attached; !whole || content == nil {
@@ -168,11 +199,15 @@ func (s *seeking) how(ctx context.Context, state *record.State, p *governance.Pa
 		}
 	}
 	switch {
+	case s.person == record.ID{} && s.names.In(text):
+		return "named", file
+	case s.person == record.ID{}:
+		return how, file
 	case state.ID == s.person:
 		return "own", file
 	case p.Field.Type == record.TypeRef && p.Value.AsRef() == s.person:
 		return "linked", file
-	case text != "" && s.names.In(text):
+	case s.names.In(text):
 		return "named", file
 	case p.By == s.person && p.Written(state.Kind), p.Field.Name == trait.FieldDescription && state.Ref(ticket.FieldCaller) == s.person:
 		return "wrote", file
@@ -195,30 +230,6 @@ func (r *reading) personalData(ctx context.Context, in *personalInput, reader sp
 func (r *reading) mayRemove() (bool, error) {
 	may, err := r.Desk.May(r.Actor.Person, []string{policy.RecordRedact})
 	return may[policy.RecordRedact], err
-}
-
-func (r *reading) givenOut(ctx context.Context, in *personalInput, reader speech) (*huma.StreamResponse, error) {
-	s, err := r.seek(ctx, in, reader)
-	if err != nil {
-		return nil, err
-	}
-	b := &binding{reading: r}
-	b.Title, b.Language, b.Notes = reader.say("Personal data"), in.Language, []string{reader.moment(r.now)}
-	b.Begin(r.Desk.NameOf(s.person))
-	var sheet audit.Sheet
-	for i, place := range s.found.Places {
-		sheet.Title = joinFilled(" ", place.Record.Number, place.Record.Title)
-		if place.file != nil && place.How != "unread" {
-			sheet.Files = append(sheet.Files, b.enclosed(*place.file))
-		} else {
-			sheet.Say(reader.say(place.Label), place.Text)
-		}
-		if rest := s.found.Places[i+1:]; len(rest) == 0 || rest[0].Record.ID != place.Record.ID {
-			b.Add(sheet)
-			sheet = audit.Sheet{}
-		}
-	}
-	return download("text/html", "personal-data.html", func(_ context.Context, w io.Writer) error { return b.Write(w) }), nil
 }
 
 func (r *reading) removePlaces(ctx context.Context, in *removalsInput) (Removals, error) {

@@ -1,12 +1,17 @@
 package desk
 
 import (
+	"cmp"
 	"context"
 	"slices"
+	"time"
 
+	"holdfast/backend/connection"
 	"holdfast/backend/governance"
+	"holdfast/backend/people"
 	"holdfast/backend/record"
 	"holdfast/backend/trait"
+	"holdfast/backend/visit"
 )
 
 // ungoverned says why a risk, an audit or an access cannot come to a state; "": it can.
@@ -40,6 +45,12 @@ func (s *Shelf) againstGovernance(author record.ID, m *record.Mutation, given ma
 			return "Write the times a year as a number, such as 0.3."
 		}
 	}
+	if s.toldBeforeKnown(m.Record, given) {
+		return "Nobody can have been told before the breach was known. Correct one of the two times."
+	}
+	if list := given[governance.FieldRecords].AsText(); list != "" && !s.desk.comeToAnEnd(list) {
+		return "Write one kind whose records come to an end, such as incident, request, problem, change, person, visit or mail."
+	}
 	if m.Op == record.OpCreate && m.Kind == governance.KindGrant && s.Clashes(given[governance.FieldHolder].AsRef(), given[governance.FieldRight].AsRef()) {
 		return rightsClash
 	}
@@ -58,6 +69,37 @@ func (s *Shelf) againstGovernance(author record.ID, m *record.Mutation, given ma
 		return "An access stays as it was requested until it is taken away. Request another."
 	}
 	return ""
+}
+
+// toldBeforeKnown reports whether an edit has a breach reported before anybody knew of it, which would count as in time.
+func (s *Shelf) toldBeforeKnown(id record.ID, given map[string]record.Value) bool {
+	if len(given[governance.FieldAwareAt])+len(given[governance.FieldAuthorityAt])+len(given[governance.FieldPeopleAt]) == 0 {
+		return false
+	}
+	at := func(field string) time.Time {
+		value, changed := given[field]
+		if !changed {
+			value = cmp.Or(s.One(id), &record.State{}).Shown(field)
+		}
+		if len(value) == 0 {
+			return time.Time{}
+		}
+		return value.AsInstant().Time().Truncate(time.Minute) // people write no seconds
+	}
+	return slices.ContainsFunc([]time.Time{at(governance.FieldAuthorityAt), at(governance.FieldPeopleAt)}, func(told time.Time) bool {
+		return !told.IsZero() && told.Before(at(governance.FieldAwareAt))
+	})
+}
+
+// comeToAnEnd reports whether a list as people write it is of records that a retention rule can take.
+func (d *Desk) comeToAnEnd(list string) bool {
+	word, _ := governance.ReadList(list)
+	kind, known := d.catalogue().Called(word)
+	if !known {
+		return false
+	}
+	_, hasStates := d.machine(kind.Name)
+	return hasStates || slices.Contains([]string{people.Person, visit.Visit, connection.KindMail}, kind.Name)
 }
 
 // Append adds an entry to a list of a record, in a person's name.

@@ -47,7 +47,7 @@ func Indicators() []Indicator {
 		{Key: "articles_reviewed", Label: "Articles are reviewed on time",
 			Of: "article status:published", Failing: "article status:published review_on:..today-1"},
 		{Key: "plans_exercised", Label: "Recovery plans are exercised on time", Of: "plan status:in_force"},
-		{Key: "risks_decided", Label: "Risks are decided on within 30 days",
+		{Key: "risks_decided", Label: "No risk has waited over 30 days for a decision",
 			Of: "risk phase:open", Failing: "risk status:identified created:..today-31"},
 		{Key: "risks_reviewed", Label: "Risks are reviewed on time",
 			Of: "risk phase:open", Failing: "risk phase:open review_on:..today-1"},

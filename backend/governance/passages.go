@@ -4,10 +4,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"unicode"
-	"unicode/utf8"
-
-	"golang.org/x/text/unicode/norm"
 
 	"holdfast/backend/attachment"
 	"holdfast/backend/people"
@@ -83,46 +79,4 @@ func (p *Passage) Written(kind string) bool {
 	}
 	searched := p.Field.Searchable && name != trait.FieldSourceNumber
 	return searched || p.Field.Type == record.TypeMarkdown || slices.Contains(written, name) || strings.HasPrefix(name, record.OwnPrefix)
-}
-
-// Names are what somebody is known by in texts, in lower case.
-type Names []string
-
-// NamesOf gives a person's name in both orders, addresses, numbers and login, with more that somebody knows of. Fewer than three letters find too much.
-func NamesOf(person *record.State, more ...string) (names Names) {
-	more = slices.Concat(more, people.OtherEmails(person))
-	for _, field := range []string{people.FieldTitle, people.FieldEmail, people.FieldLogin, people.FieldPhone, people.FieldEmergencyPhone} {
-		if text := person.Text(field); text != record.Removed {
-			more = append(more, text)
-		}
-	}
-	if name := person.Text(people.FieldTitle); strings.Contains(name, " ") && name != record.Removed {
-		at := strings.LastIndex(name, " ")
-		more = append(more, name[at+1:]+", "+name[:at])
-	}
-	for _, name := range more {
-		if name = folded(name); len(name) >= 3 {
-			names = append(names, name)
-		}
-	}
-	return names
-}
-
-func folded(text string) string {
-	return strings.Join(strings.Fields(norm.NFC.String(strings.ToLower(text))), " ")
-}
-
-// In reports whether a text has one of them as whole words.
-func (n Names) In(text string) bool {
-	text = folded(text)
-	joins := func(letter rune, _ int) bool { return unicode.IsLetter(letter) || unicode.IsDigit(letter) }
-	for _, name := range n {
-		for from := 0; strings.Contains(text[from:], name); from++ {
-			from += strings.Index(text[from:], name)
-			if !joins(utf8.DecodeLastRuneInString(text[:from])) && !joins(utf8.DecodeRuneInString(text[from+len(name):])) {
-				return true
-			}
-		}
-	}
-	return false
 }

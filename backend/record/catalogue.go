@@ -1,6 +1,8 @@
 package record
 
 import (
+	"strings"
+
 	"holdfast/backend/core/fault"
 )
 
@@ -104,4 +106,14 @@ func legal(rule Rule, t Type) bool {
 		return t == TypeText || t == TypeInteger
 	}
 	return false
+}
+
+// Called gives the kind that people mean by a word: its name, or its label for one or several, in any case.
+func (c Catalogue) Called(word string) (*Kind, bool) {
+	for i := range c {
+		if kind := &c[i]; strings.EqualFold(word, kind.Label) || strings.EqualFold(word, kind.Several()) {
+			return kind, true
+		}
+	}
+	return c.Kind(strings.ToLower(word))
 }

@@ -110,3 +110,39 @@ journey(
     await expect(lines).toContainText(['Granted', 'To be taken away', 'To be taken away']);
   },
 );
+
+journey(
+  'a stranger is found and removed, and a retention rule takes all that its dry run counted',
+  async ({ world, program }) => {
+    const a = await world.site('A');
+    const { page, frame } = a;
+    const table = join(world.folder, 'old.csv');
+    const old = Array.from({ length: 103 }, (_, n) => `${String(n + 1)},Jams,Closed,2020-01-01,2020-01-02`);
+    await writeFile(table, ['Number,Title,Status,Opened,Closed', ...old].join('\n'));
+    await command(program, 'import', '--data', a.device.folder, table);
+    await made(a, 'problem', { title: 'Ask Joerdis Mueller' });
+    await made(a, 'retention_rule', { title: 'After a year', retained_list: 'Incidents', retained_months: 12 });
+    const removeForGood = async () => {
+      await press(page, 'Remove for good');
+      await page.getByRole('group', { name: 'cannot be brought back' }).getByRole('button').first().click();
+    };
+
+    await frame.goTo('Governance');
+    await follow(page, 'Privacy');
+    await page.getByLabel('Also look for').fill('Jördis Müller');
+    await press(page, 'Find');
+    await page.getByLabel('Mark all that can be removed').check();
+    await removeForGood();
+    await expect(page.getByText('Removed for good: 1.')).toBeVisible();
+    await press(page, 'Find');
+    await expect(page.getByText('Places found: 0.')).toBeVisible();
+
+    await follow(page, 'Retention rules');
+    await page.getByText('After a year').click();
+    await press(page, 'Dry run');
+    await expect(page.getByText('still have texts: 103.')).toBeVisible();
+    await removeForGood();
+    await expect(page.getByText('still have texts: 0.')).toBeVisible({ timeout: 60_000 });
+    await expect(page.getByText('Removed for good: 103.')).toBeVisible();
+  },
+);

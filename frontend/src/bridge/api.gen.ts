@@ -2258,7 +2258,7 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/api/v1/people/{id}/data": {
+    "/api/v1/personal-data": {
         parameters: {
             query?: never;
             header?: never;
@@ -2275,7 +2275,7 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/api/v1/people/{id}/data/file": {
+    "/api/v1/personal-data/file": {
         parameters: {
             query?: never;
             header?: never;
@@ -7035,6 +7035,8 @@ export interface components {
             label: string;
             record: components["schemas"]["LinkedView"];
             removable: boolean;
+            /** @description a file that records of others have too, and would lose */
+            shared?: boolean;
             text: string;
         };
         Place: {
@@ -13479,13 +13481,13 @@ export interface operations {
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
+                /** @description the id of their record, where they have one */
+                person?: string;
                 /** @description further spellings, former names, numbers */
                 also?: string[] | null;
             };
             header?: never;
-            path: {
-                id: string;
-            };
+            path?: never;
             cookie?: never;
         };
         requestBody?: never;
@@ -13519,13 +13521,13 @@ export interface operations {
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
+                /** @description the id of their record, where they have one */
+                person?: string;
                 /** @description further spellings, former names, numbers */
                 also?: string[] | null;
             };
             header?: never;
-            path: {
-                id: string;
-            };
+            path?: never;
             cookie?: never;
         };
         requestBody?: never;

@@ -22,8 +22,8 @@ export const governanceApi = {
   publish: (id: string) => call('POST', to('/policies/{id}/versions', { id })),
   confirm: (id: string, version: string) => call('POST', to('/policies/{id}/readings', { id }), { body: { version } }),
   // These two go through all records, so they are asked on wish and not after each change.
-  find: (id: string, also: string[], language: string) =>
-    call<Described<'PersonalData'>>('GET', to('/people/{id}/data', { id }), { query: { also, language } }),
+  find: (person: string, also: string[], language: string) =>
+    call<Described<'PersonalData'>>('GET', to('/personal-data'), { query: { person, also, language } }),
   dryRun: (id: string) => call<Described<'DryRun'>>('GET', to('/retention-rules/{id}/run', { id })),
   run: (id: string, records: string[], language: string) =>
     call<Described<'Removals'>>('POST', to('/retention-rules/{id}/run', { id }), {
@@ -36,6 +36,6 @@ export const governanceApi = {
 
 export const governanceFiles = {
   pack: (id: string) => addressOf(to('/audits/{id}/pack', { id }), {}),
-  person: (id: string, also: string[], language: string) =>
-    addressOf(to('/people/{id}/data/file', { id }), { also, language }),
+  person: (person: string, also: string[], language: string) =>
+    addressOf(to('/personal-data/file'), { person, also, language }),
 };

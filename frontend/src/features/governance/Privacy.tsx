@@ -17,25 +17,31 @@ import { MorePart, usePart } from '@/ui/Part';
 import { ListButton } from '@/ui/record/ListButton';
 import classes from './governance.module.css';
 import { Numbered } from './RecordLines';
-import { Removing } from './Removing';
+import { Receipt, Removing } from './Removing';
 import { Ways } from './Ways';
 
 type Place = Described<'PersonalPlace'>;
 
-function Places({ found, onRemoved }: { found: Described<'PersonalData'>; onRemoved: () => void }) {
+function Places({ found, onRemoved }: { found: Described<'PersonalData'>; onRemoved: (count: number) => void }) {
   const t = useText();
   const [marked, setMarked] = useState<readonly Place[]>([]);
   const part = usePart(found.places, 50);
   const removable = found.places.filter((place) => place.removable);
   // Their own record goes last: after a failure halfway, it still says what to look for.
-  const remove = () =>
-    governanceApi.remove(
-      removable
-        .filter((place) => marked.includes(place))
-        .reverse()
-        .map(({ record, field, item = '' }) => ({ record: record.id, field, item })),
-      t.governance.why,
-    );
+  const { mutate: remove, isPending } = useMutation({
+    mutationFn: () =>
+      governanceApi.remove(
+        removable
+          .filter((place) => marked.includes(place))
+          .reverse()
+          .map(({ record, field, item = '' }) => ({ record: record.id, field, item })),
+        t.governance.why,
+      ),
+    onSuccess: ({ removed }) => {
+      onRemoved(removed);
+    },
+    onError: toastError,
+  });
   return (
     <>
       <p role="status" className={classes.told}>
@@ -50,7 +56,14 @@ function Places({ found, onRemoved }: { found: Described<'PersonalData'>; onRemo
             setMarked(event.currentTarget.checked ? removable : []);
           }}
         />
-        <Removing may={found.mayRemove} count={marked.length} remove={remove} onRemoved={onRemoved} />
+        <Removing
+          may={found.mayRemove}
+          sentence={t.governance.removeAsk(marked.length)}
+          disabled={marked.length === 0 || isPending}
+          remove={() => {
+            remove();
+          }}
+        />
       </Group>
       <ul className={shared.lines}>
         {part.shown.map((place, i) => (
@@ -69,7 +82,9 @@ function Places({ found, onRemoved }: { found: Described<'PersonalData'>; onRemo
                 <span className="muted">{fieldLabel(t, place.field, place.label)}:</span> {place.text}
               </div>
             </div>
-            <span className="muted">{t.governance.hows[place.how]}</span>
+            <span className="muted">
+              {place.shared === true ? t.governance.sharedFile : t.governance.hows[place.how]}
+            </span>
           </li>
         ))}
       </ul>
@@ -84,7 +99,8 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
   const person = wordOf(search['person']);
   const name = useQuery({ ...queries.plain(person), enabled: person !== '' }).data?.title;
   const [typed, setTyped] = useState('');
-  const also = typed.split(';').filter(Boolean);
+  const [removed, setRemoved] = useState<number>();
+  const also = typed.split(';').filter((one) => one.trim() !== '');
   const {
     data: found,
     mutate,
@@ -127,9 +143,10 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
           }}
         />
         <Button
-          disabled={person === ''}
+          disabled={person === '' && also.length === 0}
           loading={isPending}
           onClick={() => {
+            setRemoved(undefined);
             mutate();
           }}
         >
@@ -146,7 +163,25 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
           </Button>
         )}
       </Group>
-      {found !== undefined && <Places found={found} onRemoved={reset} />}
+      {isPending && (
+        <p role="status" className={classes.told}>
+          {t.governance.finding}
+        </p>
+      )}
+      {removed !== undefined && (
+        <div className={classes.told}>
+          <Receipt removed={removed} />
+        </div>
+      )}
+      {found !== undefined && (
+        <Places
+          found={found}
+          onRemoved={(count) => {
+            setRemoved(count);
+            reset();
+          }}
+        />
+      )}
     </AreaPage>
   );
 }

@@ -1,37 +1,35 @@
-import { useMutation } from '@tanstack/react-query';
-import type { Described } from '@/bridge/described';
+import { useQuery } from '@tanstack/react-query';
+import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
-import { toast, toastError } from '@/state/toasts';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 
 interface RemovingProps {
   may: boolean;
-  count: number;
-  remove: () => Promise<Described<'Removals'>>;
-  onRemoved: () => void;
+  /** says what goes */
+  sentence: string;
+  disabled: boolean;
+  remove: () => void;
 }
 
-export function Removing({ may, count, remove, onRemoved }: RemovingProps) {
+export function Removing({ may, sentence, disabled, remove }: RemovingProps) {
   const t = useText();
-  const { mutate, isPending } = useMutation({
-    mutationFn: remove,
-    onSuccess: ({ removed }) => {
-      toast({ tone: 'good', sentence: t.governance.removed(removed) });
-      onRemoved();
-    },
-    onError: toastError,
-  });
   if (!may) return <span className="muted">{t.governance.mayNotRemove}</span>;
   return (
     <ConfirmButton
       danger
       size="sm"
       label={t.governance.remove}
-      sentence={t.governance.removeAsk(count)}
-      disabled={count === 0 || isPending}
-      onConfirm={() => {
-        mutate();
-      }}
+      sentence={sentence}
+      disabled={disabled}
+      onConfirm={remove}
     />
   );
+}
+
+/** Stays after a removal, and says whether it is in force. */
+export function Receipt({ removed }: { removed: number }) {
+  const t = useText();
+  const { data, isFetchedAfterMount } = useQuery({ ...queries.sync(), refetchOnMount: 'always' });
+  const agreed = data?.waiting === 0 && isFetchedAfterMount;
+  return <p role="status">{agreed ? t.governance.removedAgreed(removed) : t.governance.removed(removed)}</p>;
 }

@@ -1,49 +1,69 @@
 import { Button, Group } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
+import { useEffect, useRef, useState } from 'react';
+import type { Described } from '@/bridge/described';
 import { governanceApi } from '@/bridge/governance';
 import { dayText } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import type { SectionProps } from '@/ui/feature';
 import { RecordLines } from './RecordLines';
-import { Removing } from './Removing';
+import { Receipt, Removing } from './Removing';
+import { inRounds } from './rounds';
 
 export function Retention({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
-  const {
-    data: run,
-    mutate,
-    reset,
-    isPending,
-  } = useMutation({ mutationFn: governanceApi.dryRun, onError: toastError });
+  const [run, setRun] = useState<Described<'DryRun'>>();
+  const [removed, setRemoved] = useState(0);
+  const stopping = useRef<AbortController>(null);
+  const stop = () => stopping.current?.abort();
+  useEffect(() => () => stopping.current?.abort(), []);
+  const trying = useMutation({ mutationFn: governanceApi.dryRun, onSuccess: setRun, onError: toastError });
+  const removing = useMutation({
+    mutationFn: (first: Described<'DryRun'>) => {
+      stopping.current = new AbortController();
+      const onRound = (more: number, left: Described<'DryRun'>) => {
+        setRemoved((before) => before + more);
+        setRun(left);
+      };
+      return inRounds({ rule: record.id, language, first, signal: stopping.current.signal, onRound });
+    },
+    onError: toastError,
+  });
   return (
     <div>
       <Group mb="sm">
         <Button
           variant="default"
-          loading={isPending}
+          loading={trying.isPending}
+          disabled={removing.isPending}
           onClick={() => {
-            mutate(record.id);
+            trying.mutate(record.id);
           }}
         >
           {t.governance.dryRun}
         </Button>
-        {run !== undefined && (
+        {run !== undefined && !removing.isPending && (
           <Removing
             may={run.mayRemove}
-            count={run.texts}
-            onRemoved={reset}
-            remove={() =>
-              governanceApi.run(
-                record.id,
-                run.records.map(({ id }) => id),
-                language,
-              )
-            }
+            sentence={t.governance.removeAllAsk(run.total)}
+            disabled={run.total === 0}
+            remove={() => {
+              removing.mutate(run);
+            }}
           />
         )}
+        {removing.isPending && (
+          <>
+            <Button variant="default" onClick={stop}>
+              {t.governance.stop}
+            </Button>
+            <span role="status">{t.governance.removing}</span>
+          </>
+        )}
       </Group>
+      {removed > 0 && <Receipt removed={removed} />}
       {run !== undefined && (
         <>
           <p role="status">{t.governance.outlived(run.total, dayText(new Date(run.before), language))}</p>

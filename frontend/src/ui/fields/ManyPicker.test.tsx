@@ -33,10 +33,10 @@ async function open(rows: unknown[]) {
 
 const field = () => screen.getByRole('combobox', { name: 'Watchers' });
 
-it('takes on Tab the one match of what is typed', async () => {
+it.each(['Tab', 'Enter'])('takes on %s the one match of what is typed', async (key) => {
   const chosen = await open([{ ...ana, fields: {} }]);
   await userEvent.type(field(), 'ana');
-  await userEvent.tab();
+  await userEvent.keyboard(`{${key}}`);
   await waitFor(() => {
     expect(chosen).toHaveBeenCalledExactlyOnceWith(['p-ana']);
     expect(field()).toHaveValue('');

@@ -25,7 +25,7 @@ interface SearchedPickerProps extends ManyPickerProps {
   settled?: boolean;
 }
 
-/** Several things chosen from a list by typing. Tab takes what is meant beyond doubt; what is not stays as it was typed, and the field says so. */
+/** Several things chosen from a list by typing. Tab and Enter take what is meant beyond doubt; what is not stays as it was typed, and the field says so. */
 export function ManyPicker({
   label,
   hideLabel = false,
@@ -43,6 +43,7 @@ export function ManyPicker({
 }: SearchedPickerProps) {
   const t = useText();
   const [left, setLeft] = useState(false);
+  const [entered, setEntered] = useState(false);
   const leaving = useRef(false);
   const words = typed.trim();
   const answer = () => {
@@ -59,8 +60,8 @@ export function ManyPicker({
     latest.current = answer;
   });
   useEffect(() => {
-    if (left && settled && words !== '') latest.current();
-  }, [left, settled, words]);
+    if ((left || entered) && settled && words !== '') latest.current();
+  }, [left, entered, settled, words]);
   return (
     <MultiSelect
       {...(hideLabel ? { 'aria-label': label } : { label, withAsterisk: required })}
@@ -74,6 +75,13 @@ export function ManyPicker({
         // The list empties its field when it is left.
         if (!leaving.current) onTyped(next);
         leaving.current = false;
+        setEntered(false);
+      }}
+      onKeyDown={(event) => {
+        const pointed = event.currentTarget.getAttribute('aria-activedescendant') !== null;
+        if (event.key !== 'Enter' || event.ctrlKey || event.metaKey || words === '' || pointed) return;
+        event.preventDefault();
+        setEntered(true);
       }}
       onFocus={() => {
         setLeft(false);

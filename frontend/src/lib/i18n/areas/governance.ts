@@ -75,18 +75,26 @@ export const governance = area(
     hoursOver: 'The 72 hours are over. Report it now, and say why it is late',
     dryRun: 'Dry run',
     outlived: (all: number, day: string) =>
-      `Records that ended before ${day} and still have texts: ${String(all)}. One run takes the oldest 100.`,
+      `Records that ended before ${day} and still have texts: ${String(all)}. Up to 100 are listed, the oldest first.`,
     remove: 'Remove for good',
     removeAsk: (all: number) =>
       `Texts and files: ${String(all)}. They go from every device and from the history, and cannot be brought back.`,
     removed: (all: number) => `Removed for good once agreed: ${String(all)}.`,
+    removedAgreed: (all: number) =>
+      `Removed for good: ${String(all)}. Each record’s history says by whom and why. Devices clear their disks within minutes of hearing of it.`,
+    removeAllAsk: (all: number) =>
+      `Records: ${String(all)}. Their texts and files go from every device and from the history, and cannot be brought back.`,
+    removing: 'Removing, 100 records at a time, while this page is open.',
+    stop: 'Stop after these',
+    finding: 'Reading all records and files. With many that takes a while.',
+    sharedFile: 'stays: other records have this file too',
     mayNotRemove: 'Your role may not remove anything for good.',
     why: 'The person asked for erasure',
     person: 'Person',
     also: 'Also look for (separate by ;)',
     find: 'Find',
     findHint:
-      'Find where somebody stands in the records and files of this device. Give that out, open a record to correct it, or remove it for good.',
+      'Find where somebody stands in the records and files of this device, by their record or by any name. Add a rare surname alone to find “Ms …” too. Give that out, open a record to correct it, or remove it for good.',
     found: (all: number, names: string) => `Places found: ${String(all)}. Looked for: ${names}.`,
     unread: (all: number) => `Files that could not be searched, such as pictures and scans: ${String(all)}.`,
     giveOut: 'Save to give out',
@@ -176,18 +184,26 @@ export const governance = area(
     hoursOver: 'Die 72 Stunden sind um. Melden Sie jetzt und begründen Sie die Verspätung',
     dryRun: 'Probelauf',
     outlived: (all: number, day: string) =>
-      `Einträge, die vor dem ${day} endeten und noch Texte haben: ${String(all)}. Ein Lauf nimmt die ältesten 100.`,
+      `Einträge, die vor dem ${day} endeten und noch Texte haben: ${String(all)}. Bis zu 100 stehen hier, die ältesten zuerst.`,
     remove: 'Endgültig entfernen',
     removeAsk: (all: number) =>
       `Texte und Dateien: ${String(all)}. Sie verschwinden von jedem Gerät und aus dem Verlauf und lassen sich nicht zurückholen.`,
     removed: (all: number) => `Nach der Abstimmung endgültig entfernt: ${String(all)}.`,
+    removedAgreed: (all: number) =>
+      `Endgültig entfernt: ${String(all)}. Der Verlauf jedes Eintrags sagt, von wem und warum. Geräte bereinigen ihre Platten binnen Minuten, sobald sie davon erfahren.`,
+    removeAllAsk: (all: number) =>
+      `Einträge: ${String(all)}. Ihre Texte und Dateien verschwinden von jedem Gerät und aus dem Verlauf und lassen sich nicht zurückholen.`,
+    removing: 'Es wird entfernt, je 100 Einträge, solange diese Seite offen ist.',
+    stop: 'Nach diesen anhalten',
+    finding: 'Alle Einträge und Dateien werden gelesen. Bei vielen dauert das.',
+    sharedFile: 'bleibt: andere Einträge haben diese Datei auch',
     mayNotRemove: 'Ihre Rolle darf nichts endgültig entfernen.',
     why: 'Die Person hat die Löschung verlangt',
     person: 'Person',
     also: 'Auch suchen nach (mit ; trennen)',
     find: 'Suchen',
     findHint:
-      'Finden Sie, wo jemand in den Einträgen und Dateien dieses Geräts steht. Geben Sie Auskunft, öffnen Sie einen Eintrag zum Berichtigen, oder entfernen Sie endgültig.',
+      'Finden Sie, wo jemand in den Einträgen und Dateien dieses Geräts steht, nach dem Eintrag der Person oder nach einem Namen. Ein seltener Nachname allein findet auch „Frau …“. Geben Sie Auskunft, öffnen Sie einen Eintrag zum Berichtigen, oder entfernen Sie endgültig.',
     found: (all: number, names: string) => `Gefundene Stellen: ${String(all)}. Gesucht: ${names}.`,
     unread: (all: number) => `Nicht durchsuchbare Dateien, etwa Bilder und Scans: ${String(all)}.`,
     giveOut: 'Als Auskunft speichern',

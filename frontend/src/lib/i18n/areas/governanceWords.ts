@@ -52,7 +52,7 @@ export const governanceWords: Readonly<Record<string, string>> = {
   'Open problems were worked on within 30 days': 'Offene Probleme wurden binnen 30 Tagen bearbeitet',
   'Articles are reviewed on time': 'Artikel werden pünktlich überprüft',
   'Recovery plans are exercised on time': 'Notfallpläne werden pünktlich geübt',
-  'Risks are decided on within 30 days': 'Über Risiken wird binnen 30 Tagen entschieden',
+  'No risk has waited over 30 days for a decision': 'Kein Risiko wartet seit über 30 Tagen auf eine Entscheidung',
   'Risks are reviewed on time': 'Risiken werden pünktlich überprüft',
   'No test of a control has failed or is overdue': 'Keine Prüfung einer Kontrolle ist gescheitert oder überfällig',
   'Policies are published and read': 'Richtlinien sind veröffentlicht und gelesen',
@@ -119,5 +119,11 @@ export const governanceSentences: Readonly<Record<string, string>> = {
   'This review does not ask about that access.': 'Diese Prüfung fragt nicht nach diesem Zugriff.',
   'The draft has nothing new to publish.': 'Der Entwurf enthält nichts Neues.',
   'Another version is in force. Read that one.': 'Eine andere Fassung gilt. Lesen Sie diese.',
+  'Nobody can have been told before the breach was known. Correct one of the two times.':
+    'Niemand kann informiert worden sein, bevor die Panne bekannt war. Berichtigen Sie eine der beiden Zeiten.',
+  'Write one kind whose records come to an end, such as incident, request, problem, change, person, visit or mail.':
+    'Schreiben Sie eine Art, deren Einträge enden, etwa incident (Störungen), request (Anfragen), problem, change, person, visit (Einsätze) oder mail.',
+  'Choose a person, or write a name of at least three letters.':
+    'Wählen Sie eine Person, oder schreiben Sie einen Namen mit mindestens drei Buchstaben.',
   'Records are kept for 1 to 1,200 months.': 'Einträge werden 1 bis 1.200 Monate aufbewahrt.',
 };

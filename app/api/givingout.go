@@ -1,0 +1,70 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"io"
+	"strings"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/audit"
+	"holdfast/backend/governance"
+	"holdfast/backend/trait"
+)
+
+// givenOut is the answer to somebody who asks what is kept of them: why and for how long, and then each place.
+func (r *reading) givenOut(ctx context.Context, in *personalInput, reader speech) (*huma.StreamResponse, error) {
+	s, err := r.seek(ctx, in, reader)
+	if err != nil {
+		return nil, err
+	}
+	b := &binding{reading: r, reader: reader}
+	b.Title, b.Language, b.Notes = reader.say("Personal data"), in.Language, []string{reader.moment(r.now)}
+	b.purposes()
+	b.Begin(cmp.Or(r.Desk.NameOf(s.person), strings.Join(s.found.Names, ", ")))
+	for rest := s.found.Places; len(rest) > 0; {
+		count := 1
+		for count < len(rest) && rest[count].Record.ID == rest[0].Record.ID {
+			count++
+		}
+		b.places(rest[:count])
+		rest = rest[count:]
+	}
+	return download("text/html", "personal-data.html", func(_ context.Context, w io.Writer) error { return b.Write(w) }), nil
+}
+
+// purposes adds the register of processing, as far as article 15 of the GDPR asks for it.
+func (b *binding) purposes() {
+	kind, _ := b.Kinds.Kind(governance.KindProcessing)
+	for i, activity := range b.shelf.All(governance.KindProcessing, nil) {
+		if i == 0 {
+			b.Begin(b.reader.say("What data is kept for"))
+		}
+		sheet := audit.Sheet{Title: activity.Text(trait.FieldTitle)}
+		for _, name := range []string{governance.FieldPurpose, governance.FieldSubjects, governance.FieldData, governance.FieldRecipients, governance.FieldKeptFor} {
+			field, _ := kind.Field(name)
+			sheet.Say(b.reader.say(field.Label), activity.Text(name))
+		}
+		b.Add(sheet)
+	}
+}
+
+// places adds those of one record.
+func (b *binding) places(all []PersonalPlace) {
+	sheet := audit.Sheet{Title: joinFilled(" ", all[0].Record.Number, all[0].Record.Title)}
+	sheet.Say(b.reader.say("Created"), b.reader.moment(all[0].created))
+	for _, place := range all {
+		switch label := b.reader.say(place.Label); {
+		case place.How == "former":
+			sheet.Say(b.reader.sayf("%s, formerly", label), place.Text)
+		case place.How == "unread":
+			sheet.Say(b.reader.say("File that could not be searched, not enclosed"), place.Text)
+		case place.file != nil:
+			sheet.Files = append(sheet.Files, b.enclosed(*place.file))
+		default:
+			sheet.Say(label, place.Text)
+		}
+	}
+	b.Add(sheet)
+}
