@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/RoaringBitmap/roaring/v2"
 
@@ -127,10 +128,20 @@ func (t *Table) restore(r *blockReader) {
 			r.err = errDamaged
 			return
 		}
-		at := t.rows.grow()
-		t.index[row.id()] = at
-		t.insert(at, row, true)
+		*t.rows.at(t.rows.grow()) = row
 	}
+	// These two are most of a start with many records, and neither touches what the other makes.
+	var indexing sync.WaitGroup
+	indexing.Go(func() {
+		t.index = make(map[record.ID]uint32, count)
+		for at := range uint32(count) {
+			t.index[t.rows.at(at).id()] = at
+		}
+	})
+	for at := range uint32(count) {
+		t.enter(at, true)
+	}
+	indexing.Wait()
 	if len(t.index) != count {
 		r.err = errDamaged // a record stands twice
 	}

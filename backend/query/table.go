@@ -349,8 +349,13 @@ func (t *Table) remove(at uint32, bulk bool) {
 
 func (t *Table) insert(at uint32, row packed, bulk bool) {
 	*t.rows.at(at) = row
+	t.enter(at, bulk)
+}
+
+// enter has facets and orders know of a row that is in its place.
+func (t *Table) enter(at uint32, bulk bool) {
 	t.live.Add(at)
-	eachCode(t.row(row).facets, func(facet int, code uint32) { t.facets[facet].bitmaps[code].Add(at) })
+	eachCode(t.row(*t.rows.at(at)).facets, func(facet int, code uint32) { t.facets[facet].bitmaps[code].Add(at) })
 	for i := range t.orders {
 		t.orders[i].insert(at, bulk)
 	}
