@@ -26,6 +26,7 @@ desktop    10  the program with its window builds, and the window's own tests
 window      3  the real window shows its first screen
 installed   5  the Debian package is installed, started from its menu entry by an ordinary user, and logs a ticket
 journeys   30  a browser drives two desktops and a node
+readme      5  the first command of the README serves the interface where there is no display
 released   15  what released programs left on disk still opens, and scripts written for them still work (../shared/released)
 TABLE
   [ ! -d sync/sim ] || echo "simulation 12  many replicas under a seeded simulation: 200 seeds, and two faults that they must find"
@@ -150,6 +151,22 @@ stage_journeys() {
     HOLDFAST_BINARY="$bin/holdfast" HOLDFAST_SPECIMEN="$bin/holdfast-specimen" HOLDFAST_CHROMIUM="$(chromium_path)" HOLDFAST_OUT="$out/journeys" npm run --silent e2e
 }
 
+stage_readme() {
+  local folder program status=1
+  folder=$(mktemp -d) || return 1
+  env -u DISPLAY -u WAYLAND_DISPLAY build/run.sh --data "$folder/data" --listen 127.0.0.1:0 --peers 127.0.0.1:0 --ready "$folder/ready" &
+  program=$!
+  until [ -s "$folder/ready" ] || ! kill -0 "$program" 2>/dev/null; do sleep 0.1; done
+  if [ -s "$folder/ready" ]; then
+    curl -fsS -H "Authorization: Bearer $(jq -r .token "$folder/ready")" "$(jq -r .url "$folder/ready")/" | grep -F '<div id="root">'
+    status=$?
+  fi
+  kill "$program" 2>/dev/null
+  wait "$program"
+  rm -rf "$folder"
+  return $status
+}
+
 # Each released folder brings its own checks, which stay as they were written for that release. They lie beside the project, not in it.
 stage_released() {
   local checks=() check failed=0
@@ -197,7 +214,7 @@ needs() {
     journeys) echo browse ;;
     go) echo compile servers scripts ;;
     scenarios) echo hosts servers ;;
-    released) echo scripts ;;
+    readme | released) echo scripts ;;
   esac
 }
 

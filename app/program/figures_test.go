@@ -51,12 +51,17 @@ func founded(b testing.TB, folder string) *Program {
 // joined enrols a new desktop at p.
 func joined(b testing.TB, p *Program, folder string) *Program {
 	b.Helper()
+	return joinedAs(b, p, folder, "Ben")
+}
+
+func joinedAs(b testing.TB, p *Program, folder, person string) *Program {
+	b.Helper()
 	invite, err := p.Services().Sync.Invite(b.Context(), api.InviteWish{Role: "desktop", Hours: 1})
 	if err != nil {
 		b.Fatal(err)
 	}
 	other := openAt(b, folder)
-	if _, err := other.Join(b.Context(), api.Joining{Invite: invite.Text, Person: "Ben"}); err != nil {
+	if _, err := other.Join(b.Context(), api.Joining{Invite: invite.Text, Person: person}); err != nil {
 		b.Fatal(err)
 	}
 	return other
