@@ -86,6 +86,7 @@ type seeking struct {
 	names    governance.Names
 	found    PersonalData
 	files    transcript.Reader
+	searched map[record.Hash]searchedFile
 	attached map[record.Hash]int           // how often each file is, in all records
 	former   map[record.ID][]record.Change // changes that overwrote a text with the person
 }
@@ -97,7 +98,8 @@ func (r *reading) seek(ctx context.Context, in *personalInput, reader speech) (s
 			return nil, err
 		}
 	}
-	s = &seeking{reading: r, reader: reader, person: person.ID, names: governance.NamesOf(person, in.Also...), attached: map[record.Hash]int{}}
+	s = &seeking{reading: r, reader: reader, person: person.ID, names: governance.NamesOf(person, in.Also...)}
+	s.searched, s.attached = map[record.Hash]searchedFile{}, map[record.Hash]int{}
 	if len(s.names.Written) == 0 && in.Person == "" {
 		return nil, fault.New(fault.Invalid, "api.seek", "Choose a person, or write a name of at least three letters.")
 	}
@@ -184,22 +186,37 @@ func (s *seeking) lookInto(ctx context.Context, state *record.State) {
 	}
 }
 
+// searchedFile says whether a file names the person, and whether all of it could be read.
+type searchedFile struct{ named, whole bool }
+
+// search reads a file once, however often it is attached.
+func (s *seeking) search(ctx context.Context, file attachment.File) searchedFile {
+	searched, known := s.searched[file.Blob]
+	if !known {
+		content := s.contentOf(file, transcript.BytesMax)
+		words, whole := s.files.Words(ctx, content)
+		searched = searchedFile{named: s.names.In(words), whole: whole && content != nil}
+		s.searched[file.Blob] = searched
+	}
+	return searched
+}
+
 // how tells in which way a passage has the person; "": in none.
 func (s *seeking) how(ctx context.Context, state *record.State, p *governance.Passage) (how string, file *attachment.File) {
-	text := p.Text()
+	named := s.names.In(p.Text())
 	if p.Field.Name == attachment.Field {
 		if attached, is := attachment.Read(p.Value); is {
 			s.attached[attached.Blob]++
-			content := s.contentOf(attached, transcript.BytesMax)
-			words, whole := s.files.Words(ctx, content)
-			if text, file = text+"\n"+words, &attached; !whole || content == nil {
+			searched := s.search(ctx, attached)
+			named, file = named || searched.named, &attached
+			if !searched.whole {
 				how = "unread"
 				s.found.Unread++
 			}
 		}
 	}
 	switch {
-	case s.person == record.ID{} && s.names.In(text):
+	case s.person == record.ID{} && named:
 		return "named", file
 	case s.person == record.ID{}:
 		return how, file
@@ -207,7 +224,7 @@ func (s *seeking) how(ctx context.Context, state *record.State, p *governance.Pa
 		return "own", file
 	case p.Field.Type == record.TypeRef && p.Value.AsRef() == s.person:
 		return "linked", file
-	case s.names.In(text):
+	case named:
 		return "named", file
 	case p.By == s.person && p.Written(state.Kind), p.Field.Name == trait.FieldDescription && state.Ref(ticket.FieldCaller) == s.person:
 		return "wrote", file

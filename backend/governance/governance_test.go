@@ -33,11 +33,11 @@ func FuzzANameIsFoundAmongOtherWords(f *testing.F) {
 }
 
 func TestANameIsFoundAsPeopleWriteIt(t *testing.T) {
-	names := NamesOf(&record.State{}, "Jördis Müller-Weiß", "+49 30 5550123", "jmw@n.example", "山田 太郎", "Al")
+	names := NamesOf(&record.State{}, "Jördis Müller-Weiß", "+49 30 5550123", "jmw@n.example", "山田 太郎", "Al", "jmw2")
 	for text, want := range map[string]bool{
 		"Müller-Weiß | Jördis": true, "JÖRDIS MÜLLER-WEISS": true, "Joerdis Mueller-Weiss's laptop": true, "jordis_muller_weiss.pdf": true,
 		"Jo\u0308rdis Mül\u00adler Weiß": true, "call 030 5550123": true, "(030) 555 01-23, 9 to 5": true, "<JMW@n.example>": true, "担当は山田太郎です": true,
-		"Jördis Müller": false, "Hjördis Müller-Weiß": false, "Jördis Müller-Weißmann": false, "030 5550124": false, "Al": false, "": false,
+		"jmw2 12:30": true, "Jördis Müller": false, "Hjördis Müller-Weiß": false, "Jördis Müller-Weißmann": false, "030 5550124": false, "Al": false, "": false,
 	} {
 		if names.In(text) != want {
 			t.Errorf("found in %q: %v", text, !want)

@@ -83,7 +83,7 @@ func folded(text string) []byte {
 			words = utf8.AppendRune(append(bytes.TrimSuffix(words, []byte(" ")), ' '), letter)
 			apart = true
 			continue
-		case apart && last != ' ' && !(isDigit(rune(last)) && isDigit(letter)):
+		case apart && last != ' ' && !(isDigit(letter) && endsInNumber(words)):
 			words = append(words, ' ')
 		case letter == 'e' && (last == 'a' || last == 'o' || last == 'u'):
 			continue
@@ -99,3 +99,10 @@ func folded(text string) []byte {
 }
 
 func isDigit(letter rune) bool { return letter >= '0' && letter <= '9' }
+
+// endsInNumber reports whether the last word has nothing but digits, as a login such as eva2 has not.
+func endsInNumber(words []byte) bool {
+	const enough = 20 // a table of numbers is one long word
+	last := bytes.TrimRightFunc(words[max(len(words)-enough, 0):], isDigit)
+	return len(last) == 0 || last[len(last)-1] == ' '
+}

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+	"time"
 
 	"codeberg.org/go-pdf/fpdf"
 	"golang.org/x/image/font/gofont/goregular"
@@ -113,10 +114,13 @@ func TestWordsOfFilesAsPeopleSaveThem(t *testing.T) {
 		}
 	}
 
-	ended, end := context.WithCancel(t.Context())
-	end()
-	if _, err := reader.pdf.read(ended, []byte(letter), BytesMax); err == nil {
-		t.Error("a search that was called off reads on")
+	long := printed(t, saying(strings.Repeat("Seconds go by until all of this is read.\n", 100_000)))
+	for _, patience := range []time.Duration{0, 50 * time.Millisecond} {
+		ending, end := context.WithTimeout(t.Context(), patience)
+		if _, err := reader.pdf.read(ending, []byte(long), BytesMax); err == nil {
+			t.Errorf("a search that was called off after %v reads on", patience)
+		}
+		end()
 	}
 	if words, _ := reader.Words(t.Context(), []byte(letter)); !strings.Contains(words, "Eva Lünd") {
 		t.Errorf("after all these, a good PDF gives %q", words)
