@@ -15,7 +15,7 @@ import (
 func openLater(t *testing.T, folder string, passed *atomic.Int64) *Program {
 	t.Helper()
 	wall := func() time.Time { return time.Now().Add(time.Duration(passed.Load())) }
-	p, err := Open(t.Context(), Config{Data: folder, Version: "test", Listen: "127.0.0.1:0", Wall: wall, Log: slog.New(slog.DiscardHandler)})
+	p, err := openWith(t, Config{Data: folder, Version: "test", Listen: "127.0.0.1:0", Wall: wall, Log: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -66,7 +66,7 @@ func TestADeviceIsNamed(t *testing.T) {
 func TestANodeThatBelongsToTheClusterIsToldSo(t *testing.T) {
 	first := quietly(t.TempDir())
 	first.Role = Node
-	p, err := Open(t.Context(), first)
+	p, err := openWith(t, first)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -76,7 +76,7 @@ func TestANodeThatBelongsToTheClusterIsToldSo(t *testing.T) {
 	}
 	config := quietly(t.TempDir())
 	config.Role = Node
-	node, err := Open(t.Context(), config)
+	node, err := openWith(t, config)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -32,7 +32,7 @@ func foundedOn(t *testing.T, day time.Time) (*Program, *calendar) {
 	t.Helper()
 	clock := &calendar{}
 	clock.now.Store(day.UnixMilli())
-	p, err := Open(t.Context(), Config{Data: t.TempDir(), Version: "test", Listen: "127.0.0.1:0", Wall: clock.wall, Log: slog.New(slog.DiscardHandler)})
+	p, err := openWith(t, Config{Data: t.TempDir(), Version: "test", Listen: "127.0.0.1:0", Wall: clock.wall, Log: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		t.Fatal(err)
 	}

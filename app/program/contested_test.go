@@ -22,14 +22,21 @@ type clients struct {
 	made  map[string][2]string // two records of a kind, which fields of others name
 }
 
+// particulars are values of fields that do not take any of their type.
+var particulars = map[string][2]string{
+	governance.FieldRate:    {"0.3", "2"},
+	governance.FieldRecords: {"incident", "request"},
+	governance.FieldAwareAt: {"2026-03-10T12:00:00Z", "2026-03-11T12:00:00Z"}, // before anybody is told
+}
+
 // value gives one of two values that a field can hold.
 func (c *clients) value(t *testing.T, p *Program, field api.FieldMeta, which int) any {
 	t.Helper()
 	if len(field.Choices) > 0 {
 		return field.Choices[which%len(field.Choices)].Key
 	}
-	if field.Name == governance.FieldRate {
-		return []string{"0.3", "2"}[which]
+	if both, particular := particulars[field.Name]; particular {
+		return both[which]
 	}
 	switch record.Type(field.Type) {
 	case record.TypeText, record.TypeMarkdown, record.TypeChoice:

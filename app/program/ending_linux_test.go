@@ -68,7 +68,7 @@ func endingPartOf(t *testing.T, dir, part string) *exec.Cmd {
 // watched opens a program as the real one is: what the runtime says at its end is written down.
 func watched(t *testing.T, folder string) *Program {
 	t.Helper()
-	p, err := Open(t.Context(), Config{
+	p, err := openWith(t, Config{
 		Data: folder, Version: "test", Listen: "127.0.0.1:0", Log: slog.New(slog.DiscardHandler),
 		Crash: func(file *os.File) error { return debug.SetCrashOutput(file, debug.CrashOptions{}) },
 	})

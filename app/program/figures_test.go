@@ -22,10 +22,19 @@ import (
 	"holdfast/backend/ticket/tickettest"
 )
 
+// openWith is Open for tests. What they leave running is closed before its folder goes, into which it would write.
+func openWith(b testing.TB, config Config) (*Program, error) {
+	p, err := Open(b.Context(), config)
+	if err == nil {
+		b.Cleanup(func() { _ = p.Close() }) // a test that cares how that ends has closed it itself
+	}
+	return p, err
+}
+
 // openAt opens a program on a folder that only this machine's loopback reaches.
 func openAt(b testing.TB, folder string) *Program {
 	b.Helper()
-	p, err := Open(b.Context(), Config{Data: folder, Version: "test", Listen: "127.0.0.1:0", Log: slog.New(slog.DiscardHandler)})
+	p, err := openWith(b, Config{Data: folder, Version: "test", Listen: "127.0.0.1:0", Log: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -15,7 +15,7 @@ import (
 // atNoon opens a program on the calendar that several share.
 func atNoon(t *testing.T, now *calendar) *Program {
 	t.Helper()
-	p, err := Open(t.Context(), Config{Data: t.TempDir(), Version: "test", Listen: "127.0.0.1:0", Wall: now.wall, Log: slog.New(slog.DiscardHandler)})
+	p, err := openWith(t, Config{Data: t.TempDir(), Version: "test", Listen: "127.0.0.1:0", Wall: now.wall, Log: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -22,7 +22,7 @@ func twoNodes(t *testing.T, invites func(first *Program) []string) (first, secon
 	home, other := quietly(t.TempDir()), quietly(t.TempDir())
 	home.Role, other.Role = Node, Node
 	open := func(c Config) *Program {
-		p, err := Open(t.Context(), c)
+		p, err := openWith(t, c)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -51,7 +51,7 @@ func (k *keyring) Set(name, secret string) error {
 
 func tryOpen(t *testing.T, folder string, keys Keys) (*Program, error) {
 	t.Helper()
-	return Open(t.Context(), Config{Data: folder, Version: "test", Listen: "127.0.0.1:0", Keys: keys, Log: slog.New(slog.DiscardHandler)})
+	return openWith(t, Config{Data: folder, Version: "test", Listen: "127.0.0.1:0", Keys: keys, Log: slog.New(slog.DiscardHandler)})
 }
 
 // encrypted founds a site in an encrypted folder, with one ticket.

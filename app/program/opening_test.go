@@ -18,13 +18,13 @@ func TestASiteOfADesktopTakesInNodes(t *testing.T) {
 	shutAt(t, p)
 
 	first.Role = Node
-	p, err := Open(t.Context(), first)
+	p, err := openWith(t, first)
 	if err != nil {
 		t.Fatal(err)
 	}
 	second := quietly(t.TempDir())
 	second.Role = Node
-	node, err := Open(t.Context(), second)
+	node, err := openWith(t, second)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -49,7 +49,7 @@ func TestASiteOfADesktopTakesInNodes(t *testing.T) {
 	shutAt(t, p)
 
 	first.Role = Desktop
-	if p, err = Open(t.Context(), first); err != nil {
+	if p, err = openWith(t, first); err != nil {
 		t.Fatal(err)
 	}
 	defer shutAt(t, p)

@@ -16,7 +16,7 @@ func TestAClockThatRunsBehindIsPutRight(t *testing.T) {
 	defer shutAt(t, p)
 	clock := &calendar{}
 	clock.now.Store(time.Now().Add(-time.Hour).UnixMilli())
-	q, err := Open(t.Context(), Config{Data: t.TempDir(), Version: "test", Listen: "127.0.0.1:0", Wall: clock.wall, Log: slog.New(slog.DiscardHandler)})
+	q, err := openWith(t, Config{Data: t.TempDir(), Version: "test", Listen: "127.0.0.1:0", Wall: clock.wall, Log: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		t.Fatal(err)
 	}

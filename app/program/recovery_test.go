@@ -100,7 +100,7 @@ func quietly(folder string) Config {
 // goesOn opens a recovered folder and checks that it decides, in a later generation, and holds everything.
 func goesOn(t *testing.T, folder string, ids ...record.ID) {
 	t.Helper()
-	p, err := Open(t.Context(), quietly(folder))
+	p, err := openWith(t, quietly(folder))
 	if err != nil {
 		t.Error(err)
 		return
@@ -138,7 +138,7 @@ func TestARecoveryThatCrashesAtAnyStepIsRunAgain(t *testing.T) {
 	for step, at := range stops.folders {
 		t.Run(step, func(t *testing.T) {
 			// Somebody may start Holdfast before they think of running the recovery again: nothing is lost by that.
-			if p, err := Open(t.Context(), quietly(at)); err != nil {
+			if p, err := openWith(t, quietly(at)); err != nil {
 				t.Errorf("started in between: %v", err)
 			} else {
 				if !seen(p, agreed) || !seen(p, waiting) {
@@ -222,7 +222,7 @@ func TestARestoreThatCrashesAtAnyStepIsRunAgain(t *testing.T) {
 	}
 	for step, at := range stops.folders {
 		t.Run(step, func(t *testing.T) {
-			if p, err := Open(t.Context(), quietly(at)); !fault.Is(err, fault.Conflict) || !strings.Contains(fault.SentenceOf(err), "holdfast restore") {
+			if p, err := openWith(t, quietly(at)); !fault.Is(err, fault.Conflict) || !strings.Contains(fault.SentenceOf(err), "holdfast restore") {
 				if err == nil {
 					shutAt(t, p)
 				}

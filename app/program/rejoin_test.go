@@ -51,7 +51,7 @@ func leftBehind(t *testing.T) (home string, recovered *Program, only record.ID, 
 	if _, err := Recover(t.Context(), quietly(folder), Recovering{Key: key}); err != nil {
 		t.Fatal(err)
 	}
-	recovered, err = Open(t.Context(), quietly(folder))
+	recovered, err = openWith(t, quietly(folder))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -106,7 +106,7 @@ func crashAt(t *testing.T, home, invite string, reached map[string]bool) (done R
 // startedHalfway starts Holdfast as usual, as a computer does after a crash, where a node has not joined again yet.
 func startedHalfway(t *testing.T, home string) {
 	t.Helper()
-	p, err := Open(t.Context(), quietly(home))
+	p, err := openWith(t, quietly(home))
 	if err == nil {
 		shutAt(t, p)
 	}
@@ -152,7 +152,7 @@ func TestANodeThatWasLeftBehindJoinsAgain(t *testing.T) {
 		state, err := recovered.site.store.Committed(only)
 		return err == nil && state != nil && state.Shown("number").AsText() != ""
 	})
-	node, err := Open(t.Context(), quietly(home))
+	node, err := openWith(t, quietly(home))
 	if err != nil {
 		t.Fatal(err)
 	}

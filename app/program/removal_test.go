@@ -17,14 +17,14 @@ func pair(t *testing.T) (p, other *Program) {
 	t.Helper()
 	first, second := quietly(t.TempDir()), quietly(t.TempDir())
 	first.Role, second.Role = Node, Node
-	p, err := Open(t.Context(), first)
+	p, err := openWith(t, first)
 	if err != nil {
 		t.Fatal(err)
 	}
 	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon office", Code: "LYO"}); err != nil {
 		t.Fatal(err)
 	}
-	if other, err = Open(t.Context(), second); err != nil {
+	if other, err = openWith(t, second); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := other.Join(t.Context(), api.Joining{Invite: inviteFor(t, p, "node")}); err != nil {

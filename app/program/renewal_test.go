@@ -17,7 +17,7 @@ func TestCertificatesAreRenewed(t *testing.T) {
 	var ahead atomic.Int64
 	wall := func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) }
 	open := func(folder string) *Program {
-		p, err := Open(t.Context(), Config{Data: folder, Version: "test", Listen: "127.0.0.1:0", Wall: wall, Log: slog.New(slog.DiscardHandler)})
+		p, err := openWith(t, Config{Data: folder, Version: "test", Listen: "127.0.0.1:0", Wall: wall, Log: slog.New(slog.DiscardHandler)})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -69,7 +69,7 @@ func TestWhoWasAwayForLongFindsANodeThatMoved(t *testing.T) {
 	var ahead atomic.Int64
 	wall := func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) }
 	open := func(folder, listen string, role Role) *Program {
-		p, err := Open(t.Context(), Config{Data: folder, Version: "test", Listen: listen, Wall: wall, Role: role, Log: slog.New(slog.DiscardHandler)})
+		p, err := openWith(t, Config{Data: folder, Version: "test", Listen: listen, Wall: wall, Role: role, Log: slog.New(slog.DiscardHandler)})
 		if err != nil {
 			t.Fatal(err)
 		}

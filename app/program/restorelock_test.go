@@ -30,7 +30,7 @@ func TestABackupIsRestoredIntoAnEncryptedFolder(t *testing.T) {
 	if found := diskfiletest.Holding(t, filepath.Join(config.Data, "store"), secret); len(found) > 0 {
 		t.Errorf("%v hold the ticket in the clear", found)
 	}
-	if p, err := Open(t.Context(), quietly(config.Data)); !fault.Is(err, vault.PassphraseMissing) {
+	if p, err := openWith(t, quietly(config.Data)); !fault.Is(err, vault.PassphraseMissing) {
 		if err == nil {
 			shutAt(t, p)
 		}
@@ -38,7 +38,7 @@ func TestABackupIsRestoredIntoAnEncryptedFolder(t *testing.T) {
 	}
 	for _, keys := range []Keys{{Passphrase: passphrase}, {Passphrase: passphrase, Recovery: done.Recovery}} {
 		config.Keys = keys
-		p, err := Open(t.Context(), config)
+		p, err := openWith(t, config)
 		if err != nil {
 			t.Fatal(err)
 		}

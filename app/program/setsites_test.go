@@ -91,7 +91,7 @@ func openNode(t *testing.T) *Program {
 	t.Helper()
 	config := quietly(t.TempDir())
 	config.Role = Node
-	p, err := Open(t.Context(), config)
+	p, err := openWith(t, config)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -13,7 +13,7 @@ import (
 // asking opens a folder as the window does.
 func asking(t *testing.T, folder string, keys Keys) *Program {
 	t.Helper()
-	p, err := Open(t.Context(), Config{Data: folder, Version: "test", Listen: "127.0.0.1:0", Keys: keys, Ask: true, Log: slog.New(slog.DiscardHandler)})
+	p, err := openWith(t, Config{Data: folder, Version: "test", Listen: "127.0.0.1:0", Keys: keys, Ask: true, Log: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -18,7 +18,7 @@ func wrong(t *testing.T) (p, q *Program, hands *calendar, id record.ID) {
 	p = founded(t, t.TempDir())
 	hands = &calendar{}
 	hands.now.Store(time.Now().UnixMilli())
-	q, err := Open(t.Context(), Config{Data: t.TempDir(), Version: "test", Listen: "127.0.0.1:0", Wall: hands.wall, Log: slog.New(slog.DiscardHandler)})
+	q, err := openWith(t, Config{Data: t.TempDir(), Version: "test", Listen: "127.0.0.1:0", Wall: hands.wall, Log: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		t.Fatal(err)
 	}
