@@ -5,6 +5,7 @@ import (
 	"context"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -93,8 +94,8 @@ type seeking struct {
 
 func (r *reading) seek(ctx context.Context, in *personalInput, reader speech) (s *seeking, err error) {
 	person := &record.State{}
-	if in.Person != "" {
-		if person, err = r.find(ctx, people.Person, in.Person); err != nil {
+	if id := cmp.Or(in.Person, r.onlyOneCalled(in.Also)); id != "" {
+		if person, err = r.find(ctx, people.Person, id); err != nil {
 			return nil, err
 		}
 	}
@@ -117,6 +118,18 @@ func (r *reading) seek(ctx context.Context, in *personalInput, reader speech) (s
 	})
 	s.spareSharedFiles()
 	return s, err
+}
+
+// onlyOneCalled gives the id of the person whose whole name was typed, so that what points to their record is found too; "" for none or several.
+func (r *reading) onlyOneCalled(names []string) string {
+	var ids []record.ID
+	for _, name := range names {
+		ids = append(ids, r.Tables.For(people.Person).Called(strings.TrimSpace(name))...)
+	}
+	if ids = slices.Compact(ids); len(ids) != 1 {
+		return ""
+	}
+	return ids[0].String()
 }
 
 // spareSharedFiles keeps what others have too, such as a logo or a form: a file goes by its content, from wherever it is attached.

@@ -241,6 +241,7 @@ func TestAPersonIsFoundGivenOutAndRemoved(t *testing.T) {
 	saysAll(t, said, "email own", "caller linked", "description wrote", "notes named", "attachments named", "attachments unread", "attachments named|title former")
 	saysAll(t, ask(t, p, "GET", "/personal-data/file?person="+eva, nil).Body.String(), "My salary slip", `download="staff.csv"`, `download="letter.pdf"`,
 		"Helping staff", "Three years", "Title, formerly")
+	saysAll(t, fmt.Sprint(shownBy[api.PersonalData](t, p, "/personal-data?also=eva+lünd").Places), "My salary slip")
 	saysAll(t, fmt.Sprint(shownBy[api.PersonalData](t, p, "/personal-data?also=Finn").Places), "caller_name")
 	asked[any](t, p, "POST", "/removals", facts{"places": places, "why": "Asked for"})
 	agreed(t, p)

@@ -130,10 +130,10 @@ journey(
     await frame.goTo('Governance');
     await follow(page, 'Privacy');
     await page.getByLabel('Also look for').fill('Jördis Müller');
-    await press(page, 'Find');
+    await page.keyboard.press('Enter');
     await page.getByLabel('Mark all that can be removed').check();
     await removeForGood();
-    await expect(page.getByText('Removed for good: 1.')).toBeVisible();
+    await expect(page.getByText('files removed for good: 1.')).toBeVisible();
     await press(page, 'Find');
     await expect(page.getByText('Places found: 0.')).toBeVisible();
 
@@ -143,6 +143,6 @@ journey(
     await expect(page.getByText('still have texts: 103.')).toBeVisible();
     await removeForGood();
     await expect(page.getByText('still have texts: 0.')).toBeVisible({ timeout: 60_000 });
-    await expect(page.getByText('Removed for good: 103.')).toBeVisible();
+    await expect(page.getByText('files removed for good: 103.')).toBeVisible();
   },
 );

@@ -31,6 +31,13 @@ journey('a newcomer takes the tour, finds the manual, and saves diagnostics', as
     await expect(heading).toContainText(/three nodes/i);
   });
 
+  await journey.step('The whole name of a screen leads there, whatever records have the word', async () => {
+    await frame.openPalette();
+    await page.keyboard.type('Sync');
+    await page.keyboard.press('Enter');
+    await expect(heading).toHaveText('Sync');
+  });
+
   await journey.step('The diagnostics are read before they are saved', async () => {
     await frame.goTo('Settings');
     await page.getByRole('button', { name: 'Show diagnostics' }).click();

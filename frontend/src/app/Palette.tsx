@@ -306,7 +306,12 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
             run: write({ title: typed.trim() }),
           },
         ];
-  return { items: [...here, ...opened, ...found, ...all, ...commands, ...create, ...manual], settled };
+  // Whoever types the whole name of a screen means that, and not a text that has the word.
+  const named = commands.filter(
+    (item) => item.group === t.palette.places && item.title.toLowerCase() === typed.trim().toLowerCase(),
+  );
+  const others = commands.filter((item) => !named.includes(item));
+  return { items: [...here, ...named, ...opened, ...found, ...all, ...others, ...create, ...manual], settled };
 }
 
 function PaletteBody({ close, showShortcuts }: { close: () => void; showShortcuts: () => void }) {

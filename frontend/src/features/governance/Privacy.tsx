@@ -107,6 +107,11 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
     reset,
     isPending,
   } = useMutation({ mutationFn: () => governanceApi.find(person, also, language), onError: toastError });
+  const ready = person !== '' || also.length > 0;
+  const find = () => {
+    setRemoved(undefined);
+    mutate();
+  };
   return (
     <AreaPage
       title={t.governance.privacy}
@@ -138,18 +143,14 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
         <TextInput
           label={t.governance.also}
           value={typed}
+          onKeyDown={(event) => {
+            if (event.key === 'Enter' && ready && !isPending) find();
+          }}
           onChange={(event) => {
             setTyped(event.currentTarget.value);
           }}
         />
-        <Button
-          disabled={person === '' && also.length === 0}
-          loading={isPending}
-          onClick={() => {
-            setRemoved(undefined);
-            mutate();
-          }}
-        >
+        <Button disabled={!ready} loading={isPending} onClick={find}>
           {t.governance.find}
         </Button>
         {found !== undefined && (

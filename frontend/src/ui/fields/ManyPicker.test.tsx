@@ -43,6 +43,17 @@ it.each(['Tab', 'Enter'])('takes on %s the one match of what is typed', async (k
   });
 });
 
+it('takes on Enter the one whose name is begun, among others that are alike', async () => {
+  const chosen = await open([
+    { ...ana, fields: {} },
+    { ...mia, fields: {} },
+  ]);
+  await userEvent.type(field(), 'mi{Enter}');
+  await waitFor(() => {
+    expect(chosen).toHaveBeenCalledExactlyOnceWith(['p-mia']);
+  });
+});
+
 it('keeps on Tab the words that may mean several, and says so', async () => {
   const chosen = await open([
     { ...ana, fields: {} },

@@ -1,7 +1,7 @@
 import { MultiSelect } from '@mantine/core';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useText } from '@/state/language';
-import { meantBy, type Option } from './picking';
+import { meantBy, onlyBegun, type Option } from './picking';
 
 export interface ManyPickerProps {
   label: string;
@@ -47,10 +47,8 @@ export function ManyPicker({
   const leaving = useRef(false);
   const words = typed.trim();
   const answer = () => {
-    const meant = meantBy(
-      words,
-      options.filter((option) => !value.includes(option.value)),
-    );
+    const offered = options.filter((option) => !value.includes(option.value));
+    const meant = meantBy(words, offered) ?? (entered ? onlyBegun(words, offered) : undefined);
     if (meant === undefined) return;
     onTyped('');
     onChange([...value, meant.value]);

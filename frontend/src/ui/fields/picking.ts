@@ -48,6 +48,12 @@ export function meantBy(typed: string, offered: readonly Option[]): Option | und
   return offered.length === 1 ? offered[0] : undefined;
 }
 
+/** The only option whose name the words begin, among others that a search found to be alike: "Mara" beside Marta. */
+export function onlyBegun(typed: string, offered: readonly Option[]): Option | undefined {
+  const begun = offered.filter((option) => option.left !== true && isBegun(option, typed));
+  return begun.length === 1 ? begun[0] : undefined;
+}
+
 /** The only option whose name has the words in it: what they rather mean than something new that would be called so. */
 export function meantRather(typed: string, options: readonly Option[]): Option | undefined {
   const [only, ...others] = options;

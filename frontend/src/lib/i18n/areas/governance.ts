@@ -79,9 +79,9 @@ export const governance = area(
     remove: 'Remove for good',
     removeAsk: (all: number) =>
       `Texts and files: ${String(all)}. They go from every device and from the history, and cannot be brought back.`,
-    removed: (all: number) => `Removed for good once agreed: ${String(all)}.`,
+    removed: (all: number) => `Texts and files that are removed for good once agreed: ${String(all)}.`,
     removedAgreed: (all: number) =>
-      `Removed for good: ${String(all)}. Each record’s history says by whom and why. Devices clear their disks within minutes of hearing of it.`,
+      `Texts and files removed for good: ${String(all)}. Each record’s history says by whom and why. Devices clear their disks within minutes of hearing of it.`,
     removeAllAsk: (all: number) =>
       `Records: ${String(all)}. Their texts and files go from every device and from the history, and cannot be brought back.`,
     removing: 'Removing, 100 records at a time, while this page is open.',
@@ -96,7 +96,8 @@ export const governance = area(
     findHint:
       'Find where somebody stands in the records and files of this device, by their record or by any name. Add a rare surname alone to find “Ms …” too. Give that out, open a record to correct it, or remove it for good.',
     found: (all: number, names: string) => `Places found: ${String(all)}. Looked for: ${names}.`,
-    unread: (all: number) => `Files that could not be searched, such as pictures and scans: ${String(all)}.`,
+    unread: (all: number) =>
+      `Files that could not be searched, such as pictures and scans: ${String(all)}. Those on records that have the person are listed.`,
     giveOut: 'Save to give out',
     markAll: 'Mark all that can be removed',
     hows: {
@@ -188,9 +189,9 @@ export const governance = area(
     remove: 'Endgültig entfernen',
     removeAsk: (all: number) =>
       `Texte und Dateien: ${String(all)}. Sie verschwinden von jedem Gerät und aus dem Verlauf und lassen sich nicht zurückholen.`,
-    removed: (all: number) => `Nach der Abstimmung endgültig entfernt: ${String(all)}.`,
+    removed: (all: number) => `Texte und Dateien, die nach der Abstimmung endgültig entfernt werden: ${String(all)}.`,
     removedAgreed: (all: number) =>
-      `Endgültig entfernt: ${String(all)}. Der Verlauf jedes Eintrags sagt, von wem und warum. Geräte bereinigen ihre Platten binnen Minuten, sobald sie davon erfahren.`,
+      `Endgültig entfernte Texte und Dateien: ${String(all)}. Der Verlauf jedes Eintrags sagt, von wem und warum. Geräte bereinigen ihre Platten binnen Minuten, sobald sie davon erfahren.`,
     removeAllAsk: (all: number) =>
       `Einträge: ${String(all)}. Ihre Texte und Dateien verschwinden von jedem Gerät und aus dem Verlauf und lassen sich nicht zurückholen.`,
     removing: 'Es wird entfernt, je 100 Einträge, solange diese Seite offen ist.',
@@ -205,7 +206,8 @@ export const governance = area(
     findHint:
       'Finden Sie, wo jemand in den Einträgen und Dateien dieses Geräts steht, nach dem Eintrag der Person oder nach einem Namen. Ein seltener Nachname allein findet auch „Frau …“. Geben Sie Auskunft, öffnen Sie einen Eintrag zum Berichtigen, oder entfernen Sie endgültig.',
     found: (all: number, names: string) => `Gefundene Stellen: ${String(all)}. Gesucht: ${names}.`,
-    unread: (all: number) => `Nicht durchsuchbare Dateien, etwa Bilder und Scans: ${String(all)}.`,
+    unread: (all: number) =>
+      `Nicht durchsuchbare Dateien, etwa Bilder und Scans: ${String(all)}. Die an Einträgen mit dieser Person stehen in der Liste.`,
     giveOut: 'Als Auskunft speichern',
     markAll: 'Alles Entfernbare markieren',
     hows: {
