@@ -1,7 +1,5 @@
 package desktop
 
-import "strings"
-
 // The actions of the menu, as EventMenu carries them.
 const (
 	actionNewTicket = "new-ticket"
@@ -74,21 +72,4 @@ func menuGroups() []menuGroup {
 			{"About Holdfast", actionAbout, ""},
 		}},
 	}
-}
-
-var germanMenu = map[string]string{
-	"File": "Datei", "New ticket": "Neues Ticket", "Import…": "Importieren …", "Export…": "Exportieren …", "Settings": "Einstellungen", "Quit": "Beenden",
-	"Go": "Gehe zu", "Search or run a command…": "Suchen oder Befehl ausführen …", "My work": "Meine Arbeit", "Today's jobs": "Einsätze heute",
-	"Tickets": "Tickets", "Catalogue": "Katalog", "Knowledge": "Wissen", "Sync": "Abgleich",
-	"View": "Ansicht", "Larger": "Größer", "Smaller": "Kleiner", "Usual size": "Übliche Größe",
-	"Work offline or go back online": "Offline oder wieder online arbeiten",
-	"Help":                           "Hilfe", "Manual": "Handbuch", "Keyboard map": "Tastenkürzel", "About Holdfast": "Über Holdfast",
-}
-
-// menuLabel gives a label in a language, which is a BCP 47 tag.
-func menuLabel(label, language string) string {
-	if base, _, _ := strings.Cut(language, "-"); base == "de" {
-		return germanMenu[label]
-	}
-	return label
 }

@@ -4,6 +4,7 @@ package desktop
 
 import (
 	"runtime"
+	"strings"
 
 	"github.com/wailsapp/wails/v2/pkg/menu"
 	"github.com/wailsapp/wails/v2/pkg/menu/keys"
@@ -39,4 +40,21 @@ func shortcut(text string) *keys.Accelerator {
 		return nil
 	}
 	return parsed
+}
+
+var germanMenu = map[string]string{
+	"File": "Datei", "New ticket": "Neues Ticket", "Import…": "Importieren …", "Export…": "Exportieren …", "Settings": "Einstellungen", "Quit": "Beenden",
+	"Go": "Gehe zu", "Search or run a command…": "Suchen oder Befehl ausführen …", "My work": "Meine Arbeit", "Today's jobs": "Einsätze heute",
+	"Tickets": "Tickets", "Catalogue": "Katalog", "Knowledge": "Wissen", "Sync": "Abgleich",
+	"View": "Ansicht", "Larger": "Größer", "Smaller": "Kleiner", "Usual size": "Übliche Größe",
+	"Work offline or go back online": "Offline oder wieder online arbeiten",
+	"Help":                           "Hilfe", "Manual": "Handbuch", "Keyboard map": "Tastenkürzel", "About Holdfast": "Über Holdfast",
+}
+
+// menuLabel gives a label in a language, which is a BCP 47 tag.
+func menuLabel(label, language string) string {
+	if base, _, _ := strings.Cut(language, "-"); base == "de" {
+		return germanMenu[label]
+	}
+	return label
 }

@@ -41,6 +41,7 @@ var forbiddenImports = []struct{ file, imported string }{
 	{"app/prefs/prefs.go", "holdfast/backend/store"},
 	{"backend/query/table.go", "github.com/dgraph-io/badger/v4"},
 	{"backend/desk/desk.go", "github.com/go-git/go-git/v5"},
+	{"app/api/privacy.go", "github.com/klippa-app/go-pdfium"},
 	{"main.go", "github.com/wailsapp/wails/v2"},
 	{"app/api/api.go", "github.com/wailsapp/wails/v2/pkg/runtime"},
 	{"sync/syncer/syncer.go", "github.com/hashicorp/raft"},
