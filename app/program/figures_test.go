@@ -11,6 +11,7 @@ import (
 	"slices"
 	"testing"
 	"time"
+	"weak"
 
 	"github.com/google/uuid"
 
@@ -26,7 +27,12 @@ import (
 func openWith(b testing.TB, config Config) (*Program, error) {
 	p, err := Open(b.Context(), config)
 	if err == nil {
-		b.Cleanup(func() { _ = p.Close() }) // a test that cares how that ends has closed it itself
+		running := weak.Make(p) // one that is closed must not count where memory is measured
+		b.Cleanup(func() {
+			if p := running.Value(); p != nil {
+				_ = p.Close() // a test that cares how that ends has closed it itself
+			}
+		})
 	}
 	return p, err
 }
