@@ -3,14 +3,19 @@ import { cleanup, configure } from '@testing-library/react';
 import { afterEach, vi } from 'vitest';
 import { draftsOf, dropDraft } from '@/state/drafts';
 import { recentlyOpened } from '@/state/recent';
+import { toasts } from '@/state/toasts';
+import { undoStack } from '@/state/undo';
 
 configure({ asyncUtilTimeout: 8000 });
 
+// The files of tests share their modules, and with them these stores.
 afterEach(() => {
   cleanup();
   localStorage.clear();
   for (const { key } of draftsOf('')) dropDraft(key);
   recentlyOpened.set([]);
+  toasts.set([]);
+  undoStack.set([]);
 });
 
 // What jsdom lacks and Mantine asks for.

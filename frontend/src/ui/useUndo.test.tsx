@@ -9,8 +9,6 @@ import { toastDone, useUndo } from './useUndo';
 
 afterEach(() => {
   vi.unstubAllGlobals();
-  toasts.set([]);
-  undoStack.set([]);
 });
 
 function Undo() {
