@@ -104,7 +104,8 @@ stage_interface() { interface_build && [ -s frontend/dist/index.html ]; }
 plodding='AStopAtAnyWrite|ADamagedIndexIsMadeAnew|AManifestWithoutItsEnd|ADamagedDatabaseGives|WhatIsRemovedForGood|ACompactionOnAFullDisk'
 plodding="$plodding|WhatATicketTakes|CrashesAtAnyStep|PublicationsFillOneVolume|ListEqualsThePlainWay|MemoryDoesNotGrow|FlippedBits|AnyDamagedFile"
 plodding="$plodding|AnySpoiltLine|FuzzLoad|InEveryOrder|SeveralPublicationsThatWait|AreThoseMadeAnew"
-plodding="$plodding|EncryptedFolderSaysNothing|PassphraseWrong|PublicationsThatMeet|ListThatHoldfastWrote|EveryConflictIsShown|StraightFromTheLog|APersonIsFound|EveryIndicatorTurns"
+plodding="$plodding|EncryptedFolderSaysNothing|PassphraseWrong|PublicationsThatMeet|ListThatHoldfastWrote|EveryConflictIsShown|StraightFromTheLog"
+plodding="$plodding|APersonIsFound|EveryIndicatorTurns"
 # Packages whose own tests do one thing after the other. What they do at once with others, the program's tests show.
 orderly='/(backend/exchange|backend/transcript|sync/sim)$'
 

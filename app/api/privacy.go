@@ -38,7 +38,7 @@ type PersonalPlace struct {
 	Field     string     `json:"field"`
 	Label     string     `json:"label"`
 	Item      string     `json:"item,omitempty"`
-	How       string     `json:"how" enum:"own,named,wrote,linked,former,unread" doc:"former: in a text that was overwritten since; unread: a file that could not be searched, on a record that has the person"`
+	How       string     `json:"how" enum:"own,named,wrote,linked,former,unread" doc:"former: overwritten since; unread: a file that could not be searched"`
 	Text      string     `json:"text"`
 	Removable bool       `json:"removable"`
 	Shared    bool       `json:"shared,omitempty" doc:"a file that records of others have too, and would lose"`

@@ -183,11 +183,21 @@ func BenchmarkStart(b *testing.B) {
 	}
 }
 
-// stocked gives a data folder with count tickets. A million take minutes to build, so it is kept beside other temporary files for the next run; delete
-// holdfast-figures there after a change of what is stored.
+// stocked gives a data folder with count tickets.
 func stocked(b *testing.B, count int) string {
 	b.Helper()
-	folder := filepath.Join(os.TempDir(), "holdfast-figures", fmt.Sprint(count))
+	return keptFolder(b, fmt.Sprint(count), func(folder string) *Program {
+		p := founded(b, folder)
+		fillWith(b, p, 0, count, written)
+		return p
+	})
+}
+
+// keptFolder gives a data folder that is built once. A million tickets take minutes, so it is kept beside other temporary files for the next run; delete
+// holdfast-figures there after a change of what is stored.
+func keptFolder(b *testing.B, name string, build func(folder string) *Program) string {
+	b.Helper()
+	folder := filepath.Join(os.TempDir(), "holdfast-figures", name)
 	if _, err := os.Stat(folder); err == nil {
 		return folder
 	}
@@ -195,8 +205,7 @@ func stocked(b *testing.B, count int) string {
 	if err := os.RemoveAll(building); err != nil { // an earlier run was stopped
 		b.Fatal(err)
 	}
-	p := founded(b, building)
-	fillWith(b, p, 0, count, written)
+	p := build(building)
 	p.site.feed.settle(context.Background())
 	shutAt(b, p)
 	if err := os.Rename(building, folder); err != nil {

@@ -3,34 +3,21 @@ package program
 import (
 	"fmt"
 	"net/http"
-	"os"
-	"path/filepath"
 	"testing"
 
 	"holdfast/app/api"
 )
 
-// sampled gives a data folder with the sample organisation and so many tickets, kept for the next run as stocked does.
+// sampled gives a data folder with the sample organisation and so many tickets.
 func sampled(b *testing.B, tickets int) string {
 	b.Helper()
-	folder := filepath.Join(os.TempDir(), "holdfast-figures", fmt.Sprint("sample-", tickets))
-	if _, err := os.Stat(folder); err == nil {
-		return folder
-	}
-	building := folder + ".building"
-	if err := os.RemoveAll(building); err != nil {
-		b.Fatal(err)
-	}
-	p := openAt(b, building)
-	if _, err := p.Found(b.Context(), api.FirstSite{Name: "Lyon", Code: "LYO", Person: "Ana", Tickets: tickets}); err != nil {
-		b.Fatal(err)
-	}
-	p.site.feed.settle(b.Context())
-	shutAt(b, p)
-	if err := os.Rename(building, folder); err != nil {
-		b.Fatal(err)
-	}
-	return folder
+	return keptFolder(b, fmt.Sprint("sample-", tickets), func(folder string) *Program {
+		p := openAt(b, folder)
+		if _, err := p.Found(b.Context(), api.FirstSite{Name: "Lyon", Code: "LYO", Person: "Ana", Tickets: tickets}); err != nil {
+			b.Fatal(err)
+		}
+		return p
+	})
 }
 
 // BenchmarkTheSample measures a day's work in the sample organisation. Making a million tickets takes a quarter of an hour.

@@ -21,22 +21,29 @@ type cluster struct {
 	a, b  *device
 }
 
-// startCluster starts the nodes and lets both desktops join.
-func startCluster(t *testing.T) *cluster {
+// startNodes starts three that vote, with a program; "" is that under test.
+func startNodes(t *testing.T, program string) *cluster {
 	t.Helper()
 	c := &cluster{}
 	for i := range 3 {
-		node := &device{name: fmt.Sprintf("N%d", i+1), folder: filepath.Join(t.TempDir(), "data")}
+		node := &device{name: fmt.Sprintf("N%d", i+1), folder: filepath.Join(t.TempDir(), "data"), program: program}
 		node.args = []string{"node", "--listen", freeAddress(t)}
 		if i == 0 {
 			node.args = append(node.args, "--bootstrap", "--cluster", "Works", "--site", siteCode)
 		} else {
-			node.args = append(node.args, "--join", c.nodes[0].invite(t, "node"))
+			node.args = append(node.args, "--join", c.nodes[0].inviteOverAPI(t, "node"))
 		}
 		node.start(t)
 		c.nodes = append(c.nodes, node)
 	}
 	c.giveVotes(t)
+	return c
+}
+
+// startCluster starts the nodes and lets both desktops join.
+func startCluster(t *testing.T) *cluster {
+	t.Helper()
+	c := startNodes(t, "")
 	c.a = c.join(t, "A", "Ada Lovelace")
 	c.b = c.join(t, "B", "Blaise Pascal")
 	await(t, "both desktops know both people", agreeTime, func() bool {

@@ -1,7 +1,6 @@
 package scenario
 
 import (
-	"fmt"
 	"net/http"
 	"path/filepath"
 	"slices"
@@ -45,19 +44,7 @@ func TestThreeNodesAreUpgradedOneByOne(t *testing.T) {
 	if old == "" {
 		return
 	}
-	c := &cluster{}
-	for i := range 3 {
-		node := &device{name: fmt.Sprint("N", i+1), folder: filepath.Join(t.TempDir(), "data"), program: old}
-		node.args = []string{"node", "--listen", freeAddress(t)}
-		if i == 0 {
-			node.args = append(node.args, "--bootstrap", "--cluster", "Works", "--site", siteCode)
-		} else {
-			node.args = append(node.args, "--join", c.nodes[0].inviteOverAPI(t, "node"))
-		}
-		node.start(t)
-		c.nodes = append(c.nodes, node)
-	}
-	c.giveVotes(t)
+	c := startNodes(t, old)
 	c.a, c.b = desktopOn("A", filepath.Join(t.TempDir(), "data")), desktopOn("B", filepath.Join(t.TempDir(), "data"))
 	for _, d := range []*device{c.a, c.b} {
 		d.program = old

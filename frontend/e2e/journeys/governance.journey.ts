@@ -121,7 +121,11 @@ journey(
     await writeFile(table, ['Number,Title,Status,Opened,Closed', ...old].join('\n'));
     await command(program, 'import', '--data', a.device.folder, table);
     await made(a, 'problem', { title: 'Ask Joerdis Mueller' });
-    await made(a, 'retention_rule', { title: 'After a year', retained_list: 'Incidents', retained_months: 12 });
+    const rule = await made(a, 'retention_rule', {
+      title: 'After a year',
+      retained_list: 'Incidents',
+      retained_months: 12,
+    });
     const removeForGood = async () => {
       await press(page, 'Remove for good');
       await page.getByRole('group', { name: 'cannot be brought back' }).getByRole('button').first().click();
@@ -139,6 +143,10 @@ journey(
 
     await follow(page, 'Retention rules');
     await page.getByText('After a year').click();
+    await press(page, 'Dry run');
+    await expect(page.getByText('still have texts: 103.')).toBeVisible();
+    await changed(a, rule, { op: 'set', field: 'owner', value: await personOf(a) });
+    await expect(page.getByText('still have texts')).toBeHidden();
     await press(page, 'Dry run');
     await expect(page.getByText('still have texts: 103.')).toBeVisible();
     await removeForGood();

@@ -7027,7 +7027,7 @@ export interface components {
         PersonalPlace: {
             field: string;
             /**
-             * @description former: in a text that was overwritten since; unread: a file that could not be searched, on a record that has the person
+             * @description former: overwritten since; unread: a file that could not be searched
              * @enum {string}
              */
             how: "own" | "named" | "wrote" | "linked" | "former" | "unread";

@@ -11,7 +11,12 @@ import { RecordLines } from './RecordLines';
 import { Receipt, Removing } from './Removing';
 import { inRounds } from './rounds';
 
+/** What was confirmed holds for the rule as it was: a change of it ends the removal, and asks for a new dry run. */
 export function Retention({ record }: SectionProps) {
+  return <Run key={`${record.id} ${record.changedAt}`} rule={record.id} />;
+}
+
+function Run({ rule }: { rule: string }) {
   const t = useText();
   const language = useLanguage();
   const [run, setRun] = useState<Described<'DryRun'>>();
@@ -27,7 +32,7 @@ export function Retention({ record }: SectionProps) {
         setRemoved((before) => before + more);
         setRun(left);
       };
-      return inRounds({ rule: record.id, language, first, signal: stopping.current.signal, onRound });
+      return inRounds({ rule, language, first, signal: stopping.current.signal, onRound });
     },
     onError: toastError,
   });
@@ -39,7 +44,7 @@ export function Retention({ record }: SectionProps) {
           loading={trying.isPending}
           disabled={removing.isPending}
           onClick={() => {
-            trying.mutate(record.id);
+            trying.mutate(rule);
           }}
         >
           {t.governance.dryRun}

@@ -57,7 +57,9 @@
   fields:
     title: {en: Laptops on the road, de: Laptops unterwegs}
     owner: "@me"
-    policy_text: {en: Lock the screen when you leave. Report a loss on the same day., de: Sperren Sie den Bildschirm beim Weggehen. Melden Sie einen Verlust am selben Tag.}
+    policy_text:
+      en: Lock the screen when you leave. Report a loss on the same day.
+      de: Sperren Sie den Bildschirm beim Weggehen. Melden Sie einen Verlust am selben Tag.
     must_read_teams: ["@service-desk"]
 - key: secure-processing
   kind: obligation

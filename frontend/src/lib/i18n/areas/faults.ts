@@ -572,7 +572,7 @@ export const faults: Readonly<Record<string, Fault>> = {
   older_node: fault(
     'waiting',
     'A sync node runs an older Holdfast. Changes that it does not know wait, with all that you do after them, until the nodes are upgraded. Nothing is lost.',
-    'Ein Knoten läuft mit einem älteren Holdfast. Änderungen, die es nicht kennt, warten samt allem, was Sie danach tun, bis die Knoten aktualisiert sind. Nichts geht verloren.',
+    'Ein Knoten läuft mit einem älteren Holdfast. Was es nicht kennt, wartet samt allem, was Sie danach tun, bis die Knoten aktualisiert sind. Nichts geht verloren.',
   ),
   device_copied: fault(
     'devices',

@@ -94,7 +94,8 @@ export const governance = area(
     also: 'Also look for (separate by ;)',
     find: 'Find',
     findHint:
-      'Find where somebody stands in the records and files of this device, by their record or by any name. Add a rare surname alone to find “Ms …” too. Give that out, open a record to correct it, or remove it for good.',
+      'Find where somebody stands in the records and files of this device, by their record or by any name. ' +
+      'Add a rare surname alone to find “Ms …” too. Give that out, open a record to correct it, or remove it for good.',
     found: (all: number, names: string) => `Places found: ${String(all)}. Looked for: ${names}.`,
     unread: (all: number) =>
       `Files that could not be searched, such as pictures and scans: ${String(all)}. Those on records that have the person are listed.`,
@@ -191,7 +192,8 @@ export const governance = area(
       `Texte und Dateien: ${String(all)}. Sie verschwinden von jedem Gerät und aus dem Verlauf und lassen sich nicht zurückholen.`,
     removed: (all: number) => `Texte und Dateien, die nach der Abstimmung endgültig entfernt werden: ${String(all)}.`,
     removedAgreed: (all: number) =>
-      `Endgültig entfernte Texte und Dateien: ${String(all)}. Der Verlauf jedes Eintrags sagt, von wem und warum. Geräte bereinigen ihre Platten binnen Minuten, sobald sie davon erfahren.`,
+      `Endgültig entfernte Texte und Dateien: ${String(all)}. Der Verlauf jedes Eintrags sagt, von wem und warum. ` +
+      'Geräte bereinigen ihre Platten binnen Minuten, sobald sie davon erfahren.',
     removeAllAsk: (all: number) =>
       `Einträge: ${String(all)}. Ihre Texte und Dateien verschwinden von jedem Gerät und aus dem Verlauf und lassen sich nicht zurückholen.`,
     removing: 'Es wird entfernt, je 100 Einträge, solange diese Seite offen ist.',
@@ -204,7 +206,8 @@ export const governance = area(
     also: 'Auch suchen nach (mit ; trennen)',
     find: 'Suchen',
     findHint:
-      'Finden Sie, wo jemand in den Einträgen und Dateien dieses Geräts steht, nach dem Eintrag der Person oder nach einem Namen. Ein seltener Nachname allein findet auch „Frau …“. Geben Sie Auskunft, öffnen Sie einen Eintrag zum Berichtigen, oder entfernen Sie endgültig.',
+      'Finden Sie, wo jemand in den Einträgen und Dateien dieses Geräts steht, nach dem Eintrag der Person oder nach einem Namen. ' +
+      'Ein seltener Nachname allein findet auch „Frau …“. Geben Sie Auskunft, öffnen Sie einen Eintrag zum Berichtigen, oder entfernen Sie endgültig.',
     found: (all: number, names: string) => `Gefundene Stellen: ${String(all)}. Gesucht: ${names}.`,
     unread: (all: number) =>
       `Nicht durchsuchbare Dateien, etwa Bilder und Scans: ${String(all)}. Die an Einträgen mit dieser Person stehen in der Liste.`,
