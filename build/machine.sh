@@ -137,7 +137,8 @@ interface_modules() {
 interface_build() {
   local page=frontend/dist/index.html
   interface_modules || return 1
-  if [ -e "$page" ] && [ -z "$(find frontend -path frontend/node_modules -prune -o -path frontend/dist -prune -o -type f -newer "$page" -print -quit)" ]; then
+  if [ -e "$page" ] && [ -e frontend/node_modules/.holdfast-bundled ] &&
+    [ -z "$(find frontend -path frontend/node_modules -prune -o -path frontend/dist -prune -o -type f -newer "$page" -print -quit)" ]; then
     return 0
   fi
   (cd frontend && npm run --silent build)
@@ -148,6 +149,11 @@ version() {
   local commit
   commit=$(git rev-parse --short HEAD 2>/dev/null) || commit=unknown
   printf '%s+%s' "$(node -p 'require("./wails.json").info.productVersion')" "$commit"
+}
+
+# licence_notices FOLDER PROGRAM…: writes third-party-licences.txt there, for the programs and the interface in them. All paths are absolute.
+licence_notices() {
+  mkdir -p "$1" && go -C build/tools run ./notices -root "$top" -o "$1/third-party-licences.txt" "${@:2}"
 }
 
 # program_static FLAGS…: the program without a window, with no C in it. Without flags it shares the build cache with the checks.

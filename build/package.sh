@@ -27,6 +27,7 @@ package_windows() {
   "${build[@]}" -ldflags "-s -w -X main.version=$stamp" -o "$bin/holdfast-console.exe" .
   rm -f "$top"/rsrc_windows_*.syso
   say "$bin/holdfast.exe, $bin/holdfast-console.exe"
+  licence_notices "$work/windows" "$bin/holdfast.exe" "$bin/holdfast-console.exe"
   need_packages setup
   local runtime=()
   if [ -n "${HOLDFAST_WEBVIEW2:-}" ]; then
@@ -35,7 +36,7 @@ package_windows() {
     say "The installer does not bring WebView2: HOLDFAST_WEBVIEW2 names no file."
   fi
   makensis -V2 -INPUTCHARSET UTF8 -DVERSION="$version" -DPROGRAM="$bin/holdfast.exe" -DCONSOLE="$bin/holdfast-console.exe" "${runtime[@]}" \
-    -DOUTPUT="$bin/holdfast-$version-setup.exe" build/windows/installer/holdfast.nsi >&2
+    -DNOTICES="$work/windows/third-party-licences.txt" -DOUTPUT="$bin/holdfast-$version-setup.exe" build/windows/installer/holdfast.nsi >&2
   say "$bin/holdfast-$version-setup.exe"
 }
 
@@ -84,6 +85,7 @@ package_macos() {
     opens=in-browser
     install -m 755 build/darwin/in-browser "$contents/MacOS"
   fi
+  licence_notices "$contents/Resources" "$contents/MacOS/holdfast"
   cp build/darwin/iconfile.icns "$contents/Resources"
   sed -E "s/\{\{.Info.ProductVersion\}\}/$version/; s/\{\{.OutputFilename\}\}/$opens/; s/\{\{[^}]*\}\}/Holdfast/" build/darwin/Info.plist >"$contents/Info.plist"
   mkdir -p "$bin"

@@ -1,3 +1,4 @@
+import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { type Connect, defineConfig, type Plugin } from 'vite';
@@ -21,10 +22,26 @@ function mockApi(scenario: string): Plugin {
   };
 }
 
+/** Notes which files of npm packages are in the build: `build/tools/notices` collects their licences. */
+function noteBundled(): Plugin {
+  return {
+    name: 'holdfast-note-bundled',
+    apply: 'build',
+    generateBundle(_, bundle) {
+      const modules = Object.values(bundle).flatMap((file) => (file.type === 'chunk' ? file.moduleIds : []));
+      const files = modules
+        // What Vite and its bundler add of their own has no file.
+        .map((id) => id.replace(/^\0(?=(vite|rolldown)\/)/, 'node_modules/'))
+        .flatMap((id) => /node_modules\/[^?]+/.exec(id) ?? []);
+      writeFileSync(new URL('./node_modules/.holdfast-bundled', import.meta.url), `${files.sort().join('\n')}\n`);
+    },
+  };
+}
+
 const scenario = process.env['HOLDFAST_MOCK'];
 
 export default defineConfig({
-  plugins: [react(), ...(scenario === undefined ? [] : [mockApi(scenario)])],
+  plugins: [react(), noteBundled(), ...(scenario === undefined ? [] : [mockApi(scenario)])],
   resolve: { alias: { '@': fileURLToPath(new URL('./src', import.meta.url)) } },
   server: {
     host: '127.0.0.1',

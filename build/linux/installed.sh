@@ -61,6 +61,11 @@ linux_tree "$program" "$work/tree"
 debian_package "$work/tree" 0 "$work/holdfast.deb" -Znone
 in_root --install "$work/holdfast.deb"
 desktop-file-validate "$root/usr/share/applications/holdfast.desktop"
+for named in '^github.com/dgraph-io/badger/v4 v' '^github.com/hashicorp/raft v' '^github.com/wailsapp/wails/v2 v' '^react [0-9]' \
+  '^@fontsource-variable/inter [0-9]' '^--- LICENSE-DejaVu' '^--- pdfium/pdfium' '^--- zxing/zxing-cpp'; do
+  grep -q -- "$named" "$root/usr/share/doc/holdfast/third-party-licences.txt" || die "The package's licence notices have no line $named."
+done
+echo "the licences of others are there"
 # On a computer, dpkg has the desktop's own packages do these two.
 update-desktop-database "$root/usr/share/applications"
 update-mime-database "$root/usr/share/mime" 2>/dev/null

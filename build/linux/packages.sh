@@ -1,13 +1,16 @@
 # shellcheck shell=bash
 # How the packages for Linux are put together. package.sh and installed.sh source it after machine.sh.
 
-# linux_tree PROGRAM FOLDER: lays the program and what makes it known to a desktop below FOLDER/usr.
+# linux_tree PROGRAM FOLDER [RUNTIME]: lays the program, its licence notices and what makes it known to a desktop below FOLDER/usr.
+# The notices cover the Go program RUNTIME too.
 linux_tree() {
   install -D -m 755 "$1" "$2/usr/bin/holdfast"
   install -D -m 644 build/linux/holdfast.desktop "$2/usr/share/applications/holdfast.desktop"
   install -D -m 644 build/linux/holdfast-types.xml "$2/usr/share/mime/packages/holdfast.xml"
   install -D -m 644 build/linux/holdfast.svg "$2/usr/share/icons/hicolor/scalable/apps/holdfast.svg"
   install -D -m 644 build/appicon.png "$2/usr/share/icons/hicolor/512x512/apps/holdfast.png"
+  install -d -m 755 "$2/usr/share/doc/holdfast"
+  licence_notices "$2/usr/share/doc/holdfast" "$1" "${@:3}"
 }
 
 # debian_package TREE VERSION FILE [FLAG…]: packs a tree of linux_tree. The flags go to dpkg-deb.

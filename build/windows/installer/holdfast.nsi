@@ -1,5 +1,5 @@
 ; The installer for Windows: for one person, without administrator rights. build/package.sh calls it with
-; makensis -DVERSION=1.2.3 -DPROGRAM=holdfast.exe -DCONSOLE=holdfast-console.exe -DOUTPUT=holdfast-setup.exe
+; makensis -DVERSION=1.2.3 -DPROGRAM=holdfast.exe -DCONSOLE=holdfast-console.exe -DNOTICES=third-party-licences.txt -DOUTPUT=holdfast-setup.exe
 ; and, to bring Microsoft's standalone installer of WebView2 along, -DWEBVIEW2=FILE
 Unicode true
 ManifestDPIAware true
@@ -85,6 +85,7 @@ Section "Holdfast"
 	File /oname=holdfast.exe "${PROGRAM}"
 	; A Windows program has either a window or a console: the commands need the second.
 	File /oname=holdfast-console.exe "${CONSOLE}"
+	File /oname=third-party-licences.txt "${NOTICES}"
 	CreateDirectory "${COMMANDS}"
 	CopyFiles /SILENT "$INSTDIR\holdfast-console.exe" "${COMMANDS}\holdfast.exe"
 	!insertmacro OpensWithHoldfast "holdfast" "URL:${NAME}"
@@ -144,6 +145,7 @@ Section "Uninstall"
 	Delete "${COMMANDS}\holdfast.exe"
 	Delete "$INSTDIR\holdfast.exe"
 	Delete "$INSTDIR\holdfast-console.exe"
+	Delete "$INSTDIR\third-party-licences.txt"
 	Delete "$INSTDIR\uninstall.exe"
 	RMDir "$INSTDIR"
 	DeleteRegKey HKCU "${UNINSTALL}"

@@ -1,0 +1,42 @@
+// Command notices writes one file with the licence texts of all that others wrote in the programs of a package: the Go modules that are linked, the npm
+// packages that the interface's last build bundled, and the fonts and WebAssembly in them. A library without a text makes it fail.
+//
+//	go run ./notices -root ../.. -o third-party-licences.txt ../bin/holdfast
+package main
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+)
+
+func main() {
+	root := flag.String("root", "../..", "folder of the repository")
+	output := flag.String("o", "third-party-licences.txt", "file to write")
+	flag.Parse()
+	if err := run(*root, *output, flag.Args()); err != nil {
+		fmt.Fprintf(os.Stderr, "No licence notices, and so no package: %v.\n", err)
+		os.Exit(1)
+	}
+}
+
+func run(root, output string, programs []string) error {
+	if len(programs) == 0 {
+		return errors.New("name the programs that the package holds")
+	}
+	found := libraries{}
+	for _, program := range programs {
+		if err := found.addLinked(root, program); err != nil {
+			return err
+		}
+	}
+	if err := found.addBundled(root); err != nil {
+		return err
+	}
+	text, err := found.notices(root)
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(output, []byte(text), 0o644)
+}
