@@ -12,11 +12,9 @@ import (
 
 	"holdfast/backend/attachment"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/desk"
 	"holdfast/backend/figure"
 	"holdfast/backend/governance"
 	"holdfast/backend/people"
-	"holdfast/backend/policy"
 	"holdfast/backend/record"
 	"holdfast/backend/ticket"
 	"holdfast/backend/trait"
@@ -41,7 +39,7 @@ type PersonalPlace struct {
 	How       string     `json:"how" enum:"own,named,wrote,linked,former,unread" doc:"former: overwritten since; unread: a file that could not be searched"`
 	Text      string     `json:"text"`
 	Removable bool       `json:"removable"`
-	Shared    bool       `json:"shared,omitempty" doc:"a file that records of others have too, and would lose"`
+	Shared    bool       `json:"shared,omitempty" doc:"a file that records of others have too, and keep"`
 	file      *attachment.File
 	created   time.Time // of its record
 }
@@ -50,25 +48,6 @@ type personalInput struct {
 	Reader
 	Person string   `query:"person" doc:"the id of their record, where they have one"`
 	Also   []string `query:"also,explode" doc:"further spellings, former names, numbers"`
-}
-
-// RemovedPlace names what is to go.
-type RemovedPlace struct {
-	Record string `json:"record"`
-	Field  string `json:"field"`
-	Item   string `json:"item,omitempty"`
-}
-
-type removalsInput struct {
-	Body struct {
-		Places []RemovedPlace `json:"places" maxItems:"2000"`
-		Why    string         `json:"why" doc:"stays in the history"`
-	}
-}
-
-// Removals says how far a removal came.
-type Removals struct {
-	Removed int `json:"removed"`
 }
 
 const placesShown = 2000
@@ -116,7 +95,7 @@ func (r *reading) seek(ctx context.Context, in *personalInput, reader speech) (s
 		}
 		return nil
 	})
-	s.spareSharedFiles()
+	s.markSharedFiles()
 	return s, err
 }
 
@@ -132,8 +111,8 @@ func (r *reading) onlyOneCalled(names []string) string {
 	return ids[0].String()
 }
 
-// spareSharedFiles keeps what others have too, such as a logo or a form: a file goes by its content, from wherever it is attached.
-func (s *seeking) spareSharedFiles() {
+// markSharedFiles tells which files others have too, such as a logo or a form.
+func (s *seeking) markSharedFiles() {
 	for _, place := range s.found.Places {
 		if place.file != nil {
 			s.attached[place.file.Blob]--
@@ -141,7 +120,7 @@ func (s *seeking) spareSharedFiles() {
 	}
 	for i, place := range s.found.Places {
 		if place.file != nil && s.attached[place.file.Blob] > 0 {
-			s.found.Places[i].Shared, s.found.Places[i].Removable = true, false
+			s.found.Places[i].Shared = true
 		}
 	}
 }
@@ -166,8 +145,9 @@ func (s *seeking) formerPlaces(kind *record.Kind, state *record.State, present [
 			continue
 		}
 		if p := (governance.Passage{Field: &field, Value: change.From}); p.Text() != "" {
-			removable := p.Removable(kind.Name) && len(state.Fields[field.Name].Values) > 0
-			places = append(places, PersonalPlace{Record: s.linked(state.ID), Field: field.Name, Label: field.Label, How: "former", Text: p.Text(), Removable: removable})
+			places = append(places, PersonalPlace{
+				Record: s.linked(state.ID), Field: field.Name, Label: field.Label, How: "former", Text: p.Text(), Removable: offered(kind.Name, &p),
+			})
 		}
 	}
 	return places
@@ -185,7 +165,7 @@ func (s *seeking) lookInto(ctx context.Context, state *record.State) {
 			if text := s.passageWords(kind, &p, s.reader); text != "" && text != record.Removed {
 				places = append(places, PersonalPlace{
 					Record: s.linked(state.ID), Field: p.Field.Name, Label: p.Field.Label, Item: keyOfRecord(p.Item),
-					How: how, Text: text, Removable: p.Removable(kind.Name), file: file,
+					How: how, Text: text, Removable: offered(kind.Name, &p), file: file,
 				})
 			}
 		}
@@ -255,31 +235,4 @@ func (r *reading) personalData(ctx context.Context, in *personalInput, reader sp
 	found.Total, found.Places = len(found.Places), found.Places[:min(len(found.Places), placesShown)]
 	found.MayRemove, err = r.mayRemove()
 	return found, err
-}
-
-func (r *reading) mayRemove() (bool, error) {
-	may, err := r.Desk.May(r.Actor.Person, []string{policy.RecordRedact})
-	return may[policy.RecordRedact], err
-}
-
-func (r *reading) removePlaces(ctx context.Context, in *removalsInput) (Removals, error) {
-	return r.removeAll(ctx, in.Body.Places, in.Body.Why)
-}
-
-func (r *reading) removeAll(ctx context.Context, places []RemovedPlace, why string) (done Removals, err error) {
-	for _, place := range slices.Compact(places) {
-		id, noRecord := parseID(place.Record)
-		removal := desk.Removal{Field: place.Field, Why: why}
-		if place.Item != "" {
-			removal.Item, err = parseID(place.Item)
-		}
-		if err := cmp.Or(noRecord, err); err != nil {
-			return done, err
-		}
-		if _, err := r.Desk.Redact(ctx, r.Actor, id, removal); err != nil {
-			return done, err
-		}
-		done.Removed++
-	}
-	return done, nil
 }

@@ -9,7 +9,6 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/attachment"
 	"holdfast/backend/connection"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/governance"
@@ -79,9 +78,7 @@ func (r *reading) dryRun(ctx context.Context, in *readerInput, reader speech) (r
 	run.Total = len(due)
 	for _, one := range due[:min(len(due), recordsInOneRun)] {
 		run.Records = append(run.Records, r.linked(one.id))
-		for _, place := range one.places {
-			run.places = append(run.places, place.RemovedPlace)
-		}
+		run.places = append(run.places, one.places...)
 	}
 	run.Texts = len(run.places)
 	run.MayRemove, err = r.mayRemove()
@@ -91,46 +88,30 @@ func (r *reading) dryRun(ctx context.Context, in *readerInput, reader speech) (r
 // outlivedRecord is one that a rule takes, with what it takes of it.
 type outlivedRecord struct {
 	id     record.ID
-	places []outlivedPlace
+	places []RemovedPlace
 }
 
-type outlivedPlace struct {
-	RemovedPlace
-	file record.Hash // zero for a text
-}
-
-// outlivedAmong gives those of some records that ended before an instant, in their order. A file goes by its content from wherever it is attached, so one
-// that any other record has too is left to that.
+// outlivedAmong gives those of some records that ended before an instant, in their order.
 func (r *reading) outlivedAmong(ctx context.Context, ids []record.ID, before time.Time) ([]outlivedRecord, error) {
-	all, order, inUse := make([]outlivedRecord, len(ids)), make(map[record.ID]int, len(ids)), map[record.Hash]bool{}
+	all, order := make([]outlivedRecord, len(ids)), make(map[record.ID]int, len(ids))
 	for i, id := range ids {
 		order[id] = i
 	}
 	err := r.Store.EachView(ctx, func(state *record.State) error {
 		if at, listed := order[state.ID]; listed && cmp.Or(r.endOf(state), before).Before(before) {
 			all[at] = outlivedRecord{state.ID, r.writtenIn(state)}
-			return nil
-		}
-		for _, item := range state.Fields[attachment.Field].Items {
-			if file, is := attachment.Read(item.Value); is {
-				inUse[file.Blob] = true
-			}
 		}
 		return nil
 	})
-	for i := range all {
-		all[i].places = slices.DeleteFunc(all[i].places, func(place outlivedPlace) bool { return inUse[place.file] })
-	}
 	return slices.DeleteFunc(all, func(one outlivedRecord) bool { return len(one.places) == 0 }), err
 }
 
 // writtenIn gives what people wrote in a record, and attached to it.
-func (r *reading) writtenIn(state *record.State) (places []outlivedPlace) {
+func (r *reading) writtenIn(state *record.State) (places []RemovedPlace) {
 	kind, _ := r.Kinds.Kind(state.Kind)
 	for _, p := range governance.Passages(kind, state) {
-		if p.Written(kind.Name) && p.Removable(kind.Name) {
-			file, _ := attachment.Read(p.Value)
-			places = append(places, outlivedPlace{RemovedPlace{state.ID.String(), p.Field.Name, keyOfRecord(p.Item)}, file.Blob})
+		if p.Written(kind.Name) && offered(kind.Name, &p) {
+			places = append(places, RemovedPlace{Record: state.ID.String(), Field: p.Field.Name, Item: keyOfRecord(p.Item)})
 		}
 	}
 	return places

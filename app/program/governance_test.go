@@ -2,20 +2,12 @@ package program
 
 import (
 	"bytes"
-	"crypto/sha256"
 	"fmt"
 	"io"
-	"math/rand/v2"
-	"net/http"
 	"net/url"
-	"slices"
 	"strconv"
-	"strings"
 	"testing"
 	"time"
-
-	"codeberg.org/go-pdf/fpdf"
-	"github.com/google/uuid"
 
 	"holdfast/app/api"
 	"holdfast/backend/audit"
@@ -210,116 +202,6 @@ func TestEachVersionOfAPolicyIsReadAnew(t *testing.T) {
 		asked[any](t, ben, "POST", "/policies/"+id+"/readings", facts{"version": versions[0].ID})
 		untilSays(t, p, "/policies/"+id, `"name":"Ben","at"`)
 	}
-}
-
-func TestAPersonIsFoundGivenOutAndRemoved(t *testing.T) {
-	t.Parallel()
-	p, _ := dated(t)
-	eva := made(t, p, "person", facts{"title": "Eva Lünd", "email": "eva@n.example"})
-	hers := made(t, p, "incident", facts{"title": "Printer", "caller": eva, "channel": "phone", "description": "My salary slip"})
-	other := made(t, p, "incident", facts{"title": "Ask Eva Lündgren", "caller_name": "Finn", "channel": "phone"})
-	sayOn(t, p, other, "notes", "Called EVA\nLÜND.")
-	attach(t, p, other, "staff.csv", "text/csv", []byte("L\xfcnd, Eva;7"))
-	attach(t, p, hers, "scan.png", "image/png", smallPicture(t))
-	form := []byte("An empty form\x00")
-	attach(t, p, hers, "form.bin", "application/octet-stream", form)
-	unrelated := made(t, p, "problem", facts{"title": "Forms"})
-	attach(t, p, unrelated, "form.bin", "application/octet-stream", form)
-	made(t, p, "processing", facts{"title": "Desk", "processing_purpose": "Helping staff", "data_kept_for": "Three years"})
-	corrected := made(t, p, "problem", facts{"title": "Eva Lünd's mailbox"})
-	attach(t, p, corrected, "letter.pdf", "application/pdf", letterTo(t, "Eva Lünd"))
-	agreed(t, p)
-	rename(t, p, uuid.MustParse(corrected), "A mailbox")
-	agreed(t, p)
-	var said string
-	var places []api.RemovedPlace
-	for _, place := range shownBy[api.PersonalData](t, p, "/personal-data?person="+eva).Places {
-		if said += place.Field + " " + place.How + "|"; place.Removable {
-			places = append(places, api.RemovedPlace{Record: place.Record.ID, Field: place.Field, Item: place.Item})
-		}
-	}
-	saysAll(t, said, "email own", "caller linked", "description wrote", "notes named", "attachments named", "attachments unread", "attachments named|title former")
-	saysAll(t, ask(t, p, "GET", "/personal-data/file?person="+eva, nil).Body.String(), "My salary slip", `download="staff.csv"`, `download="letter.pdf"`,
-		"Helping staff", "Three years", "Title, formerly")
-	saysAll(t, fmt.Sprint(shownBy[api.PersonalData](t, p, "/personal-data?also=eva+lünd").Places), "My salary slip")
-	saysAll(t, fmt.Sprint(shownBy[api.PersonalData](t, p, "/personal-data?also=Finn").Places), "caller_name")
-	asked[any](t, p, "POST", "/removals", facts{"places": places, "why": "Asked for"})
-	agreed(t, p)
-	left := shownBy[api.PersonalData](t, p, "/personal-data?also=Eva+Lünd&also=eva@n.example")
-	if slices.ContainsFunc(left.Places, func(place api.PersonalPlace) bool { return place.Removable }) {
-		t.Errorf("%+v", left)
-	}
-	untilSays(t, p, "/records/"+other, "Ask Eva Lündgren")
-	if !p.site.store.Blobs().Has(sha256.Sum256(form)) {
-		t.Error("a file is gone that another record has too")
-	}
-	if history := ask(t, p, "GET", "/records/"+corrected+"/history", nil); history.Code != http.StatusOK || strings.Contains(history.Body.String(), "Lünd") {
-		t.Errorf("the history: %d %s", history.Code, history.Body)
-	}
-}
-
-func letterTo(t *testing.T, name string) []byte {
-	t.Helper()
-	letter := fpdf.New("P", "mm", "A4", "")
-	letter.SetFont("Helvetica", "", 11)
-	letter.AddPage()
-	letter.Text(20, 20, letter.UnicodeTranslatorFromDescriptor("")("Dear "+name+","))
-	var file bytes.Buffer
-	if err := letter.Output(&file); err != nil {
-		t.Fatal(err)
-	}
-	return file.Bytes()
-}
-
-func TestRetentionTakesWhatItsDryRunShowed(t *testing.T) {
-	t.Parallel()
-	p, now := dated(t)
-	broughtIn(t, p, "Number,Title,Status,Opened,Closed\n1,Old,Closed,2020-01-01,2020-01-02\n2,Open,New,2020-01-01,\n3,Young,Closed,2020-01-01,"+dayFrom(now, -9))
-	p.site.feed.catchUp(t.Context())
-	logo, letter := []byte("A logo"), []byte("A letter")
-	old := p.site.tables.For("incident").Called("Old")[0].String()
-	attach(t, p, old, "logo.txt", "text/plain", logo)
-	attach(t, p, old, "letter.txt", "text/plain", letter)
-	attach(t, p, p.site.tables.For("incident").Called("Young")[0].String(), "logo.txt", "text/plain", logo)
-	agreed(t, p)
-	refusedWith(t, p, "/records/retention_rule", facts{"fields": facts{"title": "All", "retained_list": "Tickets", "retained_months": 1}}, "such as incident")
-	path := "/retention-rules/" + made(t, p, "retention_rule", facts{"title": "Year", "retained_list": "incident", "retained_months": 12}) + "/run"
-	asked[any](t, p, "POST", path, facts{"records": []string{}})
-	run := shownBy[api.DryRun](t, p, path)
-	if run.Total != 1 || run.Records[0].Title != "Old" {
-		t.Fatalf("%+v", run)
-	}
-	asked[any](t, p, "POST", path, facts{"records": []string{run.Records[0].ID}})
-	untilSays(t, p, path, `"total":0`)
-	saysAll(t, figured(t, p, "resolved"), "|2|")
-	until(t, p, func() bool { return !p.site.store.Blobs().Has(sha256.Sum256(letter)) })
-	if !p.site.store.Blobs().Has(sha256.Sum256(logo)) {
-		t.Error("a file is gone that a young ticket has too")
-	}
-}
-
-func TestABreachIsDueAfter72Hours(t *testing.T) {
-	t.Parallel()
-	p, _ := dated(t)
-	path := "/records/" + made(t, p, "data_breach", facts{"title": "Lost stick", "aware_at": "2025-10-24T16:00:00+02:00"}) + "/changes"
-	untilSays(t, p, "/due", "2025-10-27T14:00:00Z")
-	refusedWith(t, p, path, stepping("reported", facts{"authority_told_at": "2025-10-01T16:00:00Z"}), "before the breach was known")
-	asked[any](t, p, "POST", path, stepping("reported", facts{"authority_told_at": "2025-10-25T16:00:00Z"}))
-}
-
-func TestTheHistoryHoldsAfterRemovalsAllAlongALongLog(t *testing.T) {
-	t.Parallel()
-	p, _ := dated(t)
-	broughtIn(t, p, "Title\n"+strings.ReplaceAll(fmt.Sprint(rand.Perm(300)), " ", " jams\n"))
-	p.site.feed.catchUp(t.Context())
-	var places []api.RemovedPlace
-	for some := range slices.Chunk(p.site.tables.For("incident").Having(nil), 30) {
-		places = append(places, api.RemovedPlace{Record: some[0].String(), Field: "title"})
-	}
-	asked[any](t, p, "POST", "/removals", facts{"places": places, "why": "Old"})
-	agreed(t, p)
-	report, err := audit.Verify(ask(t, p, "POST", "/audits", nil).Body)
-	saysAll(t, fmt.Sprintf("%+v %v", report, err), "Redacted:10 ", "<nil>")
 }
 
 func TestARiskRegisterAsPeopleKeepIt(t *testing.T) {

@@ -132,4 +132,23 @@ func TestTheFirstReleaseGoesOnBesideThisOne(t *testing.T) {
 	mine := old.create(t, map[string]any{"title": "From the old desktop"})
 	await(t, "the ticket of the old desktop has its number", agreeTime, func() bool { return c.a.shows(mine.ID) && c.a.ticket(t, mine.ID).Number != nil })
 	awaitSame(t, node, c.a, old)
+	followsNewRemovals(t, c.a, old)
+	awaitSame(t, node, c.a, old)
+}
+
+// followsNewRemovals removes what the first release could not: tags, a login, and the past of a text alone.
+func followsNewRemovals(t *testing.T, current, old *device) {
+	t.Helper()
+	ticket := current.create(t, map[string]any{"title": "Called by " + pasted}).ID
+	current.set(t, ticket, "title", "Called by somebody")
+	current.tag(t, ticket, "add", pasted)
+	var person api.RecordView
+	current.call(t, http.MethodPost, "/records/person", map[string]any{"fields": map[string]any{"title": "Eva", "login": pasted}}, &person)
+	awaitSame(t, current, old)
+	places := []api.RemovedPlace{{Record: ticket, Field: "title", Former: true}, {Record: ticket, Field: "tags"}, {Record: person.ID, Field: "login"}}
+	current.call(t, http.MethodPost, "/removals", map[string]any{"places": places, "why": "Asked for"}, nil)
+	await(t, "it has left the old desktop's disk", agreeTime, func() bool { return len(telling(t, old)) == 0 })
+	if title := old.ticket(t, ticket).Title; title != "Called by somebody" {
+		t.Errorf("the old desktop shows %q", title)
+	}
 }

@@ -56,7 +56,7 @@ func (s *Shelf) againstGovernance(author record.ID, m *record.Mutation, given ma
 	}
 	guarded := []string{governance.FieldHolder, governance.FieldRight, governance.FieldValidUntil, governance.FieldAnswers, governance.FieldCampaigns,
 		governance.FieldEnding, record.FieldArchived}
-	if !slices.Contains(guarded, m.Field) || m.Op == record.OpRedact || s.One(m.Record) == nil || s.One(m.Record).Kind != governance.KindGrant {
+	if !slices.Contains(guarded, m.Field) || m.Op.Redacts() || s.One(m.Record) == nil || s.One(m.Record).Kind != governance.KindGrant {
 		return ""
 	}
 	switch grant := s.Grant(s.One(m.Record)); {

@@ -39,7 +39,7 @@ func (d *Desk) shortcoming(r record.Reader, author record.ID, action string, mut
 		if why := shelf.againstGovernance(author, m, given[m.Record]); why != "" || shelf.Err() != nil {
 			return &record.Reason{Code: string(fault.Invalid), Sentence: why}, shelf.Err()
 		}
-		if m.Op == record.OpRedact {
+		if m.Op.Redacts() {
 			if reason, err := d.unremovable(r, m); reason != nil || err != nil {
 				return reason, err
 			}

@@ -92,7 +92,7 @@ func movedReason(site, number string) *record.Reason {
 	return reason
 }
 
-// follows reports whether a mutation of a ticket that was moved is carried after it, or touches nothing of it.
+// follows reports whether a mutation of a ticket that was moved is carried after it, touches nothing of it, or removes what stayed behind.
 func follows(m *record.Mutation) bool {
 	switch m.Op {
 	case record.OpAppend:
@@ -102,7 +102,7 @@ func follows(m *record.Mutation) bool {
 	case record.OpAdd:
 		return m.Field == record.FieldFormerNumbers
 	}
-	return false
+	return m.Op.Redacts()
 }
 
 // sayings are the lists that people append to.

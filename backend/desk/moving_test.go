@@ -435,3 +435,12 @@ func TestAnArrivalThatNobodyHoldsAnyMore(t *testing.T) {
 		t.Errorf("the old site points to %s, and it is not found by that", number)
 	}
 }
+
+func TestWhatStayedBehindCanBeRemovedForGood(t *testing.T) {
+	b := twoSites(t)
+	id := b.incident().ID
+	b.move("c", cem, id)
+	b.onward(id)
+	b.force("a", ana, id, record.ActionRedact, record.Mutation{Op: record.OpRedact, Field: trait.FieldTitle, Value: record.Text("It names a person.")})
+	b.expect(record.Applied, "")
+}

@@ -82,7 +82,7 @@ func (d *Desk) permissionsOf(kind, action string, m *record.Mutation, creating b
 }
 
 func (d *Desk) permissionFor(kind, action string, m *record.Mutation, creating bool) string {
-	if m.Op == record.OpRedact {
+	if m.Op.Redacts() {
 		return policy.RecordRedact
 	}
 	if action == ActionImport && d.importable(kind, m, creating) {

@@ -2,12 +2,14 @@ package desk
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"holdfast/backend/continuity"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/people"
 	"holdfast/backend/record"
+	"holdfast/backend/trait"
 )
 
 // whyBytesMax bounds the reason of a removal.
@@ -18,6 +20,8 @@ type Removal struct {
 	Field string
 	Item  record.ID // of a list: this entry; zero: all that the field ever held
 	Why   string    // stays in the history, so it must not repeat what is removed
+	// Sparing leaves what is still in use: of a field what it holds now, of an entry its file, for the other records that have it.
+	Sparing bool
 }
 
 // Redact removes what a field of a record ever held, or one entry of a list with its file, for good. It is in force once it is agreed: then every device that
@@ -33,10 +37,13 @@ func (d *Desk) Redact(ctx context.Context, actor Actor, id record.ID, r Removal)
 	if r.Why == "" || len(r.Why) > whyBytesMax {
 		return nil, fault.New(fault.Invalid, op, "Say in a sentence why it is removed, without repeating it: the reason stays.")
 	}
-	if err := d.removable(op, state, r); err != nil {
+	m := record.Mutation{Op: record.OpRedact, Record: id, Field: r.Field, Item: r.Item, Value: record.Text(r.Why)}
+	if r.Sparing {
+		m.Op = record.OpRedactSparing
+	}
+	if err := d.removable(op, state, &m); err != nil {
 		return nil, err
 	}
-	m := record.Mutation{Op: record.OpRedact, Record: id, Field: r.Field, Item: r.Item, Value: record.Text(r.Why)}
 	if r.Item != (record.ID{}) { // the history shows it where entries stand
 		m.Value = record.Named(map[string]record.Value{record.EntryText: m.Value})
 	}
@@ -56,20 +63,36 @@ func (d *Desk) unremovable(r record.Reader, m *record.Mutation) (*record.Reason,
 	if err != nil || state == nil {
 		return nil, err
 	}
-	kind, _ := d.catalogue().Kind(state.Kind)
-	if kind != nil && state.Kind != Repository && state.Kind != continuity.Cluster && state.Kind != people.Device && state.Kind != people.Invite {
-		field, known := kind.Field(m.Field)
-		if known && (field.Type == record.TypeText || field.Type == record.TypeMarkdown || field.Type == record.TypeEntry) {
+	if kind, known := d.catalogue().Kind(state.Kind); known {
+		if field, known := kind.Field(m.Field); known && Removable(state.Kind, &field) {
 			return nil, nil
 		}
 	}
 	return &record.Reason{Code: record.ReasonNothing, Sentence: nothingToRemove}, nil
 }
 
+// Removable reports whether a field of a kind has words of people, and none that the program goes by.
+func Removable(kind string, field *record.Definition) bool {
+	holdsTogether := slices.Contains([]string{Repository, continuity.Cluster, people.Device, people.Invite}, kind)
+	worded := slices.Contains([]record.Type{record.TypeText, record.TypeMarkdown, record.TypeEntry}, field.Type)
+	if holdsTogether || !worded {
+		return false
+	}
+	switch field.Rule {
+	case record.RuleRegister, record.RuleText, record.RuleList:
+		return true
+	case record.RuleUnique:
+		return kind != people.Site
+	case record.RuleSet:
+		return field.Name == trait.FieldTags || strings.HasPrefix(field.Name, record.OwnPrefix)
+	}
+	return false
+}
+
 const nothingToRemove = "There is nothing there that can be removed for good. Texts and entries of lists can, with their files; states, numbers, choices and what holds the site together cannot."
 
 // removable refuses what the group would park: the leader removes what is agreed and nothing else.
-func (d *Desk) removable(op string, state *record.State, r Removal) error {
+func (d *Desk) removable(op string, state *record.State, m *record.Mutation) error {
 	agreed, err := d.store.Committed(state.ID)
 	if err != nil {
 		return err
@@ -78,16 +101,8 @@ func (d *Desk) removable(op string, state *record.State, r Removal) error {
 		return fault.New(fault.Conflict, op, "This record is not agreed yet. Remove it once it is.")
 	}
 	held := func(s *record.State) bool {
-		f := s.Fields[r.Field]
-		if r.Item == (record.ID{}) {
-			return (f.Rule == record.RuleRegister || f.Rule == record.RuleText) && len(f.Values) > 0
-		}
-		for i := range f.Items {
-			if f.Items[i].ID == r.Item {
-				return true
-			}
-		}
-		return false
+		f := s.Fields[m.Field]
+		return f.Redactable(m)
 	}
 	switch {
 	case held(agreed):

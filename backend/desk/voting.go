@@ -248,7 +248,7 @@ func (d *Desk) improper(r record.Reader, author record.ID, mutations []record.Mu
 		if attends(m) && (m.On != 0 || m.By != (record.ID{}) && m.By != author) {
 			return &record.Reason{Code: "not_author", Sentence: "Members say themselves that they are in a meeting."}, nil
 		}
-		if m.Field == trait.FieldDeciders && m.Op != record.OpRedact && !(voted && m.Op == record.OpRemove) {
+		if m.Field == trait.FieldDeciders && !m.Op.Redacts() && !(voted && m.Op == record.OpRemove) {
 			return &record.Reason{Code: "not_system", Sentence: "Who has to decide follows from the form, and is not changed by hand."}, nil
 		}
 		if m.Field != trait.FieldVotes || m.Op != record.OpAppend {

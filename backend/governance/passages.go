@@ -12,7 +12,7 @@ import (
 	"holdfast/backend/trait"
 )
 
-// Passage is a value of a record, or an entry of one of its lists.
+// Passage is a value of a record, an entry of one of its lists, or all members of a set of texts: what is removed in one piece.
 type Passage struct {
 	Field *record.Definition
 	Item  record.ID // zero outside of lists
@@ -27,6 +27,10 @@ func Passages(kind *record.Kind, state *record.State) (all []Passage) {
 		field := state.Fields[definition.Name]
 		for _, held := range field.Values {
 			all = append(all, Passage{Field: definition, Value: held.Value})
+		}
+		if definition.Type == record.TypeText && len(field.Elements) > 0 {
+			all = append(all, Passage{Field: definition, Value: record.Text(strings.Join(state.Texts(definition.Name), ", "))})
+			continue
 		}
 		for _, element := range field.Elements {
 			all = append(all, Passage{Field: definition, Value: element.Value})
@@ -60,12 +64,6 @@ func (p *Passage) Text() (text string) {
 	return text
 }
 
-// Removable reports whether it can be removed for good.
-func (p *Passage) Removable(kind string) bool {
-	holdsTogether := kind == people.Device || p.Field.Name == people.FieldSite
-	return !holdsTogether && slices.Contains([]record.Rule{record.RuleRegister, record.RuleText, record.RuleList}, p.Field.Rule) && p.Text() != ""
-}
-
 var written = []string{
 	trait.FieldTitle, trait.FieldReplies, trait.FieldNotes, trait.FieldWork, trait.FieldAnswers, trait.FieldCancelReason, trait.FieldPriorityReason,
 	ticket.FieldCallerName, ticket.FieldRejectReason, ticket.FieldDueReason, ticket.FieldRatings, attachment.Definition().Name,
@@ -77,6 +75,8 @@ func (p *Passage) Written(kind string) bool {
 	if kind == people.Person {
 		return p.Field.Type == record.TypeText && name != people.FieldSite
 	}
-	searched := p.Field.Searchable && name != trait.FieldSourceNumber
+	// Tags, serial numbers and the like are what figures and stocktakes go by.
+	classifies := p.Field.Rule == record.RuleSet || p.Field.Rule == record.RuleUnique
+	searched := p.Field.Searchable && name != trait.FieldSourceNumber && !classifies
 	return searched || p.Field.Type == record.TypeMarkdown || slices.Contains(written, name) || strings.HasPrefix(name, record.OwnPrefix)
 }

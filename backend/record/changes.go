@@ -93,13 +93,13 @@ func (h *history) mutation(m *Mutation) {
 		c.From, c.To = Integer(before), Integer(before+m.Delta)
 	case OpSettle:
 		c.From, c.To = h.current(at), h.current(at)
-	case OpRedact:
+	case OpRedact, OpRedactSparing:
 		c.To = m.Value
 	default:
 		c.From, c.To = h.current(at), m.Value
 	}
 	h.judge(m, &c)
-	if m.Op != OpCreate && m.Op != OpAppend && m.Op != OpAdd && m.Op != OpRemove && m.Op != OpRedact {
+	if m.Op != OpCreate && m.Op != OpAppend && m.Op != OpAdd && m.Op != OpRemove && !m.Op.Redacts() {
 		h.shown[at] = c.To
 	}
 	h.add(m.Record, c)
@@ -231,10 +231,18 @@ func (h *history) consequence(w *Write) {
 			c.To = w.State.Values[0].Value
 		}
 	}
+	if w.State.Rule == RuleUnique && c.From.Equal(c.To) {
+		// The record has inherited its value, or waits for another holder. The outcome repeats the value, and a removal finds outcomes by their rows.
+		c.Action = actionInherit
+		h.add(w.Record, c)
+	}
 	if !c.From.Equal(c.To) {
 		h.add(w.Record, c)
 	}
 }
+
+// actionInherit names the row of a record that shared a unique value with one that gave it up.
+const actionInherit = "inherit"
 
 func (h *history) effective() clock.Stamp { return h.outcome.Effective }
 

@@ -29,7 +29,13 @@ const (
 	OpRestore    Op = "restore"    // puts it back
 	OpRedact     Op = "redact"     // removes what Field ever held, or the entry Item of a list, for good; Value says why
 	OpSettle     Op = "settle"     // settles the conflict or parked edit named in Seen; Field is empty for a parked edit
+	// OpRedactSparing is OpRedact that spares what is still in use: of a field what it holds now, of an entry its file, which other records have too. It is
+	// an op of its own so that a leader who does not know it parks it, and does not take more than was meant.
+	OpRedactSparing Op = "redact_sparing"
 )
+
+// Redacts reports whether the op removes something for good.
+func (op Op) Redacts() bool { return op == OpRedact || op == OpRedactSparing }
 
 // Mutation is one step of an edit on one field of one record.
 type Mutation struct {

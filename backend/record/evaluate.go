@@ -104,7 +104,7 @@ func newEvaluation(r Reader, rules Rules, kinds Catalogue, e *Edit, received clo
 
 // run applies the edit and what follows from it, and gives the reason when a guard refuses.
 func (v *evaluation) run() (*Reason, error) {
-	if v.edit.Action == ActionRedact && !slices.ContainsFunc(v.edit.Mutations, func(m Mutation) bool { return m.Op == OpRedact }) {
+	if v.edit.Action == ActionRedact && !slices.ContainsFunc(v.edit.Mutations, func(m Mutation) bool { return m.Op.Redacts() }) {
 		return &Reason{Code: ReasonMisfit, Sentence: "The change says that it removes something for good, and removes nothing."}, nil
 	}
 	for i := range v.edit.Mutations {
@@ -173,7 +173,7 @@ func (v *evaluation) mutate(m *Mutation) (*Reason, error) {
 		v.note(s.ID, FieldArchived)
 		return nil, nil
 	}
-	if m.Op == OpRedact {
+	if m.Op.Redacts() {
 		return v.redact(s, m), nil
 	}
 	if reason := v.guard(s, m); reason != nil {
@@ -314,5 +314,5 @@ func (v *evaluation) touchArchived(only Op) {
 
 // touches reports whether the mutation changes what a record says, and not only whether it is in the lists.
 func touches(m *Mutation) bool {
-	return m.Op != OpArchive && m.Op != OpRestore && m.Op != OpCreate && m.Op != OpRedact && !isParkedSettling(m)
+	return m.Op != OpArchive && m.Op != OpRestore && m.Op != OpCreate && !m.Op.Redacts() && !isParkedSettling(m)
 }

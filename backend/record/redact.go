@@ -34,37 +34,61 @@ type RedactedCommit struct {
 	Before, After Hash
 }
 
-// redact removes what a field holds, or one entry of a list. It stands alone in its edit: replicas look for it at one place.
+// redact removes what a field holds or held, or one entry of a list. It stands alone in its edit: replicas look for it at one place.
 func (v *evaluation) redact(s *State, m *Mutation) *Reason {
-	nothing := &Reason{
-		Code:     ReasonNothing,
-		Sentence: "There is nothing there that can be removed for good. Texts, values and entries of lists can; states, numbers, sets and sums cannot.",
-	}
-	f, there := s.Fields[m.Field]
-	if !there || len(v.edit.Mutations) != 1 || v.edit.Action != ActionRedact || m.Field == FieldArchived {
-		return nothing
-	}
-	r := &Redaction{Record: s.ID, Field: m.Field}
-	switch {
-	case (f.Rule == RuleRegister || f.Rule == RuleText) && len(f.Values) > 0 && m.Item == ID{}:
-		f.drop(func(*Held) bool { return true })
-		f.Values = []Held{{Origin: v.origin(m), Value: blank(s.Fields[m.Field].Values[0].Value)}}
-	case f.Rule == RuleList && m.Item != ID{}:
-		at := slices.IndexFunc(f.Items, func(i Item) bool { return i.ID == m.Item })
-		if at < 0 {
-			return nothing
+	f := s.Fields[m.Field]
+	if len(v.edit.Mutations) != 1 || v.edit.Action != ActionRedact || m.Field == FieldArchived || !f.Redactable(m) {
+		return &Reason{
+			Code:     ReasonNothing,
+			Sentence: "There is nothing there that can be removed for good. Texts, values and entries of lists can; states, numbers and sums cannot.",
 		}
-		r.Item, r.Edit, r.Blobs = m.Item, f.Items[at].Edit, blobsOf(f.Items[at].Value)
+	}
+	v.redaction = &Redaction{Record: s.ID, Field: m.Field, Item: m.Item}
+	switch {
+	case f.Rule == RuleList:
+		entry := f.Items[slices.IndexFunc(f.Items, func(i Item) bool { return i.ID == m.Item })]
+		v.redaction.Edit = entry.Edit
+		if m.Op == OpRedact {
+			v.redaction.Blobs = blobsOf(entry.Value)
+		}
 		f.Items = withoutContent(f.Items, m.Item)
-	default:
-		return nothing
-	}
-	v.put(s, m.Field, &f)
-	if f.Rule != RuleList {
+		v.put(s, m.Field, &f)
+	case m.Op == OpRedact:
+		f.empty(v.origin(m))
+		v.put(s, m.Field, &f)
 		v.note(s.ID, m.Field)
+	default: // what is spared of a field is not written again: no later removal would look for it in this outcome
 	}
-	v.redaction = r
 	return nil
+}
+
+// Redactable reports whether the field has what a mutation wants removed for good.
+func (f *Field) Redactable(m *Mutation) bool {
+	if f.Rule == RuleList {
+		return m.Item != ID{} && slices.ContainsFunc(f.Items, func(i Item) bool { return i.ID == m.Item })
+	}
+	hasPast := slices.Contains([]Rule{RuleRegister, RuleText, RuleUnique, RuleSet}, f.Rule)
+	return hasPast && m.Item == ID{} && (m.Op == OpRedactSparing || len(f.Values)+len(f.Elements) > 0)
+}
+
+// empty takes all values and members away, and remembers that their edits have arrived.
+func (f *Field) empty(by Origin) {
+	if f.Rule == RuleSet {
+		members := f.Elements
+		f.Elements, f.Withdrawn = nil, nil
+		for _, member := range members {
+			for _, add := range member.Adds {
+				f.replaced(add)
+			}
+		}
+		return
+	}
+	stays := Held{Origin: by}
+	if f.Rule != RuleUnique { // or all that were removed would be each other's duplicates
+		stays.Value = blank(f.Values[0].Value)
+	}
+	f.drop(func(*Held) bool { return true })
+	f.Values = []Held{stays}
 }
 
 // blank gives what stands in the place of a value: a text says so, anything else is empty.
@@ -122,7 +146,7 @@ func (r *Redaction) Names(e *Edit) bool {
 		return true
 	}
 	return slices.ContainsFunc(e.Mutations, func(m Mutation) bool {
-		if m.Record != r.Record || m.Op == OpRedact {
+		if m.Record != r.Record || m.Op.Redacts() {
 			return false
 		}
 		if r.Item != (ID{}) {

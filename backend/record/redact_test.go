@@ -2,6 +2,7 @@ package record_test
 
 import (
 	"bytes"
+	"slices"
 	"testing"
 
 	"holdfast/backend/record"
@@ -79,6 +80,8 @@ func TestRedactionOfNothing(t *testing.T) {
 		"a state":         {redacting(boat, "state", "")},
 		"a missing entry": {redacting(boat, "notes", "n9")},
 		"a whole list":    {redacting(boat, "notes", "")},
+		"a state's past":  {sparing(boat, "state", "")},
+		"a list's past":   {sparing(boat, "notes", "")},
 		"two at once":     {redacting(boat, "name", ""), redacting(boat, "name", "")},
 	} {
 		if o := g.decide(a.write(t, at(9), record.ActionRedact, m...)); o.Result != record.Parked || o.Reason.Code != record.ReasonNothing || o.Redacts != nil {
@@ -106,5 +109,68 @@ func TestRedactionsKeepTheirPlaceInTheChain(t *testing.T) {
 	if err := record.Decode(raw, &got); err != nil || len(got.Redacts.Commits) != 2 || got.Redacts.Commits[1] != o.Redacts.Commits[1] ||
 		len(got.Redacts.Blobs) != 2 {
 		t.Errorf("%+v, %v", got.Redacts, err)
+	}
+}
+
+func sparing(boat record.ID, field, item string) record.Mutation {
+	m := redacting(boat, field, item)
+	m.Op = record.OpRedactSparing
+	return m
+}
+
+func TestASetIsRemovedWhole(t *testing.T) {
+	g, boat, _, a, b := boatAndTwo(t)
+	tag := func(text string) record.Mutation {
+		return record.Mutation{Op: record.OpAdd, Record: boat, Field: "tags", Value: record.Text(text)}
+	}
+	added := a.write(t, at(5), "edit", tag(password), tag("red"))
+	g.decide(added)
+	o := g.decide(a.write(t, at(7), record.ActionRedact, redacting(boat, "tags", "")))
+	silent(t, g, boat, o)
+	g.decide(b.write(t, at(6), "edit", record.Mutation{Op: record.OpRemove, Record: boat, Field: "tags", Value: record.Text(password), Seen: []record.EditID{added.ID}}))
+	g.decide(b.write(t, at(8), "edit", tag("green")))
+	silent(t, g, boat, o)
+	if tags := g.states[boat].Texts("tags"); !slices.Equal(tags, []string{"green"}) || !o.Redacts.Names(added) {
+		t.Errorf("the tags are %v", tags)
+	}
+}
+
+func TestARemovedUniqueValueIsFreeForWhoWaits(t *testing.T) {
+	g, boat, _, a, _ := boatAndTwo(t)
+	twin := id("twin")
+	g.decide(a.write(t, at(5), "edit", set(boat, "mark", password)))
+	g.decide(a.write(t, at(6), "create", record.Mutation{Op: record.OpCreate, Record: twin, Kind: g.states[boat].Kind}, set(twin, "mark", password)))
+	first := g.decide(a.write(t, at(7), record.ActionRedact, redacting(boat, "mark", "")))
+	if len(g.states[boat].Shown("mark")) > 0 || g.states[twin].Fields["mark"].Values[0].Duplicate != (record.ID{}) {
+		t.Fatalf("%+v and %+v", g.states[boat], g.states[twin])
+	}
+	second := g.decide(a.write(t, at(8), record.ActionRedact, redacting(twin, "mark", "")))
+	silent(t, g, twin, second)
+	if g.states[twin].Fields["mark"].Values[0].Duplicate != (record.ID{}) {
+		t.Error("two that were removed are each other's duplicates")
+	}
+	inherited := slices.DeleteFunc(slices.Clone(g.history[twin]), func(row record.Change) bool { return row.Edit != first.Edit })
+	if _, found := second.Redacts.Clean(inherited, nil); !found {
+		t.Error("the outcome that handed the value on repeats it, and is not found")
+	}
+}
+
+func TestSparingTakesThePastOfAFieldAndNotTheFileOfAnEntry(t *testing.T) {
+	g, boat, _, a, _ := boatAndTwo(t)
+	wrong := a.write(t, at(5), "edit", set(boat, "colour", password))
+	g.decide(wrong)
+	g.decide(a.write(t, at(6), "edit", set(boat, "colour", "blue", wrong.ID)))
+	o := g.decide(a.write(t, at(7), record.ActionRedact, sparing(boat, "colour", "")))
+	rows, _ := o.Redacts.Clean(g.history[boat], nil)
+	if g.states[boat].Text("colour") != "blue" || len(o.Writes) > 0 || !o.Redacts.Names(wrong) || bytes.Contains(record.EncodeChanges(rows), []byte("hunter2")) {
+		t.Errorf("%+v, %+v", g.states[boat], o)
+	}
+	file := note(boat, "n1", "")
+	file.Value = record.Named(map[string]record.Value{"name": record.Text(password), record.EntryBlob: record.Bytes(make([]byte, 32))})
+	g.decide(a.write(t, at(8), "edit", file))
+	o = g.decide(a.write(t, at(9), record.ActionRedact, sparing(boat, "notes", "n1")))
+	silent(t, g, boat, o)
+	if len(o.Redacts.Blobs) > 0 {
+		t.Error("the file goes")
 	}
 }

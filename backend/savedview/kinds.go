@@ -78,7 +78,7 @@ func Own(r record.Reader, author record.ID, mutations []record.Mutation) (bool, 
 		if m.Op == record.OpCreate {
 			made[m.Record] = m.Kind == View
 		}
-		if m.Op == record.OpRedact || sharedBy(m) {
+		if m.Op.Redacts() || sharedBy(m) {
 			return false, nil
 		}
 		if made[m.Record] {

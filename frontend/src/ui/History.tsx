@@ -47,6 +47,7 @@ function hasWords(row: HistoryRow): boolean {
   return (
     row.action !== 'keep_authority' &&
     row.action !== 'back_up' &&
+    row.action !== 'inherit' &&
     row.field !== undefined &&
     row.field !== '' &&
     row.field !== 'phases' &&

@@ -34,7 +34,7 @@ function Places({ found, onRemoved }: { found: Described<'PersonalData'>; onRemo
         removable
           .filter((place) => marked.includes(place))
           .reverse()
-          .map(({ record, field, item = '' }) => ({ record: record.id, field, item })),
+          .map(({ record, field, item = '', how }) => ({ record: record.id, field, item, former: how === 'former' })),
         t.governance.why,
       ),
     onSuccess: ({ removed }) => {
