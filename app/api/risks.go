@@ -52,7 +52,7 @@ func (s *server) registerRisks(api huma.API) {
 }
 
 func (r *reading) risk(ctx context.Context, state *record.State, reader speech) RatedRisk {
-	before := governance.ExposureOf(state, state)
+	before := governance.ExposureOf(state)
 	view := RatedRisk{Record: r.linked(state.ID), Owner: r.Desk.NameOf(state.Ref(trait.FieldOwner)), Before: before, Now: before}
 	for _, control := range r.controlsOf(state) {
 		if r.control(ctx, control, reader).Light.Holds() {
@@ -83,8 +83,12 @@ func (r *reading) oneRisk(ctx context.Context, in *readerInput, reader speech) (
 	books, _ := r.Config.Words().Books()
 	view.Currency = books.Currency
 	for _, one := range append([]*record.State{state}, r.shelf.Naming(governance.KindAlternative, governance.FieldRisk, state.ID)...) {
+		left := view.Now // doing nothing keeps the controls that hold
+		if one != state {
+			left = left.After(one)
+		}
 		view.Alternatives = append(view.Alternatives, Alternative{
-			Record: r.linked(one.ID), Cost: one.Integer(governance.FieldCost), Yearly: governance.Yearly(state, one), Left: governance.ExposureOf(state, one),
+			Record: r.linked(one.ID), Cost: one.Integer(governance.FieldCost), Yearly: governance.Yearly(state, one), Left: left,
 			Chosen: one.ID == state.Ref(governance.FieldChosen),
 		})
 	}

@@ -48,10 +48,11 @@ func TestARiskUnderItsControlsAndAlternatives(t *testing.T) {
 
 	path, decision := "/records/"+risk+"/changes", facts{"owner": p.Services().Actor.Person, "review_on": dayFrom(now, 7), "decision_reason": "Too dear"}
 	refusedWith(t, p, path, stepping("accepted", decision), "only beside an alternative")
-	made(t, p, "risk_alternative", facts{"title": "A", "of_risk": risk, "alternative_cost": 500000, "risk_rate": "0.1"})
+	made(t, p, "risk_alternative", facts{"title": "A", "of_risk": risk, "alternative_cost": 500000, "risk_rate": "0.1", "risk_impact": "2"})
 	made(t, p, "risk_alternative", facts{"title": "B", "of_risk": risk, "alternative_cost": 200000, "risk_loss": 2500000})
 	all := rated().Alternatives
 	saysAll(t, fmt.Sprint(*all[0].Yearly, *all[1].Yearly, *all[2].Yearly), "1200000 900000 950000")
+	saysAll(t, fmt.Sprint(all[0].Left, all[1].Left, all[2].Left), "{3 5 15 high} {3 2 6 moderate} {3 5 15 high}")
 	refusedWith(t, p, path, stepping("accepted", facts{"decision_reason": "Too dear"}), "wner")
 	asked[any](t, p, "POST", path, stepping("accepted", decision))
 	untilSays(t, p, "/due", "Ransom")

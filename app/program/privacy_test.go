@@ -200,3 +200,13 @@ func TestWhatIsOfferedForRemovalCanBeRemovedInEveryArea(t *testing.T) {
 		t.Errorf("%d of %d are removed", removed, len(places))
 	}
 }
+
+func TestALateReportOfABreachSaysWhy(t *testing.T) {
+	t.Parallel()
+	p, _ := dated(t)
+	breach := "/records/" + made(t, p, "data_breach", facts{"title": "Lost stick", "aware_at": "2025-10-24T14:00:00Z"})
+	untilSays(t, p, breach, `"offered":[{"name":"why_told_late"`)
+	path := breach + "/changes"
+	refusedWith(t, p, path, stepping("reported", facts{"authority_told_at": "2025-10-27T14:01:00Z"}), "for the delay")
+	asked[any](t, p, "POST", path, stepping("reported", facts{"authority_told_at": "2025-10-27T14:01:00Z", "why_told_late": "Nobody was in"}))
+}

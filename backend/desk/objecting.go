@@ -8,6 +8,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/figure"
+	"holdfast/backend/governance"
 	"holdfast/backend/plan"
 	"holdfast/backend/record"
 	"holdfast/backend/task"
@@ -25,6 +26,9 @@ func (d *Desk) objection(state *record.State, to string, value func(field string
 	}
 	if state.Kind == figure.KindImprovement && to == figure.Done && figure.Unmeasured(value) {
 		return nil, "The result is a value of the figure, such as 95 %, 4 h or 20. Measure it, or write it so."
+	}
+	if state.Kind == governance.KindBreach {
+		return governance.BreachLacks(to, value), ""
 	}
 	if d.objects == nil {
 		return nil, ""
@@ -85,6 +89,9 @@ func (d *Desk) objected(state *record.State, step *Step) {
 		if !slices.ContainsFunc(step.Required, func(one record.Definition) bool { return one.Name == definition.Name }) {
 			step.Required = append(step.Required, definition)
 		}
+	}
+	if state.Kind == governance.KindBreach {
+		step.Offered = append(step.Offered, governance.BreachMayLack(step.To, state)...)
 	}
 	if why != "" && step.Allowed {
 		step.Allowed, step.Why = false, why

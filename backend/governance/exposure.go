@@ -25,13 +25,19 @@ func Exposed(likelihood, impact int) Exposure {
 	return Exposure{likelihood, impact, score, []string{"unrated", "low", "moderate", "high", "critical"}[band]}
 }
 
-// ExposureOf gives what is left of a risk after an alternative, which may be the risk itself. What that does not say stays.
-func ExposureOf(risk, after *record.State) Exposure {
+// ExposureOf gives how a risk or an alternative is rated.
+func ExposureOf(state *record.State) Exposure {
 	step := func(field string) int {
-		number, _ := strconv.Atoi(cmp.Or(after.Text(field), risk.Text(field))) // empty is not rated
+		number, _ := strconv.Atoi(state.Text(field)) // empty is not rated
 		return number
 	}
 	return Exposed(step(FieldLikelihood), step(FieldImpact))
+}
+
+// After gives what is left after an alternative. What that does not say stays.
+func (e Exposure) After(alternative *record.State) Exposure {
+	said := ExposureOf(alternative)
+	return Exposed(cmp.Or(said.Likelihood, e.Likelihood), cmp.Or(said.Impact, e.Impact))
 }
 
 // Lowered gives it under a control that holds.

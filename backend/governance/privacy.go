@@ -2,6 +2,7 @@ package governance
 
 import (
 	"cmp"
+	"strings"
 	"time"
 
 	"holdfast/backend/catalog"
@@ -31,6 +32,7 @@ const (
 	FieldAwareAt     = "aware_at"
 	FieldReportBy    = "report_by"
 	FieldAuthorityAt = "authority_told_at"
+	FieldWhyLate     = "why_told_late"
 	FieldPeopleAt    = "people_told_at"
 	FieldRecords     = "retained_list"
 	FieldKeepMonths  = "retained_months"
@@ -65,6 +67,7 @@ func privacyKinds() []record.Kind {
 			{Name: FieldSubjects, Label: "Whose data", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 			{Name: FieldData, Label: "Which data", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 			{Name: FieldAuthorityAt, Label: "Authority told at", Rule: record.RuleRegister, Type: record.TypeInstant},
+			whyLate,
 			{Name: FieldPeopleAt, Label: "Those affected told at", Rule: record.RuleRegister, Type: record.TypeInstant},
 			{Name: FieldDecision, Label: "Reason for the decision", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 		}}, trait.Staged),
@@ -75,8 +78,9 @@ func privacyKinds() []record.Kind {
 	}
 }
 
+const reported, harmless = "reported", "not_reportable"
+
 func privacyLifecycles() []workflow.Definition {
-	const reported, harmless = "reported", "not_reportable"
 	return []workflow.Definition{{
 		Kind: KindBreach,
 		States: []workflow.State{
@@ -90,6 +94,25 @@ func privacyLifecycles() []workflow.Definition {
 			{From: harmless, To: Assessing, Label: "Reopen"},
 		},
 	}}
+}
+
+var whyLate = record.Definition{Name: FieldWhyLate, Label: "Reason for the delay", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true}
+
+// BreachLacks gives what a breach lacks to come to a state: a report after the 72 hours says why it is late (GDPR, article 33 (1)).
+func BreachLacks(to string, value func(field string) record.Value) []record.Definition {
+	late := value(FieldAuthorityAt).AsInstant().Time().After(value(FieldAwareAt).AsInstant().Time().Add(reportWithin))
+	if to == reported && late && strings.TrimSpace(value(FieldWhyLate).AsText()) == "" {
+		return []record.Definition{whyLate}
+	}
+	return nil
+}
+
+// BreachMayLack gives what a step may come to lack by the time of the report, which is written with it.
+func BreachMayLack(to string, breach *record.State) []record.Definition {
+	if to == reported && len(breach.Shown(FieldAuthorityAt)) == 0 {
+		return []record.Definition{whyLate}
+	}
+	return nil
 }
 
 // reportWithin knows no weekend and no change of clocks.

@@ -18,6 +18,7 @@ var germanWords = map[string]string{
 	"retained_list":       `Art der Einträge`,
 	"people_told_at":      `Betroffene informiert am`,
 	"authority_told_at":   `Behörde informiert am`,
+	"why_told_late":       `Grund der Verspätung`,
 	"report_by":           `Zu melden bis`,
 	"aware_at":            `Bekannt seit`,
 	"data_kept_for":       `Speicherdauer`,

@@ -7035,7 +7035,7 @@ export interface components {
             label: string;
             record: components["schemas"]["LinkedView"];
             removable: boolean;
-            /** @description a file that records of others have too, and would lose */
+            /** @description a file that records of others have too, and keep */
             shared?: boolean;
             text: string;
         };
@@ -7550,6 +7550,8 @@ export interface components {
         };
         RemovedPlace: {
             field: string;
+            /** @description only what the field held before goes; what it holds now stays */
+            former?: boolean;
             item?: string;
             record: string;
         };
