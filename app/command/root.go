@@ -182,6 +182,7 @@ func (e *environment) root() *cobra.Command {
 		e.doctorCommand(),
 		e.diagnosticsCommand(),
 		e.rollbackCommand(),
+		e.removeDataCommand(),
 		e.auditCommand(),
 		e.redactCommand(),
 		e.recoveryCommand(),

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Does what somebody does with the Debian package, in a folder and on a display of their own: installs it, starts Holdfast from its menu entry, logs a
-# ticket by keyboard, follows a link to it, and removes the package. ./build/linux/installed.sh PROGRAM; root does it as the user nobody.
+# ticket by keyboard, follows a link to it, and removes the package and the data.
+# ./build/linux/installed.sh PROGRAM; root does it as the user nobody.
 set -euo pipefail
 program=$(realpath "$1")
 . "$(dirname "${BASH_SOURCE[0]}")/../machine.sh"
@@ -46,7 +47,7 @@ await() {
 }
 
 titled() { xdotool search --onlyvisible --name "$1"; }
-in_root() { PATH=$PATH:/usr/sbin:/sbin dpkg --root="$root" --force-not-root --force-depends --log=/dev/null "$@" >>"$work/said" 2>&1; }
+in_root() { PATH=$PATH:/usr/sbin:/sbin dpkg --root="$root" --force-not-root,depends,script-chrootless --log=/dev/null "$@" >>"$work/said" 2>&1; }
 
 # press_until TITLE KEY: a key that comes before the page listens is lost, so it is pressed again.
 press_until() {
@@ -104,6 +105,17 @@ await "the second ticket has its number" person holdfast show INC-LYO-00002
 person gio open holdfast://INC-LYO-00002 >>"$work/said" 2>&1
 await "a link shows its ticket" titled "Scanner is silent"
 
+person holdfast remove-data --yes --lose-changes >>"$work/said" 2>&1 || true
+grep -q "Quit it" "$work/said" || die "remove-data has to refuse while the window is open."
+end_process "$window_pid"
+window_pid=
+
+cp "$root/usr/bin/holdfast" "$work/holdfast"
 in_root --purge holdfast
 [ ! -e "$root/usr/bin/holdfast" ] && [ -d "$home/.config/Holdfast/store" ] || die "Removing the package has to take the program and leave the data."
+grep -q "holdfast remove-data" "$work/said" || die "Removing the package has to say how the data is removed."
 echo "removing the package leaves the data"
+
+person "$work/holdfast" remove-data --yes --lose-changes >>"$work/said" 2>&1
+[ -z "$(find "$home" -mindepth 1 -iname holdfast)" ] || die "remove-data has to take all of Holdfast's folders."
+echo "remove-data takes it"

@@ -29,6 +29,7 @@ Description: IT service management that keeps working when the network does not
  Every desktop holds its own data, accepts every change at once, and shares it
  with whichever peer it can reach.
 CONTROL
+  install -m 755 build/linux/postrm "$1/DEBIAN"
   dpkg-deb --root-owner-group "${@:4}" --build "$1" "$3" >&2
 }
 
