@@ -3,8 +3,8 @@
 #   windows   holdfast.exe with its window, holdfast-console.exe for the command line, and an installer for both.
 #             HOLDFAST_WEBVIEW2 names Microsoft's Evergreen Standalone Installer, which it then brings along
 #   linux     a Debian package and a .tar.gz with the window; the static program beside them
-#   appimage  the program with WebKitGTK. HOLDFAST_APPIMAGE_RUNTIME names the runtime of github.com/AppImage/type2-runtime;
-#             without it the same folder comes as a .tar.gz
+#   appimage  the program with WebKitGTK. HOLDFAST_APPIMAGE_RUNTIME names the runtime of github.com/AppImage/type2-runtime,
+#             to take the place of Holdfast's own (build/tools/appimage)
 #   macos     Holdfast.app. Built on a Mac it has the window; elsewhere it opens the interface in the browser
 set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/machine.sh"
@@ -57,18 +57,23 @@ package_linux() {
 package_appimage() {
   need_packages compile window appimage
   program_desktop -trimpath
-  local tree=$work/Holdfast file=$bin/Holdfast-$version-$arch
-  linux_tree "$bin/holdfast-desktop" "$tree"
-  bring_webkit "$tree"
-  if [ -z "${HOLDFAST_APPIMAGE_RUNTIME:-}" ]; then
-    tar -C "$work" --owner=0 --group=0 -czf "$file.AppDir.tar.gz" Holdfast
-    say "No AppImage: HOLDFAST_APPIMAGE_RUNTIME names no file. Its folder is in $file.AppDir.tar.gz"
-    return
+  local tree=$work/Holdfast file=$bin/Holdfast-$version-$arch.AppImage
+  if [ -n "${HOLDFAST_APPIMAGE_RUNTIME:-}" ]; then
+    [ -f "$HOLDFAST_APPIMAGE_RUNTIME" ] || die "HOLDFAST_APPIMAGE_RUNTIME names no file. Mend it, or unset it to get Holdfast's own runtime."
+    linux_tree "$bin/holdfast-desktop" "$tree"
+  else
+    own_runtime "$work/runtime" # for its licences; it is linked again when the image is known
+    linux_tree "$bin/holdfast-desktop" "$tree" "$work/runtime"
   fi
-  mksquashfs "$tree" "$work/image" -comp zstd -all-root -quiet -no-progress
-  cat "$HOLDFAST_APPIMAGE_RUNTIME" "$work/image" >"$file.AppImage"
-  chmod +x "$file.AppImage"
-  say "$file.AppImage"
+  bring_webkit "$tree"
+  mksquashfs "$tree" "$work/image" -comp zstd -all-root -no-xattrs -quiet -no-progress
+  [ -n "${HOLDFAST_APPIMAGE_RUNTIME:-}" ] || own_runtime "$work/runtime" "$(sha256sum <"$work/image" | cut -d' ' -f1)"
+  cat "${HOLDFAST_APPIMAGE_RUNTIME:-$work/runtime}" "$work/image" >"$work/whole"
+  chmod +x "$work/whole"
+  (cd "$work" && ./whole --appimage-extract >/dev/null && diff -rq "$tree" squashfs-root >&2) ||
+    die "The AppImage does not unpack to what was packed. Mend what is named above."
+  mv "$work/whole" "$file"
+  say "$file"
 }
 
 package_macos() {

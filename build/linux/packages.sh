@@ -58,6 +58,14 @@ bring_webkit() {
   cp build/appicon.png "$tree/.DirIcon"
 }
 
+# own_runtime FILE [DIGEST]: builds the program that stands before the squashfs image with that SHA-256.
+own_runtime() {
+  rm -f "$1"
+  CGO_ENABLED=0 go -C build/tools build -trimpath -ldflags "-s -w -X main.digest=${2:-}" -o "$1" ./appimage
+  # Desktops know an AppImage of type 2 by these bytes, in the padding of its ELF header.
+  printf 'AI\002' | dd of="$1" bs=1 seek=8 conv=notrunc status=none
+}
+
 # bring_licences TREE: copies the terms of the Debian packages whose libraries are named on standard input.
 bring_licences() {
   local package
