@@ -304,5 +304,6 @@ var inGerman = map[string]string{
 	"Recipients, and their countries": "Empfänger und ihre Länder",
 	"Kept for":                        "Aufbewahrt für",
 	"Personal data":                   "Personenbezogene Daten",
-	"Retention rule: ended before %s": "Löschregel: beendet vor dem %s",
+	"Texts and files removed for good: %d, of %s": "Endgültig entfernte Texte und Dateien: %d, aus %s",
+	"Retention rule: ended before %s":             "Löschregel: beendet vor dem %s",
 }

@@ -36,7 +36,7 @@ type PersonalPlace struct {
 	Field     string     `json:"field"`
 	Label     string     `json:"label"`
 	Item      string     `json:"item,omitempty"`
-	How       string     `json:"how" enum:"own,named,wrote,linked,former,unread" doc:"former: overwritten since; unread: a file that could not be searched"`
+	How       string     `json:"how" enum:"own,named,wrote,filed,linked,former,unread" doc:"filed: on their ticket; former: overwritten; unread: a file not searched"`
 	Text      string     `json:"text"`
 	Removable bool       `json:"removable"`
 	Shared    bool       `json:"shared,omitempty" doc:"a file that records of others have too, and keep"`
@@ -221,6 +221,8 @@ func (s *seeking) how(ctx context.Context, state *record.State, p *governance.Pa
 		return "named", file
 	case p.By == s.person && p.Written(state.Kind), p.Field.Name == trait.FieldDescription && state.Ref(ticket.FieldCaller) == s.person:
 		return "wrote", file
+	case file != nil && state.Ref(ticket.FieldCaller) == s.person:
+		return "filed", file
 	}
 	return how, file
 }

@@ -149,6 +149,9 @@ func (v *Services) recentReports(since time.Time) ([]problem.Report, error) {
 				}
 				continue
 			}
+			if row.Title == record.Removed {
+				continue // all that were removed would say the same
+			}
 			report := problem.Report{ID: row.ID, Title: row.Title, At: row.Created.Time()}
 			if keys := table.Values(row, ticket.FieldService); len(keys) > 0 {
 				report.Service, _ = parseID(keys[0])

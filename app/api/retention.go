@@ -5,6 +5,7 @@ import (
 	"context"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -123,5 +124,29 @@ func (r *reading) runRetention(ctx context.Context, in *retentionInput, reader s
 		return Removals{}, err
 	}
 	seen := slices.DeleteFunc(run.places, func(p RemovedPlace) bool { return !slices.Contains(in.Body.Records, p.Record) })
-	return r.removeAll(ctx, seen, reader.sayf("Retention rule: ended before %s", reader.day(run.Before)))
+	why := reader.sayf("Retention rule: ended before %s", reader.day(run.Before))
+	done, err := r.removeAll(ctx, seen, why)
+	if done.Removed > 0 {
+		err = cmp.Or(err, r.noteRun(ctx, in.ID, seen[:done.Removed], reader))
+	}
+	return done, err
+}
+
+// noteRun writes on a rule which records a run took: an auditor asks for that. It names them by their numbers, or ids, as their titles are what went.
+func (r *reading) noteRun(ctx context.Context, rule string, removed []RemovedPlace, reader speech) error {
+	state, err := r.find(ctx, governance.KindRetention, rule)
+	if err != nil {
+		return err
+	}
+	var numbers []string
+	for _, place := range removed {
+		entry, err := place.entry()
+		if err != nil {
+			return err
+		}
+		numbers = append(numbers, cmp.Or(r.linked(entry.record).Number, place.Record))
+	}
+	note := reader.sayf("Texts and files removed for good: %d, of %s", len(removed), strings.Join(slices.Compact(numbers), ", "))
+	_, err = r.Desk.Append(ctx, r.Actor, state, trait.FieldNotes, record.Named(map[string]record.Value{trait.ItemText: record.Text(note)}))
+	return err
 }

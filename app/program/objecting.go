@@ -7,6 +7,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/change"
 	"holdfast/backend/desk"
+	"holdfast/backend/governance"
 	"holdfast/backend/record"
 	"holdfast/backend/release"
 	"holdfast/backend/trait"
@@ -22,6 +23,8 @@ func (s *site) objects(state *record.State, to string, value func(field string) 
 		return s.objectToBeginning(api.PlannedAs(state, value))
 	case state.Kind == release.Release && to == release.Deploy:
 		return nil, s.unapprovedIn(state)
+	case state.Kind == governance.KindBreach:
+		return nil, governance.AgainstBreachStep(to, value, s.program.config.Wall())
 	}
 	return nil, ""
 }

@@ -30,6 +30,7 @@ func TestAPersonIsFoundGivenOutAndRemoved(t *testing.T) {
 	sayOn(t, p, other, "notes", "Called EVA\nLÜND.")
 	attach(t, p, other, "staff.csv", "text/csv", []byte("L\xfcnd, Eva;7"))
 	attach(t, p, hers, "scan.png", "image/png", smallPicture(t))
+	attach(t, p, other, "rack.png", "image/png", smallPicture(t))
 	form := []byte("An empty form\x00")
 	attach(t, p, hers, "form.bin", "application/octet-stream", form)
 	unrelated := made(t, p, "problem", facts{"title": "Forms"})
@@ -41,8 +42,9 @@ func TestAPersonIsFoundGivenOutAndRemoved(t *testing.T) {
 	rename(t, p, uuid.MustParse(corrected), "A mailbox")
 	agreed(t, p)
 	said, places := placesOf(t, p, "person="+eva)
-	saysAll(t, said, "login own", "tags named", "email own", "caller linked", "description wrote", "notes named", "attachments named", "attachments unread", "attachments named|title former")
-	saysAll(t, ask(t, p, "GET", "/personal-data/file?person="+eva, nil).Body.String(), "My salary slip", `download="staff.csv"`, `download="letter.pdf"`,
+	saysAll(t, said, "login own", "tags named", "email own", "caller linked", "description wrote", "notes named", "attachments named", "attachments filed", "attachments unread",
+		"attachments named|title former")
+	saysAll(t, ask(t, p, "GET", "/personal-data/file?person="+eva, nil).Body.String(), "My salary slip", `download="staff.csv"`, `download="letter.pdf"`, `scan.png"`,
 		"Helping staff", "Three years", "Title, formerly")
 	saysAll(t, fmt.Sprint(shownBy[api.PersonalData](t, p, "/personal-data?also=eva+lünd").Places), "My salary slip")
 	saysAll(t, fmt.Sprint(shownBy[api.PersonalData](t, p, "/personal-data?also=Finn").Places), "caller_name")
@@ -126,6 +128,7 @@ func TestRetentionTakesWhatItsDryRunShowed(t *testing.T) {
 	}
 	asked[any](t, p, "POST", path, facts{"records": []string{run.Records[0].ID}})
 	untilSays(t, p, path, `"total":0`)
+	untilSays(t, p, "/records/"+strings.Split(path, "/")[2], "removed for good: 3, of "+run.Records[0].Number)
 	saysAll(t, figured(t, p, "resolved"), "|2|")
 	until(t, p, func() bool { return !p.site.store.Blobs().Has(sha256.Sum256(letter)) })
 	if !p.site.store.Blobs().Has(sha256.Sum256(logo)) {
@@ -203,10 +206,11 @@ func TestWhatIsOfferedForRemovalCanBeRemovedInEveryArea(t *testing.T) {
 
 func TestALateReportOfABreachSaysWhy(t *testing.T) {
 	t.Parallel()
-	p, _ := dated(t)
+	p, now := dated(t)
 	breach := "/records/" + made(t, p, "data_breach", facts{"title": "Lost stick", "aware_at": "2025-10-24T14:00:00Z"})
 	untilSays(t, p, breach, `"offered":[{"name":"why_told_late"`)
 	path := breach + "/changes"
 	refusedWith(t, p, path, stepping("reported", facts{"authority_told_at": "2025-10-27T14:01:00Z"}), "for the delay")
+	refusedWith(t, p, path, stepping("reported", facts{"authority_told_at": dayFrom(now, 2), "why_told_late": "Nobody is in"}), "still to come")
 	asked[any](t, p, "POST", path, stepping("reported", facts{"authority_told_at": "2025-10-27T14:01:00Z", "why_told_late": "Nobody was in"}))
 }

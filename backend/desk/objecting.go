@@ -27,9 +27,6 @@ func (d *Desk) objection(state *record.State, to string, value func(field string
 	if state.Kind == figure.KindImprovement && to == figure.Done && figure.Unmeasured(value) {
 		return nil, "The result is a value of the figure, such as 95 %, 4 h or 20. Measure it, or write it so."
 	}
-	if state.Kind == governance.KindBreach {
-		return governance.BreachLacks(to, value), ""
-	}
 	if d.objects == nil {
 		return nil, ""
 	}
@@ -84,14 +81,15 @@ func (d *Desk) unfinished(state *record.State, to string) string {
 
 // objected adds to a step what other records have to say to it.
 func (d *Desk) objected(state *record.State, step *Step) {
+	if state.Kind == governance.KindBreach {
+		step.Offered = append(step.Offered, governance.BreachStepOffers(step.To)...)
+		return // what is against it is mended in the step's own form
+	}
 	lacking, why := d.objection(state, step.To, state.Shown)
 	for _, definition := range lacking {
 		if !slices.ContainsFunc(step.Required, func(one record.Definition) bool { return one.Name == definition.Name }) {
 			step.Required = append(step.Required, definition)
 		}
-	}
-	if state.Kind == governance.KindBreach {
-		step.Offered = append(step.Offered, governance.BreachMayLack(step.To, state)...)
 	}
 	if why != "" && step.Allowed {
 		step.Allowed, step.Why = false, why

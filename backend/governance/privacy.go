@@ -72,7 +72,10 @@ func privacyKinds() []record.Kind {
 			{Name: FieldDecision, Label: "Reason for the decision", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 		}}, trait.Staged),
 		owned(record.Kind{Name: KindRetention, Label: "Retention rule", Fields: []record.Definition{
-			{Name: FieldRecords, Label: "Kind of records", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
+			{Name: FieldRecords, Label: "Kind of records", Rule: record.RuleRegister, Type: record.TypeChoice, Required: true, Open: true, Choices: []record.Choice{
+				{Key: ticket.Incident, Label: "Incident"}, {Key: "request", Label: "Request"}, {Key: "problem", Label: "Problem"}, {Key: "change", Label: "Change"},
+				{Key: "task", Label: "Task"}, {Key: "person", Label: "Person"}, {Key: "visit", Label: "Visit"}, {Key: "mail", Label: "Mail"},
+			}},
 			{Name: FieldKeepMonths, Label: "Months kept after their end", Rule: record.RuleRegister, Type: record.TypeInteger, Required: true},
 		}}, trait.Reviewed),
 	}
@@ -98,18 +101,27 @@ func privacyLifecycles() []workflow.Definition {
 
 var whyLate = record.Definition{Name: FieldWhyLate, Label: "Reason for the delay", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true}
 
-// BreachLacks gives what a breach lacks to come to a state: a report after the 72 hours says why it is late (GDPR, article 33 (1)).
-func BreachLacks(to string, value func(field string) record.Value) []record.Definition {
-	late := value(FieldAuthorityAt).AsInstant().Time().After(value(FieldAwareAt).AsInstant().Time().Add(reportWithin))
-	if to == reported && late && strings.TrimSpace(value(FieldWhyLate).AsText()) == "" {
-		return []record.Definition{whyLate}
+// clocksDiffer is how far ahead of this device a time may lie that somebody has just read off another clock.
+const clocksDiffer = 5 * time.Minute
+
+// AgainstBreachStep says why a breach cannot come to a state; "": it can. A report after the 72 hours says why it is late (GDPR, article 33 (1)).
+func AgainstBreachStep(to string, value func(field string) record.Value, now time.Time) string {
+	if to != reported {
+		return ""
 	}
-	return nil
+	told := value(FieldAuthorityAt).AsInstant().Time()
+	switch {
+	case told.After(now.Add(clocksDiffer)):
+		return "That time is still to come. Write when the authority was told, once it has been."
+	case told.After(value(FieldAwareAt).AsInstant().Time().Add(reportWithin)) && strings.TrimSpace(value(FieldWhyLate).AsText()) == "":
+		return "That is after the 72 hours. Write the reason for the delay too."
+	}
+	return ""
 }
 
-// BreachMayLack gives what a step may come to lack by the time of the report, which is written with it.
-func BreachMayLack(to string, breach *record.State) []record.Definition {
-	if to == reported && len(breach.Shown(FieldAuthorityAt)) == 0 {
+// BreachStepOffers gives the fields that may be filled with a step.
+func BreachStepOffers(to string) []record.Definition {
+	if to == reported {
 		return []record.Definition{whyLate}
 	}
 	return nil

@@ -18,7 +18,7 @@ type Group struct {
 	Rows  []Row // the first ones
 }
 
-// Keys gives the keys that rows have, or had, in a facet, in no order.
+// Keys gives the keys that rows have in a facet, in no order.
 func (t *Table) Keys(facet string) []string {
 	i := t.facet(facet)
 	if i < 0 {
@@ -26,8 +26,16 @@ func (t *Table) Keys(facet string) []string {
 	}
 	t.mu.RLock()
 	defer t.mu.RUnlock()
-	return slices.Clone(t.facets[i].keys)
+	var keys []string
+	for code, key := range t.facets[i].keys {
+		if t.inUse(i, code) {
+			keys = append(keys, key)
+		}
+	}
+	return keys
 }
+
+func (t *Table) inUse(facet, code int) bool { return t.facets[facet].bitmaps[code].Intersects(t.live) }
 
 // Board gives for each key of a facet how many records have it and the first of them, q.Limit at most.
 func (t *Table) Board(q Request, facet string, keys []string) ([]Group, error) {

@@ -6,6 +6,7 @@ import (
 	"io"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 
@@ -18,7 +19,7 @@ import (
 var ErrForeign = errors.New("the file holds other lists")
 
 // keptLayout changes with how a file is laid out and with how rows follow from records.
-const keptLayout = "5"
+const keptLayout = "6"
 
 // shape names all that the rows of a file hang on besides their records.
 func (t *Tables) shape() string {
@@ -91,7 +92,7 @@ func (t *Table) save(w *blockWriter) {
 	t.mu.RLock()
 	names := [][]string{t.kinds.keys, t.spaces.keys}
 	for i := range t.facets {
-		names = append(names, t.facets[i].keys)
+		names = append(names, t.keptKeys(i))
 	}
 	rows := make([]packed, 0, len(t.index))
 	for it := t.live.Iterator(); it.HasNext(); {
@@ -105,6 +106,17 @@ func (t *Table) save(w *blockWriter) {
 	for _, row := range rows {
 		w.text(string(row))
 	}
+}
+
+// keptKeys gives a facet's keys in the order of their codes. One that no row has any more may have been removed for good, so a number holds its place.
+func (t *Table) keptKeys(facet int) []string {
+	keys := slices.Clone(t.facets[facet].keys)
+	for code, key := range keys {
+		if key != None && !t.inUse(facet, code) {
+			keys[code] = "\xff" + strconv.Itoa(code) // no text begins so
+		}
+	}
+	return keys
 }
 
 func (t *Table) restore(r *blockReader) {

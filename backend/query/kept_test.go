@@ -136,3 +136,22 @@ func FuzzRestore(f *testing.F) {
 		everything(t, into)
 	})
 }
+
+func TestAKeyThatNoRowHasIsNotSaved(t *testing.T) {
+	store := shelf{1: toy{n: 1, status: "new", tags: []string{"vip", "her-login"}}}
+	tables := tablesOf(store)
+	if _, err := tables.Load(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	tables.For("toy").Put(toy{n: 1, status: "new", tags: []string{"vip"}}.source())
+	file, restored := saved(t, tables, nil), tablesOf(store)
+	if err := restored.Restore(bytes.NewReader(file), nil, good); err != nil || everything(t, restored) != everything(t, tables) {
+		t.Fatal(err, everything(t, restored))
+	}
+	if !bytes.Contains(file, []byte("vip")) || bytes.Contains(file, []byte("her-login")) {
+		t.Errorf("%q", file)
+	}
+	if keys := restored.For("toy").Keys("tags"); !slices.Equal(keys, []string{"vip"}) {
+		t.Errorf("%q", keys)
+	}
+}

@@ -377,7 +377,7 @@ func (t *Table) Values(row *Row, facet string) []string {
 	return keys
 }
 
-// Has reports whether any row ever had a key in a facet.
+// Has reports whether any row has a key in a facet, or had it since the start.
 func (t *Table) Has(facet, key string) bool {
 	i := t.facet(facet)
 	if i < 0 {

@@ -158,11 +158,15 @@ func CallsTitle(word string) bool { return word == "title" || word == "name" }
 // did not see is one of them.
 func (k *Kind) Contested(s *State) []Definition {
 	var fields []Definition
-	for _, definition := range append(slices.Clip(k.Fields), archivedField) {
-		if field := s.Fields[definition.Name]; len(field.Conflicts()) > 0 {
-			fields = append(fields, definition)
+	look := func(definition *Definition) {
+		if field := s.Fields[definition.Name]; field.conflicted() {
+			fields = append(fields, *definition)
 		}
 	}
+	for i := range k.Fields {
+		look(&k.Fields[i])
+	}
+	look(&archivedField)
 	return fields
 }
 

@@ -135,7 +135,7 @@ journey(
     await follow(page, 'Privacy');
     await page.getByLabel('Also look for').fill('Jördis Müller');
     await page.keyboard.press('Enter');
-    await page.getByLabel('Mark all that can be removed').check();
+    await page.getByLabel('Mark all that is theirs or names them').check();
     await removeForGood();
     await expect(page.getByText('files removed for good: 1.')).toBeVisible();
     await press(page, 'Find');
@@ -145,7 +145,7 @@ journey(
     await page.getByText('After a year').click();
     await press(page, 'Dry run');
     await expect(page.getByText('still have texts: 103.')).toBeVisible();
-    await changed(a, rule, { op: 'set', field: 'owner', value: await personOf(a) });
+    await changed(a, rule, { op: 'set', field: 'retained_months', value: 13 });
     await expect(page.getByText('still have texts')).toBeHidden();
     await press(page, 'Dry run');
     await expect(page.getByText('still have texts: 103.')).toBeVisible();

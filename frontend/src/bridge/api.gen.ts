@@ -7027,10 +7027,10 @@ export interface components {
         PersonalPlace: {
             field: string;
             /**
-             * @description former: overwritten since; unread: a file that could not be searched
+             * @description filed: on their ticket; former: overwritten; unread: a file not searched
              * @enum {string}
              */
-            how: "own" | "named" | "wrote" | "linked" | "former" | "unread";
+            how: "own" | "named" | "wrote" | "filed" | "linked" | "former" | "unread";
             item?: string;
             label: string;
             record: components["schemas"]["LinkedView"];

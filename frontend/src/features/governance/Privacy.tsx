@@ -1,4 +1,4 @@
-import { Button, Checkbox, Group, TextInput } from '@mantine/core';
+import { Anchor, Button, Checkbox, Group, TextInput } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { Described } from '@/bridge/described';
@@ -10,6 +10,7 @@ import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { AreaPage } from '@/ui/area';
 import shared from '@/ui/area.module.css';
+import { saveAttachment } from '@/ui/attachments/saveAttachment';
 import type { ScreenProps } from '@/ui/feature';
 import { FieldInput } from '@/ui/fields/FieldInput';
 import { savePaper } from '@/ui/papers/savePaper';
@@ -22,11 +23,27 @@ import { Ways } from './Ways';
 
 type Place = Described<'PersonalPlace'>;
 
+/** What stands in a place. A file can be saved, to be looked at before it goes. */
+function Passage({ place: { record, field, item, text } }: { place: Place }) {
+  const t = useText();
+  if (field !== 'attachments' || item === undefined) return text;
+  const save = () => {
+    saveAttachment(t, record.id, { item, name: text, media: '' });
+  };
+  return (
+    <Anchor component="button" type="button" inherit underline="always" onClick={save}>
+      {text}
+    </Anchor>
+  );
+}
+
 function Places({ found, onRemoved }: { found: Described<'PersonalData'>; onRemoved: (count: number) => void }) {
   const t = useText();
   const [marked, setMarked] = useState<readonly Place[]>([]);
   const part = usePart(found.places, 50);
   const removable = found.places.filter((place) => place.removable);
+  // A picture on somebody else's record is marked by who has looked at it.
+  const certain = removable.filter((place) => place.how !== 'unread');
   // Their own record goes last: after a failure halfway, it still says what to look for.
   const { mutate: remove, isPending } = useMutation({
     mutationFn: () =>
@@ -48,12 +65,12 @@ function Places({ found, onRemoved }: { found: Described<'PersonalData'>; onRemo
         {t.governance.found(found.total, found.names.join('; '))}{' '}
         {found.unread > 0 && t.governance.unread(found.unread)}
       </p>
-      <Group mb="sm">
+      <Group mb="sm" display={removable.length === 0 ? 'none' : 'flex'}>
         <Checkbox
           label={t.governance.markAll}
-          checked={marked.length > 0 && marked.length === removable.length}
+          checked={certain.length > 0 && certain.every((place) => marked.includes(place))}
           onChange={(event) => {
-            setMarked(event.currentTarget.checked ? removable : []);
+            setMarked(event.currentTarget.checked ? certain : []);
           }}
         />
         <Removing
@@ -79,11 +96,12 @@ function Places({ found, onRemoved }: { found: Described<'PersonalData'>; onRemo
             <div className={shared.wide}>
               <Numbered record={place.record} />
               <div className={classes.passage}>
-                <span className="muted">{fieldLabel(t, place.field, place.label)}:</span> {place.text}
+                <span className="muted">{fieldLabel(t, place.field, place.label)}:</span> <Passage place={place} />
               </div>
             </div>
             <span className="muted">
-              {place.shared === true ? t.governance.sharedFile : t.governance.hows[place.how]}
+              {t.governance.hows[place.how]}
+              {place.shared === true && ` · ${t.governance.sharedFile}`}
             </span>
           </li>
         ))}

@@ -7,13 +7,15 @@ import { dayText } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import type { SectionProps } from '@/ui/feature';
+import { fieldNamed } from '@/ui/RecordPage';
 import { RecordLines } from './RecordLines';
 import { Receipt, Removing } from './Removing';
 import { inRounds } from './rounds';
 
 /** What was confirmed holds for the rule as it was: a change of it ends the removal, and asks for a new dry run. */
 export function Retention({ record }: SectionProps) {
-  return <Run key={`${record.id} ${record.changedAt}`} rule={record.id} />;
+  const says = ['retained_list', 'retained_months'].map((name) => fieldNamed(record, name)?.value);
+  return <Run key={JSON.stringify([record.id, says])} rule={record.id} />;
 }
 
 function Run({ rule }: { rule: string }) {

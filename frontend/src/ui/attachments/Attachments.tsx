@@ -6,7 +6,6 @@ import { api } from '@/bridge/api';
 import type { Attachment } from '@/bridge/contract';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
-import { saveAnswers } from '@/bridge/window';
 import { fileShare, fileSize } from '@/lib/fileSize';
 import { useStore } from '@/lib/store';
 import { useLanguage, useText } from '@/state/language';
@@ -19,6 +18,7 @@ import { RecordLink } from '@/ui/links';
 import { PendingDot } from '@/ui/Pending';
 import { RemoveForGood } from '@/ui/RemoveForGood';
 import { type Incoming, useIncoming } from './useIncoming';
+import { saveAttachment } from './saveAttachment';
 import classes from './attachments.module.css';
 
 /** The files of a record: attach by button, key, drop or paste; see what is here and what is on its way. */
@@ -114,12 +114,7 @@ function Row({ id, file, show }: { id: string; file: Attachment; show: () => voi
   const t = useText();
   const language = useLanguage();
   const save = () => {
-    const extension = file.name.includes('.') ? [file.name.slice(file.name.lastIndexOf('.') + 1)] : [];
-    saveAnswers({ title: t.attachments.save(file.name), name: file.name, kind: file.media, extensions: extension }, [
-      api.contentAddress(id, file.item),
-    ]).then((where) => {
-      if (where !== null) toast({ tone: 'good', sentence: t.attachments.saved(where) });
-    }, toastError);
+    saveAttachment(t, id, file);
   };
   const ready = file.state === 'here';
   return (

@@ -78,7 +78,8 @@ export const governance = area(
       `Records that ended before ${day} and still have texts: ${String(all)}. Up to 100 are listed, the oldest first.`,
     remove: 'Remove for good',
     removeAsk: (all: number) =>
-      `Texts and files: ${String(all)}. They go from every device and from the history, and cannot be brought back.`,
+      `Texts and files: ${String(all)}. They go from every device and from the history, and cannot be brought back. ` +
+      'Each text goes whole, and tags together. A file that no record keeps can never be attached again.',
     removed: (all: number) => `Texts and files that are removed for good once agreed: ${String(all)}.`,
     removedAgreed: (all: number) =>
       `Texts and files removed for good: ${String(all)}. Each record’s history says by whom and why. Devices clear their disks within minutes of hearing of it.`,
@@ -100,14 +101,15 @@ export const governance = area(
     unread: (all: number) =>
       `Files that could not be searched, such as pictures and scans: ${String(all)}. Those on records that have the person are listed.`,
     giveOut: 'Save to give out',
-    markAll: 'Mark all that can be removed',
+    markAll: 'Mark all that is theirs or names them',
     hows: {
       own: 'their own record',
       named: 'named',
       wrote: 'their words',
+      filed: 'on their ticket',
       linked: 'points to their record',
       former: 'only in the history; today’s text stays',
-      unread: 'not searched',
+      unread: 'not searched: look, and mark it yourself',
     },
   },
   {
@@ -189,7 +191,8 @@ export const governance = area(
       `Einträge, die vor dem ${day} endeten und noch Texte haben: ${String(all)}. Bis zu 100 stehen hier, die ältesten zuerst.`,
     remove: 'Endgültig entfernen',
     removeAsk: (all: number) =>
-      `Texte und Dateien: ${String(all)}. Sie verschwinden von jedem Gerät und aus dem Verlauf und lassen sich nicht zurückholen.`,
+      `Texte und Dateien: ${String(all)}. Sie verschwinden von jedem Gerät und aus dem Verlauf und lassen sich nicht zurückholen. ` +
+      'Jeder Text geht ganz, Schlagwörter gehen zusammen. Eine Datei, die kein Eintrag behält, lässt sich nie wieder anhängen.',
     removed: (all: number) => `Texte und Dateien, die nach der Abstimmung endgültig entfernt werden: ${String(all)}.`,
     removedAgreed: (all: number) =>
       `Endgültig entfernte Texte und Dateien: ${String(all)}. Der Verlauf jedes Eintrags sagt, von wem und warum. ` +
@@ -212,14 +215,15 @@ export const governance = area(
     unread: (all: number) =>
       `Nicht durchsuchbare Dateien, etwa Bilder und Scans: ${String(all)}. Die an Einträgen mit dieser Person stehen in der Liste.`,
     giveOut: 'Als Auskunft speichern',
-    markAll: 'Alles Entfernbare markieren',
+    markAll: 'Alles von der Person und über sie markieren',
     hows: {
       own: 'eigener Eintrag',
       named: 'genannt',
       wrote: 'eigene Worte',
       linked: 'verweist auf den Eintrag',
+      filed: 'an ihrem Ticket',
       former: 'nur im Verlauf; der heutige Text bleibt',
-      unread: 'nicht durchsucht',
+      unread: 'nicht durchsucht: ansehen und selbst markieren',
     },
   },
 );

@@ -107,6 +107,10 @@ export const governanceSentences: Readonly<Record<string, string>> = {
   'A risk is accepted only beside an alternative. Add what could be done instead.':
     'Ein Risiko wird nur neben einer Alternative akzeptiert. Ergänzen Sie, was sich stattdessen tun ließe.',
   'Choose one of the alternatives first.': 'Wählen Sie zuerst eine der Alternativen.',
+  'That time is still to come. Write when the authority was told, once it has been.':
+    'Dieser Zeitpunkt kommt erst noch. Tragen Sie die Meldung ein, sobald die Behörde informiert ist.',
+  'That is after the 72 hours. Write the reason for the delay too.':
+    'Das ist nach den 72 Stunden. Schreiben Sie auch den Grund der Verspätung.',
   'Close its findings first.': 'Schließen Sie zuerst die Feststellungen.',
   'A rule ends this access. Its reviewer can answer anew, or it is requested again.':
     'Eine Regel beendet diesen Zugriff. Er kann neu beantwortet oder erneut beantragt werden.',
