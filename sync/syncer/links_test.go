@@ -264,3 +264,21 @@ func TestANodeThatMovedFindsItsDesktop(t *testing.T) {
 	a.untilSame(n)
 	a.untilState(syncer.UpToDate)
 }
+
+// The edit changes a ticket that the node has never heard of, so it waits there.
+func TestAnEditThatCannotBeDecidedReachesOtherDesktopsAllTheSame(t *testing.T) {
+	cluster := enroltest.New(t)
+	n := newParty(t, cluster.Node(t, "node", "LYO")).up()
+	a, b := invited(t, cluster, "a", n).up(), invited(t, cluster, "b", n).up()
+	n.until("it leads", func() bool { return n.node.Leader().Self })
+	for _, p := range []*party{a, b} {
+		p.untilState(syncer.UpToDate)
+	}
+	a.append(record.Draft{Space: nodetest.Lyon, Action: "edit", Mutations: []record.Mutation{
+		{Op: record.OpSet, Record: nodetest.NewID(), Field: nodetest.Title, Value: record.Text("Of an unknown ticket")},
+	}})
+	b.until("it holds the edit", func() bool { return b.store.PendingCount() == 1 })
+	if n.store.PendingCount() != 1 {
+		t.Error("the edit was decided: this test would notice nothing")
+	}
+}

@@ -97,6 +97,8 @@ type Syncer struct {
 	running sync.WaitGroup
 	wake    chan struct{} // something happened that the supervisor may have to look at
 	hurry   chan struct{} // somebody waits for it to look
+	relay   relay
+	tails   sharedTails
 
 	mu        sync.Mutex
 	peers     map[record.DeviceID]*peer
@@ -132,10 +134,8 @@ func New(ctx context.Context, cfg Config) (*Syncer, error) {
 	s.load()
 	s.refresh()
 	changes := cfg.Store.Subscribe(1)
-	s.running.Go(func() {
-		defer changes.Close()
-		s.supervise(changes)
-	})
+	s.running.Go(func() { s.follow(changes) })
+	s.running.Go(s.supervise)
 	if cfg.Listener != nil {
 		s.running.Go(s.accept)
 	}
@@ -222,6 +222,11 @@ func (s *Syncer) Retry() {
 func (s *Syncer) Look() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.poll()
+}
+
+// poll lets every session look what it has to say. The caller holds mu.
+func (s *Syncer) poll() {
 	for _, t := range s.talks {
 		signal(t.changes)
 	}
@@ -259,10 +264,35 @@ const (
 	grace = 2 * time.Second
 	// settleTime lets a session finish the step that woke the supervisor.
 	settleTime = 20 * time.Millisecond
+	// settleTimeEach is added for each peer, as a look goes through all of them.
+	settleTimeEach = 500 * time.Microsecond
 )
 
+// follow tells the sessions of each change at once, and the supervisor in its own time.
+func (s *Syncer) follow(changes *store.Subscription) {
+	defer changes.Close()
+	for {
+		select {
+		case <-s.life.Done():
+			return
+		case set, open := <-changes.C():
+			if !open {
+				return
+			}
+			s.spread(set)
+			s.rouse()
+		}
+	}
+}
+
+func (s *Syncer) settling() time.Duration {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return min(settleTime+time.Duration(len(s.peers))*settleTimeEach, lookAgain)
+}
+
 // supervise is the one goroutine that decides whom to dial.
-func (s *Syncer) supervise(changes *store.Subscription) {
+func (s *Syncer) supervise() {
 	var leadership <-chan struct{}
 	if s.cfg.Group != nil {
 		changed, done := s.cfg.Group.LeadershipChanges()
@@ -278,11 +308,6 @@ func (s *Syncer) supervise(changes *store.Subscription) {
 		select {
 		case <-s.life.Done():
 			return
-		case set, open := <-changes.C():
-			if !open {
-				return
-			}
-			s.spread(set)
 		case <-leadership:
 		case <-timer:
 		case <-s.hurry:
@@ -290,7 +315,7 @@ func (s *Syncer) supervise(changes *store.Subscription) {
 			select {
 			case <-s.life.Done():
 				return
-			case <-time.After(settleTime):
+			case <-time.After(s.settling()):
 			}
 		}
 	}
@@ -322,6 +347,7 @@ func (s *Syncer) refresh() time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.relink()
+	s.relayOverdue()
 	s.announce(s.currentStatus())
 	if s.unsaved && len(s.talks) > 0 {
 		s.unsaved = false

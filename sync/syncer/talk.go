@@ -53,7 +53,11 @@ func (s *Syncer) talkOver(ctx context.Context, conn *transport.Conn, address str
 	defer close(t.over)
 	t.whispers.heard = func(m *session.Whisper) { s.overhear(t, m) }
 	t.spaces = s.spacesWith(t.peer, theirs)
-	t.session = session.New(s.sessionConfig(t), s.cfg.Store)
+	var replica session.Replica = s.cfg.Store
+	if s.cfg.Group != nil && t.peer.Role != enrol.Node {
+		replica = relaying{s.cfg.Store, &s.relay, &s.tails}
+	}
+	t.session = session.New(s.sessionConfig(t), replica)
 	if !s.enter(t, conn.Peer()) {
 		return errors.Join(errDoubled, conn.Close())
 	}
