@@ -37,8 +37,11 @@ func (s *site) addPast(ctx context.Context, f api.FirstSite) error {
 		}
 		return await(pastAhead)
 	})
+	if err == nil {
+		err = await(0)
+	}
 	if err != nil {
 		return err
 	}
-	return await(0)
+	return s.store.Prove(ctx) // or the first start would, while somebody waits for it
 }

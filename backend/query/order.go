@@ -76,14 +76,13 @@ func (p *placed) compare(other *placed) int {
 	return cmp.Compare(p.at, other.at)
 }
 
-// arranged gives rows in their order.
+// arranged gives rows in their order; they come ascending.
 func (o *order) arranged(rows []uint32) []placed {
 	all := make([]placed, len(rows))
 	for i, at := range rows {
 		all[i] = placed{o.key(at), at}
 	}
-	slices.SortFunc(all, func(a, b placed) int { return a.compare(&b) })
-	return all
+	return sortPlaced(all)
 }
 
 // before gives how many of the sorted rows stand before a place. It looks at the nearest first.
