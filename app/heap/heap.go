@@ -14,6 +14,8 @@ const (
 	usualPercent = 100
 	// garbageMax is how much may lie about while people work.
 	garbageMax = 128 << 20
+	// busyGarbageMax is the same during heavy work.
+	busyGarbageMax = 256 << 20
 	// busyBytes is how much is allocated in a look's time when collecting that often would hold up the work: an import, a first sync, a first figure.
 	busyBytes = 100 << 20
 	lookEvery = 2 * time.Second
@@ -21,10 +23,14 @@ const (
 
 // percent gives the collector's setting for the bytes in use, and those allocated since the last look.
 func percent(live, allocated uint64) int {
-	if allocated > busyBytes || live <= garbageMax {
+	garbage := uint64(garbageMax)
+	if allocated > busyBytes {
+		garbage = busyGarbageMax
+	}
+	if live <= garbage {
 		return usualPercent
 	}
-	return int(max(garbageMax*100/live, 10))
+	return int(max(garbage*100/live, 10))
 }
 
 // KeepTight sets the process's collector until ctx ends, unless GOGC says how it is wanted.
@@ -43,7 +49,7 @@ func KeepTight(ctx context.Context) {
 		}
 		metrics.Read(samples)
 		wanted := percent(samples[0].Value.Uint64(), samples[1].Value.Uint64()-before)
-		if was := debug.SetGCPercent(wanted); was == usualPercent && wanted <= usualPercent/2 {
+		if was := debug.SetGCPercent(wanted); wanted*3 <= was*2 {
 			debug.FreeOSMemory() // by itself the runtime takes minutes
 		}
 	}

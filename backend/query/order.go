@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 	"strings"
+	"sync"
 
 	"github.com/RoaringBitmap/roaring/v2"
 )
@@ -33,22 +34,29 @@ func (k *Key) compare(other *Key) int {
 func (t *Table) keyOf(i int) func(at uint32) Key {
 	by := t.spec.Orders[i]
 	if by.Key != nil {
-		return func(at uint32) Key {
-			row := t.row(*t.rows.at(at))
-			return by.Key(&row)
-		}
+		return t.ofRow(by.Key)
 	}
 	if by.Date != nil {
-		return func(at uint32) Key {
-			row := t.row(*t.rows.at(at))
-			return Key{Number: int64(by.Date(&row))}
-		}
+		return t.ofRow(func(row *Row) Key { return Key{Number: int64(by.Date(row))} })
 	}
 	if by.Counted != nil {
 		return func(at uint32) Key { return Key{Number: int64(t.counting(at, by.Counted))} }
 	}
 	facet := t.facet(by.Facet)
 	return func(at uint32) Key { return Key{Text: t.firstKey(facet, at)} }
+}
+
+// rowsToLookAt spares a sort of a million rows as many allocations.
+var rowsToLookAt = sync.Pool{New: func() any { return new(Row) }}
+
+// ofRow gives keys by a function that keeps nothing of the row but its texts.
+func (t *Table) ofRow(key func(*Row) Key) func(at uint32) Key {
+	return func(at uint32) Key {
+		row := rowsToLookAt.Get().(*Row)
+		defer rowsToLookAt.Put(row)
+		*row = t.row(*t.rows.at(at))
+		return key(row)
+	}
 }
 
 // firstKey gives a row's first key in a facet, or "".

@@ -207,7 +207,7 @@ func get(txn *badger.Txn, key []byte) (value []byte, err error) {
 	return value, err
 }
 
-// scan calls f with each row of a prefix, ascending; key and value are valid during the call only.
+// scan calls f with each row of a prefix, ascending; f may keep key and value.
 func scan(txn *badger.Txn, prefix []byte, f func(key, value []byte) error) error {
 	return scanFrom(txn, prefix, prefix, f)
 }
@@ -216,11 +216,14 @@ func scan(txn *badger.Txn, prefix []byte, f func(key, value []byte) error) error
 var errStop = errors.New("stop")
 
 func scanFrom(txn *badger.Txn, prefix, from []byte, f func(key, value []byte) error) error {
-	it := txn.NewIterator(badger.IteratorOptions{Prefix: prefix, PrefetchValues: true, PrefetchSize: 64})
+	// Badger's prefetching starts a goroutine for each row, whose value nearly always stands beside its key.
+	it := txn.NewIterator(badger.IteratorOptions{Prefix: prefix})
 	defer it.Close()
 	for it.Seek(from); it.Valid(); it.Next() {
-		item := it.Item()
-		err := item.Value(func(value []byte) error { return f(item.Key(), value) })
+		value, err := it.Item().ValueCopy(nil)
+		if err == nil {
+			err = f(it.Item().KeyCopy(nil), value)
+		}
 		if errors.Is(err, errStop) {
 			return nil
 		}

@@ -180,7 +180,7 @@ func (s *Store) History(ctx context.Context, id record.ID) ([]record.Change, err
 	var all []record.Change
 	for _, space := range spaces {
 		err := scan(r.txn, recordKey(famHistory, space, id), func(_, value []byte) error {
-			rows, err := record.DecodeChanges(bytes.Clone(value))
+			rows, err := record.DecodeChanges(value)
 			all = append(all, rows...)
 			return err
 		})
@@ -211,7 +211,7 @@ func (s *Store) EachOverwritten(ctx context.Context, yield func(record.ID, *reco
 	for _, space := range spaces {
 		prefix := spaceKey(famHistory, space)
 		err := scan(r.txn, prefix, func(key, value []byte) error {
-			rows, err := record.DecodeChanges(bytes.Clone(value))
+			rows, err := record.DecodeChanges(value)
 			for i := 0; i < len(rows) && err == nil; i++ {
 				if len(rows[i].From) > 0 {
 					err = yield(record.ID(key[len(prefix):]), &rows[i])

@@ -105,7 +105,7 @@ func (s *Store) Redactable(ctx context.Context, space record.Space, r *record.Re
 // history hands the rows of a record's history to see, commit by commit.
 func (r *reader) history(space record.Space, id record.ID, see func(commit uint64, rows []record.Change) error) error {
 	return scan(r.txn, recordKey(famHistory, space, id), func(key, value []byte) error {
-		rows, err := record.DecodeChanges(bytes.Clone(value))
+		rows, err := record.DecodeChanges(value)
 		if err != nil {
 			return err
 		}

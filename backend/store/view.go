@@ -214,7 +214,7 @@ func (w *walk) read() {
 	}
 	for _, space := range w.spaces {
 		err := scan(w.reader.txn, spaceKey(famState, space), func(_, value []byte) error {
-			batch = append(batch, Row{Value: append([]byte(nil), value...)})
+			batch = append(batch, Row{Value: value})
 			if len(batch) < walkBatch {
 				return nil
 			}
