@@ -54,6 +54,7 @@ func TestARiskUnderItsControlsAndAlternatives(t *testing.T) {
 	saysAll(t, fmt.Sprint(*all[0].Yearly, *all[1].Yearly, *all[2].Yearly), "1200000 900000 950000")
 	saysAll(t, fmt.Sprint(all[0].Left, all[1].Left, all[2].Left), "{3 5 15 high} {3 2 6 moderate} {3 5 15 high}")
 	refusedWith(t, p, path, stepping("accepted", facts{"decision_reason": "Too dear"}), "wner")
+	refusedWith(t, p, path, stepping("accepted", facts{"owner": decision["owner"], "review_on": dayFrom(now, -2), "decision_reason": "Too dear"}), "review is over")
 	asked[any](t, p, "POST", path, stepping("accepted", decision))
 	untilSays(t, p, "/due", "Ransom")
 }

@@ -23,6 +23,8 @@ func (s *site) objects(state *record.State, to string, value func(field string) 
 		return s.objectToBeginning(api.PlannedAs(state, value))
 	case state.Kind == release.Release && to == release.Deploy:
 		return nil, s.unapprovedIn(state)
+	case state.Kind == governance.KindRisk:
+		return nil, governance.AgainstRiskStep(to, value, s.program.config.Wall())
 	case state.Kind == governance.KindBreach:
 		return nil, governance.AgainstBreachStep(to, value, s.program.config.Wall())
 	}

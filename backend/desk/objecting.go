@@ -82,7 +82,8 @@ func (d *Desk) unfinished(state *record.State, to string) string {
 // objected adds to a step what other records have to say to it.
 func (d *Desk) objected(state *record.State, step *Step) {
 	if state.Kind == governance.KindBreach {
-		step.Offered = append(step.Offered, governance.BreachStepOffers(step.To)...)
+		required, offered := governance.BreachStepAsks(step.To, state)
+		step.Required, step.Offered = append(step.Required, required...), append(step.Offered, offered...)
 		return // what is against it is mended in the step's own form
 	}
 	lacking, why := d.objection(state, step.To, state.Shown)

@@ -73,8 +73,8 @@ func privacyKinds() []record.Kind {
 		}}, trait.Staged),
 		owned(record.Kind{Name: KindRetention, Label: "Retention rule", Fields: []record.Definition{
 			{Name: FieldRecords, Label: "Kind of records", Rule: record.RuleRegister, Type: record.TypeChoice, Required: true, Open: true, Choices: []record.Choice{
-				{Key: ticket.Incident, Label: "Incident"}, {Key: "request", Label: "Request"}, {Key: "problem", Label: "Problem"}, {Key: "change", Label: "Change"},
-				{Key: "task", Label: "Task"}, {Key: "person", Label: "Person"}, {Key: "visit", Label: "Visit"}, {Key: "mail", Label: "Mail"},
+				{Key: ticket.Incident, Label: "Incidents"}, {Key: "request", Label: "Requests"}, {Key: "problem", Label: "Problems"}, {Key: "change", Label: "Changes"},
+				{Key: "task", Label: "Tasks"}, {Key: "person", Label: "Inactive people"}, {Key: "visit", Label: "Visits"}, {Key: "mail", Label: "Received mails"},
 			}},
 			{Name: FieldKeepMonths, Label: "Months kept after their end", Rule: record.RuleRegister, Type: record.TypeInteger, Required: true},
 		}}, trait.Reviewed),
@@ -119,12 +119,15 @@ func AgainstBreachStep(to string, value func(field string) record.Value, now tim
 	return ""
 }
 
-// BreachStepOffers gives the fields that may be filled with a step.
-func BreachStepOffers(to string) []record.Definition {
-	if to == reported {
-		return []record.Definition{whyLate}
+// BreachStepAsks gives the fields that a step needs beside those of its life cycle, and those that it may need by the time that is written with it.
+func BreachStepAsks(to string, breach *record.State) (required, offered []record.Definition) {
+	switch {
+	case to != reported:
+		return nil, nil
+	case ReportedLate(breach, time.Time{}):
+		return []record.Definition{whyLate}, nil
 	}
-	return nil
+	return nil, []record.Definition{whyLate}
 }
 
 // reportWithin knows no weekend and no change of clocks.

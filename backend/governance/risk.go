@@ -2,6 +2,7 @@ package governance
 
 import (
 	"slices"
+	"time"
 
 	"holdfast/backend/asset"
 	"holdfast/backend/catalog"
@@ -79,6 +80,15 @@ func riskKinds() []record.Kind {
 			{Name: FieldCost, Label: "Cost a year", Rule: record.RuleRegister, Type: record.TypeMoney},
 		}, estimate...)}, trait.Titled),
 	}
+}
+
+// AgainstRiskStep says why a risk cannot come to a state; "": it can. An acceptance whose day of review is over would hold for no time.
+func AgainstRiskStep(to string, value func(field string) record.Value, now time.Time) string {
+	review := value(trait.FieldReviewOn)
+	if to == Accepted && len(review) > 0 && review.AsInstant().Time().AddDate(0, 0, 1).Before(now) {
+		return "The day of the review is over. Choose one that is still to come."
+	}
+	return ""
 }
 
 func riskLifecycles() []workflow.Definition {

@@ -154,3 +154,19 @@ journey(
     await expect(page.getByText('files removed for good: 103.')).toBeVisible();
   },
 );
+
+journey('a breach that is reported late says why, in the form of that step', async ({ world }) => {
+  const a = await world.site('A');
+  const { page, frame } = a;
+  const breach = await made(a, 'data_breach', { title: 'Lost stick', aware_at: day(-9) });
+  await changed(a, breach, { op: 'set', field: 'authority_told_at', value: day(-2) });
+  await frame.goTo('Governance');
+  await follow(page, 'Privacy');
+  await follow(page, 'Data breaches');
+  await page.getByText('Lost stick').click();
+  await page.getByRole('button', { name: 'Being assessed' }).click();
+  await page.getByRole('menuitem', { name: 'It is reported' }).click();
+  await page.getByRole('textbox', { name: 'Reason for the delay' }).fill('Nobody was in');
+  await page.keyboard.press('Control+Enter');
+  await expect(page.getByText('Told after the 72 hours')).toBeVisible();
+});

@@ -73,6 +73,8 @@ export const governance = area(
     notRead: 'Not read yet',
     hoursLeft: (hours: number) => `${String(hours)} of 72 hours are left to tell the authority`,
     hoursOver: 'The 72 hours are over. Report it now, and say why it is late',
+    toldInTime: 'Told within the 72 hours',
+    toldLate: 'Told after the 72 hours',
     dryRun: 'Dry run',
     outlived: (all: number, day: string) =>
       `Records that ended before ${day} and still have texts: ${String(all)}. Up to 100 are listed, the oldest first.`,
@@ -186,6 +188,8 @@ export const governance = area(
     notRead: 'Noch nicht gelesen',
     hoursLeft: (hours: number) => `Noch ${String(hours)} von 72 Stunden, um die Behörde zu informieren`,
     hoursOver: 'Die 72 Stunden sind um. Melden Sie jetzt und begründen Sie die Verspätung',
+    toldInTime: 'Binnen der 72 Stunden gemeldet',
+    toldLate: 'Nach den 72 Stunden gemeldet',
     dryRun: 'Probelauf',
     outlived: (all: number, day: string) =>
       `Einträge, die vor dem ${day} endeten und noch Texte haben: ${String(all)}. Bis zu 100 stehen hier, die ältesten zuerst.`,

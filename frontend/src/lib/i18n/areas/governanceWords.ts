@@ -1,5 +1,12 @@
 /** Words that the program brings along with this area. */
 export const governanceWords: Readonly<Record<string, string>> = {
+  Incidents: 'Störungen',
+  Problems: 'Probleme',
+  Changes: 'Änderungen',
+  Tasks: 'Aufgaben',
+  'Inactive people': 'Inaktive Personen',
+  Visits: 'Einsätze',
+  'Received mails': 'Eingegangene Mails',
   '1 Rare': '1 Selten',
   '2 Unlikely': '2 Unwahrscheinlich',
   '3 Possible': '3 Möglich',
@@ -111,6 +118,8 @@ export const governanceSentences: Readonly<Record<string, string>> = {
     'Dieser Zeitpunkt kommt erst noch. Tragen Sie die Meldung ein, sobald die Behörde informiert ist.',
   'That is after the 72 hours. Write the reason for the delay too.':
     'Das ist nach den 72 Stunden. Schreiben Sie auch den Grund der Verspätung.',
+  'The day of the review is over. Choose one that is still to come.':
+    'Der Tag der Überprüfung ist vorbei. Wählen Sie einen, der noch kommt.',
   'Close its findings first.': 'Schließen Sie zuerst die Feststellungen.',
   'A rule ends this access. Its reviewer can answer anew, or it is requested again.':
     'Eine Regel beendet diesen Zugriff. Er kann neu beantwortet oder erneut beantragt werden.',
