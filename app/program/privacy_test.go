@@ -42,8 +42,8 @@ func TestAPersonIsFoundGivenOutAndRemoved(t *testing.T) {
 	rename(t, p, uuid.MustParse(corrected), "A mailbox")
 	agreed(t, p)
 	said, places := placesOf(t, p, "person="+eva)
-	saysAll(t, said, "login own", "tags named", "email own", "caller linked", "description wrote", "notes named", "attachments named", "attachments filed", "attachments unread",
-		"attachments named|title former")
+	saysAll(t, said, "login own", "tags named", "email own", "caller linked", "description wrote", "notes named",
+		"attachments named", "attachments filed", "attachments unread", "attachments named|title former")
 	saysAll(t, ask(t, p, "GET", "/personal-data/file?person="+eva, nil).Body.String(), "My salary slip", `download="staff.csv"`, `download="letter.pdf"`, `scan.png"`,
 		"Helping staff", "Three years", "Title, formerly")
 	saysAll(t, fmt.Sprint(shownBy[api.PersonalData](t, p, "/personal-data?also=eva+lünd").Places), "My salary slip")
