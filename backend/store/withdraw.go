@@ -14,8 +14,10 @@ import (
 )
 
 // ReplaceSpace begins to take a space's committed state of a later generation in the place of the one that stands here, because a recovery of the cluster has
-// left that behind. Up to the commit common the two have one history. What is committed here beyond it is withdrawn by Finish: its edits become tentative again
-// under their ids, unless the new state holds them, and its numbers are remembered (WithdrawnNumbers). Like ImportSpace it may go on after an interruption;
+// left that behind. Finish withdraws what is committed here and not in the new state: its edits become tentative again under their ids. Their numbers are
+// remembered (WithdrawnNumbers), and so are all that were given beyond the commit common. Up to there the two are said to have one history, which is wrong
+// where the recovered device had been put back to an old copy; so no edit is dropped on that word.
+// Like ImportSpace it may go on after an interruption;
 // until Finish, readers see what stands. Fault conflict: the frontier's generation is not later.
 func (s *Store) ReplaceSpace(ctx context.Context, frontier record.Frontier, common uint64) (*SpaceImport, error) {
 	return s.beginImport(ctx, &SpaceImport{store: s, frontier: frontier, staged: true, later: true, common: common})
@@ -106,7 +108,7 @@ func (i *SpaceImport) withdraw(ctx context.Context, out *rowCopy) error {
 	})
 }
 
-// commit carries one commit over: as it is where the histories are one, as an own commit out of a log that goes, and as a tentative edit where it is withdrawn.
+// commit carries one commit over: not at all where the new state has it, unless it is an own one, which outlives the log; else as a tentative edit.
 func (w *withdrawal) commit(c *Commit) error {
 	var o record.Outcome
 	if err := record.Decode(c.Outcome, &o); err != nil {
@@ -117,13 +119,13 @@ func (w *withdrawal) commit(c *Commit) error {
 	if err != nil {
 		return err
 	}
-	if o.Commit > w.importing.common {
+	if o.Commit > w.importing.common || !kept {
 		if err := w.remember(&o); err != nil {
 			return err
 		}
 	}
 	switch {
-	case o.Commit <= w.importing.common || kept:
+	case kept:
 		if o.Edit.Device != s.device {
 			return nil
 		}

@@ -236,3 +236,21 @@ func TestWhatHangsOnAWithdrawnForkIsSetAside(t *testing.T) {
 	}
 	wantNoFindings(t, ahead)
 }
+
+// A node that was put back to an old copy agrees on other edits under old commit numbers, and its recovery then calls these common.
+func TestWhatARecoveryWronglyCallsCommonComesBackToo(t *testing.T) {
+	ahead, survivor, ids, keys := twoHistories(t)
+	takeLater(t, survivor, ahead, 22)
+	numbers, err := ahead.WithdrawnNumbers()
+	must(t, err)
+	if ahead.PendingCount() != 4 || len(numbers) != 3 {
+		t.Fatalf("%d edits are tentative, and these numbers are remembered: %v", ahead.PendingCount(), numbers)
+	}
+	sendAll(t, ahead, survivor, keys...)
+	commitAll(t, survivor)
+	for _, id := range ids {
+		if state, err := survivor.Committed(id); state == nil {
+			t.Errorf("%s is lost: %v", id, err)
+		}
+	}
+}
