@@ -66,6 +66,8 @@ func (e *environment) restoreCommand() *cobra.Command {
 			}
 			return e.print(done, func(w io.Writer) {
 				printRecovered(w, &done)
+				fmt.Fprintln(w, "Whoever works on this device does so in the name of the person who made the backup.")
+				fmt.Fprintln(w, "Numbers that were given after the backup are given again; a ticket that another device still brings gets a new one.")
 				showRecovery(w, done.Recovery)
 			})
 		},

@@ -1,23 +1,29 @@
 package command
 
 import (
+	"context"
 	"fmt"
 	"io"
+	"net/http"
 	"os"
 	"path/filepath"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"holdfast/app/api"
+	"holdfast/app/prefs"
 	"holdfast/app/upgrade"
 	"holdfast/backend/core/fault"
 )
 
-const nodeAfterRollback = "A node that is put back has forgotten what it agreed to. Unless it is the only device, do this before it starts again: " +
-	"take it out of the group and run holdfast rejoin. Where it is the only node, run holdfast recover with the recovery key. Both with the older version."
+const nodeAfterRollback = "A node that is put back has forgotten what it agreed to. Before it starts again, do this with the older version:\n" +
+	"  where there are other nodes: take it out of the group, and run holdfast rejoin\n" +
+	"  where there are only desktops beside it: run holdfast recover with the recovery key\n" +
+	"  where it is the only device: nothing"
 
 func (e *environment) rollbackCommand() *cobra.Command {
-	var node bool
+	var node, lose bool
 	c := &cobra.Command{
 		Use: "rollback", Short: "Put the data back to how it was before the last upgrade", Args: noArgs,
 		Long: "Put the data back to how it was before the last upgrade. What it replaces is set aside, not deleted.\n\n" +
@@ -26,7 +32,12 @@ func (e *environment) rollbackCommand() *cobra.Command {
 			kept, is := upgrade.Kept(e.data)
 			_, noLog := os.Stat(filepath.Join(e.data, "raft"))
 			if is && noLog == nil && !node {
-				return fault.New(fault.Conflict, "command.rollback", "This device is a node, or began its site. "+nodeAfterRollback+" To go on, add --node.")
+				return fault.New(fault.Conflict, "command.rollback", "This device is a node, or began its site. "+nodeAfterRollback+"\nTo go on, add --node.")
+			}
+			if is && !lose {
+				if err := e.nothingWaits(c.Context()); err != nil {
+					return err
+				}
 			}
 			done := struct {
 				upgrade.Copy
@@ -35,10 +46,13 @@ func (e *environment) rollbackCommand() *cobra.Command {
 			if done.Aside, err = upgrade.RollBack(c.Context(), e.data, time.Now()); err != nil {
 				return err
 			}
+			if err := keepOffline(done.Aside); err != nil {
+				return err
+			}
 			return e.print(done, func(w io.Writer) {
 				fmt.Fprintf(w, "The data is as Holdfast %s left it on %s. Install that version now.\n", kept.Release, kept.Made.Format("2006-01-02, 15:04"))
-				fmt.Fprintf(w, "Work done since comes back only from devices that are not put back; without one, its numbers are given anew.\n")
-				fmt.Fprintf(w, "All that was here until now lies in %s. holdfast export with that as --data gets it out.\n", done.Aside)
+				fmt.Fprintln(w, "Work done since comes back from devices that are not put back. If there is none, new tickets get numbers that were given before.")
+				fmt.Fprintf(w, "All that was here until now lies in %s, which works offline. holdfast export with that as --data gets it out.\n", done.Aside)
 				if noLog == nil {
 					fmt.Fprintln(w, nodeAfterRollback)
 				}
@@ -46,5 +60,26 @@ func (e *environment) rollbackCommand() *cobra.Command {
 		},
 	}
 	c.Flags().BoolVar(&node, "node", false, "also where this device is a node")
+	c.Flags().BoolVar(&lose, "lose-changes", false, "also where changes are not agreed yet")
 	return c
+}
+
+// nothingWaits refuses while changes may be on this device alone. Data that does not open cannot be asked, and is what a rollback is for.
+func (e *environment) nothingWaits(ctx context.Context) error {
+	var status api.Status
+	err := e.using(ctx, func(to *client) error { return to.call(ctx, http.MethodGet, "/status", nil, &status) })
+	if err != nil || status.Waiting == 0 {
+		return ctx.Err()
+	}
+	return fault.New(fault.Conflict, "command.rollback", counted(status.Waiting, "change waits", "changes wait")+
+		" to be agreed, and may be on no other device. Nothing was put back. Start Holdfast and let it share first. To go on without that, add --lose-changes.")
+}
+
+// keepOffline keeps a folder that was set aside from sharing when somebody looks into it: it is the same device, and may be harmed.
+func keepOffline(folder string) error {
+	settings, err := prefs.Open(filepath.Join(folder, "settings.json"))
+	if err != nil {
+		return err
+	}
+	return settings.Update(func(s *prefs.Settings) { s.SyncPaused = true })
 }

@@ -72,16 +72,25 @@ func TestTwoLaptopsAreUpgradedAndPutBack(t *testing.T) {
 	if end := holdfast(t, "rollback", "--data", b.folder); end.code == 0 {
 		t.Fatal("the data was put back under a running program")
 	}
+	b.pause(t)
+	b.create(t, map[string]any{"title": "Never shared"})
 	b.running.stop(t)
-	if said := succeed(t, "rollback", "--data", b.folder); !strings.Contains(said, "as Holdfast 0.1.0 left it") {
+	if said := failure(t, "conflict", "rollback", "--data", b.folder); !strings.Contains(said, "1 change waits") {
+		t.Errorf("with a change that waits the rollback says %q", said)
+	}
+	if said := succeed(t, "rollback", "--data", b.folder, "--lose-changes"); !strings.Contains(said, "as Holdfast 0.1.0 left it") {
 		t.Errorf("the rollback says %q", said)
 	}
 	aside, _ := filepath.Glob(filepath.Join(b.folder, "rolled-back-*"))
 	if len(aside) != 1 || !strings.Contains(succeed(t, "export", "--data", aside[0], "-"), "Written after both upgrades") {
 		t.Errorf("the work since the upgrade is not in %v", aside)
 	}
+	if said := succeed(t, "status", "--data", aside[0], "--json"); !strings.Contains(said, `"paused"`) {
+		t.Errorf("what was set aside shares: %s", said)
+	}
 	b.program = old
 	b.start(t)
+	b.resume(t)
 	bothWork("after a rollback")
 	await(t, "A shows that B went back", agreeTime, func() bool { return versionsOn(t, a)["B"] == "" })
 

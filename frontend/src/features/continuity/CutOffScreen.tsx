@@ -72,6 +72,14 @@ function Standing({ status }: { status: SyncStatus }) {
           </li>
         ))}
       </ul>
+      {status.state === 'cut_off' && (
+        <p>
+          {t.cutOff.lost}:{' '}
+          <Link to="/manual/$name" params={{ name: 'recover' }}>
+            {t.cutOff.recover}
+          </Link>
+        </p>
+      )}
     </Section>
   );
 }

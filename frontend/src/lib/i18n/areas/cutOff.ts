@@ -11,6 +11,8 @@ export const cutOff = area(
     undecided: 'What has to wait',
     undecidedAre:
       'Final numbers, ordinary approvals, publishing configuration, and new devices. Everything else goes on, emergency changes too.',
+    lost: 'If the first computer or the nodes are gone for good',
+    recover: 'Go on from this device',
     plans: 'Plans that apply here',
     whatNow: 'What to do',
     numbers: 'Numbers on paper',
@@ -31,6 +33,8 @@ export const cutOff = area(
     undecided: 'Was warten muss',
     undecidedAre:
       'Endgültige Nummern, gewöhnliche Genehmigungen, das Veröffentlichen der Konfiguration und neue Geräte. Alles andere geht weiter, auch Notfalländerungen.',
+    lost: 'Wenn der erste Rechner oder die Knoten für immer weg sind',
+    recover: 'Von diesem Gerät aus weitermachen',
     plans: 'Pläne, die hier gelten',
     whatNow: 'Was tun',
     numbers: 'Nummern auf Papier',

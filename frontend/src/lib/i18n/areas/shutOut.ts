@@ -44,7 +44,7 @@ export const shutOut = area(
     wipeHint: 'Sobald es das nächste Mal einen Knoten erreicht. Änderungen, die nur dort liegen, gehen damit verloren.',
     wiping: 'Daten werden gelöscht',
     states: { left: 'Gesperrt', compromised: 'Gesperrt, verloren' },
-    leftBehind: 'Ohne es neu begonnen',
+    leftBehind: 'Beim Neubeginn zurückgelassen',
     copied: 'Zwei Kopien schreiben unter seinem Namen',
     clockOff: (seconds: number) =>
       `Seine Uhr geht ${anzahl(Math.round(Math.abs(seconds) / 60), 'Minute', 'Minuten')} ${seconds < 0 ? 'nach' : 'vor'}`,
