@@ -128,7 +128,7 @@ var mutants = []mutant{
 	{
 		"a number from before a recovery is forgotten",
 		"backend/store/withdraw.go",
-		"if o.Commit > w.importing.common {",
+		"if o.Commit > w.importing.common || !kept {",
 		"if o.Commit > w.importing.common && !kept {",
 	},
 }

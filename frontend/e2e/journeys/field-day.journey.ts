@@ -83,7 +83,7 @@ journey(
       await expect(times).toHaveCount(2, { timeout: 20_000 });
       await expect(times).toContainText(['Ada Lovelace', 'Blaise Pascal']);
     }
-    await expect(b.page.getByRole('img', { name: 'Signed by Maria Keller' })).toBeVisible();
+    await expect(b.page.getByRole('img', { name: 'Signed by Maria Keller' })).not.toHaveJSProperty('naturalWidth', 0);
     await expect(b.page.getByText(/changed after this signature/)).toHaveCount(0);
     const all = await b.device.call<{ parts: string[] }>('GET', `/records/${job.id}/visits`);
     expect(all.parts).toEqual(['3 × Toner 26X']);

@@ -1,10 +1,11 @@
 import { Alert, Button, Group, TextInput } from '@mantine/core';
 import { IconAlertTriangle } from '@tabler/icons-react';
-import { useQueryClient } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
 import { api } from '@/bridge/api';
 import type { JobVisits } from '@/bridge/contract.visits';
 import { keys } from '@/bridge/keys';
+import { queries } from '@/bridge/queries';
 import { clockTime, parseInstant } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
@@ -126,9 +127,13 @@ function Signed({ visits }: { visits: JobVisits }) {
 /** The signatures of a job, with a word where something was changed since. */
 export function Signatures({ visits }: { visits: JobVisits }) {
   const t = useText();
+  // The picture comes after its entry, and one that is asked for too early stays broken.
+  const files = useQuery(queries.attachments(visits.job.id)).data?.attachments ?? [];
   return visits.signatures.map((one) => (
     <figure key={one.item} className={classes.signature}>
-      <img src={api.contentAddress(visits.job.id, one.item)} alt={t.visits.signedBy(one.signer)} />
+      {files.some(({ item, state }) => item === one.item && state === 'here') && (
+        <img src={api.contentAddress(visits.job.id, one.item)} alt={t.visits.signedBy(one.signer)} />
+      )}
       <figcaption className="muted">
         {t.visits.signedBy(one.signer)} · <Ago at={one.at} />
       </figcaption>
