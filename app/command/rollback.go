@@ -4,14 +4,12 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"net/http"
 	"os"
 	"path/filepath"
 	"time"
 
 	"github.com/spf13/cobra"
 
-	"holdfast/app/api"
 	"holdfast/app/prefs"
 	"holdfast/app/upgrade"
 	"holdfast/backend/core/fault"
@@ -66,13 +64,12 @@ func (e *environment) rollbackCommand() *cobra.Command {
 
 // nothingWaits refuses while changes may be on this device alone. Data that does not open cannot be asked, and is what a rollback is for.
 func (e *environment) nothingWaits(ctx context.Context) error {
-	var status api.Status
-	err := e.using(ctx, func(to *client) error { return to.call(ctx, http.MethodGet, "/status", nil, &status) })
+	status, err := e.standing(ctx)
 	if err != nil || status.Waiting == 0 {
 		return ctx.Err()
 	}
-	return fault.New(fault.Conflict, "command.rollback", counted(status.Waiting, "change waits", "changes wait")+
-		" to be agreed, and may be on no other device. Nothing was put back. Start Holdfast and let it share first. To go on without that, add --lose-changes.")
+	return fault.New(fault.Conflict, "command.rollback", changesWait(status.Waiting)+
+		" Nothing was put back. Start Holdfast and let it share first. To go on without that, add --lose-changes.")
 }
 
 // keepOffline keeps a folder that was set aside from sharing when somebody looks into it: it is the same device, and may be harmed.

@@ -13,8 +13,7 @@ import (
 
 // unshared says what this device may be the only one to have; "" where the site's nodes have agreed to all its changes.
 func (e *environment) unshared(ctx context.Context) string {
-	var status api.Status
-	err := e.using(ctx, func(to *client) error { return to.call(ctx, http.MethodGet, "/status", nil, &status) })
+	status, err := e.standing(ctx)
 	if fault.Is(err, api.CodeNotSetUp) {
 		return ""
 	}
@@ -25,7 +24,7 @@ func (e *environment) unshared(ctx context.Context) string {
 	const backUp = "holdfast backup FILE keeps a copy."
 	switch {
 	case status.Waiting > 0:
-		return counted(status.Waiting, "change waits", "changes wait") + " to be agreed, and may be on no other device. Start Holdfast and let it share; " + backUp
+		return changesWait(status.Waiting) + " Start Holdfast and let it share; " + backUp
 	case noLog != nil:
 		return ""
 	case len(status.Peers) == 0:
@@ -34,4 +33,14 @@ func (e *environment) unshared(ctx context.Context) string {
 		return ""
 	}
 	return "This device is a node, or began its site: others rely on it, and may not have all that it agreed to. Hand its work to another node first; " + backUp
+}
+
+// standing asks how this device stands, whether Holdfast runs or not.
+func (e *environment) standing(ctx context.Context) (status api.Status, err error) {
+	err = e.using(ctx, func(to *client) error { return to.call(ctx, http.MethodGet, "/status", nil, &status) })
+	return status, err
+}
+
+func changesWait(count int) string {
+	return counted(count, "change waits", "changes wait") + " to be agreed, and may be on no other device."
 }

@@ -16,8 +16,7 @@ import (
 // ReplaceSpace begins to take a space's committed state of a later generation in the place of the one that stands here, because a recovery of the cluster has
 // left that behind. Finish withdraws what is committed here and not in the new state: its edits become tentative again under their ids. Their numbers are
 // remembered (WithdrawnNumbers), and so are all that were given beyond the commit common. Up to there the two are said to have one history, which is wrong
-// where the recovered device had been put back to an old copy; so no edit is dropped on that word.
-// Like ImportSpace it may go on after an interruption;
+// where the recovered device had been put back to an old copy; so no edit is dropped on that word. Like ImportSpace it may go on after an interruption;
 // until Finish, readers see what stands. Fault conflict: the frontier's generation is not later.
 func (s *Store) ReplaceSpace(ctx context.Context, frontier record.Frontier, common uint64) (*SpaceImport, error) {
 	return s.beginImport(ctx, &SpaceImport{store: s, frontier: frontier, staged: true, later: true, common: common})

@@ -12,7 +12,7 @@ import { RecordLines } from './RecordLines';
 import { Receipt, Removing } from './Removing';
 import { inRounds } from './rounds';
 
-/** What was confirmed holds for the rule as it was: a change of it ends the removal, and asks for a new dry run. */
+/** What was confirmed holds for the rule as it was: another kind or other months end the removal. */
 export function Retention({ record }: SectionProps) {
   const says = ['retained_list', 'retained_months'].map((name) => fieldNamed(record, name)?.value);
   return <Run key={JSON.stringify([record.id, says])} rule={record.id} />;
