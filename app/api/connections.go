@@ -16,6 +16,7 @@ import (
 	"holdfast/backend/connection"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
+	"holdfast/backend/mail"
 	"holdfast/backend/people"
 	"holdfast/backend/query"
 	"holdfast/backend/record"
@@ -116,6 +117,9 @@ func (r *reading) connectionJob(of *record.State, direction string) ConnectionJo
 	putOff := r.Tables.For(connection.KindDelivery).Dated(connection.FieldNextTry, connection.WaitingAt(of.ID))
 	if one := r.shelf.One(cmp.Or(putOff...)); one != nil && direction == connection.Out {
 		job.Trouble, job.Answer, job.Since = "Something was refused. It is tried again for three days.", one.Text(connection.FieldAnswer), one.Created.At.Time()
+		if of.Kind == connection.KindMailbox && mail.LimitsSender(mail.StatusIn(job.Answer)) {
+			job.Trouble = "The mail server limits sending from this mailbox, for example by a daily quota. Mail is retried for three days."
+		}
 	}
 	return job
 }

@@ -1,14 +1,20 @@
 package connector
 
 import (
+	"cmp"
 	"context"
+	"errors"
+	"fmt"
+	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/emersion/go-imap/v2"
 
 	"holdfast/app/remote"
 	"holdfast/backend/connection"
+	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
 	"holdfast/backend/record"
 )
@@ -16,10 +22,30 @@ import (
 const (
 	pollTime    = time.Minute
 	mailsAtOnce = 100
+	// firstRetry is how soon a message that could not be read is tried again. Later pauses grow up to pollTime.
+	firstRetry = 2 * time.Second
 )
 
-func (j *job) readMail(ctx context.Context) error {
-	account, err := j.account(j.of)
+const unreadableMail = "A message cannot be read and is being retried. Other mail still arrives. " +
+	"Open it in a mail program, then move it out of the folder."
+
+// mailReader fetches the messages of one mailbox. It outlives its connections, so that each one makes progress even if the server
+// keeps cutting them.
+type mailReader struct {
+	*job
+	mark remote.Bookmark
+	// unmarked holds the messages that have been taken in, but are not marked as read yet.
+	unmarked map[imap.UID]bool
+	// unreadable describes, for an administrator, the messages that have failed more than once.
+	unreadable map[imap.UID]string
+}
+
+func newMailReader(j *job) *mailReader {
+	return &mailReader{job: j, unmarked: map[imap.UID]bool{}, unreadable: map[imap.UID]string{}}
+}
+
+func (r *mailReader) work(ctx context.Context) error {
+	account, err := r.account(r.of)
 	if err != nil {
 		return err
 	}
@@ -28,46 +54,134 @@ func (j *job) readMail(ctx context.Context) error {
 		return err
 	}
 	defer inbox.Close()
-	for {
-		mails, mark, err := inbox.New(connection.PositionIn[remote.Bookmark](j.progress()))
-		if err != nil {
+	for retry := firstRetry; ; retry = min(2*retry, pollTime) {
+		if err := r.readFolder(ctx, inbox); err != nil {
 			return err
 		}
-		for batch := range slices.Chunk(mails, mailsAtOnce) {
-			if err := j.takeMails(ctx, inbox, batch); err != nil {
-				return err
-			}
+		wait := retry
+		if len(r.mark.Retry) == 0 {
+			wait, retry = pollTime, firstRetry/2
 		}
-		if err := j.works(ctx, mark); err != nil {
-			return err
-		}
-		if err := inbox.Wait(pollTime); err != nil {
+		if err := inbox.Wait(wait); err != nil {
 			return err
 		}
 	}
 }
 
-// takeMails marks mails as read only once the group has agreed on what they became.
-func (j *job) takeMails(ctx context.Context, inbox *remote.Inbox, mails []imap.UID) (err error) {
-	shelf := j.desk.AgreedShelf()
-	arrival := desk.Arrival{Mailbox: j.of, Site: j.SiteFor(shelf, j.of), Own: ownAddresses(shelf), Numbered: j.Services.Numbered}
-	if arrival.Book, err = j.Book(); err != nil {
+// readFolder takes in new messages first and those that failed before last, because a damaged one may end the connection.
+func (r *mailReader) readFolder(ctx context.Context, inbox *remote.Inbox) error {
+	start := inbox.Resume(connection.PositionIn[remote.Bookmark](r.progress()))
+	if start.Validity != r.mark.Validity { // the server has renumbered the folder
+		clear(r.unmarked)
+		clear(r.unreadable)
+	}
+	fresh, end, err := inbox.New(start)
+	if err != nil {
+		return err
+	}
+	r.mark, r.mark.Retry = start, end.Retry
+	for _, mails := range [][]imap.UID{fresh, end.Retry} {
+		for batch := range slices.Chunk(mails, mailsAtOnce) {
+			if err := r.takeMails(ctx, inbox, batch); err != nil {
+				return err
+			}
+		}
+	}
+	maps.DeleteFunc(r.unreadable, func(uid imap.UID, _ string) bool { return !slices.Contains(r.mark.Retry, uid) })
+	if len(r.unreadable) == 0 {
+		return r.works(ctx, r.mark)
+	}
+	r.worked = true
+	return r.note(ctx, map[string]record.Value{
+		connection.FieldTrouble: record.Text(unreadableMail), connection.FieldAnswer: r.answer(r.unreadableList()),
+		connection.FieldPosition: connection.Position(r.mark),
+	})
+}
+
+func (r *mailReader) unreadableList() string {
+	return strings.Join(slices.Sorted(maps.Values(r.unreadable)), "; ")
+}
+
+// takeMails moves the bookmark and marks messages as read only once what they became is committed.
+func (r *mailReader) takeMails(ctx context.Context, inbox *remote.Inbox, mails []imap.UID) (err error) {
+	shelf := r.desk.AgreedShelf()
+	arrival := desk.Arrival{Mailbox: r.of, Site: r.SiteFor(shelf, r.of), Own: ownAddresses(shelf), Numbered: r.Services.Numbered}
+	if arrival.Book, err = r.Book(); err != nil {
 		return err
 	}
 	var written []record.EditID
+	var taken []imap.UID
+	var interrupted error
 	for _, uid := range mails {
-		raw, err := inbox.Fetch(uid)
-		if err != nil {
-			return err
+		ids, err := r.takeOne(ctx, inbox, arrival, uid)
+		if err == nil {
+			written, taken = append(written, ids...), append(taken, uid)
+			r.mark.Done(uid)
+		} else if interrupted = r.postpone(uid, err); interrupted != nil {
+			break
 		}
-		ids, err := j.takeMail(ctx, arrival, raw)
-		if err != nil {
-			return err
-		}
-		written = append(written, ids...)
 	}
-	if err := j.Await(ctx, written); err != nil {
+	if err := r.Await(ctx, written); err != nil {
 		return err
 	}
-	return inbox.MarkRead(mails)
+	if len(taken) > 0 {
+		interrupted = cmp.Or(interrupted, r.markRead(inbox, taken))
+	}
+	if interrupted == nil {
+		return nil
+	}
+	return cmp.Or(r.note(ctx, map[string]record.Value{connection.FieldPosition: connection.Position(r.mark)}), interrupted)
+}
+
+func (r *mailReader) takeOne(ctx context.Context, inbox *remote.Inbox, arrival desk.Arrival, uid imap.UID) ([]record.EditID, error) {
+	if r.unmarked[uid] {
+		return nil, nil
+	}
+	name := ""
+	retried := slices.Contains(r.mark.Retry, uid) && r.unreadable[uid] == ""
+	if retried {
+		name = inbox.Describe(uid) // beforehand, as fetching it may end the connection
+	}
+	var written []record.EditID
+	raw, err := inbox.Fetch(uid)
+	if err == nil {
+		written, err = r.takeMail(ctx, arrival, raw)
+	}
+	if retried && err != nil && remote.Backoff(err) == 0 {
+		r.unreadable[uid] = fmt.Sprintf("%s: %v", name, rootCause(err))
+	}
+	return written, err
+}
+
+// rootCause strips a fault's explanation, leaving the server's own words.
+func rootCause(err error) error {
+	if explained, is := errors.AsType[*fault.Fault](err); is && explained.Err != nil {
+		return explained.Err
+	}
+	return err
+}
+
+// postpone queues a message that failed for another try. It returns an error if the messages behind it have to wait as well.
+func (r *mailReader) postpone(uid imap.UID, cause error) error {
+	if remote.Backoff(cause) > 0 {
+		return cause
+	}
+	r.mark.Postpone(uid)
+	switch {
+	case errors.Is(cause, remote.ErrUnreadable), fault.Is(cause, fault.Invalid):
+		return nil
+	case r.unreadable[uid] != "" && fault.Is(cause, fault.Unavailable): // it ends the connection each time
+		return fault.Wrap(errors.New(r.unreadable[uid]), fault.Unavailable, "connector.readFolder", unreadableMail)
+	}
+	return cause
+}
+
+func (r *mailReader) markRead(inbox *remote.Inbox, mails []imap.UID) error {
+	err := inbox.MarkRead(mails)
+	for _, uid := range mails {
+		if delete(r.unmarked, uid); err != nil {
+			r.unmarked[uid] = true
+		}
+	}
+	return err
 }

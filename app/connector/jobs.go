@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"holdfast/app/remote"
 	"holdfast/backend/connection"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
@@ -74,7 +75,7 @@ func (j *job) end() {
 
 func (j *job) begin(ctx context.Context, direction string) {
 	work := map[string]func(context.Context) error{
-		connection.KindMailbox + connection.In:   j.readMail,
+		connection.KindMailbox + connection.In:   newMailReader(j).work,
 		connection.KindMailbox + connection.Out:  newPostman(j).work,
 		connection.KindDirectory + connection.In: j.readDirectory,
 		connection.KindWebhook + connection.Out:  j.callWebhook,
@@ -84,7 +85,11 @@ func (j *job) begin(ctx context.Context, direction string) {
 		for wait := time.Duration(0); pause(ctx, wait); wait = min(4*wait+tick, retryMax) {
 			j.worked = false
 			err := work(ctx)
-			if j.worked { // servers end sessions, for instance with their token; it is trouble only if the next one fails too
+			if backoff := remote.Backoff(err); backoff > 0 { // asking again sooner prolongs the throttling
+				j.complain(ctx, err)
+				pause(ctx, backoff)
+				wait = 0
+			} else if j.worked { // servers end sessions, for instance with their token; it is trouble only if the next one fails too
 				wait = 0
 			} else if ctx.Err() == nil {
 				j.complain(ctx, err)

@@ -15,6 +15,7 @@ import (
 
 	"holdfast/backend/connection"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/mail"
 	"holdfast/backend/people"
 	"holdfast/backend/record"
 )
@@ -23,6 +24,7 @@ import (
 type Account struct {
 	IMAP, SMTP, Folder string
 	User, Password     string
+	Domain             string // of the mailbox's address
 	Trust              Trust
 	// Token gives one for OAuth 2; nil: the password is used.
 	Token func(context.Context) (*oauth2.Token, error)
@@ -32,6 +34,7 @@ type Account struct {
 func AccountOf(mailbox *record.State, secret string) (*Account, error) {
 	trust, err := Trusting(mailbox.Text(connection.FieldCertificate))
 	a := &Account{Trust: trust, User: mailbox.Text(people.FieldEmail), Folder: cmp.Or(mailbox.Text(connection.FieldFolder), "INBOX")}
+	a.Domain = mail.Domain(a.User)
 	a.IMAP, a.SMTP = connection.Servers(mailbox)
 	switch mailbox.Text(connection.FieldSignIn) {
 	case connection.Microsoft:

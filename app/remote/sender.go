@@ -1,12 +1,10 @@
 package remote
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"os"
-	"strconv"
 	"strings"
 	"time"
 
@@ -53,20 +51,21 @@ func (a *Account) openSender(ctx context.Context, plain bool) (*Sender, error) {
 		if plain && !l.local && l.port != "25" {
 			return fault.New(fault.Forbidden, op, "The server offers no TLS on this port. Try 587 or 465.")
 		}
+		host, _ := os.Hostname()
+		name := helloName(host, a.Domain)
 		if l.upgrade == nil || plain {
 			s.client = smtp.NewClient(l)
-		} else if s.client, err = smtp.NewClientStartTLS(l, l.upgrade); err != nil {
+		} else if s.client, err = smtp.NewClientStartTLS(helloConn{l, name}, l.upgrade); err != nil {
 			return err
 		}
-		name, _ := os.Hostname()
-		if err := s.client.Hello(cmp.Or(name, "localhost")); err != nil || plain && !l.local {
+		if err := s.client.Hello(name); err != nil || plain && !l.local {
 			return err
 		}
 		return s.signIn(ctx, a)
 	})
 	if err != nil {
 		l.Close()
-		return nil, Explained(err)
+		return nil, mailFault(err)
 	}
 	return s, nil
 }
@@ -83,7 +82,7 @@ func (s *Sender) signIn(ctx context.Context, a *Account) (err error) {
 	case !s.client.SupportsAuth(sasl.Plain):
 		mechanism = sasl.NewLoginClient(a.User, a.Password)
 	}
-	return refused(s.client.Auth(mechanism))
+	return signInFault(s.client.Auth(mechanism))
 }
 
 // Send hands over a letter. Its error is a *Refusal where that is about this letter alone.
@@ -92,24 +91,34 @@ func (s *Sender) Send(letter *mail.Letter) error {
 	if to := mail.Addresses(letter.To.Email); err != nil || len(to) != 1 || !strings.EqualFold(to[0].Email, letter.To.Email) {
 		return &Refusal{Answer: "bad address", Status: "5.1.3", Final: true}
 	}
+	if most, _ := s.client.MaxMessageSize(); most > 0 && len(raw) > most {
+		const tooLarge = "With its files the mail takes %.1f MiB, and the mail server accepts at most %.1f MiB. Send smaller files."
+		return &Refusal{Answer: fmt.Sprintf(tooLarge, float64(len(raw))/(1<<20), float64(most)/(1<<20)), Status: "5.3.4", Final: true}
+	}
 	return s.line.within(fetchTime, func() error {
-		if err := s.client.Mail(letter.From.Email, nil); err != nil {
-			return notForUs(err)
+		switch err := s.client.Mail(letter.From.Email, nil); {
+		case err == nil:
+			return s.refusal(s.hand(letter.To.Email, raw))
+		case mail.LimitsSender(statusOf(err)):
+			return s.refusal(err)
+		default:
+			return senderFault(err)
 		}
-		err := s.hand(letter.To.Email, raw)
-		said, is := errors.AsType[*smtp.SMTPError](err)
-		if !is {
-			return Explained(err)
-		}
-		_ = s.client.Reset() // a broken line shows at the next letter
-		status := fmt.Sprintf("%d.%d.%d", said.EnhancedCode[0], said.EnhancedCode[1], said.EnhancedCode[2])
-		// A policy, such as one against relaying, is for an administrator to mend; the letter waits for that.
-		return &Refusal{Answer: strconv.Itoa(said.Code) + " " + said.Message, Status: status, Final: !said.Temporary() && !strings.HasPrefix(status, "5.7.")}
 	})
 }
 
-func notForUs(err error) error {
-	return fault.Wrap(err, fault.Forbidden, op, "The server takes no mail from this address. Check the secret, and that the account may send as it.")
+// refusal turns the server's response to one mail into a *Refusal, and prepares the connection for the next mail.
+func (s *Sender) refusal(err error) error {
+	said, is := errors.AsType[*smtp.SMTPError](err)
+	if !is {
+		return mailFault(err)
+	}
+	_ = s.client.Reset() // a broken connection shows at the next mail
+	status := statusOf(err)
+	// An administrator can change a policy, such as one against relaying, and a quota resets by itself. The mail waits for both.
+	waits := said.Temporary() || strings.HasPrefix(status, "5.7.") || mail.LimitsSender(status)
+	answer := fmt.Sprintf("%d %s %s", said.Code, status, said.Message)
+	return &Refusal{Answer: answer, Status: status, Final: !waits, After: backoffIn(said.Message)}
 }
 
 func (s *Sender) hand(to string, raw []byte) error {

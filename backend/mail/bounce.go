@@ -10,10 +10,31 @@ import (
 // Bounce is what a server says of one recipient whom it has given up on (RFC 3464).
 type Bounce struct{ Email, Status, Diagnosis string }
 
-// Lasting reports whether the address itself is bad. A full mailbox, a size or a policy says nothing of that.
+// Lasting reports whether the address itself is bad: no such mailbox or domain, bad syntax, moved, or a domain without mail service.
+// Any other status, such as a full mailbox, a policy or the sender's quota, says nothing about the address.
 func (b Bounce) Lasting() bool {
-	passing := []string{"5.7.", "5.2.2", "5.2.3", "5.3.4"}
-	return strings.HasPrefix(b.Status, "5.") && !slices.ContainsFunc(passing, func(code string) bool { return strings.HasPrefix(b.Status, code) })
+	status := StatusIn(b.Status)
+	if status == "" || status == "5.0.0" { // some relays give the exact status only in the diagnosis
+		status = StatusIn(b.Diagnosis)
+	}
+	return slices.Contains([]string{"5.1.1", "5.1.2", "5.1.3", "5.1.6", "5.1.10"}, status)
+}
+
+// LimitsSender reports whether a status means that the sending mailbox is over a quota or is blocked. Such a status looks permanent,
+// but the same mail is accepted once the limit is lifted.
+func LimitsSender(status string) bool {
+	return slices.Contains([]string{"5.1.8", "5.2.0", "5.2.121", "5.2.122", "5.4.5", "5.4.6"}, status)
+}
+
+// enhancedStatus does not match inside a longer dotted number, such as an IP address.
+var enhancedStatus = regexp.MustCompile(`(?:^|[^\w.])([245]\.\d{1,3}\.\d{1,3})(?:$|[^\w.]|\.(?:$|\s))`)
+
+// StatusIn returns the first enhanced status code (RFC 3463) in a server's response, or "".
+func StatusIn(response string) string {
+	if found := enhancedStatus.FindStringSubmatch(response); found != nil {
+		return found[1]
+	}
+	return ""
 }
 
 const bouncesMax = 50

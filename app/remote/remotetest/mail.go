@@ -102,14 +102,35 @@ func (s *IMAP) Unread(t testing.TB) int {
 }
 
 const smtpProgram = `
-import asyncio, base64, ssl
+import asyncio, base64, pathlib, ssl
 from aiosmtpd.handlers import Mailbox
 from aiosmtpd.smtp import SMTP, AuthResult
 
+def scripted(command):
+    file = pathlib.Path("$folder/response-" + command)
+    return file.read_text() if file.exists() else ""
+
 class Handler(Mailbox):
+    async def handle_EHLO(self, server, session, envelope, name, responses):
+        if name == "localhost":
+            return ["421 4.7.0 Try again later, closing connection. (EHLO)"]
+        session.host_name = name
+        return responses
+
+    async def handle_MAIL(self, server, session, envelope, address, options):
+        if scripted("MAIL"):
+            return scripted("MAIL")
+        envelope.mail_from = address
+        return "250 OK"
+
+    async def handle_DATA(self, server, session, envelope):
+        return scripted("DATA") or await super().handle_DATA(server, session, envelope)
+
     async def handle_RCPT(self, server, session, envelope, address, options):
         if address.startswith("unknown@"):
             return "550 5.1.1 No such mailbox here"
+        if scripted("RCPT"):
+            return scripted("RCPT")
         envelope.rcpt_tos.append(address)
         return "250 OK"
 
@@ -120,6 +141,8 @@ class Handler(Mailbox):
         return AuthResult(success=good, handled=False)
 
 def check(server, session, envelope, mechanism, given):
+    if scripted("AUTH"):
+        return AuthResult(success=False, handled=False, message=scripted("AUTH"))
     return AuthResult(success=given.password == b"$password", handled=False)
 
 tls = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
@@ -130,7 +153,7 @@ loop.run_until_complete(loop.create_server(session, "127.0.0.1", $port))
 loop.run_forever()
 `
 
-// SMTP is aiosmtpd. It asks for STARTTLS and a sign-in, and refuses addresses that begin with unknown@.
+// SMTP is aiosmtpd. It asks for STARTTLS and a sign-in, and refuses EHLO localhost and addresses that begin with unknown@.
 type SMTP struct{ *Server }
 
 // StartSMTP starts one.
@@ -142,14 +165,27 @@ func StartSMTP(t testing.TB) *SMTP {
 	return &SMTP{s}
 }
 
+// Respond sets the response to AUTH, MAIL, RCPT or DATA from now on. An empty one restores the usual behaviour.
+func (s *SMTP) Respond(t testing.TB, command, response string) {
+	s.write(t, "response-"+command, response)
+}
+
 // Take gives the mails that have arrived since it was last asked.
 func (s *SMTP) Take(t testing.TB) (mails []*mail.Mail) {
+	for _, raw := range s.TakeRaw(t) {
+		mails = append(mails, mail.Read([]byte(raw)))
+	}
+	return mails
+}
+
+// TakeRaw is Take for the mails as they were transmitted.
+func (s *SMTP) TakeRaw(t testing.TB) (mails []string) {
 	files, err := filepath.Glob(s.folder + "/mail/new/*")
 	must(t, err)
 	for _, file := range files {
 		raw, err := os.ReadFile(file)
 		must(t, errors.Join(err, os.Remove(file)))
-		mails = append(mails, mail.Read(raw))
+		mails = append(mails, string(raw))
 	}
 	return mails
 }

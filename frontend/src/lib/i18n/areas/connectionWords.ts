@@ -49,6 +49,18 @@ export const connectionSentences: Readonly<Record<string, string>> = {
     'Mehr als ein Zehntel ginge auf einmal, daher wurde nichts übernommen. Stimmt das, erhöhen Sie die erlaubten Abgänge.',
   'It names a kind of records that there is not. Write them as incident, change, or by their letters: INC.':
     'Er nennt eine Art von Einträgen, die es nicht gibt. Schreiben Sie incident, change, oder das Kürzel: INC.',
+  'The mail server limits sending from this mailbox, for example by a daily quota. Mail is retried for three days.':
+    'Der Mailserver begrenzt den Versand aus diesem Postfach, etwa durch ein Tageslimit. Der Versand wird drei Tage lang erneut versucht.',
+  'The mail server is throttling this mailbox. Holdfast waits as long as the server asks, and then continues.':
+    'Der Mailserver drosselt dieses Postfach. Holdfast wartet so lange, wie der Server verlangt, und macht dann weiter.',
+  'The mail server is temporarily unavailable. Holdfast keeps trying.':
+    'Der Mailserver ist vorübergehend nicht verfügbar. Holdfast versucht es weiter.',
+  'Microsoft 365 blocks this way of signing in. Enable Authenticated SMTP for the mailbox, and sign in with an app registration.':
+    'Microsoft 365 sperrt diese Art der Anmeldung. Aktivieren Sie „Authentifiziertes SMTP“ für das Postfach und melden Sie sich mit einer App-Registrierung an.',
+  'The sign-in works, but the mailbox is not available over IMAP. Enable IMAP for it, and check the permissions on the mailbox.':
+    'Die Anmeldung gelingt, aber das Postfach ist über IMAP nicht erreichbar. Aktivieren Sie IMAP dafür und prüfen Sie die Berechtigungen am Postfach.',
+  'A message cannot be read and is being retried. Other mail still arrives. Open it in a mail program, then move it out of the folder.':
+    'Eine Nachricht ist nicht lesbar und wird erneut abgerufen. Andere Mails kommen weiter an. Öffnen Sie sie in einem Mailprogramm und verschieben Sie sie dann aus dem Ordner.',
   'Something was refused. It is tried again for three days.':
     'Etwas wurde abgewiesen. Es wird drei Tage lang erneut versucht.',
   'The server offers no TLS on this port. Try 587 or 465.':

@@ -1,0 +1,111 @@
+package remote
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/emersion/go-imap/v2"
+	"github.com/emersion/go-smtp"
+
+	"holdfast/backend/core/fault"
+)
+
+const (
+	defaultBackoff = 5 * time.Minute // for a server that throttles without naming a time
+	backoffMax     = time.Hour
+)
+
+var (
+	throttling       = regexp.MustCompile(`(?i)throttl|exceeded command or bandwidth limits`)
+	suggestedBackoff = regexp.MustCompile(`(?i)backoff time:?\s*(\d{1,12})\s*(seconds?)?`) // Exchange counts in milliseconds
+)
+
+// backoffIn returns how long a response asks the client to wait, or zero if it is not about throttling.
+func backoffIn(response string) time.Duration {
+	if found := suggestedBackoff.FindStringSubmatch(response); found != nil {
+		milliseconds, _ := strconv.ParseInt(found[1], 10, 64) // twelve digits always fit
+		if found[2] != "" {
+			milliseconds *= 1000
+		}
+		return max(time.Duration(min(milliseconds, backoffMax.Milliseconds()))*time.Millisecond, time.Second)
+	}
+	if throttling.MatchString(response) {
+		return defaultBackoff
+	}
+	return 0
+}
+
+// throttled is a response that asks the client to stay away for a time.
+type throttled struct {
+	error
+	backoff time.Duration
+}
+
+// Backoff returns how long the server that caused an error wants to be left alone, or zero.
+func Backoff(err error) time.Duration {
+	found, _ := errors.AsType[throttled](err)
+	return found.backoff
+}
+
+// statusOf returns the enhanced status code of an SMTP response, or "".
+func statusOf(err error) string {
+	said, is := errors.AsType[*smtp.SMTPError](err)
+	if !is || said.EnhancedCode[0] <= 0 {
+		return ""
+	}
+	return fmt.Sprintf("%d.%d.%d", said.EnhancedCode[0], said.EnhancedCode[1], said.EnhancedCode[2])
+}
+
+// mailFault is Explained for IMAP and SMTP servers.
+func mailFault(err error) error { return responseFault(err, Explained) }
+
+// responseFault explains the responses that mean the same at every step of a session. It leaves any other refusal to the step's
+// own explanation, which never sees a network failure.
+func responseFault(err error, otherwise func(error) error) error {
+	if _, explained := errors.AsType[*fault.Fault](err); explained || err == nil {
+		return err
+	}
+	fromIMAP, isIMAP := errors.AsType[*imap.Error](err)
+	fromSMTP, isSMTP := errors.AsType[*smtp.SMTPError](err)
+	switch backoff := backoffIn(err.Error()); {
+	case backoff > 0:
+		return fault.Wrap(throttled{err, backoff}, fault.Unavailable, op,
+			"The mail server is throttling this mailbox. Holdfast waits as long as the server asks, and then continues.")
+	case isIMAP && strings.Contains(fromIMAP.Text, "authenticated but not connected"):
+		return fault.Wrap(err, fault.Forbidden, op,
+			"The sign-in works, but the mailbox is not available over IMAP. Enable IMAP for it, and check the permissions on the mailbox.")
+	case isIMAP && fromIMAP.Code == imap.ResponseCodeUnavailable, isSMTP && fromSMTP.Temporary():
+		return fault.Wrap(err, fault.Unavailable, op, "The mail server is temporarily unavailable. Holdfast keeps trying.")
+	case isIMAP, isSMTP:
+		return otherwise(err)
+	}
+	return Explained(err)
+}
+
+func signInFault(err error) error {
+	return responseFault(err, func(err error) error {
+		// Microsoft uses this status for a wrong password too, and then says so.
+		if statusOf(err) == "5.7.139" && !strings.Contains(err.Error(), "credentials were incorrect") {
+			return fault.Wrap(err, fault.Forbidden, op,
+				"Microsoft 365 blocks this way of signing in. Enable Authenticated SMTP for the mailbox, and sign in with an app registration.")
+		}
+		return refused(err)
+	})
+}
+
+func folderFault(err error) error {
+	return responseFault(err, func(err error) error {
+		return fault.Wrap(err, fault.NotFound, op, "The folder cannot be opened. Check its name, and the account's rights in the mailbox.")
+	})
+}
+
+func senderFault(err error) error {
+	return responseFault(err, func(err error) error {
+		return fault.Wrap(err, fault.Forbidden, op,
+			"The server takes no mail from this address. Check the secret, and that the account may send as it.")
+	})
+}
