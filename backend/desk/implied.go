@@ -26,6 +26,7 @@ func (d *Desk) withImplied(state *record.State, mutations []record.Mutation) []r
 	if rules := d.rules[state.Kind]; rules.Implied == nil && rules.Reckoned == nil && d.rulebook().Follows[state.Kind] == nil {
 		return mutations
 	}
+	mutations = append(slices.Clip(mutations), d.endAfterNotice(views{d.store}, state, givenIn(mutations)[state.ID], true)...)
 	given := givenIn(mutations)[state.ID]
 	with := make([]record.Pair, 0, len(given))
 	for field, value := range given {
@@ -34,9 +35,17 @@ func (d *Desk) withImplied(state *record.State, mutations []record.Mutation) []r
 	return append(slices.Clip(mutations), d.follows(views{d.store}, state, after(state, with))...)
 }
 
-// implied gives the fields that follow from what a record says now.
-func (d *Decider) implied(r record.Reader, state *record.State) []record.Mutation {
-	return d.desk.follows(r, state, state.Shown)
+// implied gives the fields that follow from what a record says now. given are the fields that the edit sets.
+func (d *Decider) implied(r record.Reader, state *record.State, given map[string]record.Value) []record.Mutation {
+	var derived []record.Mutation
+	var with []record.Pair
+	if before, err := r.Committed(state.ID); err == nil && before != nil {
+		derived = d.desk.endAfterNotice(r, before, given, false)
+	}
+	for _, m := range derived {
+		with = append(with, record.Pair{Field: m.Field, Value: m.Value})
+	}
+	return append(derived, d.desk.follows(r, state, after(state, with))...)
 }
 
 // Said is what a record says, for the rules by which fields follow from others.
