@@ -30,12 +30,12 @@ func SurroundingsOf(tables *query.Tables, rules *change.Rules, from time.Time) *
 			around.Others = append(around.Others, plannedRow(table, &row))
 		}
 	}
-	around.Windows = windowsOf(tables, rules)
+	around.Windows = WindowsOf(tables, rules)
 	return around
 }
 
-// windowsOf gives the periods of the configuration, in its order, with the assets that they are for.
-func windowsOf(tables *query.Tables, rules *change.Rules) (windows []change.Window) {
+// WindowsOf gives the periods of the configuration, in its order, with the assets that they are for.
+func WindowsOf(tables *query.Tables, rules *change.Rules) (windows []change.Window) {
 	for i := range rules.Periods {
 		period := &rules.Periods[i]
 		window := change.Window{Label: period.Label, Blackout: period.Blackout, Times: period.Times}
@@ -74,14 +74,6 @@ func plannedRow(table *query.Table, row *query.Row) change.Planned {
 		}
 	}
 	return planned
-}
-
-// PlannedAs gives a change as its record says it; value gives what a field says, where that is to be another thing than the record's own.
-func PlannedAs(state *record.State, value func(field string) record.Value) *change.Planned {
-	return &change.Planned{
-		ID: state.ID, Start: planTime(value(trait.FieldStart).AsInstant()), End: planTime(value(trait.FieldEnd).AsInstant()),
-		Implementer: value(change.FieldImplementer).AsRef(), Emergency: change.IsEmergency(value), Assets: state.Refs(change.FieldAssets),
-	}
 }
 
 // planTime gives an instant as rules reckon with it; the zero time where there is none.

@@ -31,7 +31,7 @@ func (v *Services) briefOf(state *record.State, around func() *change.Surroundin
 		Risk: state.Shown(change.FieldRisk).AsText(), Emergency: change.IsEmergency(state.Shown), Start: timeOf(state.Shown(trait.FieldStart).AsInstant()),
 	}
 	if state.Shown(trait.FieldStatus).AsText() == change.Authorize {
-		brief.Clashes = len(around().Clashes(PlannedAs(state, state.Shown)))
+		brief.Clashes = len(around().Clashes(change.PlannedAs(state, state.Shown)))
 	}
 	return brief
 }

@@ -110,7 +110,7 @@ func (s *server) clashes(ctx context.Context, in *clashesInput) (*body[ClashList
 	if err != nil {
 		return nil, err
 	}
-	planned := PlannedAs(state, state.Shown)
+	planned := change.PlannedAs(state, state.Shown)
 	if !in.Start.IsZero() {
 		planned.Start = in.Start
 	}

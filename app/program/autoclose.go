@@ -5,10 +5,12 @@ import (
 	"slices"
 	"time"
 
+	"holdfast/backend/change"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
 	"holdfast/backend/query"
 	"holdfast/backend/record"
+	"holdfast/backend/trait"
 	"holdfast/backend/workflow"
 )
 
@@ -73,7 +75,11 @@ func (sh *sharing) moveOn(ctx context.Context, table *query.Table, now time.Time
 	if sh.resolved.rules.WaitsForQuiet() || slices.ContainsFunc(table.Kinds(), sh.site.desk.GoesByDays) {
 		phases = append(phases, string(workflow.Open))
 	}
-	for _, id := range table.Having(map[string][]string{query.FacetPhase: phases}) {
+	ids := table.Having(map[string][]string{query.FacetPhase: phases})
+	if slices.Contains(table.Kinds(), change.Change) && !slices.Contains(phases, string(workflow.Open)) { // a blackout may have been published
+		ids = append(ids, table.Having(map[string][]string{trait.FieldStatus: {change.Scheduled}})...)
+	}
+	for _, id := range ids {
 		row, listed := table.Row(id)
 		if before, known := sh.resolved.closing[id]; known && before.stands(&row, now) {
 			seen[id] = before

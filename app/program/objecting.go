@@ -18,9 +18,9 @@ func (s *site) objects(state *record.State, to string, value func(field string) 
 	switch {
 	case s.tables == nil || s.config == nil:
 	case state.Kind == change.Change && change.Planning(to):
-		return s.objectToPlan(api.PlannedAs(state, value))
+		return s.objectToPlan(change.PlannedAs(state, value))
 	case state.Kind == change.Change && to == change.Implement:
-		return s.objectToBeginning(api.PlannedAs(state, value))
+		return s.objectToBeginning(change.PlannedAs(state, value))
 	case state.Kind == release.Release && to == release.Deploy:
 		return nil, s.unapprovedIn(state)
 	case state.Kind == governance.KindRisk:
@@ -39,11 +39,19 @@ func (s *site) objectToPlan(planned *change.Planned) (lacking []string, why stri
 	around := api.SurroundingsOf(s.tables, &s.config.force.Load().value.Changes, planned.Start.Add(-time.Hour))
 	for _, clash := range around.Clashes(planned) {
 		if clash.Reason == change.InBlackout && !clash.Overrides {
-			return nil, "Nothing is changed during “" + clash.Label + "”. Choose another time; only an emergency goes on then."
+			return nil, change.BlackoutRefusal(clash.Label)
 		}
 		lacking = []string{change.FieldClashReason}
 	}
 	return lacking, ""
+}
+
+// changeWindows returns the maintenance windows and blackouts of the configuration in force.
+func (s *site) changeWindows() []change.Window {
+	if s.tables == nil || s.config == nil {
+		return nil
+	}
+	return api.WindowsOf(s.tables, &s.config.force.Load().value.Changes)
 }
 
 // readyAhead is how long before its start people may get ready for a change.

@@ -172,7 +172,7 @@ func (s *site) newDesk(kept desk.Store, rulebook func() *desk.Rulebook) (*desk.D
 			}
 			return s.tables.For(kind).Called(title)
 		},
-		Objects: s.objects, Tentative: s.store.PendingOf,
+		Objects: s.objects, Windows: s.changeWindows, Tentative: s.store.PendingOf,
 	})
 }
 

@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/approval"
 	"holdfast/backend/area"
 	"holdfast/backend/automation"
+	"holdfast/backend/change"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/form"
 	"holdfast/backend/policy"
@@ -84,6 +85,8 @@ type Config struct {
 	// Objects tells whoever takes a step what other records have to say to it: fields that it needs because of them, or why it cannot be taken. It is asked on
 	// their device alone: what others plan meanwhile is told to both afterwards. Nil: nothing.
 	Objects func(state *record.State, to string, value func(field string) record.Value) (lacking []string, why string)
+	// Windows returns the maintenance windows and blackouts in force. Nil: there are none.
+	Windows func() []change.Window
 	Log     *slog.Logger
 }
 
@@ -102,6 +105,7 @@ type Desk struct {
 	having     func(kind string, wanted map[string][]string) []record.ID
 	titled     func(kind, title string) []record.ID
 	tentative  func(record.ID) []*record.Edit
+	windows    func() []change.Window
 	making     turns // a double click asks for the same record twice at once
 	objects    func(state *record.State, to string, value func(field string) record.Value) (lacking []string, why string)
 }
@@ -123,13 +127,16 @@ func New(c Config) (*Desk, error) {
 	if c.Tentative == nil {
 		c.Tentative = func(record.ID) []*record.Edit { return nil }
 	}
+	if c.Windows == nil {
+		c.Windows = func() []change.Window { return nil }
+	}
 	machines, err := lifecycles()
 	if err != nil {
 		return nil, err
 	}
 	return &Desk{
 		store: c.Store, kinds: c.Kinds, rulebook: c.Rulebook, newID: c.NewID, lifecycles: machines, rules: area.RulesOf(), log: c.Log, system: c.System, pointing: c.Pointing,
-		having: c.Having, titled: c.Called, objects: c.Objects, tentative: c.Tentative,
+		having: c.Having, titled: c.Called, objects: c.Objects, tentative: c.Tentative, windows: c.Windows,
 	}, nil
 }
 

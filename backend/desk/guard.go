@@ -33,6 +33,9 @@ func (d *Desk) shortcoming(r record.Reader, author record.ID, action string, mut
 	if reason, err := d.unmergeable(r, mutations); reason != nil || err != nil {
 		return reason, err
 	}
+	if reason, err := d.blackoutRefusal(r, mutations); reason != nil || err != nil {
+		return reason, err
+	}
 	given, shelf := givenIn(mutations), d.shelfOn(r)
 	for i := range mutations {
 		m := &mutations[i]

@@ -37,6 +37,12 @@ func (d *Decider) idle(r record.Reader, e *record.Edit, received clock.Stamp) (b
 		return state == nil || d.notToday(state, e, received), nil
 	case ActionProlong:
 		return state == nil || d.notProlonged(r, state, e, received), nil
+	case ActionUnschedule:
+		if state == nil {
+			return true, nil
+		}
+		_, due := d.desk.Unschedule(state, min(e.Time, received).Time())
+		return !due, nil
 	case ActionArrive:
 		return needless(r, e)
 	case ActionGoAlong:

@@ -82,6 +82,9 @@ func (d *Desk) Timed(r record.Reader, state *record.State, now time.Time) (draft
 	if draft, due = d.Resume(state, now); due {
 		return draft, true, 0
 	}
+	if draft, due = d.Unschedule(state, now); due {
+		return draft, true, 0
+	}
 	draft, due, comes := d.Prolong(r, state, now)
 	if !due {
 		var next clock.Stamp
