@@ -10,7 +10,6 @@ import (
 
 	"holdfast/backend/automation"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
 	"holdfast/backend/trait"
 )
 
@@ -91,13 +90,4 @@ func (v *Services) macroCalled(key string) (*automation.Macro, error) {
 		return nil, fault.Newf(fault.Invalid, "api.macroCalled", "There is no macro %q. It may have been taken out of the configuration.", key)
 	}
 	return &macros[at], nil
-}
-
-// doneBy gives what a macro changes and says on a record.
-func (v *Services) doneBy(macro *automation.Macro, id record.ID) ([]record.Mutation, error) {
-	state, err := v.Store.View(id)
-	if err != nil || state == nil {
-		return nil, err
-	}
-	return v.Desk.MacroChanges(v.Actor, state, macro, v.wordFor(state))
 }

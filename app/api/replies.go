@@ -49,16 +49,12 @@ func (s *server) readyReplies(ctx context.Context, in *ByID) (*body[ReadyReplies
 }
 
 // sending gives what a ready text says on a record, and what it changes there.
-func (v *Services) sending(kind *record.Kind, id record.ID, key string) ([]record.Mutation, error) {
+func (v *Services) sending(kind *record.Kind, state *record.State, key string) ([]record.Mutation, error) {
 	const op = "api.sending"
 	replies := v.Config.Words().Replies(kind.Name)
 	at := slices.IndexFunc(replies, func(reply ReadyReply) bool { return reply.Key == key })
 	if at < 0 || !kind.Has(trait.Discussed) {
 		return nil, fault.Newf(fault.Invalid, op, "There is no ready text %q for records such as %s.", key, kind.Label)
-	}
-	state, err := v.Store.View(id)
-	if err != nil || state == nil {
-		return nil, err
 	}
 	var mutations []record.Mutation
 	for i := range replies[at].Changes {

@@ -26,7 +26,7 @@ type changeManyInput struct {
 		Records []string     `json:"records,omitempty" doc:"ids; or else all records of a list"`
 		List    *ManyChoice  `json:"list,omitempty" doc:"all records of a list, also of pages that nobody has seen"`
 		Action  string       `json:"action,omitempty"`
-		Changes []ChangeWish `json:"changes,omitempty" doc:"as for one record; what the author saw is what each of them shows now"`
+		Changes []ChangeWish `json:"changes,omitempty" doc:"as for one record; fields that a transition requires are filled only where empty"`
 		Reply   string       `json:"reply,omitempty" doc:"the key of a ready text that each gets with its own names filled in, and with what the text changes"`
 		Macro   string       `json:"macro,omitempty" doc:"the key of a macro whose changes and texts each gets"`
 		Dry     bool         `json:"dry,omitempty" doc:"tells what would happen, and changes nothing"`
@@ -40,6 +40,19 @@ type ManyChanged struct {
 	Refused int       `json:"refused"`
 	Reasons []Refusal `json:"reasons" doc:"why records were left as they are, the most frequent reason first"`
 	Edits   []MadeOn  `json:"edits" doc:"the edits that were made, for taking them back"`
+
+	Fields []FieldEffect `json:"fields" doc:"what happens to each field of the records that change"`
+}
+
+// FieldEffect counts what a bulk edit does to one field.
+type FieldEffect struct {
+	Field    string `json:"field"`
+	Label    string `json:"label"`
+	Type     string `json:"type"`
+	Display  string `json:"display" doc:"the new value; empty where the field is cleared"`
+	Filled   int    `json:"filled" doc:"records that had no value, or that get another member of a set"`
+	Replaced int    `json:"replaced" doc:"records whose value is overwritten"`
+	Kept     int    `json:"kept" doc:"records that keep their own value of a required field"`
 }
 
 // Refusal is a reason for which records were left as they are.
@@ -87,38 +100,42 @@ func (s *server) changeMany(ctx context.Context, in *changeManyInput) (*body[Man
 	var unfit []desk.Unfit
 	intents := make([]desk.Intent, 0, len(ids))
 	for _, id := range ids {
-		name, err := v.kindNameOf(id)
+		state, err := v.Store.View(id)
 		if err != nil {
 			return nil, err
 		}
-		kind, known := v.Kinds.Kind(name)
-		if !known {
-			continue // it went away while its author chose, or is of a newer program
+		if state == nil || state.Archived {
+			continue // it went away while its author chose
 		}
-		intent := desk.Intent{Record: id, Action: in.Body.Action}
+		kind, known := v.Kinds.Kind(state.Kind)
+		if !known {
+			continue // it is of a newer program
+		}
+		var typed, preset []record.Mutation
 		for i := range in.Body.Changes {
 			wish := in.Body.Changes[i]
 			mutation, err := mutationOf(kind, &wish)
 			if err != nil {
 				return nil, err
 			}
-			intent.Mutations = append(intent.Mutations, mutation)
+			typed = append(typed, mutation)
 		}
 		if in.Body.Reply != "" {
-			said, err := v.sending(kind, id, in.Body.Reply)
-			if err != nil {
+			if preset, err = v.sending(kind, state, in.Body.Reply); err != nil {
 				return nil, err
 			}
-			intent.Mutations = append(intent.Mutations, said...)
 		}
 		if macro != nil {
-			done, err := v.doneBy(macro, id)
+			done, err := v.Desk.MacroChanges(v.Actor, state, macro, v.wordFor(state))
 			if err != nil {
 				unfit = append(unfit, desk.Unfit{Record: id, Why: err})
 				continue
 			}
-			intent.Mutations = append(intent.Mutations, done...)
+			preset = append(preset, done...)
 		}
+		typed, kept := v.Desk.KeepExisting(state, typed)
+		preset, keptToo := v.Desk.KeepExistingInPreset(state, preset)
+		intent := desk.Intent{Record: id, Action: in.Body.Action, Mutations: slices.Concat(typed, preset), Kept: slices.Concat(kept, keptToo)}
 		intents = append(intents, intent)
 	}
 	result := &desk.Together{}
@@ -129,18 +146,6 @@ func (s *server) changeMany(ctx context.Context, in *changeManyInput) (*body[Man
 	}
 	result.Refused = append(result.Refused, unfit...)
 	return answer(v.together(result), nil)
-}
-
-// kindNameOf gives the kind of a record, or "" where there is none. The lists know it sooner, but not of one that was made a moment ago.
-func (v *Services) kindNameOf(id record.ID) (string, error) {
-	if row, listed := v.Tables.Row(id); listed {
-		return row.Kind, nil
-	}
-	state, err := v.Store.View(id)
-	if err != nil || state == nil || state.Archived {
-		return "", err
-	}
-	return state.Kind, nil
 }
 
 // meant gives the records that a change of many is for.
@@ -176,6 +181,7 @@ const refusedShown = 20
 
 func (v *Services) together(result *desk.Together) ManyChanged {
 	view := ManyChanged{Changed: len(result.Changed), Same: result.Same, Refused: len(result.Refused), Reasons: []Refusal{}, Edits: []MadeOn{}}
+	view.Fields = v.fieldEffects(result.Fields)
 	places := map[string]int{}
 	for _, unfit := range result.Refused {
 		sentence := fault.SentenceOf(unfit.Why)
@@ -198,6 +204,22 @@ func (v *Services) together(result *desk.Together) ManyChanged {
 		}
 	}
 	return view
+}
+
+func (v *Services) fieldEffects(effects []desk.FieldEffect) []FieldEffect {
+	views := []FieldEffect{}
+	for _, effect := range effects {
+		kind, known := v.Kinds.Kind(effect.Kind)
+		if !known {
+			continue
+		}
+		field, _ := kind.Field(effect.Field)
+		views = append(views, FieldEffect{
+			Field: field.Name, Label: field.Label, Type: string(field.Type), Display: v.display(kind.Name, field, effect.Value),
+			Filled: effect.Filled, Replaced: effect.Replaced, Kept: effect.Kept,
+		})
+	}
+	return views
 }
 
 func (s *server) undoMany(ctx context.Context, in *takeBackInput) (*body[ManyChanged], error) {

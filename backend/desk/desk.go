@@ -189,6 +189,8 @@ type Intent struct {
 	Action    string
 	Mutations []record.Mutation // Record may be left zero
 	Blobs     []record.Hash
+	// Kept are the values that KeepExisting left out. The preview of a bulk edit counts them.
+	Kept []record.Pair
 }
 
 // Create checks the intent, makes the record and gives it as people see it. Creating an id that exists gives the record as it is.

@@ -19,6 +19,7 @@ type Together struct {
 	Changed []Touched
 	Same    int // records that were so already
 	Refused []Unfit
+	Fields  []FieldEffect // of the records in Changed
 }
 
 // Touched is a record with the edit that changed it.
@@ -72,6 +73,9 @@ func (d *Desk) ChangeTogether(ctx context.Context, actor Actor, intents []Intent
 			continue
 		}
 		result.Changed = append(result.Changed, Touched{Record: intent.Record})
+		if intent.Action != ActionUndo { // an undo restores a different value on each record
+			result.countEffects(state, mutations, intent.Kept)
+		}
 		places = append(places, len(drafts))
 		drafts = append(drafts, own...)
 	}

@@ -511,7 +511,7 @@ const routes: [RegExp, Handler][] = [
     const ids = meant.filter((id) => list === undefined || list.includes(one(id).view.kind));
     if (call.body['dry'] !== true)
       for (const id of ids) for (const change of call.body['changes'] as Change[]) apply(one(id), change);
-    return { changed: ids.length, same: 0, refused: 0, reasons: [], edits: [] };
+    return { changed: ids.length, same: 0, refused: 0, reasons: [], edits: [], fields: [] };
   }),
   on('POST /records/([^/]+)/changes', (call, id = '') => {
     for (const change of call.body['changes'] as Change[]) apply(one(id), change);

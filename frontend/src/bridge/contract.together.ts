@@ -32,6 +32,20 @@ export interface ManyChanged {
   /** why records were left as they are, the most frequent reason first */
   reasons: { code: string; sentence: string; count: number; records: Ref[] }[];
   edits: MadeOn[];
+  /** what happens to each field of the records that change */
+  fields: FieldEffect[];
+}
+
+/** What a bulk edit does to one field, counted in records. */
+export interface FieldEffect {
+  field: string;
+  label: string;
+  type: string;
+  /** the new value; empty where the field is cleared */
+  display: string;
+  filled: number;
+  replaced: number;
+  kept: number;
 }
 
 /** A text that people send often, filled in for a record, with what it changes. */

@@ -4,7 +4,7 @@ import { useQuery } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
 import type { Change, KindDetail, KindField, Value, Values } from '@/bridge/contract';
-import type { ManyChanged, Meant } from '@/bridge/contract.together';
+import type { FieldEffect, ManyChanged, Meant } from '@/bridge/contract.together';
 import { fieldLabel } from '@/lib/i18n';
 import { asList } from '@/state/changes';
 import { useText } from '@/state/language';
@@ -58,8 +58,11 @@ export function BulkChange({ kind, meant, words, submit }: BulkChangeProps) {
   const [along, setAlong] = useState<Values>({});
   const field = kind.fields.find((one) => one.name === name);
   const asked = askedWith(kind, field, value).flatMap((one) => kind.fields.find((known) => known.name === one) ?? []);
-  const complete = asked.every((one) => (along[one.name] ?? '') !== '');
-  const changes = field === undefined || !complete ? [] : changesTo(field, value, along);
+  // A status change needs its fields only for the records that lack them, and the preview names those.
+  const isStatus = field?.rule === 'state';
+  const given = Object.fromEntries(Object.entries(along).filter(([, one]) => (one ?? '') !== ''));
+  const complete = isStatus || asked.every((one) => one.name in given);
+  const changes = field === undefined || !complete ? [] : changesTo(field, value, given);
   const [settled] = useDebouncedValue(JSON.stringify(changes), typingMs);
   const plan = useQuery({
     queryKey: ['bulk', meant, settled],
@@ -69,7 +72,7 @@ export function BulkChange({ kind, meant, words, submit }: BulkChangeProps) {
   });
   const send = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
-    if (changes.length > 0) submit(field?.rule === 'state' ? 'transition' : 'edit', changes);
+    if (changes.length > 0) submit(isStatus ? 'transition' : 'edit', changes);
   };
   return (
     <form onSubmit={send} style={{ display: 'grid', gap: 12 }}>
@@ -108,6 +111,7 @@ export function BulkChange({ kind, meant, words, submit }: BulkChangeProps) {
           onChange={(next, called) => {
             setValue(next);
             setDisplay(called ?? '');
+            if (isStatus) setAlong({});
           }}
           {...(field.rule === 'set' ? { description: t.records.bulkAdds } : {})}
         />
@@ -115,12 +119,13 @@ export function BulkChange({ kind, meant, words, submit }: BulkChangeProps) {
       {asked.map((one) => (
         <FieldInput
           key={one.name}
-          spec={specOf(t, meta, kind.name, { ...one, required: true })}
+          spec={specOf(t, meta, kind.name, { ...one, required: !isStatus })}
           value={along[one.name] ?? null}
           onChange={(next) => {
             setAlong({ ...along, [one.name]: next });
           }}
           minRows={2}
+          {...(isStatus ? { description: t.records.bulkOnlyEmpty } : {})}
         />
       ))}
       {changes.length > 0 && plan.data !== undefined && <Preview plan={plan.data} words={words} />}
@@ -147,11 +152,40 @@ function changesTo(field: KindField, value: Value, along: Values): Change[] {
   return typeof value === 'string' && value !== '' ? [{ op: 'transition', to: value, from: '', with: along }] : [];
 }
 
+/** Types whose value the program does not write in the reader's locale. The form above the preview shows it. */
+const unformatted = ['instant', 'money', 'flag'];
+const shownMax = 60;
+
+function Effect({ effect }: { effect: FieldEffect }) {
+  const t = useText();
+  const { field, label, type, display, filled, replaced, kept } = effect;
+  const value = type === 'choice' ? t.common.word(display) : display;
+  const counts = [
+    filled > 0 && t.records.bulkFilled(filled),
+    replaced > 0 && (display === '' ? t.records.bulkCleared(replaced) : t.records.bulkReplaced(replaced)),
+    kept > 0 && t.records.bulkKept(kept),
+  ];
+  const shown = value.length > shownMax ? `${value.slice(0, shownMax)}…` : value;
+  return (
+    <li>
+      {fieldLabel(t, field, label)}
+      {shown !== '' && !unformatted.includes(type) && ` → ${shown}`}: {counts.filter((one) => one !== false).join(', ')}
+    </li>
+  );
+}
+
 export function Preview({ plan, words }: { plan: ManyChanged; words: ListWords }) {
   const t = useText();
   return (
     <div role="status">
       <div>{words.bulkFits(plan.changed)}</div>
+      {plan.fields.length > 0 && (
+        <ul style={{ margin: 0, overflowWrap: 'anywhere' }}>
+          {plan.fields.map((effect) => (
+            <Effect key={`${effect.field} ${effect.display}`} effect={effect} />
+          ))}
+        </ul>
+      )}
       {plan.same > 0 && <div className="muted">{words.bulkSame(plan.same)}</div>}
       {plan.reasons.map((reason) => (
         <div key={reason.sentence} className="muted">

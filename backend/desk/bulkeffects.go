@@ -1,0 +1,52 @@
+package desk
+
+import (
+	"slices"
+
+	"holdfast/backend/record"
+)
+
+// FieldEffect counts what a bulk edit does to one field.
+type FieldEffect struct {
+	Kind, Field string // Kind is that of the first record affected
+	Value       record.Value
+	Filled      int // records that had no value, or that get another member of a set
+	Replaced    int // records whose value is overwritten
+	Kept        int // records that keep their own value of a required field
+}
+
+// countEffects adds the effective mutations of one record, and the required fields that it keeps.
+func (t *Together) countEffects(state *record.State, mutations []record.Mutation, kept []record.Pair) {
+	set := func(field string, value record.Value) {
+		switch shown := state.Shown(field); {
+		case shown.Equal(value):
+		case len(shown) == 0:
+			t.effectOn(state.Kind, field, value).Filled++
+		default:
+			t.effectOn(state.Kind, field, value).Replaced++
+		}
+	}
+	for i := range mutations {
+		m := &mutations[i]
+		switch m.Op {
+		case record.OpSet, record.OpText, record.OpTransition:
+			set(m.Field, m.Value)
+		case record.OpAdd:
+			t.effectOn(state.Kind, m.Field, m.Value).Filled++
+		}
+		for _, pair := range m.With {
+			set(pair.Field, pair.Value)
+		}
+	}
+	for _, pair := range kept {
+		t.effectOn(state.Kind, pair.Field, pair.Value).Kept++
+	}
+}
+
+func (t *Together) effectOn(kind, field string, value record.Value) *FieldEffect {
+	at := slices.IndexFunc(t.Fields, func(e FieldEffect) bool { return e.Field == field && e.Value.Equal(value) })
+	if at < 0 {
+		at, t.Fields = len(t.Fields), append(t.Fields, FieldEffect{Kind: kind, Field: field, Value: value})
+	}
+	return &t.Fields[at]
+}

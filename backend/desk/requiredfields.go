@@ -1,0 +1,100 @@
+package desk
+
+import (
+	"slices"
+
+	"holdfast/backend/record"
+	"holdfast/backend/trait"
+	"holdfast/backend/workflow"
+)
+
+// assignmentFields are replaced by a macro or canned response that names them, even where a status requires them: reassigning is its purpose.
+var assignmentFields = []string{trait.FieldAssignee, trait.FieldTeam, trait.FieldOwner}
+
+// KeepExisting adapts a transition that was written for many records to one of them: a field that the status requires is filled only
+// where the record has no value. It also returns the values that were left out because the record has a different one.
+func (d *Desk) KeepExisting(state *record.State, mutations []record.Mutation) (adapted []record.Mutation, kept []record.Pair) {
+	return d.keepExisting(state, mutations, nil)
+}
+
+// KeepExistingInPreset is KeepExisting for a macro or a canned response. Its other fields also apply to a record that already has the
+// status.
+func (d *Desk) KeepExistingInPreset(state *record.State, mutations []record.Mutation) (adapted []record.Mutation, kept []record.Pair) {
+	mutations, kept = d.keepExisting(state, mutations, assignmentFields)
+	kind, known := d.catalogue().Kind(state.Kind)
+	for _, m := range mutations {
+		if !known || m.Op != record.OpTransition || !state.Shown(m.Field).Equal(m.Value) {
+			adapted = append(adapted, m)
+			continue
+		}
+		for _, pair := range m.With {
+			field, _ := kind.Field(pair.Field)
+			adapted = append(adapted, initialMutation(field, record.ID{}, pair.Value))
+		}
+	}
+	return adapted, kept
+}
+
+func (d *Desk) keepExisting(
+	state *record.State, mutations []record.Mutation, replaced []string,
+) (adapted []record.Mutation, kept []record.Pair) {
+	adapted = slices.Clone(mutations)
+	for i, m := range adapted {
+		if m.Op != record.OpTransition || len(m.With) == 0 {
+			continue
+		}
+		machine, ok := d.machineOf(state)
+		if !ok {
+			continue
+		}
+		required, expired := requiredToReach(machine, state.Text(m.Field), m.Value.AsText()), d.expiredReasons(machine, state, &m)
+		adapted[i].With = slices.DeleteFunc(slices.Clone(m.With), func(pair record.Pair) bool {
+			keep := slices.Contains(required, pair.Field) && filledIn(state, pair.Field) &&
+				!slices.Contains(expired, pair.Field) && !slices.Contains(replaced, pair.Field)
+			if keep && !state.Shown(pair.Field).Equal(pair.Value) {
+				kept = append(kept, pair)
+			}
+			return keep
+		})
+	}
+	return adapted, kept
+}
+
+// requiredToReach lists the fields required on the way to a status, and by any other transition into it: the bulk dialog asks for all
+// of these, whichever status each record has.
+func requiredToReach(machine *workflow.Machine, from, to string) []string {
+	required := machine.Required("", to)
+	for _, state := range machine.States() {
+		required = slices.Concat(required, machine.Required(state.Key, to))
+	}
+	for _, step := range machine.Way(from, to, nil) {
+		required = slices.Concat(required, machine.Required(step.From, step.To))
+	}
+	return required
+}
+
+// expiredReasons lists the reasons that a record still shows although they belong to a status that it leaves, with this transition or
+// with an earlier one that is not committed yet.
+func (d *Desk) expiredReasons(machine *workflow.Machine, state *record.State, m *record.Mutation) (expired []string) {
+	if state.Shown(m.Field).Equal(m.Value) {
+		return nil
+	}
+	left := []string{state.Text(m.Field)}
+	if state.Fields[m.Field].Pending {
+		for _, edit := range d.tentative(state.ID) {
+			for i := range edit.Mutations {
+				if earlier := &edit.Mutations[i]; earlier.Op == record.OpTransition && earlier.Record == state.ID {
+					left = append(left, earlier.From)
+				}
+			}
+		}
+	}
+	for _, status := range left {
+		for _, field := range machine.Required("", status) {
+			if slices.Contains(passing, field) || slices.Contains(endings, field) {
+				expired = append(expired, field)
+			}
+		}
+	}
+	return expired
+}
