@@ -11,6 +11,7 @@ import (
 
 	"holdfast/backend/desk"
 	"holdfast/backend/record"
+	"holdfast/backend/sla"
 	"holdfast/backend/ticket"
 	"holdfast/backend/trait"
 )
@@ -68,7 +69,7 @@ type Clock struct {
 	Name    string     `json:"name"`
 	Label   string     `json:"label"`
 	Due     *time.Time `json:"due"`
-	State   string     `json:"state" enum:"running,paused,met,breached"`
+	State   string     `json:"state" enum:"running,paused,met,breached,cancelled"`
 	Explain string     `json:"explain"`
 }
 
@@ -398,7 +399,7 @@ func (v *Services) clocks(state *record.State) []Clock {
 		if clock.Party != "" { // an agreement goes by the name of whom it is with
 			view.Name, view.Label = view.Name+" "+clock.Party, clock.Party
 		}
-		if len(clock.Breaches) > 0 && view.State == "running" {
+		if len(clock.Breaches) > 0 && clock.Condition != sla.Paused {
 			view.State = "breached"
 		}
 		clocks = append(clocks, view)

@@ -5,6 +5,7 @@ import (
 
 	"holdfast/backend/catalog"
 	"holdfast/backend/core/clock"
+	"holdfast/backend/figure"
 	"holdfast/backend/record"
 	"holdfast/backend/sla"
 	"holdfast/backend/ticket"
@@ -54,12 +55,29 @@ func (d *Desk) events(r record.Reader, state *record.State) []sla.Event {
 	before := workflow.Open
 	for _, item := range state.Fields[trait.FieldPhases].Items {
 		phase := workflow.Phase(item.Value.AsNamed()[trait.ItemText].AsText())
-		if what, ok := happenings[step{before, phase}]; ok {
+		for _, what := range happenings(before, phase) {
 			events = append(events, sla.Event{At: item.When().Time(), Tie: item.Edit.String(), What: what})
 		}
 		before = phase
 	}
+	if d.isCancelled(state) {
+		markCancelled(events)
+	}
 	return append(events, conversationOf(state)...)
+}
+
+func (d *Desk) isCancelled(state *record.State) bool {
+	return d.turnTo(state.Kind, state.Text(trait.FieldStatus)) == figure.Cancelled
+}
+
+// markCancelled turns the last ending of a ticket into a cancellation. A ticket records only its phases, and those do not tell closing
+// from cancelling.
+func markCancelled(events []sla.Event) {
+	for i := len(events) - 1; i >= 0 && events[i].What != sla.Reopened; i-- {
+		if events[i].What == sla.Done {
+			events[i].What = sla.Withdrawn
+		}
+	}
 }
 
 // conversationOf tells who asked and who answered.
@@ -103,6 +121,9 @@ func (d *Desk) finishedBefore(state *record.State) []sla.Event {
 	}
 	done = max(done, state.Created.When())       // some sources say that a ticket was done before it was made
 	tie := state.Created.Edit.String() + " done" // after it was created, where both are of one instant
+	if d.isCancelled(state) {
+		return []sla.Event{{At: done.Time(), Tie: tie, What: sla.Done}}
+	}
 	return []sla.Event{{At: done.Time(), Tie: tie, What: sla.Answered}, {At: done.Time(), Tie: tie, What: sla.Done}}
 }
 
@@ -126,13 +147,19 @@ func serviceLevel(r record.Reader, value func(field string) record.Value) string
 	return service.Shown(catalog.FieldSLA).AsText()
 }
 
-// step is the way from one phase to another.
-type step struct{ from, to workflow.Phase }
-
-// happenings tells what a step means to the clocks.
-var happenings = map[step]sla.Happening{
-	{workflow.Open, workflow.Paused}: sla.Held, {workflow.Paused, workflow.Open}: sla.Resumed,
-	{workflow.Open, workflow.Resolved}: sla.Done, {workflow.Paused, workflow.Resolved}: sla.Done,
-	{workflow.Open, workflow.Closed}: sla.Done, {workflow.Paused, workflow.Closed}: sla.Done,
-	{workflow.Resolved, workflow.Open}: sla.Reopened, {workflow.Resolved, workflow.Paused}: sla.Reopened,
+// happenings tells what a change of phase means to the clocks. A hold ends with its phase, whichever phase follows.
+func happenings(from, to workflow.Phase) (all []sla.Happening) {
+	switch {
+	case from != workflow.Paused && to == workflow.Paused:
+		all = append(all, sla.Held)
+	case from == workflow.Paused && to != workflow.Paused:
+		all = append(all, sla.Resumed)
+	}
+	switch {
+	case !isOver(from) && isOver(to):
+		all = append(all, sla.Done)
+	case isOver(from) && !isOver(to):
+		all = append(all, sla.Reopened)
+	}
+	return all
 }

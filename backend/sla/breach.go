@@ -7,11 +7,13 @@ import (
 
 // clock reckons one cycle under every promise that was in force in it. It reports false when nothing is promised at its end.
 func (s *story) clock(c cycle) (Clock, bool, error) {
-	clock := Clock{Metric: c.metric, Party: c.party, Condition: Running, Start: c.from, MetAt: c.to}
+	clock := Clock{Metric: c.metric, Party: c.party, Condition: Running, Start: c.from}
 	end := s.now
-	if !c.to.IsZero() {
-		end = c.to
-		clock.Condition = Met
+	switch {
+	case c.unmet:
+		end, clock.Condition = c.to, Cancelled
+	case !c.to.IsZero():
+		end, clock.Condition, clock.MetAt = c.to, Met, c.to
 	}
 	fixed := c.metric == Resolution && !s.fixed.Due.IsZero() && s.fixed.At.Before(end)
 	promised := false
@@ -72,7 +74,7 @@ func (s *story) underTerm(clock *Clock, t term, until, end time.Time) error {
 	if !deadline.Paused && until.After(deadline.Due) && !until.Before(t.from) {
 		clock.Breaches = append(clock.Breaches, Breach{later(deadline.Due, later(t.from, clock.Start)), t.event.Policy, target})
 	}
-	if clock.Condition != Met {
+	if !clock.Condition.stopped() {
 		clock.Condition = Running
 		if s.resting() {
 			clock.Condition = Paused
@@ -81,6 +83,7 @@ func (s *story) underTerm(clock *Clock, t term, until, end time.Time) error {
 	if s.brief {
 		return nil
 	}
+	clock.Deadline.Explanation.measurePauses(calendar, end, clock.Condition.stopped())
 	clock.Elapsed = Elapsed(calendar, start, end, pauses)
 	return s.remaining(clock, calendar, start, target, pauses, end)
 }
@@ -117,7 +120,7 @@ func (s *story) basis(start time.Time, t term) (time.Time, []Span) {
 
 // during leaves out pauses that began when the clock had already stopped: being resolved is what stops it.
 func (s *story) during(pauses []Span, clock *Clock, end time.Time) []Span {
-	if clock.Condition != Met {
+	if !clock.Condition.stopped() {
 		return pauses
 	}
 	var kept []Span

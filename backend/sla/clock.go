@@ -30,9 +30,10 @@ const (
 	Retargeted Happening = "retargeted" // another priority, service or policy, with its promise
 	Held       Happening = "held"
 	Resumed    Happening = "resumed"
-	Asked      Happening = "asked"    // a message of the customer
-	Answered   Happening = "answered" // a public message or call of an agent
-	Done       Happening = "done"     // resolved, closed or cancelled
+	Asked      Happening = "asked"     // a message of the customer
+	Answered   Happening = "answered"  // a public message or call of an agent
+	Done       Happening = "done"      // resolved or closed
+	Withdrawn  Happening = "withdrawn" // cancelled: the clocks stop without being met
 	Reopened   Happening = "reopened"
 	Submitted  Happening = "submitted" // for approval
 	Judged     Happening = "judged"    // approved, rejected or withdrawn
@@ -65,7 +66,12 @@ const (
 	Running Condition = "running"
 	Paused  Condition = "paused"
 	Met     Condition = "met"
+	// Cancelled is a clock that stopped without its goal: the ticket was cancelled, or was resolved without any response.
+	Cancelled Condition = "cancelled"
 )
+
+// stopped reports whether the clock has ended, met or not.
+func (c Condition) stopped() bool { return c == Met || c == Cancelled }
 
 // Breach is one time that a target ran out. A later, softer target does not take it back.
 type Breach struct {
@@ -150,6 +156,7 @@ type cycle struct {
 	metric   Metric
 	party    string
 	from, to time.Time
+	unmet    bool // it ended without its goal
 }
 
 // term is the time in which one promise was in force.
@@ -169,6 +176,8 @@ type story struct {
 
 	paused     time.Time // since when, zero when not
 	held, done bool
+	withdrawn  bool
+	doneAt     time.Time
 	openCycles map[Metric]int // index into cycles
 	party      string         // who has the ticket now, by agreement or not
 	fixed      Event          // the last that set when it is due; without Due: none does
@@ -188,6 +197,9 @@ func newStory(events []Event, now time.Time) *story {
 	if !s.paused.IsZero() {
 		s.pauses = append(s.pauses, Span{From: s.paused})
 	}
+	if s.done { // a response that was never given is not owed any longer, unless the ticket is reopened
+		s.cancel(FirstResponse, s.doneAt)
+	}
 	return s
 }
 
@@ -204,16 +216,20 @@ func (s *story) add(e Event) {
 	case Resumed:
 		s.held = false
 	case Asked:
-		s.begin(NextUpdate, e.At)
+		if !s.withdrawn {
+			s.begin(NextUpdate, e.At)
+		}
 	case Answered:
 		s.end(FirstResponse, e.At)
 		s.end(NextUpdate, e.At)
 		s.keepInformed(e.At)
 	case Done:
-		s.done = true
+		s.done, s.doneAt = true, e.At
 		for _, m := range []Metric{NextUpdate, Resolution, Approval, Agreement} {
 			s.end(m, e.At)
 		}
+	case Withdrawn:
+		s.withdraw(e.At)
 	case Reopened:
 		s.reopen(e.At)
 	case Submitted:
@@ -251,9 +267,20 @@ func (s *story) handOver(at time.Time) {
 	}
 }
 
+// withdraw stops every clock that still runs, without meeting it.
+func (s *story) withdraw(at time.Time) {
+	s.done, s.doneAt, s.withdrawn = true, at, true
+	for _, m := range Metrics() {
+		s.cancel(m, at)
+	}
+}
+
 // reopen lets the resolution go on with the time that was left, or begins it anew.
 func (s *story) reopen(at time.Time) {
-	s.done = false
+	s.done, s.withdrawn = false, false
+	if i, exists := s.openCycles[FirstResponse]; exists && s.cycles[i].unmet {
+		s.again(FirstResponse)
+	}
 	if s.manner().AnewWhenReopened {
 		delete(s.openCycles, Resolution)
 		s.begin(Resolution, at)
@@ -296,8 +323,14 @@ func (s *story) end(m Metric, at time.Time) {
 	}
 }
 
+func (s *story) cancel(m Metric, at time.Time) {
+	if i, exists := s.openCycles[m]; exists && s.cycles[i].to.IsZero() {
+		s.cycles[i].to, s.cycles[i].unmet = at, true
+	}
+}
+
 func (s *story) again(m Metric) {
 	if i, exists := s.openCycles[m]; exists {
-		s.cycles[i].to = time.Time{}
+		s.cycles[i].to, s.cycles[i].unmet = time.Time{}, false
 	}
 }

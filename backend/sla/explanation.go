@@ -28,7 +28,7 @@ type Explanation struct {
 // PausedTime is one pause and the open time that it took out.
 type PausedTime struct {
 	Span Span
-	Open time.Duration
+	Open time.Duration // of a pause that has not ended: so far, or zero where the present time is not known
 }
 
 func (e *Explanation) use(s Span) {
@@ -58,11 +58,19 @@ func (e *Explanation) close(c *Calendar, end time.Time, pauses []Span) {
 		if !p.From.Before(end) {
 			break
 		}
-		to := p.To
-		if to.IsZero() {
-			to = end
+		e.Pauses = append(e.Pauses, PausedTime{p, c.OpenBetween(p.From, p.To)})
+	}
+}
+
+// measurePauses counts the pauses up to the present, or up to the instant at which the clock stopped, which also ends them.
+func (e *Explanation) measurePauses(c *Calendar, end time.Time, stopped bool) {
+	for i := range e.Pauses {
+		if p := &e.Pauses[i]; p.Span.To.IsZero() || p.Span.To.After(end) {
+			p.Open = c.OpenBetween(p.Span.From, end)
+			if stopped {
+				p.Span.To = end
+			}
 		}
-		e.Pauses = append(e.Pauses, PausedTime{p, c.OpenBetween(p.From, to)})
 	}
 }
 
@@ -85,11 +93,15 @@ func (e Explanation) String() string {
 		fmt.Fprintf(&b, "\nSpecial day: %s, %s.", s.Date, s.Name)
 	}
 	for _, p := range e.Pauses {
+		if p.Span.To.IsZero() && p.Open == 0 {
+			fmt.Fprintf(&b, "\nPaused since %s.", p.Span.From.In(zone).Format(layout))
+			continue
+		}
 		end := "still going on"
 		if !p.Span.To.IsZero() {
 			end = "until " + p.Span.To.In(zone).Format(layout)
 		}
-		fmt.Fprintf(&b, "\nPaused: %s %s, %s of open time.", p.Span.From.In(zone).Format(layout), end, p.Open)
+		fmt.Fprintf(&b, "\nPaused: %s %s, %s of open time.", p.Span.From.In(zone).Format(layout), end, p.Open.Round(time.Second))
 	}
 	if e.Policy != "" {
 		fmt.Fprintf(&b, "\nPolicy: %s.", e.Policy)

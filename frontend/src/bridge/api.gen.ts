@@ -4916,7 +4916,7 @@ export interface components {
         };
         ChangeManyInputBody: {
             action?: string;
-            /** @description as for one record; what the author saw is what each of them shows now */
+            /** @description as for one record; fields that a transition requires are filled only where empty */
             changes?: components["schemas"]["ChangeWish"][] | null;
             /** @description tells what would happen, and changes nothing */
             dry?: boolean;
@@ -5065,7 +5065,7 @@ export interface components {
             label: string;
             name: string;
             /** @enum {string} */
-            state: "running" | "paused" | "met" | "breached";
+            state: "running" | "paused" | "met" | "breached" | "cancelled";
         };
         ClockNotice: {
             /**
@@ -5721,6 +5721,28 @@ export interface components {
         FailureDetail: {
             location?: string;
             message: string;
+        };
+        FieldEffect: {
+            /** @description the new value; empty where the field is cleared */
+            display: string;
+            field: string;
+            /**
+             * Format: int64
+             * @description records that had no value, or that get another member of a set
+             */
+            filled: number;
+            /**
+             * Format: int64
+             * @description records that keep their own value of a required field
+             */
+            kept: number;
+            label: string;
+            /**
+             * Format: int64
+             * @description records whose value is overwritten
+             */
+            replaced: number;
+            type: string;
         };
         FieldMeta: {
             /** @description lists can be filtered by it, but it is not among what a record is known by first */
@@ -6639,6 +6661,8 @@ export interface components {
             changed: number;
             /** @description the edits that were made, for taking them back */
             edits: components["schemas"]["MadeOn"][] | null;
+            /** @description what happens to each field of the records that change */
+            fields: components["schemas"]["FieldEffect"][] | null;
             /** @description why records were left as they are, the most frequent reason first */
             reasons: components["schemas"]["Refusal"][] | null;
             /** Format: int64 */

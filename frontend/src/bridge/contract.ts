@@ -204,7 +204,7 @@ export interface SlaClock {
   name: string;
   label: string;
   due: string | null;
-  state: 'running' | 'paused' | 'met' | 'breached';
+  state: 'running' | 'paused' | 'met' | 'breached' | 'cancelled';
   explain: string;
 }
 

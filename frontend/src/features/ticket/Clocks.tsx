@@ -1,4 +1,11 @@
-import { IconAlertTriangle, IconCircleCheck, IconClock, IconPlayerPause, type Icon } from '@tabler/icons-react';
+import {
+  IconAlertTriangle,
+  IconCircleCheck,
+  IconCircleOff,
+  IconClock,
+  IconPlayerPause,
+  type Icon,
+} from '@tabler/icons-react';
 import { useState } from 'react';
 import type { SlaClock } from '@/bridge/contract';
 import { parseInstant } from '@/lib/time';
@@ -13,6 +20,7 @@ const looks: Record<SlaClock['state'], [Tone, Icon]> = {
   paused: ['idle', IconPlayerPause],
   met: ['good', IconCircleCheck],
   breached: ['bad', IconAlertTriangle],
+  cancelled: ['idle', IconCircleOff],
 };
 
 const riskMs = 4 * 3_600_000;
@@ -67,14 +75,15 @@ function Clock({ clock, start }: { clock: SlaClock; start: string }) {
   const near = clock.state === 'running' && due !== null && due.getTime() - now.getTime() < riskMs;
   const [calm, Picture] = looks[clock.state];
   const tone = near ? 'risk' : calm;
-  const share = clock.state === 'met' || clock.state === 'breached' ? 1 : spentShare(start, clock.due, now);
+  const ended = clock.state === 'met' || clock.state === 'cancelled';
+  const share = ended || clock.state === 'breached' ? 1 : spentShare(start, clock.due, now);
   return (
     <div className={classes.clock} style={{ ['--tone' as string]: `var(--hf-${tone})` }}>
       <div className={classes.clockHead}>
         <Picture size={14} stroke={1.5} color={`var(--hf-${tone})`} aria-hidden />
         <span>{t.common.word(clock.label)}</span>
         <span className="muted">{t.ticket.clockState[clock.state]}</span>
-        <span className={classes.clockWhen}>{due !== null && clock.state !== 'met' && <Ago at={clock.due} />}</span>
+        <span className={classes.clockWhen}>{due !== null && !ended && <Ago at={clock.due} />}</span>
       </div>
       <div className={classes.bar} aria-hidden>
         <div className={classes.fill} style={{ width: `${String(Math.round(share * 100))}%` }} />

@@ -312,6 +312,7 @@ const patterns: readonly [RegExp, (...m: Words) => string][] = [
     (n, unit, end, from, calendar, zone) =>
       `${n ?? ''} ${units[unit ?? ''] ?? unit ?? ''}${(end ?? '') === '' ? '' : ', Tagesende'} ab ${from ?? ''} nach dem Kalender ${calendar ?? ''} (${zone ?? ''}).`,
   ],
+  [/^Paused since (.+)\.$/, (from) => `Angehalten seit ${from ?? ''}.`],
   [/^Counted: (\d+) more windows\.$/, (n) => `Gezählt: ${n ?? ''} weitere Zeiträume.`],
   [/^Counted: (.+) to (.+)\.$/, (from, to) => `Gezählt: ${from ?? ''} bis ${to ?? ''}.`],
   [

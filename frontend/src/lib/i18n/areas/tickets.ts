@@ -208,7 +208,7 @@ export const ticket = area(
     why: 'Why?',
     earlierClocks: (n: number, missed: number) =>
       missed === 0 ? `${String(n)} earlier, met` : `${String(n)} earlier, ${String(missed)} missed`,
-    clockState: { running: 'Running', paused: 'Paused', met: 'Met', breached: 'Missed' },
+    clockState: { running: 'Running', paused: 'Paused', met: 'Met', breached: 'Missed', cancelled: 'Cancelled' },
     dueAt: (when: string) => `due ${when}`,
     lateBy: (when: string) => `was due ${when}`,
     provisionalHint: 'Preliminary number until this is shared; it stays searchable.',
@@ -328,7 +328,13 @@ export const ticket = area(
     why: 'Warum?',
     earlierClocks: (n: number, missed: number) =>
       missed === 0 ? `${String(n)} frühere, eingehalten` : `${String(n)} frühere, ${String(missed)} verfehlt`,
-    clockState: { running: 'Läuft', paused: 'Angehalten', met: 'Eingehalten', breached: 'Verfehlt' },
+    clockState: {
+      running: 'Läuft',
+      paused: 'Angehalten',
+      met: 'Eingehalten',
+      breached: 'Verfehlt',
+      cancelled: 'Abgebrochen',
+    },
     dueAt: (when: string) => `fällig ${when}`,
     lateBy: (when: string) => `war fällig ${when}`,
     provisionalHint: 'Vorläufige Nummer, bis geteilt ist; sie bleibt auffindbar.',
