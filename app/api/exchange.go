@@ -59,7 +59,7 @@ type ImportWord struct {
 
 // ImportQuestion is something that the file leaves open.
 type ImportQuestion struct {
-	About   string         `json:"about" enum:"encoding,separator,sheet,dates,zone,commas,inactive"`
+	About   string         `json:"about" enum:"encoding,separator,sheet,dates,zone,commas,inactive,kind,edited"`
 	Answer  string         `json:"answer,omitempty" doc:"what is assumed; left out: nothing can be imported before it is answered"`
 	Choices []ImportAnswer `json:"choices"`
 }
@@ -104,8 +104,19 @@ type ImportPlan struct {
 	LeftOut map[string]map[string]int `json:"leftOut" doc:"new records of which the file says more than their kind has a place for, by kind and what that is"`
 	Kept    map[string]int            `json:"kept" doc:"records in which the source says otherwise than people here, by field: what people changed stays"`
 
+	Warnings []ImportWarning `json:"warnings,omitempty" doc:"cells that are not imported although their rows are, by cause and column"`
+
 	Differences     []ImportDifference `json:"differences,omitempty" doc:"what the file says otherwise of records that are here, the first ones"`
 	DifferenceCount int                `json:"differenceCount,omitempty"`
+}
+
+// ImportWarning tells of cells of one column that are not imported although their rows are.
+type ImportWarning struct {
+	Cause  string `json:"cause" enum:"unused_text,unreadable,placeholder,shared_tag"`
+	Column string `json:"column"`
+	Count  int    `json:"count" doc:"the number of rows"`
+	Line   int    `json:"line" doc:"the line of the first cell"`
+	Sample string `json:"sample" doc:"the first cell, shortened"`
 }
 
 // ImportDifference is a field of a record that is here, of which the file says something else.

@@ -250,6 +250,7 @@ func printPlan(w io.Writer, did string, plan *api.ImportPlan) {
 	if more := plan.DifferenceCount - len(plan.Differences); more > 0 {
 		fmt.Fprintf(w, "More differences: %d\n", more)
 	}
+	printWarnings(w, plan.Warnings)
 	for _, bad := range plan.Errors {
 		fmt.Fprintf(w, "Line %d: %s\n", bad.Line, bad.Reason)
 	}

@@ -16,6 +16,10 @@ func openQuestion(table *api.ImportTable) error {
 		return nil
 	}
 	for _, question := range table.Questions {
+		if question.Answer == "" && question.About == "kind" {
+			return fault.Newf(fault.Invalid, "command.import",
+				"The headings do not show which kind of record the rows are. Name the kind, for example with --kind %s.", question.Choices[0].Key)
+		}
 		if question.Answer == "" {
 			return fault.Newf(
 				fault.Invalid,
@@ -39,10 +43,10 @@ func printProposal(w io.Writer, table *api.ImportTable) {
 	}
 	for _, column := range table.Columns {
 		into := column.Field
-		if column.Name == table.Key {
+		if column.Name == table.Key && into == "" {
 			into = "the number in the former tool"
 		}
-		if into == "" {
+		if into == "" && table.Kind != "" {
 			into = "left out"
 		}
 		if column.Due {
@@ -80,6 +84,21 @@ func meaningOf(table *api.ImportTable, word *api.ImportWord) string {
 		return fmt.Sprintf("unknown, so these lines are refused; --word '%s:%s=…' says what it stands for", word.Field, word.Word)
 	}
 	return "unknown, and left out"
+}
+
+// warningSentences take the column and the number of rows.
+var warningSentences = map[string]string{
+	"unused_text": "The column %q holds text that is not imported (rows: %d). To keep it, map it to a field with --column.",
+	"unreadable":  "The column %q has values that could not be read and are not imported (rows: %d). Correct them, or map them with --word.",
+	"placeholder": "The column %q has placeholders, which identify no device and are not imported (rows: %d).",
+	"shared_tag":  "The value of %q already belongs to another device and is not imported (rows: %d). Check the asset tag in the BIOS.",
+}
+
+func printWarnings(w io.Writer, warnings []api.ImportWarning) {
+	for _, warning := range warnings {
+		sentence := fmt.Sprintf(warningSentences[warning.Cause], warning.Column, warning.Count)
+		fmt.Fprintf(w, "Warning: %s First in line %d: %q\n", sentence, warning.Line, warning.Sample)
+	}
 }
 
 // printLeftOut names the columns that say something and went nowhere.

@@ -26,7 +26,7 @@ func corrected(mapping exchange.TableMapping, by *api.ImportCorrections) (exchan
 		}
 	}
 	for about, answer := range by.Answers {
-		if !mapping.Give(about, answer) {
+		if about != exchange.QuestionKind && !mapping.Give(about, answer) {
 			return mapping, fault.Newf(fault.Invalid, "imports.corrected", "There is no question about %s. Those that there are stand in the plan.", about)
 		}
 	}

@@ -257,6 +257,7 @@ func (x *Imports) Cancel(id string) error {
 
 // Plan reads the whole file and counts what would be done.
 func (x *Imports) Plan(_ context.Context, id, mapping string, corrections api.ImportCorrections) error {
+	corrections.Kind = cmp.Or(corrections.Answers[exchange.QuestionKind], corrections.Kind)
 	return x.start(id, "planning", []string{"receiving", "planned", "failed"}, func(ctx context.Context, j *job) error {
 		j.surveyed = nil
 		source, err := x.source(ctx, j, cmp.Or(mapping, j.view.Mapping), &corrections)
@@ -405,6 +406,9 @@ func (x *Imports) planOf(s *exchange.Summary) *api.ImportPlan {
 		Create: s.Create, Change: s.Change, Skip: s.Skip, Steps: s.Steps, Reasons: s.Reasons, Samples: append([]string{}, s.Samples...),
 		Errors: []api.ImportError{}, Failed: s.ProblemCount, Lacking: s.Lacks, LeftOut: s.LeftOut, Kept: s.Kept,
 		Differences: x.differences(s), DifferenceCount: s.DifferenceCount,
+	}
+	for _, warning := range s.Warnings {
+		plan.Warnings = append(plan.Warnings, api.ImportWarning(warning))
 	}
 	for _, match := range s.Matches {
 		plan.Matches = append(plan.Matches, api.ImportMatch{Line: match.Line, Kind: match.Kind, Name: match.Name, ID: match.ID.String(), Title: match.Title})

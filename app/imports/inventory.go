@@ -3,6 +3,7 @@ package imports
 import (
 	"bytes"
 	"context"
+	"errors"
 	"io"
 	"slices"
 
@@ -83,18 +84,23 @@ func (x *Imports) inventory(ctx context.Context, s *source, corrections *api.Imp
 func (x *Imports) aroundDevices(ctx context.Context, all ...*inventory.Inventory) (*exchange.Directory, error) {
 	var names []string
 	for _, told := range all {
-		for _, row := range told.Rows {
-			names = append(names, row[asset.FieldName], row[asset.FieldTag], row[asset.FieldSerial])
-		}
+		names = append(names, told.Identifiers()...)
 	}
 	return exchange.NewDirectory(ctx, x.config.AroundDevices(exchange.AnyOf(names)))
 }
 
 // device brings a device in as a row of a table would, so that what people changed stays and is told.
 func (x *Imports) device(ctx context.Context, s *source, told *inventory.Inventory, corrections *api.ImportCorrections) error {
-	rows := told.Rows
 	s.agent = true
 	kind, _ := x.config.Kinds().Kind(asset.Asset)
+	rows, err := told.Resolve(func(field, value string) (string, error) { return s.here.TitleOf(kind, field, value) })
+	if errors.Is(err, inventory.ErrUnidentified) {
+		return fault.Wrap(err, fault.Invalid, "imports.inventory",
+			"The inventory has no device name, serial number or asset tag, and matches no known asset. Import a full inventory of the device.")
+	}
+	if err != nil {
+		return err
+	}
 	for _, row := range rows {
 		if len(s.here.Match(people.Person, row[asset.FieldUser])) != 1 {
 			delete(row, asset.FieldUser) // accounts of the system are nobody

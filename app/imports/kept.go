@@ -25,6 +25,8 @@ const keptMax = 100
 type keptMapping struct {
 	Used    time.Time             `json:"used"`
 	Mapping exchange.TableMapping `json:"mapping"`
+	// KindChecked is false in mappings of releases that guessed the kind without asking.
+	KindChecked bool `json:"kindChecked,omitempty"`
 }
 
 // keptMappings are the mappings of this device, in one file, by the headings of their tables.
@@ -64,18 +66,19 @@ func signature(headings []string) string {
 	return strings.Join(slices.Compact(plain), "|")
 }
 
-func (k *keptMappings) find(headings []string) exchange.TableMapping {
+func (k *keptMappings) find(headings []string) keptMapping {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	return k.of[signature(headings)].Mapping
+	return k.of[signature(headings)]
 }
 
 // keep notes the mapping for the next table with these headings. How the file is written is found out anew each time.
 func (k *keptMappings) keep(headings []string, mapping exchange.TableMapping, now time.Time) error {
 	mapping.Encoding, mapping.Separator, mapping.Sheet = "", "", ""
+	mapping.Edited = "" // replacing what people entered is decided for each file
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	k.of[signature(headings)] = keptMapping{Used: now, Mapping: mapping}
+	k.of[signature(headings)] = keptMapping{Used: now, Mapping: mapping, KindChecked: true}
 	for len(k.of) > keptMax {
 		oldest := slices.MinFunc(slices.Collect(maps.Keys(k.of)), func(a, b string) int { return k.of[a].Used.Compare(k.of[b].Used) })
 		delete(k.of, oldest)

@@ -29,10 +29,10 @@ func TestAMappingIsKeptForTheSameHeadings(t *testing.T) {
 		t.Fatal(err)
 	}
 	used.Separator = "" // the next file may be saved in another way
-	if got := again.find([]string{" was", "NR"}); !reflect.DeepEqual(got, used) {
+	if got := again.find([]string{" was", "NR"}).Mapping; !reflect.DeepEqual(got, used) {
 		t.Errorf("kept is %+v, want %+v", got, used)
 	}
-	if got := again.find([]string{"Nr", "Was", "Wer"}); got.Kind != "" {
+	if got := again.find([]string{"Nr", "Was", "Wer"}).Mapping; got.Kind != "" {
 		t.Errorf("other headings get %+v", got)
 	}
 }
@@ -43,7 +43,7 @@ func TestWithoutAFileMappingsAreKnownUntilTheEnd(t *testing.T) {
 		t.Fatal(err)
 	}
 	if err := kept.keep([]string{"Was"}, exchange.TableMapping{Kind: "incident"}, time.Unix(1, 0)); err != nil ||
-		kept.find([]string{"was"}).Kind != "incident" {
+		kept.find([]string{"was"}).Mapping.Kind != "incident" {
 		t.Errorf("it is not known: %v", err)
 	}
 }

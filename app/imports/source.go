@@ -16,6 +16,7 @@ import (
 	"holdfast/backend/exchange/tabular"
 	"holdfast/backend/record"
 	"holdfast/backend/store/sealedfile"
+	"holdfast/backend/ticket"
 )
 
 // source is a file being read, with the mapping that is in use.
@@ -145,13 +146,17 @@ func (x *Imports) log(s *source) error {
 }
 
 func (x *Imports) table(ctx context.Context, s *source, kind string, corrections *api.ImportCorrections) error {
-	mapping, kept, err := x.mappingFor(s)
+	found, kept, err := x.mappingFor(s)
 	if err != nil {
 		return err
 	}
+	mapping, outdated := found.Mapping, kept && !found.KindChecked
+	if kept && kind != "" && kind != mapping.Kind && !(ticket.Is(kind) && ticket.Is(mapping.Kind)) {
+		mapping = exchange.TableMapping{Answers: mapping.Answers} // the saved columns belong to another kind
+	}
 	kept = kept && kind == "" && corrections.Kind == ""
 	mapping.Kind = cmp.Or(kind, mapping.Kind)
-	proposed := mapping.Fields == nil || cmp.Or(corrections.Kind, mapping.Kind) != mapping.Kind
+	proposed := len(mapping.Fields) == 0 || cmp.Or(corrections.Kind, mapping.Kind) != mapping.Kind
 	if mapping, err = corrected(mapping, corrections); err != nil {
 		return err
 	}
@@ -168,6 +173,7 @@ func (x *Imports) table(ctx context.Context, s *source, kind string, corrections
 		Space:     x.space(), Views: x.config.Store, Here: s.here, Choice: x.choice, Phase: x.config.Phase, Initial: x.config.Initial,
 		Zone:    namedZone(x.config.Wall().Location()),
 		Columns: s.columns, Kept: kept, Surveyed: s.surveyed, Looked: s.looked, Now: x.config.Wall(), Agent: s.agent,
+		Outdated: outdated,
 	}
 	table, err := exchange.ReadTable(s.content, mapping, x.config.Kinds(), around)
 	if table != nil {
@@ -187,10 +193,10 @@ func (x *Imports) table(ctx context.Context, s *source, kind string, corrections
 }
 
 // mappingFor gives the mapping that people gave, or the one that was kept when they used it last for a table with these headings.
-func (x *Imports) mappingFor(s *source) (mapping exchange.TableMapping, kept bool, err error) {
+func (x *Imports) mappingFor(s *source) (mapping keptMapping, kept bool, err error) {
 	const op = "imports.mapping"
 	if s.mapping != "" {
-		if err := yaml.UnmarshalWithOptions([]byte(s.mapping), &mapping, yaml.Strict()); err != nil {
+		if err := yaml.UnmarshalWithOptions([]byte(s.mapping), &mapping.Mapping, yaml.Strict()); err != nil {
 			return mapping, false, fault.Wrap(err, fault.Invalid, op, "The mapping cannot be read: "+yaml.FormatError(err, false, false))
 		}
 	} else if table, err := tabular.Open(s.content, tabular.Options{Columns: s.columns}); err == nil && table.Question == nil {

@@ -25,15 +25,18 @@ func (x *Imports) TakeInventories(ctx context.Context, all ...*inventory.Invento
 	var here *exchange.Directory
 	taken := map[string]bool{}
 	for i, told := range all {
-		name := told.Rows[0][asset.FieldName]
-		if here == nil || taken[name] { // the directory knows nothing of what came in since it was read
+		identifiers := told.Identifiers()
+		// The directory knows nothing of what came in since it was read.
+		if here == nil || slices.ContainsFunc(identifiers, func(value string) bool { return taken[strings.ToLower(value)] }) {
 			clear(taken)
 			if here, failures[i] = x.aroundDevices(ctx, all[i:]...); failures[i] != nil {
 				here = nil
 				continue
 			}
 		}
-		taken[name] = true
+		for _, value := range identifiers {
+			taken[strings.ToLower(value)] = true
+		}
 		failures[i] = x.takeInventory(ctx, here, told)
 	}
 	return failures

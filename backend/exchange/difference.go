@@ -33,6 +33,8 @@ func (i *Item) tellChanges(kind *record.Kind, here *record.State) {
 	for _, m := range i.Mutations {
 		switch {
 		case m.Field == trait.FieldSource, m.Field == trait.FieldPhases:
+		case m.Op == record.OpCount:
+			i.differs(m.Field, nil, record.Integer(m.Delta), false)
 		case m.Op == record.OpAppend:
 			i.differs(m.Field, nil, m.Value.AsNamed()[trait.ItemText], false)
 		default:

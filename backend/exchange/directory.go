@@ -112,6 +112,21 @@ func (d *Directory) Learn(kind *record.Kind) error {
 	})
 }
 
+// TitleOf gives the title of the record of a kind that has a value in its title or in a unique field, or "".
+func (d *Directory) TitleOf(kind *record.Kind, field, value string) (string, error) {
+	if err := d.Learn(kind); err != nil {
+		return "", err
+	}
+	found := d.named[holder(kind.Name, field, value)]
+	if field == kind.Title {
+		found = d.Match(kind.Name, value)
+	}
+	if len(found) == 0 {
+		return "", nil
+	}
+	return found[0].Title, nil
+}
+
 // numbersOf gives what a record is called: its title, its number, and those that it had before and elsewhere.
 func numbersOf(state *record.State, title string) []string {
 	names := []string{state.Shown(title).AsText(), state.Shown(record.FieldNumber).AsText(), state.Shown(trait.FieldSourceNumber).AsText()}

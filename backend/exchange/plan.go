@@ -37,6 +37,7 @@ type Item struct {
 	Kept      []string // what the source says otherwise and was changed here, as people call it
 	LeftOut   []string // what the source says of a new record and its kind has no place for, as people call it
 
+	Warnings    []Warning
 	Differences []Difference
 	Remembers   bool // it is skipped, and its mutations only keep what the source said
 }
@@ -104,6 +105,7 @@ type Summary struct {
 	LeftOut      map[string]map[string]int // new records of which something is left out, by kind and what that is
 	Records      []record.ID               // of a run: what it brought, and what it found here already
 
+	Warnings        []Warning    // one for each cause and column
 	Differences     []Difference // the first ones
 	DifferenceCount int
 	Newcomers       map[record.ID]string // the names of who and what comes along, as differences may refer to them
@@ -127,6 +129,9 @@ func (s *Summary) count(item *Item) {
 	s.countDifferences(item)
 	for _, kept := range item.Kept {
 		s.Kept[kept]++
+	}
+	if item.Problem == "" {
+		s.countWarnings(item)
 	}
 	switch {
 	case item.Problem != "":

@@ -12,7 +12,6 @@ import (
 	"holdfast/backend/exchange/dates"
 	"holdfast/backend/exchange/tabular"
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/governance"
 	"holdfast/backend/record"
 	"holdfast/backend/ticket"
 	"holdfast/backend/trait"
@@ -28,12 +27,13 @@ type Surroundings struct {
 	// Phase gives the phase of a state in the life cycle of a kind: open, paused, resolved or closed.
 	Phase func(kind, state string) string
 	// Initial gives the state that a new record of a kind starts in; nil: none does.
-	Initial func(kind string) string
-	Zone    *time.Location // of times that name none; nil: UTC
-	Columns []string       // the headings, where the table was opened before
-	Kept    bool           // the mapping is one of an earlier table with the same headings
-	Now     time.Time
-	Agent   bool // the rows are what devices tell of themselves
+	Initial  func(kind string) string
+	Zone     *time.Location // of times that name none; nil: UTC
+	Columns  []string       // the headings, where the table was opened before
+	Kept     bool           // the mapping is one of an earlier table with the same headings
+	Outdated bool           // that mapping was saved by a release that did not ask for the kind
+	Now      time.Time
+	Agent    bool // the rows are what devices tell of themselves
 	// Corrected are the fields that people named for some columns, where those of the others are still to be proposed.
 	Corrected map[string]string
 	// Surveyed is what was found out when the same file was read with the same mapping; nil: all rows are looked at once before the first becomes a record.
@@ -65,6 +65,9 @@ type Table struct {
 	ownKinds    map[record.ID]string // what these rows become
 	spelt       map[alias]string     // names of what is not here, as the table writes them first
 	dated       map[alias]byDate     // what is here under the names of dated rows
+
+	checkout checkout
+	warnings []Warning // of the row that is read
 
 	completed map[record.ID]bool // people who are here and got what they lacked
 	Survey
@@ -104,8 +107,11 @@ func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue,
 	if err := t.open(from); err != nil || t.Open() {
 		return t, err
 	}
+	if around.Outdated {
+		t.upgradeMapping()
+	}
 	if t.Mapping.Kind == "" || around.Kept {
-		if err := t.tellKind(from); err != nil {
+		if err := t.tellKind(from); err != nil || t.Open() {
 			return t, err
 		}
 	}
@@ -148,9 +154,6 @@ func (t *Table) open(from io.ReadSeeker) error {
 // arrange settles which column goes where.
 func (t *Table) arrange(kinds record.Catalogue) error {
 	t.Tool = vocabulary.Tool(t.Headings)
-	if t.Mapping.Kind == "" {
-		t.Mapping.Kind = SuggestKind(t.Headings, kinds)
-	}
 	kind, known := kinds.Kind(t.Mapping.Kind)
 	if !known {
 		return unreadable(fmt.Sprintf("There is no kind of record called %q.", t.Mapping.Kind), nil)
@@ -185,8 +188,9 @@ func (t *Table) arrange(kinds record.Catalogue) error {
 		}
 	}
 	t.places = map[string][]string{kind.Name: t.targets}
+	t.checkout.holder, t.checkout.holderType, t.checkout.found = vocabulary.CheckoutColumns(t.Headings)
 	slices.SortStableFunc(t.order, func(a, b int) int { return t.lead(b) - t.lead(a) })
-	if !slices.Contains(t.targets, kind.Title) && kind.Name != governance.KindGrant {
+	if !t.namesRecords() {
 		return unreadable(fmt.Sprintf("No column holds the %s. There are: %s. Say which one does.", kind.Title, strings.Join(t.Headings, ", ")), nil)
 	}
 	return nil
@@ -227,7 +231,7 @@ func (t *Table) cellOf(cells []string, target string) string {
 
 // lead is 1 for a column that counts before others that go into the same field.
 func (t *Table) lead(column int) int {
-	if vocabulary.Leads(t.Headings[column]) {
+	if vocabulary.Leads(t.Headings[column]) || t.checkout.found && column == t.checkout.holderType {
 		return 1
 	}
 	return 0
@@ -253,8 +257,10 @@ func (t *Table) row(row tabular.Row) error {
 		)
 		return nil
 	}
-	implied := t.impliedTitle(row.Cells)
-	title := strings.Join(strings.Fields(t.cellOf(row.Cells, t.kind.Title)+implied), " ")
+	if err := t.dropSharedTag(row.Cells); err != nil {
+		return err
+	}
+	title, implied := t.titleOf(row.Cells)
 	item := Item{Line: row.Line, Kind: t.kind.Name, Title: title, Steps: 1, Fresh: true}
 	defer t.as(t.most)
 	t.as(t.kindNumbered(row.Cells))
@@ -282,7 +288,7 @@ func (t *Table) row(row tabular.Row) error {
 		item.Skip, item.Fresh = skip, false
 	case problem != "":
 	case title == "" && double == nil:
-		problem = "The line has no " + t.kind.Title + "."
+		problem = t.untitled(row.Cells)
 	case here != nil && isKnownByName(t.kind):
 		problem, err = t.complete(&item, row.Cells, here)
 	default:
@@ -299,13 +305,15 @@ func (t *Table) row(row tabular.Row) error {
 	if here != nil {
 		item.tellChanges(t.kind, here)
 	}
-	if item.Fresh && implied != "" {
+	if item.Fresh && implied {
 		item.Mutations = append(item.Mutations, record.Mutation{Op: record.OpSet, Record: item.Record, Field: t.kind.Title, Value: record.Text(title)})
 	}
 	if item.Fresh {
 		t.leaveOut(&item, row.Cells)
 	}
 	t.note(row)
+	t.warnOfUnusedText(row.Cells)
+	item.Warnings = t.warnings
 	t.queue = append(t.queue, item)
 	return nil
 }

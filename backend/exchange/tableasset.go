@@ -25,15 +25,10 @@ func identifying(kind *record.Kind) []record.Definition {
 	return fields
 }
 
-// isUnfilled reports whether a cell says nothing of a device, though something stands there: what its maker left in it.
-func (t *Table) isUnfilled(field record.Definition, cell string) bool {
-	return t.kind.Name == asset.Asset && field.Type == record.TypeText && field.Name != t.kind.Title && vocabulary.IsUnfilled(cell)
-}
-
 // told gives what a row says in a field that tells records apart, or "".
 func (t *Table) told(field record.Definition, cells []string) string {
 	cell := t.cellOf(cells, field.Name)
-	if t.isUnfilled(field, cell) {
+	if t.isPlaceholder(field, cell) {
 		return ""
 	}
 	return cell
@@ -41,12 +36,20 @@ func (t *Table) told(field record.Definition, cells []string) string {
 
 // identifier gives what names the record of a row for ever: the first value that only one has. "" leaves it to the row's number, or all that it says.
 func (t *Table) identifier(cells []string) string {
-	for _, field := range t.identifying {
-		if value := t.told(field, cells); value != "" {
-			return field.Name + "\x1f" + plainName(value)
-		}
+	if field, value := t.identifyingCell(cells); value != "" {
+		return field + "\x1f" + plainName(value)
 	}
 	return ""
+}
+
+// identifyingCell gives the first value of a row that only one record may have, with its field.
+func (t *Table) identifyingCell(cells []string) (field, value string) {
+	for _, field := range t.identifying {
+		if value := t.told(field, cells); value != "" {
+			return field.Name, value
+		}
+	}
+	return "", ""
 }
 
 // note keeps on which line each value stands that only one record may have.
@@ -124,7 +127,7 @@ func (t *Table) namesake(row tabular.Row) (here *record.State, problem string, e
 // isOther reports whether a record has another value than a row where each has its own.
 func (t *Table) isOther(state *record.State, cells []string) bool {
 	for _, field := range t.identifying {
-		own, theirs := t.told(field, cells), wordOf(state.Shown(field.Name))
+		own, theirs := t.told(field, cells), t.storedIdentifier(state, field)
 		if own != "" && theirs != "" && plainName(own) != plainName(theirs) {
 			return true
 		}
@@ -168,7 +171,7 @@ func (t *Table) giveLogin(id record.ID, login string) {
 const warrantyMonthsMax = 600
 
 // warrantyIn gives the last day of a warranty that a cell tells as months from the purchase.
-func (t *Table) warrantyIn(cells []string, cell string) string {
+func (t *Table) warrantyIn(cells []string, column int, cell string) string {
 	months, counted := wholeNumber(strings.TrimSuffix(strings.ToLower(cell), " months"))
 	if !counted || months < 0 || months > warrantyMonthsMax {
 		return cell
@@ -180,6 +183,9 @@ func (t *Table) warrantyIn(cells []string, cell string) string {
 		if bought, ok := t.instantIn(i, strings.TrimSpace(cells[i])); ok {
 			return monthsAfter(bought, int(months)).Format(time.DateOnly)
 		}
+	}
+	if months > 0 { // there is no purchase date to count from
+		t.warn(WarnUnreadable, column, cell)
 	}
 	return "-"
 }

@@ -25,8 +25,12 @@ func isError(cell string) bool {
 // next gives the next row with names, titles and words as people read them. Longer texts may be whole web pages, and are read as such later.
 func (t *Table) next() (tabular.Row, error) {
 	row, err := t.rows.Next()
+	t.warnings = nil
 	for i, cell := range row.Cells {
 		if isError(cell) {
+			if t.targets[i] != "" {
+				t.warn(WarnUnreadable, i, cell)
+			}
 			row.Cells[i] = ""
 			continue
 		}
@@ -39,5 +43,6 @@ func (t *Table) next() (tabular.Row, error) {
 			row.Cells[i] = entity.ReplaceAllStringFunc(row.Cells[i], html.UnescapeString)
 		}
 	}
+	t.separateCheckout(row.Cells)
 	return row, err
 }

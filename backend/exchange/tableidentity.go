@@ -7,9 +7,9 @@ import (
 
 	"holdfast/backend/exchange/tabular"
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/governance"
 	"holdfast/backend/people"
 	"holdfast/backend/record"
+	"holdfast/backend/supply"
 	"holdfast/backend/trait"
 )
 
@@ -105,6 +105,9 @@ func (t *Table) double(row tabular.Row) (here *record.State, problem string, err
 			return nil, "", err
 		}
 	}
+	if t.kind.Name == supply.Supply {
+		return t.sameSupply(cells)
+	}
 	if date := datedBy(t.kind.Name); date != "" && t.cellOf(cells, date) != "" {
 		here, err = t.sameDated(cells)
 		return here, "", err
@@ -132,7 +135,7 @@ func (t *Table) holder(cells []string) (record.ID, error) {
 		if field.Rule != record.RuleUnique || t.kind.Name == people.Person {
 			continue
 		}
-		if cell := t.cellOf(cells, field.Name); cell != "" {
+		if cell := t.told(field, cells); cell != "" {
 			if found, err := t.holds(field.Name, cell); err != nil || found != (record.ID{}) {
 				return found, err
 			}
@@ -171,7 +174,7 @@ func (t *Table) namesakes(cells []string) (found []Known, column, cell string) {
 		fields = []string{t.kind.Title}
 	}
 	if t.kind.Name == people.Person {
-		name, column := t.cellOf(cells, people.FieldTitle), t.columnOf(people.FieldTitle)
+		name, column := t.writtenTitle(cells), t.columnOf(people.FieldTitle)
 		return t.around.Here.Person(inOrder(name), t.cellOf(cells, people.FieldEmail), t.cellOf(cells, people.FieldLogin)), column, name
 	}
 	for i := len(fields) - 1; i >= 0; i-- {
@@ -203,7 +206,9 @@ func (t *Table) complete(item *Item, cells []string, here *record.State) (proble
 		}
 		field, _ := t.kind.Field(m.Field)
 		taken := field.Rule == record.RuleUnique && len(t.around.Here.Match(t.kind.Name, m.Value.AsText())) > 0
-		if tellsLeaving(m.Field) && !m.Value.AsFlag() && people.Works(here) {
+		if m.Op == record.OpCount {
+			t.completeStock(item, here, m)
+		} else if tellsLeaving(m.Field) && !m.Value.AsFlag() && people.Works(here) {
 			item.Mutations = append(item.Mutations, here.Setting(m.Field, m.Value))
 		} else if completes(here, &m) && !taken {
 			item.Mutations = append(item.Mutations, m)
@@ -213,12 +218,4 @@ func (t *Table) complete(item *Item, cells []string, here *record.State) (proble
 		item.Skip = "The " + t.kind.Name + " is here already."
 	}
 	return "", nil
-}
-
-// impliedTitle gives that of a row which says who has a right and has no title; "" for all others.
-func (t *Table) impliedTitle(cells []string) string {
-	if t.kind.Name != governance.KindGrant || t.cellOf(cells, t.kind.Title) != "" {
-		return ""
-	}
-	return governance.GrantTitle(t.cellOf(cells, governance.FieldRight), t.cellOf(cells, governance.FieldHolder))
 }

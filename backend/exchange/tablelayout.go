@@ -127,6 +127,9 @@ func (t *Table) survey() error {
 	if t.kind.Name == people.Person && slices.Contains(t.targets, people.FieldActive) {
 		t.ask("inactive", cmp.Or(t.Mapping.Inactive, "stay"), QuestionChoice{"stay", ""}, QuestionChoice{"leave", ""})
 	}
+	if t.isUpdateList() {
+		t.ask("edited", cmp.Or(t.Mapping.Edited, "keep"), QuestionChoice{"keep", ""}, QuestionChoice{"replace", ""})
+	}
 	t.shown = Layout{Samples: t.Samples, Words: t.Words, Questions: t.Questions}
 	return nil
 }
@@ -147,15 +150,20 @@ func (s *surveyor) look(cells []string) {
 		if cell == "" {
 			continue
 		}
-		if len(t.Samples[i]) < samplesOfColumn {
-			if sample := shortened(cell); !slices.Contains(t.Samples[i], sample) {
-				t.Samples[i] = append(t.Samples[i], sample)
-			}
-		}
+		t.sample(i, cell)
 		s.weigh(i, cell)
 	}
 	t.as(t.most)
 	s.meet(cells)
+}
+
+// sample keeps the first distinct values of a column.
+func (l *Layout) sample(column int, cell string) {
+	if len(l.Samples[column]) < samplesOfColumn {
+		if sample := shortened(cell); sample != "" && !slices.Contains(l.Samples[column], sample) {
+			l.Samples[column] = append(l.Samples[column], sample)
+		}
+	}
 }
 
 func shortened(cell string) string {

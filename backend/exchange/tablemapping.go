@@ -6,8 +6,6 @@ import (
 	"strings"
 
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/governance"
-	"holdfast/backend/people"
 	"holdfast/backend/record"
 	"holdfast/backend/ticket"
 	"holdfast/backend/trait"
@@ -37,12 +35,14 @@ type Answers struct {
 	Zone      string `yaml:"zone,omitempty" json:"zone,omitempty"`         // of times that name none, such as Europe/Berlin
 	Commas    string `yaml:"commas,omitempty" json:"commas,omitempty"`     // in tags: separate or belong
 	Inactive  string `yaml:"inactive,omitempty" json:"inactive,omitempty"` // people who work here and are not active in the list: stay or leave
+	Edited    string `yaml:"edited,omitempty" json:"edited,omitempty"`     // values that people entered, in a list that updates assets: keep or replace
 }
 
 // Give notes an answer by the name of its question.
 func (a *Answers) Give(about, answer string) bool {
 	places := map[string]*string{
 		"encoding": &a.Encoding, "separator": &a.Separator, "sheet": &a.Sheet, "dates": &a.Dates, "zone": &a.Zone, "commas": &a.Commas, "inactive": &a.Inactive,
+		"edited": &a.Edited,
 	}
 	place, known := places[about]
 	if known {
@@ -60,6 +60,8 @@ func SuggestTable(header []string, kind *record.Kind) TableMapping {
 			mapping.Fields[column] = name
 		}
 	}
+	maps.Copy(mapping.Fields, contextualFields(header, kind, mapping.Fields))
+	maps.DeleteFunc(mapping.Fields, func(_, field string) bool { return field == "" })
 	mapping.linkProblems(kind)
 	mapping.Key = keyAmong(header, kind)
 	if ownField(kind, mapping.Key) == "" { // what names a row may be a field of its record too, such as an asset's tag
@@ -149,38 +151,6 @@ func keyAmong(header []string, kind *record.Kind) string {
 	return ""
 }
 
-// kindsOfTables are the kinds that a table may hold, the likeliest first.
-var kindsOfTables = []string{ticket.Incident, people.Person}
-
-// SuggestKind gives the kind that two telling columns give away, or else the first whose title the headings name.
-func SuggestKind(header []string, kinds record.Catalogue) string {
-	if kind := vocabulary.KindOf(header); kind != "" {
-		return kind
-	}
-	for _, told := range [][3]string{
-		{governance.KindRisk, governance.FieldLikelihood, governance.FieldImpact}, {governance.KindGrant, governance.FieldRight, governance.FieldHolder},
-	} {
-		if kind, known := kinds.Kind(told[0]); known {
-			fields := slices.Collect(maps.Values(SuggestTable(header, kind).Fields))
-			if slices.Contains(fields, told[1]) && slices.Contains(fields, told[2]) {
-				return kind.Name
-			}
-		}
-	}
-	for _, name := range kindsOfTables {
-		kind, known := kinds.Kind(name)
-		if !known {
-			continue
-		}
-		for _, field := range SuggestTable(header, kind).Fields {
-			if field == kind.Title {
-				return name
-			}
-		}
-	}
-	return ticket.Incident
-}
-
 // lists are the fields that take what people said, entry by entry.
 var lists = []string{trait.FieldReplies, trait.FieldNotes}
 
@@ -213,7 +183,7 @@ func takes(kind *record.Kind, name string) bool {
 		return kind.Has(trait.Discussed)
 	}
 	_, single := opOf[field.Rule]
-	return ok && (single || field.Rule == record.RuleSet) && field.Type != record.TypeEntry
+	return ok && (single || field.Rule == record.RuleSet || isStock(kind, name)) && field.Type != record.TypeEntry
 }
 
 // TableFields gives what the columns of a table can go into.

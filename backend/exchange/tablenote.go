@@ -6,6 +6,7 @@ import (
 	"unicode"
 
 	"holdfast/backend/exchange/vocabulary"
+	"holdfast/backend/trait"
 )
 
 // isNote reports whether a row is none of the table's records but says something about the table, as "Time zone: Europe/Berlin", a line of dashes or the
@@ -23,6 +24,9 @@ func (t *Table) isNote(cells []string) bool {
 		return true
 	}
 	begin := slices.IndexFunc(t.Headings, func(heading string) bool { return heading != "" })
+	if t.titlesFromText() && !slices.Contains(t.targets, t.kind.Title) && t.targets[first] == trait.FieldDescription {
+		return false
+	}
 	return len(others) == 0 && first <= begin && t.cellOf(cells, t.kind.Title) == ""
 }
 

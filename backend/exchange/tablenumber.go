@@ -13,6 +13,9 @@ func (t *Table) number(cells []string) string {
 	if t.keys < 0 {
 		return ""
 	}
+	if field, is := t.kind.Field(t.targets[t.keys]); is && t.isPlaceholder(field, cells[t.keys]) {
+		return ""
+	}
 	return plainNumber(cells[t.keys])
 }
 

@@ -39,6 +39,17 @@ func (t *Table) tellKind(from io.ReadSeeker) error {
 	case told != "" && told != t.Mapping.Kind:
 		t.Mapping = TableMapping{Kind: told, Answers: t.Mapping.Answers} // the earlier table listed something else
 	}
+	if t.Mapping.Kind == "" {
+		t.settleKind()
+	}
+	if t.Open() { // the user needs some values to answer
+		t.Samples = make([][]string, len(t.Headings))
+		for _, row := range rows {
+			for i := range t.Headings {
+				t.sample(i, row.Cells[i])
+			}
+		}
+	}
 	return t.open(from)
 }
 
@@ -144,7 +155,8 @@ func (t *Table) kindByNames(rows []tabular.Row) string {
 	return best
 }
 
-// kindByFields gives the only kind that has a field for each column, or "".
+// kindByFields gives the only kind that has a field for each column, or "". Two columns are too little evidence for the kinds that
+// configure the organisation: a name and an address fit only a site, and a title and a colour only a portal, but seldom mean one.
 func (t *Table) kindByFields() string {
 	only := ""
 	for i := range t.kinds {
@@ -158,6 +170,9 @@ func (t *Table) kindByFields() string {
 			}
 			only = kind.Name
 		}
+	}
+	if kind, found := t.kinds.Kind(only); found && kind.Shared && len(t.Headings) <= 2 {
+		return ""
 	}
 	return only
 }

@@ -44,7 +44,7 @@ func (t *Table) renewing(here *record.State, m *moments) *renewal {
 
 // renew leaves of a row's mutations those that change something.
 func (r *renewal) renew(item *Item, cells []string) {
-	all := append(item.Mutations, r.emptied(cells)...)
+	all := slices.Concat(item.Mutations, r.emptied(cells), r.clearedPlaceholders(cells))
 	item.Mutations, item.Fresh = nil, false
 	var facts record.Mutation
 	for _, m := range all {
@@ -112,10 +112,12 @@ func (r *renewal) changes(m *record.Mutation) (changes, kept bool) {
 			m.Field == trait.FieldPriority && r.derivesPriority() {
 			return false, false
 		}
-		if !r.isBrought(m.Field) {
+		if !r.mayReplace(m.Field) {
 			return false, true
 		}
-		if r.said != nil && r.said[m.Field] == checksum(m.Value) {
+		definition, _ := r.kind.Field(m.Field)
+		overrides := r.replacesEdits() || len(m.Value) == 0 && r.isPlaceholder(definition, shown.AsText())
+		if r.said != nil && !overrides && r.said[m.Field] == checksum(m.Value) {
 			return false, false // another source has told otherwise since
 		}
 		m.Seen = field.Seen()
@@ -176,6 +178,12 @@ func isStep(field string) bool {
 	return field == trait.FieldStatus || field == trait.FieldResolvedAt || field == trait.FieldClosedAt
 }
 
+// mayReplace reports whether the row may change a field.
+func (r *renewal) mayReplace(name string) bool { return r.replacesEdits() || r.isBrought(name) }
+
+// replacesEdits reports whether the user has decided that an update list counts more than what people entered.
+func (r *renewal) replacesEdits() bool { return r.Mapping.Edited == "replace" && r.isUpdateList() }
+
 // isBrought reports whether an import brought what a field shows, and nobody changed it since.
 func (r *renewal) isBrought(name string) bool {
 	field := r.here.Fields[name]
@@ -208,7 +216,7 @@ func (r *renewal) emptied(cells []string) []record.Mutation {
 			cell = r.callerOf(cells).written()
 		}
 		saysNone := isNothing(cell) || field.Type == record.TypeRef && vocabulary.IsNobody(cell)
-		if saysNone && !slices.ContainsFunc(none, func(m record.Mutation) bool { return m.Field == name }) {
+		if saysNone && !r.isUnreadable(name) && !slices.ContainsFunc(none, func(m record.Mutation) bool { return m.Field == name }) {
 			none = append(none, record.Mutation{Op: record.OpSet, Record: r.here.ID, Field: name})
 		}
 	}

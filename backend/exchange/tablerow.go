@@ -44,8 +44,8 @@ func (b *rowBuilder) fields() (problem string, err error) {
 		target := b.table.targets[i]
 		cell := strings.TrimSpace(b.cells[i])
 		field, ok := b.table.kind.Field(target)
-		if !ok || cell == "" || b.filled[target] || field.Rule == record.RuleState || field.Rule == record.RuleList || isOfLife(target) ||
-			b.table.isUnfilled(field, cell) {
+		if !ok || cell == "" || field.Rule == record.RuleState || field.Rule == record.RuleList || isOfLife(target) ||
+			b.omits(field, i, cell) {
 			continue
 		}
 		if field.Type == record.TypeLink {
@@ -55,12 +55,14 @@ func (b *rowBuilder) fields() (problem string, err error) {
 			continue
 		}
 		switch {
+		case target == b.table.kind.Title:
+			cell = b.table.writtenTitle(b.cells)
 		case target == ticket.FieldCaller:
 			cell = b.table.callerOf(b.cells).written()
 		case field.Type == record.TypeRef && field.Target == people.Person && field.Rule == record.RuleRegister:
 			cell = b.table.whoIn(b.cells, target, cell)
 		case target == asset.FieldWarrantyUntil:
-			cell = b.table.warrantyIn(b.cells, cell)
+			cell = b.table.warrantyIn(b.cells, i, cell)
 		}
 		problem, err := b.field(field, i, cell)
 		if problem != "" || err != nil {
@@ -73,6 +75,22 @@ func (b *rowBuilder) fields() (problem string, err error) {
 		b.add(record.Mutation{Op: record.OpSet, Field: ticket.FieldSubcategory, Value: record.Text(below)})
 	}
 	return "", nil
+}
+
+// omits reports whether a cell is not imported, because it is a placeholder or another column has filled its field, and warns where
+// that loses something.
+func (b *rowBuilder) omits(field record.Definition, column int, cell string) bool {
+	t := b.table
+	switch {
+	case t.isPlaceholder(field, cell):
+		if field.Rule == record.RuleUnique && !isNothing(cell) {
+			t.warn(WarnPlaceholder, column, cell)
+		}
+		return true
+	case b.filled[field.Name] && field.Type == record.TypeMarkdown && isLongText(cell) && cell != t.cellOf(b.cells, field.Name):
+		t.warn(WarnUnusedText, column, cell)
+	}
+	return b.filled[field.Name]
 }
 
 func (b *rowBuilder) field(field record.Definition, column int, cell string) (problem string, err error) {
@@ -93,6 +111,12 @@ func (b *rowBuilder) field(field record.Definition, column int, cell string) (pr
 			return problem, err
 		}
 		if len(value) == 0 {
+			continue
+		}
+		if field.Rule == record.RuleCounter {
+			if count := value.AsInteger(); count != 0 {
+				b.add(record.Mutation{Op: record.OpCount, Field: field.Name, Delta: count})
+			}
 			continue
 		}
 		into, as := field.Name, op
@@ -126,6 +150,9 @@ func (b *rowBuilder) value(field record.Definition, column int, word string) (va
 		return record.Ref(id), problem, err
 	case record.TypeChoice:
 		key, known := t.keyFor(field.Name, word)
+		if !known && !Keeps(field.Name) {
+			t.warn(WarnUnreadable, column, word)
+		}
 		if known || !Keeps(field.Name) {
 			return textOrNone(key), "", nil
 		}
@@ -239,7 +266,7 @@ func (b *rowBuilder) step(name, key, phase string) {
 		if before == "closed" && phase == "resolved" {
 			return // it closed by itself since, which is no news of the source
 		}
-		if !b.renewal.isBrought(name) {
+		if !b.renewal.mayReplace(name) {
 			b.renewal.keep(b.item, name, record.Text(key))
 			return
 		}

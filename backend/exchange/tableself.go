@@ -4,7 +4,6 @@ import (
 	"errors"
 	"io"
 	"slices"
-	"strings"
 
 	"holdfast/backend/record"
 )
@@ -34,7 +33,11 @@ func (t *Table) meetRows(from io.ReadSeeker) error {
 		if row.Problem != "" || t.isNote(row.Cells) {
 			continue
 		}
-		item := Item{Title: strings.Join(strings.Fields(t.cellOf(row.Cells, t.kind.Title)), " ")}
+		if err := t.dropSharedTag(row.Cells); err != nil {
+			return err
+		}
+		var item Item
+		item.Title, _ = t.titleOf(row.Cells)
 		if err := t.meetRow(&item, row.Cells); err != nil {
 			return err
 		}

@@ -29,8 +29,10 @@ var ErrForeign = errors.New("no inventory of GLPI's agent")
 // file is the part of the agent's format that is kept. It has more sections, and newer agents more still.
 type file struct {
 	DeviceID string `json:"deviceid"`
+	Action   string `json:"action"`
 	ItemType string `json:"itemtype"`
 	Content  *struct {
+		networkSections
 		Hardware struct {
 			Name    string  `json:"name"`
 			Chassis string  `json:"chassis_type"`
@@ -93,6 +95,8 @@ type Inventory struct {
 	Rows []Row // the device itself first
 	// Programs are all that is installed, sorted, each as asset.Program.Text; none: the agent did not look.
 	Programs []string
+
+	defaultName, defaultClass string // of a new device whose inventory has none
 }
 
 // Read reads an inventory in UTF-8, or in UTF-16 as PowerShell writes it. Its error is ErrForeign.
@@ -107,8 +111,11 @@ func Read(raw []byte) (*Inventory, error) {
 		return nil, errors.Join(ErrForeign, err)
 	}
 	c := told.Content
+	if c.Device != nil || strings.HasPrefix(told.Action, "net") {
+		return c.inventory(told.ItemType), nil
+	}
 	device := Row{}
-	device.tell(asset.FieldName, cmp.Or(words(c.Hardware.Name), words(told.DeviceID)))
+	device.tell(asset.FieldName, c.Hardware.Name)
 	device.tell(asset.FieldClass, classOf(told.ItemType, c.Hardware.Chassis, c.Hardware.Machine))
 	device.identify(asset.FieldSerial, c.Bios.Serial)
 	device.identify(asset.FieldTag, c.Bios.Tag)
@@ -136,9 +143,9 @@ func Read(raw []byte) (*Inventory, error) {
 	}
 	device.tell(record.OwnPrefix+"disk", gigabytes(largest, 1000))
 	for _, card := range c.Networks {
-		if !card.Virtual && card.Address != "" && !strings.EqualFold(card.Status, "down") {
+		if !card.Virtual && isReachable(card.Address) && !strings.EqualFold(card.Status, "down") {
 			device.tell(record.OwnPrefix+"ip_address", card.Address)
-			device.tell(record.OwnPrefix+"mac_address", card.MAC)
+			device.identify(record.OwnPrefix+"mac_address", card.MAC)
 			break
 		}
 	}
@@ -161,11 +168,12 @@ func Read(raw []byte) (*Inventory, error) {
 		row.tell(asset.FieldClass, "screen")
 		row.tell(asset.FieldModel, model)
 		row.identify(asset.FieldManufacturer, screen.Manufacturer)
-		row.tell(asset.FieldParent, device[asset.FieldName])
 		row.tell(asset.FieldUser, device[asset.FieldUser])
 		rows = append(rows, row)
 	}
-	return &Inventory{Rows: rows, Programs: slices.Compact(programs)}, nil
+	read := &Inventory{Rows: rows, Programs: slices.Compact(programs), defaultClass: "computer"}
+	read.defaultName = cmp.Or(words(agentStart.ReplaceAllString(words(told.DeviceID), "")), words(told.DeviceID))
+	return read, nil
 }
 
 // tellProtection says whether the system's disk is encrypted and a virus guard is up to date, where the agent knows.
@@ -192,7 +200,7 @@ func (r Row) tell(field, value string) {
 
 // identify is tell without what a maker leaves in a device, such as "To Be Filled By O.E.M.".
 func (r Row) identify(field, value string) {
-	if !vocabulary.IsUnfilled(words(value)) {
+	if !vocabulary.IsPlaceholder(field, value) {
 		r.tell(field, value)
 	}
 }
@@ -211,6 +219,7 @@ var chassis = []struct{ word, class string }{
 	{"server", "server"}, {"rack", "server"}, {"blade", "server"}, {"desktop", "desktop"}, {"tower", "desktop"}, {"all in one", "desktop"}, {"mini pc", "desktop"},
 }
 
+// classOf gives the class of a computer, or "" if the inventory does not say which sort it is.
 func classOf(itemType, housing, machine string) string {
 	switch strings.ToLower(itemType) {
 	case "phone":
@@ -228,7 +237,7 @@ func classOf(itemType, housing, machine string) string {
 			return one.class
 		}
 	}
-	return "computer"
+	return ""
 }
 
 // Table writes rows as a table whose headings are the names of fields. Fields that no row tells have no column.

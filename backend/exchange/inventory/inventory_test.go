@@ -22,12 +22,17 @@ func sample(t testing.TB) []byte {
 	return raw
 }
 
+func noAssets(_, _ string) (string, error) { return "", nil }
+
 func TestAnInventoryTellsOfADeviceAndItsScreens(t *testing.T) {
 	told, err := inventory.Read(sample(t))
 	if err != nil || len(told.Rows) != 2 {
 		t.Fatalf("%v, %v", told, err)
 	}
-	rows := told.Rows
+	rows, err := told.Resolve(noAssets)
+	if err != nil {
+		t.Fatal(err)
+	}
 	programs := []string{"Billing Client|8.4.1||Northlake Water", "Sketchline Pro|2024.2||Sketchline", "Zip Tool 24.08 (x64)|24.08||Ziptool"}
 	if !slices.Equal(told.Programs, programs) {
 		t.Errorf("its programs are %q", told.Programs)
@@ -65,12 +70,16 @@ func FuzzRead(f *testing.F) {
 		),
 	)
 	f.Add([]byte(`{"deviceid": "a", "itemtype": "Phone", "content": {"storages": [{"disksize": -1}]}}`))
+	f.Add([]byte(`{"deviceid": "a", "content": {"network_device": {"serial": "S7", "ips": ["::1"]}, "network_ports": [{"iftype": 6}]}}`))
 	f.Fuzz(func(t *testing.T, raw []byte) {
 		told, err := inventory.Read(raw)
 		if err != nil {
 			return
 		}
-		rows := told.Rows
+		rows, err := told.Resolve(noAssets)
+		if err != nil {
+			return
+		}
 		table, headings := inventory.Table(rows)
 		read, err := csv.NewReader(strings.NewReader(string(table))).ReadAll()
 		if err != nil || len(read) != len(rows)+1 || len(read[0]) != len(headings) || rows[0]["name"] == "" {

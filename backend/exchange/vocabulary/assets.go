@@ -9,14 +9,14 @@ import (
 var assetHeadings = meanings(map[string]string{
 	CreatedAt:         `created, created at, date created, date de création, erstellt, erstellt am`,
 	ChangedAt:         `updated, updated at, last update, last updated, last inventory, dernière modification, geändert, letzte änderung`,
-	"name":            `name, asset name, device name, computer name, hostname, host name, device, computer, asset, nom, nom de l'appareil, rechner, rechnername, gerätename`,
+	"name":            `name, item name, asset name, device name, computer name, hostname, host name, device, computer, asset, nom, nom de l'appareil, rechner, rechnername, gerätename`,
 	"class":           `class, category, type, asset type, device type, asset category, item type, catégorie`,
 	"status":          `status, state, checkout type, asset status, statut, état`,
 	"asset_tag":       `asset tag, tag, asset number, asset no, asset id, inventory number, inventory no, inventory tag, numéro d'inventaire, inventarnummer`,
 	"serial":          `serial number, serial, serial no, s/n, sn, service tag, numéro de série, seriennummer`,
 	"manufacturer":    `manufacturer, brand, make, vendor, fabricant, marque, hersteller`,
 	"model":           `model, model name, product, modèle, modell`,
-	"location":        `location, checked out to location, place, room, building, site, lieu, standort, ort, raum`,
+	"location":        `location, checked out to location, default location, place, room, building, site, lieu, standort, ort, raum`,
 	"user":            `user, assigned to, checked out to, used by, assigned user, holder, utilisateur, checked out to username, checked out to first name, checked out to last name, checked out to email`,
 	"supplier":        `supplier, reseller, fournisseur, lieferant`,
 	"order_number":    `order number, purchase order, po number, invoice number, numéro de commande, bestellnummer`,
@@ -33,32 +33,18 @@ var assetHeadings = meanings(map[string]string{
 	"own_operating_system": `operating system, os, operating system name, système d'exploitation, betriebssystem`,
 }, eastAsianAssetHeadings)
 
-// leading are the headings of tables of assets whose cells say more than another column that means the same: where a device was handed out to is where it is.
-var leading = []string{"checkout type", "checked out to location"}
+// leading are the headings of tables of assets and supplies whose cells say more than another column that means the same: where a device was handed out to is where it is.
+var leading = []string{"checkout type", "checked out to location", "item name", "remaining", "avail"}
 
 // Leads reports whether the cells of a column count before those of others that mean the same.
 func Leads(heading string) bool { return slices.Contains(leading, Plain(heading)) }
-
-// listsAssets reports whether a table is one of assets: their labels or serial numbers have a column, and no column speaks of work to do.
-func listsAssets(headings []string) bool {
-	has := false
-	for _, heading := range headings {
-		switch field := assetHeadings[heading]; {
-		case field == "asset_tag" && heading != "tag", field == "serial":
-			has = true
-		case slices.Contains([]string{"priority", "urgency", "resolved_at"}, ticketHeadings[heading]):
-			return false
-		}
-	}
-	return has
-}
 
 // assetStates are the words for where an asset is in its life.
 var assetStates = meanings(map[string]string{
 	"ordered":   `ordered, on order, bestellt, commandé`,
 	"in_stock":  `in stock, stock, ready to deploy, deployable, available, pending, spare, in store, auf lager, lager, verfügbar, en stock, disponible`,
 	"in_use":    `in use, deployed, active, assigned, user, location, asset, checked out, production, operational, in betrieb, im einsatz, aktiv, en service, en production, utilisé`,
-	"in_repair": `in repair, out for repair, repair, broken, defective, maintenance, in reparatur, reparatur, defekt, en réparation, en panne`,
+	"in_repair": `in repair, out for repair, out for diagnostics, repair, broken, defective, maintenance, in reparatur, reparatur, defekt, en réparation, en panne`,
 	"retired":   `retired, archived, undeployable, broken - not fixable, lost/stolen, lost, stolen, decommissioned, out of service, ausgemustert, außer betrieb, verloren, retiré, hors service`,
 	"disposed":  `disposed, disposed of, scrapped, sold, recycled, donated, entsorgt, verkauft, verschrottet, mis au rebut, vendu`,
 })
@@ -82,16 +68,6 @@ var classes = meanings(map[string]string{
 	"software":        `software, licences, licenses`,
 	"other":           `other, others, misc, miscellaneous, accessories, accessory, sonstiges, sonstige, zubehör, andere, autre, autres, divers`,
 })
-
-// unfilled are what makers leave in a device that nobody told who it is.
-var unfilled = meanings(map[string]string{"nothing": `to be filled by o.e.m., to be filled by oem, default string, system serial number, system product name, system manufacturer, base board serial number,
-	chassis serial number, not specified, not available, not applicable, n/a, none, unknown, no serial, invalid, o.e.m., oem, 0123456789, 123456789, 1234567890, xxxxxxxx`})
-
-// IsUnfilled reports whether a cell that should tell a device from all others holds what many have.
-func IsUnfilled(cell string) bool {
-	plain := Plain(cell)
-	return unfilled[plain] != "" || strings.Trim(plain, "0 ") == "" || strings.Trim(plain, "x ") == ""
-}
 
 // Part says what a column tells of a person whom several columns name together.
 type Part string

@@ -68,6 +68,12 @@ func Headings(kind, heading string) []string {
 		return append(some(personHeadings[plain]), german...)
 	case "asset":
 		return append(some(assetHeadings[plain]), german...)
+	case "supply":
+		return slices.Concat(some(supplyHeadings[plain]), german, otherFields[plain], some(ticketHeadings[plain]))
+	case "location":
+		if plain == "location name" {
+			return some("title")
+		}
 	}
 	return slices.Concat(some(governanceHeadings[kind][plain]), german, otherFields[plain], some(ticketHeadings[plain]))
 }
@@ -119,10 +125,7 @@ const (
 
 // Tool gives the tool that writes tables with these headings, or "".
 func Tool(headings []string) string {
-	var plain []string
-	for _, heading := range headings {
-		plain = append(plain, Plain(heading))
-	}
+	plain := plainAll(headings)
 	for _, tool := range tools {
 		all := true
 		for _, heading := range tool.headings {
@@ -142,18 +145,6 @@ var ownHeadings = map[string]map[string]string{
 
 // OwnHeading gives the field that a heading names in the tables of a tool, where it means something else elsewhere.
 func OwnHeading(tool, heading string) string { return ownHeadings[tool][Plain(heading)] }
-
-// KindOf gives the kind of what a table with these headings lists, or "" for one that lists tickets or people.
-func KindOf(headings []string) string {
-	plain := make([]string, len(headings))
-	for i, heading := range headings {
-		plain[i] = Plain(heading)
-	}
-	if listsAssets(plain) {
-		return "asset"
-	}
-	return ""
-}
 
 // ofAnyList are the headings of columns that Holdfast's lists of any kind can have beside fields.
 var ofAnyList = meanings(map[string]string{

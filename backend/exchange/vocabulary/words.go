@@ -102,7 +102,7 @@ func Means(field, word string) []string {
 	}
 	keys := some(key)
 	if field == "status" {
-		keys = slices.Concat(keys, alike[key], some(assetStates[plain]))
+		keys = slices.Concat(keys, alike[key], some(assetStates[plain]), snipeITStates(plain))
 	}
 	return slices.Concat(keys, some(contractWords[field][plain]), some(governanceWords[field][plain]))
 }

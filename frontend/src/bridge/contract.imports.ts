@@ -1,6 +1,7 @@
 import type { Choice } from './contract';
 
-export type ImportQuestion = 'encoding' | 'separator' | 'sheet' | 'dates' | 'zone' | 'commas' | 'inactive';
+export type ImportQuestion =
+  'encoding' | 'separator' | 'sheet' | 'dates' | 'zone' | 'commas' | 'inactive' | 'kind' | 'edited';
 
 /** What was found out about a table. */
 export interface ImportTable {
@@ -41,9 +42,20 @@ export interface ImportPlan {
   leftOut?: Record<string, Record<string, number>> | null;
   /** records in which the source says otherwise than people here, by field */
   kept?: Record<string, number> | null;
+  warnings?: ImportWarning[] | null;
   /** the first ones */
   differences?: ImportDifference[] | null;
   differenceCount?: number;
+}
+
+/** Cells of one column that are not imported although their rows are. */
+export interface ImportWarning {
+  cause: 'unused_text' | 'unreadable' | 'placeholder' | 'shared_tag';
+  column: string;
+  count: number;
+  /** of the first cell */
+  line: number;
+  sample: string;
 }
 
 /** A field of a record that is here, of which the file says something else. */

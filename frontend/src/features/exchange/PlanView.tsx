@@ -4,6 +4,7 @@ import { useLanguage, useText } from '@/state/language';
 import { useAllKinds } from '@/ui/kinds';
 import classes from './exchange.module.css';
 import { PlanDifferences } from './PlanDifferences';
+import { PlanWarnings } from './PlanWarnings';
 
 const shownErrors = 200;
 
@@ -72,6 +73,7 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
         </div>
       )}
       <Errors errors={plan.errors} />
+      <PlanWarnings warnings={plan.warnings ?? []} />
       {lacking.length > 0 && (
         <div>
           <h4>{t.exchange.lacking}</h4>

@@ -63,6 +63,23 @@ function show(part: Partial<ImportTable> = {}) {
   return { correct, user: userEvent.setup() };
 }
 
+it('asks for an uncertain kind, likely kinds first, and checks again with the answer', async () => {
+  const { correct, user } = show({
+    kind: '',
+    fields: [],
+    words: [],
+    questions: [{ about: 'kind', choices: [{ key: 'request', sample: 'Titel' }] }],
+  });
+  await user.click(screen.getByRole('combobox', { name: /Which kind of record/ }));
+  const options = screen.getAllByRole('option');
+  expect(options.map((one) => one.textContent)).toEqual([
+    expect.stringMatching(/^Request/),
+    expect.stringMatching(/^Incident/),
+  ]);
+  await user.click(screen.getByRole('option', { name: /^Request/ }));
+  expect(correct).toHaveBeenCalledWith({ kind: 'request' });
+});
+
 async function choose(user: ReturnType<typeof userEvent.setup>, name: string | RegExp, option: string | RegExp) {
   await user.click(screen.getByRole('combobox', { name }));
   await user.click(screen.getByRole('option', { name: option }));

@@ -6,6 +6,7 @@ import { useLanguage, useText } from '@/state/language';
 import { useMeta } from '@/state/queries';
 import { useImportedKinds } from '@/ui/kinds';
 import classes from './exchange.module.css';
+import { KindQuestion } from './KindQuestion';
 
 /** In a list of fields: the column that holds the number of the other tool. */
 const numberColumn = '#number';
@@ -47,6 +48,19 @@ export function TableLayout({ table, correct, onTouched }: Props) {
     );
     correct({ columns: fields, words, answers, ...(key !== undefined ? { key } : freed ? { key: '' } : {}) });
   };
+  const kindQuestion = table.questions.find((one) => one.about === 'kind');
+  if (kindQuestion !== undefined)
+    return (
+      <section aria-label={t.exchange.layout} className={classes.plan}>
+        <KindQuestion
+          table={table}
+          likely={kindQuestion.choices.map((one) => one.key)}
+          choose={(kind) => {
+            correct({ kind });
+          }}
+        />
+      </section>
+    );
   return (
     <section aria-label={t.exchange.layout} className={classes.plan}>
       <Questions
@@ -130,7 +144,9 @@ function Questions({
         maw={520}
         data={one.choices.map((choice) => ({
           value: choice.key,
-          label: `${(t.exchange.answers as Record<string, string>)[choice.key] ?? choice.key}: ${choice.sample}`,
+          label: [(t.exchange.answers as Record<string, string>)[choice.key] ?? choice.key, choice.sample]
+            .filter((part) => part !== '')
+            .join(': '),
         }))}
         onChange={(key) => {
           if (key !== null) answer(one.about, key);
@@ -173,7 +189,7 @@ function Columns({
         <tbody>
           {names.map((name) => {
             const column = table.columns.find((one) => one.name === name);
-            const now = name === table.key ? numberColumn : (column?.field ?? nothing);
+            const now = column?.field ?? (name === table.key ? numberColumn : nothing);
             return (
               <tr key={name}>
                 <th scope="row">{name}</th>

@@ -65,7 +65,23 @@ export const exchange = area(
       zone: 'Time zone of the times',
       commas: 'Do commas separate tags?',
       inactive: 'Have people who are not active in this list left?',
+      kind: 'Which kind of record are the rows?',
+      edited: 'Replace values that were entered manually?',
     },
+    likelyKinds: 'Matching the columns',
+    otherKinds: 'Other kinds',
+    warnings: (n: number) => count(n, 'warning', 'warnings'),
+    warningCauses: {
+      unused_text: (column: string, rows: string) =>
+        `The column “${column}” holds text that is not imported (${rows}). To keep it, map the column to a field.`,
+      unreadable: (column: string, rows: string) =>
+        `The column “${column}” has values that could not be read and are not imported (${rows}). Correct them in the file, or map them under “Words”.`,
+      placeholder: (column: string, rows: string) =>
+        `The column “${column}” has placeholders, which identify no device and are not imported (${rows}).`,
+      shared_tag: (column: string, rows: string) =>
+        `The value of “${column}” already belongs to another device and is not imported (${rows}). Check the asset tag in the BIOS.`,
+    },
+    warningExample: (line: number, sample: string) => `First in line ${String(line)}: “${sample}”`,
     answers: {
       'day-first': 'Day first',
       'month-first': 'Month first',
@@ -73,6 +89,8 @@ export const exchange = area(
       belong: 'No',
       stay: 'No, they stay as they are',
       leave: 'Yes',
+      keep: 'No, keep them',
+      replace: 'Yes, use the values in this file',
       '\t': 'Tab',
     },
     sending: 'Reading the file',
@@ -202,7 +220,23 @@ export const exchange = area(
       zone: 'Zeitzone der Uhrzeiten',
       commas: 'Trennen Kommas Schlagwörter?',
       inactive: 'Ist ausgetreten, wer in dieser Liste nicht aktiv ist?',
+      kind: 'Welche Art von Datensätzen enthalten die Zeilen?',
+      edited: 'Manuell eingegebene Werte ersetzen?',
     },
+    likelyKinds: 'Passend zu den Spalten',
+    otherKinds: 'Weitere Arten',
+    warnings: (n: number) => anzahl(n, 'Warnung', 'Warnungen'),
+    warningCauses: {
+      unused_text: (column: string, rows: string) =>
+        `Die Spalte „${column}“ enthält Text, der nicht importiert wird (${rows}). Ordnen Sie die Spalte einem Feld zu, um ihn zu übernehmen.`,
+      unreadable: (column: string, rows: string) =>
+        `Die Spalte „${column}“ enthält Werte, die nicht gelesen werden konnten und nicht importiert werden (${rows}). Korrigieren Sie diese in der Datei oder ordnen Sie sie unter „Wörter“ zu.`,
+      placeholder: (column: string, rows: string) =>
+        `Die Spalte „${column}“ enthält Platzhalter, die kein Gerät identifizieren und nicht importiert werden (${rows}).`,
+      shared_tag: (column: string, rows: string) =>
+        `Der Wert von „${column}“ gehört bereits zu einem anderen Gerät und wird nicht importiert (${rows}). Prüfen Sie die Inventarnummer im BIOS.`,
+    },
+    warningExample: (line: number, sample: string) => `Zuerst in Zeile ${String(line)}: „${sample}“`,
     answers: {
       'day-first': 'Tag zuerst',
       'month-first': 'Monat zuerst',
@@ -210,6 +244,8 @@ export const exchange = area(
       belong: 'Nein',
       stay: 'Nein, sie bleiben unverändert',
       leave: 'Ja',
+      keep: 'Nein, beibehalten',
+      replace: 'Ja, die Werte dieser Datei übernehmen',
       '\t': 'Tabulator',
     },
     sending: 'Datei wird gelesen',

@@ -25,6 +25,10 @@ const formats: readonly [string, string][] = [
     'The line says something about the table, and is no row of it.',
     'Die Zeile sagt etwas über die Tabelle und gehört nicht zu ihr.',
   ],
+  [
+    'The column %s says %q, which no asset here has. Correct it, or add a column Name to create the asset.',
+    'In der Spalte $1 steht „$2“, und kein Asset hat diesen Wert. Korrigieren Sie ihn, oder ergänzen Sie eine Spalte „Name“, um das Asset anzulegen.',
+  ],
   ['The line has no %s.', 'Der Zeile fehlt: $1.'],
   [
     'The column %s says %q, which is no date. Write it as 2026-04-03 14:05.',

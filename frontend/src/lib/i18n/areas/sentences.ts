@@ -184,6 +184,11 @@ const patterns: readonly [RegExp, (...m: Words) => string][] = [
   [/^It answers with status (\d+)\.$/, (status) => `Die Antwort hat den Status ${status ?? ''}.`],
   [/^(\d+) changes waiting\.$/, (n) => `${n ?? ''} Änderungen warten.`],
   [
+    /^The inventory has no device name, serial number or asset tag, and matches no known asset\. Import a full inventory of the device\.$/,
+    () =>
+      'Das Inventar enthält weder Gerätenamen noch Seriennummer oder Inventarnummer und passt zu keinem bekannten Asset. Importieren Sie ein vollständiges Inventar des Geräts.',
+  ],
+  [
     /^No column holds the (title|name)\. There are: (.*)\. Say which one does\.$/,
     (field, columns) =>
       `Keine Spalte enthält den ${field === 'name' ? 'Namen' : 'Titel'}. Es gibt: ${columns ?? ''}. Sagen Sie, welche es ist.`,

@@ -1,0 +1,93 @@
+package inventory
+
+import (
+	"cmp"
+	"net/netip"
+	"slices"
+	"strconv"
+	"strings"
+
+	"holdfast/backend/asset"
+	"holdfast/backend/record"
+)
+
+// networkSections are what the agent reads from a switch, printer or other device over SNMP.
+type networkSections struct {
+	Device *struct {
+		Type         string   `json:"type"`
+		Name         string   `json:"name"`
+		Serial       string   `json:"serial"`
+		Tag          string   `json:"assettag"`
+		Model        string   `json:"model"`
+		Manufacturer string   `json:"manufacturer"`
+		Location     string   `json:"location"`
+		Firmware     string   `json:"firmware"`
+		MAC          string   `json:"mac"`
+		Addresses    []string `json:"ips"`
+	} `json:"network_device"`
+	Ports []struct {
+		Type int `json:"iftype"`
+	} `json:"network_ports"`
+	Components []struct {
+		Type   string `json:"type"`
+		Serial string `json:"serial"`
+		Model  string `json:"model"`
+	} `json:"network_components"`
+}
+
+// ethernetTypes are the IANA interface types of physical Ethernet ports, as opposed to VLANs, loopbacks and aggregates.
+var ethernetTypes = []int{6, 7, 62, 69, 117}
+
+// networkClasses are the asset classes by the device type or item type of the inventory.
+var networkClasses = map[string]string{
+	"networking": "network_device", "networkequipment": "network_device", "printer": "printer", "storage": "storage", "phone": "phone",
+	"power": "ups", "computer": "computer",
+}
+
+// inventory gives the device that was scanned. The device ID names the scanning agent, so it is no fallback for the name.
+func (n *networkSections) inventory(itemType string) *Inventory {
+	scanned, device := n.Device, Row{}
+	if scanned == nil {
+		return &Inventory{Rows: []Row{device}}
+	}
+	for _, component := range slices.Backward(n.Components) { // of a stack, the first chassis counts
+		if strings.EqualFold(component.Type, "chassis") {
+			device.identify(asset.FieldSerial, component.Serial)
+			device.identify(asset.FieldModel, component.Model)
+		}
+	}
+	device.identify(asset.FieldName, scanned.Name)
+	device.identify(asset.FieldSerial, scanned.Serial)
+	device.identify(asset.FieldTag, scanned.Tag)
+	device.identify(asset.FieldModel, scanned.Model)
+	device.identify(asset.FieldManufacturer, scanned.Manufacturer)
+	device.identify(asset.FieldLocation, scanned.Location)
+	device.identify(record.OwnPrefix+"mac_address", scanned.MAC)
+	device.tell(asset.FieldClass, cmp.Or(networkClasses[strings.ToLower(scanned.Type)], networkClasses[strings.ToLower(itemType)]))
+	if at := slices.IndexFunc(scanned.Addresses, isReachable); at >= 0 {
+		device.tell(record.OwnPrefix+"ip_address", scanned.Addresses[at])
+	}
+	if class := device[asset.FieldClass]; class == "network_device" || class == "storage" {
+		device.identify(record.OwnPrefix+"firmware", scanned.Firmware)
+	}
+	ports := 0
+	for _, port := range n.Ports {
+		if slices.Contains(ethernetTypes, port.Type) {
+			ports++
+		}
+	}
+	if ports > 0 && device[asset.FieldClass] == "network_device" {
+		device.tell(record.OwnPrefix+"ports", strconv.Itoa(ports))
+	}
+	read := &Inventory{Rows: []Row{device}, defaultClass: "other"}
+	if label := cmp.Or(device[asset.FieldSerial], device[asset.FieldTag]); label != "" {
+		read.defaultName = words(device[asset.FieldModel] + " " + label)
+	}
+	return read
+}
+
+// isReachable reports whether an address is one that other devices can use: not loopback, link-local or 0.0.0.0.
+func isReachable(address string) bool {
+	parsed, err := netip.ParseAddr(strings.TrimSpace(address))
+	return err == nil && parsed.IsGlobalUnicast()
+}

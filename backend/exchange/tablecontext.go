@@ -1,0 +1,77 @@
+package exchange
+
+import (
+	"maps"
+	"slices"
+
+	"holdfast/backend/asset"
+	"holdfast/backend/exchange/vocabulary"
+	"holdfast/backend/people"
+	"holdfast/backend/record"
+	"holdfast/backend/supply"
+	"holdfast/backend/trait"
+)
+
+// contextualFields gives the fields of the columns whose meaning depends on the other headings, given what the headings mean on their
+// own. An empty field means that the column is not imported.
+func contextualFields(header []string, kind *record.Kind, fields map[string]string) map[string]string {
+	found := map[string]string{}
+	switch kind.Name {
+	case asset.Asset:
+		found = vocabulary.SnipeITFields(header)
+	case people.Person:
+		found = personNameFields(header, fields)
+	}
+	for i, heading := range header {
+		if vocabulary.IsRegion(header, i) {
+			found[heading] = ""
+		}
+	}
+	if takes(kind, trait.FieldDescription) && !slices.Contains(slices.Collect(maps.Values(fields)), trait.FieldDescription) {
+		if at := slices.IndexFunc(header, func(heading string) bool { return fields[heading] == "" && vocabulary.IsBody(heading) }); at >= 0 {
+			found[header[at]] = trait.FieldDescription
+		}
+	}
+	return found
+}
+
+// personNameFields builds the name from first and last name where no column has all of it. Beside a name, "Title" is the job title.
+func personNameFields(header []string, fields map[string]string) map[string]string {
+	found := map[string]string{}
+	isTitle := func(heading string) bool { return vocabulary.Plain(heading) == "title" }
+	hasWhole := slices.ContainsFunc(header, func(heading string) bool { return fields[heading] == people.FieldTitle && !isTitle(heading) })
+	hasParts := slices.ContainsFunc(header, vocabulary.IsNamePart)
+	for _, heading := range header {
+		switch {
+		case isTitle(heading) && (hasWhole || hasParts):
+			found[heading] = ""
+		case vocabulary.IsNamePart(heading) && !hasWhole:
+			found[heading] = people.FieldTitle
+		}
+	}
+	return found
+}
+
+// upgradeMapping repairs a saved mapping of a release that did not ask for the kind. That release took any table with names for people,
+// and knew neither contextual headings nor quantities. The user's other choices stay.
+func (t *Table) upgradeMapping() {
+	kind, known := t.kinds.Kind(t.Mapping.Kind)
+	if !known || t.Mapping.Fields == nil {
+		return
+	}
+	guessed := t.around.Kept && kind.Name == people.Person
+	if guessed && !slices.Equal(suggestKinds(t.Headings, fitsOf(t.Headings, t.kinds)), []string{people.Person}) {
+		t.Mapping = TableMapping{Answers: t.Mapping.Answers}
+		return
+	}
+	fields := map[string]string{}
+	maps.Copy(fields, t.Mapping.Fields)
+	maps.Copy(fields, contextualFields(t.Headings, kind, fields))
+	for column, field := range SuggestTable(t.Headings, kind).Fields {
+		if kind.Name == supply.Supply && field == supply.FieldQuantity && fields[column] == "" {
+			fields[column] = field
+		}
+	}
+	t.Mapping.Fields = fields
+	t.Mapping.correct(t.around.Corrected)
+}

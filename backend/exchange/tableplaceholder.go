@@ -1,0 +1,56 @@
+package exchange
+
+import (
+	"slices"
+
+	"holdfast/backend/asset"
+	"holdfast/backend/exchange/vocabulary"
+	"holdfast/backend/record"
+)
+
+// isPlaceholder reports whether a value of an asset only stands in for a missing one, such as "No Asset Information".
+func (t *Table) isPlaceholder(field record.Definition, value string) bool {
+	return t.kind.Name == asset.Asset && field.Type == record.TypeText && field.Name != t.kind.Title &&
+		vocabulary.IsPlaceholder(field.Name, value)
+}
+
+// storedIdentifier gives the tag or serial number of an existing record. Earlier releases stored placeholders, which identify nothing.
+func (t *Table) storedIdentifier(state *record.State, field record.Definition) string {
+	if value := wordOf(state.Shown(field.Name)); !t.isPlaceholder(field, value) {
+		return value
+	}
+	return ""
+}
+
+// clearedPlaceholders empties the fields in which an earlier import stored a placeholder, unless the row has a real value for them.
+func (r *renewal) clearedPlaceholders(cells []string) []record.Mutation {
+	var cleared []record.Mutation
+	for _, name := range []string{asset.FieldTag, asset.FieldSerial, asset.FieldModel, asset.FieldManufacturer} {
+		field, _ := r.kind.Field(name)
+		stored, cell := r.here.Shown(name).AsText(), r.cellOf(cells, name)
+		emptiedAnyway := field.Rule == record.RuleRegister && !r.Mapping.Partial && slices.Contains(r.targets, name) && isNothing(cell)
+		if stored != "" && r.isPlaceholder(field, stored) && r.isPlaceholder(field, cell) && r.isBrought(name) && !emptiedAnyway {
+			cleared = append(cleared, record.Mutation{Op: record.OpSet, Record: r.here.ID, Field: name})
+		}
+	}
+	return cleared
+}
+
+// dropSharedTag removes the tag from an inventory if a device with another name and serial number has it. No list of placeholders is
+// complete, and nobody can correct an inventory as they can a table, so the device is imported without the tag.
+func (t *Table) dropSharedTag(cells []string) error {
+	column := slices.Index(t.targets, asset.FieldTag)
+	if !t.around.Agent || column < 0 || cells[column] == "" {
+		return nil
+	}
+	id, err := t.holds(asset.FieldTag, cells[column])
+	if err != nil || id == (record.ID{}) {
+		return err
+	}
+	owner, err := t.views.View(id)
+	if err == nil && owner != nil && t.isOther(owner, cells) && !IsSameName(owner.Shown(t.kind.Title).AsText(), t.writtenTitle(cells)) {
+		t.warn(WarnSharedTag, column, cells[column])
+		cells[column] = ""
+	}
+	return err
+}

@@ -1,0 +1,147 @@
+package exchange
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"holdfast/backend/asset"
+	"holdfast/backend/catalog"
+	"holdfast/backend/exchange/vocabulary"
+	"holdfast/backend/governance"
+	"holdfast/backend/people"
+	"holdfast/backend/record"
+	"holdfast/backend/supplier"
+	"holdfast/backend/supply"
+	"holdfast/backend/ticket"
+	"holdfast/backend/trait"
+)
+
+// QuestionKind is the question which kind of record the rows of a table are.
+const QuestionKind = "kind"
+
+const (
+	// kindChoicesMax bounds the kinds that the question offers. Any other kind is a valid answer too.
+	kindChoicesMax = 6
+	// ticketMargin is how many more columns another kind must use before a table with titles is not assumed to list tickets.
+	ticketMargin = 2
+)
+
+// commonKinds are offered first among kinds that fit a table equally well.
+var commonKinds = []string{
+	ticket.Incident, people.Person, asset.Asset, supply.Supply, people.Location, supplier.Supplier, people.Team, catalog.Service,
+}
+
+// kindFit is how well a kind fits the headings of a table.
+type kindFit struct {
+	kind    string
+	fields  map[string]string // column -> field
+	hasName bool              // a column holds the title, or the text that the title is taken from
+}
+
+func (f kindFit) fills(fields ...string) bool {
+	return slices.ContainsFunc(slices.Collect(maps.Values(f.fields)), func(field string) bool { return slices.Contains(fields, field) })
+}
+
+// fitsOf rates every importable kind by the number of columns that it has a field for, the best first.
+func fitsOf(header []string, kinds record.Catalogue) []kindFit {
+	var fits []kindFit
+	for i := range kinds {
+		if kind := &kinds[i]; IsImported(kind) {
+			fit := kindFit{kind: kind.Name, fields: SuggestTable(header, kind).Fields}
+			fit.hasName = fit.fills(kind.Title) || ticket.Is(kind.Name) && fit.fills(trait.FieldDescription)
+			fits = append(fits, fit)
+		}
+	}
+	rank := func(fit kindFit) int {
+		if at := slices.Index(commonKinds, fit.kind); at >= 0 {
+			return at
+		}
+		return len(commonKinds)
+	}
+	slices.SortStableFunc(fits, func(a, b kindFit) int {
+		if more := len(b.fields) - len(a.fields); more != 0 {
+			return more
+		}
+		return rank(a) - rank(b)
+	})
+	return fits
+}
+
+func fitOf(fits []kindFit, kind string) kindFit {
+	if at := slices.IndexFunc(fits, func(fit kindFit) bool { return fit.kind == kind }); at >= 0 {
+		return fits[at]
+	}
+	return kindFit{}
+}
+
+// suggestKinds gives the one kind that the headings identify, or else several candidates, the likeliest first.
+func suggestKinds(header []string, fits []kindFit) []string {
+	told := slices.DeleteFunc(vocabulary.KindsOf(header), func(kind string) bool { return fitOf(fits, kind).kind == "" })
+	if len(told) == 1 {
+		return told
+	}
+	named := slices.DeleteFunc(slices.Clone(fits), func(fit kindFit) bool { return !fit.hasName })
+	if len(told) == 0 {
+		if kind := evidentKind(fits, named); kind != "" {
+			return []string{kind}
+		}
+	}
+	for _, fit := range named {
+		if len(told) < kindChoicesMax && !slices.Contains(told, fit.kind) {
+			told = append(told, fit.kind)
+		}
+	}
+	return told
+}
+
+// evidentKind gives the kind that the fields of the columns leave no doubt about, or "". A name alone is no evidence of a person.
+func evidentKind(fits, named []kindFit) string {
+	risk, grant := fitOf(fits, governance.KindRisk), fitOf(fits, governance.KindGrant)
+	incident, person := fitOf(fits, ticket.Incident), fitOf(fits, people.Person)
+	switch {
+	case risk.fills(governance.FieldLikelihood) && risk.fills(governance.FieldImpact):
+		return risk.kind
+	case grant.fills(governance.FieldRight) && grant.fills(governance.FieldHolder):
+		return grant.kind
+	case len(named) == 0:
+		return ticket.Incident // reading it says that no column holds the title
+	case incident.fills(trait.FieldTitle):
+		if len(named[0].fields) < len(incident.fields)+ticketMargin {
+			return incident.kind
+		}
+	case person.hasName && person.fills(people.FieldLogin):
+		return person.kind
+	case person.hasName && person.fills(people.FieldEmail, people.FieldPhone, people.FieldRoles) && !incident.hasName:
+		if !fitOf(fits, supplier.Supplier).fills(supplier.FieldWebsite, supplier.FieldCustomer, supplier.FieldContacts) {
+			return person.kind
+		}
+	case incident.hasName && !person.hasName:
+		return incident.kind
+	}
+	return ""
+}
+
+// settleKind takes the kind from the headings, or asks for it. A mapping that says which column holds the title has always meant
+// tickets, or people where the headings name them, and is not asked about.
+func (t *Table) settleKind() {
+	fits := fitsOf(t.Headings, t.kinds)
+	candidates := suggestKinds(t.Headings, fits)
+	mapped := kindFit{fields: t.around.Corrected}.fills(trait.FieldTitle) || len(t.Mapping.Fields) > 0
+	switch {
+	case len(candidates) == 1:
+		t.Mapping.Kind = candidates[0]
+	case mapped && fitOf(fits, people.Person).fills(people.FieldEmail) && !fitOf(fits, ticket.Incident).hasName:
+		t.Mapping.Kind = people.Person
+	case mapped:
+		t.Mapping.Kind = ticket.Incident
+	default:
+		var choices []QuestionChoice
+		for _, kind := range candidates {
+			fields := fitOf(fits, kind).fields
+			used := slices.DeleteFunc(slices.Clone(t.Headings), func(heading string) bool { return fields[heading] == "" })
+			choices = append(choices, QuestionChoice{Key: kind, Sample: shortened(strings.Join(used, ", "))})
+		}
+		t.ask(QuestionKind, "", choices...)
+	}
+}

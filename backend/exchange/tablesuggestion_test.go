@@ -1,0 +1,110 @@
+package exchange_test
+
+import (
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"holdfast/backend/exchange"
+)
+
+func sharedTable(t *testing.T, path string) string {
+	t.Helper()
+	raw, err := os.ReadFile("../../../shared/" + path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(raw)
+}
+
+func TestTheKindIsDetectedOrAskedFor(t *testing.T) {
+	s := newTables(t, nil)
+	for headings, want := range map[string]string{ // a question mark stands before the first choice of a question
+		"Title": "incident", "Title,Colour": "incident", "Name,Subject,Email": "incident", "body,urgency": "incident",
+		"Name,E-mail,Login": "person", "Name,Email,Department,Location,Notes": "person", "Name,Phone": "person",
+		"First Name,Last Name,Email": "person", "Tag,Location": "asset", "Serial,Room": "asset", "Item,Qty": "supply",
+		"Name": "?person", "Name,Size": "?person", "Name,Manufacturer,Model,Category": "asset",
+		"Name,Address": "?location", "Name,Manufacturer,Model,Fieldset": "?asset",
+		"Name,Contact Name,Email,Phone,URL": "?supplier", "Name,Seats,Serial,Licensed To": "?licence", "Name,Serial,Qty": "?supply",
+		"Subject,Description,Serial Number": "?incident", "Title,Root cause,Workaround,Colour": "?problem",
+	} {
+		row := strings.Repeat("a,", strings.Count(headings, ",")) + "a"
+		_, layout := s.read(t, headings+"\n"+row+"\n", exchange.TableMapping{})
+		got := layout.Mapping.Kind
+		if layout.Open() {
+			got = "?" + layout.Questions[0].Choices[0].Key
+		}
+		if got != want {
+			t.Errorf("%s gives %s, want %s", headings, got, want)
+		}
+	}
+}
+
+func TestTheSampleFilesOfSnipeITBecomeTheRightKind(t *testing.T) {
+	for name, want := range map[string][2]string{
+		"assets": {"asset", "Backhoe"}, "accessories": {"supply", "Dragline"}, "consumables": {"supply", "Dragline"},
+		"locations": {"location", "Peace River"}, "users": {"person", "Reagen Tenant"},
+	} {
+		s := newTables(t, nil)
+		s.around.Initial = nil
+		items, _ := s.read(t, sharedTable(t, "corpora/snipe-it/"+name+"-sample.csv"), exchange.TableMapping{})
+		items = slices.DeleteFunc(items, func(item exchange.Item) bool { return item.Along })
+		if len(items) == 0 || items[0].Title != want[1] {
+			t.Fatalf("%s gives\n%s", name, told(items))
+		}
+		for _, item := range items {
+			if item.Kind != want[0] || !item.Fresh {
+				t.Errorf("%s, line %d: kind %q. %s%s", name, item.Line, item.Kind, item.Problem, item.Skip)
+			}
+		}
+	}
+}
+
+func TestASavedGuessOfAnEarlierReleaseIsCorrected(t *testing.T) {
+	s := newTables(t, nil)
+	s.around.Kept, s.around.Outdated = true, true
+	asPeople := exchange.TableMapping{Kind: "person", Fields: map[string]string{"Name": "title"}}
+	if _, layout := s.read(t, sharedTable(t, "faults/consumables.csv"), asPeople); layout.Mapping.Kind != "supply" {
+		t.Errorf("consumables are of kind %q", layout.Mapping.Kind)
+	}
+	withoutBody := exchange.TableMapping{Kind: "incident", Fields: map[string]string{"title": "title"}}
+	_, layout := s.read(t, sharedTable(t, "faults/body-column.csv"), withoutBody)
+	if layout.FieldOf("body") != "description" || layout.FieldOf("urgency") != "" {
+		t.Errorf("the columns are %v", layout.Mapping.Fields)
+	}
+}
+
+func TestABodyIsTheDescriptionAndGivesAMissingTitle(t *testing.T) {
+	long := strings.Repeat("Seven words make up this short sentence. ", 4)
+	items, _ := newTables(t, nil).read(t, sharedTable(t, "faults/body-column.csv")+","+long+",1\n", exchange.TableMapping{})
+	for _, want := range []string{
+		"incident Screen flickers\n  description: \"It began after the move\"",
+		"incident The badge reader at the gate is dead\n  description: \"The badge reader at the gate is dead\"",
+		"incident Seven words make up this short sentence. Seven words make up this short…\n",
+	} {
+		if got := told(items); !strings.Contains(got, want) {
+			t.Errorf("it became\n%s\nwithout\n%s", got, want)
+		}
+	}
+}
+
+func TestUnusedTextAndUnreadableCellsAreWarnings(t *testing.T) {
+	s := newTables(t, nil)
+	const table = "Title,Description,Details,Story,Colour,Urgency\n" +
+		"A,Short,It also hums when it is warm,It began after the move,Light blue,whenever\n" +
+		"B,,Only here is there a text,It stops after the third page,Red,#N/A\n"
+	source, err := exchange.ReadTable(strings.NewReader(table), exchange.TableMapping{}, s.kinds, s.around)
+	if err != nil {
+		t.Fatal(err)
+	}
+	summary, err := exchange.Plan(t.Context(), source, func(int) {})
+	want := []exchange.Warning{
+		{Cause: exchange.WarnUnusedText, Column: "Details", Count: 1, Line: 2, Sample: "It also hums when it is warm"},
+		{Cause: exchange.WarnUnreadable, Column: "Urgency", Count: 2, Line: 2, Sample: "whenever"},
+		{Cause: exchange.WarnUnusedText, Column: "Story", Count: 2, Line: 2, Sample: "It began after the move"},
+	}
+	if err != nil || summary.Create["incident"] != 2 || !slices.Equal(summary.Warnings, want) {
+		t.Errorf("it creates %v with the warnings %+v: %v", summary.Create, summary.Warnings, err)
+	}
+}

@@ -1,0 +1,53 @@
+package exchange
+
+import (
+	"holdfast/backend/record"
+	"holdfast/backend/supply"
+)
+
+// isStock reports whether a field is the quantity of a supply, the only counter that a table can fill.
+func isStock(kind *record.Kind, field string) bool {
+	return kind.Name == supply.Supply && field == supply.FieldQuantity
+}
+
+// sameSupply gives the existing supply of a row. The same item in another location is another supply, with a stock of its own.
+func (t *Table) sameSupply(cells []string) (here *record.State, problem string, err error) {
+	if here, err = t.identify(&Item{}, cells); here != nil || err != nil {
+		return here, "", err
+	}
+	name, location := t.cellOf(cells, t.kind.Title), t.cellOf(cells, supply.FieldStore)
+	var found []*record.State
+	for _, known := range t.around.Here.Match(t.kind.Name, name) {
+		state, err := t.views.View(known.ID)
+		if err != nil {
+			return nil, "", err
+		}
+		if state == nil {
+			continue
+		}
+		if stored := state.Shown(supply.FieldStore).AsText(); location == "" || stored == "" || IsSameName(stored, location) {
+			found = append(found, state)
+		}
+	}
+	switch len(found) {
+	case 0:
+		return nil, "", nil
+	case 1:
+		return found[0], "", nil
+	}
+	return nil, t.ambiguous(t.columnOf(t.kind.Title), name, t.kind.Name, len(found)), nil
+}
+
+// completeStock sets the quantity of an existing supply that was never counted. Otherwise the stock stays, because withdrawals since
+// the file was written would be lost, and a different quantity is reported.
+func (t *Table) completeStock(item *Item, here *record.State, count record.Mutation) {
+	stock, counted := here.Fields[count.Field]
+	switch {
+	case stock.Sum == count.Delta:
+	case !counted:
+		item.Mutations = append(item.Mutations, count)
+	default:
+		item.keep(t.labelOf(count.Field))
+		item.differs(count.Field, record.Integer(stock.Sum), record.Integer(count.Delta), true)
+	}
+}

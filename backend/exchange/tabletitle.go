@@ -1,0 +1,103 @@
+package exchange
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"holdfast/backend/asset"
+	"holdfast/backend/exchange/vocabulary"
+	"holdfast/backend/governance"
+	"holdfast/backend/people"
+	"holdfast/backend/trait"
+)
+
+// impliedTitleRunesMax bounds a title that is taken from a description.
+const impliedTitleRunesMax = 80
+
+// titleOf gives the title of a row, and whether it was derived from other columns because the row has none.
+func (t *Table) titleOf(cells []string) (title string, implied bool) {
+	if title = t.writtenTitle(cells); title == "" {
+		title, implied = t.impliedTitle(cells), true
+	}
+	return strings.Join(strings.Fields(title), " "), implied
+}
+
+// writtenTitle gives the title as the row has it. A person's name may be spread over two columns.
+func (t *Table) writtenTitle(cells []string) string {
+	if t.kind.Name != people.Person {
+		return t.cellOf(cells, t.kind.Title)
+	}
+	parts := map[vocabulary.Part]string{}
+	for _, i := range t.order {
+		if t.targets[i] == people.FieldTitle {
+			part := vocabulary.PartOf(t.Tool, t.Headings[i])
+			parts[part] = cmp.Or(parts[part], strings.TrimSpace(cells[i]))
+		}
+	}
+	joined := strings.TrimSpace(parts[vocabulary.Given] + " " + parts[vocabulary.Surname])
+	return cmp.Or(parts[vocabulary.Whole], joined, t.cellOf(cells, people.FieldTitle))
+}
+
+// impliedTitle derives a title from the other columns, or gives "". Names of assets are optional in Snipe-IT.
+func (t *Table) impliedTitle(cells []string) string {
+	switch {
+	case t.kind.Name == governance.KindGrant:
+		return governance.GrantTitle(t.cellOf(cells, governance.FieldRight), t.cellOf(cells, governance.FieldHolder))
+	case t.kind.Name == asset.Asset:
+		model := t.cellOf(cells, asset.FieldModel)
+		if _, label := t.identifyingCell(cells); label != "" && !vocabulary.IsPlaceholder(asset.FieldModel, model) {
+			return model + " " + label
+		}
+	case t.titlesFromText():
+		if text := t.cellOf(cells, trait.FieldDescription); !isNothing(text) {
+			return beginningOf(t.readable(text))
+		}
+	}
+	return ""
+}
+
+// titlesFromText reports whether a row without a title takes the beginning of its description, as tickets and other work do.
+func (t *Table) titlesFromText() bool {
+	return !isKnownByName(t.kind) && slices.Contains(t.targets, trait.FieldDescription)
+}
+
+// beginningOf gives the first line of a Markdown text that has words in it, cut at a word if it is long.
+func beginningOf(text string) string {
+	for line := range strings.Lines(text) {
+		if !strings.ContainsFunc(line, isWritten) {
+			continue
+		}
+		runes := []rune(strings.Join(strings.Fields(line), " "))
+		if len(runes) <= impliedTitleRunesMax {
+			return string(runes)
+		}
+		start := string(runes[:impliedTitleRunesMax])
+		if space := strings.LastIndexByte(start, ' '); space > len(start)/2 {
+			start = start[:space]
+		}
+		return start + "…"
+	}
+	return ""
+}
+
+// namesRecords reports whether the columns suffice to name new records or to find existing ones.
+func (t *Table) namesRecords() bool {
+	return slices.Contains(t.targets, t.kind.Title) || t.kind.Name == governance.KindGrant || t.titlesFromText() || t.isUpdateList()
+}
+
+// isUpdateList reports whether the table has no names, and finds its assets by tag or serial number alone.
+func (t *Table) isUpdateList() bool {
+	return t.kind.Name == asset.Asset && !slices.Contains(t.targets, t.kind.Title) &&
+		(slices.Contains(t.targets, asset.FieldTag) || slices.Contains(t.targets, asset.FieldSerial))
+}
+
+// untitled says why a row without a title cannot become a new record.
+func (t *Table) untitled(cells []string) string {
+	if field, value := t.identifyingCell(cells); value != "" && t.isUpdateList() {
+		return fmt.Sprintf("The column %s says %q, which no asset here has. Correct it, or add a column Name to create the asset.",
+			t.columnOf(field), value)
+	}
+	return "The line has no " + t.kind.Title + "."
+}

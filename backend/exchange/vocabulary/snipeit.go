@@ -1,0 +1,60 @@
+package vocabulary
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// CheckoutColumns finds the adjacent columns "Checked Out" and "Type" of Snipe-IT's custom asset report. The first names whoever or
+// whatever has the asset, and the second says whether that is a user, a location or another asset.
+func CheckoutColumns(headings []string) (holder, holderType int, found bool) {
+	for i := 0; i+1 < len(headings); i++ {
+		if Plain(headings[i]) == "checked out" && Plain(headings[i+1]) == "type" {
+			return i, i + 1, true
+		}
+	}
+	return 0, 0, false
+}
+
+// SnipeITFields gives the asset fields of the columns whose headings have their meaning only in Snipe-IT's custom report and import
+// template, by heading. An empty field means that the column is not imported.
+func SnipeITFields(headings []string) map[string]string {
+	plain := plainAll(headings)
+	holder, holderType, isReport := CheckoutColumns(headings)
+	isTemplate := slices.Contains(plain, "item name")
+	fields := map[string]string{}
+	if !isReport && !isTemplate {
+		return fields
+	}
+	if isReport {
+		fields[headings[holder]], fields[headings[holderType]] = "user", "status"
+	}
+	for i, heading := range plain {
+		switch {
+		case slices.Contains([]string{"username", "email", "full name", "first name", "last name"}, heading):
+			fields[headings[i]] = "user"
+		case heading == "name" && isTemplate && hasAny(plain, "username", "email"):
+			fields[headings[i]] = "user"
+		}
+	}
+	return fields
+}
+
+// statusWithType matches a status label followed by its type: "Ready to Deploy (deployed)" in reports, and without the parentheses in
+// exported lists.
+var statusWithType = regexp.MustCompile(`^(.+) (deployed|deployable|undeployable|pending|archived)$`)
+
+// snipeITStates gives the asset states that a status label with a type may stand for, the likeliest first. Labels are free text, so
+// the type decides unless the label is more specific, as "Out for Repair" is.
+func snipeITStates(plain string) []string {
+	match := statusWithType.FindStringSubmatch(plain)
+	if match == nil || strings.HasSuffix(" "+match[1], " not") {
+		return nil
+	}
+	label, statusType := assetStates[match[1]], assetStates[match[2]]
+	if strings.HasPrefix(match[2], "deploy") {
+		return some(statusType)
+	}
+	return append(some(label), statusType)
+}

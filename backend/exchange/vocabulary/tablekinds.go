@@ -1,0 +1,83 @@
+package vocabulary
+
+import "slices"
+
+// KindsOf gives the kinds of record that characteristic headings point to: none if the table has no such headings, and several, the
+// likeliest first, if the headings leave the kind open.
+func KindsOf(headings []string) []string {
+	plain := plainAll(headings)
+	if namesField(plain, ticketHeadings, "priority", "urgency", "resolved_at") {
+		return nil
+	}
+	var (
+		named    = namesField(plain, assetHeadings, "name")
+		titled   = namesField(plain, ticketHeadings, "title")
+		serial   = namesField(plain, assetHeadings, "serial")
+		tagged   = slices.ContainsFunc(plain, func(heading string) bool { return assetHeadings[heading] == "asset_tag" && heading != "tag" })
+		counted  = namesField(plain, supplyHeadings, "quantity")
+		minimum  = namesField(plain, supplyHeadings, "minimum")
+		describe = namesField(plain, ticketHeadings, "description") || slices.ContainsFunc(headings, IsBody)
+	)
+	switch {
+	case (tagged || serial) && titled && !named:
+		return []string{"incident", "asset"}
+	case tagged:
+		return []string{"asset"}
+	case hasAny(plain, "seats", "product key", "license key", "licence key") && !titled:
+		return []string{"licence", "asset"}
+	case serial && counted:
+		return []string{"supply", "asset"}
+	case serial, slices.Contains(plain, "tag") && !named && !titled && !describe:
+		return []string{"asset"}
+	case counted && (minimum || !titled && hasAny(plain, "qty", "quantity", "remaining", "menge", "bestand")):
+		return []string{"supply"}
+	case titled || namesField(plain, personHeadings, "login") || slices.ContainsFunc(headings, IsNamePart):
+		return nil
+	case hasAny(plain, "address", "city") && hasAny(plain, "manager username", "parent location", "location name"):
+		return []string{"location"}
+	case hasAny(plain, "address", "city") && hasAny(plain, "currency", "parent"):
+		return []string{"location", "supplier"}
+	case hasAny(plain, "contact name", "contact person", "url", "vat number") && !describe:
+		return []string{"supplier", "person"}
+	case hasAny(plain, "address", "city", "adresse") && !namesField(plain, personHeadings, "email"):
+		return []string{"location", "supplier", "person"}
+	}
+	return nil
+}
+
+// bodyHeadings name the description in tables that have no column called so.
+var bodyHeadings = compactSet(`body, text, content, message, ticket body, message body, mail body, email body, issue description,
+	problem description, request description, ticket description, inhalt, nachricht, contenu, corps, texte`)
+
+// IsBody reports whether a column may hold the description.
+func IsBody(heading string) bool { return bodyHeadings[compact(heading)] }
+
+var nameParts = compactSet(`first name, given name, vorname, prénom, last name, surname, family name, nachname, nom de famille`)
+
+// IsNamePart reports whether a column holds a first or a last name.
+func IsNamePart(heading string) bool { return nameParts[compact(heading)] }
+
+// IsRegion reports whether a column called "State" is part of a postal address, and so is not a status.
+func IsRegion(headings []string, column int) bool {
+	if column == 0 || Plain(headings[column]) != "state" || Plain(headings[column-1]) != "city" {
+		return false
+	}
+	return hasAny(plainAll(headings), "country", "zip", "postal code", "status")
+}
+
+func plainAll(headings []string) []string {
+	plain := make([]string, len(headings))
+	for i, heading := range headings {
+		plain[i] = Plain(heading)
+	}
+	return plain
+}
+
+func hasAny(plain []string, wanted ...string) bool {
+	return slices.ContainsFunc(plain, func(heading string) bool { return slices.Contains(wanted, heading) })
+}
+
+// namesField reports whether any heading stands for one of the fields in a table of headings.
+func namesField(plain []string, known map[string]string, fields ...string) bool {
+	return slices.ContainsFunc(plain, func(heading string) bool { return slices.Contains(fields, known[heading]) })
+}

@@ -1,0 +1,80 @@
+package exchange
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+)
+
+// The causes of warnings.
+const (
+	WarnUnusedText  = "unused_text" // the column holds long text that goes into no field
+	WarnUnreadable  = "unreadable"  // the cell could not be read, and its field is left as it is
+	WarnPlaceholder = "placeholder" // the tag or serial number is a manufacturer's placeholder
+	WarnSharedTag   = "shared_tag"  // an inventory reports the tag of another device
+)
+
+// Warning tells of cells of one column that are not imported although their rows are.
+type Warning struct {
+	Cause, Column string
+	Count         int
+	Line          int    // of the first cell
+	Sample        string // the first cell, shortened
+}
+
+// A cell holds long text if it has this many words, or this many characters in scripts that do not separate words.
+const (
+	longTextWords = 5
+	longTextRunes = 60
+)
+
+func isLongText(cell string) bool {
+	words := 0
+	for word := range strings.FieldsSeq(cell) {
+		if strings.ContainsFunc(word, isWritten) {
+			words++
+		}
+		if words >= longTextWords {
+			return true
+		}
+	}
+	return utf8.RuneCountInString(cell) >= longTextRunes
+}
+
+// warn notes a cell of the current row that is not imported.
+func (t *Table) warn(cause string, column int, cell string) {
+	heading := t.Headings[column]
+	if heading == "" {
+		heading = "#" + strconv.Itoa(column+1)
+	}
+	if !slices.ContainsFunc(t.warnings, func(w Warning) bool { return w.Cause == cause && w.Column == heading }) {
+		t.warnings = append(t.warnings, Warning{Cause: cause, Column: heading, Count: 1, Sample: shortened(cell)})
+	}
+}
+
+// warnOfUnusedText notes the long texts of a row that go into no field.
+func (t *Table) warnOfUnusedText(cells []string) {
+	for i, target := range t.targets {
+		if target == "" && i != t.keys && isLongText(cells[i]) {
+			t.warn(WarnUnusedText, i, cells[i])
+		}
+	}
+}
+
+// isUnreadable reports whether a cell of the current row that goes into a field could not be read. It must not empty the field.
+func (t *Table) isUnreadable(field string) bool {
+	return slices.ContainsFunc(t.warnings, func(w Warning) bool { return w.Cause == WarnUnreadable && t.FieldOf(w.Column) == field })
+}
+
+// countWarnings adds up the warnings of an item by cause and column.
+func (s *Summary) countWarnings(item *Item) {
+	for _, warning := range item.Warnings {
+		if at := slices.IndexFunc(s.Warnings, func(w Warning) bool { return w.Cause == warning.Cause && w.Column == warning.Column }); at >= 0 {
+			s.Warnings[at].Count += warning.Count
+			continue
+		}
+		warning.Line = item.Line
+		s.Warnings = append(s.Warnings, warning)
+	}
+}

@@ -1,0 +1,37 @@
+import { Select } from '@mantine/core';
+import type { ImportTable } from '@/bridge/contract.imports';
+import { useLanguage, useText } from '@/state/language';
+import { useImportedKinds } from '@/ui/kinds';
+
+interface Props {
+  table: ImportTable;
+  /** the kinds that fit the headings, the likeliest first */
+  likely: readonly string[];
+  choose: (kind: string) => void;
+}
+
+/** Asks which kind of record the rows are. Nothing is preselected, so that nobody confirms a guess by accident. */
+export function KindQuestion({ table, likely, choose }: Props) {
+  const t = useText();
+  const language = useLanguage();
+  const kinds = useImportedKinds().map((one) => ({ value: one.kind, label: one.many[language] }));
+  const data = [
+    { group: t.exchange.likelyKinds, items: likely.flatMap((name) => kinds.filter((one) => one.value === name)) },
+    { group: t.exchange.otherKinds, items: kinds.filter((one) => !likely.includes(one.value)) },
+  ];
+  return (
+    <Select
+      label={t.exchange.questions.kind}
+      description={`${t.exchange.columns}: ${table.columns.map((one) => one.name).join(', ')}`}
+      placeholder={t.exchange.choose}
+      required
+      searchable
+      value={null}
+      maw={520}
+      data={data}
+      onChange={(kind) => {
+        if (kind !== null) choose(kind);
+      }}
+    />
+  );
+}

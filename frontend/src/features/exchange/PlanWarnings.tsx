@@ -1,0 +1,22 @@
+import type { ImportWarning } from '@/bridge/contract.imports';
+import { useText } from '@/state/language';
+import classes from './exchange.module.css';
+
+/** Lists the cells that are not imported although their rows are, by column. */
+export function PlanWarnings({ warnings }: { warnings: readonly ImportWarning[] }) {
+  const t = useText();
+  if (warnings.length === 0) return null;
+  return (
+    <details className={classes.errors} open>
+      <summary>{t.exchange.warnings(warnings.length)}</summary>
+      <ul className={classes.warnings}>
+        {warnings.map(({ cause, column, count, line, sample }) => (
+          <li key={`${cause}/${column}`}>
+            {t.exchange.warningCauses[cause](column, t.exchange.rows(count))}{' '}
+            <span className="muted">{t.exchange.warningExample(line, sample)}</span>
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}
