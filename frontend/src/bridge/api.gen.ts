@@ -6229,10 +6229,12 @@ export interface components {
              * @description rows that become steps of a record's history
              */
             steps: number;
+            /** @description cells that are not imported although their rows are, by cause and column */
+            warnings?: components["schemas"]["ImportWarning"][] | null;
         };
         ImportQuestion: {
             /** @enum {string} */
-            about: "encoding" | "separator" | "sheet" | "dates" | "zone" | "commas" | "inactive";
+            about: "encoding" | "separator" | "sheet" | "dates" | "zone" | "commas" | "inactive" | "kind" | "edited";
             /** @description what is assumed; left out: nothing can be imported before it is answered */
             answer?: string;
             choices: components["schemas"]["ImportAnswer"][] | null;
@@ -6250,6 +6252,23 @@ export interface components {
             tool?: string;
             /** @description words in fields that take one of several */
             words: components["schemas"]["ImportWord"][] | null;
+        };
+        ImportWarning: {
+            /** @enum {string} */
+            cause: "unused_text" | "unreadable" | "placeholder" | "shared_tag";
+            column: string;
+            /**
+             * Format: int64
+             * @description the number of rows
+             */
+            count: number;
+            /**
+             * Format: int64
+             * @description the line of the first cell
+             */
+            line: number;
+            /** @description the first cell, shortened */
+            sample: string;
         };
         ImportWish: {
             /**
