@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/change"
 	"holdfast/backend/icalendar"
 	"holdfast/backend/query"
+	"holdfast/backend/sla"
 )
 
 // ChangeCalendarPath is where the calendar of changes is read, below Base.
@@ -26,11 +27,15 @@ const (
 	timesAhead    = 2 * 366
 )
 
+// periodTimesMax is how many times are taken from one calendar file.
+const periodTimesMax = 1000
+
 // PeriodTimes are the times of a calendar file, as a file in changes/periods writes them.
 type PeriodTimes struct {
 	Times   []PeriodTime `json:"times" doc:"up to two years ahead"`
 	Zone    string       `json:"zone"`
 	Foreign string       `json:"foreign,omitempty" doc:"a zone of the file that is not known; its times were taken as those of zone"`
+	Omitted *PeriodTime  `json:"omitted,omitempty" doc:"the first future time that was left out because there are more than 1,000"`
 }
 
 // PeriodTime is one of them.
@@ -107,9 +112,17 @@ func (s *server) periodTimes(_ context.Context, in *periodTimesInput) (*body[Per
 	}
 	times, foreign, err := icalendar.ReadTimes(in.Body.Text, zone, v.Now().AddDate(0, 0, timesAhead))
 	view := PeriodTimes{Zone: zone.String(), Foreign: foreign}
-	for _, span := range change.Joined(times) {
-		const layout = "2006-01-02 15:04"
-		view.Times = append(view.Times, PeriodTime{From: span.From.In(zone).Format(layout), To: span.To.In(zone).Format(layout)})
+	kept, omitted := icalendar.Nearest(change.Joined(times), v.Now(), periodTimesMax)
+	for _, span := range kept {
+		view.Times = append(view.Times, periodTimeOf(span, zone))
+	}
+	if len(omitted) > 0 {
+		view.Omitted = new(periodTimeOf(omitted[0], zone))
 	}
 	return answer(view, err)
+}
+
+func periodTimeOf(span sla.Span, zone *time.Location) PeriodTime {
+	const layout = "2006-01-02 15:04"
+	return PeriodTime{From: span.From.In(zone).Format(layout), To: span.To.In(zone).Format(layout)}
 }

@@ -27,6 +27,8 @@ type OpenSpan struct {
 type Holidays struct {
 	Days []Holiday `json:"days"`
 	Left int       `json:"left" doc:"events with a time of day, which are no holidays"`
+
+	LastYear int `json:"lastYear,omitempty" doc:"the last year for which endless rules, such as the first Monday in May, were expanded"`
 }
 
 // Holiday is a day, or several in a row.

@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/icalendar"
 	"holdfast/backend/query"
+	"holdfast/backend/sla"
 	"holdfast/backend/ticket"
 	"holdfast/backend/workflow"
 )
@@ -108,9 +109,9 @@ func (c *configuration) draftWith(ctx context.Context, name, text string) (confi
 
 // Holidays reads the days of an iCalendar file.
 func (c *configuration) Holidays(text string) (api.Holidays, error) {
-	days, left, err := icalendar.ReadHolidays(text)
-	view := api.Holidays{Days: make([]api.Holiday, 0, len(days)), Left: left}
-	for _, d := range days {
+	found, err := icalendar.ReadHolidays(text, sla.DateOf(c.site.program.config.Wall()))
+	view := api.Holidays{Days: make([]api.Holiday, 0, len(found.Days)), Left: found.Skipped, LastYear: found.LastYear}
+	for _, d := range found.Days {
 		view.Days = append(view.Days, api.Holiday{From: d.From.String(), To: d.To.String(), Yearly: d.Yearly, Name: d.Name, Group: d.Group})
 	}
 	return view, err

@@ -408,7 +408,9 @@ export const api = {
   configForm: (body: { path: string; text: string; value?: Record<string, unknown> }, signal?: Signal) =>
     call<ConfigForm>('POST', to('/config/form'), { body, signal }),
   holidays: (text: string) =>
-    call<{ days: Holiday[] | null; left: number }>('POST', to('/config/holidays'), { body: { text } }),
+    call<{ days: Holiday[] | null; left: number; lastYear?: number }>('POST', to('/config/holidays'), {
+      body: { text },
+    }),
   configEffects: (body: { path?: string; text?: string; all: boolean }, signal?: Signal) =>
     call<LevelEffects>('POST', to('/config/effects'), { body, signal }),
   rehearse: (body: { path: string; text: string; all: boolean }) =>

@@ -135,4 +135,6 @@ export interface PeriodTimes {
   zone: string;
   /** a zone of the file that is not known */
   foreign?: string;
+  /** the first future time that was left out because the file has too many */
+  omitted?: { from: string; to: string };
 }

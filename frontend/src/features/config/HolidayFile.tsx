@@ -2,6 +2,7 @@ import { Button, Checkbox, FileButton, Group as Row } from '@mantine/core';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { Holiday } from '@/bridge/contract';
+import { savedText } from '@/lib/savedText';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
@@ -11,6 +12,7 @@ import classes from './levels.module.css';
 interface Read {
   days: Holiday[];
   left: number;
+  lastYear: number | undefined;
 }
 
 /** Takes holidays from a calendar file, those of one country or of several. */
@@ -21,8 +23,8 @@ export function HolidayFile({ change }: { change: ChangeValue }) {
   const pick = async (file: File | null) => {
     if (file === null) return;
     try {
-      const { days, left } = await api.holidays(await file.text());
-      setRead({ days: days ?? [], left });
+      const { days, left, lastYear } = await api.holidays(savedText(new Uint8Array(await file.arrayBuffer())) ?? '');
+      setRead({ days: days ?? [], left, lastYear });
       setChosen(new Set((days ?? []).slice(0, 1).map((day) => day.group)));
     } catch (error) {
       toastError(error);
@@ -66,6 +68,7 @@ export function HolidayFile({ change }: { change: ChangeValue }) {
             );
           })}
           {read !== null && read.left > 0 && <p className={classes.hint}>{t.levels.holidaysLeft(read.left)}</p>}
+          {read?.lastYear !== undefined && <p className={classes.hint}>{t.levels.holidaysThrough(read.lastYear)}</p>}
           <Row gap={8}>
             <Button
               disabled={taken.length === 0}
@@ -90,7 +93,9 @@ export function withHolidays(calendar: Group, days: readonly Holiday[]): Group {
   for (const day of days) {
     const [from, to] = [day.from.slice(5), day.to.slice(5)];
     if (day.yearly) {
-      const known = closures.some((one) => covers(textOf(one, 'from'), textOf(one, 'to'), from));
+      const known = datesOf(day).every((date) =>
+        closures.some((one) => covers(textOf(one, 'from'), textOf(one, 'to'), date.slice(5))),
+      );
       if (!known) closures.push({ from, to, name: day.name });
       continue;
     }

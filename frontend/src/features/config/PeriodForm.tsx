@@ -1,6 +1,8 @@
 import { Button, Checkbox, CloseButton, FileButton, Group as Row, MultiSelect, Select, TagsInput } from '@mantine/core';
+import { useState } from 'react';
 import { api } from '@/bridge/api';
 import { dayOf } from '@/lib/days';
+import { savedText } from '@/lib/savedText';
 import { useNow } from '@/state/clock';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
@@ -117,12 +119,15 @@ export function PeriodForm({ value, next, change }: PeriodFormProps) {
 function SingleTimes({ value, change }: Omit<PeriodFormProps, 'next'>) {
   const t = useText();
   const today = dayOf(useNow());
+  const [omittedFrom, setOmittedFrom] = useState<string>();
   const edit = (next: (times: readonly Group[]) => readonly Group[]) => {
     change((now) => withValue(without(now, ['calendar']), 'times', next(groupsOf(now, 'times'))));
   };
   const read = async (file: File | null) => {
     if (file === null) return;
-    const { times, zone, foreign } = await api.periodTimes({ text: await file.text(), zone: textOf(value, 'zone') });
+    const text = savedText(new Uint8Array(await file.arrayBuffer())) ?? '';
+    const { times, zone, foreign, omitted } = await api.periodTimes({ text, zone: textOf(value, 'zone') });
+    setOmittedFrom(omitted?.from);
     edit((known) => [...known.filter((one) => !times.some(({ from }) => from === one['from'])), ...times]);
     if (foreign !== undefined) toast({ tone: 'idle', sentence: t.periods.foreign(foreign, zone) });
   };
@@ -165,6 +170,7 @@ function SingleTimes({ value, change }: Omit<PeriodFormProps, 'next'>) {
           )}
         </FileButton>
       </Row>
+      {omittedFrom !== undefined && <p role="alert">{t.periods.omitted(omittedFrom)}</p>}
     </section>
   );
 }

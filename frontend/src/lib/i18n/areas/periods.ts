@@ -13,6 +13,8 @@ export const periods = area(
     fromFile: 'Times from a calendar file…',
     foreign: (theirs: string, ours: string) =>
       `The time zone “${theirs}” is not known, so its times were taken as those of ${ours}. Please check them.`,
+    omitted: (from: string) =>
+      `Only the next 1,000 occurrences were imported. Those from ${from} onwards are missing: import the file again before then.`,
     only: {
       classes: 'Only for these classes',
       assets: 'Only for these assets',
@@ -32,6 +34,8 @@ export const periods = area(
     fromFile: 'Zeiten aus einer Kalenderdatei…',
     foreign: (theirs: string, ours: string) =>
       `Die Zeitzone „${theirs}“ ist unbekannt; ihre Zeiten gelten deshalb als die von ${ours}. Bitte prüfen Sie sie.`,
+    omitted: (from: string) =>
+      `Nur die nächsten 1.000 Termine wurden importiert. Ab ${from} fehlen Termine: Importieren Sie die Datei vorher erneut.`,
     only: {
       classes: 'Nur für diese Klassen',
       assets: 'Nur für diese Assets',

@@ -24,13 +24,17 @@ const whole: Record<string, string> = {
   'It is on hold. Take the hold off first, or cancel it.': 'Es ruht. Heben Sie das erst auf, oder brechen Sie es ab.',
   'Too many people are affected to tell each of them here. Copy the text into a mail.':
     'Es sind zu viele betroffen, um sie hier einzeln zu benachrichtigen. Kopieren Sie den Text in eine E-Mail.',
-  'This is no calendar file. Take one whose name ends in .ics.':
-    'Das ist keine Kalenderdatei. Nehmen Sie eine, deren Name auf .ics endet.',
-  'This calendar file is larger than 4 MB. Export a shorter time.':
+  'This is not a valid calendar file. Choose an iCalendar (.ics) file.':
+    'Das ist keine gültige Kalenderdatei. Wählen Sie eine iCalendar-Datei (.ics).',
+  'This calendar file is larger than 4 MB. Export a shorter period.':
     'Diese Kalenderdatei ist größer als 4 MB. Exportieren Sie einen kürzeren Zeitraum.',
-  'This file names no times with a start and an end.': 'Diese Datei nennt keine Zeiten mit Beginn und Ende.',
-  'An event repeats in a way that cannot be read, or more than daily. Export its times one by one.':
-    'Ein Termin wiederholt sich auf eine Art, die sich nicht lesen lässt, oder öfter als täglich. Exportieren Sie seine Zeiten einzeln.',
+  'This calendar file has no events with a start and an end.':
+    'Diese Kalenderdatei enthält keine Termine mit Beginn und Ende.',
+  'This calendar file has no all-day events.': 'Diese Kalenderdatei enthält keine ganztägigen Termine.',
+  'This calendar file has more than 10,000 holidays. Export fewer of them.':
+    'Diese Kalenderdatei enthält mehr als 10.000 Feiertage. Exportieren Sie weniger.',
+  'The events in this file repeat more than 200,000 times. Export fewer of them.':
+    'Die Termine dieser Datei wiederholen sich mehr als 200.000-mal. Exportieren Sie weniger Termine.',
   'The end lies before the start. Correct one of the two.':
     'Das Ende liegt vor dem Beginn. Berichtigen Sie eines von beiden.',
   'Up to date.': 'Aktuell.',
@@ -181,6 +185,20 @@ type Words = readonly string[];
 
 const patterns: readonly [RegExp, (...m: Words) => string][] = [
   ...continuityPatterns,
+  [
+    /^Line (\d+) of this calendar file is not valid\. Export the calendar again\.$/,
+    (line) => `Zeile ${line ?? ''} dieser Kalenderdatei ist ungültig. Exportieren Sie den Kalender erneut.`,
+  ],
+  [
+    /^The event “(.*)” has a date that cannot be read \((.*)\)\. Correct or remove that event\.$/,
+    (name, date) =>
+      `Der Termin „${name ?? ''}“ hat ein unlesbares Datum (${date ?? ''}). Korrigieren oder entfernen Sie diesen Termin.`,
+  ],
+  [
+    /^The event “(.*)” repeats more often than daily, or by a rule that cannot be read\. /,
+    (name) =>
+      `Der Termin „${name ?? ''}“ wiederholt sich öfter als täglich oder nach einer unlesbaren Regel. Exportieren Sie ihn als Einzeltermine.`,
+  ],
   [/^It answers with status (\d+)\.$/, (status) => `Die Antwort hat den Status ${status ?? ''}.`],
   [/^(\d+) changes waiting\.$/, (n) => `${n ?? ''} Änderungen warten.`],
   [

@@ -14,6 +14,9 @@ import (
 
 var nextYear = time.Date(2027, time.January, 1, 0, 0, 0, 0, time.UTC)
 
+// nextEvent, among the lines of fileOf, begins another event with the same UID.
+const nextEvent = "END:VEVENT\nBEGIN:VEVENT\nUID:1"
+
 func fileOf(lines ...string) string {
 	return "BEGIN:VCALENDAR\nVERSION:2.0\nBEGIN:VEVENT\nUID:1\n" + strings.Join(lines, "\n") + "\nEND:VEVENT\nEND:VCALENDAR\n"
 }
@@ -65,7 +68,15 @@ func TestATitleStaysTextInACalendar(t *testing.T) {
 func FuzzReadTimes(f *testing.F) {
 	f.Add(fileOf("DTSTART;TZID=Europe/Berlin:20260301T010000", "DURATION:P1DT2H", "RRULE:FREQ=MONTHLY;INTERVAL=2;BYDAY=-1SU;BYSETPOS=1", "EXDATE:20260329"))
 	f.Add(fileOf("DTSTART:20260301", "RRULE:FREQ=MONTHLY;BYDAY=53SU"))
+	f.Add(fileOf("DTSTART:20260301", "RRULE:FREQ=WEEKLY", nextEvent, "RECURRENCE-ID;RANGE=THISANDFUTURE:20260308", "DTSTART:20260307"))
+	f.Add(withZone(fileOf(`DTSTART;TZID="(UTC+01:00) Amsterdam, Berlin":20260301T010000`, "RDATE;VALUE=PERIOD:20260401T120000Z/PT2H")))
 	f.Fuzz(func(t *testing.T, file string) {
+		found, _ := icalendar.ReadHolidays(file, today)
+		for _, holiday := range found.Days {
+			if holiday.To.Before(holiday.From) {
+				t.Errorf("it gives %v", holiday)
+			}
+		}
 		times, _, _ := icalendar.ReadTimes(file, time.UTC, nextYear)
 		for _, span := range times {
 			if !span.From.Before(span.To) || !span.From.Before(nextYear) {

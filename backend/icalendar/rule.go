@@ -1,0 +1,97 @@
+package icalendar
+
+import (
+	"errors"
+	"strings"
+	"time"
+
+	"github.com/teambition/rrule-go"
+)
+
+var (
+	errRule    = errors.New("the recurrence rule cannot be expanded")
+	errTooMany = errors.New("too many occurrences")
+)
+
+// intervalMax keeps a rule's next occurrence within the years that the library can compute.
+const intervalMax = 1000
+
+// rule is a parsed RRULE.
+type rule struct {
+	options rrule.ROption // without the end, which expandRule applies
+	count   int           // 0: no limit
+	until   time.Time     // the last local time that may occur; zero: no limit
+}
+
+// parseRule reads the RRULE of a series that begins at first.
+func parseRule(text string, first moment) (rule, error) {
+	var r rule
+	var parts []string
+	for part := range strings.SplitSeq(strings.ToUpper(strings.ReplaceAll(text, " ", "")), ";") {
+		value, isUntil := strings.CutPrefix(part, "UNTIL=")
+		if !isUntil {
+			if part != "" && !strings.HasPrefix(part, "X-") {
+				parts = append(parts, part)
+			}
+			continue
+		}
+		until, valid := parseMoment(value, first.zone, first.zone)
+		if !valid {
+			return rule{}, errRule
+		}
+		if r.until = until.localIn(first.zone); first.allDay {
+			r.until = until.local
+		} else if until.allDay {
+			r.until = until.local.Add(day - time.Second)
+		}
+	}
+	options, err := rrule.StrToROption(strings.Join(parts, ";"))
+	if err != nil || options.Freq > rrule.DAILY || options.Interval > intervalMax {
+		return rule{}, errRule
+	}
+	r.count, options.Count = max(options.Count, 0), 0 // some programs write COUNT=-1 for no limit
+	options.Dtstart, options.Until = first.local, time.Date(9999, time.December, 31, 0, 0, 0, 0, time.UTC)
+	r.options = *options
+	return r, nil
+}
+
+// expandRule lists the starts that an RRULE generates up to horizon. It works on local times written as UTC, because the library gets
+// the hours around a clock change wrong.
+func (f *file) expandRule(text string, first moment, horizon time.Time) (starts []moment, err error) {
+	defer func() {
+		if recover() != nil { // the library reads beyond its tables for the 53rd Sunday of a month, and in the year 0
+			starts, err = nil, errRule
+		}
+	}()
+	if f.generated > occurrencesMax {
+		return nil, errTooMany
+	}
+	r, err := parseRule(text, first)
+	if err != nil {
+		return nil, err
+	}
+	series, err := rrule.NewRRule(r.options)
+	if err != nil {
+		return nil, errRule
+	}
+	last := horizon.Add(day) // no zone is a day ahead of UTC
+	if !r.until.IsZero() && r.until.Before(last) {
+		last = r.until
+	}
+	next := series.Iterator()
+	for r.count == 0 || len(starts) < r.count {
+		local, found := next()
+		if !found { // an impossible rule, such as 30 February, was searched up to the year 9999: once is enough for one file
+			f.generated += occurrencesMax
+			return nil, errRule
+		}
+		if local.After(last) {
+			break
+		}
+		if f.generated++; f.generated > occurrencesMax {
+			return nil, errTooMany
+		}
+		starts = append(starts, moment{local: local, zone: first.zone, allDay: first.allDay})
+	}
+	return starts, nil
+}
