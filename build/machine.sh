@@ -60,6 +60,7 @@ missing_for() {
         has jq || echo jq
         has openssl || echo openssl
         has git || echo git
+        has python3 || echo python3
         ;;
       servers)
         [ -e /usr/lib/dovecot/imap ] || echo dovecot-imapd
