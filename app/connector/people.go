@@ -46,7 +46,7 @@ func (j *job) takePeople(ctx context.Context) error {
 		return err
 	}
 	defer directory.Close()
-	entries, err := directory.People()
+	entries, err := directory.People(j.Services.Now())
 	shelf := j.desk.Shelf()
 	here := shelf.All(people.Person, nil)
 	if err := cmp.Or(err, shelf.Err()); err != nil {

@@ -100,7 +100,7 @@ func (v *visit) signInByDirectory() error {
 		return ours(err)
 	}
 	defer directory.Close()
-	entry, err := directory.SignIn(v.Typed("login"), v.r.PostForm.Get("password"))
+	entry, err := directory.SignIn(v.Typed("login"), v.r.PostForm.Get("password"), v.services.Now())
 	if err != nil {
 		return ours(err)
 	}

@@ -6,8 +6,8 @@ import (
 	"encoding/hex"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
+	"time"
 
 	"github.com/go-ldap/ldap/v3"
 
@@ -74,7 +74,8 @@ func OpenDirectory(ctx context.Context, directory *record.State, password string
 func (d *Directory) Close() error { return d.conn.Close() }
 
 func (d *Directory) search(filter string) ([]*ldap.Entry, error) {
-	wanted := []string{"objectGUID", "entryUUID", "proxyAddresses", "manager", "userAccountControl", "pwdAccountLockedTime"}
+	wanted := []string{"objectGUID", "entryUUID", "proxyAddresses", "manager"}
+	wanted = append(wanted, accountStateAttributes...)
 	for _, names := range attributes {
 		wanted = append(wanted, names...)
 	}
@@ -85,15 +86,15 @@ func (d *Directory) search(filter string) ([]*ldap.Entry, error) {
 	return found.Entries, nil
 }
 
-// People gives all of them, or fails: a part would make leavers of the others.
-func (d *Directory) People() (entries []people.Entry, err error) {
+// People gives all of them as they are at now, or fails: a part would make leavers of the others.
+func (d *Directory) People(now time.Time) (entries []people.Entry, err error) {
 	found, err := d.search(d.filter)
 	ids := map[string]string{}
 	for _, one := range found {
 		ids[strings.ToLower(one.DN)] = idOf(one)
 	}
 	for _, one := range found {
-		entry := entryOf(one)
+		entry := entryOf(one, now)
 		entry.Superior = ids[strings.ToLower(one.GetEqualFoldAttributeValue("manager"))]
 		entries = append(entries, entry)
 	}
@@ -101,12 +102,22 @@ func (d *Directory) People() (entries []people.Entry, err error) {
 }
 
 // SignIn gives the entry of whoever has a login and a password; nil: nobody. Nothing else can be asked afterwards.
-func (d *Directory) SignIn(login, password string) (*people.Entry, error) {
+// An address that another enabled account has too is left out, because it does not tell who signed in.
+func (d *Directory) SignIn(login, password string, now time.Time) (*people.Entry, error) {
 	found, err := d.search(fmt.Sprintf("(&%s(|(uid=%[2]s)(sAMAccountName=%[2]s)(userPrincipalName=%[2]s)(mail=%[2]s)))", d.filter, ldap.EscapeFilter(login)))
 	if err != nil || len(found) != 1 || password == "" { // servers say yes to an empty one
 		return nil, err
 	}
-	entry := entryOf(found[0])
+	entry := entryOf(found[0], now)
+	if address := entry.Texts[people.FieldEmail]; address != "" {
+		holders, err := d.search(fmt.Sprintf("(&%s(mail=%s))", d.filter, ldap.EscapeFilter(address)))
+		if err != nil {
+			return nil, err
+		}
+		if slices.ContainsFunc(holders, func(other *ldap.Entry) bool { return idOf(other) != entry.ID && !isInactive(other, now) }) {
+			delete(entry.Texts, people.FieldEmail)
+		}
+	}
 	err = d.conn.Bind(found[0].DN, password)
 	if entry.Off || ldap.IsErrorWithCode(err, ldap.LDAPResultInvalidCredentials) {
 		return nil, nil
@@ -121,11 +132,8 @@ func idOf(e *ldap.Entry) string {
 	return cmp.Or(hex.EncodeToString(e.GetEqualFoldRawAttributeValue("objectGUID")), e.GetEqualFoldAttributeValue("entryUUID"), strings.ToLower(e.DN))
 }
 
-func entryOf(e *ldap.Entry) people.Entry {
-	// Any other time of a lock is that of too many wrong passwords, which makes no leaver.
-	const disabledBit, lockedForGood = 2, "000001010000Z"
-	control, _ := strconv.Atoi(e.GetEqualFoldAttributeValue("userAccountControl")) // OpenLDAP has none
-	entry := people.Entry{ID: idOf(e), Texts: map[string]string{}, Off: control&disabledBit != 0 || e.GetEqualFoldAttributeValue("pwdAccountLockedTime") == lockedForGood}
+func entryOf(e *ldap.Entry, now time.Time) people.Entry {
+	entry := people.Entry{ID: idOf(e), Texts: map[string]string{}, Off: isInactive(e, now)}
 	for field, names := range attributes {
 		for _, name := range names {
 			entry.Texts[field] = cmp.Or(entry.Texts[field], strings.TrimSpace(strings.ToValidUTF8(e.GetEqualFoldAttributeValue(name), "")))

@@ -97,7 +97,7 @@ func TestAnEntryOfActiveDirectory(t *testing.T) {
 	got := entryOf(ldap.NewEntry("CN=Ana", map[string][]string{
 		"objectGUID": {"\x01\xff"}, "displayName": {"Ana Lima"}, "cn": {"Ana"}, "sAMAccountName": {"alima"}, "mail": {"Ana@n.example"}, "userAccountControl": {"514"},
 		"proxyAddresses": {"SMTP:ana@n.example", "smtp:lima@n.example", "X500:/o=Exchange"},
-	}))
+	}), time.Time{})
 	if said := fmt.Sprintln(got.ID, got.Texts["title"], got.Texts["login"], got.OtherEmails, got.Off); said != "01ff Ana Lima alima [lima@n.example] true\n" {
 		t.Error(said)
 	}

@@ -17,7 +17,7 @@ type Entry struct {
 	Texts       map[string]string // by field; an empty one leaves what is here
 	OtherEmails []string
 	Superior    string // the id of their entry
-	Off         bool
+	Off         bool   // disabled or expired
 }
 
 // Some are people of whom only the first are named.
@@ -41,6 +41,8 @@ type DirectoryRun struct {
 	Changed Some `json:"changed"`
 	Leavers Some `json:"leavers"`
 	Applied bool `json:"applied"`
+
+	Conflicts *Some `json:"conflicts,omitempty" doc:"accounts that share an address or a login with another account or person"`
 }
 
 // Update is what one person's record is to say.
@@ -56,15 +58,21 @@ func DirectoryID(directory record.ID, entry string) string { return directory.St
 func Compare(directory record.ID, entries []Entry, here []*record.State) (run DirectoryRun, updates []Update, working int) {
 	run.Read = len(entries)
 	matched, ids, staying := match(directory, entries, here), map[string]record.ID{}, map[record.ID]bool{}
+	if matched.conflicts.Count > 0 {
+		run.Conflicts = &matched.conflicts
+	}
 	for _, entry := range entries {
-		if person := matched[entry.ID]; person != nil {
+		if person := matched.people[entry.ID]; person != nil {
 			ids[entry.ID] = person.ID
-		} else if !entry.Off {
+		} else if !entry.Off && !matched.skipped[entry.ID] {
 			ids[entry.ID] = uuid.NewSHA1(directory, []byte(entry.ID))
 		}
 	}
 	for _, entry := range entries {
-		person := matched[entry.ID]
+		if matched.skipped[entry.ID] {
+			continue
+		}
+		person, entry := matched.people[entry.ID], matched.withoutShared(entry)
 		staying[ids[entry.ID]] = !entry.Off
 		update := entry.update(directory, ids, person)
 		switch {
@@ -82,33 +90,12 @@ func Compare(directory record.ID, entries []Entry, here []*record.State) (run Di
 		if !Works(person) || !listed && !strings.HasPrefix(person.Text(FieldDirectoryID), directory.String()) {
 			continue
 		}
-		if working++; !stays {
+		if working++; !stays && !matched.contested[person.ID] {
 			run.Leavers.add(person.Text(FieldTitle))
 			updates = append(updates, Update{ID: person.ID, Fields: map[string]record.Value{FieldActive: record.Flag(false)}})
 		}
 	}
 	return run, updates, working
-}
-
-// match finds people by their entry's id, and those whom no directory has yet by address or login.
-func match(directory record.ID, entries []Entry, here []*record.State) map[string]*record.State {
-	book, logins := NewBook(here), map[string]*record.State{}
-	for _, person := range here {
-		logins[strings.ToLower(person.Text(FieldLogin))] = person
-	}
-	delete(logins, "")
-	matched, taken := map[string]*record.State{}, map[record.ID]bool{}
-	for _, off := range []bool{false, true} { // an old account may still carry the address of the new one
-		for _, entry := range entries {
-			alike := cmp.Or(book.At(entry.Texts[FieldEmail]), logins[strings.ToLower(entry.Texts[FieldLogin])])
-			if person := book[DirectoryID(directory, entry.ID)]; person != nil {
-				matched[entry.ID] = person
-			} else if entry.Off == off && alike != nil && alike.Text(FieldDirectoryID) == "" && !taken[alike.ID] {
-				matched[entry.ID], taken[alike.ID] = alike, true
-			}
-		}
-	}
-	return matched
 }
 
 // update gives what differs from a person, who may be nil. Whom somebody here made inactive stays so.

@@ -17,6 +17,8 @@ const slapdSettings = `
 include /etc/ldap/schema/core.schema
 include /etc/ldap/schema/cosine.schema
 include /etc/ldap/schema/inetorgperson.schema
+include /etc/ldap/schema/nis.schema
+attributetype ( 1.2.840.113556.1.4.159 NAME 'accountExpires' SYNTAX 1.3.6.1.4.1.1466.115.121.1.27 SINGLE-VALUE )
 modulepath /usr/lib/ldap
 moduleload back_mdb
 allow bind_anon_dn
@@ -40,17 +42,27 @@ userPassword: $password
 `
 
 // StartLDAP starts OpenLDAP with user0, user1 and so on. Like Active Directory it gives many only in pages, and says yes to an empty password.
-func StartLDAP(t testing.TB, people int) *Server {
+// More are further entries, as Account writes them.
+func StartLDAP(t testing.TB, people int, more ...string) *Server {
 	s := newServer(t)
 	s.certify(t)
 	settings, entries := s.write(t, "settings", slapdSettings), []string{"dn: " + Base + "\nobjectClass: organization\n"}
 	for i := range people {
 		entries = append(entries, fmt.Sprintf(personEntry, i))
 	}
+	entries = append(entries, more...)
 	if said, err := exec.Command("/usr/sbin/slapadd", "-q", "-f", settings, "-l", s.write(t, "people", strings.Join(entries, ""))).CombinedOutput(); err != nil {
 		t.Fatalf("%v %s", err, said)
 	}
 	s.command = []string{"/usr/sbin/slapd", "-d", "0", "-f", settings, "-h", "ldap://" + s.Address}
 	s.Start(t)
 	return s
+}
+
+// Account writes an entry with a login, a name, an address and any further attributes, such as "accountExpires: 0".
+func Account(login, name, address string, attributes ...string) string {
+	return strings.Join(append([]string{
+		"\ndn: uid=" + login + "," + Base, "objectClass: inetOrgPerson", "objectClass: extensibleObject",
+		"cn: " + name, "sn: " + name, "mail: " + address, "userPassword: $password",
+	}, attributes...), "\n") + "\n"
 }

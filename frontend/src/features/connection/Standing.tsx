@@ -100,6 +100,17 @@ export function Run({ record, edits }: SectionProps) {
           );
         })}
       </ul>
+      {run.conflicts !== undefined && (
+        <div role="alert">
+          <b>{words.conflicts(run.conflicts.count)}</b>
+          <ul>
+            {(run.conflicts.names ?? []).map((conflict) => (
+              <li key={conflict}>{conflict}</li>
+            ))}
+          </ul>
+          <p className="muted">{words.conflictsHint}</p>
+        </div>
+      )}
       {applies.value !== true && applies.readOnly !== true && (
         <Button
           onClick={() => void edits.save('edit', [{ op: 'set', field: 'applies', value: true, seen: applies.seen }])}

@@ -48,6 +48,9 @@ export const connections = area(
       changed: 'Changed',
       leavers: 'Leavers',
     },
+    conflicts: (n: number) => `Conflicts: ${String(n)}`,
+    conflictsHint:
+      'These accounts share an email address or a login with another account or person, so they are not linked and overwrite nothing. Correct them in the directory, exclude one with the search filter, or enter the right login on the person.',
     apply: 'Take this over, now and every hour',
     mails: 'Received and sent',
     from: (who: string) => `From ${who}`,
@@ -104,6 +107,9 @@ export const connections = area(
       changed: 'Geändert',
       leavers: 'Abgänge',
     },
+    conflicts: (n: number) => `Konflikte: ${String(n)}`,
+    conflictsHint:
+      'Diese Konten teilen eine E-Mail-Adresse oder einen Anmeldenamen mit einem anderen Konto oder einer anderen Person. Sie werden nicht verknüpft und überschreiben nichts. Korrigieren Sie sie im Verzeichnis, schließen Sie eines per Suchfilter aus oder tragen Sie bei der Person den richtigen Anmeldenamen ein.',
     apply: 'Übernehmen, jetzt und jede Stunde',
     mails: 'Empfangen und gesendet',
     from: (who: string) => `Von ${who}`,

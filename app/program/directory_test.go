@@ -1,0 +1,40 @@
+package program
+
+import (
+	"testing"
+
+	"holdfast/app/remote/remotetest"
+	"holdfast/backend/people"
+)
+
+func TestADirectoryNamesSharedAddressesAndDeactivatesExpiredAccounts(t *testing.T) {
+	t.Parallel()
+	server := remotetest.StartLDAP(t, 1,
+		remotetest.Account("eva", "Eva Kern", "eva@northlake.example"),
+		remotetest.Account("adm-eva", "Admin account", "eva@northlake.example"),
+		remotetest.Account("temp", "Tom Temp", "tom@northlake.example", "accountExpires: 132223104000000000"), // 1 January 2020
+		remotetest.Account("intern", "Ida Intern", "ida@northlake.example", "shadowExpire: 18262"),
+		remotetest.Account("zero", "Zoe", "zoe@northlake.example", "accountExpires: 0", "shadowExpire: -1"),
+		remotetest.Account("never", "Ned", "ned@northlake.example", "accountExpires: 9223372036854775807"),
+	)
+	p, _ := dated(t)
+	eva := made(t, p, "person", facts{"title": "Eva", "email": "eva@northlake.example"})
+	made(t, p, "person", facts{"title": "Tom", "email": "tom@northlake.example"})
+	id := connect(t, p, "directory", facts{"url": "ldap://" + server.Address, "account": remotetest.Reader, "search_base": remotetest.Base})
+	untilSays(t, p, "/connections",
+		`"new":{"count":3,"names":["User 0","Zoe","Ned"]},"changed":{"count":0},"leavers":{"count":1,"names":["Tom"]},"applied":false,`+
+			`"conflicts":{"count":1,"names":["Eva Kern (eva, eva@northlake.example) ↔ Admin account (adm-eva, eva@northlake.example)"]}`)
+	setOn(t, p, id, "applies", true)
+	untilSays(t, p, "/connections", `"applied":true`)
+	agreed(t, p)
+	active := map[string]bool{}
+	for _, person := range p.site.desk.Shelf().All(people.Person, nil) {
+		active[person.Text(people.FieldTitle)] = people.Works(person)
+		if person.ID.String() == eva && person.Text(people.FieldLogin)+person.Text(people.FieldDirectoryID) != "" {
+			t.Errorf("Eva was linked to the account %s", person.Text(people.FieldLogin))
+		}
+	}
+	if len(active) != 6 || !active["Eva"] || active["Tom"] || !active["Zoe"] || !active["Ned"] {
+		t.Errorf("active: %v", active)
+	}
+}
