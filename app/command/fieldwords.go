@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"math"
 	"net/http"
 	"net/url"
 	"slices"
@@ -394,11 +393,11 @@ func valueFor(ctx context.Context, to *client, field *api.FieldMeta, word string
 		}
 		return number, nil
 	case record.TypeMoney:
-		amount, err := strconv.ParseFloat(word, 64)
-		if err != nil {
-			return nil, fault.Newf(fault.Invalid, op, "%s takes an amount such as 12.50, not %q.", field.Label, word)
+		cents, ok := parseAmount(word, languageOf(computerLanguage()))
+		if !ok {
+			return nil, fault.Newf(fault.Invalid, op, "%s takes an amount without thousands separators, such as 1249.50, not %q.", field.Label, word)
 		}
-		return int64(math.Round(amount * 100)), nil
+		return cents, nil
 	case record.TypeFlag:
 		switch strings.ToLower(word) {
 		case "yes", "true", "1":

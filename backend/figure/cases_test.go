@@ -94,6 +94,7 @@ func FuzzTargetsAsPeopleWriteThem(f *testing.F) {
 	for written, want := range map[string]float64{
 		"availability 99,995 %": 99.995, "sla >= 95": 95, "resolution 4h 30min": 270, "resolution 1,5 Stunden": 90, "cost 1.200,50 €": 1200.5, "nps +20": 20,
 		"performance 2 s": 2000, "resolution 2 weeks": 0, "created few": 0, "sla 4 h": 0, "resolution 95 %": 0,
+		"resolution 0.125 h": 7.5, "cost 1,200,000.50": 1200000.5,
 	} {
 		name, text, _ := strings.Cut(written, " ")
 		figure, _ := Called(name)

@@ -12,7 +12,7 @@ import (
 var (
 	amountWritten = regexp.MustCompile(`([-+]?\d[\d.,]*)\s*(\pL*)`)
 	timeWritten   = regexp.MustCompile(`^(ms|s|h|d|min.*|hours?|days?|std|stunden?|tage?)$`)
-	thousands     = regexp.MustCompile(`[.,](\d{3})`)
+	thousands     = regexp.MustCompile(`^([-+]?[1-9]\d{0,2}(?:[.,]\d{3})+)([.,]\d*)?$`)
 )
 
 // Read gives a value as people write it: 99,5 %, 4 h 30 min, 1,200.00. A time without a unit is in the figure's own.
@@ -26,8 +26,8 @@ func (f *Figure) Read(written string) (value float64, ok bool) {
 	}[f.Unit]
 	found := amountWritten.FindAllStringSubmatch(strings.ToLower(written), -1)
 	for _, part := range found {
-		if f.Unit != Percent {
-			part[1] = thousands.ReplaceAllString(part[1], "$1")
+		if grouped := thousands.FindStringSubmatch(part[1]); grouped != nil && f.Unit != Percent {
+			part[1] = strings.NewReplacer(".", "", ",", "").Replace(grouped[1]) + grouped[2]
 		}
 		number, err := strconv.ParseFloat(strings.Replace(part[1], ",", ".", 1), 64)
 		factor, known := factors[part[2][:min(len(part[2]), 2)]]

@@ -3,6 +3,7 @@ package governance
 import (
 	"cmp"
 	"math"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -52,8 +53,14 @@ func (e Exposure) Lowered(control *record.State) Exposure {
 	return e
 }
 
-// Rate reads how often in a year something happens, from 0 to 100,000, with a point or a comma.
+var ambiguousNumber = regexp.MustCompile(`^\s*[1-9]\d{0,2}[.,]\d{3}\s*$`)
+
+// Rate reads how often in a year something happens, from 0 to 100,000, with a point or a comma. It refuses "1,000" and
+// "1.000", which mean one in one language and a thousand in the other.
 func Rate(written string) (float64, bool) {
+	if ambiguousNumber.MatchString(written) {
+		return 0, false
+	}
 	rate, err := strconv.ParseFloat(strings.Replace(strings.TrimSpace(written), ",", ".", 1), 64)
 	return rate, err == nil && rate >= 0 && rate <= 100_000
 }

@@ -1,4 +1,4 @@
-import { Button, NumberInput, Select } from '@mantine/core';
+import { Button, Select } from '@mantine/core';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { Query } from '@/bridge/http';
@@ -7,6 +7,7 @@ import { Dialog } from '@/ui/Dialog';
 import type { MarkedProps } from '@/ui/feature';
 import { readerOf } from '@/ui/papers/reader';
 import { savePaper } from '@/ui/papers/savePaper';
+import { WholeNumberInput } from '@/ui/fields/NumberInputs';
 import classes from './asset.module.css';
 
 /** The sheets that the program prints on, with how many labels they have. */
@@ -76,16 +77,15 @@ function Choice({ meant, close }: { meant: MarkedProps['meant']; close: () => vo
           setFirst(1);
         }}
       />
-      <NumberInput
+      <WholeNumberInput
         label={t.stock.firstLabel}
         description={t.stock.firstLabelHint}
-        min={1}
-        max={sheets[sheet]}
-        clampBehavior="strict"
-        allowDecimal={false}
+        upTo={sheets[sheet]}
+        required
+        withAsterisk={false}
         value={first}
         onChange={(value) => {
-          setFirst(Number(value) || 1);
+          if (value !== null) setFirst(value);
         }}
       />
       <Button type="submit">{t.stock.print}</Button>

@@ -1,8 +1,9 @@
-import { NumberInput, Select, TagsInput } from '@mantine/core';
+import { Select, TagsInput } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { useKind } from '@/ui/kinds';
+import { WholeNumberInput } from '@/ui/fields/NumberInputs';
 import { FilledFields } from './FilledFields';
 import { type ChangeValue, groupOf, type Group, textOf, textsOf, withValue } from './formValue';
 import { Days, periods } from './Days';
@@ -66,14 +67,13 @@ export function RecurringForm({ value, next, zone, change }: RecurringFormProps)
             change((now) => withValue(withValue(now, 'every', next ?? ''), 'days', []));
           }}
         />
-        <NumberInput
+        <WholeNumberInput
           size="xs"
           label={t.recurring.interval}
-          min={1}
-          max={99}
+          upTo={99}
           value={typeof value['interval'] === 'number' ? value['interval'] : 1}
           onChange={(next) => {
-            if (typeof next === 'number') set('interval', next === 1 ? '' : next);
+            if (next !== null) set('interval', next === 1 ? '' : next);
           }}
         />
         <Days value={value} set={set} />

@@ -1,4 +1,4 @@
-import { ActionIcon, Autocomplete, Button, TextInput } from '@mantine/core';
+import { ActionIcon, Autocomplete, Button } from '@mantine/core';
 import { IconPlus, IconX } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { type FormEvent, useState } from 'react';
@@ -6,11 +6,13 @@ import type { FieldState, RecordDetail } from '@/bridge/contract';
 import type { Supply } from '@/bridge/contract.stock';
 import type { Visit } from '@/bridge/contract.visits';
 import { queries } from '@/bridge/queries';
+import { formatNumber, parseNumber } from '@/lib/numbers';
 import { asList } from '@/state/changes';
 import { useRecordEdits } from '@/state/edits';
-import { useText } from '@/state/language';
+import { useLanguage, useText } from '@/state/language';
 import { bookSupply } from '@/state/supplies';
 import { LongText } from '@/ui/fields/LongText';
+import { ParsedInput } from '@/ui/fields/ParsedInput';
 import { Section } from '@/ui/page';
 import classes from './jobs.module.css';
 
@@ -61,26 +63,37 @@ interface PartsProps {
   save: ReturnType<typeof useRecordEdits>['save'];
 }
 
+/** Quantities of parts are counted in thousandths, since cable and the like come by the metre. */
+const quantityDecimals = 3;
+const onePiece = 10 ** quantityDecimals;
+
+function parseQuantity(typed: string, language: string): number | null {
+  const quantity = parseNumber(typed, language, quantityDecimals);
+  return quantity !== null && quantity > 0 && quantity < 1e9 * onePiece ? quantity : null;
+}
+
 function Parts({ visit, field, taken, save }: PartsProps) {
   const t = useText();
   const client = useQueryClient();
   const supplies = useQuery(queries.supplies()).data ?? [];
   /** Takes a part out of the store, or puts it back. */
   const book = (supply: Supply, amount: number) => bookSupply(client, t, supply, { amount, for: visit });
-  const [amount, setAmount] = useState('1');
+  const [amount, setAmount] = useState<number | null>(onePiece);
+  const language = useLanguage();
   const [name, setName] = useState('');
   const add = (event: FormEvent) => {
     event.preventDefault();
-    const [count, part] = [amount.trim().replace(',', '.'), name.trim()];
-    if (part === '' || !/^\d{1,9}(\.\d{1,3})?$/.test(count)) return;
+    const part = name.trim();
+    if (part === '' || amount === null) return;
+    const count = amount / onePiece;
     const supply = supplies.find((one) => nameIn(one) === part) ?? supplies.find((one) => one.title === part);
     const added =
-      supply !== undefined && Number.isInteger(Number(count)) && Number(count) > 0
-        ? book(supply, -Number(count))
-        : save('edit', [{ op: 'add', field: field.name, value: `${count} × ${part}` }]);
+      supply !== undefined && Number.isInteger(count)
+        ? book(supply, -count)
+        : save('edit', [{ op: 'add', field: field.name, value: `${String(count)} × ${part}` }]);
     void added.then((saved) => {
       if (!saved) return;
-      setAmount('1');
+      setAmount(onePiece);
       setName('');
     });
   };
@@ -107,14 +120,13 @@ function Parts({ visit, field, taken, save }: PartsProps) {
         </ul>
       )}
       <form className={classes.part} onSubmit={add}>
-        <TextInput
-          size="md"
-          label={t.visits.amount}
-          inputMode="decimal"
+        <ParsedInput
+          input={{ size: 'md', label: t.visits.amount, inputMode: 'decimal' }}
           value={amount}
-          onChange={(event) => {
-            setAmount(event.currentTarget.value);
-          }}
+          onChange={setAmount}
+          parse={(typed) => parseQuantity(typed, language)}
+          format={(value) => formatNumber(value, language, quantityDecimals)}
+          refusal={t.common.notQuantity}
         />
         <Autocomplete
           size="md"

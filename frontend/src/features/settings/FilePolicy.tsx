@@ -1,4 +1,4 @@
-import { NumberInput, SegmentedControl } from '@mantine/core';
+import { SegmentedControl } from '@mantine/core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
 import type { FilePolicy as Policy, Keep } from '@/bridge/contract';
@@ -9,6 +9,7 @@ import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { Section } from '@/ui/page';
 import { Loaded } from '@/ui/states';
+import { WholeNumberInput } from '@/ui/fields/NumberInputs';
 import classes from './files.module.css';
 
 const kept = (value: string): Keep => (value === 'recent' || value === 'demand' ? value : 'all');
@@ -41,10 +42,6 @@ function Choice({ policy }: { policy: Policy }) {
       },
     );
   };
-  const whole = (value: string | number, most: number, keep: (n: number) => void) => {
-    const n = Math.round(Number(value));
-    if (n >= 1 && n <= most) keep(n);
-  };
   const { files, here, bytes } = policy.figures;
   return (
     <div className={classes.policy}>
@@ -74,28 +71,20 @@ function Choice({ policy }: { policy: Policy }) {
           </p>
           {policy.keep === 'recent' && (
             <div className={classes.numbers}>
-              <NumberInput
+              <WholeNumberInput
                 label={t.attachments.days}
                 value={policy.days}
-                min={1}
-                max={3650}
-                allowDecimal={false}
-                onChange={(value) => {
-                  whole(value, 3650, (days) => {
-                    save({ days });
-                  });
+                upTo={3650}
+                onChange={(days) => {
+                  if (days !== null) save({ days });
                 }}
               />
-              <NumberInput
+              <WholeNumberInput
                 label={t.attachments.megabytes}
                 value={policy.megabytes}
-                min={1}
-                max={1024}
-                allowDecimal={false}
-                onChange={(value) => {
-                  whole(value, 1024, (megabytes) => {
-                    save({ megabytes });
-                  });
+                upTo={1024}
+                onChange={(megabytes) => {
+                  if (megabytes !== null) save({ megabytes });
                 }}
               />
             </div>

@@ -1,4 +1,4 @@
-import { Button, NumberInput } from '@mantine/core';
+import { Button } from '@mantine/core';
 import { IconAlertTriangleFilled } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
@@ -15,6 +15,7 @@ import { Mark } from '@/ui/marks';
 import { Section } from '@/ui/page';
 import { PendingDot } from '@/ui/Pending';
 import { Empty, Loaded } from '@/ui/states';
+import { WholeNumberInput } from '@/ui/fields/NumberInputs';
 import classes from './stock.module.css';
 
 /** A supply of which pieces are to be booked: 1 puts them in, -1 takes them out. */
@@ -114,11 +115,12 @@ function SupplyRow({ supply }: { supply: Supply }) {
 function Book({ supply, sign, close }: Booking & { close: () => void }) {
   const t = useText();
   const client = useQueryClient();
-  const [amount, setAmount] = useState(1);
+  const [amount, setAmount] = useState<number | null>(1);
   const [usedFor, setUsedFor] = useState({ id: '', title: '' });
   // What somebody holds in their hand is there, whatever the count says: so it warns, and does not refuse.
-  const tooFew = sign < 0 && amount > supply.quantity;
+  const tooFew = sign < 0 && amount !== null && amount > supply.quantity;
   const book = async () => {
+    if (amount === null) return;
     const body = { amount: sign * amount, ...(usedFor.id === '' ? {} : { for: usedFor.id }) };
     if (await bookSupply(client, t, supply, body)) close();
   };
@@ -136,16 +138,12 @@ function Book({ supply, sign, close }: Booking & { close: () => void }) {
           void book();
         }}
       >
-        <NumberInput
+        <WholeNumberInput
           label={t.stock.pieces}
           error={tooFew && t.stock.tooFew(supply.quantity)}
-          min={1}
-          max={1_000_000}
-          allowDecimal={false}
+          upTo={1_000_000}
           value={amount}
-          onChange={(value) => {
-            setAmount(Number(value));
-          }}
+          onChange={setAmount}
         />
         {sign < 0 && (
           <RefInput
@@ -158,7 +156,7 @@ function Book({ supply, sign, close }: Booking & { close: () => void }) {
             }}
           />
         )}
-        <Button type="submit" disabled={amount < 1}>
+        <Button type="submit" disabled={amount === null}>
           {tooFew ? t.stock.takeAnyway : (sign < 0 ? t.stock.takeOut : t.stock.putIn).replace(/\s?…$/, '')}
         </Button>
       </form>

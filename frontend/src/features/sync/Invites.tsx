@@ -1,4 +1,4 @@
-import { Button, CopyButton, NumberInput, SegmentedControl, Textarea } from '@mantine/core';
+import { Button, CopyButton, SegmentedControl, Textarea } from '@mantine/core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
@@ -11,6 +11,7 @@ import { Ago } from '@/ui/Ago';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import { RefInput } from '@/ui/fields/RefInput';
 import { Empty, Loaded } from '@/ui/states';
+import { WholeNumberInput } from '@/ui/fields/NumberInputs';
 import classes from './sync.module.css';
 
 const hoursAtFirst = 24;
@@ -81,14 +82,15 @@ export function Invites() {
             }}
           />
         )}
-        <NumberInput
+        <WholeNumberInput
           label={t.sync.inviteHours}
+          upTo={hoursMax}
+          required
+          withAsterisk={false}
           value={hours}
           onChange={(next) => {
-            setHours(Number(next));
+            if (next !== null) setHours(next);
           }}
-          min={1}
-          max={hoursMax}
           w={150}
         />
         <Button type="submit" loading={busy} disabled={lonely}>

@@ -1,12 +1,11 @@
-import { NumberInput, Switch, TagsInput, Textarea, TextInput } from '@mantine/core';
+import { Switch, TagsInput, Textarea, TextInput } from '@mantine/core';
 import { type ReactNode, useState } from 'react';
 import type { Value } from '@/bridge/contract';
-import { moneyScale } from '@/lib/money';
 import { asList } from '@/state/changes';
 import { useText } from '@/state/language';
 import { InstantInput } from './InstantInput';
 import { ManyPicker, type ManyPickerProps } from './ManyPicker';
-import { MinutesInput } from './MinutesInput';
+import { AmountInput, MinutesInput, WholeNumberInput } from './NumberInputs';
 import { type Beyond, Picker, wordsOf } from './Picker';
 import { fitting, withChosen } from './picking';
 import { RefInput, RefsInput } from './RefInput';
@@ -31,6 +30,7 @@ interface FieldInputProps {
 }
 
 const text = (value: Value): string => (typeof value === 'string' ? value : '');
+const number = (value: Value): number | null => (typeof value === 'number' ? value : null);
 
 /** The input that a field's type and rule ask for, always with its label. */
 export function FieldInput(props: FieldInputProps) {
@@ -67,12 +67,12 @@ export function FieldInput(props: FieldInputProps) {
       );
     case 'integer':
       return spec.name.endsWith('_minutes') ? (
-        <MinutesInput input={labelled(props)} value={value} onChange={onChange} />
+        <MinutesInput {...labelled(props)} value={number(value)} onChange={onChange} />
       ) : (
-        <FigureInput {...props} />
+        <WholeNumberInput {...labelled(props)} value={number(value)} onChange={onChange} />
       );
     case 'money':
-      return <FigureInput {...props} />;
+      return <AmountInput {...labelled(props)} value={number(value)} onChange={onChange} />;
     case 'instant':
       return (
         <InstantInput
@@ -192,22 +192,6 @@ function ChoicesInput({ choices, ...field }: ManyPickerProps & { choices: FieldS
         fitting(options, typed),
         options.filter((one) => field.value.includes(one.value)),
       )}
-    />
-  );
-}
-
-function FigureInput(props: FieldInputProps) {
-  const scale = props.spec.type === 'money' ? moneyScale : 1;
-  return (
-    <NumberInput
-      {...labelled(props)}
-      value={typeof props.value === 'number' ? props.value / scale : ''}
-      onChange={(next) => {
-        props.onChange(next === '' ? null : Math.round(Number(next) * scale));
-      }}
-      decimalScale={scale === 1 ? 0 : 2}
-      fixedDecimalScale={scale !== 1}
-      hideControls
     />
   );
 }

@@ -2,9 +2,7 @@ import { type KeyboardEvent, useEffect, useRef } from 'react';
 
 /** The first input that holds something unfinished, such as a date without its year: its value is empty, and would be lost. The browser says what it lacks. */
 export function halfTyped(within: ParentNode): HTMLElement | null {
-  const input = [...within.querySelectorAll('input')].find(
-    (one) => one.validity.badInput || one.hasAttribute('data-unread'),
-  );
+  const input = [...within.querySelectorAll('input')].find((one) => one.validity.badInput || one.validity.customError);
   input?.reportValidity();
   return input ?? null;
 }

@@ -2,6 +2,7 @@ import { Button, Group, Popover, Stack, TextInput } from '@mantine/core';
 import { IconChevronDown } from '@tabler/icons-react';
 import { useState } from 'react';
 import type { Catalogue } from '@/lib/i18n';
+import { moneyScale, parseAmount } from '@/lib/money';
 import { useLanguage, useText } from '@/state/language';
 
 /** As the program takes it: that there is no number. */
@@ -18,9 +19,10 @@ export function figureWords(t: Catalogue, language: string, span: string): strin
 }
 
 /** What somebody typed as the program reads it; null where it is no number. */
-export function figureTyped(text: string): string | null {
-  const plain = text.trim().replace(',', '.');
-  return plain === '' || /^-?\d+(\.\d+)?$/.test(plain) ? plain : null;
+export function figureTyped(text: string, language: string): string | null {
+  const hundredths = parseAmount(text, language);
+  if (hundredths === null) return text.trim() === '' ? '' : null;
+  return String(hundredths / moneyScale);
 }
 
 interface FigureFilterProps {
@@ -57,14 +59,16 @@ export function FigureFilter({ label, span, onChange, open = false }: FigureFilt
 
 function Bounds({ label, span, onChange }: Omit<FigureFilterProps, 'open'>) {
   const t = useText();
+  const language = useLanguage();
+  const shown = (bound: string) => (bound === '' ? '' : Number(bound).toLocaleString(language));
   const [first = '', last = first] = span === noFigure ? [] : span.split('..');
-  const [typed, setTyped] = useState([first, last] as const);
+  const [typed, setTyped] = useState([shown(first), shown(last)] as const);
   const type = (from: string, to: string) => {
     setTyped([from, to]);
-    const [least, most] = [figureTyped(from), figureTyped(to)];
+    const [least, most] = [figureTyped(from, language), figureTyped(to, language)];
     if (least !== null && most !== null) onChange(least === '' && most === '' ? '' : `${least}..${most}`);
   };
-  const wrong = (text: string) => (figureTyped(text) === null ? t.records.noNumber : undefined);
+  const wrong = (text: string) => (figureTyped(text, language) === null ? t.records.noNumber : undefined);
   return (
     <Stack gap={6} role="group" aria-label={label}>
       <Group gap={8} wrap="nowrap" align="start">

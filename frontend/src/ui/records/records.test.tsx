@@ -144,7 +144,8 @@ it('says spans of numbers in words, and takes no others', () => {
   expect(
     ['12..12', '1500..', '..2,5', '1..2', '-'].map((span) => figureWords(t, 'de', span.replace(',', '.'))),
   ).toEqual(['12', 'ab 1.500', 'bis 2,5', '1 – 2', 'Ohne Zahl']);
-  expect(['12,50', ' -3 ', '', 'ten', '1.5.2'].map(figureTyped)).toEqual(['12.50', '-3', '', null, null]);
+  const typed = ['12,50', ' -3 ', '', 'ten', '1.5.2', '1.800'];
+  expect(typed.map((one) => figureTyped(one, 'de'))).toEqual(['12.5', '-3', '', null, null, '1800']);
 });
 
 it('gives a column room for its words and its head, and the rest to the title', () => {

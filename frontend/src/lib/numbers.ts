@@ -1,0 +1,34 @@
+/** The largest number of digits, decimals included, that stays exact. */
+const digitsMax = 15;
+
+const decimalSeparatorOf = (language: string): string =>
+  new Intl.NumberFormat(language).formatToParts(1.5).find((part) => part.type === 'decimal')?.value ?? '.';
+
+/** Reads digits with a given decimal separator. The other one, a space or an apostrophe may separate thousands. */
+function read(text: string, decimalSeparator: string): { whole: string; fraction: string } | null {
+  const [whole = '', fraction = '', ...more] = text.split(decimalSeparator);
+  const grouped = /^[1-9]\d{0,2}([.,\s'’])\d{3}(\1\d{3})*$/.test(whole);
+  if (more.length > 0 || !(grouped || /^\d*$/.test(whole)) || !/^\d*$/.test(fraction)) return null;
+  return whole + fraction === '' ? null : { whole: whole.replace(/\D/g, ''), fraction };
+}
+
+/**
+ * Reads a number as the language writes it (1,249.5 or 1.249,5) and returns it as a whole count of its last decimal place: with two decimals,
+ * 12.5 is 1250. The other language's form is accepted where it can mean nothing else. Returns null for anything that would have to be guessed
+ * or rounded, such as an English amount of "1.800".
+ */
+export function parseNumber(typed: string, language: string, decimals: number): number | null {
+  const [, minus, text = ''] = /^(?:\+|([-−]))?\s*(.*)$/s.exec(typed.trim()) ?? [];
+  const own = decimalSeparatorOf(language);
+  const parts = read(text, own) ?? read(text, own === '.' ? ',' : '.');
+  if (parts === null) return null;
+  const mayBeThousands = /^[1-9]\d{0,2}[.,]\d{3}$/.test(text) && parts.fraction.length > decimals;
+  const fraction = parts.fraction.replace(/0+$/, '');
+  const digits = parts.whole + fraction.padEnd(decimals, '0');
+  if (mayBeThousands || fraction.length > decimals || digits.length > digitsMax) return null;
+  return minus === undefined ? Number(digits) : 0 - Number(digits);
+}
+
+/** Writes what parseNumber returns, so that it reads back the same. */
+export const formatNumber = (count: number, language: string, decimals: number): string =>
+  (count / 10 ** decimals).toLocaleString(language, { maximumFractionDigits: decimals, useGrouping: false });

@@ -1,0 +1,56 @@
+import { screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { useState } from 'react';
+import { expect, it } from 'vitest';
+import { show } from '@test/world';
+import type { Value } from '@/bridge/contract';
+import type { Language } from '@/lib/i18n';
+import { LanguageContext } from '@/state/language';
+import { FieldInput } from './FieldInput';
+import type { FieldSpec } from './spec';
+import { fieldLeftOpen } from './useSubmission';
+
+async function typeInto(type: FieldSpec['type'], language: Language, text: string) {
+  const spec: FieldSpec = { name: 'n', label: 'N', type, rule: 'register', choices: [], target: '', required: false };
+  const Form = () => {
+    const [value, setValue] = useState<Value>(null);
+    return (
+      <LanguageContext value={language}>
+        <form>
+          <FieldInput spec={spec} value={value} onChange={setValue} />
+          <output>{JSON.stringify(value)}</output>
+        </form>
+      </LanguageContext>
+    );
+  };
+  await show(<Form />);
+  const input = screen.getByLabelText('N');
+  await userEvent.type(input, text);
+  return { input, saved: screen.getByRole('status').textContent };
+}
+
+it.each([
+  ['money', 'en', '1,249.00', '124900'],
+  ['money', 'de', '1.800', '180000'],
+  ['integer', 'en', '1,200', '1200'],
+  ['integer', 'de', '1.200', '1200'],
+] as const)('saves %s typed in %s as %s', async (type, language, text, want) => {
+  const { input, saved } = await typeInto(type, language, text);
+  expect(saved).toBe(want);
+  expect(input).toHaveValue(text);
+  expect(fieldLeftOpen()).toBeNull();
+});
+
+it.each([
+  ['money', 'en', '1.800', /at most two decimals/],
+  ['integer', 'de', '2,5', /ganze Zahl/],
+] as const)(
+  'refuses %s typed in %s as %s, keeps the text and holds the form back',
+  async (type, language, text, says) => {
+    const { input, saved } = await typeInto(type, language, text);
+    expect(saved).toBe('null');
+    expect(input).toHaveValue(text);
+    expect(screen.getByText(says)).toBeInTheDocument();
+    expect(fieldLeftOpen()).toBe(input);
+  },
+);

@@ -1,0 +1,62 @@
+import { typedMinutes } from '@/lib/minutes';
+import { amountText, parseAmount } from '@/lib/money';
+import { formatNumber, parseNumber } from '@/lib/numbers';
+import { useLanguage, useText } from '@/state/language';
+import { type InputLook, ParsedInput } from './ParsedInput';
+
+interface NumberInputProps extends InputLook {
+  value: number | null;
+  /** gets null while the input is empty or cannot be read */
+  onChange: (value: number | null) => void;
+}
+
+/** A whole number as the interface's language writes it. With `upTo` it has to lie between 1 and that limit. */
+export function WholeNumberInput({ value, onChange, upTo, ...input }: NumberInputProps & { upTo?: number }) {
+  const t = useText();
+  const language = useLanguage();
+  const parse = (typed: string) => {
+    const number = parseNumber(typed, language, 0);
+    return number !== null && upTo !== undefined && (number < 1 || number > upTo) ? null : number;
+  };
+  return (
+    <ParsedInput
+      input={{ inputMode: 'numeric', ...input }}
+      value={value}
+      onChange={onChange}
+      parse={parse}
+      format={(number) => formatNumber(number, language, 0)}
+      refusal={upTo === undefined ? t.common.notWhole : t.common.notUpTo(upTo.toLocaleString(language))}
+    />
+  );
+}
+
+/** An amount of money, in hundredths, as the interface's language writes it. */
+export function AmountInput({ value, onChange, ...input }: NumberInputProps) {
+  const t = useText();
+  const language = useLanguage();
+  return (
+    <ParsedInput
+      input={{ inputMode: 'decimal', ...input }}
+      value={value}
+      onChange={onChange}
+      parse={(typed) => parseAmount(typed, language)}
+      format={(cents) => amountText(cents, language)}
+      refusal={t.common.notAmount}
+    />
+  );
+}
+
+/** Minutes, which may be typed as hours or days. */
+export function MinutesInput({ value, onChange, ...input }: NumberInputProps) {
+  const t = useText();
+  return (
+    <ParsedInput
+      input={{ placeholder: '90, 4 h, 2 d', ...input }}
+      value={value}
+      onChange={onChange}
+      parse={typedMinutes}
+      format={String}
+      refusal={t.plans.noSpan}
+    />
+  );
+}

@@ -1,0 +1,44 @@
+import { TextInput, type TextInputProps } from '@mantine/core';
+import { useLayoutEffect, useRef, useState } from 'react';
+
+export type InputLook = Omit<TextInputProps, 'value' | 'onChange'>;
+
+interface ParsedInputProps<T> {
+  input: InputLook;
+  value: T | null;
+  /** gets null while the input is empty or cannot be read */
+  onChange: (value: T | null) => void;
+  /** returns null for text that cannot be read */
+  parse: (typed: string) => T | null;
+  format: (value: T) => string;
+  /** tells how to write a value; shown while the text cannot be read */
+  refusal: string;
+}
+
+/** Keeps what a person types exactly as typed. Text that cannot be read makes the input invalid, so that no form saves it as empty. */
+export function ParsedInput<T>({ input, value, onChange, parse, format, refusal }: ParsedInputProps<T>) {
+  const element = useRef<HTMLInputElement>(null);
+  // The text stands until the owner moves on to another value: it may follow late, or ignore null.
+  const [typed, setTyped] = useState<{ text: string; over: T | null } | null>(null);
+  const parsed = typed === null ? null : parse(typed.text);
+  const current = typed !== null && (parsed === value || typed.over === value);
+  if (typed !== null && parsed === value && typed.over !== value) setTyped({ text: typed.text, over: value });
+  const unreadable = current && parsed === null && typed.text.trim() !== '';
+  useLayoutEffect(() => {
+    element.current?.setCustomValidity(unreadable ? refusal : '');
+  }, [unreadable, refusal]);
+  return (
+    <TextInput
+      autoComplete="off"
+      {...input}
+      ref={element}
+      value={current ? typed.text : value === null ? '' : format(value)}
+      error={unreadable ? refusal : input.error}
+      onChange={(event) => {
+        const text = event.currentTarget.value;
+        setTyped({ text, over: value });
+        onChange(parse(text));
+      }}
+    />
+  );
+}
