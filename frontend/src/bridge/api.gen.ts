@@ -5507,6 +5507,8 @@ export interface components {
         DirectoryRun: {
             applied: boolean;
             changed: components["schemas"]["Some"];
+            /** @description accounts that share an address or a login with another account or person */
+            conflicts?: components["schemas"]["Some"];
             leavers: components["schemas"]["Some"];
             new: components["schemas"]["Some"];
             /** Format: int64 */
@@ -6057,6 +6059,11 @@ export interface components {
         };
         Holidays: {
             days: components["schemas"]["Holiday"][] | null;
+            /**
+             * Format: int64
+             * @description the last year for which endless rules, such as the first Monday in May, were expanded
+             */
+            lastYear?: number;
             /**
              * Format: int64
              * @description events with a time of day, which are no holidays
@@ -7044,6 +7051,8 @@ export interface components {
         PeriodTimes: {
             /** @description a zone of the file that is not known; its times were taken as those of zone */
             foreign?: string;
+            /** @description the first future time that was left out because there are more than 1,000 */
+            omitted?: components["schemas"]["PeriodTime"];
             /** @description up to two years ahead */
             times: components["schemas"]["PeriodTime"][] | null;
             zone: string;
