@@ -17,6 +17,7 @@ import (
 	"holdfast/app/prefs"
 	"holdfast/backend/attachment"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/enclosure"
 	"holdfast/backend/record"
 )
 
@@ -72,6 +73,7 @@ type Attachment struct {
 	State    string    `json:"state" enum:"here,coming,waiting,elsewhere"`
 	Received int64     `json:"received" doc:"bytes that are here"`
 	Picture  bool      `json:"picture" doc:"may be shown in place"`
+	Internal bool      `json:"internal,omitempty" doc:"it belongs to an internal note, and cannot be sent with a reply"`
 	Signer   string    `json:"signer,omitempty" doc:"of a signature: who gave it"`
 	On       *Ref      `json:"on,omitempty" doc:"the merged ticket on which it hangs; its path is that ticket's"`
 }
@@ -167,13 +169,14 @@ func (v *Services) attachments(state *record.State) Attachments {
 	for _, edit := range v.Store.PendingOf(state.ID) {
 		tentative[edit.ID] = true
 	}
-	view := Attachments{Attachments: []Attachment{}}
+	view, entries := Attachments{Attachments: []Attachment{}}, enclosure.Of(state)
 	for _, f := range attachment.Of(state) {
 		standing := v.Files.Standing(f.Blob)
 		view.Attachments = append(view.Attachments, Attachment{
 			Item: f.ID.String(), Name: f.Name, Media: f.Media, Size: f.Size, By: v.ref(f.Origin.Author), At: moment(f.Origin),
 			Device: v.device(f.Origin.Edit.Device), Pending: tentative[f.Origin.Edit],
 			State: standing.State, Received: standing.Received, Picture: attachment.Picture(f.Media), Signer: f.Signer,
+			Internal: entries.Internal(f.ID),
 		})
 	}
 	return view

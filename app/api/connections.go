@@ -164,7 +164,11 @@ func (r *reading) traffic(_ context.Context, in *ByID) (Traffic, error) {
 		return all, err
 	}
 	mailboxes := uuid.UUIDs(r.Tables.For(connection.KindMailbox).Having(nil)).Strings()
-	filters := map[string][]string{connection.FieldAbout: {id.String()}, connection.FieldConnection: append(mailboxes, query.None)}
+	about := []string{id.String()}
+	for _, merged := range r.shelf.MergedTickets(r.shelf.One(id)) {
+		about = append(about, merged.ID.String())
+	}
+	filters := map[string][]string{connection.FieldAbout: about, connection.FieldConnection: append(mailboxes, query.None)}
 	if slices.Contains(connection.Served(), r.kindOf(id)) {
 		filters = map[string][]string{connection.FieldConnection: {id.String()}}
 	}

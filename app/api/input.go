@@ -7,6 +7,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/enclosure"
 	"holdfast/backend/record"
 )
 
@@ -75,6 +76,18 @@ func entryOf(definition record.Definition, given any) (record.Value, error) {
 			named[name] = record.Integer(int64(part))
 		case bool:
 			named[name] = record.Flag(part)
+		case []any:
+			if name == enclosure.ItemFiles {
+				texts := make([]string, len(part))
+				for i, one := range part {
+					texts[i], _ = one.(string) // anything else is refused as no id
+				}
+				files, err := parseFileList(texts)
+				if err != nil {
+					return nil, err
+				}
+				named[name] = enclosure.List(files)
+			}
 		}
 	}
 	return record.Named(named), nil

@@ -10,6 +10,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/desk"
+	"holdfast/backend/enclosure"
 	"holdfast/backend/record"
 	"holdfast/backend/sla"
 	"holdfast/backend/ticket"
@@ -51,17 +52,18 @@ type Freed struct {
 
 // ConversationEntry is one reply, note or event of a ticket.
 type ConversationEntry struct {
-	Item      string    `json:"item"`
-	Kind      string    `json:"kind" enum:"reply,note,event"`
-	Text      string    `json:"text"`
-	HTML      string    `json:"html" doc:"sanitised"`
-	By        *Ref      `json:"by"`
-	At        time.Time `json:"at"`
-	Pending   bool      `json:"pending"`
-	Device    string    `json:"device,omitempty"`
-	Quoted    string    `json:"quoted,omitempty" doc:"the signature and the history below a mail"`
-	TakenBack bool      `json:"takenBack,omitempty" doc:"its author took it back; somebody may have read it"`
-	On        *Ref      `json:"on,omitempty" doc:"the ticket that it was said on, where that was merged into this one"`
+	Item      string      `json:"item"`
+	Kind      string      `json:"kind" enum:"reply,note,event"`
+	Text      string      `json:"text"`
+	HTML      string      `json:"html" doc:"sanitised"`
+	By        *Ref        `json:"by"`
+	At        time.Time   `json:"at"`
+	Pending   bool        `json:"pending"`
+	Device    string      `json:"device,omitempty"`
+	Quoted    string      `json:"quoted,omitempty" doc:"the signature and the history below a mail"`
+	TakenBack bool        `json:"takenBack,omitempty" doc:"its author took it back; somebody may have read it"`
+	On        *Ref        `json:"on,omitempty" doc:"the ticket that it was said on, where that was merged into this one"`
+	Files     []EntryFile `json:"files,omitempty" doc:"the attached files that belong to it"`
 }
 
 // Clock is one service-level clock with the words that explain its due time.
@@ -116,8 +118,9 @@ type takeInput struct {
 type sayInput struct {
 	ByID
 	Body struct {
-		Text string `json:"text"`
-		Item string `json:"item,omitempty" doc:"made by the caller, so that a retry says it once"`
+		Text  string   `json:"text"`
+		Item  string   `json:"item,omitempty" doc:"made by the caller, so that a retry says it once"`
+		Files []string `json:"files,omitempty" doc:"the attached files that belong to it, by item; if left out, a reply takes your files that it names"`
 	}
 }
 
@@ -192,7 +195,11 @@ func (s *server) say(ctx context.Context, field string, in *sayInput) (*body[Tic
 			return nil, err
 		}
 	}
-	if state, err = v.Desk.Say(ctx, v.Actor, state.ID, field, in.Body.Text, item); err != nil {
+	files, err := parseFileList(in.Body.Files)
+	if err != nil {
+		return nil, err
+	}
+	if state, err = v.Desk.Say(ctx, v.Actor, state.ID, field, in.Body.Text, item, files...); err != nil {
 		return nil, err
 	}
 	return answer(v.ticket(ctx, state))
@@ -293,7 +300,7 @@ func (v *Services) formField(kind string, definition record.Definition, required
 
 // conversation puts replies and notes into one order of time.
 func (v *Services) conversation(state *record.State) []ConversationEntry {
-	entries := []ConversationEntry{}
+	entries, files := []ConversationEntry{}, enclosure.Of(state)
 	tentative := map[record.EditID]bool{}
 	for _, edit := range v.Store.PendingOf(state.ID) {
 		tentative[edit.ID] = true
@@ -308,7 +315,8 @@ func (v *Services) conversation(state *record.State) []ConversationEntry {
 			}
 			text, quoted := trait.Said(item.Value)
 			entries = append(entries, ConversationEntry{
-				Item: item.ID.String(), Kind: list.kind, Text: text, HTML: v.render(text), By: v.ref(item.Author), At: moment(item.Origin),
+				Files: entryFiles(files.Files(item.ID)),
+				Item:  item.ID.String(), Kind: list.kind, Text: text, HTML: v.render(text), By: v.ref(item.Author), At: moment(item.Origin),
 				Pending: tentative[item.Edit], Device: v.device(item.Edit.Device).Name, TakenBack: takenBack, Quoted: quoted,
 			})
 		}

@@ -112,9 +112,19 @@ func (n *news) read(commit *store.Commit) {
 				n.deliver(hook, state, uuid.NewSHA1(state.ID, []byte(hook.ID.String()+edit.ID.String())), record.ID{}, happeningOf(state, edit, &outcome))
 			}
 		}
-		for _, one := range notice.On(state, n.desk.PhaseOf(state)) {
-			if one.Edit == edit.ID && n.mails(&one, state) {
-				n.deliver(n.mailboxFor(state, outlets), state, uuid.NewSHA1(state.ID, []byte(one.Person.String()+one.Key())), one.Person, one.Key())
+		n.mailNotices(state, edit.ID, outlets)
+	}
+}
+
+// mailNotices notes the mails that follow from an edit of a record. People who follow it through a merged ticket get theirs about that
+// ticket, so that they see only their own number, title and thread.
+func (n *news) mailNotices(state *record.State, edit record.EditID, outlets []*record.State) {
+	told := map[string]bool{}
+	for _, about := range append([]*record.State{state}, n.shelf.MergedTickets(state)...) {
+		for _, one := range n.shelf.Notices(about) {
+			if one.Edit == edit && one.Source == state.ID && !told[one.Topic()] && n.mails(&one, about) {
+				told[one.Topic()] = true
+				n.deliver(n.mailboxFor(about, outlets), about, uuid.NewSHA1(state.ID, []byte(one.Person.String()+one.Key())), one.Person, one.Key())
 			}
 		}
 	}

@@ -3,18 +3,13 @@ package connector
 import (
 	"cmp"
 	"context"
-	"errors"
-	"io"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/google/uuid"
 
-	"holdfast/app/remote"
-	"holdfast/backend/attachment"
 	"holdfast/backend/connection"
-	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
 	"holdfast/backend/mail"
 	"holdfast/backend/notice"
@@ -24,10 +19,7 @@ import (
 	"holdfast/backend/trait"
 )
 
-const (
-	referencesMax    = 10
-	enclosedBytesMax = 25 << 20
-)
+const referencesMax = 10
 
 func (c *Connector) letterTo(mailbox *record.State, to mail.Address, subject, text string) *mail.Letter {
 	return &mail.Letter{
@@ -68,7 +60,7 @@ func (p *postman) say(one *telling, occasion, text string) string {
 	})
 }
 
-// letter is never nil. Its error is a *remote.Refusal: a file is too large, or has not reached this node yet.
+// letter is never nil. Its error is a *remote.Refusal: its files are too large, or cannot be read.
 func (p *postman) letter(shelf *desk.Shelf, e envelope) (*mail.Letter, error) {
 	first, abouts := &e[0], map[*record.State]bool{}
 	to := mail.Address{Name: first.to.Text(people.FieldTitle), Email: people.Address(first.to)}
@@ -132,36 +124,17 @@ func Portal(shelf *desk.Shelf) *record.State {
 	return cmp.Or(slices.DeleteFunc(shelf.All(connection.KindPortal, nil), func(one *record.State) bool { return !connection.Runs(one) })...)
 }
 
-// threadOf gives an id that all mails about a record share, and those of the last that came in.
+// threadOf gives an id that all mails about a record share, and those of the last that came in. It leaves out the mails of people who
+// joined through a merge, because a Message-ID often reveals its sender.
 func threadOf(shelf *desk.Shelf, about *record.State, from string) (ids []string) {
+	private := map[record.EditID]bool{}
+	for _, reply := range about.Fields[trait.FieldReplies].Items {
+		private[reply.Edit] = shelf.JoinedByMerge(about, reply.Author)
+	}
 	for _, one := range shelf.Naming(connection.KindMail, connection.FieldAbout, about.ID) {
-		if one.Text(connection.FieldOutcome) != connection.Noted && one.Text(connection.FieldMessageID) != "" {
+		if one.Text(connection.FieldOutcome) != connection.Noted && !private[one.Created.Edit] && one.Text(connection.FieldMessageID) != "" {
 			ids = append(ids, one.Text(connection.FieldMessageID))
 		}
 	}
 	return append([]string{mail.IDOf(about.Text(trait.FieldNumber), uuid.NewSHA1(about.ID, nil), from)}, ids[max(len(ids)-referencesMax, 0):]...)
-}
-
-func (p *postman) enclose(letter *mail.Letter, e envelope) error {
-	var size int64
-	for _, one := range e {
-		if one.Occasion != notice.Answer && (one.Occasion != notice.Reply || ticket.Is(one.about.Kind) && p.desk.IsAgent(one.to.ID)) {
-			continue
-		}
-		for _, file := range attachment.SentWith(one.about, one.Origin, one.Text) {
-			if size += file.Size; size > enclosedBytesMax {
-				return &remote.Refusal{Answer: "its files are larger than 25 MiB", Final: true}
-			}
-			content, err := p.Store.Blobs().Open(file.Blob)
-			if err != nil {
-				return &remote.Refusal{Answer: "a file has not reached the node yet"}
-			}
-			whole, err := io.ReadAll(content)
-			if err := errors.Join(err, content.Close()); err != nil {
-				return &remote.Refusal{Answer: fault.SentenceOf(err)}
-			}
-			letter.Files = append(letter.Files, mail.File{Name: file.Name, Media: file.Media, Content: whole})
-		}
-	}
-	return nil
 }

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"holdfast/app/remote"
+	"holdfast/backend/attachment"
 	"holdfast/backend/connection"
 	"holdfast/backend/desk"
 	"holdfast/backend/figure"
@@ -47,6 +48,7 @@ func newPostman(j *job) *postman {
 type telling struct {
 	notice.Notice
 	delivery, about, to *record.State
+	files               []attachment.File
 }
 
 // envelope is what goes into one mail.
@@ -73,6 +75,9 @@ func (p *postman) work(ctx context.Context) error {
 		if err := p.settle(ctx, needless, connection.Dropped, nil, time.Time{}); err != nil {
 			return err
 		}
+		if tellings, err = p.withFilesPresent(ctx, shelf, tellings); err != nil {
+			return err
+		}
 		if envelopes := p.fill(tellings); len(envelopes) > 0 || !p.worked { // it connects at first, so that a mistake shows before any mail waits
 			if err := p.send(ctx, account, shelf, envelopes); err != nil {
 				return err
@@ -92,7 +97,7 @@ func (p *postman) sortOut(shelf *desk.Shelf) (tellings []telling, needless []*re
 			continue // not agreed yet
 		}
 		if notices[about] == nil {
-			notices[about] = notice.On(about, p.desk.PhaseOf(about))
+			notices[about] = shelf.Notices(about)
 		}
 		at := slices.IndexFunc(notices[about], func(n notice.Notice) bool {
 			return n.Person == to.ID && n.Key() == delivery.Text(connection.FieldTells)
@@ -100,7 +105,7 @@ func (p *postman) sortOut(shelf *desk.Shelf) (tellings []telling, needless []*re
 		if address := strings.ToLower(people.Address(to)); at < 0 || address == "" || slices.Contains(own, address) {
 			needless = append(needless, delivery)
 		} else if !notice.WishesOf(to).Holds(notices[about][at].Occasion, p.Services.Now()) {
-			tellings = append(tellings, telling{notices[about][at], delivery, about, to})
+			tellings = append(tellings, telling{notices[about][at], delivery, about, to, p.filesFor(shelf, &notices[about][at], to)})
 		}
 	}
 	return tellings, needless
@@ -150,8 +155,10 @@ func (p *postman) send(ctx context.Context, account *remote.Account, shelf *desk
 	}
 	defer sender.Close()
 	for _, e := range envelopes {
-		if err := p.post(ctx, sender, shelf, e); err != nil {
-			return err
+		for _, part := range e.split() {
+			if err := p.post(ctx, sender, shelf, part); err != nil {
+				return err
+			}
 		}
 	}
 	return p.works(ctx, nil)
@@ -168,7 +175,7 @@ func (p *postman) post(ctx context.Context, sender *remote.Sender, shelf *desk.S
 		err = sender.Send(letter)
 	}
 	if refusal, is := errors.AsType[*remote.Refusal](err); is {
-		return p.refused(ctx, e, refusal)
+		return p.refused(ctx, shelf, e, refusal)
 	}
 	if err != nil {
 		return err
@@ -183,7 +190,7 @@ func (p *postman) post(ctx context.Context, sender *remote.Sender, shelf *desk.S
 }
 
 // refused treats a last refusal as a bounce.
-func (p *postman) refused(ctx context.Context, e envelope, refusal *remote.Refusal) error {
+func (p *postman) refused(ctx context.Context, shelf *desk.Shelf, e envelope, refusal *remote.Refusal) error {
 	if failed, err := p.putOff(ctx, e.deliveries(), refusal); err != nil || !failed {
 		return err
 	}
@@ -197,5 +204,5 @@ func (p *postman) refused(ctx context.Context, e envelope, refusal *remote.Refus
 	if !notice.ForCaller(first.Occasion) { // a warning that cannot be mailed would warn again
 		return nil
 	}
-	return p.agree(ctx, desk.Warning(first.about, first.delivery.ID, desk.Undelivered(p.of, bounce)))
+	return p.agree(ctx, desk.Warning(shelf.One(first.Source), first.delivery.ID, desk.Undelivered(p.of, bounce)))
 }

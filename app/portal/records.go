@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
+	"holdfast/backend/enclosure"
 	"holdfast/backend/knowledge"
 	"holdfast/backend/record"
 	"holdfast/backend/ticket"
@@ -87,9 +88,13 @@ func (v *visit) shownOf(state *record.State) (*shown, error) {
 
 func (v *visit) saidIn(state *record.State, origin record.Origin, text string) said {
 	one := said{On: state.ID, By: cmp.Or(v.services.Desk.NameOf(origin.Author), v.House()), Text: text, At: origin.When()}
-	if origin.On == 0 { // an import or a move brings all files in one edit, internal ones too
-		one.Files = attachment.SentWith(state, origin, text)
+	entry := state.ID
+	for _, reply := range state.Fields[trait.FieldReplies].Items {
+		if reply.Origin == origin && origin != state.Created {
+			entry = reply.ID
+		}
 	}
+	one.Files = enclosure.Of(state).Files(entry)
 	return one
 }
 

@@ -4,7 +4,6 @@ package attachment
 import (
 	"mime"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -218,17 +217,4 @@ func Served(media string) string {
 // Path gives where the API has the content of a record's file. Texts show pictures by it.
 func Path(of, file record.ID) string {
 	return "/api/v1/records/" + of.String() + "/attachments/" + file.String() + "/content"
-}
-
-// SentWith gives the files that go out with a reply: those that came with it, and its author's newest of each name that stands in it.
-func SentWith(state *record.State, reply record.Origin, text string) (files []File) {
-	for _, f := range slices.Backward(Of(state)) {
-		whole := regexp.MustCompile(`(^|[^\pL\d_.-])` + regexp.QuoteMeta(f.Name) + `($|[^\pL\d_-])`)
-		named := f.Origin.Author == reply.Author && f.Origin.At <= reply.At && strings.Contains(f.Name, ".") && whole.MatchString(text)
-		if f.Origin.Edit == reply.Edit || named && !slices.ContainsFunc(files, func(newer File) bool { return newer.Name == f.Name }) {
-			files = append(files, f)
-		}
-	}
-	slices.Reverse(files)
-	return files
 }

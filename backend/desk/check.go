@@ -7,6 +7,7 @@ import (
 	"holdfast/backend/attachment"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
+	"holdfast/backend/enclosure"
 	"holdfast/backend/governance"
 	"holdfast/backend/record"
 	"holdfast/backend/trait"
@@ -153,6 +154,9 @@ func (d *Desk) checkMutations(state *record.State, mutations []record.Mutation) 
 	}
 	for i := range mutations {
 		if err := d.checkMutation(kind, &mutations[i]); err != nil {
+			return err
+		}
+		if err := enclosure.Validate(state, &mutations[i]); err != nil {
 			return err
 		}
 	}

@@ -8,6 +8,8 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/record"
 	"holdfast/backend/ticket"
+	"holdfast/backend/trait"
+	"holdfast/backend/workflow"
 )
 
 // PhaseMerged is what a ticket is in that stands in another one. It is done with there, whatever its own status says.
@@ -100,8 +102,26 @@ func (d *Desk) unmergeable(r record.Reader, mutations []record.Mutation) (*recor
 		case other.Space != state.Space:
 			return refuse("The two tickets belong to different sites. Move one to the other's site, then merge them.")
 		}
+		if hides, err := d.wouldHide(r, state, other); err != nil {
+			return nil, err
+		} else if hides {
+			return refuse("An open ticket cannot be merged into one that is resolved or closed. Reopen that ticket first, or link the two.")
+		}
 	}
 	return nil, nil
+}
+
+// wouldHide reports whether a merge would take an open ticket out of every queue, because the work on its target has ended.
+func (d *Desk) wouldHide(r record.Reader, state, target *record.State) (bool, error) {
+	shelf := d.shelfOn(r)
+	if further := shelf.MergeTargets(target); len(further) > 0 {
+		target = further[len(further)-1].Ticket
+	}
+	ended := func(one *record.State) bool {
+		phase := workflow.Phase(d.Phase(one.Kind, one.Text(trait.FieldStatus)))
+		return one.Archived || phase == workflow.Resolved || phase == workflow.Closed
+	}
+	return ended(target) && !ended(state), shelf.Err()
 }
 
 // mergedBackwards reports whether an edit does nothing but merge two tickets that somebody else has merged the other way round meanwhile. Both wanted them to be

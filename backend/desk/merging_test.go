@@ -139,3 +139,25 @@ func TestWhatCannotBeOneMatterStaysApart(t *testing.T) {
 		t.Errorf("merged into one that is gone: %+v", result)
 	}
 }
+
+func TestAnOpenTicketIsNotMergedIntoAFinishedOne(t *testing.T) {
+	b := newBench(t)
+	open, closed, inClosed, alsoClosed := b.incident().ID, b.incident().ID, b.incident().ID, b.incident().ID
+	b.merge(closed, inClosed)
+	for _, id := range []record.ID{closed, alsoClosed} {
+		b.step(id, "new", "cancelled", record.Pair{Field: "cancel_reason", Value: record.Text("Not needed")})
+	}
+	for _, target := range []record.ID{closed, inClosed} {
+		if result := b.merge(target, open); len(result.Refused) != 1 || fault.CodeOf(result.Refused[0].Why) != desk.NotMergeable {
+			t.Errorf("the device accepts it: %+v", result)
+		}
+		// Ben was offline, and did not know that the target had been closed.
+		b.force("b", ben, open, "merge", into(target))
+		b.expect(record.Parked, string(desk.NotMergeable))
+	}
+	if phase := b.PhaseOf(b.committed[open]); phase != "open" {
+		t.Errorf("the open ticket is %s", phase)
+	}
+	b.merge(closed, alsoClosed)
+	b.merged(closed, inClosed, alsoClosed)
+}

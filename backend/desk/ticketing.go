@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/enclosure"
 	"holdfast/backend/record"
 	"holdfast/backend/trait"
 	"holdfast/backend/workflow"
@@ -24,7 +25,10 @@ func (d *Desk) Take(ctx context.Context, actor Actor, id, expected record.ID) (*
 }
 
 // Say appends to a ticket's replies (seen by the caller) or notes (internal). item is made by the caller, so that a retry says it once.
-func (d *Desk) Say(ctx context.Context, actor Actor, id record.ID, field, text string, item record.ID) (*record.State, error) {
+// files lists the attached files that belong to the entry; if it is nil, the text decides which ones do.
+func (d *Desk) Say(ctx context.Context, actor Actor, id record.ID, field, text string, item record.ID, files ...record.ID) (
+	*record.State, error,
+) {
 	if strings.TrimSpace(text) == "" {
 		return nil, fault.New(fault.Invalid, "desk.Say", "There is nothing to send yet: write something first.")
 	}
@@ -32,9 +36,12 @@ func (d *Desk) Say(ctx context.Context, actor Actor, id record.ID, field, text s
 	if field == trait.FieldReplies {
 		action = "reply"
 	}
+	entry := map[string]record.Value{trait.ItemText: record.Text(text)}
+	if files != nil {
+		entry[enclosure.ItemFiles] = enclosure.List(files)
+	}
 	return d.Change(ctx, actor, Intent{Record: id, Action: action, Mutations: []record.Mutation{{
-		Op: record.OpAppend, Field: field, Item: item,
-		Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(text)}),
+		Op: record.OpAppend, Field: field, Item: item, Value: record.Named(entry),
 	}}})
 }
 

@@ -26,15 +26,16 @@ type Letter struct {
 	References []string // the oldest first
 	Submitted  string   // "": a person wrote it
 	Text, HTML string
-	Files      []File
+	Files      []File // one whose Place ends the address of a picture in HTML is embedded there
 }
 
 // Bytes gives it as a server takes it.
 func (l *Letter) Bytes() ([]byte, error) {
+	text, html, contentIDs := l.withEmbeddedPictures()
 	b := enmime.Builder().From(line(l.From.Name), l.From.Email).To(line(l.To.Name), l.To.Email).Subject(line(l.Subject)).Date(l.Date)
-	b = b.Header("Message-ID", "<"+l.ID+">").Header("X-Auto-Response-Suppress", "OOF, AutoReply").Text([]byte(l.Text))
-	if l.HTML != "" {
-		b = b.HTML([]byte(l.HTML))
+	b = b.Header("Message-ID", "<"+l.ID+">").Header("X-Auto-Response-Suppress", "OOF, AutoReply").Text([]byte(text))
+	if html != "" {
+		b = b.HTML([]byte(html))
 	}
 	if len(l.References) > 0 {
 		b = b.Header("In-Reply-To", "<"+l.References[len(l.References)-1]+">").Header("References", "<"+strings.Join(l.References, "> <")+">")
@@ -42,8 +43,12 @@ func (l *Letter) Bytes() ([]byte, error) {
 	if l.Submitted != "" {
 		b = b.Header("Auto-Submitted", l.Submitted)
 	}
-	for _, file := range l.Files {
-		b = b.AddAttachment(file.Content, file.Media, file.Name)
+	for i, file := range l.Files {
+		if id, embedded := contentIDs[i]; embedded {
+			b = b.AddInline(file.Content, file.Media, file.Name, id)
+		} else {
+			b = b.AddAttachment(file.Content, file.Media, file.Name)
+		}
 	}
 	root, err := b.Build()
 	if err != nil {

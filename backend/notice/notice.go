@@ -38,11 +38,12 @@ type Notice struct {
 	Occasion string
 	Text     string // Markdown
 	Mailed   bool   // it came by mail, so those outside have it
-	item     record.ID
+	// Source is the record on which it happened, and Item the reply, note or reminder there.
+	Source, Item record.ID
 }
 
 // Key tells a notice from the others of its record and person.
-func (n *Notice) Key() string { return n.Occasion + " " + n.Edit.String() + " " + n.item.String() }
+func (n *Notice) Key() string { return n.Occasion + " " + n.Edit.String() + " " + n.Item.String() }
 
 // OccasionIn gives the occasion of a key.
 func OccasionIn(key string) string {
@@ -83,7 +84,7 @@ func On(state *record.State, phase string) []Notice {
 		for _, step := range state.Fields[ticket.FieldReminders].Items {
 			if reminder, _ := ticket.ReminderIn(step.Value); !warned[reminder.Metric] { // once for each clock
 				warned[reminder.Metric] = true
-				all.tell(Notice{Origin: step.Origin, Occasion: Clock, item: step.ID}, assignee)
+				all.tell(Notice{Origin: step.Origin, Occasion: Clock, Item: step.ID}, assignee)
 			}
 		}
 	}
@@ -91,23 +92,39 @@ func On(state *record.State, phase string) []Notice {
 		all.tell(Notice{Origin: rounds[len(rounds)-1].Origin, Occasion: Approval, Text: state.Text(trait.FieldDescription)}, state.Refs(trait.FieldDeciders)...)
 	}
 	slices.SortStableFunc(all, func(a, b Notice) int { return cmp.Compare(a.At, b.At) })
+	return all.from(state)
+}
+
+func (all notices) from(source *record.State) []Notice {
+	for i := range all {
+		all[i].Source = source.ID
+	}
 	return all
 }
 
 func (all *notices) ofCaller(state *record.State, phase string) {
-	caller, step := state.Ref(ticket.FieldCaller), state.Origin(trait.FieldStatus)
+	caller := state.Ref(ticket.FieldCaller)
 	if state.Created.Author != (record.ID{}) {
 		all.tell(Notice{Origin: state.Created, Occasion: Receipt}, caller)
 	}
+	all.ofOutcome(state, phase, caller)
+	if phase == string(workflow.Closed) && state.Text(ticket.FieldResolutionText) != "" && len(state.Fields[ticket.FieldRatings].Items) == 0 {
+		all.tell(Notice{Origin: state.Origin(trait.FieldStatus), Occasion: Survey}, caller)
+	}
+}
+
+func (all *notices) ofOutcome(state *record.State, phase string, caller record.ID) {
 	if text := state.Text(ticket.FieldResolutionText); text != "" && (phase == string(workflow.Resolved) || phase == string(workflow.Closed)) {
 		all.tell(Notice{Origin: state.Origin(trait.FieldResolvedAt), Occasion: Resolved, Text: text}, caller)
-		if phase == string(workflow.Closed) && len(state.Fields[ticket.FieldRatings].Items) == 0 {
-			all.tell(Notice{Origin: step, Occasion: Survey}, caller)
-		}
 	}
 	if why := state.Text(ticket.FieldRejectReason); why != "" {
-		all.tell(Notice{Origin: step, Occasion: Rejected, Text: why}, caller)
+		all.tell(Notice{Origin: state.Origin(trait.FieldStatus), Occasion: Rejected, Text: why}, caller)
 	}
+}
+
+func ofEntry(item record.Item, occasion string) Notice {
+	text, _ := trait.Said(item.Value)
+	return Notice{Origin: item.Origin, Occasion: occasion, Text: text, Mailed: item.Value.AsNamed()[trait.ItemMailed].AsFlag(), Item: item.ID}
 }
 
 func (all *notices) ofConversation(state *record.State) {
@@ -119,24 +136,19 @@ func (all *notices) ofConversation(state *record.State) {
 			if _, doesNotCount := unsaid[item.ID]; doesNotCount {
 				continue
 			}
-			said := item.Value.AsNamed()
-			as := func(occasion string) Notice {
-				text, _ := trait.Said(item.Value)
-				return Notice{Origin: item.Origin, Occasion: occasion, Text: text, Mailed: said[trait.ItemMailed].AsFlag(), item: item.ID}
-			}
-			switch called := said[trait.ItemCalled].AsRef(); {
+			switch called := item.Value.AsNamed()[trait.ItemCalled].AsRef(); {
 			case called != (record.ID{}):
 				if state.Ref(trait.FieldAssignee) == (record.ID{}) {
-					call := as(CallOut)
+					call := ofEntry(item, CallOut)
 					call.Text = "P" + state.Text(trait.FieldPriority) + " · " + cmp.Or(state.Text(trait.FieldDescription), state.Text(trait.FieldTitle))
 					all.tell(call, called)
 				}
 			case field == trait.FieldNotes:
-				all.tell(as(Mention), mentionedBy(state, item.Edit)...)
+				all.tell(ofEntry(item, Mention), mentionedBy(state, item.Edit)...)
 			default:
 				others := slices.Concat(state.Refs(trait.FieldWatchers), mentionedBy(state, item.Edit), []record.ID{state.Ref(trait.FieldAssignee)})
-				all.tell(as(Answer), caller)
-				all.tell(as(Reply), slices.DeleteFunc(others, func(id record.ID) bool { return id == caller })...)
+				all.tell(ofEntry(item, Answer), caller)
+				all.tell(ofEntry(item, Reply), slices.DeleteFunc(others, func(id record.ID) bool { return id == caller })...)
 			}
 		}
 	}

@@ -51,3 +51,46 @@ journey(
       await expect(page.getByRole('region', { name: 'Attachments' }).getByRole('img')).toHaveCount(0);
   },
 );
+
+journey('a screenshot pasted into a reply is sent with it, and a file of a note is not', async ({ world }) => {
+  const { a } = await world.office();
+  const { page } = a;
+  const ticket = new TicketPage(page);
+  const { id } = await a.device.incident({ title: 'The login page shows an error' });
+  await expect(async () => {
+    await page.goto(new URL(`/tickets/${id}`, page.url()).href);
+    await expect(ticket.title).toHaveText('The login page shows an error', { timeout: 4_000 });
+  }).toPass();
+  const add = async (button: string, name: string) => {
+    const chooser = page.waitForEvent('filechooser');
+    await page.getByRole('button', { name: button }).click();
+    await (await chooser).setFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(name) });
+  };
+
+  await page.keyboard.press('n');
+  await add('Add files to note', 'passwords.txt');
+  await expect(page.getByRole('list', { name: /^Internal, never sent/ })).toContainText('passwords.txt');
+  await page.getByRole('textbox', { name: 'Write for your colleagues…' }).fill('For us');
+  await page.getByRole('button', { name: 'Add note' }).click();
+  await expect(ticket.conversation.locator('[data-entry=note]')).toContainText('passwords.txt');
+
+  await page.getByRole('radiogroup').getByText('Reply', { exact: true }).click();
+  const box = page.getByRole('textbox', { name: 'Write to the caller…' });
+  await box.fill('Press this button:');
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.bringToFront();
+  await page.evaluate(copyPicture);
+  await box.press('Control+V');
+  await add('Add files to reply', 'guide.txt');
+  await add('Attach files', 'wrong.txt');
+  await page.getByRole('button', { name: 'Remove wrong.txt' }).click();
+  const sent = page.getByRole('list', { name: 'Sent with this reply' }).getByRole('listitem');
+  await expect(sent).toHaveText([/^Screenshot.*shown in the text$/, /^guide\.txt/]);
+  await expect(page.getByRole('button', { name: 'Send passwords.txt with this reply' })).toHaveCount(0);
+  await page.getByRole('button', { name: 'Send reply' }).click();
+
+  const reply = ticket.conversation.locator('[data-entry=reply]');
+  await expect(reply.getByRole('img', { name: /^Screenshot/ })).toHaveJSProperty('naturalWidth', 40);
+  await expect(reply.getByRole('button', { name: /^(Screenshot|\w+\.txt)/ })).toHaveText([/^Screenshot/, 'guide.txt']);
+  await expect(sent).toHaveCount(0);
+});

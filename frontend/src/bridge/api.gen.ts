@@ -4449,6 +4449,8 @@ export interface components {
             by: components["schemas"]["Ref"] | null;
             /** @description where it was attached */
             device: components["schemas"]["NamedID"];
+            /** @description it belongs to an internal note, and cannot be sent with a reply */
+            internal?: boolean;
             item: string;
             media: string;
             name: string;
@@ -5299,6 +5301,8 @@ export interface components {
             at: string;
             by: components["schemas"]["Ref"] | null;
             device?: string;
+            /** @description the attached files that belong to it */
+            files?: components["schemas"]["EntryFile"][] | null;
             /** @description sanitised */
             html: string;
             item: string;
@@ -5647,6 +5651,11 @@ export interface components {
             count: number;
             /** @enum {string} */
             what: "contract" | "licence" | "expiry" | "warranty";
+        };
+        EntryFile: {
+            item: string;
+            media: string;
+            name: string;
         };
         EventView: {
             /**
@@ -7881,6 +7890,8 @@ export interface components {
             yours: string[] | null;
         };
         SayInputBody: {
+            /** @description the attached files that belong to it, by item; if left out, a reply takes your files that it names */
+            files?: string[] | null;
             /** @description made by the caller, so that a retry says it once */
             item?: string;
             text: string;

@@ -304,9 +304,9 @@ export const api = {
     call<Ticket>('POST', to('/tickets/{id}/take', { id }), { body: { expectedAssignee } }),
   places: (signal?: Signal) => call<{ places: Place[] }>('GET', to('/places'), { signal }),
   moveTicket: (id: string, site: string) => call<Ticket>('POST', to('/tickets/{id}/move', { id }), { body: { site } }),
-  reply: (id: string, body: { text: string; item: string }) =>
+  reply: (id: string, body: { text: string; item: string; files?: string[] }) =>
     call<Ticket>('POST', to('/tickets/{id}/reply', { id }), { body }),
-  note: (id: string, body: { text: string; item: string }) =>
+  note: (id: string, body: { text: string; item: string; files?: string[] }) =>
     call<Ticket>('POST', to('/tickets/{id}/note', { id }), { body }),
   attachments: (id: string, signal?: Signal) =>
     call<Attachments>('GET', to('/records/{id}/attachments', { id }), { signal }),

@@ -120,7 +120,7 @@ export type Change =
   | { op: 'set'; field: string; value: Value; seen: Seen }
   | { op: 'text'; field: string; value: string; base: string; seen: Seen }
   | { op: 'add' | 'remove'; field: string; value: string; seen?: Seen }
-  | { op: 'append'; field: string; item?: string; value: { text: string } }
+  | { op: 'append'; field: string; item?: string; value: { text: string; files?: string[] } }
   | { op: 'count'; field: string; delta: number }
   | { op: 'transition'; to: string; from: string; with: Values; sight?: string }
   | { op: 'claim'; field: string; value: string; expected: string | null }
@@ -167,6 +167,8 @@ export interface Entry {
   at: string;
   pending: boolean;
   device?: string;
+  /** the attached files that belong to it */
+  files?: { item: string; name: string; media: string }[] | null;
   /** the merged ticket that it was said on */
   on?: Ref;
   /** its author took it back; somebody may have read it */

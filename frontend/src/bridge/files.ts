@@ -15,6 +15,8 @@ export interface Attachment {
   state: FileState;
   received: number;
   picture: boolean;
+  /** it belongs to an internal note, and cannot be sent with a reply */
+  internal?: boolean;
   /** of a signature: who gave it */
   signer?: string;
   /** the merged ticket on which it hangs */

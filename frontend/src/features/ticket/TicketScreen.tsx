@@ -32,7 +32,7 @@ import { PaperMenu } from '@/ui/papers/PaperMenu';
 import { Tasks } from '@/ui/record/Tasks';
 import { Loaded } from '@/ui/states';
 import { OnSite } from '@/ui/visits/OnSite';
-import { Composer, type ComposerKind } from '@/ui/conversation/Composer';
+import { Composer, type ComposerKind, type NewEntry } from '@/ui/conversation/Composer';
 import { Conversation } from '@/ui/conversation/Conversation';
 import { useSeenMention } from '@/ui/conversation/mentions';
 import { FittingArticles } from './FittingArticles';
@@ -128,10 +128,10 @@ function TicketPage({ ticket, focus }: { ticket: Ticket; focus: TicketFocus }) {
   const useParkedText = begin('note');
   const answerWith = begin('reply');
 
-  const say = (said: ComposerKind, entry: { text: string; item: string }, along: readonly Change[]) => {
+  const say = (said: ComposerKind, entry: NewEntry, along: readonly Change[]) => {
     if (along.length === 0) return said === 'reply' ? api.reply(ticket.id, entry) : api.note(ticket.id, entry);
-    const { text, item } = entry;
-    const appended: Change = { op: 'append', field: said === 'reply' ? 'replies' : 'notes', item, value: { text } };
+    const { item, ...value } = entry;
+    const appended: Change = { op: 'append', field: said === 'reply' ? 'replies' : 'notes', item, value };
     return api.change(ticket.id, { action: said, changes: [appended, ...along] });
   };
 
@@ -219,6 +219,7 @@ function TicketPage({ ticket, focus }: { ticket: Ticket; focus: TicketFocus }) {
               kind={kind}
               onKind={write}
               say={say}
+              takesFiles
               focusSignal={writeSignal}
               help={(text, add) => <WritingHelp ticket={ticket} text={text} add={add} />}
             />

@@ -21,6 +21,7 @@ import { handover } from './areas/handover';
 import { macros } from './areas/macros';
 import { presence } from './areas/presence';
 import { starterNews } from './areas/starterNews';
+import { composerFiles } from './areas/composerFiles';
 import { mentions } from './areas/mentions';
 import { merging } from './areas/merging';
 import { moving } from './areas/moving';
@@ -101,6 +102,7 @@ const areas = {
   macros,
   presence,
   starterNews,
+  composerFiles,
   mentions,
   merging,
   moving,

@@ -13,7 +13,8 @@ import { type Mention, mentioning, useMentions } from './mentions';
 import { Company } from './Company';
 import { useReadyReplies } from './ReadyReplies';
 import classes from './conversation.module.css';
-import { Enclosures } from './Enclosures';
+import { ComposerFiles } from './ComposerFiles';
+import { type DraftFile, useDraftFiles } from './useDraftFiles';
 
 export type ComposerKind = 'reply' | 'note';
 
@@ -24,6 +25,14 @@ interface Draft {
   /** what is changed with it, as a ready reply brought it along */
   along?: { changes: Change[]; says: string[] };
   mentions?: Mention[];
+  files?: DraftFile[];
+}
+
+/** A reply or note as it is stored. Without a list of files, the text decides which ones go with a reply. */
+export interface NewEntry {
+  text: string;
+  item: string;
+  files?: string[];
 }
 
 function isDraft(value: unknown): value is Draft {
@@ -40,7 +49,9 @@ interface ComposerProps {
   /** without it there is one kind to write */
   onKind?: (kind: ComposerKind) => void;
   /** stores what was written; the item makes the same text the same entry */
-  say: (kind: ComposerKind, entry: { text: string; item: string }, along: readonly Change[]) => Promise<RecordView>;
+  say: (kind: ComposerKind, entry: NewEntry, along: readonly Change[]) => Promise<RecordView>;
+  /** the record can have attachments */
+  takesFiles: boolean;
   /** rises when a shortcut asks to write */
   focusSignal: number;
   /** offers what fits the text, with a way to add to it */
@@ -60,7 +71,7 @@ function keepInView(offers: HTMLDivElement): () => void {
 }
 
 /** Where a reply or a note is written. Each keeps its own draft. */
-export function Composer({ id, kind, onKind, say, focusSignal, help }: ComposerProps) {
+export function Composer({ id, kind, onKind, say, takesFiles, focusSignal, help }: ComposerProps) {
   const t = useText();
   const client = useQueryClient();
   const [draft, setDraft, dropDraft] = useDraft<Draft>(`${id}/${kind}`, nothing, isDraft);
@@ -71,14 +82,17 @@ export function Composer({ id, kind, onKind, say, focusSignal, help }: ComposerP
     if (focusSignal + additions > 0) box.current?.focus();
   }, [box, focusSignal, additions]);
   const reply = kind === 'reply';
+  const files = useDraftFiles({ id, reply, box, draft, setDraft });
+  const sendable = draft.text.trim() !== '' && files.ready;
   const send = async () => {
-    if (draft.text.trim() === '' || busy) return;
+    if (!sendable || busy) return;
     setBusy(true);
     try {
-      const said = await say(kind, { text: draft.text, item: draft.item }, [
-        ...(draft.along?.changes ?? []),
-        ...mentioning(draft.text, draft.mentions ?? []),
-      ]);
+      const said = await say(
+        kind,
+        { text: draft.text, item: draft.item, files: files.included.map(({ item }) => item) },
+        [...(draft.along?.changes ?? []), ...mentioning(draft.text, draft.mentions ?? [])],
+      );
       showRecord(client, said);
       pushLasting(kind, said);
       dropDraft();
@@ -114,7 +128,12 @@ export function Composer({ id, kind, onKind, say, focusSignal, help }: ComposerP
     }
   };
   return (
-    <section className={classes.composer} data-kind={kind} aria-label={reply ? t.ticket.reply : t.ticket.note}>
+    <section
+      className={classes.composer}
+      onDrop={() => box.current?.focus()}
+      data-kind={kind}
+      aria-label={reply ? t.ticket.reply : t.ticket.note}
+    >
       <div className={classes.composerBar}>
         {onKind !== undefined && (
           <SegmentedControl
@@ -143,12 +162,13 @@ export function Composer({ id, kind, onKind, say, focusSignal, help }: ComposerP
         onKeyDown={onKeyDown}
         onChange={(e) => {
           setDraft(
-            e.currentTarget.value === ''
+            e.currentTarget.value === '' && (draft.files ?? []).length === 0
               ? nothing
               : { ...draft, item: draft.item || newId(), text: e.currentTarget.value },
           );
         }}
       />
+      {takesFiles && <ComposerFiles reply={reply} files={files} />}
       <Company id={id} text={draft.text} />
       {ready.list}
       {people.list}
@@ -170,7 +190,7 @@ export function Composer({ id, kind, onKind, say, focusSignal, help }: ComposerP
         </div>
       )}
       <div className={classes.composerBar}>
-        <Button onClick={() => void send()} loading={busy} disabled={draft.text.trim() === ''}>
+        <Button onClick={() => void send()} loading={busy} disabled={!sendable}>
           {reply ? t.ticket.send : t.ticket.addNote}
         </Button>
         <Kbd>{t.ticket.sendKey}</Kbd>
@@ -180,7 +200,6 @@ export function Composer({ id, kind, onKind, say, focusSignal, help }: ComposerP
         {draft.text !== '' && <span className={classes.composerHint}>{t.common.draftKept}</span>}
       </div>
       <div ref={keepInView} className={classes.help}>
-        {reply && draft.text !== '' && <Enclosures id={id} text={draft.text} add={add} />}
         {help?.(draft.text, add)}
       </div>
     </section>

@@ -6,6 +6,7 @@ import { queries } from '@/bridge/queries';
 import { wasRemoved } from '@/lib/removed';
 import { useText } from '@/state/language';
 import { Ago } from '../Ago';
+import { EntryFiles } from './EntryFiles';
 import { EditLine, editsOf } from '../History';
 import { Html } from '../Html';
 import { RemoveForGood } from '../RemoveForGood';
@@ -116,6 +117,7 @@ function Said({ id, entry }: { id: string; entry: Entry }) {
           <p className={shared.said}>{entry.quoted}</p>
         </details>
       )}
+      <EntryFiles id={entry.on?.id ?? id} entry={entry} />
     </li>
   );
 }

@@ -14,7 +14,7 @@ import { Ago } from '../Ago';
 import { ApprovalCard } from '../approval/ApprovalCard';
 import { SinceDecided } from '../approval/SinceDecided';
 import { Attachments } from '../attachments/Attachments';
-import { Composer, type ComposerKind } from '../conversation/Composer';
+import { Composer, type ComposerKind, type NewEntry } from '../conversation/Composer';
 import { Conversation } from '../conversation/Conversation';
 import { useSeenMention } from '../conversation/mentions';
 import { LongText } from '../fields/LongText';
@@ -80,10 +80,10 @@ function Shown({ record: read, kind, detail }: { record: RecordDetail; kind: Kno
     setWriting((now) => ({ kind: 'note', round: now.round + 1, signal: now.signal + 1 }));
   };
   useSeenMention(record);
-  const say = (said: ComposerKind, { text, item }: { text: string; item: string }, along: readonly Change[]) =>
+  const say = (said: ComposerKind, { item, ...value }: NewEntry, along: readonly Change[]) =>
     api.change(record.id, {
       action: said,
-      changes: [{ op: 'append', field: said === 'reply' ? 'replies' : 'notes', item, value: { text } }, ...along],
+      changes: [{ op: 'append', field: said === 'reply' ? 'replies' : 'notes', item, value }, ...along],
     });
   const own = (keys: string, label: string, run: () => void) => ({ keys, label, group: 'ticket' as const, run });
   useShortcuts([
@@ -208,6 +208,7 @@ function Shown({ record: read, kind, detail }: { record: RecordDetail; kind: Kno
                   kind={writing.kind}
                   {...(answered ? { onKind: write } : {})}
                   say={say}
+                  takesFiles={has('attachments')}
                   focusSignal={writing.signal}
                 />
               )}

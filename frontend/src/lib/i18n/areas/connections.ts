@@ -2,7 +2,6 @@ import { area } from '../area';
 
 export const connections = area(
   {
-    named: 'A file goes with the reply that names it:',
     now: 'Try now',
     title: 'Connections',
     overview: 'Overview',
@@ -61,7 +60,6 @@ export const connections = area(
     quoted: 'Signature and earlier mails',
   },
   {
-    named: 'Eine Datei geht mit der Antwort, die sie nennt:',
     now: 'Jetzt versuchen',
     title: 'Verbindungen',
     overview: 'Überblick',

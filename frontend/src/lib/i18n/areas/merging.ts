@@ -13,7 +13,7 @@ export const merging = area(
       `${count(n, 'ticket is', 'tickets are')} closed and ${n === 1 ? 'goes' : 'go'} on in ${into}.`,
     refused: (n: number) => `${count(n, 'ticket stays', 'tickets stay')} as ${n === 1 ? 'it is' : 'they are'}`,
     effect:
-      'That one shows all that was said, in order of time, and who waits for the outcome. You can undo this at any time.',
+      'That ticket shows the combined conversation. Every requester gets its later replies and its resolution in a separate mail. You can undo the merge at any time.',
     act: 'Merge',
     done: (n: number, into: string) => `${count(n, 'ticket', 'tickets')} merged into ${into}`,
     phase: 'Merged',
@@ -36,7 +36,7 @@ export const merging = area(
       `${anzahl(n, 'Ticket wird', 'Tickets werden')} geschlossen und ${n === 1 ? 'geht' : 'gehen'} in ${into} weiter.`,
     refused: (n: number) => `${anzahl(n, 'Ticket bleibt, wie es ist', 'Tickets bleiben, wie sie sind')}`,
     effect:
-      'Dort steht dann alles Gesagte in zeitlicher Folge, und wer auf das Ergebnis wartet. Das lässt sich jederzeit rückgängig machen.',
+      'Dieses Ticket zeigt den gemeinsamen Verlauf. Jede anfragende Person erhält die weiteren Antworten und die Lösung in einer eigenen Mail. Sie können das jederzeit rückgängig machen.',
     act: 'Zusammenführen',
     done: (n: number, into: string) => `${anzahl(n, 'Ticket', 'Tickets')} mit ${into} zusammengeführt`,
     phase: 'Zusammengeführt',

@@ -41,6 +41,14 @@ const whole: Record<string, string> = {
   'This macro is not for records of this kind.': 'Dieses Makro ist nicht für Datensätze dieser Art.',
   'These two are one already. Undo that merge first to have it the other way round.':
     'Diese beiden sind schon eins. Trennen Sie sie erst, wenn es umgekehrt sein soll.',
+  'An open ticket cannot be merged into one that is resolved or closed. Reopen that ticket first, or link the two.':
+    'Ein offenes Ticket lässt sich nicht mit einem gelösten oder geschlossenen zusammenführen. Öffnen Sie jenes zuerst wieder, oder verknüpfen Sie die beiden.',
+  'One of the files is not attached to this record. Attach it first, or leave it out.':
+    'Eine der Dateien ist nicht an diesen Eintrag angehängt. Hängen Sie sie zuerst an, oder lassen Sie sie weg.',
+  'A file of an internal note cannot be sent with a reply. Attach it to the reply as a new file.':
+    'Eine Datei aus einer internen Notiz kann nicht mit einer Antwort gesendet werden. Hängen Sie sie als neue Datei an die Antwort an.',
+  'The files of a reply can be at most 25 MiB in total. Remove some, or send a link instead.':
+    'Die Dateien einer Antwort dürfen zusammen höchstens 25 MiB groß sein. Entfernen Sie einige, oder senden Sie einen Link.',
   'Only a ticket can take in another ticket. Link the two instead.':
     'Nur ein Ticket kann ein anderes aufnehmen. Verknüpfen Sie die beiden stattdessen.',
   'The ticket that would take it in is archived. Bring that one back first.':

@@ -1,0 +1,34 @@
+package api
+
+import (
+	"holdfast/backend/attachment"
+	"holdfast/backend/record"
+)
+
+// EntryFile is an attached file that belongs to a reply or a note.
+type EntryFile struct {
+	Item  string `json:"item"`
+	Name  string `json:"name"`
+	Media string `json:"media"`
+}
+
+func entryFiles(files []attachment.File) (views []EntryFile) {
+	for _, f := range files {
+		views = append(views, EntryFile{f.ID.String(), f.Name, f.Media})
+	}
+	return views
+}
+
+// parseFileList preserves the difference between no list and an empty one.
+func parseFileList(items []string) (ids []record.ID, err error) {
+	if items == nil {
+		return nil, nil
+	}
+	ids = make([]record.ID, len(items))
+	for i, item := range items {
+		if ids[i], err = parseID(item); err != nil {
+			return nil, err
+		}
+	}
+	return ids, nil
+}

@@ -1,0 +1,123 @@
+package connector
+
+import (
+	"context"
+	"errors"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/google/uuid"
+
+	"holdfast/app/api"
+	"holdfast/app/remote"
+	"holdfast/backend/attachment"
+	"holdfast/backend/connection"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/desk"
+	"holdfast/backend/enclosure"
+	"holdfast/backend/mail"
+	"holdfast/backend/notice"
+	"holdfast/backend/record"
+	"holdfast/backend/ticket"
+)
+
+// missingFileWarning is how long a reply waits for its files before the assignee is told.
+const missingFileWarning = time.Hour
+
+const missingFile = "A file of this reply has not reached the node yet. The mail goes out as soon as it has."
+
+// filesFor returns the files that go out with a notice. Only replies have any, and agents open them in Holdfast.
+func (p *postman) filesFor(shelf *desk.Shelf, n *notice.Notice, to *record.State) []attachment.File {
+	source := shelf.One(n.Source)
+	if n.Occasion != notice.Answer && (n.Occasion != notice.Reply || ticket.Is(source.Kind) && p.desk.IsAgent(to.ID)) {
+		return nil
+	}
+	return enclosure.Of(source).Files(n.Item)
+}
+
+// withFilesPresent returns the tellings whose files are all on this node. The others wait without using up their retries, because
+// the author's laptop may be offline for days.
+func (p *postman) withFilesPresent(ctx context.Context, shelf *desk.Shelf, tellings []telling) (ready []telling, err error) {
+	for _, one := range tellings {
+		missing := slices.DeleteFunc(slices.Clone(one.files), func(f attachment.File) bool {
+			return p.Services.Files.Standing(f.Blob).State == api.FileHere
+		})
+		if len(missing) == 0 {
+			ready = append(ready, one)
+		} else if err := p.awaitFiles(ctx, shelf, &one, missing); err != nil {
+			return nil, err
+		}
+	}
+	return ready, nil
+}
+
+// awaitFiles requests missing files, notes the reason for the delay on the delivery, and eventually warns the assignee.
+func (p *postman) awaitFiles(ctx context.Context, shelf *desk.Shelf, one *telling, missing []attachment.File) error {
+	for _, f := range missing {
+		if p.Services.Files.Standing(f.Blob).State == api.FileElsewhere {
+			if err := p.Services.Files.Fetch(f.Blob); err != nil {
+				return err
+			}
+		}
+	}
+	waited := p.Services.Now().Sub(one.delivery.Created.At.Time())
+	if waited >= gatherTime && one.delivery.Text(connection.FieldAnswer) != missingFile {
+		return p.keep(ctx, desk.Creation{ID: one.delivery.ID, Fields: map[string]record.Value{connection.FieldAnswer: record.Text(missingFile)}})
+	}
+	source, warning := shelf.One(one.Source), uuid.NewSHA1(one.Item, []byte("missing file"))
+	if waited < missingFileWarning || desk.HasNote(p.desk.Shelf().One(source.ID), warning) {
+		return nil
+	}
+	return p.agree(ctx, desk.Warning(source, warning, desk.FileDelay(p.of, missing[0].Name)))
+}
+
+// split divides an envelope so that the files of replies that were written in one go do not exceed the limit together.
+func (e envelope) split() (parts []envelope) {
+	var size int64
+	for _, one := range e {
+		more := enclosure.Size(one.files)
+		if size += more; len(parts) == 0 || size > enclosure.BytesMax {
+			parts, size = append(parts, nil), more
+		}
+		parts[len(parts)-1] = append(parts[len(parts)-1], one)
+	}
+	return parts
+}
+
+// enclose adds the files of an envelope to its letter. Pictures that the text shows are embedded.
+func (p *postman) enclose(letter *mail.Letter, e envelope) error {
+	enclosed := map[record.ID]bool{}
+	for _, one := range e {
+		if enclosure.Size(one.files) > enclosure.BytesMax {
+			return &remote.Refusal{Answer: "its files are larger than 25 MiB", Final: true}
+		}
+		for _, file := range one.files {
+			if enclosed[file.ID] {
+				continue
+			}
+			enclosed[file.ID] = true
+			content, err := p.contentOf(file)
+			if err != nil {
+				return &remote.Refusal{Answer: fault.SentenceOf(err)}
+			}
+			part := mail.File{Name: file.Name, Media: file.Media, Content: content}
+			// The path names the record on which the picture was pasted, which is another one after a move.
+			if address := "/attachments/" + file.ID.String() + "/content"; attachment.Picture(file.Media) && strings.Contains(one.Text, address) {
+				part.Place = address
+			}
+			letter.Files = append(letter.Files, part)
+		}
+	}
+	return nil
+}
+
+func (p *postman) contentOf(file attachment.File) ([]byte, error) {
+	content, err := p.Services.Files.Open(file.Blob)
+	if err != nil {
+		return nil, err
+	}
+	whole, err := io.ReadAll(content)
+	return whole, errors.Join(err, content.Close())
+}

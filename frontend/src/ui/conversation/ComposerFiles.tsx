@@ -1,0 +1,96 @@
+import { ActionIcon, Button, FileButton } from '@mantine/core';
+import { IconPaperclip, IconX } from '@tabler/icons-react';
+import { useRef } from 'react';
+import { fileSize } from '@/lib/fileSize';
+import { useLanguage, useText } from '@/state/language';
+import classes from './conversation.module.css';
+import type { DraftFiles } from './useDraftFiles';
+
+/** Shows which files go with the reply or note that is being written, and lets its author add and remove them. */
+export function ComposerFiles({ reply, files }: { reply: boolean; files: DraftFiles }) {
+  const t = useText().composerFiles;
+  const language = useLanguage();
+  const reset = useRef<() => void>(null);
+  const heading = reply ? t.sent : t.internal;
+  return (
+    <>
+      {files.included.length > 0 && (
+        <div>
+          <span className={classes.composerHint}>{heading}</span>
+          <ul className={classes.files} aria-label={heading}>
+            {files.included.map(({ item, name, size, state, inline }) => (
+              <li key={item}>
+                <IconPaperclip size={14} stroke={1.5} aria-hidden />
+                <span>{name}</span>
+                <span className={classes.composerHint}>
+                  {fileSize(size, language)}
+                  {inline && ` · ${t.inline}`}
+                  {state === 'uploading' && ` · ${t.uploading}`}
+                </span>
+                {state === 'failed' && (
+                  <span className={classes.fileError} role="alert">
+                    {t.failed}
+                  </span>
+                )}
+                <ActionIcon
+                  size={24}
+                  aria-label={t.remove(name)}
+                  onClick={() => {
+                    files.remove(item);
+                  }}
+                >
+                  <IconX size={14} stroke={1.5} />
+                </ActionIcon>
+              </li>
+            ))}
+          </ul>
+        </div>
+      )}
+      {files.tooLarge && (
+        <span className={classes.fileError} role="alert">
+          {t.tooLarge}
+        </span>
+      )}
+      {files.offered.length > 0 && (
+        <div className={classes.composerBar}>
+          <span className={classes.composerHint}>{t.notSent}</span>
+          {files.offered.map((file) => (
+            <Button
+              key={file.item}
+              size="compact-xs"
+              variant="default"
+              aria-label={t.include(file.name)}
+              onClick={() => {
+                files.include(file);
+              }}
+            >
+              + {file.name}
+            </Button>
+          ))}
+        </div>
+      )}
+      <div className={classes.composerBar}>
+        <FileButton
+          multiple
+          resetRef={reset}
+          onChange={(picked) => {
+            files.upload(picked);
+            reset.current?.();
+          }}
+        >
+          {(props) => (
+            <Button
+              {...props}
+              variant="default"
+              size="compact-xs"
+              leftSection={<IconPaperclip size={14} stroke={1.5} aria-hidden />}
+            >
+              {reply ? t.addToReply : t.addToNote}
+            </Button>
+          )}
+        </FileButton>
+        <span className={classes.composerHint}>{reply ? t.replyHint : t.noteHint}</span>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,144 @@
+import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { type RefObject, useEffect, useRef } from 'react';
+import { queries } from '@/bridge/queries';
+import { newId } from '@/lib/ids';
+import { useStore } from '@/lib/store';
+import { readDraft } from '@/state/drafts';
+import { attachFile, cancelSending, type Sending, sendings } from '@/state/uploads';
+
+/** The same limit as enclosure.BytesMax, which the program enforces. */
+const replyBytesMax = 25 * 1024 * 1024;
+const pictureTypes = ['image/png', 'image/jpeg', 'image/gif', 'image/webp'];
+
+/** A file as the draft of a reply or note remembers it. */
+export interface DraftFile {
+  item: string;
+  name: string;
+  size: number;
+}
+
+export interface IncludedFile extends DraftFile {
+  state: 'attached' | 'uploading' | 'failed';
+  /** the text shows it as a picture */
+  inline: boolean;
+}
+
+export interface DraftFiles {
+  included: IncludedFile[];
+  /** the author's other attachments, which a reply may take along */
+  offered: DraftFile[];
+  tooLarge: boolean;
+  /** nothing about the files keeps the draft from being sent */
+  ready: boolean;
+  upload: (files: File[]) => void;
+  include: (file: DraftFile) => void;
+  remove: (item: string) => void;
+}
+
+interface Draft {
+  item: string;
+  text: string;
+  files?: DraftFile[];
+}
+
+interface Options<D extends Draft> {
+  id: string;
+  reply: boolean;
+  box: RefObject<HTMLTextAreaElement | null>;
+  draft: D;
+  setDraft: (draft: D) => void;
+}
+
+const picturePath = (id: string, item: string) => `/api/v1/records/${id}/attachments/${item}/content`;
+
+function withFile<D extends Draft>(draft: D, { item, name, size }: DraftFile): D {
+  return { ...draft, item: draft.item || newId(), files: [...(draft.files ?? []), { item, name, size }] };
+}
+
+/** Calls back for each upload that starts for a record, wherever on the screen it was started. */
+function useNewUploads(id: string, started: (upload: Sending) => void) {
+  const latest = useRef(started);
+  useEffect(() => {
+    latest.current = started;
+  });
+  useEffect(() => {
+    const known = new Set(sendings.get().map(({ item }) => item));
+    return sendings.subscribe(() => {
+      for (const upload of sendings.get().filter(({ item }) => !known.has(item))) {
+        known.add(upload.item);
+        if (upload.record === id && upload.signature === undefined) latest.current(upload);
+      }
+    });
+  }, [id]);
+}
+
+/**
+ * The files of the reply or note that is being written. Whatever is attached to the record meanwhile belongs to it,
+ * and a picture that is pasted or dropped into the text is shown at the caret.
+ */
+export function useDraftFiles<D extends Draft>({ id, reply, box, draft, setDraft }: Options<D>): DraftFiles {
+  const client = useQueryClient();
+  const me = useQuery(queries.me()).data?.person?.id;
+  const attachments = useQuery(queries.attachments(id)).data?.attachments;
+  const uploads = useStore(sendings);
+  // Several uploads can start before the next render.
+  const latest = useRef(draft);
+  useEffect(() => {
+    latest.current = draft;
+  });
+  const picking = useRef(false);
+  useNewUploads(id, ({ item, name, file }) => {
+    const field = box.current;
+    const typing = field !== null && field === document.activeElement;
+    const { text, files = [] } = latest.current;
+    if (!typing && !picking.current && text === '' && files.length === 0) return;
+    latest.current = withFile(latest.current, { item, name, size: file.size });
+    if (typing && !picking.current && pictureTypes.includes(file.type)) {
+      const newLine = field.selectionEnd === 0 || field.value[field.selectionEnd - 1] === '\n' ? '' : '\n';
+      const picture = `${newLine}![${name.replace(/[[\]\\]/g, '')}](${picturePath(id, item)})\n`;
+      field.setRangeText(picture, field.selectionEnd, field.selectionEnd, 'end');
+      latest.current = { ...latest.current, text: field.value };
+    }
+    setDraft(latest.current);
+  });
+
+  const chosen = draft.files ?? [];
+  const shown = (item: string) => draft.text.includes(picturePath(id, item));
+  const others = (reply ? (attachments ?? []) : []).filter(
+    (file) => file.on === undefined && file.internal !== true && !chosen.some(({ item }) => item === file.item),
+  );
+  const stateOf = (item: string): IncludedFile['state'] => {
+    if (attachments?.some((file) => file.item === item) === true) return 'attached';
+    const upload = uploads.find((one) => one.item === item);
+    return (upload === undefined ? attachments === undefined : upload.error === null) ? 'uploading' : 'failed';
+  };
+  const included = [...chosen, ...others.filter(({ item }) => shown(item))].map(({ item, name, size }) => ({
+    item,
+    name,
+    size,
+    state: stateOf(item),
+    inline: shown(item),
+  }));
+  const noteDraft = JSON.stringify(readDraft(`${id}/note`) ?? '');
+  const offered = others.filter(({ item, by }) => by?.id === me && !shown(item) && !noteDraft.includes(item));
+  const tooLarge = reply && included.reduce((sum, { size }) => sum + size, 0) > replyBytesMax;
+  return {
+    included,
+    offered: draft.text === '' ? [] : offered,
+    tooLarge,
+    ready: !tooLarge && included.every(({ state }) => state === 'attached'),
+    upload: (files) => {
+      picking.current = true;
+      for (const file of files) void attachFile(client, id, file, file.name);
+      picking.current = false;
+    },
+    include: (file) => {
+      setDraft(withFile(draft, file));
+    },
+    remove: (item) => {
+      cancelSending(item);
+      const text = draft.text.replace(new RegExp(`!?\\[[^\\]]*\\]\\(${picturePath(id, item)}\\)\\n?`, 'g'), '');
+      setDraft({ ...draft, text, files: chosen.filter((file) => file.item !== item) });
+    },
+  };
+}
