@@ -12,6 +12,7 @@ import (
 
 	"holdfast/backend/attachment"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/enclosure"
 	"holdfast/backend/paper"
 	"holdfast/backend/people"
 	"holdfast/backend/plan"
@@ -104,6 +105,9 @@ func (s *server) recordPaper(ctx context.Context, in *paperInput) (*huma.StreamR
 		kind = &record.Kind{Name: state.Kind, Label: state.Kind}
 	}
 	p.Title(strings.TrimSpace(reader.say(kind.Label)+" "+v.numberOf(state)), view.Title)
+	if !in.Notes { // people are mentioned mostly in notes
+		view.Fields = slices.DeleteFunc(view.Fields, func(field FieldView) bool { return field.Name == trait.FieldMentioned })
+	}
 	facts, texts := v.onPaper(kind, &view, reader)
 	p.Fields(facts)
 	for i, text := range texts {
@@ -125,9 +129,13 @@ func (s *server) recordPaper(ctx context.Context, in *paperInput) (*huma.StreamR
 		return nil, problemOf(err)
 	}
 	v.conversationOnPaper(p, state, merged, reader, in.Notes)
-	files := attachment.Of(state)
-	for _, other := range merged {
-		files = append(files, attachment.Of(other)...)
+	var files []attachment.File
+	for _, one := range append([]*record.State{state}, merged...) {
+		if in.Notes {
+			files = append(files, attachment.Of(one)...)
+		} else {
+			files = append(files, enclosure.Of(one).WithoutNotes()...)
+		}
 	}
 	if len(files) > 0 {
 		p.Heading(reader.say("Files"))
@@ -219,7 +227,7 @@ func (v *Services) conversationOnPaper(p *paper.Paper, state *record.State, merg
 	slices.SortStableFunc(said, byTime)
 	begun := false
 	for _, entry := range said {
-		if entry.Kind == "note" && !notes || entry.Text == "" {
+		if (entry.Kind == "note" || entry.TakenBack) && !notes || entry.Text == "" {
 			continue
 		}
 		if !begun {

@@ -10,6 +10,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/attachment"
+	"holdfast/backend/enclosure"
 	"holdfast/backend/paper"
 	"holdfast/backend/record"
 	"holdfast/backend/ticket"
@@ -154,8 +155,9 @@ func (v *Services) photosOnPaper(p *paper.Paper, state *record.State, visits *Jo
 		})
 	}
 	var photos []paper.Picture
+	entries := enclosure.Of(state)
 	for _, file := range attachment.Of(state) {
-		if taken(file) && len(photos) < photosMax {
+		if !entries.Internal(file.ID) && taken(file) && len(photos) < photosMax {
 			photos = append(photos, v.picture(&file, file.Name, reader))
 		}
 	}
