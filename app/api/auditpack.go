@@ -16,7 +16,6 @@ import (
 	"holdfast/backend/audit"
 	"holdfast/backend/governance"
 	"holdfast/backend/record"
-	"holdfast/backend/sla"
 	"holdfast/backend/task"
 	"holdfast/backend/trait"
 )
@@ -38,7 +37,7 @@ func (r *reading) auditPack(ctx context.Context, in *readerInput, reader speech)
 	if err != nil {
 		return nil, err
 	}
-	b := &binding{reading: r, reader: r.atSite(speech{zone: reader.zone})}
+	b := &binding{reading: r, reader: speech{zone: reader.zone}}
 	b.Title, b.Language = "Audit pack: "+state.Text(trait.FieldTitle), "en"
 	b.Notes = []string{
 		fmt.Sprintf("Made by %s on %s. Times are in %s.", r.Desk.NameOf(r.Actor.Person), b.reader.moment(r.now), b.reader.zone),
@@ -121,7 +120,7 @@ func (r *reading) passageWords(kind *record.Kind, p *governance.Passage, reader 
 	case len(p.Value) == 0 || p.Field.Type == record.TypeEntry || p.Field.Type == record.TypeMarkdown:
 		return p.Text()
 	case p.Field.Day:
-		return reader.day(sla.DateMeant(p.Value.AsInstant().Time(), reader.zone).Midnight(reader.zone))
+		return reader.dateOnly(p.Value.AsInstant().Time())
 	case p.Field.Type == record.TypeInstant:
 		return reader.moment(p.Value.AsInstant().Time())
 	}

@@ -23,12 +23,12 @@ type Books struct {
 
 // Zoned says where days begin and end.
 type Zoned struct {
-	Zone string `query:"zone" doc:"where days begin and end, such as Europe/Berlin; this computer's zone when it is left out"`
+	Zone string `query:"zone" doc:"where days begin and end, such as Europe/Berlin; the site's zone when it is left out"`
 }
 
 // today gives the date in a zone, and that zone.
 func (v *Services) today(in Zoned) (sla.Date, *time.Location, error) {
-	zone, err := zoneCalled(in.Zone)
+	zone, err := v.zoneCalled(in.Zone)
 	if err != nil {
 		return sla.Date{}, nil, err
 	}
@@ -53,7 +53,7 @@ func written(day sla.Date) string {
 }
 
 func dayValue(day sla.Date, zone *time.Location) record.Value {
-	return record.Instant(clock.At(day.Midnight(zone)))
+	return record.Instant(clock.At(day.Stored(zone)))
 }
 
 // money gives an amount as a cell that a spreadsheet reckons with.

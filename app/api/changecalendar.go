@@ -106,7 +106,7 @@ func (s *server) periodTimes(_ context.Context, in *periodTimesInput) (*body[Per
 	if err != nil {
 		return nil, err
 	}
-	zone, err := zoneCalled(cmp.Or(in.Body.Zone, v.Config.Words().Changes().Office.Zone().String()))
+	zone, err := v.zoneCalled(cmp.Or(in.Body.Zone, v.Config.Words().Changes().Office.Zone().String()))
 	if err != nil {
 		return nil, err
 	}

@@ -148,7 +148,7 @@ func (r *reading) oneControl(ctx context.Context, in *readerInput, reader speech
 func (v *Services) TurnedControls(ctx context.Context) (turned []desk.Creation, err error) {
 	r := v.reading()
 	for _, state := range r.shelf.All(governance.KindControl, nil) {
-		holds := r.control(ctx, state, r.atSite(speech{zone: time.Local})).Light.Holds()
+		holds := r.control(ctx, state, speech{zone: r.Zone()}).Light.Holds()
 		if holds != (state.Text(governance.FieldNoted) == governance.Passed) {
 			result := map[bool]string{true: governance.Passed, false: governance.Failed}[holds]
 			turned = append(turned, desk.Creation{ID: state.ID, Kind: state.Kind, Fields: map[string]record.Value{governance.FieldNoted: record.Text(result)}})

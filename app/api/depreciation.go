@@ -232,7 +232,7 @@ func (v *Services) valuesIn(ctx context.Context, in *valuesInput) (ValueList, er
 	}
 	table := v.Tables.For(asset.Asset)
 	bought := query.Request{
-		Order: query.OrderTitle, Ranges: map[string][]query.Range{asset.FieldPurchasedAt: {{To: clock.At(year.Last.Add(1).Midnight(zone))}}},
+		Order: query.OrderTitle, Ranges: map[string][]query.Range{asset.FieldPurchasedAt: {{To: clock.At(year.Last.Add(1).WindowStart(zone))}}},
 	}
 	if in.Class != "" {
 		if bought.Filters, err = v.ofClass(in.Class); err != nil {

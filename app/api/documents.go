@@ -27,16 +27,21 @@ type document interface {
 }
 
 // addressed is the input of an operation that has a Reader.
-type addressed interface{ speech() (speech, error) }
+type addressed interface {
+	speech(*Services) (speech, error)
+}
 
 // laidOut makes an operation of what writes a file from a reading.
 func laidOut[I addressed](
 	s *server, writes func(*reading, context.Context, I, speech) (*huma.StreamResponse, error),
 ) func(context.Context, I) (*huma.StreamResponse, error) {
 	return func(ctx context.Context, in I) (*huma.StreamResponse, error) {
-		v, unready := s.services("api.laidOut")
-		reader, err := in.speech()
-		if err := cmp.Or(unready, err); err != nil {
+		v, err := s.services("api.laidOut")
+		if err != nil {
+			return nil, problemOf(err)
+		}
+		reader, err := in.speech(v)
+		if err != nil {
 			return nil, problemOf(err)
 		}
 		r := v.reading()

@@ -34,10 +34,10 @@ func (s *server) registerDue(api huma.API) {
 }
 
 func (r *reading) due(context.Context, *none) (DueList, error) {
-	list := DueList{Due: []DueRecord{}}
+	list, zone := DueList{Due: []DueRecord{}}, r.Zone()
 	for _, kind := range r.Kinds.Having(trait.Reviewed) {
 		for _, state := range r.shelf.Naming(kind, trait.FieldOwner, r.Actor.Person) {
-			on := state.Time(trait.FieldReviewOn)
+			on := governance.DayOf(state, trait.FieldReviewOn, zone)
 			if !on.IsZero() && on.Before(r.now.AddDate(0, 0, daysAhead)) && r.Desk.PhaseOf(state) != string(workflow.Closed) {
 				list.Due = append(list.Due, DueRecord{r.linked(state.ID), "To be reviewed", on})
 			}
@@ -49,7 +49,7 @@ func (r *reading) due(context.Context, *none) (DueList, error) {
 }
 
 func (r *reading) governanceDue() (due []DueRecord) {
-	me, soon := r.Actor.Person, r.now.AddDate(0, 0, daysAhead)
+	me, soon, zone := r.Actor.Person, r.now.AddDate(0, 0, daysAhead), r.Zone()
 	add := func(so bool, state *record.State, what string, on time.Time) {
 		if so && r.Desk.PhaseOf(state) != string(workflow.Closed) {
 			due = append(due, DueRecord{r.linked(state.ID), what, on})
@@ -59,14 +59,14 @@ func (r *reading) governanceDue() (due []DueRecord) {
 		add(governance.InForceOf(state).ID != (record.ID{}) && slices.Contains(r.yetToRead(state), me), state, "To be read", time.Time{})
 	}
 	for _, state := range r.shelf.All(governance.KindCampaign, map[string][]string{trait.FieldStatus: {governance.UnderWay}}) {
-		add(r.awaitsMyAnswer(state), state, "To be answered", state.Time(trait.FieldDueOn))
+		add(r.awaitsMyAnswer(state), state, "To be answered", governance.DayOf(state, trait.FieldDueOn, zone))
 	}
 	for _, state := range r.shelf.Naming(governance.KindControl, trait.FieldOwner, me) {
-		test := r.lastTest(state, r.atSite(speech{zone: time.Local}))
+		test := r.lastTest(state, speech{zone: zone})
 		add(test.Light == governance.Amber || test.Light == governance.Red, state, "To be tested", test.Until)
 	}
 	for _, state := range r.shelf.Naming(governance.KindFinding, trait.FieldOwner, me) {
-		add(state.Time(trait.FieldDueOn).Before(soon), state, "To be mended", state.Time(trait.FieldDueOn))
+		add(state.Time(trait.FieldDueOn).Before(soon), state, "To be mended", governance.DayOf(state, trait.FieldDueOn, zone))
 	}
 	for _, state := range r.shelf.Naming(governance.KindBreach, trait.FieldOwner, me) {
 		add(true, state, "To be reported", state.Time(governance.FieldReportBy))

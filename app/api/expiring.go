@@ -124,9 +124,9 @@ func (v *Services) endingsIn(in *endingInput) (EndingList, error) {
 	books, _ := v.Config.Words().Books()
 	list := EndingList{Days: in.Days, Currency: books.Currency, Sums: []EndingSum{}, Endings: []Ending{}}
 	last := today.Add(in.Days)
-	until := query.Range{To: clock.At(last.Add(1).Midnight(zone))}
-	recent := query.Range{From: clock.At(today.Add(-overdueDays).Midnight(zone)), To: until.To}
-	ahead := query.Range{From: clock.At(today.Midnight(zone)), To: until.To}
+	until := query.Range{To: clock.At(last.Add(1).WindowStart(zone))}
+	recent := query.Range{From: clock.At(today.Add(-overdueDays).WindowStart(zone)), To: until.To}
+	ahead := query.Range{From: clock.At(today.WindowStart(zone)), To: until.To}
 	seen := map[string]bool{} // a contract has two dates
 	for _, sought := range []struct {
 		what, kind, date string

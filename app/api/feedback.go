@@ -49,7 +49,7 @@ func (s *server) waitingArticles(_ context.Context, _ *none) (*body[WaitingArtic
 		return nil, err
 	}
 	list := WaitingArticles{Articles: []WaitingArticle{}}
-	now := v.Now()
+	now := v.Now().In(v.Zone())
 	for _, id := range v.Tables.For(knowledge.Article).Having(map[string][]string{trait.FieldOwner: {v.Actor.Person.String()}}) {
 		state, err := v.Store.View(id)
 		if err != nil {

@@ -1,18 +1,15 @@
 package api
 
 import (
-	"time"
-
 	"github.com/google/uuid"
 
-	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/enclosure"
 	"holdfast/backend/record"
 )
 
 // valueOf reads a JSON value as a field's type takes it.
-func valueOf(definition record.Definition, given any) (record.Value, error) {
+func (v *Services) valueOf(definition record.Definition, given any) (record.Value, error) {
 	refuse := func() (record.Value, error) {
 		return nil, fault.Newf(fault.Invalid, "api.valueOf", "%s does not take this value.", definition.Label)
 	}
@@ -41,10 +38,10 @@ func valueOf(definition record.Definition, given any) (record.Value, error) {
 	if !ok {
 		return refuse()
 	}
-	return textValue(definition, text)
+	return v.textValue(definition, text)
 }
 
-func textValue(definition record.Definition, text string) (record.Value, error) {
+func (v *Services) textValue(definition record.Definition, text string) (record.Value, error) {
 	if text == "" {
 		return nil, nil
 	}
@@ -53,11 +50,7 @@ func textValue(definition record.Definition, text string) (record.Value, error) 
 		id, err := parseID(text)
 		return record.Ref(id), err
 	case record.TypeInstant:
-		at, err := time.Parse(time.RFC3339, text)
-		if err != nil {
-			return nil, fault.Newf(fault.Invalid, "api.valueOf", "%s takes a date and time such as 2026-03-10T14:00:00Z.", definition.Label)
-		}
-		return record.Instant(clock.At(at)), nil
+		return v.instantValue(definition, text)
 	}
 	return record.Text(text), nil
 }

@@ -180,7 +180,7 @@ type FieldMeta struct {
 	Required bool     `json:"required"`
 	ReadOnly bool     `json:"readOnly"`
 	Choices  []Choice `json:"choices,omitempty"`
-	Day      bool     `json:"day,omitempty" doc:"of an instant: it means a day, as the midnight of whoever wrote it"`
+	Day      bool     `json:"day,omitempty" doc:"of an instant: it is a date without a time, the same in every zone"`
 	Own      bool     `json:"own,omitempty" doc:"the organisation added it, in fields/*.yaml"`
 	Aside    bool     `json:"aside,omitempty" doc:"lists can be filtered by it, but it is not among what a record is known by first"`
 	// ShownWhen: one of these must hold.

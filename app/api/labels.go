@@ -32,7 +32,7 @@ func (s *server) assetLabels(ctx context.Context, in *labelsInput) (*huma.Stream
 	if err != nil {
 		return nil, problemOf(err)
 	}
-	reader, err := in.speech()
+	reader, err := in.speech(v)
 	if err != nil {
 		return nil, problemOf(err)
 	}

@@ -49,7 +49,7 @@ func (s *server) draftNotice(ctx context.Context, in *noticeInput) (*body[Change
 	if err != nil {
 		return nil, err
 	}
-	reader, err := in.speech()
+	reader, err := in.speech(v)
 	view := ChangeNotice{When: change.NoticeDue(state.Shown(trait.FieldStatus).AsText()), People: []Ref{}, Addresses: []string{}, Sent: change.Told(state)}
 	if err != nil || view.When == "" {
 		return answer(view, err)
@@ -68,7 +68,7 @@ func (s *server) draftNotice(ctx context.Context, in *noticeInput) (*body[Change
 func (v *Services) noticeOf(state *record.State, reader speech) *change.Notice {
 	at := func(field string) string {
 		instant := state.Shown(field).AsInstant().Time()
-		return reader.moment(instant) + instant.In(reader.zone).Format(" MST")
+		return reader.instant(instant)
 	}
 	notice := &change.Notice{
 		State: state.Shown(trait.FieldStatus).AsText(), CloseCode: state.Shown(change.FieldCloseCode).AsText(),

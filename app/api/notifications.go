@@ -77,7 +77,7 @@ func (r *reading) touchingMe() (rows []query.Row) {
 
 func (r *reading) setWishes(ctx context.Context, in *body[notice.Wishes]) (notice.Wishes, error) {
 	me, missing := r.find(ctx, people.Person, r.Actor.Person.String())
-	_, err := zoneCalled(in.Body.Zone)
+	_, err := r.zoneCalled(in.Body.Zone)
 	if err = cmp.Or(missing, err); err == nil {
 		_, err = r.edited(ctx, me.ID, "edit", me.Setting(people.FieldWishes, in.Body.Value()))
 	}

@@ -12,6 +12,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/sla"
 )
 
 // Board shows records in columns by one of their fields.
@@ -37,6 +38,7 @@ type boardInput struct {
 // Calendar shows records on the days of one of their dates.
 type Calendar struct {
 	Days    []CalendarDay `json:"days"`
+	Zone    string        `json:"zone" doc:"the time zone of the days"`
 	LeftOut []string      `json:"leftOut,omitempty" doc:"filters that mean nothing any more"`
 }
 
@@ -113,11 +115,11 @@ func (s *server) calendar(ctx context.Context, in *calendarInput) (*body[Calenda
 	if err != nil {
 		return nil, err
 	}
-	zone, err := zoneCalled(in.Zone)
+	zone, err := v.zoneCalled(in.Zone)
 	if err != nil {
 		return nil, err
 	}
-	first, err := time.ParseInLocation(time.DateOnly, in.From, zone)
+	first, err := sla.ParseDate(in.From)
 	if err != nil {
 		return nil, fault.Newf(fault.Invalid, op, "%q is no day. Write it as 2026-12-01.", in.From)
 	}
@@ -126,18 +128,19 @@ func (s *server) calendar(ctx context.Context, in *calendarInput) (*body[Calenda
 	if !slices.Contains(table.Dates(), date) {
 		return nil, fault.Newf(fault.Invalid, op, "%s has no date called %q. There are: %s.", kind.Label, in.By, strings.Join(table.Dates(), ", "))
 	}
+	start := dayStart(kind, date, zone)
 	bounds := make([]clock.Stamp, 0, in.Days+1)
 	for day := range in.Days + 1 {
-		bounds = append(bounds, clock.At(first.AddDate(0, 0, day)))
+		bounds = append(bounds, clock.At(start(first.Add(day))))
 	}
 	q.Limit = in.Limit
 	groups, err := table.Days(q, date, bounds)
 	if err != nil {
 		return nil, err
 	}
-	calendar := Calendar{Days: make([]CalendarDay, 0, len(groups)), LeftOut: leftOut}
+	calendar := Calendar{Days: make([]CalendarDay, 0, len(groups)), LeftOut: leftOut, Zone: zone.String()}
 	for i, group := range groups {
-		day := CalendarDay{Day: first.AddDate(0, 0, i).Format(time.DateOnly), Count: group.Count, Records: make([]CalendarEntry, 0, len(group.Rows))}
+		day := CalendarDay{Day: first.Add(i).String(), Count: group.Count, Records: make([]CalendarEntry, 0, len(group.Rows))}
 		for j := range group.Rows {
 			row := &group.Rows[j]
 			day.Records = append(day.Records, CalendarEntry{v.row(table, row), table.Date(row, date).Time()})

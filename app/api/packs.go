@@ -85,7 +85,7 @@ func (r *reading) packPage(ctx context.Context, in *packInput, reader speech) (*
 
 // EmergencyPack makes the files of an order from what this device holds now.
 func (v *Services) EmergencyPack(ctx context.Context, kept pack.Kept) (pack.Files, error) {
-	reader, err := (&Reader{Language: kept.Language, Zone: kept.Zone}).speech()
+	reader, err := (&Reader{Language: kept.Language, Zone: kept.Zone}).speech(v)
 	if err != nil {
 		return pack.Files{}, err
 	}

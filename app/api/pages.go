@@ -66,7 +66,7 @@ func (s *server) getArticle(ctx context.Context, in *ByID) (*body[ArticleView], 
 	helped, err := v.helped(state)
 	return answer(ArticleView{
 		RecordView: v.record(state), HTML: v.render(state.Shown("body").AsText()), Next: v.steps(state.Kind, steps),
-		Helped: helped, ReviewDue: knowledge.ReviewDue(state, v.Now()), Remarks: v.remarks(state), Approval: v.approval(state),
+		Helped: helped, ReviewDue: knowledge.ReviewDue(state, v.Now().In(v.Zone())), Remarks: v.remarks(state), Approval: v.approval(state),
 	}, err)
 }
 

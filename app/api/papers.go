@@ -75,7 +75,7 @@ func (s *server) paperFor(ctx context.Context, op string, in *paperInput) (*Serv
 	if err != nil {
 		return nil, nil, speech{}, nil, err
 	}
-	reader, err := in.speech()
+	reader, err := in.speech(v)
 	if err != nil {
 		return nil, nil, reader, nil, err
 	}
@@ -186,6 +186,8 @@ func (v *Services) shownTo(reader speech, definition record.Definition, field *F
 		switch local := at.In(reader.zone); {
 		case err != nil:
 			return field.Display
+		case definition.Day:
+			return reader.dateOnly(at)
 		case local.Hour() == 0 && local.Minute() == 0:
 			return reader.day(at)
 		}
@@ -255,7 +257,7 @@ func (s *server) runbookPaper(ctx context.Context, in *runbookPaperInput) (*huma
 	if err != nil {
 		return nil, problemOf(err)
 	}
-	reader, err := in.speech()
+	reader, err := in.speech(v)
 	if err != nil {
 		return nil, problemOf(err)
 	}

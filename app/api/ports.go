@@ -37,6 +37,8 @@ type Program interface {
 	// code of a data folder that was to be encrypted: nobody can ask for it again, unless it is to be kept.
 	Found(ctx context.Context, f FirstSite) (recovery string, err error)
 	Join(ctx context.Context, j Joining) (recovery string, err error)
+	// ComputerZone returns this computer's time zone under its IANA name.
+	ComputerZone() *time.Location
 	// Locked gives the code of what keeps an encrypted data folder shut until Unlock opens it; "" where it is open.
 	Locked() fault.Code
 	Unlock(ctx context.Context, with Unlocking) error
@@ -48,6 +50,8 @@ type Program interface {
 type FirstSite struct {
 	Name, Code, Person string
 	Device             string // what this device is called; the computer's name when empty
+	Zone               string // the site's IANA time zone; this computer's when empty
+	BerlinCalendar     bool   // keep the example calendar, with Berlin office hours and German holidays
 	Starter, Sample    bool
 	Tickets            int    // above 0: the sample organisation with so many in its past
 	Seed               uint32 // of that past
@@ -95,7 +99,9 @@ type Services struct {
 	// Provisional gives a record's provisional number, "" for kinds without numbers.
 	Provisional func(*record.State) string
 	Now         func() time.Time
-	Markdown    *markdown.Renderer
+	// ComputerZone is this computer's time zone under its IANA name. Use Zone for showing and reading times.
+	ComputerZone *time.Location
+	Markdown     *markdown.Renderer
 }
 
 // Store is what the API reads from the replica's store.

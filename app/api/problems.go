@@ -253,7 +253,7 @@ func (s *server) makeProblem(ctx context.Context, in *behindInput) (*body[Record
 		return nil, err
 	}
 	kind, _ := v.Kinds.Kind(problem.Problem)
-	pairs, err := pairsOf(kind, in.Body.Fields)
+	pairs, err := v.pairsOf(kind, in.Body.Fields)
 	if err != nil {
 		return nil, err
 	}

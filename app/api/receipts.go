@@ -12,7 +12,6 @@ import (
 
 	"holdfast/backend/asset"
 	"holdfast/backend/attachment"
-	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
 	"holdfast/backend/paper"
@@ -92,7 +91,7 @@ func (s *server) handOver(ctx context.Context, in *handOverInput) (*body[RecordV
 	receipt.Fields[trait.FieldTitle] = record.Text(strings.Join(names, ", "))
 	receipt.Fields[supply.FieldPerson] = record.Ref(person.ID)
 	if in.Body.Until != nil {
-		receipt.Fields[supply.FieldBackOn] = record.Instant(clock.At(*in.Body.Until))
+		receipt.Fields[supply.FieldBackOn] = v.dayValueFrom(*in.Body.Until)
 	}
 	made, err := v.Desk.Create(ctx, v.Actor, receipt)
 	if err != nil {
@@ -111,7 +110,7 @@ func (v *Services) changingHands(in *handOverInput, person record.ID) []record.M
 	if in.Body.Direction == supply.Out {
 		status, user = asset.InUse, record.Ref(person)
 		if in.Body.Until != nil {
-			until, by = record.Instant(clock.At(*in.Body.Until)), record.Ref(v.Actor.Person)
+			until, by = v.dayValueFrom(*in.Body.Until), record.Ref(v.Actor.Person)
 		}
 	}
 	changes := []record.Mutation{
@@ -142,7 +141,7 @@ func (s *server) receiptPaper(ctx context.Context, in *paperInput) (*huma.Stream
 		{Name: reader.say("Date"), Value: reader.day(moment(state.Created))}, {Name: reader.say("By"), Value: titleOf(v.ref(state.Created.Author))},
 	}
 	if until := state.Shown(supply.FieldBackOn).AsInstant(); until != 0 {
-		facts = append(facts, paper.Field{Name: reader.say("Back on"), Value: reader.day(until.Time())})
+		facts = append(facts, paper.Field{Name: reader.say("Back on"), Value: reader.dateOnly(until.Time())})
 	}
 	p.Fields(facts)
 	table, err := v.handed(state, reader)

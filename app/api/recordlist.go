@@ -31,6 +31,7 @@ type RecordList struct {
 	Counts   map[string][]FacetCount `json:"counts" doc:"by field: how many records have each value"`
 	Groups   []FacetCount            `json:"groups,omitempty" doc:"of a grouped list: its groups in order, each with how many records it has"`
 	LeftOut  []string                `json:"leftOut,omitempty" doc:"filters that mean nothing any more"`
+	Zone     string                  `json:"zone" doc:"the time zone in which the days of filters begin and end"`
 	Revision string                  `json:"revision"`
 }
 
@@ -51,7 +52,7 @@ type RecordsChoice struct {
 	View   string   `query:"view" doc:"open, all, mine, team, overdue, unassigned, pending, conflicts"`
 	Filter []string `query:"filter,explode" doc:"field:value, where the value is its key or what people call it; me is whoever works here, - is nothing. Of a date a span: due:2026-12-01..2026-12-31, due:..today, createdAt:today-7..today. import:ID for what an import brought, as long as the program runs. Several of one field: any of them; several fields: all of them"`
 	Loose  bool     `query:"loose" doc:"leaves out filters that mean nothing any more, instead of refusing them"`
-	Zone   string   `query:"zone" doc:"where days begin and end, such as Europe/Berlin; this computer's zone when it is left out"`
+	Zone   string   `query:"zone" doc:"where days begin and end, such as Europe/Berlin; the site's zone when it is left out"`
 	Q      string   `query:"q" doc:"only what a search for this finds"`
 }
 
@@ -90,9 +91,13 @@ func (s *server) listRecords(ctx context.Context, in *recordsInput) (*body[Recor
 		delete(shown.Facets, query.FacetKind)
 	}
 	v.importOf(in.Filter, shown.Total, shown.Facets)
+	zone, err := v.zoneCalled(in.Zone)
+	if err != nil {
+		return nil, err
+	}
 	list := RecordList{
 		Records: make([]RecordRow, 0, len(shown.Rows)), Total: shown.Total, Offset: shown.Offset, Next: shown.Next,
-		Counts: shown.Facets, Revision: shown.Revision, LeftOut: leftOut,
+		Counts: shown.Facets, Revision: shown.Revision, LeftOut: leftOut, Zone: zone.String(),
 	}
 	for _, group := range page.Groups {
 		list.Groups = append(list.Groups, FacetCount{Key: group.Key, Label: v.facetLabel(kind.Name, in.Group, group.Key), Count: group.Count})
@@ -121,7 +126,7 @@ func (v *Services) chosen(ctx context.Context, op string, in *RecordsChoice) (fi
 			return nil, q, nil, fault.Newf(fault.Invalid, op, "%s and %s have no list together. Ask for one after the other.", first.Label, kind.Label)
 		}
 	}
-	zone, err := zoneCalled(in.Zone)
+	zone, err := v.zoneCalled(in.Zone)
 	if err != nil {
 		return nil, q, nil, err
 	}
@@ -300,7 +305,7 @@ func (v *Services) addFilter(q *query.Request, kind *record.Kind, filter string,
 		q.Filters[name] = append(q.Filters[name], keys...)
 		return err
 	case separated && slices.Contains(dates, date):
-		span, err := spanOf(word, v.Now(), zone)
+		span, err := spanOf(word, v.Now().In(zone), dayStart(kind, date, zone))
 		if err == nil {
 			q.Ranges[date] = append(q.Ranges[date], span)
 		}

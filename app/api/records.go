@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"encoding/base64"
 	"net/http"
@@ -11,6 +12,7 @@ import (
 	"holdfast/backend/change"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
+	"holdfast/backend/people"
 	"holdfast/backend/record"
 	"holdfast/backend/trait"
 )
@@ -130,7 +132,7 @@ func (s *server) createRecord(ctx context.Context, in *createInput) (*body[Recor
 		return nil, fault.Newf(fault.Invalid, "api.createRecord", "There is no kind of record called %q.", in.Kind)
 	}
 	for name, given := range in.Body.Fields {
-		if err := fillCreation(kind, &creation, name, given); err != nil {
+		if err := v.fillCreation(kind, &creation, name, given); err != nil {
 			return nil, err
 		}
 	}
@@ -140,6 +142,9 @@ func (s *server) createRecord(ctx context.Context, in *createInput) (*body[Recor
 		if err := v.byTemplate(kind, &creation, template); err != nil {
 			return nil, err
 		}
+	}
+	if kind.Name == people.Site && len(creation.Fields[people.FieldZone]) == 0 {
+		creation.Fields[people.FieldZone] = record.Text(v.ComputerZone.String())
 	}
 	creation.Tasks = v.Config.Words().Tasks(in.Kind, template)
 	state, err := v.Desk.Create(ctx, v.Actor, creation)
@@ -159,7 +164,7 @@ func (v *Services) byTemplate(kind *record.Kind, creation *desk.Creation, key st
 			if len(creation.Fields[name]) > 0 || len(creation.Elements[name]) > 0 {
 				continue
 			}
-			if err := fillCreation(kind, creation, name, given); err != nil {
+			if err := v.fillCreation(kind, creation, name, given); err != nil {
 				return err
 			}
 		}
@@ -167,7 +172,7 @@ func (v *Services) byTemplate(kind *record.Kind, creation *desk.Creation, key st
 	return nil
 }
 
-func fillCreation(kind *record.Kind, creation *desk.Creation, name string, given any) error {
+func (v *Services) fillCreation(kind *record.Kind, creation *desk.Creation, name string, given any) error {
 	name = kind.Called(name)
 	definition, ok := kind.Field(name)
 	if !ok {
@@ -180,12 +185,12 @@ func fillCreation(kind *record.Kind, creation *desk.Creation, name string, given
 		}
 	}
 	if !many {
-		value, err := valueOf(definition, given)
+		value, err := v.valueOf(definition, given)
 		creation.Fields[name] = value
-		return err
+		return cmp.Or(err, checkSiteZone(kind.Name, name, value))
 	}
 	for _, member := range members {
-		value, err := valueOf(definition, member)
+		value, err := v.valueOf(definition, member)
 		if err != nil {
 			return err
 		}
@@ -296,12 +301,12 @@ func (v *Services) change(ctx context.Context, state *record.State, action strin
 	}
 	intent := desk.Intent{Record: state.ID, Action: action}
 	for i := range wishes {
-		members, err := membersWith(kind, &wishes[i])
+		members, err := v.membersWith(kind, &wishes[i])
 		if err != nil {
 			return nil, err
 		}
 		intent.Mutations = append(intent.Mutations, members...)
-		mutation, err := mutationOf(kind, &wishes[i])
+		mutation, err := v.mutationOf(kind, &wishes[i])
 		if err != nil {
 			return nil, err
 		}
@@ -314,7 +319,7 @@ func (v *Services) change(ctx context.Context, state *record.State, action strin
 }
 
 // membersWith takes out of a step what it adds to sets, which is a change of its own ahead of the step.
-func membersWith(kind *record.Kind, wish *ChangeWish) ([]record.Mutation, error) {
+func (v *Services) membersWith(kind *record.Kind, wish *ChangeWish) ([]record.Mutation, error) {
 	var added []record.Mutation
 	for name, given := range wish.With {
 		definition, known := kind.Field(kind.Called(name))
@@ -326,7 +331,7 @@ func membersWith(kind *record.Kind, wish *ChangeWish) ([]record.Mutation, error)
 			members = []any{given}
 		}
 		for _, member := range members {
-			value, err := valueOf(definition, member)
+			value, err := v.valueOf(definition, member)
 			if err != nil {
 				return nil, err
 			}
@@ -337,7 +342,7 @@ func membersWith(kind *record.Kind, wish *ChangeWish) ([]record.Mutation, error)
 	return added, nil
 }
 
-func mutationOf(kind *record.Kind, wish *ChangeWish) (record.Mutation, error) {
+func (v *Services) mutationOf(kind *record.Kind, wish *ChangeWish) (record.Mutation, error) {
 	wish.Field = kind.Called(wish.Field)
 	m := record.Mutation{Op: record.Op(wish.Op), Field: wish.Field, Delta: wish.Delta, From: wish.From}
 	if wish.Field == record.FieldArchived {
@@ -351,7 +356,10 @@ func mutationOf(kind *record.Kind, wish *ChangeWish) (record.Mutation, error) {
 	if m.Seen, err = parseEdits(wish.Seen); err != nil {
 		return m, err
 	}
-	if m.Value, err = valueOf(definition, wish.Value); err != nil {
+	if m.Value, err = v.valueOf(definition, wish.Value); err != nil {
+		return m, err
+	}
+	if err := checkSiteZone(kind.Name, m.Field, m.Value); err != nil {
 		return m, err
 	}
 	switch m.Op {
@@ -369,10 +377,10 @@ func mutationOf(kind *record.Kind, wish *ChangeWish) (record.Mutation, error) {
 				"What was shown to the author of this step cannot be read. Hand back the record's sight as it came, or leave it out.",
 			)
 		}
-		m.With, err = pairsOf(kind, wish.With)
+		m.With, err = v.pairsOf(kind, wish.With)
 	case record.OpClaim:
 		if wish.Expected != nil {
-			m.Base, err = textValue(definition, *wish.Expected)
+			m.Base, err = v.textValue(definition, *wish.Expected)
 		}
 	case record.OpAppend:
 		if wish.Item != "" {
@@ -407,7 +415,7 @@ func lifeCycle(kind *record.Kind) string {
 }
 
 // pairsOf orders the fields of a step as the kind does, so that equal wishes give equal edits.
-func pairsOf(kind *record.Kind, with map[string]any) ([]record.Pair, error) {
+func (v *Services) pairsOf(kind *record.Kind, with map[string]any) ([]record.Pair, error) {
 	called := make(map[string]any, len(with))
 	for name, given := range with {
 		called[kind.Called(name)] = given
@@ -418,7 +426,7 @@ func pairsOf(kind *record.Kind, with map[string]any) ([]record.Pair, error) {
 		if !ok {
 			continue
 		}
-		value, err := valueOf(definition, given)
+		value, err := v.valueOf(definition, given)
 		if err != nil {
 			return nil, err
 		}
@@ -466,7 +474,7 @@ func (v *Services) changeView(kindName string, change *record.Change) ChangeView
 	}
 	if kind, ok := v.Kinds.Kind(kindName); ok {
 		if definition, ok := kind.Field(change.Field); ok {
-			view.Label = definition.Label
+			view.Label, view.Day = definition.Label, definition.Day
 			view.From, view.FromDisplay = plain(definition.Type, change.From), v.display(kindName, definition, change.From)
 			view.To, view.ToDisplay = plain(definition.Type, change.To), v.display(kindName, definition, change.To)
 		}

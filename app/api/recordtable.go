@@ -58,7 +58,7 @@ func (s *server) exportRecords(ctx context.Context, in *exportRecordsInput) (*hu
 	if err != nil {
 		return nil, problemOf(err)
 	}
-	zone, err := zoneCalled(in.Zone)
+	zone, err := v.zoneCalled(in.Zone)
 	if err != nil {
 		return nil, problemOf(err)
 	}
@@ -76,7 +76,7 @@ func (s *server) exportRecords(ctx context.Context, in *exportRecordsInput) (*hu
 		begin = func(to io.Writer) (tabular.Writer, error) { return tabular.WriteWorkbook(to, kind.Label) }
 		media = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 	}
-	return download(media, attachment.Name(cmp.Or(in.Title, kind.Name)+"."+in.Format), func(ctx context.Context, w io.Writer) error {
+	return inZone(zone, download(media, attachment.Name(cmp.Or(in.Title, kind.Name)+"."+in.Format), func(ctx context.Context, w io.Writer) error {
 		table, err := begin(w)
 		if err != nil {
 			return err
@@ -85,7 +85,7 @@ func (s *server) exportRecords(ctx context.Context, in *exportRecordsInput) (*hu
 			return err
 		}
 		return table.Close()
-	}), nil
+	})), nil
 }
 
 // allOf gives the records of a whole list in its order, each once: it may change while it is read.

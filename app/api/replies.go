@@ -58,7 +58,7 @@ func (v *Services) sending(kind *record.Kind, state *record.State, key string) (
 	}
 	var mutations []record.Mutation
 	for i := range replies[at].Changes {
-		mutation, err := mutationOf(kind, &replies[at].Changes[i])
+		mutation, err := v.mutationOf(kind, &replies[at].Changes[i])
 		if err != nil {
 			return nil, err
 		}

@@ -38,7 +38,7 @@ func (s *server) registerReportFiles(api huma.API) {
 }
 
 func (r *reading) reportFile(ctx context.Context, in *reportFileInput, reader speech) (*huma.StreamResponse, error) {
-	file, err := r.writeReport(ctx, in, r.atSite(reader))
+	file, err := r.writeReport(ctx, in, reader)
 	return downloadOf(file.Media, file.Name, file.Content), err
 }
 
@@ -51,7 +51,7 @@ func (v *Services) Issue(ctx context.Context, report *record.State) (mail.File, 
 	return r.writeReport(ctx, &reportFileInput{
 		Name: cmp.Or(report.Text(figure.FieldFigure), serviceReport), Format: cmp.Or(report.Text(figure.FieldFormat), "pdf"),
 		Title: report.Text(trait.FieldTitle), Asking: askedBy(report),
-	}, speech{german: report.Text(people.FieldLanguage) == people.German, zone: v.Desk.ZoneOf(report.Space)})
+	}, speech{german: report.Text(people.FieldLanguage) == people.German, zone: v.ZoneOfSite(report.Space.Site())})
 }
 
 func (r *reading) writeReport(ctx context.Context, in *reportFileInput, reader speech) (file mail.File, err error) {

@@ -48,7 +48,7 @@ func boundIn(word string, now time.Time, zone *time.Location) (time.Time, error)
 			return at.In(zone), nil
 		}
 	}
-	at, _, err := instantOf(word, now, zone)
+	at, _, err := instantOf(word, now.In(zone), midnightIn(zone))
 	if err != nil {
 		return time.Time{}, fault.Newf(fault.Invalid, opReport, "%q is no day. Write 2026-03-01, today-7, or 2026-03-01 14:00.", word)
 	}

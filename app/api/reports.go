@@ -11,7 +11,6 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/figure"
-	"holdfast/backend/record"
 )
 
 // Report is a figure with its rows.
@@ -29,6 +28,7 @@ type Report struct {
 	Better     int                `json:"better" doc:"1: more is better, -1: less is, 0: neither"`
 	From       time.Time          `json:"from,omitzero"`
 	To         time.Time          `json:"to"`
+	Zone       string             `json:"zone" doc:"the time zone in which the days of the period begin and end"`
 	Period     string             `json:"period" doc:"in words"`
 	By         string             `json:"by" doc:"in words"`
 	Where      []string           `json:"where" doc:"in words"`
@@ -106,19 +106,12 @@ func (s *server) registerReports(api huma.API) {
 // worded hands an operation its reader, whose days are the site's unless they say otherwise: colleagues get the same figures wherever they are.
 func worded[I addressed, O any](answers func(*reading, context.Context, I, speech) (O, error)) func(*reading, context.Context, I) (O, error) {
 	return func(r *reading, ctx context.Context, in I) (out O, err error) {
-		reader, err := in.speech()
+		reader, err := in.speech(r.Services)
 		if err != nil {
 			return out, err
 		}
-		return answers(r, ctx, in, r.atSite(reader))
+		return answers(r, ctx, in, reader)
 	}
-}
-
-func (r *reading) atSite(reader speech) speech {
-	if reader.zone == time.Local {
-		reader.zone = r.Desk.ZoneOf(record.SiteSpace(r.Actor.Site))
-	}
-	return reader
 }
 
 func (r *reading) figures(_ context.Context, _ *Reader, reader speech) (list FigureList, err error) {
@@ -155,6 +148,7 @@ func (r *reading) reckon(ctx context.Context, name string, asking Asking, tracin
 	}
 	k := &reckoning{reading: r, reader: reader, q: figure.Question{Figure: f, Now: r.now, Statistic: asking.Statistic}}
 	k.report = Report{Name: f.Name, Label: reader.say(f.Label), Unit: f.Unit, Better: f.Better, Where: []string{}, Rows: []ReportRow{}, asked: &k.q}
+	k.report.Zone = reader.zone.String()
 	if err := k.choosePeriod(asking); err != nil {
 		return Report{}, err
 	}

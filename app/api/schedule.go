@@ -71,8 +71,9 @@ func (s *server) schedule(_ context.Context, in *scheduleInput) (*body[Schedule]
 	}
 	rules := v.Config.Words().Changes()
 	schedule := Schedule{Rows: v.scheduleRows(in, SurroundingsOf(v.Tables, rules, in.From)), Periods: []SchedulePeriod{}, Holidays: []ScheduleHoliday{}}
+	zone := v.Zone()
 	for noon := in.From.Add(12 * time.Hour); noon.Before(in.To); noon = noon.Add(24 * time.Hour) {
-		day := sla.DateOf(noon.In(rules.Office.Zone()))
+		day := sla.DateOf(noon.In(zone))
 		if name := rules.Office.Holiday(day); name != "" {
 			schedule.Holidays = append(schedule.Holidays, ScheduleHoliday{Day: day.String(), Name: name})
 		}

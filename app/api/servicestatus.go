@@ -20,6 +20,7 @@ import (
 // StatusBoard is what works and what does not, as far as this device knows.
 type StatusBoard struct {
 	At       time.Time       `json:"at"`
+	Zone     string          `json:"zone" doc:"the time zone of the times in the text"`
 	Days     int             `json:"days" doc:"how far availability and the past go back"`
 	Services []ServiceStatus `json:"services" doc:"live ones and all that an outage concerns; what does not work first"`
 	Current  []OutageView    `json:"current"`
@@ -66,12 +67,12 @@ func (s *server) registerServiceStatus(api huma.API) {
 }
 
 func (r *reading) serviceStatus(_ context.Context, in *statusInput) (StatusBoard, error) {
-	reader, err := in.speech()
+	reader, err := in.speech(r.Services)
 	if err != nil {
 		return StatusBoard{}, err
 	}
 	board := r.statusBoard(in.Days)
-	board.Text = board.toReadOut(reader)
+	board.Text, board.Zone = board.toReadOut(reader), reader.zone.String()
 	return *board, nil
 }
 

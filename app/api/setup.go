@@ -12,6 +12,7 @@ type Setup struct {
 	Ready      bool      `json:"ready" doc:"false: show the first run"`
 	Version    string    `json:"version"`
 	DataFolder string    `json:"dataFolder"`
+	Zone       string    `json:"zone" doc:"the IANA time zone in which times are shown and read: the site's, or else this computer's"`
 	Person     *Ref      `json:"person,omitempty"`
 	Site       *SiteName `json:"site,omitempty"`
 	Locked     string    `json:"locked,omitempty" enum:"passphrase_missing,passphrase_wrong,keyring_missing,keyring_changed" doc:"why the data folder is shut; see /setup/unlock"`
@@ -30,6 +31,7 @@ type Secrets struct {
 type SiteName struct {
 	Code string `json:"code"`
 	Name string `json:"name"`
+	Zone string `json:"zone,omitempty" doc:"the site's IANA time zone, given by /setup; left out if the site has none"`
 }
 
 type firstSiteInput struct {
@@ -44,6 +46,9 @@ type firstSiteInput struct {
 		Tickets int    `json:"tickets,omitempty" minimum:"0" maximum:"1000000" doc:"the sample organisation with three sites, and so many tickets in three years"`
 		Seed    uint32 `json:"seed,omitempty" doc:"the same one makes the same tickets"`
 		Encrypt bool   `json:"encrypt,omitempty" doc:"encrypt the data folder with passphrase, the keyring or HOLDFAST_PASSPHRASE"`
+		Zone    string `json:"zone,omitempty" doc:"the site's IANA time zone, such as Pacific/Auckland; this computer's when left out"`
+		// BerlinCalendar gives scripts the calendar with which sites of earlier releases began.
+		BerlinCalendar bool `json:"berlinCalendar,omitempty" doc:"begin with Berlin office hours and German holidays"`
 		// Passphrase is asked for at each start.
 		Passphrase string `json:"passphrase,omitempty" doc:"opens the encrypted data folder, in place of keyring and HOLDFAST_PASSPHRASE; 12 characters at least"`
 		// Language is of what the site begins with; people read the interface in their own.
@@ -85,9 +90,13 @@ func (s *server) setup(_ context.Context, _ *none) (*body[Setup], error) {
 
 func (s *server) setupNow() (Setup, error) {
 	setup := Setup{Version: s.program.Version(), DataFolder: s.program.DataFolder(), Wiped: s.program.Wiped(), Locked: string(s.program.Locked())}
+	setup.Zone = s.program.ComputerZone().String()
 	if v := s.program.Services(); v != nil {
 		setup.Ready, setup.Person = true, v.ref(v.Actor.Person)
 		setup.Site = &SiteName{Code: v.Actor.Site, Name: v.siteName(v.Actor.Site)}
+		if zone, set := v.Desk.SiteZone(v.Actor.Site); set {
+			setup.Zone, setup.Site.Zone = zone.String(), zone.String()
+		}
 	}
 	secrets, err := s.program.Unwritten()
 	setup.Unwritten = !secrets.None()
@@ -106,7 +115,7 @@ func (s *server) written(context.Context, *none) (*body[nothing], error) {
 func (s *server) found(ctx context.Context, in *firstSiteInput) (*body[Setup], error) {
 	recovery, err := s.program.Found(ctx, FirstSite{
 		Name: in.Body.Name, Code: in.Body.Code, Person: in.Body.Person, Device: in.Body.Device, Starter: in.Body.Starter, Sample: in.Body.Sample,
-		Tickets: in.Body.Tickets, Seed: in.Body.Seed,
+		Tickets: in.Body.Tickets, Seed: in.Body.Seed, Zone: in.Body.Zone, BerlinCalendar: in.Body.BerlinCalendar,
 		Encrypt: in.Body.Encrypt, Passphrase: in.Body.Passphrase, Keep: in.Keep, Language: in.Body.Language,
 	})
 	if err != nil {

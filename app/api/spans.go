@@ -10,11 +10,12 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/query"
+	"holdfast/backend/sla"
 )
 
-// spanOf reads a span of time as filters name it: "2026-12-01..2026-12-31", "today", "..today-1", "2026-12-01T14:00:00Z.." or "-" for no date. Days are those
-// of a zone, and the last one belongs to the span.
-func spanOf(word string, now time.Time, zone *time.Location) (query.Range, error) {
+// spanOf reads a span of time as filters name it: "2026-12-01..2026-12-31", "today", "..today-1", "2026-12-01T14:00:00Z.." or "-" for
+// no date. now is in the reader's zone, start says where a day begins, and the last day belongs to the span.
+func spanOf(word string, now time.Time, start func(sla.Date) time.Time) (query.Range, error) {
 	if word == query.None {
 		return query.Undated, nil
 	}
@@ -25,12 +26,12 @@ func spanOf(word string, now time.Time, zone *time.Location) (query.Range, error
 	var span query.Range
 	var err error
 	if first != "" {
-		if span.From, _, err = instantOf(first, now, zone); err != nil {
+		if span.From, _, err = instantOf(first, now, start); err != nil {
 			return span, err
 		}
 	}
 	if last != "" {
-		if _, span.To, err = instantOf(last, now, zone); err != nil {
+		if _, span.To, err = instantOf(last, now, start); err != nil {
 			return span, err
 		}
 	}
@@ -43,14 +44,14 @@ func spanOf(word string, now time.Time, zone *time.Location) (query.Range, error
 var relativeDay = regexp.MustCompile(`^today(?:([+ -])(\d{1,4}))?$`) // a plus that nobody encoded arrives as a space
 
 // instantOf gives where a day or an instant begins, and where it ends.
-func instantOf(word string, now time.Time, zone *time.Location) (from, to clock.Stamp, err error) {
+func instantOf(word string, now time.Time, start func(sla.Date) time.Time) (from, to clock.Stamp, err error) {
 	if at, err := time.Parse(time.RFC3339, word); err == nil {
 		return clock.At(at), clock.At(at), nil
 	}
 	if word == "now" {
 		return clock.At(now), clock.At(now), nil
 	}
-	day, err := time.ParseInLocation(time.DateOnly, word, zone)
+	day, err := sla.ParseDate(word)
 	if err != nil {
 		parts := relativeDay.FindStringSubmatch(word)
 		if parts == nil {
@@ -60,26 +61,13 @@ func instantOf(word string, now time.Time, zone *time.Location) (from, to clock.
 		if parts[1] == "-" {
 			ahead = -ahead
 		}
-		year, month, date := now.In(zone).Date()
-		day = time.Date(year, month, date+ahead, 0, 0, 0, 0, zone)
+		day = sla.DateOf(now).Add(ahead)
 	}
-	return clock.At(day), clock.At(day.AddDate(0, 0, 1)), nil
+	return clock.At(start(day)), clock.At(start(day.Add(1))), nil
 }
 
 func notADate(word string) error {
 	return fault.Newf(fault.Invalid, "api.spanOf", "%q is no span of time. Write it as 2026-12-01..2026-12-31, ..today, today-7..today or -.", word)
-}
-
-// zoneCalled gives a zone by its name; without one, that of this computer.
-func zoneCalled(name string) (*time.Location, error) {
-	if name == "" {
-		return time.Local, nil
-	}
-	zone, err := time.LoadLocation(name)
-	if err != nil {
-		return nil, fault.Newf(fault.Invalid, "api.zoneCalled", "There is no time zone called %q. They are named like Europe/Berlin.", name)
-	}
-	return zone, nil
 }
 
 // figuresOf reads a span of numbers such as 10..20, 10.. or 12; of money in the currency's unit. "-" is that there is none.

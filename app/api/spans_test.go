@@ -32,13 +32,13 @@ func TestSpansOfTime(t *testing.T) {
 		"..now":                  {"", "2026-03-28T23:30:00Z"},
 		"2026-03-10T14:00:00Z..": {"2026-03-10T14:00:00Z", ""},
 	} {
-		span, err := spanOf(word, now, berlin)
+		span, err := spanOf(word, now.In(berlin), midnightIn(berlin))
 		if err != nil || span != (query.Range{From: at(want[0]), To: at(want[1])}) {
 			t.Errorf("%s: %v, %v; want %v", word, span, err, want)
 		}
 	}
 	for _, word := range []string{"", "..", "soon", "2026-02-30", "today+x", "2026-12-01..tomorrow"} {
-		if span, err := spanOf(word, now, berlin); err == nil {
+		if span, err := spanOf(word, now.In(berlin), midnightIn(berlin)); err == nil {
 			t.Errorf("%q is taken as %v", word, span)
 		}
 	}

@@ -12,7 +12,7 @@ import (
 // Reader says for whom a document is written.
 type Reader struct {
 	Language string   `query:"language" enum:"en,de" default:"en" doc:"of the dates, and of what the document says itself"`
-	Zone     string   `query:"zone" doc:"of the times, such as Europe/Berlin; this computer's zone when it is left out"`
+	Zone     string   `query:"zone" doc:"of the times, such as Europe/Berlin; the site's zone when it is left out"`
 	Words    []string `query:"words,explode" doc:"what stands in place of the program's own words, such as In progress=In Bearbeitung"`
 }
 
@@ -23,8 +23,8 @@ type speech struct {
 	words  map[string]string
 }
 
-func (in *Reader) speech() (speech, error) {
-	zone, err := zoneCalled(in.Zone)
+func (in *Reader) speech(v *Services) (speech, error) {
+	zone, err := v.zoneCalled(in.Zone)
 	s := speech{german: in.Language == "de", zone: zone, words: spoken(in.Words)}
 	return s, err
 }

@@ -22,7 +22,7 @@ var extents = map[string]struct{ sign, word string }{
 }
 
 // instant is moment with its zone, for who reads it elsewhere.
-func (s speech) instant(at time.Time) string { return s.moment(at) + at.In(s.zone).Format(" MST") }
+func (s speech) instant(at time.Time) string { return s.moment(at) + " " + s.zone.String() }
 
 // facts gives what is known of an outage, in sentences.
 func (o *OutageView) facts(now time.Time, reader speech) string {

@@ -252,7 +252,10 @@ func (v *Services) differences(ctx context.Context, id record.ID, kind string, d
 	for _, one := range v.Desk.Differences(kind, changes, decision) {
 		views = append(
 			views,
-			DifferenceView{Field: one.Field.Name, Label: one.Field.Label, Then: v.display(kind, one.Field, one.Then), Now: v.display(kind, one.Field, one.Now)},
+			DifferenceView{
+				Field: one.Field.Name, Label: one.Field.Label, Day: one.Field.Day,
+				Then: v.display(kind, one.Field, one.Then), Now: v.display(kind, one.Field, one.Now),
+			},
 		)
 	}
 	return views, nil

@@ -114,7 +114,7 @@ func (s *server) changeMany(ctx context.Context, in *changeManyInput) (*body[Man
 		var typed, preset []record.Mutation
 		for i := range in.Body.Changes {
 			wish := in.Body.Changes[i]
-			mutation, err := mutationOf(kind, &wish)
+			mutation, err := v.mutationOf(kind, &wish)
 			if err != nil {
 				return nil, err
 			}

@@ -95,7 +95,7 @@ type DayOfJobs struct {
 }
 
 type dayInput struct {
-	Zone string `query:"zone" doc:"where the day ends, such as Europe/Berlin; this computer's zone when it is left out"`
+	Zone string `query:"zone" doc:"where the day ends, such as Europe/Berlin; the site's zone when it is left out"`
 }
 
 func (s *server) registerVisits(api huma.API) {
@@ -118,7 +118,7 @@ func (s *server) listJobs(_ context.Context, in *dayInput) (*body[DayOfJobs], er
 	if err != nil {
 		return nil, err
 	}
-	zone, err := zoneCalled(in.Zone)
+	zone, err := v.zoneCalled(in.Zone)
 	if err != nil {
 		return nil, err
 	}

@@ -33,7 +33,7 @@ type FieldView struct {
 	Pending   bool       `json:"pending"`
 	ReadOnly  bool       `json:"readOnly,omitempty"`
 	Names     *Ref       `json:"names,omitempty" doc:"of a text: the one record that is called so"`
-	Day       bool       `json:"day,omitempty" doc:"of an instant: it means a day, as the midnight of whoever wrote it"`
+	Day       bool       `json:"day,omitempty" doc:"of an instant: it is a date without a time, the same in every zone"`
 	By        *Ref       `json:"by,omitempty"`
 	At        *time.Time `json:"at,omitempty"`
 	Conflicts []Held     `json:"conflicts"`
@@ -73,6 +73,7 @@ type ChangeView struct {
 	To          any       `json:"to"`
 	FromDisplay string    `json:"fromDisplay,omitempty"`
 	ToDisplay   string    `json:"toDisplay,omitempty"`
+	Day         bool      `json:"day,omitempty" doc:"the values are dates without a time"`
 	Result      *string   `json:"result"`
 }
 
@@ -160,6 +161,7 @@ type DifferenceView struct {
 	Label string `json:"label"`
 	Then  string `json:"then" doc:"what the decision was made on; empty for an entry that came later"`
 	Now   string `json:"now"`
+	Day   bool   `json:"day,omitempty" doc:"the values are dates without a time"`
 }
 
 // ReasonView says why something was not applied.

@@ -51,7 +51,7 @@ func (e *environment) verify(path string) error {
 			w,
 			"This is the history that was agreed in cluster %s, as exported on %s.\n\n",
 			report.Head.Cluster,
-			report.Head.Made.Local().Format("2006-01-02 15:04"),
+			report.Head.Made.Local().Format("2006-01-02 15:04 MST"),
 		)
 		if report.SealedBy != "" {
 			fmt.Fprintf(w, "No byte of the pack was changed since device %s sealed it.\n", report.SealedBy)

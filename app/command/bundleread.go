@@ -244,7 +244,7 @@ func whose(info *api.BundleInfo) string {
 	if info.Person != nil && info.Person.Title != "" {
 		text = fmt.Sprintf("%s (%s)", info.Person.Title, text)
 	}
-	return fmt.Sprintf("%s, made %s", text, info.Made.Local().Format("2006-01-02 15:04"))
+	return fmt.Sprintf("%s, made %s", text, info.Made.Local().Format("2006-01-02 15:04 MST"))
 }
 
 func printRead(w io.Writer, read *api.BundleRead, look bool) {

@@ -11,7 +11,10 @@ import (
 )
 
 // column is a field that a list prints.
-type column struct{ name, label string }
+type column struct {
+	name, label string
+	dateOnly    bool
+}
 
 // Columns that are no field.
 const (
@@ -25,7 +28,7 @@ const (
 
 // columnsOf gives the chosen columns, or those that tell most.
 func columnsOf(kind *api.KindDetail, chosen []string) ([]column, error) {
-	known := []column{{columnNumber, "Number"}}
+	known := []column{{name: columnNumber, label: "Number"}}
 	add := func(c column) {
 		if !slices.ContainsFunc(known, func(k column) bool { return k.name == c.name }) {
 			known = append(known, c)
@@ -33,13 +36,13 @@ func columnsOf(kind *api.KindDetail, chosen []string) ([]column, error) {
 	}
 	for _, field := range kind.Fields {
 		if field.Rule != string(record.RuleList) {
-			add(column{field.Name, field.Label})
+			add(column{name: field.Name, label: field.Label, dateOnly: field.Day})
 		}
 	}
 	if columnCalled(known, columnDue) == nil { // a day that is due by is a field
-		add(column{columnDue, "Due"})
+		add(column{name: columnDue, label: "Due"})
 	}
-	for _, c := range []column{{columnCreated, "Created"}, {columnChanged, "Changed"}, {columnKind, "Kind"}, {columnSite, "Site"}} {
+	for _, c := range []column{{name: columnCreated, label: "Created"}, {name: columnChanged, label: "Changed"}, {name: columnKind, label: "Kind"}, {name: columnSite, label: "Site"}} {
 		add(c)
 	}
 	if len(chosen) == 0 {
@@ -81,7 +84,10 @@ func columnCalled(known []column, word string) *column {
 }
 
 // cell gives what a record has in a column, in words.
-func cell(r *api.RecordRow, c column) string {
+func cell(r *api.RecordRow, c column, zone *time.Location) string {
+	if c.dateOnly {
+		return dateOnly(r.Words[c.name], zone)
+	}
 	switch c.name {
 	case columnNumber:
 		if r.Number != nil {
@@ -89,11 +95,11 @@ func cell(r *api.RecordRow, c column) string {
 		}
 		return r.Provisional
 	case columnCreated:
-		return atMinute(&r.CreatedAt)
+		return atMinute(&r.CreatedAt, zone)
 	case columnChanged:
-		return atMinute(&r.ChangedAt)
+		return atMinute(&r.ChangedAt, zone)
 	case columnDue:
-		return atMinute(r.Due)
+		return atMinute(r.Due, zone)
 	case columnKind:
 		return r.Kind
 	case columnSite:
@@ -103,11 +109,4 @@ func cell(r *api.RecordRow, c column) string {
 		return r.Site
 	}
 	return r.Words[c.name]
-}
-
-func atMinute(at *time.Time) string {
-	if at == nil || at.IsZero() {
-		return ""
-	}
-	return at.Local().Format("2006-01-02 15:04")
 }

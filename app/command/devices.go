@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"text/tabwriter"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -70,7 +71,11 @@ func (e *environment) devicesCommand() *cobra.Command {
 				if err := to.call(c.Context(), method, path, wished, &devices); err != nil {
 					return err
 				}
-				return e.print(devices, func(w io.Writer) { printDevices(w, &devices) })
+				zone, err := to.zone(c.Context())
+				if err != nil {
+					return err
+				}
+				return e.print(devices, func(w io.Writer) { printDevices(w, &devices, zone) })
 			})
 		},
 	}
@@ -85,7 +90,7 @@ func (e *environment) devicesCommand() *cobra.Command {
 	return c
 }
 
-func printDevices(w io.Writer, devices *api.Devices) {
+func printDevices(w io.Writer, devices *api.Devices, zone *time.Location) {
 	table := tabwriter.NewWriter(w, 0, 4, 2, ' ', 0)
 	fmt.Fprintln(table, "ID\tNAME\tROLE\tPERSON\tSITES\tJOINED\tSHUT OUT\tVERSION")
 	for _, d := range devices.Devices {
@@ -108,7 +113,7 @@ func printDevices(w io.Writer, devices *api.Devices) {
 			d.Role,
 			person,
 			strings.Join(append([]string{d.Site}, d.Sites...), ","),
-			d.Enrolled.Local().Format("2006-01-02 15:04"),
+			atMinute(&d.Enrolled, zone),
 			out,
 			d.Version,
 		)

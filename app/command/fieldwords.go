@@ -20,6 +20,7 @@ import (
 	"holdfast/backend/core/finding"
 	"holdfast/backend/people"
 	"holdfast/backend/record"
+	"holdfast/backend/sla"
 	"holdfast/backend/ticket"
 	"holdfast/backend/workflow"
 )
@@ -407,7 +408,11 @@ func valueFor(ctx context.Context, to *client, field *api.FieldMeta, word string
 		}
 		return nil, fault.Newf(fault.Invalid, op, "%s takes yes or no, not %q.", field.Label, word)
 	case record.TypeInstant:
-		return instantFor(field, word)
+		zone, err := to.zone(ctx)
+		if err != nil {
+			return nil, err
+		}
+		return instantFor(field, word, zone)
 	}
 	return choiceFor(field, word)
 }
@@ -437,10 +442,16 @@ func myself(ctx context.Context, to *client) (any, error) {
 	return me.Person.ID, nil
 }
 
-// instantFor reads a date, with its time or without, in this computer's zone unless it says another.
-func instantFor(field *api.FieldMeta, word string) (any, error) {
+// instantFor reads a date, with its time or without, in the site's zone unless it says another.
+func instantFor(field *api.FieldMeta, word string, zone *time.Location) (any, error) {
+	if day, err := sla.ParseDate(word); err == nil && field.Day { // midnight does not exist on every day
+		return day.Stored(zone).UTC().Format(time.RFC3339), nil
+	}
 	for _, layout := range []string{time.RFC3339, "2006-01-02T15:04", "2006-01-02 15:04", "2006-01-02"} {
-		if at, err := time.ParseInLocation(layout, word, time.Local); err == nil {
+		if at, err := time.ParseInLocation(layout, word, zone); err == nil {
+			if field.Day && layout != time.RFC3339 {
+				at = sla.DateOf(at).Stored(zone).UTC()
+			}
 			return at.Format(time.RFC3339), nil
 		}
 	}

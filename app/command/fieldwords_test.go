@@ -125,17 +125,17 @@ func TestALinkSaysWhatTheOtherRecordIs(t *testing.T) {
 }
 
 func TestPartsOfAValueAreWritten(t *testing.T) {
-	opened := time.Date(2025, 4, 23, 9, 5, 0, 0, time.Local).UTC().Format(time.RFC3339)
+	opened := time.Date(2025, 4, 23, 9, 5, 0, 0, time.UTC).UTC().Format(time.RFC3339)
 	value := map[string]any{"system": "glpi", "number": "3421", "made_sla": true, "steps": float64(12_000_000), "opened": opened}
-	if got, want := inWords(value), "made sla yes, number 3421, opened 2025-04-23 09:05, steps 12000000, system glpi"; got != want {
+	if got, want := inWords(value, time.UTC), "made sla yes, number 3421, opened 2025-04-23 09:05, steps 12000000, system glpi"; got != want {
 		t.Errorf("it reads %q, want %q", got, want)
 	}
 }
 
 func TestADayIsWrittenWithoutATime(t *testing.T) {
-	day, moment := time.Date(2025, 4, 23, 0, 0, 0, 0, time.Local), time.Date(2025, 4, 23, 9, 5, 0, 0, time.Local)
+	day, moment := time.Date(2025, 4, 23, 0, 0, 0, 0, time.UTC), time.Date(2025, 4, 23, 9, 5, 0, 0, time.UTC)
 	for want, at := range map[string]time.Time{"2025-04-23": day, "2025-04-23 09:05": moment} {
-		if got := dateOrMinute(at.UTC().Format(time.RFC3339)); got != want {
+		if got := dateOrMinute(at.Format(time.RFC3339), time.UTC); got != want {
 			t.Errorf("it reads %q, want %q", got, want)
 		}
 	}

@@ -74,20 +74,23 @@ func (e *environment) listRecords(ctx context.Context, to *client, name string, 
 	if err != nil {
 		return err
 	}
-	if flags.csv {
-		if len(flags.columns) == 0 && kind.Prefix == "" {
-			columns = append(columns, column{columnKind, "Kind"}) // where no number tells an import what is listed
-		}
-		return writeCSV(e.Stdout, columns, list.Records)
-	}
 	spoken, err := wordingOf(ctx, to)
 	if err != nil {
 		return err
 	}
+	if !e.asJSON && len(list.Records) > 0 { // not on standard output, whose lines scripts take for records
+		defer fmt.Fprintf(e.Stderr, "Times are in %s.\n", spoken.zone)
+	}
+	if flags.csv {
+		if len(flags.columns) == 0 && kind.Prefix == "" {
+			columns = append(columns, column{name: columnKind, label: "Kind"}) // where no number tells an import what is listed
+		}
+		return writeCSV(e.Stdout, columns, list.Records, spoken.zone)
+	}
 	for i := range columns {
 		columns[i].label = spoken.field(columns[i].name, columns[i].label)
 	}
-	if err := e.print(list, func(w io.Writer) { writeTable(w, columns, list.Records) }); err != nil {
+	if err := e.print(list, func(w io.Writer) { writeTable(w, columns, list.Records, spoken.zone) }); err != nil {
 		return err
 	}
 	if left := list.Total - len(list.Records); left > 0 {
@@ -155,7 +158,7 @@ func several(kind string) string {
 	return kind + "s"
 }
 
-func writeTable(w io.Writer, columns []column, records []api.RecordRow) {
+func writeTable(w io.Writer, columns []column, records []api.RecordRow, zone *time.Location) {
 	out := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	defer out.Flush()
 	line := func(text func(column) string) {
@@ -163,7 +166,7 @@ func writeTable(w io.Writer, columns []column, records []api.RecordRow) {
 		for _, c := range columns {
 			words := strings.Join(strings.Fields(text(c)), " ")
 			if at, err := time.Parse(time.RFC3339, words); err == nil {
-				words = atMinute(&at)
+				words = atMinute(&at, zone)
 			}
 			cells = append(cells, words)
 		}
@@ -171,11 +174,11 @@ func writeTable(w io.Writer, columns []column, records []api.RecordRow) {
 	}
 	line(func(c column) string { return strings.ToUpper(c.label) })
 	for i := range records {
-		line(func(c column) string { return cell(&records[i], c) })
+		line(func(c column) string { return cell(&records[i], c, zone) })
 	}
 }
 
-func writeCSV(w io.Writer, columns []column, records []api.RecordRow) error {
+func writeCSV(w io.Writer, columns []column, records []api.RecordRow, zone *time.Location) error {
 	out := csv.NewWriter(w)
 	row := make([]string, len(columns))
 	for at, c := range columns {
@@ -186,7 +189,7 @@ func writeCSV(w io.Writer, columns []column, records []api.RecordRow) error {
 	}
 	for i := range records {
 		for at, c := range columns {
-			row[at] = tabular.GuardText(cell(&records[i], c))
+			row[at] = tabular.GuardText(cell(&records[i], c, zone))
 		}
 		if err := out.Write(row); err != nil {
 			return err
@@ -231,7 +234,7 @@ func recordCalled(ctx context.Context, to *client, word, kind string) (*api.Reco
 }
 
 // inWords writes a value of parts, such as the facts that another tool had of a ticket.
-func inWords(value any) string {
+func inWords(value any, zone *time.Location) string {
 	switch value := value.(type) {
 	case bool:
 		if value {
@@ -241,33 +244,21 @@ func inWords(value any) string {
 	case map[string]any:
 		parts := make([]string, 0, len(value))
 		for _, name := range slices.Sorted(maps.Keys(value)) {
-			parts = append(parts, strings.ReplaceAll(name, "_", " ")+" "+inWords(value[name]))
+			parts = append(parts, strings.ReplaceAll(name, "_", " ")+" "+inWords(value[name], zone))
 		}
 		return strings.Join(parts, ", ")
 	case []any:
 		parts := make([]string, 0, len(value))
 		for _, part := range value {
-			parts = append(parts, inWords(part))
+			parts = append(parts, inWords(part, zone))
 		}
 		return strings.Join(parts, ", ")
 	case float64:
 		return strconv.FormatFloat(value, 'f', -1, 64)
 	case string:
-		return dateOrMinute(value)
+		return dateOrMinute(value, zone)
 	}
 	return fmt.Sprint(value)
-}
-
-// dateOrMinute gives an instant as people write it in this computer's zone: the day alone for its first moment, as which dates without a time are kept.
-func dateOrMinute(instant string) string {
-	at, err := time.Parse(time.RFC3339, instant)
-	if err != nil {
-		return instant
-	}
-	if at = at.Local(); at.Hour()+at.Minute()+at.Second() == 0 {
-		return at.Format(time.DateOnly)
-	}
-	return atMinute(&at)
 }
 
 // linksOf gives what a record has to do with others, whichever side said it.
@@ -284,11 +275,11 @@ func writeRecord(w io.Writer, found *api.RecordDetail, links []api.LinkView, spo
 	}
 	fmt.Fprintln(w, strings.TrimSpace(number+"  "+found.Title))
 	out := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	opened := atMinute(&found.CreatedAt)
+	opened := atMinute(&found.CreatedAt, spoken.zone)
 	if found.CreatedBy != nil && opened != "" {
 		opened += " " + spoken.word("by") + " " + found.CreatedBy.Title
 	}
-	for _, at := range []struct{ label, moment string }{{"Opened", opened}, {"Changed", atMinute(&found.ChangedAt)}} {
+	for _, at := range []struct{ label, moment string }{{"Opened", opened}, {"Changed", atMinute(&found.ChangedAt, spoken.zone)}} {
 		if at.moment != "" {
 			fmt.Fprintf(out, "  %s\t%s\n", spoken.word(at.label), at.moment)
 		}
@@ -299,10 +290,12 @@ func writeRecord(w io.Writer, found *api.RecordDetail, links []api.LinkView, spo
 		}
 		words := field.Display
 		if _, flag := field.Value.(bool); flag || words == "" && field.Value != nil {
-			words = spoken.word(inWords(field.Value))
+			words = spoken.word(inWords(field.Value, spoken.zone))
 		}
-		if field.Type == string(record.TypeInstant) {
-			words = dateOrMinute(words)
+		if field.Day {
+			words = dateOnly(words, spoken.zone)
+		} else if field.Type == string(record.TypeInstant) {
+			words = dateOrMinute(words, spoken.zone)
 		}
 		if members, set := field.Value.([]any); words == "" || set && len(members) == 0 {
 			continue
@@ -321,6 +314,7 @@ func writeRecord(w io.Writer, found *api.RecordDetail, links []api.LinkView, spo
 	for _, other := range found.DuplicateOf {
 		fmt.Fprintf(out, "  %s\t%s\n", spoken.word("May be a duplicate of"), strings.TrimSpace(other.Number+" "+other.Title))
 	}
+	fmt.Fprintf(out, "  %s\t%s\n", spoken.word("Times shown in"), spoken.zone)
 	out.Flush()
 	for _, entry := range found.Conversation {
 		by := "Holdfast"
@@ -330,7 +324,7 @@ func writeRecord(w io.Writer, found *api.RecordDetail, links []api.LinkView, spo
 		fmt.Fprintf(
 			w,
 			"  %s, %s, %s: %s\n",
-			entry.At.Local().Format("2006-01-02 15:04"),
+			atMinute(&entry.At, spoken.zone),
 			by,
 			spoken.word(entry.Kind),
 			strings.ReplaceAll(entry.Text, "\n", "\n    "),

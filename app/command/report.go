@@ -18,6 +18,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/exchange/tabular"
 	"holdfast/backend/figure"
+	"holdfast/backend/sla"
 )
 
 func (e *environment) reportCommand() *cobra.Command {
@@ -80,6 +81,10 @@ func (e *environment) printFigure(ctx context.Context, to *client, path string, 
 	if err := to.call(ctx, http.MethodGet, path, nil, &report); err != nil {
 		return err
 	}
+	zone, err := sla.ZoneNamed(report.Zone)
+	if err != nil { // the running program is of an earlier release
+		zone = time.Local
+	}
 	if asCSV {
 		for _, note := range report.Notes {
 			fmt.Fprintln(e.Stderr, note)
@@ -99,8 +104,9 @@ func (e *environment) printFigure(ctx context.Context, to *client, path string, 
 			}
 		}
 		for _, one := range report.Records {
-			fmt.Fprintf(table, "  %s\t%s\t%s\n", atMinute(&one.At), one.Text, called(one.Record))
+			fmt.Fprintf(table, "  %s\t%s\t%s\n", atMinute(&one.At, zone), one.Text, called(one.Record))
 		}
+		fmt.Fprintf(table, "Days and times are in %s.\n", zone)
 	})
 }
 

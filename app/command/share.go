@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 	"text/tabwriter"
+	"time"
 
 	"github.com/google/uuid"
 	"github.com/spf13/cobra"
@@ -34,8 +35,12 @@ func (e *environment) inviteCommand() *cobra.Command {
 				if err != nil {
 					return err
 				}
+				zone, err := to.zone(c.Context())
+				if err != nil {
+					return err
+				}
 				return e.print(invite, func(w io.Writer) {
-					fmt.Fprintf(w, "%s\n\nFor one %s, until %s.\n", invite.Text, invite.Role, invite.Expires.Local().Format("2006-01-02 15:04"))
+					fmt.Fprintf(w, "%s\n\nFor one %s, until %s.\n", invite.Text, invite.Role, withZone(invite.Expires, zone))
 				})
 			})
 		},
@@ -178,13 +183,17 @@ func (e *environment) statusCommand() *cobra.Command {
 				if err := to.call(c.Context(), http.MethodGet, "/status", nil, &status); err != nil {
 					return err
 				}
-				return e.print(status, func(w io.Writer) { printStatus(w, &status) })
+				zone, err := to.zone(c.Context())
+				if err != nil {
+					return err
+				}
+				return e.print(status, func(w io.Writer) { printStatus(w, &status, zone) })
 			})
 		},
 	}
 }
 
-func printStatus(w io.Writer, status *api.Status) {
+func printStatus(w io.Writer, status *api.Status, zone *time.Location) {
 	fmt.Fprintf(w, "This is %s, of %s, at site %s.\n", status.Device.Name, status.Cluster.Name, status.Device.Site)
 	fmt.Fprintf(
 		w,
@@ -197,7 +206,7 @@ func printStatus(w io.Writer, status *api.Status) {
 		fmt.Fprintf(
 			w,
 			"The last backup of this device was made and proven on %s: %s\n",
-			status.Backup.At.Local().Format("2006-01-02 15:04"),
+			withZone(status.Backup.At, zone),
 			status.Backup.File,
 		)
 	}
@@ -216,7 +225,7 @@ func printStatus(w io.Writer, status *api.Status) {
 	for _, p := range status.Peers {
 		last := "never"
 		if p.LastExchange != nil {
-			last = p.LastExchange.Local().Format("2006-01-02 15:04:05")
+			last = p.LastExchange.In(zone).Format("2006-01-02 15:04:05 MST")
 		}
 		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\n", p.Name, p.Role, p.Address, yes(p.Connected), last)
 	}

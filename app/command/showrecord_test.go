@@ -19,14 +19,14 @@ func TestARecordIsShownWithAllItsLinks(t *testing.T) {
 		{Name: "links", Label: "Links", Type: string(record.TypeLink), Value: []any{"x"}, Display: "is explained in KB-00003"},
 	}
 	found.DuplicateOf = []api.Ref{{Number: "PRB-LYO-00007", Title: "VPN slow"}}
-	found.CreatedAt = time.Date(2026, 3, 2, 8, 0, 0, 0, time.Local)
+	found.CreatedAt = time.Date(2026, 3, 2, 8, 0, 0, 0, time.UTC)
 	found.ChangedAt, found.CreatedBy = found.CreatedAt.Add(time.Hour), &api.Ref{Title: "Ana"}
 	links := []api.LinkView{
 		{As: "causes", Label: "causes", Record: api.LinkedView{Number: "INC-LYO-00002", Title: "VPN drops"}},
 		{As: "explained_in", Label: "is explained in", Record: api.LinkedView{Number: "KB-00003", Title: "VPN"}},
 	}
 	var out strings.Builder
-	writeRecord(&out, found, links, wording{})
+	writeRecord(&out, found, links, wording{zone: time.UTC})
 	want := `PRB-LYO-00001  VPN closes
   Opened                 2026-03-02 08:00 by Ana
   Changed                2026-03-02 09:00
@@ -34,12 +34,13 @@ func TestARecordIsShownWithAllItsLinks(t *testing.T) {
   Links                  causes INC-LYO-00002 VPN drops
   Links                  is explained in KB-00003 VPN
   May be a duplicate of  PRB-LYO-00007 VPN slow
+  Times shown in         UTC
 `
 	if out.String() != want {
 		t.Errorf("shown is\n%s", out.String())
 	}
 	out.Reset()
-	writeRecord(&out, found, links, wording{german: true})
+	writeRecord(&out, found, links, wording{german: true, zone: time.UTC})
 	want = `PRB-LYO-00001  VPN closes
   Angelegt                     2026-03-02 08:00 von Ana
   Geändert                     2026-03-02 09:00
@@ -47,6 +48,7 @@ func TestARecordIsShownWithAllItsLinks(t *testing.T) {
   Verknüpfungen                verursacht INC-LYO-00002 VPN drops
   Verknüpfungen                wird erklärt in KB-00003 VPN
   Vielleicht ein Duplikat von  PRB-LYO-00007 VPN slow
+  Zeiten in                    UTC
 `
 	if out.String() != want {
 		t.Errorf("where the site speaks German, shown is\n%s", out.String())

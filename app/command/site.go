@@ -79,8 +79,8 @@ func (e *environment) connected(ctx context.Context, begins bool, act func(*clie
 }
 
 func (e *environment) initCommand() *cobra.Command {
-	var site, name, person, device, language, keyFile string
-	var starter, sample, encrypt bool
+	var site, name, person, device, language, zone, keyFile string
+	var starter, sample, encrypt, berlin bool
 	var tickets, seed uint32
 	c := &cobra.Command{
 		Use: "init", Short: "Start a new site on this device", Args: noArgs,
@@ -92,13 +92,17 @@ func (e *environment) initCommand() *cobra.Command {
 				var setup api.Setup
 				err := to.call(c.Context(), http.MethodPost, "/setup/site", map[string]any{
 					"code": site, "name": name, "person": person, "device": device, "starter": starter, "sample": sample, "encrypt": encrypt,
-					"language": language, "tickets": tickets, "seed": seed,
+					"language": language, "tickets": tickets, "seed": seed, "zone": zone, "berlinCalendar": berlin,
 				}, &setup)
 				if err != nil {
 					return err
 				}
 				err = e.print(setup, func(w io.Writer) {
 					fmt.Fprintf(w, "Site %s (%s) is ready in %s.\n", setup.Site.Name, setup.Site.Code, setup.DataFolder)
+					fmt.Fprintf(w, "Its time zone is %s.\n", setup.Zone)
+					if !berlin {
+						fmt.Fprintln(w, "Its office calendar has no public holidays yet: import yours from an .ics file under Configuration.")
+					}
 					if sample && !starter {
 						fmt.Fprintln(w, "The sample organisation runs the services of the starter pack, so that was added too.")
 					}
@@ -119,6 +123,7 @@ func (e *environment) initCommand() *cobra.Command {
 	c.Flags().StringVar(&person, "person", "", "your name")
 	deviceFlag(c, &device)
 	languageFlag(c, &language, "in which the site's configuration, starter pack and sample organisation are written: en or de")
+	zoneFlags(c, &zone, &berlin, "")
 	c.Flags().BoolVar(&starter, "starter", false, "add the starter pack of services, teams and articles")
 	c.Flags().
 		BoolVar(&sample, "sample", false, "add a small organisation at work, to look around: people, tickets, a problem and what helps against it. With the starter pack")
@@ -317,10 +322,10 @@ func (e *environment) sayReady(said readiness, url, file string) error {
 }
 
 func (e *environment) nodeCommand() *cobra.Command {
-	var listen, cluster, site, language, invite, device, ready, console, keyFile string
+	var listen, cluster, site, language, zone, invite, device, ready, console, keyFile string
 	var advertise []string
 	var others gatewayFlags
-	var bootstrap, encrypt bool
+	var bootstrap, encrypt, berlin bool
 	c := &cobra.Command{
 		Use: "node", Short: "Run a sync node without a window", Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
@@ -333,7 +338,7 @@ func (e *environment) nodeCommand() *cobra.Command {
 				c.Context(),
 				p,
 				bootstrap,
-				api.FirstSite{Name: cluster, Code: site, Device: device, Encrypt: encrypt, Language: language},
+				api.FirstSite{Name: cluster, Code: site, Device: device, Encrypt: encrypt, Language: language, Zone: zone, BerlinCalendar: berlin},
 				api.Joining{Invite: invite, Device: device, Encrypt: encrypt},
 			)
 			showRecovery(e.Stderr, recovery) // what a node prints is for scripts
@@ -354,6 +359,7 @@ func (e *environment) nodeCommand() *cobra.Command {
 	c.Flags().StringVar(&cluster, "cluster", "", "with --bootstrap: the cluster's name")
 	c.Flags().StringVar(&site, "site", "", "with --bootstrap: the code of the node's site")
 	languageFlag(c, &language, "with --bootstrap: in which the cluster's configuration is written: en or de")
+	zoneFlags(c, &zone, &berlin, "with --bootstrap: ")
 	c.Flags().StringVar(&invite, "join", "", "join the cluster of this invite")
 	deviceFlag(c, &device)
 	encryptFlag(c, &encrypt)

@@ -5,6 +5,7 @@ import (
 	"context"
 	"net/http"
 	"strings"
+	"time"
 
 	"holdfast/app/api"
 	"holdfast/backend/exchange/vocabulary"
@@ -12,7 +13,10 @@ import (
 )
 
 // wording is how records are shown: states, priorities and categories stand in the words of the site, so the labels beside them stand in its language.
-type wording struct{ german bool }
+type wording struct {
+	german bool
+	zone   *time.Location // in which times are shown
+}
 
 // germanStates are what a site that was begun in German calls the states of a ticket.
 var germanStates = []string{"Neu", "Zugewiesen", "In Bearbeitung", "Zurückgestellt", "Gelöst", "Geschlossen", "Abgebrochen"}
@@ -23,7 +27,10 @@ func wordingOf(ctx context.Context, to *client) (wording, error) {
 	if err := to.call(ctx, http.MethodGet, "/kinds", nil, &all); err != nil {
 		return wording{}, err
 	}
-	return spokenIn(all.Kinds), nil
+	spoken := spokenIn(all.Kinds)
+	var err error
+	spoken.zone, err = to.zone(ctx)
+	return spoken, err
 }
 
 func spokenIn(kinds []api.KindDetail) wording {
@@ -55,7 +62,8 @@ func (w wording) field(name, label string) string {
 // germanWords are the words of a shown record that are no field.
 var germanWords = map[string]string{
 	"Opened": "Angelegt", "Changed": "Geändert", "Created": "Angelegt", "Due": "Fällig", "Kind": "Art", "Site": "Standort", "Number": "Nummer",
-	"May be a duplicate of": "Vielleicht ein Duplikat von", "by": "von", "next": "weiter", "yes": "ja", "no": "nein", "reply": "Antwort", "note": "Notiz",
+	"May be a duplicate of": "Vielleicht ein Duplikat von",
+	"Times shown in":        "Zeiten in", "by": "von", "next": "weiter", "yes": "ja", "no": "nein", "reply": "Antwort", "note": "Notiz",
 	"Held until": "Wartet bis", "Times reopened": "Wieder geöffnet",
 	"relates to": "hängt zusammen mit", "is caused by": "wird verursacht von", "causes": "verursacht", "is part of": "ist Teil von", "has as a part": "hat als Teil",
 	"is a duplicate of": "ist ein Duplikat von", "is duplicated by": "hat als Duplikat", "follows up": "folgt auf", "is followed up by": "wird fortgeführt von",

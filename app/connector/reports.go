@@ -20,7 +20,7 @@ import (
 func (c *Connector) issueReports(ctx context.Context) error {
 	shelf := c.desk.AgreedShelf()
 	for _, report := range shelf.All(figure.KindReport, nil) {
-		ended, unscheduled := figure.PeriodCalled(report.Text(figure.FieldSchedule), c.Services.Now().In(c.desk.ZoneOf(report.Space)))
+		ended, unscheduled := figure.PeriodCalled(report.Text(figure.FieldSchedule), c.Services.Now().In(c.Services.ZoneOfSite(report.Space.Site())))
 		m := &desk.Message{ID: uuid.NewSHA1(report.ID, []byte(ended.To.Format(time.DateOnly))), Action: desk.ActionIssue}
 		issued := slices.ContainsFunc(report.Fields[trait.FieldReplies].Items, func(item record.Item) bool { return item.ID == m.ID })
 		refused := slices.ContainsFunc(report.Fields[trait.FieldNotes].Items, func(item record.Item) bool { return item.Edit == report.Changed.Edit })

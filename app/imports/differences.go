@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/asset"
 	"holdfast/backend/exchange"
 	"holdfast/backend/record"
+	"holdfast/backend/sla"
 )
 
 // lettersMax is how much of a long text a plan shows.
@@ -49,6 +50,9 @@ func (x *Imports) inWords(s *exchange.Summary, kind string, field record.Definit
 	case record.TypeFlag:
 		return strconv.FormatBool(value.AsFlag())
 	case record.TypeInstant:
+		if zone := x.config.Zone(); field.Day { // as midnight at the site, which the preview shows without a time
+			return sla.DateMeant(value.AsInstant().Time(), zone).Midnight(zone).UTC().Format(time.RFC3339)
+		}
 		return value.AsInstant().Time().Format(time.RFC3339)
 	case record.TypeChoice:
 		for _, choice := range x.config.Choices(kind, field.Name) {

@@ -62,6 +62,8 @@ type Config struct {
 	Phase func(kind, state string) string
 	// Kept is the file with the mappings that people used; empty: they are known until the program ends.
 	Kept string
+	// Zone returns the site's time zone, in which times without a zone are read.
+	Zone func() *time.Location
 	Wall func() time.Time
 	Log  *slog.Logger
 }

@@ -171,7 +171,7 @@ func (x *Imports) table(ctx context.Context, s *source, kind string, corrections
 	around := exchange.Surroundings{
 		Corrected: corrections.Columns,
 		Space:     x.space(), Views: x.config.Store, Here: s.here, Choice: x.choice, Phase: x.config.Phase, Initial: x.config.Initial,
-		Zone:    namedZone(x.config.Wall().Location()),
+		Zone:    x.config.Zone(),
 		Columns: s.columns, Kept: kept, Surveyed: s.surveyed, Looked: s.looked, Now: x.config.Wall(), Agent: s.agent,
 		Outdated: outdated,
 	}

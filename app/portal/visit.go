@@ -149,7 +149,7 @@ func (v *visit) named() *record.State {
 
 func (v *visit) site() string { return v.shelf.SiteOf(v.me, v.node.SiteFor(v.shelf, v.house)) }
 
-func (v *visit) zone() *time.Location { return v.services.Desk.ZoneOf(record.SiteSpace(v.site())) }
+func (v *visit) zone() *time.Location { return v.services.ZoneOfSite(v.site()) }
 
 func (v *visit) ofTheHouse(address string) bool {
 	return slices.ContainsFunc(v.house.Texts(connection.FieldDomains), func(domain string) bool { return mail.Domain(domain) == mail.Domain(address) })
@@ -200,5 +200,5 @@ func (v *visit) Once() string { return cmp.Or(v.Typed("once"), rand.Text()) }
 // When gives an instant at the visitor's site.
 func (v *visit) When(at clock.Stamp) string {
 	local := at.Time().In(v.zone())
-	return paper.Moment(local, v.Language == people.German) + local.Format(" MST")
+	return paper.Moment(local, v.Language == people.German) + " " + local.Location().String()
 }

@@ -42,7 +42,7 @@ func TestADeviceThatWasAwayFor400DaysLosesNothing(t *testing.T) {
 	if err := p.Prefs().Update(func(s *prefs.Settings) { s.KeepLogDays = 30 }); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon office", Code: "LYO", Person: "Ana"}); err != nil {
+	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon office", Code: "LYO", Person: "Ana", BerlinCalendar: true}); err != nil {
 		t.Fatal(err)
 	}
 	invite, err := p.Services().Sync.Invite(t.Context(), api.InviteWish{Role: "desktop", Hours: 1})

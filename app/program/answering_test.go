@@ -71,7 +71,7 @@ func TestANodeThatBelongsToTheClusterIsToldSo(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer shutAt(t, p)
-	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon", Code: "LYO"}); err != nil {
+	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon", Code: "LYO", BerlinCalendar: true}); err != nil {
 		t.Fatal(err)
 	}
 	config := quietly(t.TempDir())

@@ -36,7 +36,7 @@ func foundedOn(t *testing.T, day time.Time) (*Program, *calendar) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon office", Code: "LYO", Person: "Ana"}); err != nil {
+	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon office", Code: "LYO", Person: "Ana", BerlinCalendar: true}); err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { shutAt(t, p) })

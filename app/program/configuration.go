@@ -151,12 +151,22 @@ var starterEntry = config.Entry{Author: "Holdfast", At: time.Date(2026, 1, 1, 0,
 // german is the language besides English in which a site can begin.
 const german = "de"
 
-// beginInGerman publishes the starter configuration with German texts. The first version itself has to be the same everywhere.
-func (c *configuration) beginInGerman(ctx context.Context) error {
-	const message = "Mit deutschen Texten beginnen"
-	tree, err := config.GermanStarter()
+// beginFor publishes the starter configuration in a new site's language and time zone. The first version itself has to be the same
+// everywhere.
+func (c *configuration) beginFor(ctx context.Context, f api.FirstSite, zone *time.Location) error {
+	starter, message := config.Starter, "Begin with office hours in "+zone.String()
+	switch {
+	case f.Language == german:
+		starter, message = config.GermanStarter, "Mit deutschen Texten beginnen"
+	case f.BerlinCalendar:
+		return nil
+	}
+	tree, err := starter()
 	if err != nil {
 		return err
+	}
+	if !f.BerlinCalendar {
+		config.LocalizeCalendars(tree, zone, f.Language == german)
 	}
 	if err := c.draftAll(ctx, tree, message); err != nil {
 		return err

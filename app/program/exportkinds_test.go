@@ -15,7 +15,7 @@ import (
 func TestAnExportBringsEveryKindWhole(t *testing.T) {
 	from := openAt(t, t.TempDir())
 	defer shutAt(t, from)
-	if _, err := from.Found(t.Context(), api.FirstSite{Name: "Lyon", Code: "LYO", Person: "Ana", Sample: true}); err != nil {
+	if _, err := from.Found(t.Context(), api.FirstSite{Name: "Lyon", Code: "LYO", Person: "Ana", Sample: true, BerlinCalendar: true}); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := from.Services().Config.Edit(t.Context(), "fields/problem.yaml", problemFields, ""); err != nil {
@@ -70,7 +70,7 @@ func TestAnExportBringsEveryKindWhole(t *testing.T) {
 func TestAnyListThatHoldfastWroteIsKnownAgain(t *testing.T) {
 	p := openAt(t, t.TempDir())
 	defer shutAt(t, p)
-	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon", Code: "LYO", Person: "Ana", Sample: true}); err != nil {
+	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon", Code: "LYO", Person: "Ana", Sample: true, BerlinCalendar: true}); err != nil {
 		t.Fatal(err)
 	}
 	asked[api.RecordView](t, p, http.MethodPost, "/records/location", fields("title", "Building 4"))

@@ -57,7 +57,7 @@ func shutAt(b testing.TB, p *Program) {
 func founded(b testing.TB, folder string) *Program {
 	b.Helper()
 	p := openAt(b, folder)
-	if _, err := p.Found(b.Context(), api.FirstSite{Name: "Lyon office", Code: "LYO", Person: "Ana"}); err != nil {
+	if _, err := p.Found(b.Context(), api.FirstSite{Name: "Lyon office", Code: "LYO", Person: "Ana", BerlinCalendar: true}); err != nil {
 		b.Fatal(err)
 	}
 	return p

@@ -29,7 +29,7 @@ func office(t *testing.T) (p, a, b *Program, now *calendar) {
 	now = &calendar{}
 	now.now.Store(time.Date(2026, 10, 23, 12, 0, 0, 0, time.UTC).UnixMilli()) // a Friday
 	p = atNoon(t, now)
-	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Berlin office", Code: "BER", Person: "Ana"}); err != nil {
+	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Berlin office", Code: "BER", Person: "Ana", BerlinCalendar: true}); err != nil {
 		t.Fatal(err)
 	}
 	desktops := [2]*Program{}

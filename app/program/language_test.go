@@ -15,7 +15,7 @@ func TestASiteBeginsInTheLanguageOfWhoStartsIt(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer shutAt(t, p)
-		if _, err := p.Found(t.Context(), api.FirstSite{Name: "Köln", Code: "CGN", Person: "Ana", Sample: true, Language: language}); err != nil {
+		if _, err := p.Found(t.Context(), api.FirstSite{Name: "Köln", Code: "CGN", Person: "Ana", Sample: true, Language: language, BerlinCalendar: true}); err != nil {
 			t.Fatal(err)
 		}
 		until(t, p, func() bool {

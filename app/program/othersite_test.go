@@ -25,7 +25,7 @@ func answered(t *testing.T, p *Program, path string) (int, []byte) {
 func TestTicketsOfAnotherSiteAreFoundByTheirOldNumbers(t *testing.T) {
 	p := openAt(t, t.TempDir())
 	defer shutAt(t, p)
-	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Berlin", Code: "BER", Person: "Ben"}); err != nil {
+	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Berlin", Code: "BER", Person: "Ben", BerlinCalendar: true}); err != nil {
 		t.Fatal(err)
 	}
 	line := `{"format":1,"kind":"incident","id":"c5e40cb8-21d5-4f7d-9e1a-000000000042","space":"site:LYO","created":{"at":"2026-03-01T08:00:00.000Z"},

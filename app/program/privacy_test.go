@@ -168,7 +168,7 @@ func TestWhatIsOfferedForRemovalCanBeRemovedInEveryArea(t *testing.T) {
 	t.Parallel()
 	p := openAt(t, t.TempDir())
 	defer shutAt(t, p)
-	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon", Code: "LYO", Person: "Ana", Sample: true}); err != nil {
+	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon", Code: "LYO", Person: "Ana", Sample: true, BerlinCalendar: true}); err != nil {
 		t.Fatal(err)
 	}
 	agreed(t, p)

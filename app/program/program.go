@@ -82,6 +82,9 @@ type Program struct {
 	running sync.WaitGroup
 
 	leaving sync.WaitGroup // a wipe under way
+
+	zoneOnce sync.Once
+	zone     *time.Location // of this computer
 }
 
 // defaults fills in the real clock and randomness.

@@ -21,7 +21,7 @@ func pair(t *testing.T) (p, other *Program) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon office", Code: "LYO"}); err != nil {
+	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon office", Code: "LYO", BerlinCalendar: true}); err != nil {
 		t.Fatal(err)
 	}
 	if other, err = openWith(t, second); err != nil {

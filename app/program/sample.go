@@ -25,7 +25,7 @@ func (s *site) addPast(ctx context.Context, f api.FirstSite) error {
 		}
 		return nil
 	}
-	past := desk.Past{Tickets: f.Tickets, Seed: uint64(f.Seed), Language: f.Language, Now: s.program.config.Wall()}
+	past := desk.Past{Tickets: f.Tickets, Seed: uint64(f.Seed), Language: f.Language, Now: s.program.config.Wall().In(s.zone())}
 	err := s.desk.TellPast(s.actor(), past, func(drafts []record.Draft) error {
 		edits, err := s.store.Append(ctx, drafts...)
 		if err != nil {

@@ -19,7 +19,7 @@ func TestTheSampleOrganisationTellsOneStory(t *testing.T) {
 		p := openAt(t, t.TempDir())
 		defer shutAt(t, p)
 		begun := time.Now()
-		if _, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon", Code: "LYO", Person: "Ana", Sample: true, Language: language}); err != nil {
+		if _, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon", Code: "LYO", Person: "Ana", Sample: true, Language: language, BerlinCalendar: true}); err != nil {
 			t.Fatal(err)
 		}
 		t.Logf("%q begins in %v", language, time.Since(begun))
@@ -99,7 +99,7 @@ func TestTheSamplesPastIsTheSameByItsSeed(t *testing.T) {
 	withPast := func(seed uint32, language string) (*Program, string) {
 		p := openAt(t, t.TempDir())
 		t.Cleanup(func() { shutAt(t, p) })
-		if _, err := p.Found(t.Context(), api.FirstSite{Name: "Berlin", Code: "BER", Person: "Ana", Tickets: tickets, Seed: seed, Language: language}); err != nil {
+		if _, err := p.Found(t.Context(), api.FirstSite{Name: "Berlin", Code: "BER", Person: "Ana", Tickets: tickets, Seed: seed, Language: language, BerlinCalendar: true}); err != nil {
 			t.Fatal(err)
 		}
 		return p, figured(t, p, "created?period=all&by=caller")

@@ -104,7 +104,7 @@ func TestTheGroupIsToldWhereANodeIsReached(t *testing.T) {
 	p, other := openNode(t), openNode(t)
 	defer shutAt(t, p)
 	defer shutAt(t, other)
-	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon office", Code: "LYO"}); err != nil {
+	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon office", Code: "LYO", BerlinCalendar: true}); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := other.Join(t.Context(), api.Joining{Invite: inviteFor(t, p, "node")}); err != nil {

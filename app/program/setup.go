@@ -16,6 +16,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
 	"holdfast/backend/record"
+	"holdfast/backend/sla"
 	"holdfast/sync/enrol"
 )
 
@@ -98,6 +99,11 @@ func (p *Program) foundingOf(f api.FirstSite) (desk.Founding, error) {
 		SiteName: strings.TrimSpace(f.Name), SiteCode: strings.ToUpper(strings.TrimSpace(f.Code)), PersonName: strings.TrimSpace(f.Person),
 		DeviceName: cmp.Or(named, deviceName()), Device: p.device.PublicKey(),
 	}
+	zone, err := sla.ZoneNamed(cmp.Or(strings.TrimSpace(f.Zone), p.ComputerZone().String()))
+	if err != nil {
+		return desk.Founding{}, err
+	}
+	founding.SiteZone = zone.String()
 	if p.config.Role == Desktop || founding.PersonName != "" {
 		person, err := uuid.NewV7()
 		if err != nil {
@@ -149,15 +155,13 @@ func (p *Program) begin(ctx context.Context, founding desk.Founding, f api.First
 	if err := s.agreed(ctx, first); err != nil {
 		return err
 	}
-	if f.Language == german {
-		if err := s.config.beginInGerman(ctx); err != nil {
-			return err
-		}
+	if err := s.config.beginFor(ctx, f, s.zone()); err != nil {
+		return err
 	}
 	if f.Tickets > 0 || !f.Starter && !f.Sample { // the sample organisation runs the services of the starter pack; its past brings both
 		return nil
 	}
-	edits, err := s.desk.AddStarterPack(ctx, s.actor(), f.Language, f.Sample, s.program.config.Wall())
+	edits, err := s.desk.AddStarterPack(ctx, s.actor(), f.Language, f.Sample, s.program.config.Wall().In(s.zone()))
 	if err != nil {
 		return err
 	}

@@ -253,6 +253,7 @@ func (s *site) startImports(context.Context) error {
 		Refusal: func(draft record.Draft) (string, error) {
 			return s.desk.Refusal(s.program.device.ID(), draft, clock.At(s.program.config.Wall()))
 		},
+		Zone:       s.zone,
 		LogMapping: s.config.logMapping, Initial: s.desk.Initial, Asked: s.desk.Asked, Phase: s.desk.Phase, Kept: s.keptMappings(), Choices: s.choices, Wall: s.program.config.Wall, Log: s.program.config.Log,
 	})
 	if err != nil {
@@ -298,6 +299,7 @@ func (s *site) offer() *api.Services {
 		Desk: s.desk, Kinds: s.desk.Kinds(), Store: s.store, Tables: s.tables, Search: s.index, Config: s.config, Sync: s.sharing, Exchange: s.imports, Audit: s, Bundles: s.bundles,
 		Files: s.files, Company: s.sharing.company, Pack: s.packKeeper(), Tally: s.tally,
 		Actor: s.actor(), Device: s.program.device.ID(), Provisional: s.provisional, Now: s.program.config.Wall, Markdown: markdown.NewForRecords(),
+		ComputerZone: s.program.ComputerZone(),
 	}
 }
 

@@ -133,7 +133,7 @@ func (sh *sharing) Status() api.SyncStatus {
 	membership := sh.site.trust.Membership()
 	view := api.SyncStatus{
 		Device: api.DeviceSelf{NamedID: api.NamedID{ID: sh.site.program.device.ID().String(), Name: sh.site.trust.Identity().Name}},
-		State:  string(status.State), Sentence: sentence(&status), Embedded: sh.place.Embedded && sh.node != nil,
+		State:  string(status.State), Sentence: sentence(&status, sh.site.zone()), Embedded: sh.place.Embedded && sh.node != nil,
 		Cluster: api.NamedID{ID: membership.Cluster.String(), Name: membership.ClusterName}, Peers: make([]api.Peer, 0, len(status.Peers)),
 	}
 	if view.ShutOut = shutOut(&status); view.ShutOut {
@@ -206,16 +206,16 @@ func shutOut(status *syncer.Status) bool {
 }
 
 // sentence says how sharing stands, as a colleague would.
-func sentence(status *syncer.Status) string {
+func sentence(status *syncer.Status, zone *time.Location) string {
 	switch status.State {
 	case syncer.Sharing:
 		return "Sharing…"
 	case syncer.Waiting:
 		return waiting(status.Waiting) + "."
 	case syncer.CutOff:
-		return "Cut off since " + clockTime(status.Since) + " — everything you do is kept and shared when a peer is back."
+		return "Cut off since " + clockTime(status.Since, zone) + " — everything you do is kept and shared when a peer is back."
 	case syncer.Paused:
-		return "Working offline since " + clockTime(status.Since) + " — everything you do is kept and shared when you go online again."
+		return "Working offline since " + clockTime(status.Since, zone) + " — everything you do is kept and shared when you go online again."
 	}
 	return "Up to date."
 }
@@ -227,7 +227,7 @@ func waiting(n int) string {
 	return strconv.Itoa(n) + " changes waiting"
 }
 
-func clockTime(at time.Time) string { return at.Local().Format("15:04") }
+func clockTime(at time.Time, zone *time.Location) string { return at.In(zone).Format("15:04") }
 
 // Pause works offline until Resume, over restarts too.
 func (sh *sharing) Pause() error {

@@ -169,7 +169,8 @@ func (d *device) resume(t *testing.T) {
 func foundSite(t *testing.T, code, person string, more ...string) string {
 	t.Helper()
 	folder := filepath.Join(t.TempDir(), "data")
-	succeed(t, append([]string{"init", "--data", folder, "--site", code, "--name", "Office " + code, "--person", person}, more...)...)
+	args := []string{"init", "--data", folder, "--site", code, "--name", "Office " + code, "--person", person, "--berlin-calendar"}
+	succeed(t, append(args, more...)...)
 	return folder
 }
 

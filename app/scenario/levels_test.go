@@ -97,7 +97,7 @@ func TestADueTimeExplainsItselfToPrograms(t *testing.T) {
 func TestADueTimeByTheConfigurationOfASite(t *testing.T) {
 	t.Parallel()
 	data := filepath.Join(t.TempDir(), "data")
-	succeed(t, "--data", data, "init", "--site", "LYO", "--name", "Lyon office", "--person", "Ada Lovelace")
+	succeed(t, "--data", data, "init", "--site", "LYO", "--name", "Lyon office", "--person", "Ada Lovelace", "--berlin-calendar")
 	for _, folder := range []string{data, filepath.Join(data, "configuration.git")} {
 		got := printed[explained](t, explainArgs(folder, "office", "2026-12-24T10:00", "6h")...)
 		if got.Due != "2026-12-28T12:00:00+01:00" || len(got.Version) != 40 {

@@ -81,7 +81,7 @@ func Kinds() []record.Kind {
 			{Name: FieldLeftOn, Label: "Sold or disposed of on", Rule: register, Type: record.TypeInstant, Day: true},
 			{Name: FieldSoldFor, Label: "Sold for", Rule: register, Type: record.TypeMoney},
 			{Name: FieldSoftware, Label: "Installed software", Rule: record.RuleSet, Type: record.TypeText, Filter: true, Searchable: true},
-			{Name: FieldLentUntil, Label: "Back on", Rule: register, Type: record.TypeInstant},
+			{Name: FieldLentUntil, Label: "Back on", Rule: register, Type: record.TypeInstant, Day: true},
 			{Name: FieldLentBy, Label: "Lent by", Rule: register, Type: record.TypeRef, Target: "person", Filter: true},
 			{Name: FieldSeenIn, Label: "Seen in stock-takes", Rule: record.RuleSet, Type: record.TypeRef, Target: "stocktake", Filter: true},
 			{Name: FieldReportedAt, Label: "Seen again on", Rule: register, Type: record.TypeInstant},

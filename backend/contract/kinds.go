@@ -143,7 +143,7 @@ func midnight(day sla.Date, zone *time.Location) record.Value {
 	if day.IsZero() {
 		return nil
 	}
-	return record.Instant(clock.At(day.Midnight(zone)))
+	return record.Instant(clock.At(day.Stored(zone)))
 }
 
 // Implied gives the fields that follow from others: the end of a first term to a quarter or the like, the last day for notice, and what it costs in a year.

@@ -29,6 +29,7 @@ var siteCode = regexp.MustCompile(`^[A-Z][A-Z0-9]{1,5}$`)
 type Founding struct {
 	SiteName   string
 	SiteCode   string    // two to six capital letters or digits, a letter first
+	SiteZone   string    // an IANA time zone
 	Person     record.ID // the id that the founder's device names; zero: a node that is nobody's founds
 	PersonName string
 	DeviceName string
@@ -62,7 +63,7 @@ func (d *Desk) Found(ctx context.Context, f Founding) (record.EditID, error) {
 	creations := []Creation{
 		{ID: RepositoryID, Kind: Repository, Fields: map[string]record.Value{"title": record.Text("Configuration")}},
 		{ID: site, Kind: people.Site, Fields: map[string]record.Value{
-			people.FieldTitle: record.Text(f.SiteName), people.FieldCode: record.Text(f.SiteCode),
+			people.FieldTitle: record.Text(f.SiteName), people.FieldCode: record.Text(f.SiteCode), people.FieldZone: record.Text(f.SiteZone),
 		}},
 		DeviceCreation(DeviceFacts{
 			Key: f.Device, Name: f.DeviceName, Role: people.RoleNode, Site: f.SiteCode, Person: f.Person, Address: f.Address,

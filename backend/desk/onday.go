@@ -120,20 +120,25 @@ func (d *Decider) notProlonged(r record.Reader, state *record.State, e *record.E
 	return !due || !slices.EqualFunc(owed.Mutations, e.Mutations, func(a, b record.Mutation) bool { return a.Field == b.Field && a.Value.Equal(b.Value) })
 }
 
-// ZoneOf gives the time zone of the site that a space belongs to; UTC where it names none.
+// ZoneOf returns the time zone in which the leader decides about a space: that of its site, or UTC if the site has none.
 func (d *Desk) ZoneOf(space record.Space) *time.Location {
-	code := space.Site()
+	zone, _ := d.SiteZone(space.Site())
+	return zone
+}
+
+// SiteZone returns the time zone of the site with that code. If the site has none, it returns UTC and false.
+func (d *Desk) SiteZone(code string) (zone *time.Location, set bool) {
 	if code == "" {
-		return time.UTC
+		return time.UTC, false
 	}
 	for _, id := range d.having(people.Site, nil) {
 		site, err := d.store.View(id)
 		if err != nil || site == nil || site.Shown(people.FieldCode).AsText() != code {
 			continue
 		}
-		if zone, err := time.LoadLocation(site.Shown(people.FieldZone).AsText()); err == nil {
-			return zone
+		if zone, err := sla.ZoneNamed(site.Shown(people.FieldZone).AsText()); err == nil {
+			return zone, true
 		}
 	}
-	return time.UTC
+	return time.UTC, false
 }

@@ -34,7 +34,7 @@ var pastTeams = []string{"service-desk", "workplace", "network", "platform"}
 type pastWords struct {
 	Given, Family                        []string
 	Departments, Remarks, Replies, Notes []any
-	Branches                             []struct{ Code, Title string }
+	Branches                             []struct{ Code, Title, Zone string }
 	Budgets                              []struct {
 		Service, Amount string
 		Title           any
@@ -88,7 +88,8 @@ func (c *chronicle) branches() (made []sampleRecord) {
 	for _, branch := range c.words.Branches {
 		if branch.Code != c.actor.Site && len(c.sites) < pastSites {
 			c.sites = append(c.sites, branch.Code)
-			made = append(made, sampleRecord{Key: branch.Code, Kind: people.Site, Fields: fieldsOf("title", branch.Title, "code", branch.Code)})
+			fields := fieldsOf("title", branch.Title, "code", branch.Code, "zone", branch.Zone)
+			made = append(made, sampleRecord{Key: branch.Code, Kind: people.Site, Fields: fields})
 		}
 	}
 	return made

@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/finance"
 	"holdfast/backend/governance"
 	"holdfast/backend/record"
+	"holdfast/backend/sla"
 )
 
 // datedBy gives the date of the kinds whose records come again and again under one name; "" for all others.
@@ -34,6 +35,9 @@ func (t *Table) sameDated(cells []string) (*record.State, error) {
 	at, readable := t.instantIn(slices.Index(t.targets, date.Name), t.cellOf(cells, date.Name))
 	if !readable {
 		return nil, nil // filling the row says so
+	}
+	if date.Day {
+		at = t.storedDate(at)
 	}
 	namesakes, err := t.namesakesByDate(cells, date)
 	if err != nil {
@@ -74,9 +78,18 @@ func (t *Table) namesakesByDate(cells []string, date record.Definition) (byDate,
 
 func (t *Table) secondOf(date record.Definition, at time.Time) int64 {
 	if date.Day {
-		at = dayOf(at.In(t.zone))
+		at = sla.DateMeant(at, t.zone).Midnight(time.UTC)
 	}
 	return at.Unix()
+}
+
+// storedDate returns the value of a date-only field for a cell. A time of day in the cell is dropped. A cell in UTC that holds midnight
+// in the table's zone is an exported value, and means that zone's date.
+func (t *Table) storedDate(cell time.Time) time.Time {
+	if local := cell.In(t.zone); local.Equal(sla.DateOf(local).Midnight(t.zone)) {
+		cell = local
+	}
+	return sla.DateOf(cell).Stored(t.zone)
 }
 
 // contradicts reports whether a row is of something else than a record that is here. Only expenses of one day differ by their amount; of others it may have

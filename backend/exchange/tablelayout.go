@@ -273,7 +273,7 @@ func (s *surveyor) settleDates() {
 	t.ask("dates", t.Mapping.Dates, choices...)
 }
 
-// settleZone takes the zone that was given, then the file's own, then that of this computer, and says so.
+// settleZone takes the zone that was given, then the file's own, then the site's, and says so.
 func (s *surveyor) settleZone() {
 	t := s.table
 	t.zone = t.around.Zone

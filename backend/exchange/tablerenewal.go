@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/record"
 	"holdfast/backend/record/textmerge"
+	"holdfast/backend/sla"
 	"holdfast/backend/ticket"
 	"holdfast/backend/trait"
 )
@@ -154,6 +155,9 @@ func (r *renewal) changes(m *record.Mutation) (changes, kept bool) {
 func (r *renewal) isSameMinute(m *record.Mutation, shown record.Value) bool {
 	field, _ := r.kind.Field(m.Field)
 	here, there := shown.AsInstant().Time(), m.Value.AsInstant().Time()
+	if field.Day { // the same date may have been written in another zone
+		here, there = sla.DateMeant(here, time.UTC).Midnight(time.UTC), sla.DateMeant(there, time.UTC).Midnight(time.UTC)
+	}
 	return field.Type == record.TypeInstant && len(shown) > 0 && len(m.Value) > 0 && here.Truncate(time.Minute).Equal(there.Truncate(time.Minute))
 }
 

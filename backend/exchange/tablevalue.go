@@ -63,6 +63,9 @@ func (t *Table) measure(field record.Definition, column int, word string) (value
 	switch field.Type {
 	case record.TypeInstant:
 		if at, ok := t.instantIn(column, word); ok {
+			if field.Day {
+				at = t.storedDate(at)
+			}
 			return record.Instant(stamp(at)), "", nil
 		}
 		return nil, notADate(t.Headings[column], word), nil

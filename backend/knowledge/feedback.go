@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"holdfast/backend/record"
+	"holdfast/backend/sla"
 	"holdfast/backend/trait"
 )
 
@@ -49,10 +50,13 @@ func Remarks(state *record.State) []Remark {
 	return remarks
 }
 
-// ReviewDue reports whether somebody has to see if a published article is still right.
+// ReviewDue reports whether somebody has to see if a published article is still right. now is in the site's zone.
 func ReviewDue(state *record.State, now time.Time) bool {
 	on := state.Shown(FieldReviewOn)
-	return len(on) > 0 && state.Shown(FieldStatus).AsText() == Published && !on.AsInstant().Time().After(now)
+	at := on.AsInstant().Time()
+	// Earlier releases stored a time of day with the date; such a review is due no later than that time.
+	reached := !at.After(now) || !sla.DateOf(now).Before(sla.DateMeant(at, now.Location()))
+	return len(on) > 0 && state.Shown(FieldStatus).AsText() == Published && reached
 }
 
 // Waits reports whether an article waits for whoever answers for it: its review is due, or a reader said something that nobody has answered.

@@ -46,7 +46,7 @@ func Kinds() []record.Kind {
 			{Name: FieldBody, Label: "Text", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 			{Name: FieldStatus, Label: "Status", Rule: record.RuleState, Type: record.TypeChoice, Facet: true},
 			{Name: "owner", Label: "Owner", Rule: record.RuleRegister, Type: record.TypeRef, Target: "person", Facet: true},
-			{Name: FieldReviewOn, Label: "Review on", Rule: record.RuleRegister, Type: record.TypeInstant},
+			{Name: FieldReviewOn, Label: "Review on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true},
 			{Name: "category", Label: "Category", Rule: record.RuleRegister, Type: record.TypeText, Facet: true},
 			{Name: "services", Label: "Services", Rule: record.RuleSet, Type: record.TypeRef, Target: "service"},
 			{Name: "tags", Label: "Tags", Rule: record.RuleSet, Type: record.TypeText, Facet: true, Searchable: true},

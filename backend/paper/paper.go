@@ -125,7 +125,8 @@ func (p *Paper) footer() {
 	x := width - margin - p.width(number)
 	number.text = said
 	p.draw(x, top, line, []run{number})
-	title := run{text: Moment(p.letter.Printed, p.letter.German) + "  ·  " + p.letter.Title, size: p.smallSize, colour: quiet}
+	printed := Moment(p.letter.Printed, p.letter.German) + " " + p.letter.Printed.Location().String() // the zone of all times on the page
+	title := run{text: printed + "  ·  " + p.letter.Title, size: p.smallSize, colour: quiet}
 	title.text = p.fitting(title, x-margin-10)
 	p.draw(margin, top, line, []run{title})
 }

@@ -38,7 +38,7 @@ type Definition struct {
 	Facet      bool   // lists count and filter by it
 	Filter     bool   // lists filter by it, and count only what is asked for: it has too many values to choose from
 	Searchable bool   // full text covers it
-	// Day says of an instant that it means a day: the midnight of whoever wrote it.
+	// Day marks a date without a time. It is stored as an instant and is the same date in every zone: see sla.DateMeant.
 	Day bool
 	// Judged says that it belongs to what people approve or refuse: a decision holds for the value that was seen.
 	Judged bool

@@ -18,13 +18,6 @@ func DateOf(t time.Time) Date {
 	return Date{y, m, d}
 }
 
-// DateMeant gives the date that an instant stands for which was written as the midnight of some place, such as the last day of a contract. Whoever reads it may be
-// in another zone, less than half a day away.
-func DateMeant(t time.Time, zone *time.Location) Date {
-	const halfDay = 12 * time.Hour
-	return DateOf(t.Add(halfDay).In(zone))
-}
-
 // ParseDate reads "2026-04-03".
 func ParseDate(text string) (Date, error) {
 	t, err := time.Parse(time.DateOnly, text)

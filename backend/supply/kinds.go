@@ -54,7 +54,7 @@ func Kinds() []record.Kind {
 				{Name: FieldDirection, Label: "Direction", Rule: register, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
 					{Key: Out, Label: "Handed out"}, {Key: Back, Label: "Given back"},
 				}},
-				{Name: FieldBackOn, Label: "Back on", Rule: register, Type: record.TypeInstant},
+				{Name: FieldBackOn, Label: "Back on", Rule: register, Type: record.TypeInstant, Day: true},
 			},
 		}, trait.Discussed),
 	}

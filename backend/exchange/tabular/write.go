@@ -86,6 +86,7 @@ type workbookWriter struct {
 	archive *zip.Writer
 	sheet   *bufio.Writer
 	rows    int
+	zone    string // of the cells that have a time of day; the page footer names it
 }
 
 // workbookParts are what a workbook has beside its sheet. The formats of cells are: 0 as it comes, 1 the headings, 2 a day, 3 a day with a time.
@@ -164,6 +165,11 @@ const cellRunesMax = 32767
 var dayZero = time.Date(1899, 12, 30, 0, 0, 0, 0, time.UTC)
 
 func (w *workbookWriter) Write(cells []Cell) error {
+	for _, cell := range cells {
+		if !isDay(cell.At) {
+			w.zone = cell.At.Location().String()
+		}
+	}
 	w.rows++
 	w.sheet.WriteString("<row>")
 	for _, cell := range cells {
@@ -195,7 +201,11 @@ func (w *workbookWriter) Write(cells []Cell) error {
 }
 
 func (w *workbookWriter) Close() error {
-	if _, err := w.sheet.WriteString("</sheetData></worksheet>"); err != nil {
+	footer := ""
+	if w.zone != "" {
+		footer = "<headerFooter><oddFooter>&amp;L" + escaped(w.zone) + "</oddFooter></headerFooter>"
+	}
+	if _, err := w.sheet.WriteString("</sheetData>" + footer + "</worksheet>"); err != nil {
 		return err
 	}
 	if err := w.sheet.Flush(); err != nil {

@@ -40,7 +40,7 @@ export class Device {
     return new Device(
       name,
       join(parent, name),
-      ['node', '--listen', address, '--bootstrap', '--cluster', 'Works', '--site', siteCode],
+      ['node', '--listen', address, '--bootstrap', '--cluster', 'Works', '--site', siteCode, '--berlin-calendar'],
       program,
     );
   }
@@ -115,6 +115,7 @@ export class Device {
       'Lyon office',
       '--person',
       person,
+      '--berlin-calendar',
       ...wishes,
     );
     return this;

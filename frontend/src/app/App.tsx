@@ -13,6 +13,8 @@ import { FirstRun } from '@/features/setup/FirstRun';
 import { Unlock } from '@/features/setup/Unlock';
 import { WriteDown } from '@/features/setup/WriteDown';
 import { textsIn } from '@/lib/i18n';
+import { useStore } from '@/lib/store';
+import { adoptZone, shownZone } from '@/lib/zone';
 import { connected } from '@/state/connection';
 import { fetchDrafts, handOverOnLeaving } from '@/state/draftKeeper';
 import { LanguageContext } from '@/state/language';
@@ -92,6 +94,17 @@ function Gate({ router }: { router: ReturnType<typeof newRouter> }) {
   const opens = data?.ready === true && (open || data.unwritten !== true);
   if (data !== undefined && open !== opens) setOpen(opens);
   const shown = data?.ready;
+  // When the site's time zone changes, the screens are drawn and fetched again: other records now fall on "today".
+  const zone = useStore(shownZone);
+  useEffect(
+    () =>
+      shownZone.subscribe(() => {
+        void client.invalidateQueries({
+          predicate: ({ queryKey }) => queryKey[0] !== keys.setup[0] && queryKey[0] !== keys.kept[0],
+        });
+      }),
+    [client],
+  );
   useEffect(() => {
     const feed = inWindow() ? windowFeed() : browserFeed();
     const stops = [
@@ -120,6 +133,7 @@ function Gate({ router }: { router: ReturnType<typeof newRouter> }) {
   }, [shown]);
 
   const ready = (setup: Setup) => {
+    adoptZone(setup.zone);
     client.setQueryData(keys.setup, setup);
     void client.invalidateQueries();
   };
@@ -150,7 +164,7 @@ function Gate({ router }: { router: ReturnType<typeof newRouter> }) {
     );
   return (
     <KindsContext value={shownKinds}>
-      <RouterProvider router={router} />
+      <RouterProvider key={zone} router={router} />
     </KindsContext>
   );
 }

@@ -14,6 +14,7 @@ import { queries } from '@/bridge/queries';
 import { onWindowEvent } from '@/bridge/window';
 import { readStored, writeStored } from '@/lib/storage';
 import { useStore } from '@/lib/store';
+import { siteZone } from '@/lib/zone';
 import { useLanguage, useText } from '@/state/language';
 import { useMyself } from '@/state/queries';
 import { type Shortcut, handleKey, useShortcuts } from '@/state/shortcuts';
@@ -37,6 +38,7 @@ import { ConnectionBanner } from './ConnectionBanner';
 import { useNotifications } from './notifications';
 import { Tour } from './Tour';
 import { useLinks } from './useLinks';
+import { ZoneName } from './ZoneName';
 
 type Overlay = 'palette' | 'shortcuts' | null;
 
@@ -66,6 +68,7 @@ export function Frame() {
       <Sidebar folded={folded} toggle={narrow ? undefined : toggleFold} />
       <TopBar open={setOverlay} />
       <main id="content" className={classes.content} tabIndex={-1}>
+        <div className={classes.printedZone}>{t.frame.zone(siteZone())}</div>
         <OutageBanner />
         <EmergencyBanner />
         <ConnectionBanner />
@@ -238,6 +241,7 @@ function TopBar({ open }: { open: (overlay: Overlay) => void }) {
         </Kbd>
       </UnstyledButton>
       <div className={classes.right}>
+        <ZoneName />
         <NewMenu />
         <SyncChip />
         <Profile open={open} />

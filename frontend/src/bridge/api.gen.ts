@@ -4806,6 +4806,8 @@ export interface components {
             days: components["schemas"]["CalendarDay"][] | null;
             /** @description filters that mean nothing any more */
             leftOut?: string[] | null;
+            /** @description the time zone of the days */
+            zone: string;
         };
         CalendarDay: {
             /** Format: int64 */
@@ -4948,6 +4950,8 @@ export interface components {
             at: string;
             by: components["schemas"]["Ref"] | null;
             commit: string | null;
+            /** @description the values are dates without a time */
+            day?: boolean;
             device: components["schemas"]["NamedID"];
             edit: string;
             field?: string;
@@ -5502,6 +5506,8 @@ export interface components {
             text: string;
         };
         DifferenceView: {
+            /** @description the values are dates without a time */
+            day?: boolean;
             field: string;
             label: string;
             now: string;
@@ -5759,7 +5765,7 @@ export interface components {
             /** @description lists can be filtered by it, but it is not among what a record is known by first */
             aside?: boolean;
             choices?: components["schemas"]["Choice"][] | null;
-            /** @description of an instant: it means a day, as the midnight of whoever wrote it */
+            /** @description of an instant: it is a date without a time, the same in every zone */
             day?: boolean;
             label: string;
             name: string;
@@ -5778,7 +5784,7 @@ export interface components {
             at?: string;
             by?: components["schemas"]["Ref"];
             conflicts: components["schemas"]["Held"][] | null;
-            /** @description of an instant: it means a day, as the midnight of whoever wrote it */
+            /** @description of an instant: it is a date without a time, the same in every zone */
             day?: boolean;
             display?: string;
             label: string;
@@ -5855,6 +5861,8 @@ export interface components {
             size: number;
         };
         FirstSiteInputBody: {
+            /** @description begin with Berlin office hours and German holidays */
+            berlinCalendar?: boolean;
             /** @description two to six capital letters or digits, a letter first; stands in ticket numbers */
             code: string;
             /** @description what this device is called; the computer's name when left out */
@@ -5882,6 +5890,8 @@ export interface components {
              * @description the sample organisation with three sites, and so many tickets in three years
              */
             tickets?: number;
+            /** @description the site's IANA time zone, such as Pacific/Auckland; this computer's when left out */
+            zone?: string;
         };
         FittingArticle: {
             article: components["schemas"]["LinkedView"];
@@ -6858,6 +6868,8 @@ export interface components {
             at: string;
             by: components["schemas"]["Ref"] | null;
             commit: string | null;
+            /** @description the values are dates without a time */
+            day?: boolean;
             device: components["schemas"]["NamedID"];
             edit: string;
             field?: string;
@@ -7406,6 +7418,8 @@ export interface components {
             revision: string;
             /** Format: int64 */
             total: number;
+            /** @description the time zone in which the days of filters begin and end */
+            zone: string;
         };
         RecordRow: {
             assignee: components["schemas"]["Ref"] | null;
@@ -7679,6 +7693,8 @@ export interface components {
             unit: "count" | "minutes" | "milliseconds" | "percent" | "score" | "money";
             /** @description in words */
             where: string[] | null;
+            /** @description the time zone in which the days of the period begin and end */
+            zone: string;
         };
         ReportRecord: {
             /** Format: date-time */
@@ -8167,6 +8183,8 @@ export interface components {
             version: string;
             /** @description that the data of this device was removed, and on whose word */
             wiped?: string;
+            /** @description the IANA time zone in which times are shown and read: the site's, or else this computer's */
+            zone: string;
         };
         ShiftView: {
             /** Format: date-time */
@@ -8224,6 +8242,8 @@ export interface components {
         SiteName: {
             code: string;
             name: string;
+            /** @description the site's IANA time zone, given by /setup; left out if the site has none */
+            zone?: string;
         };
         SitesWish: {
             /** @description the code of the site where it stands */
@@ -8331,6 +8351,8 @@ export interface components {
             services: components["schemas"]["ServiceStatus"][] | null;
             /** @description to read out or to paste */
             text: string;
+            /** @description the time zone of the times in the text */
+            zone: string;
         };
         StatusView: {
             key: string;
@@ -9235,7 +9257,7 @@ export interface operations {
                 first?: number;
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -9298,7 +9320,7 @@ export interface operations {
     "list-values": {
         parameters: {
             query?: {
-                /** @description where days begin and end, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description the calendar year in which the fiscal year begins; left out: the present one */
                 year?: number;
@@ -9407,7 +9429,7 @@ export interface operations {
     "get-value": {
         parameters: {
             query?: {
-                /** @description where days begin and end, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
             };
             header?: never;
@@ -9472,7 +9494,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -9510,7 +9532,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -9554,7 +9576,7 @@ export interface operations {
                 filter?: string[] | null;
                 /** @description leaves out filters that mean nothing any more, instead of refusing them */
                 loose?: boolean;
-                /** @description where days begin and end, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description only what a search for this finds */
                 q?: string;
@@ -9595,7 +9617,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -9928,7 +9950,7 @@ export interface operations {
                 filter?: string[] | null;
                 /** @description leaves out filters that mean nothing any more, instead of refusing them */
                 loose?: boolean;
-                /** @description where days begin and end, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description only what a search for this finds */
                 q?: string;
@@ -10191,7 +10213,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -11148,7 +11170,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -11279,7 +11301,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -11377,7 +11399,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -11417,7 +11439,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -11486,7 +11508,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -11523,7 +11545,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -11560,7 +11582,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -11594,7 +11616,7 @@ export interface operations {
     "list-contract-reminders": {
         parameters: {
             query?: {
-                /** @description where days begin and end, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
             };
             header?: never;
@@ -11626,7 +11648,7 @@ export interface operations {
     "note-reminder": {
         parameters: {
             query?: {
-                /** @description where days begin and end, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
             };
             header?: never;
@@ -11660,7 +11682,7 @@ export interface operations {
     "renew-contract": {
         parameters: {
             query?: {
-                /** @description where days begin and end, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
             };
             header?: never;
@@ -11694,7 +11716,7 @@ export interface operations {
     "get-terms": {
         parameters: {
             query?: {
-                /** @description where days begin and end, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
             };
             header?: never;
@@ -11730,7 +11752,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -11768,7 +11790,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -11806,7 +11828,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -12056,7 +12078,7 @@ export interface operations {
     "list-endings": {
         parameters: {
             query?: {
-                /** @description where days begin and end, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description how far ahead */
                 days?: number;
@@ -12580,7 +12602,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -12616,7 +12638,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -12656,7 +12678,7 @@ export interface operations {
     "list-jobs": {
         parameters: {
             query?: {
-                /** @description where the day ends, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description where the day ends, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
             };
             header?: never;
@@ -12717,7 +12739,7 @@ export interface operations {
     "list-licence-positions": {
         parameters: {
             query?: {
-                /** @description where days begin and end, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
             };
             header?: never;
@@ -12749,7 +12771,7 @@ export interface operations {
     "get-licence-position": {
         parameters: {
             query?: {
-                /** @description where days begin and end, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
             };
             header?: never;
@@ -13353,7 +13375,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -13542,7 +13564,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -13582,7 +13604,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -13876,7 +13898,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -14205,7 +14227,7 @@ export interface operations {
                 filter?: string[] | null;
                 /** @description leaves out filters that mean nothing any more, instead of refusing them */
                 loose?: boolean;
-                /** @description where days begin and end, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description only what a search for this finds */
                 q?: string;
@@ -14324,7 +14346,7 @@ export interface operations {
                 filter?: string[] | null;
                 /** @description leaves out filters that mean nothing any more, instead of refusing them */
                 loose?: boolean;
-                /** @description where days begin and end, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description only what a search for this finds */
                 q?: string;
@@ -14710,7 +14732,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -14920,7 +14942,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -14995,7 +15017,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -15297,7 +15319,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -15438,7 +15460,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -15474,7 +15496,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -15533,7 +15555,7 @@ export interface operations {
                 title?: string;
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -15584,7 +15606,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -15622,7 +15644,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -15664,7 +15686,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -15700,7 +15722,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -15736,7 +15758,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -15803,7 +15825,7 @@ export interface operations {
             query: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;
@@ -16305,7 +16327,7 @@ export interface operations {
     "get-score": {
         parameters: {
             query?: {
-                /** @description where days begin and end, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
             };
             header?: never;
@@ -17129,7 +17151,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;

@@ -124,6 +124,7 @@ export const api = {
     name: string;
     code: string;
     person: string;
+    zone: string;
     starter: boolean;
     sample: boolean;
     tickets?: number;

@@ -1,10 +1,10 @@
 import { queryOptions } from '@tanstack/react-query';
-import { hereZone } from '@/lib/time';
 import { asking } from './asking';
 import type { RecordView } from './contract';
 import type { Described } from './described';
 import { addressOf, call, type Query, to } from './http';
 import { keys } from './keys';
+import { siteZone } from '@/lib/zone';
 
 export type CourseStep = Described<'CourseStep'>;
 export type PlanView = Described<'PlanView'>;
@@ -29,7 +29,7 @@ export const continuityQueries = {
   ticketMajor: (id: string) => asking<Described<'MajorCandidate'>>('/tickets/{id}/major', id),
   major: (id: string) => asking<Described<'MajorView'>>('/majors/{id}', id),
   status: (language: string, days: string) =>
-    asking<Described<'StatusBoard'>>('/continuity/status', '', { language, zone: hereZone(), days }, () => true),
+    asking<Described<'StatusBoard'>>('/continuity/status', '', { language, zone: siteZone(), days }, () => true),
   pack: () => asking<PackOrder>('/continuity/pack'),
   numberKeeper: () =>
     queryOptions({
@@ -52,7 +52,7 @@ export const continuityApi = {
 };
 
 const file = (path: string, language: string, more: Query = {}) =>
-  addressOf(path, { language, zone: hereZone(), ...more });
+  addressOf(path, { language, zone: siteZone(), ...more });
 
 /** The addresses of what people save. */
 export const continuityFiles = {

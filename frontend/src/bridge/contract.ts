@@ -152,6 +152,8 @@ export interface HistoryRow {
   to?: unknown;
   fromDisplay?: string;
   toDisplay?: string;
+  /** the values are dates without a time */
+  day?: boolean;
   result: ChangeResult | null;
   record?: Ref;
 }
@@ -402,7 +404,9 @@ export interface Setup {
   /** that the data of this device was removed, and on whose word */
   wiped?: string;
   person?: Ref | null;
-  site?: { code: string; name: string } | null;
+  site?: { code: string; name: string; zone?: string } | null;
+  /** the time zone in which times are shown and read: the site's, or else this computer's */
+  zone?: string;
   /** the code of a folder that was just encrypted, for those who do not let the program keep it */
   recovery?: string;
   /** secrets were made here that nobody has said to have written down */

@@ -45,4 +45,6 @@ export interface Difference {
   label: string;
   then: string;
   now: string;
+  /** the values are dates without a time */
+  day?: boolean;
 }

@@ -3,6 +3,7 @@ import { api, type ListKind } from './api';
 import type { Kind, Page, RecordRow, TicketKind } from './contract';
 import type { Query } from './http';
 import { keys } from './keys';
+import { adoptZone, siteZone } from '@/lib/zone';
 
 /** Rows of history enough for a dozen edits: a new record alone has one for each of its fields. */
 const recentRows = 100;
@@ -13,12 +14,20 @@ const arrivalMs = 1000;
 /** How many waiting changes are read at first. */
 const waitingFirst = 100;
 
-/** Lists leave out what a view of former days names in vain, and mean days as this computer has them. */
-const asSeenHere = { loose: true, zone: Intl.DateTimeFormat().resolvedOptions().timeZone };
+/** Lists leave out filters of a saved view that no longer apply, and mean days as the screen shows them. */
+const asSeenHere = () => ({ loose: true, zone: siteZone() });
 
 /** What screens ask for: a key and the call that answers it. */
 export const queries = {
-  setup: () => queryOptions({ queryKey: keys.setup, queryFn: ({ signal }) => api.setup(signal) }),
+  setup: () =>
+    queryOptions({
+      queryKey: keys.setup,
+      queryFn: async ({ signal }) => {
+        const setup = await api.setup(signal);
+        adoptZone(setup.zone);
+        return setup;
+      },
+    }),
   /** Not held any longer than they are shown. */
   secrets: () => queryOptions({ queryKey: keys.secrets, queryFn: ({ signal }) => api.secrets(signal), gcTime: 0 }),
   me: () => queryOptions({ queryKey: keys.me, queryFn: ({ signal }) => api.me(signal) }),
@@ -41,7 +50,7 @@ export const queries = {
       queryKey: keys.recordsOf(kinds, 'page', { ...query, limit }, offset),
       queryFn: async ({ signal }): Promise<Page<RecordRow>> => {
         const { records, counts, ...page } = await api.records(
-          { ...asSeenHere, ...query, kind: kinds, limit, offset },
+          { ...asSeenHere(), ...query, kind: kinds, limit, offset },
           signal,
         );
         return { ...page, rows: records, facets: counts };
@@ -50,13 +59,13 @@ export const queries = {
   board: (kinds: readonly string[], query: Query) =>
     queryOptions({
       queryKey: keys.recordsOf(kinds, 'board', query),
-      queryFn: ({ signal }) => api.board({ ...asSeenHere, ...query, kind: kinds }, signal),
+      queryFn: ({ signal }) => api.board({ ...asSeenHere(), ...query, kind: kinds }, signal),
       placeholderData: keepPreviousData,
     }),
   calendar: (kinds: readonly string[], query: Query) =>
     queryOptions({
       queryKey: keys.recordsOf(kinds, 'calendar', query),
-      queryFn: ({ signal }) => api.calendar({ ...asSeenHere, ...query, kind: kinds }, signal),
+      queryFn: ({ signal }) => api.calendar({ ...asSeenHere(), ...query, kind: kinds }, signal),
       placeholderData: keepPreviousData,
     }),
   ticketCount: (query: Query) =>
@@ -127,40 +136,40 @@ export const queries = {
   contractTerms: (id: string) =>
     queryOptions({
       queryKey: [...keys.record(id), 'terms'],
-      queryFn: ({ signal }) => api.contractTerms(id, asSeenHere.zone, signal),
+      queryFn: ({ signal }) => api.contractTerms(id, siteZone(), signal),
     }),
   contractReminders: () =>
     queryOptions({
       queryKey: [...keys.listOf('contract'), 'reminders'],
-      queryFn: ({ signal }) => api.contractReminders(asSeenHere.zone, signal),
+      queryFn: ({ signal }) => api.contractReminders(siteZone(), signal),
       select: (answer) => answer.reminders,
     }),
   /** with the lists of assets, because an installation that changes does not name its licences */
   licencePosition: (id: string) =>
     queryOptions({
       queryKey: [...keys.listOf('asset'), 'licence', id],
-      queryFn: ({ signal }) => api.licencePosition(id, asSeenHere.zone, signal),
+      queryFn: ({ signal }) => api.licencePosition(id, siteZone(), signal),
     }),
   supplierScore: (id: string) =>
     queryOptions({
       queryKey: [...keys.record(id), 'score'],
-      queryFn: ({ signal }) => api.supplierScore(id, asSeenHere.zone, signal),
+      queryFn: ({ signal }) => api.supplierScore(id, siteZone(), signal),
     }),
   endings: (days: number) =>
     queryOptions({
       queryKey: [...keys.listOf('contract'), 'endings', days],
-      queryFn: ({ signal }) => api.endings({ days, zone: asSeenHere.zone }, signal),
+      queryFn: ({ signal }) => api.endings({ days, zone: siteZone() }, signal),
       placeholderData: keepPreviousData,
     }),
   assetValue: (id: string) =>
     queryOptions({
       queryKey: [...keys.record(id), 'value'],
-      queryFn: ({ signal }) => api.assetValue(id, asSeenHere.zone, signal),
+      queryFn: ({ signal }) => api.assetValue(id, siteZone(), signal),
     }),
   assetValues: (year: number) =>
     queryOptions({
       queryKey: [...keys.listOf('asset'), 'values', year],
-      queryFn: ({ signal }) => api.assetValues({ year, zone: asSeenHere.zone }, signal),
+      queryFn: ({ signal }) => api.assetValues({ year, zone: siteZone() }, signal),
       placeholderData: keepPreviousData,
     }),
   readyReplies: (id: string) =>
@@ -212,7 +221,7 @@ export const queries = {
     queryOptions({ queryKey: keys.ticketParts(id), queryFn: ({ signal }) => api.ticketParts(id, signal) }),
   tasks: (id: string, merged: readonly string[] = []) =>
     queryOptions({ queryKey: [...keys.tasks(id), ...merged], queryFn: ({ signal }) => api.tasks(id, signal) }),
-  jobs: () => queryOptions({ queryKey: keys.jobs, queryFn: ({ signal }) => api.jobs(asSeenHere.zone, signal) }),
+  jobs: () => queryOptions({ queryKey: keys.jobs, queryFn: ({ signal }) => api.jobs(siteZone(), signal) }),
   untidy: () => queryOptions({ queryKey: keys.untidy, queryFn: ({ signal }) => api.untidy(signal) }),
   supplies: () =>
     queryOptions({

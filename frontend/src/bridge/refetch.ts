@@ -28,7 +28,7 @@ export function keysFor(changes: readonly Changed[]): Key[] {
     if (kinds.length === 0 || kinds.includes(everyKind)) [keys.tickets, keys.lists, keys.meta, keys.me].forEach(add);
     if (kinds.some(isTicketKind)) add(keys.tickets);
     for (const kind of kinds) if (!isTicketKind(kind) && kind !== everyKind) add(keys.listOf(kind));
-    if (kinds.includes('site')) add(keys.meta);
+    if (kinds.length === 0 || kinds.includes(everyKind) || kinds.includes('site')) [keys.meta, keys.setup].forEach(add);
     // A role given to somebody opens what they may do.
     if (kinds.includes('person')) [keys.me, keys.kinds].forEach(add);
     if (kinds.includes('task')) add(keys.records); // the steps of whatever they belong to tell how many are open

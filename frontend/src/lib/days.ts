@@ -1,5 +1,7 @@
 /** Days as "2026-12-01": plain dates, to which no zone and no hour belongs. */
 
+import { instantOnClock, wallClock } from './zone';
+
 const dayMs = 86_400_000;
 
 const asUtc = (day: string): Date => new Date(`${day}T00:00:00Z`);
@@ -8,11 +10,11 @@ const toDay = (at: Date): string => at.toISOString().slice(0, 10);
 export const isDay = (text: string): boolean =>
   /^\d{4}-\d\d-\d\d$/.test(text) && !Number.isNaN(asUtc(text).getTime()) && toDay(asUtc(text)) === text;
 
-/** The day of an instant on this computer. */
-export function dayOf(at: Date): string {
-  const two = (n: number) => String(n).padStart(2, '0');
-  return `${String(at.getFullYear()).padStart(4, '0')}-${two(at.getMonth() + 1)}-${two(at.getDate())}`;
-}
+/** The day of an instant at the site. */
+export const dayOf = (at: Date): string => toDay(wallClock(at));
+
+/** The instant at which a day begins at the site. */
+export const startOfDay = (day: string): Date => instantOnClock(asUtc(day));
 
 export const plusDays = (day: string, days: number): string => toDay(new Date(asUtc(day).getTime() + days * dayMs));
 
@@ -33,10 +35,9 @@ export function shownDays(day: string, span: 'month' | 'week'): { first: string;
   return { first, count: weeks * 7 };
 }
 
-/** The same time of day on another day, as this computer's clocks show it. */
+/** The same time of day on another day, as the site's clocks show it. */
 export function onDay(at: Date, day: string): Date {
-  const [year = 0, month = 1, date = 1] = day.split('-').map(Number);
-  return new Date(year, month - 1, date, at.getHours(), at.getMinutes(), at.getSeconds());
+  return instantOnClock(new Date(day + wallClock(at).toISOString().slice(10)));
 }
 
 /** A day in words. */

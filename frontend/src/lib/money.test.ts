@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
+import { dayMeant } from './dateOnly';
 import { amountText, parseAmount } from './money';
-import { dayMeant, dayText, namedDay } from './time';
+import { dayText, namedDay } from './time';
 
 it('writes amounts as people of the language do', () => {
   const plain = (text: string) => text.replaceAll('\u00a0', ' ');
@@ -47,8 +48,8 @@ it('reads back every amount that it writes', () => {
 
 it('reads a midnight of another zone as the day that was meant', () => {
   const midnight = new Date(2026, 11, 31);
-  for (const hours of [-11, -1, 0, 1, 11]) {
-    const elsewhere = new Date(midnight.getTime() + hours * 3_600_000);
+  for (const hours of [-13, -1, 0, 1, 10]) {
+    const elsewhere = new Date(Date.UTC(2026, 11, 31) + hours * 3_600_000);
     expect(dayMeant(elsewhere)).toEqual(midnight);
   }
   expect(dayText(midnight, 'de')).toBe('31.12.2026');

@@ -1,5 +1,4 @@
-/** The zone of this computer, such as Europe/Berlin, in which days begin and end for whoever works here. */
-export const hereZone = (): string => Intl.DateTimeFormat().resolvedOptions().timeZone;
+import { instantOnClock, siteFormat, wallClock } from './zone';
 
 /** Spans in seconds, largest first, with the count of seconds from which each is used. */
 const units: readonly [Intl.RelativeTimeFormatUnit, number][] = [
@@ -12,9 +11,9 @@ const datedSeconds = 604_800;
 
 const daySeconds = 86_400;
 
-/** By the calendar here: the day after tomorrow may be 25 hours away. */
+/** By the site's calendar: the day after tomorrow may be 25 hours away. */
 export function daysBetween(from: Date, to: Date): number {
-  const day = (at: Date) => Date.UTC(at.getFullYear(), at.getMonth(), at.getDate()) / 1000 / daySeconds;
+  const day = (at: Date) => Math.floor(wallClock(at).getTime() / 1000 / daySeconds);
   return day(to) - day(from);
 }
 
@@ -30,9 +29,10 @@ export function relativeTime(at: Date, now: Date, language: string, timed = fals
   const seconds = (at.getTime() - now.getTime()) / 1000;
   if (Math.abs(seconds) >= datedSeconds) {
     const day = { day: 'numeric', month: 'short' } as const;
-    const date = at.getFullYear() === now.getFullYear() ? day : { ...day, year: 'numeric' as const };
+    const date =
+      wallClock(at).getUTCFullYear() === wallClock(now).getUTCFullYear() ? day : { ...day, year: 'numeric' as const };
     const hour = { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' } as const;
-    return new Intl.DateTimeFormat(language, timed ? { ...date, ...hour } : date).format(at);
+    return siteFormat(language, timed ? { ...date, ...hour } : date).format(at);
   }
   const format = new Intl.RelativeTimeFormat(language, { numeric: 'auto', style: 'short' });
   // Browsers shorten German months to "vor 11 Monate"; only hours and minutes have short forms that people write.
@@ -50,41 +50,32 @@ export function relativeTime(at: Date, now: Date, language: string, timed = fals
 /** Of the day's 24 hours in every language, as the program's own sentences have them. */
 const hours = { timeStyle: 'short', hourCycle: 'h23' } as const;
 
-/** Date and time to the minute in the person's zone; the date alone for the first moment of a day, as which dates without a time are kept. */
+/** Date and time to the minute in the site's zone; the date alone at midnight, which is what a time left empty means. */
 export function dateOrTime(at: Date, language: string): string {
-  const isDay = at.getHours() + at.getMinutes() + at.getSeconds() === 0;
-  return isDay ? new Intl.DateTimeFormat(language, { dateStyle: 'medium' }).format(at) : exactTime(at, language);
-}
-
-const halfDay = 43_200_000;
-
-/** The first moment here of the day that an instant means which was written as a midnight, maybe in another zone. */
-export function dayMeant(at: Date): Date {
-  const day = new Date(at.getTime() + halfDay);
-  day.setHours(0, 0, 0, 0);
-  return day;
+  const isDay = Math.floor(wallClock(at).getTime() / 1000) % daySeconds === 0;
+  return isDay ? siteFormat(language, { dateStyle: 'medium' }).format(at) : exactTime(at, language);
 }
 
 /** A day without its time, as people of the language write it. */
 export function dayText(at: Date, language: string): string {
-  return new Intl.DateTimeFormat(language, { dateStyle: 'medium' }).format(at);
+  return siteFormat(language, { dateStyle: 'medium' }).format(at);
 }
 
 /** A day that the program names as 2026-12-31; "" for none. */
 export function namedDay(day: string | undefined, language: string): string {
-  const at = day === undefined || day === '' ? null : parseInstant(`${day}T00:00:00`);
+  const at = day === undefined || day === '' ? null : fromLocalInput(`${day}T00:00`);
   return at === null ? '' : dayText(at, language);
 }
 
-/** Date and time to the minute in the person's zone. */
+/** Date and time to the minute in the site's zone. */
 export function exactTime(at: Date, language: string): string {
-  return new Intl.DateTimeFormat(language, { dateStyle: 'medium', ...hours }).format(at);
+  return siteFormat(language, { dateStyle: 'medium', ...hours }).format(at);
 }
 
 /** Hours and minutes today, with the date before it on any other day. */
 export function clockTime(at: Date, now: Date, language: string): string {
-  const sameDay = at.toDateString() === now.toDateString();
-  return new Intl.DateTimeFormat(language, sameDay ? hours : { dateStyle: 'medium', ...hours }).format(at);
+  const sameDay = daysBetween(now, at) === 0;
+  return siteFormat(language, sameDay ? hours : { dateStyle: 'medium', ...hours }).format(at);
 }
 
 /** The instant that RFC 3339 text names, or null when it is none. */
@@ -96,17 +87,22 @@ export function parseInstant(text: string | null | undefined): Date | null {
 
 /** The same day so many months later; where that month is shorter, its last day. */
 export function monthsFrom(at: Date, months: number): Date {
-  const later = new Date(at);
-  later.setMonth(at.getMonth() + months);
-  if (later.getDate() !== at.getDate()) later.setDate(0);
-  return later;
+  const later = wallClock(at);
+  const date = later.getUTCDate();
+  later.setUTCMonth(later.getUTCMonth() + months);
+  if (later.getUTCDate() !== date) later.setUTCDate(0);
+  return instantOnClock(later);
 }
 
-/** The value of a `datetime-local` input for an instant, in the person's zone. */
+/** The value of a `datetime-local` input for an instant, in the site's zone. */
 export function toLocalInput(at: Date): string {
-  const pad = (n: number) => String(n).padStart(2, '0');
-  const year = String(at.getFullYear()).padStart(4, '0'); // while it is typed it is the year 2, then 20
-  return `${year}-${pad(at.getMonth() + 1)}-${pad(at.getDate())}T${pad(at.getHours())}:${pad(at.getMinutes())}`;
+  return wallClock(at).toISOString().slice(0, 16);
+}
+
+/** The instant that the value of a `datetime-local` input means in the site's zone, or null when it is incomplete. */
+export function fromLocalInput(text: string): Date | null {
+  const wall = parseInstant(`${text}Z`);
+  return wall === null ? null : instantOnClock(wall);
 }
 
 /** "1 h 20 min", "45 s": how long something still takes. */

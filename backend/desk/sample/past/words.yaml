@@ -2,7 +2,10 @@
 given: [Amira, Bruno, Clara, Daniel, Elif, Felix, Greta, Hugo, Ines, Jakob, Keiko, Lukas, Marta, Nils, Olga, Pavel, Rosa, Samir, Tessa, Victor]
 family: [Arslan, Becker, Costa, Dubois, Eriksen, Fischer, Garcia, Horvat, Ito, Jansen, Kowalski, Laurent, Moreau, Nguyen, Okafor, Petrov, Richter, Silva]
 # The first two whose code is free are taken.
-branches: [{code: BER, title: Berlin}, {code: TOR, title: Torino}, {code: GNT, title: Gent}]
+branches:
+  - {code: BER, title: Berlin, zone: Europe/Berlin}
+  - {code: TOR, title: Torino, zone: Europe/Rome}
+  - {code: GNT, title: Gent, zone: Europe/Brussels}
 departments:
   - {en: "Sales", de: "Vertrieb"}
   - {en: "Billing", de: "Abrechnung"}

@@ -6,7 +6,8 @@ import { api } from '@/bridge/api';
 import type { AssetValues, ValueSum } from '@/bridge/contract.contracts';
 import { queries } from '@/bridge/queries';
 import { amountText } from '@/lib/money';
-import { hereZone, namedDay } from '@/lib/time';
+import { namedDay } from '@/lib/time';
+import { siteZone } from '@/lib/zone';
 import { useLanguage, useText } from '@/state/language';
 import type { ScreenProps } from '@/ui/feature';
 import { FigureTable } from '@/ui/figures/FigureTable';
@@ -77,7 +78,7 @@ export function ValuesScreen({ search, setSearch }: ScreenProps) {
               api.assetValuesAddress({
                 year: String(shown.begins),
                 format,
-                zone: hereZone(),
+                zone: siteZone(),
                 headings,
                 words: [...readerOf(t, language, kind.detail).words, `Total=${c.total}`],
               })

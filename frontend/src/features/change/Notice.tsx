@@ -5,7 +5,7 @@ import { useMutation, useQuery } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
 import type { ChangeNotice } from '@/bridge/contract';
 import { queries } from '@/bridge/queries';
-import { hereZone } from '@/lib/time';
+import { siteZone } from '@/lib/zone';
 import { useDraftText } from '@/state/drafts';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
@@ -19,7 +19,7 @@ export function Notice({ record }: SectionProps) {
   const language = useLanguage();
   const may = useKind(record.kind).detail?.may.edit === true;
   const [opened, { open, close }] = useDisclosure();
-  const { data } = useQuery({ ...queries.changeNotice(record.id, { language, zone: hereZone() }), enabled: may });
+  const { data } = useQuery({ ...queries.changeNotice(record.id, { language, zone: siteZone() }), enabled: may });
   if (data === undefined || data.when === '') return null;
   return (
     <div>

@@ -1,9 +1,10 @@
 import type { ChangeSchedule } from '@/bridge/contract';
-import { plusDays } from '@/lib/days';
+import { plusDays, startOfDay } from '@/lib/days';
+import { instantOnClock, siteFormat, wallClock } from '@/lib/zone';
 import { useNow } from '@/state/clock';
 import { useLanguage } from '@/state/language';
 import classes from './schedule.module.css';
-import { midnight, type Span } from './timeline';
+import type { Span } from './timeline';
 import { percent } from './Track';
 
 /** How many hours of the clock lie between the marks of each span, and what a mark says. */
@@ -28,10 +29,15 @@ export function Scale({ span, from, to, holidays }: ScaleProps) {
   const language = useLanguage();
   const now = useNow();
   const [hours, options] = marking[span];
-  const format = new Intl.DateTimeFormat(language, options);
+  const format = siteFormat(language, options);
   const shareOf = (at: Date) => (at.getTime() - from) / (to - from);
   const marks: Date[] = [];
-  for (const at = new Date(from); shareOf(at) < 0.98; at.setHours(at.getHours() + hours)) marks.push(new Date(at));
+  for (
+    const wall = wallClock(new Date(from));
+    shareOf(instantOnClock(wall)) < 0.98;
+    wall.setUTCHours(wall.getUTCHours() + hours)
+  )
+    marks.push(instantOnClock(wall));
   return (
     <div className={classes.head} aria-hidden>
       <div className={classes.track}>
@@ -41,13 +47,16 @@ export function Scale({ span, from, to, holidays }: ScaleProps) {
             className={classes.period}
             data-shade="holiday"
             title={name}
-            style={{ left: percent(shareOf(midnight(day))), right: percent(1 - shareOf(midnight(plusDays(day, 1)))) }}
+            style={{
+              left: percent(shareOf(startOfDay(day))),
+              right: percent(1 - shareOf(startOfDay(plusDays(day, 1)))),
+            }}
           />
         ))}
         {marks.map((at) => (
           <span
             key={at.getTime()}
-            data-weekend={hours === 24 && at.getDay() % 6 === 0}
+            data-weekend={hours === 24 && wallClock(at).getUTCDay() % 6 === 0}
             style={{ left: percent(shareOf(at)) }}
           >
             {format.format(at)}

@@ -6,7 +6,8 @@ import { type DOMAttributes, type SyntheticEvent, useDeferredValue, useMemo, use
 import { api } from '@/bridge/api';
 import type { ChangeSchedule, ScheduledChange, ScheduleRow } from '@/bridge/contract';
 import { keys } from '@/bridge/keys';
-import { dayOf, isDay } from '@/lib/days';
+import { dayOf, isDay, startOfDay } from '@/lib/days';
+import { siteFormat } from '@/lib/zone';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import type { ScreenProps } from '@/ui/feature';
@@ -20,7 +21,7 @@ import { ClashLine } from './ClashLine';
 import { Legend } from './Legend';
 import { markMs, Scale } from './Scale';
 import classes from './schedule.module.css';
-import { firstOf, midnight, type Span, spans, stepOf } from './timeline';
+import { firstOf, type Span, spans, stepOf } from './timeline';
 import { ToCalendar } from './ToCalendar';
 import { inWindow, percent, Track } from './Track';
 import { useMoving } from './useMoving';
@@ -38,7 +39,7 @@ export function ScheduleScreen({ search, setSearch }: ScreenProps) {
   const asked = search['at'];
   const at = typeof asked === 'string' && isDay(asked) ? asked : today;
   const [first, end] = [firstOf(span, at), firstOf(span, at, 1)];
-  const [from, to] = [midnight(first), midnight(end)];
+  const [from, to] = [startOfDay(first), startOfDay(end)];
   const { data, error, refetch } = useQuery({
     queryKey: keys.changeSchedule(first, end, by),
     queryFn: ({ signal }) => api.changeSchedule({ from: from.toISOString(), to: to.toISOString(), by }, signal),
@@ -47,7 +48,7 @@ export function ScheduleScreen({ search, setSearch }: ScreenProps) {
   const see = (next: Record<string, string>) => {
     setSearch({ span, by, at, ...next });
   };
-  const shown = new Intl.DateTimeFormat(language, { dateStyle: span === 'day' ? 'full' : 'long' });
+  const shown = siteFormat(language, { dateStyle: span === 'day' ? 'full' : 'long' });
   return (
     <Page
       title={t.changes.schedule}
@@ -177,7 +178,7 @@ function Tracks({ schedule, sought, span, from, to }: TracksProps) {
       if (change !== undefined && openedBy(event) === 'here' && dragged === null) void navigate({ to: pathOf(change) });
     },
   };
-  const time = new Intl.DateTimeFormat(language, {
+  const time = siteFormat(language, {
     weekday: 'short',
     day: 'numeric',
     month: 'short',

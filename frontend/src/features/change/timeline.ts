@@ -1,4 +1,4 @@
-import { mondayOf, plusDays, plusMonths } from '@/lib/days';
+import { dayOf, mondayOf, onDay, plusDays, plusMonths } from '@/lib/days';
 
 /** Where a change stands in the track of its row: how far from the left and how wide, as shares of the span that is shown, and in which lane. */
 export interface Placed<T> {
@@ -55,14 +55,12 @@ export function firstOf(span: Span, at: string, away = 0): string {
   return plusMonths(`${at.slice(0, 8)}01`, span === 'month' ? away : 3 * away);
 }
 
-/** The beginning of a day on this computer. */
-export const midnight = (at: string): Date => new Date(`${at}T00:00:00`);
-
 /** A change moved by some milliseconds, to whole steps. By days it keeps its time of day, also where the clocks change between. */
 export function movedBy({ start, end }: Timed, by: number, step: number): Timed {
   const steps = Math.round(by / step);
   const begins = new Date(start);
-  const whole = step === day ? begins.setDate(begins.getDate() + steps) - Date.parse(start) : steps * step;
+  const whole =
+    step === day ? onDay(begins, plusDays(dayOf(begins), steps)).getTime() - Date.parse(start) : steps * step;
   const moved = (at: string) => new Date(Date.parse(at) + whole).toISOString().replace(/\.\d+Z$/, 'Z');
   return { start: moved(start), end: moved(end) };
 }

@@ -17,6 +17,7 @@ import { HolidayFile } from './HolidayFile';
 import { Entry } from './Entry';
 import { Opens } from './Opens';
 import classes from './levels.module.css';
+import { zoneNames } from '@/lib/zone';
 
 const days = ['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday', 'sunday'] as const;
 const yearDay = /^(0\d|1[0-2])-([0-2]\d|3[01])$/;
@@ -50,7 +51,7 @@ export function CalendarForm({ value, opens, change }: CalendarFormProps) {
           searchable
           allowDeselect={false}
           value={zone}
-          data={[...new Set([zone, 'UTC', ...Intl.supportedValuesOf('timeZone')])].filter((one) => one !== '')}
+          data={zoneNames(zone)}
           onChange={(next) => {
             if (next !== null) set('zone', next);
           }}

@@ -1,5 +1,6 @@
 import { useLanguage } from '@/state/language';
 import classes from './levels.module.css';
+import { siteZone } from '@/lib/zone';
 
 interface OpensProps {
   title: string;
@@ -19,7 +20,7 @@ export function Opens({ title, spans, zone }: OpensProps) {
     year: 'numeric',
     hour: '2-digit',
     minute: '2-digit',
-    ...(zone === undefined ? {} : { timeZone: zone }),
+    timeZone: zone ?? siteZone(),
   });
   return (
     <section className={classes.section} aria-label={title}>

@@ -4,7 +4,8 @@ import { useState } from 'react';
 import type { PackOrder } from '@/bridge/continuity';
 import { continuityApi, continuityFiles, continuityQueries } from '@/bridge/continuity';
 import { keys } from '@/bridge/keys';
-import { exactTime, hereZone } from '@/lib/time';
+import { exactTime } from '@/lib/time';
+import { siteZone } from '@/lib/zone';
 import { useLanguage, useText } from '@/state/language';
 import { useMeta } from '@/state/queries';
 import { toast, toastError } from '@/state/toasts';
@@ -36,7 +37,7 @@ function OrderForm({ kept: { written, trouble, ...kept } }: { kept: PackOrder })
     setChanged({ ...changed, ...more });
   };
   const placing = useMutation({
-    mutationFn: () => continuityApi.orderPack({ ...order, language, zone: hereZone() }),
+    mutationFn: () => continuityApi.orderPack({ ...order, language, zone: siteZone() }),
     onSuccess: async () => {
       await client.invalidateQueries({ queryKey: keys.searches });
       setChanged({});

@@ -5,7 +5,8 @@ import { api } from '@/bridge/api';
 import type { Ending, Endings } from '@/bridge/contract.contracts';
 import { queries } from '@/bridge/queries';
 import { amountText } from '@/lib/money';
-import { hereZone, namedDay } from '@/lib/time';
+import { namedDay } from '@/lib/time';
+import { siteZone } from '@/lib/zone';
 import { useLanguage, useText } from '@/state/language';
 import type { ScreenProps } from '@/ui/feature';
 import { Figures } from '@/ui/figures/Figures';
@@ -50,7 +51,7 @@ export function EndingsScreen({ search, setSearch }: ScreenProps) {
           />
           <SaveFigures
             title={c.endsSoon}
-            address={(format) => api.endingsAddress({ days, format, zone: hereZone(), headings, words })}
+            address={(format) => api.endingsAddress({ days, format, zone: siteZone(), headings, words })}
           />
         </div>
       }

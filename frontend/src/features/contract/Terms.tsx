@@ -8,7 +8,9 @@ import type { ContractTerms } from '@/bridge/contract.contracts';
 import { queries } from '@/bridge/queries';
 import { type Catalogue, type Language } from '@/lib/i18n';
 import { amountText } from '@/lib/money';
-import { hereZone, namedDay } from '@/lib/time';
+import { namedDay } from '@/lib/time';
+import { siteZone } from '@/lib/zone';
+import { dayOf } from '@/lib/days';
 import { showRecord } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
 import { useMay } from '@/state/queries';
@@ -41,7 +43,7 @@ export function Terms({ record, edits }: SectionProps) {
   const renew = async () => {
     setBusy(true);
     try {
-      const next = await api.renewContract(record.id, hereZone());
+      const next = await api.renewContract(record.id, siteZone());
       showRecord(client, next);
       await navigate({ to: pathOf(next) });
     } catch (error) {
@@ -50,10 +52,8 @@ export function Terms({ record, edits }: SectionProps) {
     setBusy(false);
   };
   const giveNotice = () => {
-    const today = new Date();
-    today.setHours(0, 0, 0, 0);
     const seen = record.fields.find((field) => field.name === 'notice_given_on')?.seen ?? [];
-    void edits.save('edit', [{ op: 'set', field: 'notice_given_on', value: today.toISOString(), seen }]);
+    void edits.save('edit', [{ op: 'set', field: 'notice_given_on', value: dayOf(new Date()), seen }]);
   };
   return (
     <Section title={t.contracts.terms}>

@@ -7,6 +7,7 @@ import type { ImportForm } from '@/bridge/contract';
 import { saveText } from '@/bridge/window';
 import { fileShare, fileSize } from '@/lib/fileSize';
 import { useStore } from '@/lib/store';
+import { dayOf } from '@/lib/days';
 import { beginImport, currentImport, rememberImport, type Sending, sending } from '@/state/imports';
 import { useLanguage, useText } from '@/state/language';
 import { useMay } from '@/state/queries';
@@ -160,7 +161,7 @@ function Export() {
   const t = useText();
   const run = useMutation({
     mutationFn: async () => {
-      const name = `holdfast-${new Date().toISOString().slice(0, 10)}.jsonl`;
+      const name = `holdfast-${dayOf(new Date())}.jsonl`;
       const { figures } = await api.filePolicy();
       const files = figures.bytes <= filesBytesMax;
       if (!files) toast({ tone: 'idle', sentence: t.exchange.filesTooLarge });

@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { Question } from '@/bridge/figures';
 import { figureQueries, reportFile } from '@/bridge/figures';
 import { queries } from '@/bridge/queries';
+import { dayOf } from '@/lib/days';
 import { useLanguage, useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { FieldInput } from '@/ui/fields/FieldInput';
@@ -31,7 +32,7 @@ export function PeriodChooser({
         onChange={({ currentTarget: { value } }) => {
           onChange({
             period: value || 'all',
-            from: value === '' ? `${String(new Date().getFullYear())}-01-01` : '',
+            from: value === '' ? `${dayOf(new Date()).slice(0, 4)}-01-01` : '',
             to: '',
           });
         }}

@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { Described } from '@/bridge/described';
 import { governanceQueries } from '@/bridge/governance';
 import { dayText } from '@/lib/time';
+import { dayOf } from '@/lib/days';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import { AreaPage } from '@/ui/area';
@@ -99,7 +100,7 @@ export function Evidence({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
   const control = useQuery(governanceQueries.control(record.id, language)).data;
-  const today = new Date(useNow().toDateString()).toISOString();
+  const today = dayOf(useNow());
   if (control === undefined) return null;
   const { light, lastHeld, proofs, serves = [], evidence = [] } = control;
   const required = ['title', 'test_result', 'tested_on'];

@@ -1,8 +1,5 @@
+import { dayOf } from '@/lib/days';
 import { monthsFrom } from '@/lib/time';
 
-/** When an article is looked at again, so many months from now: in the morning. */
-export function reviewIn(months: number, now: Date): string {
-  const on = monthsFrom(now, months);
-  on.setHours(9, 0, 0, 0);
-  return on.toISOString();
-}
+/** The date of an article's next review, that many months from now. */
+export const reviewIn = (months: number, now: Date): string => dayOf(monthsFrom(now, months));

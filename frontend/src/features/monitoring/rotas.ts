@@ -1,5 +1,5 @@
 import { IconPhoneCall, IconReplace } from '@tabler/icons-react';
-import { hereZone } from '@/lib/time';
+import { siteZone } from '@/lib/zone';
 import { below, type ShownKind } from '@/ui/feature';
 import { Shifts } from './OnCall';
 import { Ways } from './Ways';
@@ -12,7 +12,9 @@ export const rotas: ShownKind = {
   newOne: { en: 'New rota', de: 'Neue Bereitschaft' },
   ...below('/monitoring/on-call'),
   asks: ['title', 'members', 'first_hand_over', 'turn_days', 'daily_hours', 'zone', 'team', 'escalate_minutes'],
-  initial: { turn_days: 7, daily_hours: 24, zone: hereZone(), escalate_minutes: 15, call_priority: 1 },
+  get initial() {
+    return { turn_days: 7, daily_hours: 24, zone: siteZone(), escalate_minutes: 15, call_priority: 1 }; // the site's zone is not known yet when this module loads
+  },
   shows: ['called_last'],
   foremost: [Shifts],
 };

@@ -4,6 +4,7 @@ import { useNavigate } from '@tanstack/react-router';
 import type { Change, FieldState, RecordView, Values } from '@/bridge/contract';
 import { queries } from '@/bridge/queries';
 import { siteCodeFor } from '@/lib/siteCode';
+import { browserZone } from '@/lib/zone';
 import { asList } from '@/state/changes';
 import type { RecordEdits } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
@@ -128,7 +129,9 @@ export function NewPersonScreen({ kind }: { kind: PeopleKind }) {
         required={kind === 'site' ? ['title', 'code'] : ['title']}
         missing={t.people.missing}
         submitLabel={submit}
-        {...(kind === 'site' ? { hint: t.people.newSiteHint, proposed: codeOfSite } : {})}
+        {...(kind === 'site'
+          ? { hint: t.people.newSiteHint, proposed: codeOfSite, initial: { zone: browserZone() } }
+          : {})}
         {...(kind === 'person' ? { initial: { active: true } } : {})}
         onCreated={(record) => void navigate({ to: '/people/$kind/$id', params: { kind, id: record.id } })}
         onBack={() => void navigate({ to: '/people', search: kind === 'person' ? {} : { kind } })}

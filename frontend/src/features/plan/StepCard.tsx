@@ -14,7 +14,7 @@ import { useState } from 'react';
 import type { CourseStep, NewTick } from '@/bridge/continuity';
 import { continuityApi, continuityQueries } from '@/bridge/continuity';
 import { newId } from '@/lib/ids';
-import { minutesText, toLocalInput } from '@/lib/time';
+import { fromLocalInput, minutesText, toLocalInput } from '@/lib/time';
 import { useDraftText } from '@/state/drafts';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
@@ -51,8 +51,8 @@ export function StepCard({ event, step, keyboard = false }: StepCardProps) {
     onError: toastError,
   });
   const say = (what: NewTick['what'], answer = '') => {
-    const at =
-      earlier === null || earlier === '' ? {} : { at: new Date(earlier).toISOString(), ...(who && { by: who.id }) };
+    const typed = fromLocalInput(earlier ?? '');
+    const at = typed === null ? {} : { at: typed.toISOString(), ...(who && { by: who.id }) };
     if (!ticking.isPending) ticking.mutate({ id: newId(), step: step.key, what, answer, text: note.text, ...at });
   };
   const action = (what: NewTick['what'], key = '', answer = '') => ({

@@ -1,10 +1,11 @@
-import { Button, Checkbox, TextInput, Textarea, UnstyledButton } from '@mantine/core';
+import { Button, Checkbox, Select, TextInput, Textarea, UnstyledButton } from '@mantine/core';
 import { IconArrowLeft, IconBuilding, IconTicket, type Icon } from '@tabler/icons-react';
 import { type SubmitEvent, useEffect, useState } from 'react';
 import { api } from '@/bridge/api';
 import type { Setup } from '@/bridge/contract';
 import { nameWindow } from '@/bridge/window';
 import { followingCode, siteCode } from '@/lib/siteCode';
+import { browserZone, zoneNames } from '@/lib/zone';
 import { useDraft } from '@/state/drafts';
 import { useLanguage, useText } from '@/state/language';
 import { Encryption, useLock } from './Passphrase';
@@ -40,6 +41,7 @@ export function FirstRun({ setup, onReady }: FirstRunProps) {
         {way === 'choose' && <Choose onChoose={setWay} />}
         {way === 'start' && (
           <StartForm
+            detectedZone={detectedZone(setup)}
             onReady={onReady}
             back={() => {
               setWay('choose');
@@ -62,6 +64,9 @@ export function FirstRun({ setup, onReady }: FirstRunProps) {
     </main>
   );
 }
+
+/** The zone of the computer. UTC there mostly means a server or container, and then the browser knows better where people are. */
+const detectedZone = ({ zone = 'UTC' }: Setup): string => (zone === 'UTC' ? browserZone() : zone);
 
 function Choose({ onChoose }: { onChoose: (way: Way) => void }) {
   const t = useText();
@@ -116,6 +121,8 @@ interface StartDraft {
   name: string;
   code: string;
   person: string;
+  /** left out until the person chooses another zone than the detected one */
+  zone?: string;
   starter: boolean;
   sample: boolean;
   encrypt: boolean;
@@ -142,7 +149,7 @@ interface FormProps {
 /** About what 120 people bring in three years. */
 const sampleTickets = 3000;
 
-function StartForm({ onReady, back }: FormProps) {
+function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: string }) {
   const t = useText();
   const language = useLanguage();
   const [form, setForm, drop] = useDraft<StartDraft>(
@@ -157,6 +164,7 @@ function StartForm({ onReady, back }: FormProps) {
     onReady(setup);
   });
   const lock = useLock(form.encrypt, problem);
+  const zone = form.zone ?? detectedZone;
   const blank = (text: string) => (tried && text.trim() === '' ? t.setup.nameMissing : undefined);
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
@@ -165,7 +173,15 @@ function StartForm({ onReady, back }: FormProps) {
     if (!fits || form.name.trim() === '' || form.person.trim() === '' || !siteCode.test(form.code)) return;
     const past = form.sample ? { tickets: sampleTickets } : {};
     run(() =>
-      api.startSite({ ...form, ...past, ...lock.given, name: form.name.trim(), person: form.person.trim(), language }),
+      api.startSite({
+        ...form,
+        ...past,
+        ...lock.given,
+        name: form.name.trim(),
+        person: form.person.trim(),
+        language,
+        zone,
+      }),
     );
   };
   return (
@@ -212,6 +228,22 @@ function StartForm({ onReady, back }: FormProps) {
         autoComplete="name"
         required
         withAsterisk={false}
+      />
+      <Select
+        size="sm"
+        label={t.setup.zone}
+        description={t.setup.zoneHint}
+        searchable
+        allowDeselect={false}
+        comboboxProps={{ keepMounted: false }}
+        value={zone}
+        data={zoneNames(zone).map((name) => ({ value: name, label: name.replaceAll('_', ' ') }))}
+        onFocus={(e) => {
+          e.currentTarget.select();
+        }}
+        onChange={(next) => {
+          if (next !== null) setForm({ ...form, zone: next });
+        }}
       />
       <Checkbox
         label={t.setup.starter}

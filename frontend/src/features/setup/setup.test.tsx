@@ -16,7 +16,7 @@ describe('the first run', () => {
   it('starts a site by keyboard', async () => {
     const asked = program({ 'POST /setup/site': { ...setup, ready: true, unwritten: true } });
     const ready = vi.fn();
-    await show(<FirstRun setup={setup} onReady={ready} />);
+    await show(<FirstRun setup={{ ...setup, zone: 'Europe/Paris' }} onReady={ready} />);
     expect(screen.getByRole('button', { name: /^Start a new site/ })).toHaveFocus();
     await userEvent.keyboard('{Enter}');
     await userEvent.type(screen.getByRole('textbox', { name: 'Site name' }), 'Lyon');
@@ -29,10 +29,27 @@ describe('the first run', () => {
       name: 'Lyon',
       code: 'LYO',
       person: 'Ana',
+      zone: 'Europe/Paris',
       starter: true,
       sample: false,
       encrypt: false,
       language: 'en',
+    });
+  });
+
+  it('shows the detected time zone and lets the person choose another one', async () => {
+    const asked = program({ 'POST /setup/site': { ...setup, ready: true } });
+    await show(<FirstRun setup={{ ...setup, zone: 'America/New_York' }} onReady={() => {}} />);
+    await userEvent.click(screen.getByRole('button', { name: /^Start a new site/ }));
+    await userEvent.type(screen.getByRole('textbox', { name: 'Site name' }), 'Auckland');
+    const zone = screen.getByRole('combobox', { name: 'Time zone' });
+    expect(zone).toHaveValue('America/New York');
+    await userEvent.clear(zone);
+    await userEvent.type(zone, 'Auckl');
+    await userEvent.click(screen.getByText('Pacific/Auckland'));
+    await userEvent.type(screen.getByRole('textbox', { name: 'Your name' }), 'Ana{Enter}');
+    await waitFor(() => {
+      expect(asked[0]?.body).toMatchObject({ zone: 'Pacific/Auckland' });
     });
   });
 

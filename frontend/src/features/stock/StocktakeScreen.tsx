@@ -7,6 +7,7 @@ import type { Change } from '@/bridge/contract';
 import type { Scanned, Stocktake } from '@/bridge/contract.stock';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
+import { siteZone } from '@/lib/zone';
 import { changeMany } from '@/state/bulk';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
@@ -89,7 +90,7 @@ function Taking({ id, take }: { id: string; take: Stocktake }) {
     if (line.outcome === 'unknown') {
       await change([line.code.round], [{ op: 'remove', field: 'unknown_codes', value: line.code.code }], t.stock.done);
     } else {
-      const reason = t.stock.lostReason(take.place, new Date().toLocaleDateString());
+      const reason = t.stock.lostReason(take.place, new Date().toLocaleDateString(undefined, { timeZone: siteZone() }));
       await change([line.asset.id], lostBecause(reason), `${t.stock.lost}: ${line.asset.title}`);
     }
     setLast(null);

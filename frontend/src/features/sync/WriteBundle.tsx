@@ -8,6 +8,7 @@ import { queries } from '@/bridge/queries';
 import { saveAnswers } from '@/bridge/window';
 import { bundleDone } from '@/state/bundles';
 import { fileSize } from '@/lib/fileSize';
+import { dayOf } from '@/lib/days';
 import { useLanguage, useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
@@ -162,7 +163,7 @@ function Saved({ id, written, close }: { id: string; written: BundleWritten; clo
   const bytes = parts.reduce((all, part) => all + part, 0);
   const save = () => {
     setBusy(true);
-    const name = `holdfast-${new Date().toISOString().slice(0, 10)}.bundle`;
+    const name = `holdfast-${dayOf(new Date())}.bundle`;
     saveAnswers(
       { title: t.bundles.writeTitle, name, kind: t.bundles.kind, extensions: [] },
       parts.map((_, i) => api.bundlePart(id, i + 1)),

@@ -1,8 +1,10 @@
 import { IconBook2 } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
-import { useText } from '@/state/language';
-import { Ago } from '@/ui/Ago';
+import { dayMeant } from '@/lib/dateOnly';
+import { relativeDay } from '@/lib/time';
+import { useNow } from '@/state/clock';
+import { useLanguage, useText } from '@/state/language';
 import { RecordLink } from '@/ui/links';
 import { Section } from '@/ui/page';
 import classes from './work.module.css';
@@ -10,6 +12,8 @@ import classes from './work.module.css';
 /** Articles that this person answers for and that wait: for a review, or for an answer to a reader. */
 export function Articles() {
   const t = useText();
+  const language = useLanguage();
+  const now = useNow();
   const waiting = useQuery(queries.waitingArticles()).data ?? [];
   if (waiting.length === 0) return null;
   return (
@@ -26,7 +30,7 @@ export function Articles() {
             <span className={classes.risk}>
               {reviewOn !== undefined && (
                 <>
-                  {t.knowledgeCare.due} <Ago at={reviewOn} />
+                  {t.knowledgeCare.due} {relativeDay(dayMeant(new Date(reviewOn)), now, language)}
                 </>
               )}
             </span>

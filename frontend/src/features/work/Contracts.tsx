@@ -3,7 +3,8 @@ import { IconFileText } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
 import { queries } from '@/bridge/queries';
-import { hereZone, namedDay } from '@/lib/time';
+import { namedDay } from '@/lib/time';
+import { siteZone } from '@/lib/zone';
 import { showRecord } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
@@ -19,7 +20,7 @@ export function Contracts() {
   const reminders = useQuery(queries.contractReminders()).data ?? [];
   if (reminders.length === 0) return null;
   const later = (id: string) => {
-    api.noteReminder(id, hereZone()).then((record) => {
+    api.noteReminder(id, siteZone()).then((record) => {
       showRecord(client, record);
     }, toastError);
   };

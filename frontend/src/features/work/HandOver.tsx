@@ -4,6 +4,7 @@ import { type SubmitEvent, useRef, useState } from 'react';
 import { api } from '@/bridge/api';
 import { queries } from '@/bridge/queries';
 import { newId } from '@/lib/ids';
+import { siteFormat } from '@/lib/zone';
 import { useNow } from '@/state/clock';
 import { showRecord } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
@@ -53,7 +54,7 @@ function NoteForm({ close }: { close: () => void }) {
     if (busy || text.trim() === '') return;
     setBusy(true);
     try {
-      const title = t.handover.named(new Date().toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' }));
+      const title = t.handover.named(siteFormat(language, { dateStyle: 'medium', timeStyle: 'short' }).format());
       const fields = { title, description: text, ...(team === '' ? {} : { team }) };
       showRecord(client, await api.create('handover', { id: id.current, fields }));
       close();

@@ -1,7 +1,8 @@
 import type { Difference } from '@/bridge/contract';
 import { fieldLabel } from '@/lib/i18n';
-import { exactTime } from '@/lib/time';
+import { dayText, exactTime } from '@/lib/time';
 import { diffWords } from '@/lib/words';
+import { dayMeant } from '@/lib/dateOnly';
 import { useLanguage, useText } from '@/state/language';
 import classes from './property.module.css';
 import merge from './textMerge.module.css';
@@ -10,7 +11,8 @@ import merge from './textMerge.module.css';
 export function Differences({ changed }: { changed: readonly Difference[] }) {
   const t = useText();
   const language = useLanguage();
-  const read = (value: string) => {
+  const read = (value: string, day = false) => {
+    if (day && value !== '') return dayText(dayMeant(new Date(value)), language);
     if (/^\d{4}-\d\d-\d\dT[\d:]+Z$/.test(value)) return exactTime(new Date(value), language);
     return value === 'true' ? t.common.yes : value === 'false' ? t.common.no : t.common.word(value);
   };
@@ -18,7 +20,7 @@ export function Differences({ changed }: { changed: readonly Difference[] }) {
     <div key={i} className={classes.held}>
       <div className={classes.heldMeta}>{fieldLabel(t, one.field, one.label)}</div>
       <div className={classes.parkedText}>
-        {diffWords(read(one.then), read(one.now)).map((piece, n) =>
+        {diffWords(read(one.then, one.day), read(one.now, one.day)).map((piece, n) =>
           piece.op === '+' ? (
             <ins key={n} className={merge.added}>
               {piece.text}

@@ -1,7 +1,9 @@
 import { Group, TextInput, type TextInputProps } from '@mantine/core';
 import { useState } from 'react';
 import type { Value } from '@/bridge/contract';
-import { dayMeant, parseInstant, toLocalInput } from '@/lib/time';
+import { fromLocalInput, parseInstant, toLocalInput } from '@/lib/time';
+import { dayMeant } from '@/lib/dateOnly';
+import { isDay } from '@/lib/days';
 import { useText } from '@/state/language';
 
 interface InstantInputProps {
@@ -25,8 +27,8 @@ export function InstantInput({ label, day, alone = false, value, onChange }: Ins
   const shown = at !== null && clock === '00:00' ? '' : clock;
   const change = (nextDate: string, nextClock: string) => {
     setWaiting(nextClock);
-    const next = nextDate === '' ? null : parseInstant(`${nextDate}T${nextClock === '' ? '00:00' : nextClock}`);
-    onChange(next === null ? null : next.toISOString());
+    if (alone) onChange(isDay(nextDate) ? nextDate : null);
+    else onChange(fromLocalInput(`${nextDate}T${nextClock === '' ? '00:00' : nextClock}`)?.toISOString() ?? null);
   };
   return (
     <Group gap={6} align="end">

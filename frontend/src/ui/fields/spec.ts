@@ -1,7 +1,9 @@
 import type { Choice, FieldRule, FieldState, FieldType, Meta, Value } from '@/bridge/contract';
 import { type Catalogue, fieldLabel } from '@/lib/i18n';
 import { amountText } from '@/lib/money';
-import { dateOrTime, dayMeant, dayText, parseInstant } from '@/lib/time';
+import { dateOrTime, dayText, parseInstant } from '@/lib/time';
+import { dayMeant } from '@/lib/dateOnly';
+import { siteZone, zoneNames } from '@/lib/zone';
 import { choicesOf, targetOf } from '@/state/queries';
 
 /** All that an input needs to know of a field. */
@@ -61,7 +63,7 @@ function listedChoices(meta: Meta | undefined, kind: string, name: string): Choi
   if (name === 'site')
     return (meta?.sites ?? []).map((site) => ({ key: site.code, label: `${site.name} (${site.code})` }));
   if (kind === 'site' && name === 'zone')
-    return Intl.supportedValuesOf('timeZone').map((zone) => ({ key: zone, label: zone.replaceAll('_', ' ') }));
+    return zoneNames(siteZone()).map((zone) => ({ key: zone, label: zone.replaceAll('_', ' ') }));
   return [];
 }
 

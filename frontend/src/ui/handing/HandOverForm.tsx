@@ -3,6 +3,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
 import { api } from '@/bridge/api';
 import { newId } from '@/lib/ids';
+import { storedDay } from '@/lib/dateOnly';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { attachFile } from '@/state/uploads';
@@ -40,7 +41,7 @@ export function HandOverForm({ direction, devices, person, close }: Handed & { c
         direction,
         person: who.id,
         devices: devices.map((device) => device.id),
-        ...(until === '' ? {} : { until: new Date(`${until}T00:00`).toISOString() }),
+        ...(until === '' ? {} : { until: storedDay(until) }),
         ...(location.trim() === '' ? {} : { location: location.trim() }),
       });
       const drawn = await pad.current?.picture();

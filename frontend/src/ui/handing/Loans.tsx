@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { daysBetween, dayText, parseInstant, relativeDay } from '@/lib/time';
+import { dayMeant } from '@/lib/dateOnly';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import { RecordLink } from '../links';
@@ -31,7 +32,8 @@ export function Loans({ due = false }: { due?: boolean }) {
         <ul className={classes.lines} aria-label={title}>
           {data.rows.map((row) => {
             const [until, user] = [row.values['lent_until'], row.values['user']];
-            const back = typeof until === 'string' ? parseInstant(until) : null;
+            const stored = typeof until === 'string' ? parseInstant(until) : null;
+            const back = stored === null ? null : dayMeant(stored);
             const late = back !== null && daysBetween(now, back) < 0;
             const person = typeof user === 'string' ? { id: user, title: row.words['user'] ?? '' } : null;
             return (

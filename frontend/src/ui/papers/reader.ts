@@ -1,5 +1,6 @@
 import type { KindDetail } from '@/bridge/contract';
 import { type Catalogue, fieldLabel, type Language } from '@/lib/i18n';
+import { siteZone } from '@/lib/zone';
 
 /** Who reads a document. The words are pairs of what the program and the screen call something. */
 export interface Reader {
@@ -26,7 +27,7 @@ export function readerOf(t: Catalogue, language: Language, kind?: KindDetail, na
   for (const state of kind?.states ?? []) add(state.label, t.common.word(state.label));
   return {
     language,
-    zone: Intl.DateTimeFormat().resolvedOptions().timeZone,
+    zone: siteZone(),
     words: [...words].map(([program, screen]) => `${program}=${screen}`),
   };
 }

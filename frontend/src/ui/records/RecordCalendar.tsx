@@ -8,6 +8,7 @@ import { queries } from '@/bridge/queries';
 import { openTab } from '@/bridge/window';
 import { dayOf, dayWords, isDay, onDay, plusDays, plusMonths, shownDays } from '@/lib/days';
 import { recordRequest, withFilter } from '@/lib/recordQuery';
+import { dayStoredAs } from '@/lib/dateOnly';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import { allOf, rememberNeighbours } from '@/state/listMemory';
@@ -72,10 +73,14 @@ export function RecordCalendar(props: ShownRecords) {
       return;
     }
     setFocused(entry.id);
-    const moved = onDay(new Date(entry.at), day)
-      .toISOString()
-      .replace(/\.\d+Z$/, 'Z');
-    if (day !== dayOf(new Date(entry.at))) void setDate(client, entry.id, by, moved);
+    const from = new Date(entry.at);
+    const dateOnly = kind?.fields.some((field) => field.name === by && field.day === true) ?? false;
+    const moved = dateOnly
+      ? day
+      : onDay(from, day)
+          .toISOString()
+          .replace(/\.\d+Z$/, 'Z');
+    if (day !== (dateOnly ? dayStoredAs(from) : dayOf(from))) void setDate(client, entry.id, by, moved);
   };
   const open = (entry: Entry) => {
     rememberNeighbours(allOf(days.flatMap((day) => day.records.map((one) => one.id))));

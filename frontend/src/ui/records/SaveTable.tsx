@@ -2,6 +2,7 @@ import { Button, Menu } from '@mantine/core';
 import { IconTableExport } from '@tabler/icons-react';
 import { api } from '@/bridge/api';
 import { saveAnswers } from '@/bridge/window';
+import { siteZone } from '@/lib/zone';
 import { useLanguage, useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { useAllKinds } from '../kinds';
@@ -32,6 +33,7 @@ export function SaveTable({ title, kinds, request, columns }: SaveTableProps) {
       ...request,
       title,
       language,
+      zone: siteZone(),
       words: [...new Set(readers.flatMap((reader) => reader.words))],
       kind: kinds,
       format,

@@ -12,6 +12,9 @@ export const frame = area(
     new: 'New',
     shortcuts: 'Keyboard shortcuts',
     profile: 'You and this device',
+    zone: (name: string) => `Times in ${name.replaceAll('_', ' ')}`,
+    zoneHint: 'Days and times are shown and entered in the time zone of your site.',
+    zoneMissing: 'Your site has no time zone yet, so this computer’s is used. An administrator can set it on the site.',
     signedInAs: (who: string) => `Working as ${who}`,
     deviceAt: (device: string, site: string) => `${device}, site ${site}`,
     chip: {
@@ -74,6 +77,10 @@ export const frame = area(
     new: 'Neu',
     shortcuts: 'Tastenkürzel',
     profile: 'Sie und dieses Gerät',
+    zone: (name: string) => `Zeiten in ${name.replaceAll('_', ' ')}`,
+    zoneHint: 'Tage und Uhrzeiten werden in der Zeitzone Ihres Standorts angezeigt und eingegeben.',
+    zoneMissing:
+      'Ihr Standort hat noch keine Zeitzone, daher gilt die dieses Rechners. Die Administration kann sie am Standort festlegen.',
     signedInAs: (who: string) => `Angemeldet als ${who}`,
     deviceAt: (device: string, site: string) => `${device}, Standort ${site}`,
     chip: {
@@ -292,6 +299,9 @@ export const setup = area(
     siteCodeHint:
       '2 to 6 capital letters or digits, beginning with a letter; it stands in ticket numbers, such as INC-LYO-00042',
     siteCodeBad: 'Use 2 to 6 letters or digits, beginning with a letter.',
+    zone: 'Time zone',
+    zoneHint:
+      'Detected on this computer. Office hours, lists and reports use it. Import your public holidays later under Configuration.',
     yourName: 'Your name',
     yourNameHint: 'Shown beside everything you do',
     nameMissing: 'Please fill this in.',
@@ -351,6 +361,9 @@ export const setup = area(
     siteCode: 'Kürzel des Standorts',
     siteCodeHint: '2 bis 6 Großbuchstaben oder Ziffern, zuerst ein Buchstabe; steht in Ticketnummern wie INC-LYO-00042',
     siteCodeBad: 'Bitte 2 bis 6 Buchstaben oder Ziffern, zuerst ein Buchstabe.',
+    zone: 'Zeitzone',
+    zoneHint:
+      'Auf diesem Rechner erkannt. Sie gilt für Bürozeiten, Listen und Berichte. Ihre Feiertage importieren Sie später unter Konfiguration.',
     yourName: 'Ihr Name',
     yourNameHint: 'Steht neben allem, was Sie tun',
     nameMissing: 'Bitte ausfüllen.',

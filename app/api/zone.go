@@ -1,0 +1,94 @@
+package api
+
+import (
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/people"
+	"holdfast/backend/record"
+	"holdfast/backend/sla"
+)
+
+// Zone returns the time zone in which this device shows and reads times: that of its site. A site from an earlier release may have none;
+// this computer's zone applies until an administrator sets one.
+func (v *Services) Zone() *time.Location { return v.ZoneOfSite(v.Actor.Site) }
+
+// ZoneOfSite returns the time zone of the site with that code, or this computer's if the site has none.
+func (v *Services) ZoneOfSite(code string) *time.Location {
+	if zone, set := v.Desk.SiteZone(code); set {
+		return zone
+	}
+	return v.ComputerZone
+}
+
+// zoneCalled returns the zone that a request names, or the site's if it names none.
+func (v *Services) zoneCalled(name string) (*time.Location, error) {
+	switch name {
+	case "":
+		return v.Zone(), nil
+	case "Local":
+		return v.ComputerZone, nil
+	}
+	return sla.ZoneNamed(name)
+}
+
+// instantValue reads the value of a date or time field. A plain date such as 2026-03-10 is accepted for both.
+func (v *Services) instantValue(definition record.Definition, text string) (record.Value, error) {
+	if day, err := sla.ParseDate(text); err == nil {
+		if definition.Day {
+			return dayValue(day, v.Zone()), nil
+		}
+		return record.Instant(clock.At(day.Midnight(v.Zone()))), nil
+	}
+	at, err := time.Parse(time.RFC3339, text)
+	switch {
+	case err != nil:
+		return nil, fault.Newf(fault.Invalid, "api.valueOf", "%s takes a date and time such as 2026-03-10T14:00:00Z.", definition.Label)
+	case definition.Day:
+		return v.dayValueFrom(at), nil
+	}
+	return record.Instant(clock.At(at)), nil
+}
+
+// dayValueFrom returns the value of a date-only field for which a client sent an instant.
+func (v *Services) dayValueFrom(at time.Time) record.Value {
+	return record.Instant(clock.At(sla.StoredFrom(at, v.Zone())))
+}
+
+// checkSiteZone refuses a site's time zone that no device could load.
+func checkSiteZone(kind, field string, value record.Value) error {
+	if kind != people.Site || field != people.FieldZone || len(value) == 0 {
+		return nil
+	}
+	_, err := sla.ZoneNamed(value.AsText())
+	return err
+}
+
+// dayStart returns the function that says where a day begins among the values of a date: a date-only field has the same days in every
+// zone, whereas times belong to the days of the given zone.
+func dayStart(kind *record.Kind, date string, zone *time.Location) func(sla.Date) time.Time {
+	if definition, _ := kind.Field(date); definition.Day {
+		return func(day sla.Date) time.Time { return day.WindowStart(zone) }
+	}
+	return midnightIn(zone)
+}
+
+func midnightIn(zone *time.Location) func(sla.Date) time.Time {
+	return func(day sla.Date) time.Time { return day.Midnight(zone) }
+}
+
+// inZone names the time zone of a downloaded table in a response header. A line in the table itself would break scripts that read it.
+func inZone(zone *time.Location, file *huma.StreamResponse) *huma.StreamResponse {
+	return &huma.StreamResponse{Body: func(ctx huma.Context) {
+		ctx.SetHeader("Holdfast-Time-Zone", zone.String())
+		file.Body(ctx)
+	}}
+}
+
+// dateOnly formats the stored value of a date-only field.
+func (s speech) dateOnly(stored time.Time) string {
+	return s.day(sla.DateMeant(stored, s.zone).Midnight(s.zone))
+}

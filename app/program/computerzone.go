@@ -1,0 +1,56 @@
+package program
+
+import (
+	"fmt"
+	"os"
+	"strings"
+	"time"
+
+	"holdfast/backend/sla"
+)
+
+// ComputerZone returns this computer's time zone under its IANA name. Go calls it "Local", which can be neither stored nor shown.
+func (p *Program) ComputerZone() *time.Location {
+	p.zoneOnce.Do(func() { p.zone = namedZone(p.config.Wall(), append([]string{os.Getenv("TZ")}, systemZoneNames()...)) })
+	return p.zone
+}
+
+// zone returns the time zone of this device's site, or the computer's if the site has none.
+func (s *site) zone() *time.Location {
+	if zone, set := s.desk.SiteZone(s.actor().Site); set {
+		return zone
+	}
+	return s.program.ComputerZone()
+}
+
+// namedZone returns the first candidate that agrees with the clock; a candidate may be a name or the path of a zoneinfo file. If none
+// does, it returns the fixed zone with the clock's offset in whole hours.
+func namedZone(now time.Time, candidates []string) *time.Location {
+	for _, name := range append([]string{now.Location().String()}, candidates...) {
+		if _, inFolder, isPath := strings.Cut(name, "zoneinfo/"); isPath {
+			name = strings.TrimPrefix(inFolder, "posix/")
+		}
+		if name = strings.TrimPrefix(strings.TrimSpace(name), ":"); name == "Etc/UTC" {
+			name = "UTC"
+		}
+		if zone, err := sla.ZoneNamed(name); err == nil && agreesWithClock(zone, now) {
+			return zone
+		}
+	}
+	_, offset := now.Zone()
+	if zone, err := sla.ZoneNamed(fmt.Sprintf("Etc/GMT%+d", -offset/3600)); err == nil && offset != 0 { // these names invert the sign
+		return zone
+	}
+	return time.UTC
+}
+
+// agreesWithClock compares offsets in summer and winter, because files such as /etc/timezone are often out of date.
+func agreesWithClock(zone *time.Location, now time.Time) bool {
+	for _, at := range []time.Time{now, now.AddDate(0, -6, 0)} {
+		_, want := at.Zone()
+		if _, got := at.In(zone).Zone(); got != want {
+			return false
+		}
+	}
+	return true
+}

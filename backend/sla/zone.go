@@ -1,0 +1,26 @@
+package sla
+
+import (
+	"sync"
+	"time"
+	_ "time/tzdata" // Windows has no time zone database
+
+	"holdfast/backend/core/fault"
+)
+
+// zones caches locations by name, because loading one parses a file and every list request needs one.
+var zones sync.Map
+
+// ZoneNamed returns the IANA time zone with that name. "" and "Local" are refused: they would mean something different on each device.
+// Faults: fault.Invalid.
+func ZoneNamed(name string) (*time.Location, error) {
+	if zone, cached := zones.Load(name); cached {
+		return zone.(*time.Location), nil
+	}
+	zone, err := time.LoadLocation(name)
+	if err != nil || name == "" || name == "Local" {
+		return nil, fault.Newf(fault.Invalid, "sla.ZoneNamed", "There is no time zone called %q. They are named like Europe/Berlin.", name)
+	}
+	zones.Store(name, zone)
+	return zone, nil
+}

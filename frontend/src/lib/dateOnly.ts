@@ -1,0 +1,23 @@
+import { startOfDay } from './days';
+import { offsetAt } from './zone';
+
+const hourMs = 3_600_000;
+
+/**
+ * The day that the stored value of a date-only field stands for, as "2026-03-10". The value is midnight in the zone of whoever
+ * wrote it, and means the same day to every reader. backend/sla/dateonly.go defines the rule.
+ */
+export function dayStoredAs(stored: Date): string {
+  const offset = offsetAt(stored.getTime()) / hourMs;
+  const lead = offset <= -11 ? 12.75 : offset >= 14 ? 14 : 13.75;
+  return new Date(stored.getTime() + lead * hourMs).toISOString().slice(0, 10);
+}
+
+/** The start of that day at the site, for the functions that format and compare instants. */
+export const dayMeant = (stored: Date): Date => startOfDay(dayStoredAs(stored));
+
+/** A day as RFC 3339 text with the site's offset, for operations that take an instant. The program reads the date written in it. */
+export function storedDay(day: string): string {
+  const offset = offsetAt(startOfDay(day).getTime());
+  return `${day}T00:00:00${offset < 0 ? '-' : '+'}${new Date(Math.abs(offset)).toISOString().slice(11, 16)}`;
+}

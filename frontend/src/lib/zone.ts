@@ -1,0 +1,56 @@
+import { createStore } from './store';
+
+/** The time zone of this browser or window. */
+export const browserZone = (): string => Intl.DateTimeFormat().resolvedOptions().timeZone;
+
+/** The time zone in which the interface shows and reads every time. Until the program has named the site's, it is the browser's. */
+export const shownZone = createStore(browserZone());
+
+export const siteZone = (): string => shownZone.get();
+
+/** Adopts the zone that the program names, unless this browser's time zone database is too old to know it. */
+export function adoptZone(zone: string | undefined): void {
+  try {
+    if (zone !== undefined) new Intl.DateTimeFormat('en', { timeZone: zone }).format();
+    shownZone.set(zone ?? browserZone());
+  } catch {
+    shownZone.set(browserZone());
+  }
+}
+
+/** The zones to choose from. Browsers list neither UTC nor all current spellings, so the chosen one is always included. */
+export const zoneNames = (chosen: string): string[] =>
+  [...new Set([chosen, 'UTC', ...Intl.supportedValuesOf('timeZone')])].filter((zone) => zone !== '');
+
+const formats = new Map<string, Intl.DateTimeFormat>();
+
+/** A formatter in the site's zone. They are cached, because creating one for each row of a list is slow. */
+export function siteFormat(language: string, options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
+  const key = JSON.stringify([language, siteZone(), options]);
+  const format = formats.get(key) ?? new Intl.DateTimeFormat(language, { ...options, timeZone: siteZone() });
+  formats.set(key, format);
+  return format;
+}
+
+/** How many milliseconds the site's clocks are ahead of UTC at an instant. */
+export function offsetAt(at: number): number {
+  const name = siteFormat('en-US', { timeZoneName: 'longOffset' }).format(at);
+  const [, sign, hours = 0, minutes = 0, seconds = 0] = /GMT([+−-])(\d+):(\d+)(?::(\d+))?/.exec(name) ?? [];
+  return (sign === '+' ? 1000 : -1000) * (Number(hours) * 3600 + Number(minutes) * 60 + Number(seconds));
+}
+
+/** What the site's clocks show at an instant, in the UTC fields of a Date. */
+export const wallClock = (at: Date): Date => new Date(at.getTime() + offsetAt(at.getTime()));
+
+const dayMs = 86_400_000;
+
+/**
+ * The instant at which the site's clocks show a time; the inverse of `wallClock`. A time that occurs twice means the first,
+ * and one that daylight saving skips moves forward by the length of the gap.
+ */
+export function instantOnClock(wall: Date): Date {
+  const shown = wall.getTime();
+  const [before, after] = [shown - offsetAt(shown - dayMs), shown - offsetAt(shown + dayMs)];
+  const fits = (at: number) => at + offsetAt(at) === shown;
+  return new Date(!fits(before) && fits(after) ? after : before);
+}
