@@ -113,7 +113,7 @@ func hasSessionBus(env func(string) string) bool {
 	return err == nil
 }
 
-func (a *adapter) browse(address string) { runtime.BrowserOpenURL(a.ctx, address) }
+func (a *adapter) browse(address string) error { return openInBrowser(address) }
 
 func (a *adapter) setTitle(title string) { runtime.WindowSetTitle(a.ctx, title) }
 

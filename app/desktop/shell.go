@@ -10,7 +10,7 @@ type shell interface {
 	// notify shows a notification outside the window. An error means that the system or the person does not allow it.
 	notify(title, body string) error
 	// browse opens an address in the person's browser.
-	browse(address string)
+	browse(address string) error
 	// setTheme colours the window's frame, where the system has such a setting.
 	setTheme(theme string)
 	// setTitle names the window.

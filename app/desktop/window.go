@@ -114,8 +114,8 @@ func (w *Window) OpenLink(address string) error {
 			return &fault.Fault{Code: fault.Invalid, Op: op, Err: err,
 				Sentence: "Only web addresses (http, https), mail addresses (mailto) and phone numbers (tel) can be opened."}
 		}
-		w.shell.browse(link.String())
-		return nil
+		return fault.Wrap(w.shell.browse(address), fault.Unavailable, op,
+			"The link could not be opened. Choose a default browser or mail program in the system's settings.")
 	})
 }
 

@@ -31,9 +31,12 @@ func (s *deskShell) answer(what string) (string, error) {
 func (s *deskShell) openFile(q FileQuestion) (string, error) { return s.answer("open " + q.Name) }
 func (s *deskShell) saveFile(q FileQuestion) (string, error) { return s.answer("save " + q.Name) }
 func (s *deskShell) openFolder(title string) (string, error) { return s.answer("folder " + title) }
-func (s *deskShell) browse(address string)                   { _, _ = s.answer("browse " + address) }
-func (s *deskShell) setTheme(theme string)                   { _, _ = s.answer("theme " + theme) }
-func (s *deskShell) setTitle(title string)                   { _, _ = s.answer("title " + title) }
+func (s *deskShell) browse(address string) error {
+	_, err := s.answer("browse " + address)
+	return err
+}
+func (s *deskShell) setTheme(theme string) { _, _ = s.answer("theme " + theme) }
+func (s *deskShell) setTitle(title string) { _, _ = s.answer("title " + title) }
 func (s *deskShell) notify(title, body string) error {
 	_, err := s.answer("notify " + title + body)
 	return err
