@@ -19,7 +19,7 @@ import (
 func ownHome(t *testing.T) (home, data string) {
 	t.Helper()
 	home = t.TempDir()
-	for _, variable := range []string{"HOME", "USERPROFILE", "AppData", "XDG_CONFIG_HOME"} {
+	for _, variable := range []string{"HOME", "USERPROFILE", "AppData", "LocalAppData", "XDG_CONFIG_HOME"} {
 		t.Setenv(variable, home)
 	}
 	t.Setenv("XDG_CACHE_HOME", filepath.Join(home, "cache"))

@@ -9,7 +9,6 @@ import (
 	"io"
 	"log/slog"
 	"os"
-	"path/filepath"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -196,14 +195,6 @@ func (e *environment) root() *cobra.Command {
 		e.openapiCommand(),
 	)
 	return root
-}
-
-func defaultData() string {
-	base, err := os.UserConfigDir()
-	if err != nil {
-		return "holdfast-data"
-	}
-	return filepath.Join(base, "Holdfast")
 }
 
 func (e *environment) logger() *slog.Logger {

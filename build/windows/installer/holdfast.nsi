@@ -48,8 +48,8 @@ LangString NoWebView ${LANG_GERMAN} "Holdfast zeigt sein Fenster mit Microsoft W
 	Installieren Sie es mit Microsofts eigenständigem Installer, oder starten Sie $\"holdfast serve$\" und nutzen Sie einen Browser."
 LangString StillRuns ${LANG_ENGLISH} "Holdfast is running. Close it, then try again."
 LangString StillRuns ${LANG_GERMAN} "Holdfast läuft noch. Schließen Sie es und versuchen Sie es dann erneut."
-LangString RemoveData ${LANG_ENGLISH} "Remove your data in $APPDATA\${NAME} as well? What was neither shared nor backed up is then gone for good."
-LangString RemoveData ${LANG_GERMAN} "Auch Ihre Daten in $APPDATA\${NAME} entfernen? Was weder geteilt noch gesichert wurde, ist dann für immer fort."
+LangString RemoveData ${LANG_ENGLISH} "Remove your data in $LOCALAPPDATA\${NAME} and $APPDATA\${NAME} as well? What was neither shared nor backed up is then gone for good."
+LangString RemoveData ${LANG_GERMAN} "Auch Ihre Daten in $LOCALAPPDATA\${NAME} und $APPDATA\${NAME} entfernen? Was weder geteilt noch gesichert wurde, ist dann für immer fort."
 
 ; Windows lets nobody write a program that runs. Half of an upgrade would be worse than none.
 !macro AwaitEnd FILE
@@ -157,6 +157,7 @@ Section "Uninstall"
 	${GetOptions} $0 "/REMOVEDATA" $1
 	${IfNot} ${Errors}
 	${OrIf} ${Cmd} `MessageBox MB_YESNO|MB_DEFBUTTON2|MB_ICONQUESTION "$(RemoveData)" /SD IDNO IDYES`
+		RMDir /r "$LOCALAPPDATA\${NAME}"
 		RMDir /r "$APPDATA\${NAME}"
 	${EndIf}
 SectionEnd
