@@ -11,6 +11,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/record"
 	"holdfast/sync/enrol"
 	"holdfast/sync/node"
 )
@@ -194,6 +195,15 @@ func (sh *sharing) askToLeave(ctx context.Context, stopped bool) error {
 func (sh *sharing) hasOtherNodes() bool {
 	nodes, err := sh.admittedNodes()
 	return err == nil && len(nodes) > 1
+}
+
+// soleNode reports whether an undamaged database shows this device as the cluster's only node.
+func (sh *sharing) soleNode() bool {
+	if aside, err := sh.site.store.Incomplete(); err != nil || aside != "" {
+		return false
+	}
+	nodes, err := sh.admittedNodes()
+	return err == nil && len(nodes) == 1 && record.DeviceID(nodes[0].ID) == sh.site.program.device.ID()
 }
 
 // heal enters the site again, which mends what can be mended.

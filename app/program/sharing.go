@@ -229,7 +229,7 @@ func (sh *sharing) startNode(ctx, life context.Context) error {
 		protocol := transport.RaftOf(sh.place.Generation)
 		layer := transport.NewRaftLayer(sh.listener.Protocol(protocol), sh.dialer, protocol, advertised, nil)
 		config.Stream, config.Reads = layer, layer.Reads
-		config.Bootstrap = sh.site.founding || sh.place.Refounds
+		config.Bootstrap, config.Sole = sh.site.founding || sh.place.Refounds, sh.soleNode
 	}
 	var err error
 	sh.node, err = node.New(ctx, config)

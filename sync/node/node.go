@@ -32,6 +32,8 @@ type Config struct {
 	// Bootstrap founds a group of which this node is the only voter, if Dir holds none yet. An embedded group is always founded. Without it a new node waits to
 	// be added.
 	Bootstrap bool
+	// Sole reports whether the store shows this node to be the cluster's only one, which may then replace a damaged log. Nil: that is not known.
+	Sole func() bool
 	// Generation is the cluster's incarnation that a re-formed group begins; 0 goes on with the highest that the store holds, at least 1.
 	Generation uint64
 	// Trailing is how many entries stay in the log for members that lag; one that lags more takes over the whole state. 0: 2048, or 64 in an embedded group.

@@ -3,6 +3,9 @@ package node
 import (
 	"context"
 	"errors"
+	"os"
+	"path/filepath"
+	"strings"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -25,7 +28,18 @@ func (n *Node) Purge(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return n.log.Rewrite()
+	return errors.Join(n.log.Rewrite(), n.removeReplacedLogs())
+}
+
+// removeReplacedLogs deletes the logs that were set aside: they may hold what was erased.
+func (n *Node) removeReplacedLogs() error {
+	entries, err := os.ReadDir(n.cfg.Dir)
+	for _, entry := range entries {
+		if strings.HasPrefix(entry.Name(), logName+asideSuffix) {
+			err = errors.Join(err, os.Remove(filepath.Join(n.cfg.Dir, entry.Name())))
+		}
+	}
+	return folderFault(err, n.cfg.Dir)
 }
 
 // snapshotWhole has raft take a snapshot, so that its log can be cut. Just after a start it has taken up nothing of the log yet and says that there is nothing

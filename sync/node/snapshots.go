@@ -50,6 +50,7 @@ type markFile struct {
 	ConfigurationIndex uint64 `cbor:"6,keyasint"`
 	Held               bool   `cbor:"7,keyasint,omitempty"`
 	Ahead              uint64 `cbor:"8,keyasint,omitempty"`
+	Checksum           uint32 `cbor:"9,keyasint,omitempty"`
 }
 
 const markFormat = 1
@@ -71,21 +72,13 @@ func openSnapshots(life context.Context, dir string, key []byte, s *store.Store)
 	if err != nil {
 		return nil, folderFault(err, dir)
 	}
-	var f markFile
-	if err := record.Decode(raw, &f); err != nil {
-		return nil, fault.Wrap(
-			err,
-			fault.Corrupt,
-			"node.New",
-			"The node's snapshot mark in "+dir+" is damaged. Remove the node from the cluster and add it again.",
-		)
-	}
-	if f.Format > markFormat {
-		return nil, fault.New(fault.NewerFormat, "node.New", "This node was last run by a newer Holdfast. Start the newer version; nothing was changed.")
+	f, members, err := decodeMark(raw, dir)
+	if err != nil {
+		return nil, err
 	}
 	n.newest = &raft.SnapshotMeta{
 		Version: raft.SnapshotVersionMax, ID: f.ID, Index: f.Index, Term: f.Term,
-		Configuration: raft.DecodeConfiguration(f.Configuration), ConfigurationIndex: f.ConfigurationIndex,
+		Configuration: members, ConfigurationIndex: f.ConfigurationIndex,
 	}
 	n.held, n.ahead = f.Held, f.Ahead
 	return n, n.sweep(true)
@@ -169,10 +162,12 @@ func (n *snapshots) put(meta *raft.SnapshotMeta, held bool) error {
 }
 
 func (n *snapshots) write(meta *raft.SnapshotMeta, held bool) error {
-	raw, err := record.Encode(markFile{
+	f := markFile{
 		Format: markFormat, ID: meta.ID, Index: meta.Index, Term: meta.Term, Held: held, Ahead: n.ahead,
 		Configuration: raft.EncodeConfiguration(meta.Configuration), ConfigurationIndex: meta.ConfigurationIndex,
-	})
+	}
+	f.Checksum = f.sum()
+	raw, err := record.Encode(f)
 	if err != nil {
 		return err
 	}

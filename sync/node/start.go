@@ -19,6 +19,8 @@ import (
 
 const (
 	logName = "log"
+	// asideSuffix, and the time, follow the name of a file that was replaced.
+	asideSuffix = ".before-"
 	// A snapshot costs one sync of the database, so the log is kept short: bbolt's file never shrinks while it is open.
 	snapshotEntries  = 512
 	snapshotInterval = 10 * time.Second
@@ -51,6 +53,9 @@ func (n *Node) start(ctx context.Context) error {
 	if !errors.Is(err, errBegin) {
 		return err
 	}
+	if errors.Is(err, errDamaged) {
+		n.rescue(ctx)
+	}
 	if err := n.setAside(); err != nil {
 		return err
 	}
@@ -62,12 +67,11 @@ var errBegin = errors.New("the log does not fit the store")
 
 func (n *Node) open(ctx context.Context) (err error) {
 	if n.log, err = raftlog.Open(filepath.Join(n.cfg.Dir, logName)); err != nil {
-		if n.Embedded() && fault.Is(err, fault.Corrupt) {
-			return errBegin
-		}
-		return err
+		return n.replaceDamaged(err)
 	}
-	n.entries, err = logOf(n.log, n.cfg.Key)
+	if err = n.replaceDamaged(n.log.Verify()); err == nil {
+		n.entries, err = logOf(n.log, n.cfg.Key) // a wrong key is no damage
+	}
 	if err == nil {
 		err = n.openOn(ctx)
 	}
@@ -82,14 +86,17 @@ func (n *Node) open(ctx context.Context) (err error) {
 
 func (n *Node) openOn(ctx context.Context) error {
 	snapshots, err := openSnapshots(n.life, n.cfg.Dir, n.cfg.Key, n.cfg.Store)
+	if err == nil {
+		err = n.forgetHalfFounded(snapshots)
+	}
+	if err == nil {
+		err = n.checkLog(snapshots)
+	}
+	if err == nil {
+		err = n.check(ctx, snapshots)
+	}
 	if err != nil {
-		return err
-	}
-	if err := n.forgetHalfFounded(snapshots); err != nil {
-		return err
-	}
-	if err := n.check(ctx, snapshots); err != nil {
-		return err
+		return n.replaceDamaged(err)
 	}
 	n.wire, err = n.newWire()
 	if err != nil {
@@ -223,7 +230,7 @@ func (n *Node) takeOver(ctx context.Context, snapshots *snapshots) error {
 
 // setAside moves the log and the mark of an embedded group out of the way.
 func (n *Node) setAside() error {
-	mark := ".before-" + n.cfg.Wall().UTC().Format("20060102T150405")
+	mark := asideSuffix + n.cfg.Wall().UTC().Format("20060102T150405")
 	for _, name := range []string{logName, markName} {
 		path := filepath.Join(n.cfg.Dir, name)
 		if err := diskfile.Rename(path, path+mark); err != nil && !errors.Is(err, fs.ErrNotExist) {

@@ -54,6 +54,19 @@ func verify(path string) error {
 	return errors.Join(walkFile(file, info.Size()), file.Close(), db.Close())
 }
 
+// Verify checks the checksum of every entry and named value: fault.Corrupt when one fails.
+func (s *Store) Verify() error {
+	return s.view(func(tx *bbolt.Tx) error {
+		check := func(key, raw []byte) error {
+			_, err := unseal(key, raw)
+			return err
+		}
+		return guard(func() error {
+			return errors.Join(tx.Bucket(logBucket).ForEach(check), tx.Bucket(stableBucket).ForEach(check))
+		})
+	})
+}
+
 func walkFile(file io.ReaderAt, size int64) error {
 	root, pages, err := newestMeta(file)
 	if err != nil {

@@ -1,0 +1,92 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"hash/crc32"
+
+	"github.com/hashicorp/raft"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/record"
+)
+
+// checkLog finds damage that checksums cannot: entries or the term that are missing altogether. raft would panic over it, or never elect a leader.
+func (n *Node) checkLog(snapshots *snapshots) error {
+	last, err := n.log.LastIndex()
+	if err != nil {
+		return err
+	}
+	next := uint64(1)
+	if newest := snapshots.newest; newest != nil {
+		next = newest.Index + 1
+		if n.Embedded() && !onlyVoter(newest.Configuration, n.cfg.Device) {
+			return damagedLog(n.cfg.Dir, errors.New("the snapshot mark names other members"))
+		}
+	}
+	var entry raft.Log
+	for ; next <= last; next++ {
+		if err := n.log.GetLog(next, &entry); err != nil {
+			return damagedLog(n.cfg.Dir, err)
+		}
+	}
+	term, err := n.log.GetUint64([]byte(keyTerm))
+	if err == nil && term < entry.Term {
+		return damagedLog(n.cfg.Dir, errors.New("the current term is missing"))
+	}
+	return err
+}
+
+func onlyVoter(members raft.Configuration, device record.DeviceID) bool {
+	return len(members.Servers) == 1 && members.Servers[0].Suffrage == raft.Voter && string(members.Servers[0].ID) == device.String()
+}
+
+func damagedLog(dir string, cause error) error {
+	return fault.Wrap(cause, fault.Corrupt, "node.New", "The Raft log in "+dir+" is damaged. Remove the node from the cluster and add it again.")
+}
+
+// replaceDamaged turns damage under the node's folder into errBegin where no other node relies on this one's votes. Other errors pass.
+func (n *Node) replaceDamaged(err error) error {
+	if !fault.Is(err, fault.Corrupt) || !n.Embedded() && (n.cfg.Sole == nil || !n.cfg.Sole()) {
+		return err
+	}
+	n.cfg.Log.Warn("The Raft log is damaged. A new one begins where the database stands.", "error", err)
+	n.alone = true
+	return errDamaged
+}
+
+// errDamaged is errBegin for a log that may still hold committed entries which the store lacks.
+var errDamaged = fmt.Errorf("%w: it is damaged", errBegin)
+
+// rescue applies the readable entries of a damaged log that follow the store's position.
+func (n *Node) rescue(ctx context.Context) {
+	applied, err := Salvage(ctx, n.cfg.Dir, n.cfg.Key, n.cfg.Store)
+	n.cfg.Log.Info("The readable entries of the damaged Raft log were applied.", "entries", applied, "error", err)
+}
+
+// sum gives the checksum of a snapshot mark's other fields.
+func (f markFile) sum() uint32 {
+	fields := fmt.Appendf(nil, "%q %d %d %x %d %t %d", f.ID, f.Index, f.Term, f.Configuration, f.ConfigurationIndex, f.Held, f.Ahead)
+	return crc32.ChecksumIEEE(fields)
+}
+
+// decodeMark reads a snapshot mark. Marks of earlier releases have no checksum, so their fields are checked against each other.
+func decodeMark(raw []byte, dir string) (f markFile, members raft.Configuration, err error) {
+	if err := record.Decode(raw, &f); err != nil {
+		return f, members, damagedLog(dir, err)
+	}
+	summed := f.Checksum == f.sum()
+	switch {
+	case f.Format > markFormat && !summed: // a newer format sums its number too, so with this sum only the number is damaged
+		return f, members, fault.New(fault.NewerFormat, "node.New", "This node was last run by a newer Holdfast. Start the newer version; nothing was changed.")
+	case f.Format != markFormat, f.Checksum != 0 && !summed, f.ID != fmt.Sprintf("%d-%d", f.Term, f.Index), f.ConfigurationIndex > f.Index:
+		return f, members, damagedLog(dir, errors.New("the snapshot mark fails its checks"))
+	}
+	defer func() {
+		if p := recover(); p != nil { // raft panics over a configuration that it cannot decode
+			err = damagedLog(dir, fmt.Errorf("the snapshot mark's members: %v", p))
+		}
+	}()
+	return f, raft.DecodeConfiguration(f.Configuration), nil
+}
