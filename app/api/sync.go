@@ -255,6 +255,8 @@ type Backup struct {
 	Files   int       `json:"files" doc:"attached files in it"`
 	Waiting int       `json:"waiting" doc:"changes in it that were not agreed yet"`
 	Spaces  int       `json:"spaces"`
+
+	DamagedFiles int `json:"damagedFiles,omitempty" doc:"attachments that are left out because this device's copy is damaged"`
 }
 
 func (s *server) backup(ctx context.Context, in *backupInput) (*body[Backup], error) {

@@ -37,6 +37,10 @@ func (e *environment) backupCommand() *cobra.Command {
 						counted(made.Waiting, "change that waits", "changes that wait"),
 						float64(made.Bytes)/1e6,
 					)
+					if made.DamagedFiles > 0 {
+						damaged := counted(made.DamagedFiles, "damaged attachment", "damaged attachments")
+						fmt.Fprintf(w, "Warning: it leaves out %s. Back up again once another device has supplied an intact copy.\n", damaged)
+					}
 				})
 			})
 		},

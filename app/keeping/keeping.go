@@ -79,6 +79,7 @@ type facts struct {
 func New(cfg Config) *Files {
 	life, stop := context.WithCancel(context.Background())
 	f := &Files{Blobs: cfg.Blobs, cfg: cfg, stop: stop, look: make(chan struct{}, 1), known: map[record.Hash]facts{}}
+	cfg.Blobs.OnDamage(f.ask)
 	f.done.Go(func() { f.keepTidy(life) })
 	return f
 }

@@ -61,6 +61,7 @@ func (sh *sharing) Backup(ctx context.Context, file string) (api.Backup, error) 
 		return api.Backup{}, err
 	}
 	view := api.Backup{File: file, At: now, Bytes: made.Bytes, Files: made.Blobs, Waiting: int(made.Head.Pending), Spaces: len(made.Head.Frontiers)}
+	view.DamagedFiles = made.Damaged
 	raw, err := json.Marshal(view)
 	if err != nil {
 		return api.Backup{}, err

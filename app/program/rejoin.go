@@ -375,6 +375,9 @@ func (p *Program) takeFiles(ctx context.Context, into *store.Store, done *Rejoin
 			return nil
 		}
 		file, err := from.Blobs().Open(hash)
+		if fault.Is(err, fault.NotFound) {
+			return nil // it is damaged, and comes from the other nodes
+		}
 		if err != nil {
 			return err
 		}

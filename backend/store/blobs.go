@@ -30,6 +30,7 @@ type Blobs struct {
 	redacted map[record.Hash]bool
 	partial  map[record.Hash]*download
 	uploads  map[record.ID]*download
+	onDamage func()
 }
 
 // download is a file in the making; its running hash makes the last check cheap.
@@ -165,6 +166,9 @@ func (b *Blobs) place(from string, h record.Hash, size int64) error {
 		err = diskfile.SyncFolder(b.folder)
 	}
 	if err == nil {
+		err = b.dropDamaged(h)
+	}
+	if err == nil {
 		b.mu.Lock()
 		delete(b.wants.missing, h)
 		b.wants.revision++
@@ -176,7 +180,7 @@ func (b *Blobs) place(from string, h record.Hash, size int64) error {
 	return folderFault(err, "store.Blobs", b.folder)
 }
 
-// Has reports whether the blob is here, whole.
+// Has reports whether the blob is here. Its content is checked when it is opened.
 func (b *Blobs) Has(h record.Hash) bool {
 	_, err := os.Stat(b.path(h))
 	return err == nil
@@ -201,15 +205,6 @@ func (b *Blobs) missing(err error) error {
 		)
 	}
 	return folderFault(err, "store.Blobs", b.folder)
-}
-
-// Open opens a blob for reading at any place. Close it.
-func (b *Blobs) Open(h record.Hash) (io.ReadSeekCloser, error) {
-	f, err := b.shelf.read(b.path(h))
-	if err != nil {
-		return nil, b.missing(err)
-	}
-	return f, nil
 }
 
 // Partial gives how many bytes of an unfinished download are here.

@@ -35,18 +35,32 @@ func (b *Blobs) walk(ctx context.Context, op string, see func(path string) error
 }
 
 // Each hands every whole file's hash to yield, once and in no meaningful order; an error of yield ends the walk. A file that is too damaged to say what it is
-// is left out: it is missing wherever it is asked for.
+// is left out, and set aside to be requested again.
 func (b *Blobs) Each(ctx context.Context, yield func(record.Hash) error) error {
 	return b.walk(ctx, "store.Blobs.Each", func(path string) error {
 		hash, whole, err := b.shelf.is(path)
 		if fault.Is(err, fault.Corrupt) || err == nil && !whole {
-			return nil
+			return b.setAsideUnlabelled(path)
 		}
 		if err != nil {
 			return folderFault(err, "store.Blobs.Each", b.folder)
 		}
 		return yield(hash)
 	})
+}
+
+// setAsideUnlabelled sets aside an encrypted file whose label cannot be read, if a held edit names it.
+func (b *Blobs) setAsideUnlabelled(path string) error {
+	named, err := b.Named()
+	for _, one := range named {
+		if b.path(one.Hash) != path {
+			continue
+		}
+		if info, err := os.Stat(path); err == nil {
+			b.setAside(one.Hash, info)
+		}
+	}
+	return err
 }
 
 // verify reports the blobs whose content is not what their name says.

@@ -185,7 +185,7 @@ func (b *Blobs) remove(hashes []record.Hash) error {
 	defer b.mu.Unlock()
 	for _, hash := range hashes {
 		delete(b.partial, hash)
-		for _, path := range []string{b.path(hash), b.partialPath(hash)} {
+		for _, path := range []string{b.path(hash), b.partialPath(hash), b.damagedPath(hash)} {
 			if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
 				return folderFault(err, "store.Leave", path)
 			}

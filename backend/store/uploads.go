@@ -150,7 +150,7 @@ func (b *Blobs) Adopt(ctx context.Context, id record.ID, size int64, want record
 	if b.refuses(hash) {
 		return hash, errors.Join(errRemoved(op), b.forgetUpload(id))
 	}
-	if !b.Has(hash) {
+	if !b.intact(hash) {
 		if err := b.place(b.uploadPath(id), hash, size); err != nil {
 			return hash, err
 		}

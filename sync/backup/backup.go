@@ -66,6 +66,8 @@ type Made struct {
 	Head  Head
 	Bytes int64
 	Blobs int
+	// Damaged counts the attachments that are left out because this device's copy is damaged.
+	Damaged int
 }
 
 // Make writes a backup and restores it once, into Scratch, to prove it: the file stands under its name only when every space had the digest that it has here.
@@ -168,9 +170,16 @@ func (m *Making) content(ctx context.Context, out *pieces, made *Made) error {
 		return err
 	}
 	err = m.Store.Blobs().Each(ctx, func(hash record.Hash) error {
+		err := m.blob(hash, out)
+		if fault.Is(err, fault.NotFound) {
+			return nil // it is damaged, which must not prevent the backup of everything else
+		}
 		made.Blobs++
-		return m.blob(hash, out)
+		return err
 	})
+	if err == nil {
+		made.Damaged, err = m.Store.Blobs().Damaged()
+	}
 	if err != nil {
 		return err
 	}

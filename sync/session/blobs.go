@@ -27,6 +27,12 @@ type fetch struct {
 	idle bool   // it is no longer needed, or there is no room: the rest is passed over
 }
 
+// upload is a blob that the peer asked for; Offset is that of the next chunk.
+type upload struct {
+	BlobWant
+	checked bool // the file was compared with its hash
+}
+
 // wantBlobs asks the peer for files that held edits name and that are not here.
 func (s *Session) wantBlobs() {
 	if s.cfg.Blobs == nil || len(s.fetching) >= blobsAtOnce {
@@ -50,14 +56,19 @@ func (s *Session) takeBlobWant(m *BlobWant) error {
 		return violation("session.BlobWant", "too many files are wanted at once")
 	}
 	if s.cfg.Blobs == nil || !s.cfg.Blobs.Has(m.Hash) {
-		if len(s.owed) < blobsOwedMax {
-			s.owed[m.Hash] = true
-		}
-		s.controls = append(s.controls, &BlobChunk{Hash: m.Hash, Missing: true})
+		s.tellMissing(m.Hash)
 		return nil
 	}
-	s.serving = append(s.serving, *m)
+	s.serving = append(s.serving, upload{BlobWant: *m})
 	return nil
+}
+
+// tellMissing tells the peer that a blob is not here; it is told again when the blob arrives.
+func (s *Session) tellMissing(hash record.Hash) {
+	if len(s.owed) < blobsOwedMax {
+		s.owed[hash] = true
+	}
+	s.controls = append(s.controls, &BlobChunk{Hash: hash, Missing: true})
 }
 
 // fillBlobs gives chunks of the files that the peer wants, until the window is full, and tells of those that have arrived here meanwhile.
@@ -75,9 +86,13 @@ func (s *Session) fillBlobs() ([]Message, error) {
 	for len(s.serving) > 0 && s.flightBytes < windowBytes {
 		want := &s.serving[0]
 		chunk, err := s.chunk(want)
-		if fault.Is(err, fault.Corrupt) { // a damaged file is as good as none
-			s.cfg.Log.Warn("a file on this device is damaged", "hash", want.Hash, "error", err)
-			s.controls = append(s.controls, &BlobChunk{Hash: want.Hash, Missing: true})
+		if fault.Is(err, fault.Corrupt) || fault.Is(err, fault.NotFound) { // a damaged file is as good as none
+			s.cfg.Log.Warn("a file on this device is damaged or gone", "hash", want.Hash, "error", err)
+			if s.cfg.Blobs.Has(want.Hash) { // it could not be set aside, so it must not be announced as arrived
+				s.controls = append(s.controls, &BlobChunk{Hash: want.Hash, Missing: true})
+			} else {
+				s.tellMissing(want.Hash)
+			}
 			s.serving = s.serving[1:]
 			continue
 		}
@@ -94,14 +109,19 @@ func (s *Session) fillBlobs() ([]Message, error) {
 	return out, nil
 }
 
-func (s *Session) chunk(want *BlobWant) (*BlobChunk, error) {
+func (s *Session) chunk(want *upload) (*BlobChunk, error) {
 	size, err := s.cfg.Blobs.Size(want.Hash)
 	if err != nil {
 		return nil, err
 	}
 	m := &BlobChunk{Hash: want.Hash, Offset: min(want.Offset, uint64(size)), Total: uint64(size)}
 	m.Bytes = make([]byte, min(m.Total-m.Offset, limit.BlobChunkBytes))
-	file, err := s.cfg.Blobs.Open(want.Hash)
+	open := s.cfg.Blobs.Open
+	if want.checked {
+		open = s.cfg.Blobs.Reopen
+	}
+	want.checked = true
+	file, err := open(want.Hash)
 	if err != nil {
 		return nil, err
 	}

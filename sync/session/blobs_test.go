@@ -85,8 +85,8 @@ func TestOneFileInThreeEditsTravelsOnce(t *testing.T) {
 // rotten finds its files damaged behind the first piece.
 type rotten struct{ session.Blobs }
 
-func (r rotten) Open(hash record.Hash) (io.ReadSeekCloser, error) {
-	f, err := r.Blobs.Open(hash)
+func (r rotten) Reopen(hash record.Hash) (io.ReadSeekCloser, error) {
+	f, err := r.Blobs.Reopen(hash)
 	return rottenFile{f}, err
 }
 

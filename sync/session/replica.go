@@ -39,6 +39,7 @@ type Blobs interface {
 	Has(hash record.Hash) bool
 	Size(hash record.Hash) (int64, error)
 	Open(hash record.Hash) (io.ReadSeekCloser, error)
+	Reopen(hash record.Hash) (io.ReadSeekCloser, error)
 	Partial(hash record.Hash) int64
 	WriteChunk(ctx context.Context, hash record.Hash, offset, total int64, chunk []byte) (done bool, err error)
 	Wanted(most int) []record.Hash

@@ -100,7 +100,7 @@ type Session struct {
 	asked       map[record.DeviceID]bool
 	fetching    map[record.Hash]*fetch // blobs that the peer was asked for, and has not sent whole
 	lacking     map[record.Hash]bool   // blobs that the peer said it does not hold
-	serving     []BlobWant             // blobs that the peer asked for, oldest first
+	serving     []upload               // blobs that the peer asked for, oldest first
 	owed        map[record.Hash]bool   // blobs that the peer asked for in vain
 	parted      bool                   // the peer has said Goodbye
 	controls    []Message              // to be sent before any data

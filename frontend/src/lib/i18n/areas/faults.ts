@@ -524,6 +524,11 @@ export const faults: Readonly<Record<string, Fault>> = {
     'The disk is full, and changes are refused until there is room. Free some space.',
     'Der Datenträger ist voll; Änderungen werden abgelehnt, bis Platz ist. Schaffen Sie Platz.',
   ),
+  damaged_attachments: fault(
+    'understood',
+    'Some attachments are damaged on this device and are left out of its backups. They are downloaded again as soon as a device that has them is connected. Have the disk checked.',
+    'Einige Anhänge sind auf diesem Gerät beschädigt und fehlen in seinen Sicherungen. Sie werden erneut heruntergeladen, sobald ein Gerät verbunden ist, das sie hat. Lassen Sie den Datenträger prüfen.',
+  ),
   put_back: broad(
     'understood',
     "This device's data was put back to an earlier copy. What you had shared since then comes back from other devices, each change once.",
