@@ -49,7 +49,7 @@ type closing struct {
 func (sh *sharing) closeResolved(ctx context.Context) error {
 	sh.closing.Lock()
 	defer sh.closing.Unlock()
-	if sh.node == nil || !sh.node.Leader().Self {
+	if sh.node == nil || !sh.node.Deciding() {
 		return nil
 	}
 	if rules := sh.site.config.rulebook(); rules != sh.resolved.rules {

@@ -50,7 +50,7 @@ func (sh *sharing) Care(context.Context) (api.Care, error) {
 		return care, err
 	}
 	care.Checks = slices.Concat(care.Checks, sh.lacking(), sh.standingApart(), sh.putBack(), sh.olderNode(sh.syncer.Status().Peers), copies, s.ended, configuration)
-	care.Checks = append(care.Checks, s.damagedAttachments()...)
+	care.Checks = slices.Concat(sh.lostCommits(), care.Checks, s.damagedAttachments())
 	care.MayManage, err = sh.manages()
 	return care, err
 }

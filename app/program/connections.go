@@ -17,7 +17,7 @@ func (s *site) startConnector() error {
 	identity, err := s.program.device.FileIdentity()
 	s.connector = connector.New(connector.Config{
 		Services: s.services, Store: s.store, CatchUp: s.feed.catchUp, Identity: identity, Log: s.program.config.Log,
-		Leads: func() bool { return s.sharing.node.Leader().Self },
+		Leads: func() bool { return s.sharing.node.Deciding() },
 	})
 	s.services.Seal = s.connector.Seal
 	return err

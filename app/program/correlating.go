@@ -39,7 +39,7 @@ func (sh *sharing) keepCorrelating(life context.Context) {
 			return
 		case <-time.After(gatherTime):
 		}
-		if !sh.node.Leader().Self || slices.ContainsFunc(proposed, sh.undecided) {
+		if !sh.node.Deciding() || slices.ContainsFunc(proposed, sh.undecided) {
 			continue
 		}
 		var err error

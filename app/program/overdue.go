@@ -34,7 +34,7 @@ type looked struct {
 // noteOverdue proposes to note every promise that has been broken since it was called last. Lists know which tickets are due, so no other is looked at, and
 // none twice for the same.
 func (sh *sharing) noteOverdue(ctx context.Context) error {
-	if sh.node == nil || !sh.node.Leader().Self {
+	if sh.node == nil || !sh.node.Deciding() {
 		return nil
 	}
 	overdue := &sh.site.overdue

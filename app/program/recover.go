@@ -233,36 +233,42 @@ func (r *recovery) begin(ctx context.Context) (uint64, error) {
 	if err != nil {
 		return 0, err
 	}
+	number, raw, err := r.sign(ctx, book, nil)
+	if err != nil {
+		return 0, err
+	}
+	r.done.Cluster, r.done.Generation = r.membership.ClusterName, generation.Name(number)
+	r.done.Pending = r.store.PendingCount()
+	r.membership.Recovery = raw
+	return number, book.Learn(ctx, [][]byte{raw})
+}
+
+// sign gives the number and the signed statement of a generation that goes on from the store as it is.
+func (r *recovery) sign(ctx context.Context, book *generation.Book, abandoned []record.Frontier) (number uint64, signed []byte, err error) {
 	var salt [4]byte
 	if _, err := io.ReadFull(r.program.config.Random, salt[:]); err != nil {
-		return 0, fault.Wrap(err, fault.Internal, "program.Recover", "This computer gave no random numbers. Nothing was changed; try again.")
+		return 0, nil, fault.Wrap(err, fault.Internal, "program.Recover", "This computer gave no random numbers. Nothing was changed; try again.")
 	}
 	statement := generation.Statement{
-		Cluster: r.membership.Cluster.String(), Founder: r.program.device.ID(), Begun: r.program.config.Wall().Unix(),
+		Cluster: r.membership.Cluster.String(), Founder: r.program.device.ID(), Begun: r.program.config.Wall().Unix(), Abandoned: abandoned,
 	}
 	newest, room, all := max(book.Generation(), 1), generation.TailsMax, r.store.Frontiers()
 	for i, f := range all {
 		newest = max(newest, f.Generation)
 		tail, err := r.tailOf(ctx, f, room/(len(all)-i), room)
 		if err != nil {
-			return 0, err
+			return 0, nil, err
 		}
 		room -= len(tail)
 		statement.Bases = append(statement.Bases, generation.Base{Space: f.Space, Generation: f.Generation, Commit: f.Commit, Chain: f.Chain, Tail: tail})
 		r.done.Spaces = append(r.done.Spaces, RecoveredSpace{string(f.Space), f.Commit, f.Digest.String()})
 	}
 	if statement.Former, err = r.otherNodes(ctx); err != nil {
-		return 0, err
+		return 0, nil, err
 	}
 	statement.Generation = generation.After(newest, binary.BigEndian.Uint32(salt[:]))
-	raw, err := statement.Sign(r.authority.Sign)
-	if err != nil {
-		return 0, err
-	}
-	r.done.Cluster, r.done.Generation = r.membership.ClusterName, generation.Name(statement.Generation)
-	r.done.Pending = r.store.PendingCount()
-	r.membership.Recovery = raw
-	return statement.Generation, book.Learn(ctx, [][]byte{raw})
+	signed, err = statement.Sign(r.authority.Sign)
+	return statement.Generation, signed, err
 }
 
 // tailOf gives the chain at each of the newest commits of a space, so that whoever holds others in their place is known to do so: share of them, as far as the

@@ -6,7 +6,7 @@ import (
 
 // makeRecurring proposes to make what has come back by now.
 func (sh *sharing) makeRecurring(ctx context.Context) error {
-	if sh.node == nil || !sh.node.Leader().Self || len(sh.site.config.rulebook().Recurring) == 0 {
+	if sh.node == nil || !sh.node.Deciding() || len(sh.site.config.rulebook().Recurring) == 0 {
 		return nil
 	}
 	drafts, errs := sh.site.desk.ComingBack(sh.site.store, sh.site.program.config.Wall())

@@ -24,7 +24,7 @@ const remindedMax = 5000
 // noteReminders proposes to note the steps to which clocks have come since it was called last. Where no service level has steps, it costs nothing.
 func (sh *sharing) noteReminders(ctx context.Context) error {
 	rules := sh.site.config.rulebook()
-	if !rules.Reminds || sh.node == nil || !sh.node.Leader().Self {
+	if !rules.Reminds || sh.node == nil || !sh.node.Deciding() {
 		return nil
 	}
 	r := &sh.site.reminding

@@ -16,6 +16,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
 	"holdfast/sync/enrol"
+	"holdfast/sync/lostcommit"
 	"holdfast/sync/node"
 	"holdfast/sync/syncer"
 	"holdfast/sync/transport"
@@ -33,7 +34,8 @@ type sharing struct {
 	dialer   *transport.Dialer
 	ledger   *enrol.FileLedger
 	issuer   *enrol.Issuer
-	node     *node.Node // nil on a desktop that joined a cluster
+	node     *node.Node          // nil on a desktop that joined a cluster
+	lost     *lostcommit.Tracker // set with node
 	syncer   *syncer.Syncer
 	company  *company
 	lookout  lookout
@@ -76,7 +78,10 @@ func startSharing(ctx context.Context, s *site) (*sharing, error) {
 		sh.running.Wait()
 		return nil
 	})
-	for _, step := range []func(context.Context, context.Context) error{sh.listen, sh.startNode, sh.startSyncer, sh.startIssuer} {
+	steps := []func(context.Context, context.Context) error{
+		sh.joinOwnGeneration, sh.listen, sh.startNode, sh.startSyncer, sh.startIssuer, sh.startTracker,
+	}
+	for _, step := range steps {
 		if err := step(ctx, life); err != nil {
 			return nil, err
 		}
@@ -218,8 +223,12 @@ func (sh *sharing) startNode(ctx, life context.Context) error {
 			return err
 		}
 	}
+	if err := sh.openTracker(); err != nil {
+		return err
+	}
 	config := node.Config{
-		Store: sh.site.store, Decider: sh.site.desk.Decider(), Device: sh.site.program.device.ID(),
+		Stopped: sh.lost.Stopped,
+		Store:   sh.site.store, Decider: sh.site.desk.Decider(), Device: sh.site.program.device.ID(),
 		Dir: sh.site.program.path(
 			"raft",
 		), Generation: sh.place.Generation, Key: sh.site.program.key, Wall: sh.site.program.config.Wall, Log: sh.site.program.config.Log,

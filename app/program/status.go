@@ -27,7 +27,7 @@ func (sh *sharing) startSyncer(ctx, life context.Context) error {
 	met := make(chan struct{}, 1)
 	config.Generations, config.LeftBehind = sh.site.book, sh.site.former
 	if sh.node != nil {
-		config.Group, config.Generation = sh.node, sh.place.Generation
+		config.Group, config.Generation, config.Witness = sh.node, sh.place.Generation, sh.lost.Witness
 	}
 	sh.company = newCompany(sh)
 	config.Foremost, config.Whispered = sh.foremost, sh.company.hear
@@ -148,7 +148,7 @@ func (sh *sharing) Status() api.SyncStatus {
 		)}
 	}
 	view.Notices = append(sh.notices(), sh.olderNode(status.Peers)...)
-	if wrong := slices.Concat(sh.stopped(), sh.standingApart()); len(wrong) > 0 { // what it holds is not what the others hold, whatever the sessions say
+	if wrong := slices.Concat(sh.stopped(), sh.lostCommits(), sh.standingApart()); len(wrong) > 0 { // what it holds is not what the others hold, whatever the sessions say
 		view.Sentence = wrong[0].Sentence
 		if status.State == syncer.UpToDate {
 			view.State = string(syncer.Sharing)
@@ -172,7 +172,9 @@ func (sh *sharing) notices() []api.Check {
 	if err != nil {
 		sh.site.program.config.Log.Warn("what happened to the configuration's folder cannot be told", "error", err)
 	}
-	return slices.Concat(sh.stopped(), sh.lacking(), sh.standingApart(), sh.putBack(), configuration, sh.site.mendedChecks())
+	return slices.Concat(
+		sh.stopped(), sh.lostCommits(), sh.lacking(), sh.standingApart(), sh.recoveredCommits(), sh.putBack(), configuration, sh.site.mendedChecks(),
+	)
 }
 
 func (sh *sharing) peer(p *syncer.PeerStatus) api.Peer {

@@ -167,7 +167,7 @@ func (sh *sharing) keepTending(life context.Context) {
 // tend proposes what is owed on every record that was noted. One that nothing is owed on any more is forgotten; what a proposal changes notes its records
 // again.
 func (sh *sharing) tend(ctx context.Context) error {
-	if sh.node == nil || !sh.node.Leader().Self {
+	if sh.node == nil || !sh.node.Deciding() {
 		return nil
 	}
 	sh.site.tender.working.Lock()

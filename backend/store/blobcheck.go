@@ -81,8 +81,8 @@ func (b *Blobs) absent(h record.Hash, err error) error {
 }
 
 func errDamagedBlob() error {
-	return fault.New(fault.NotFound, "store.Blobs", "This device's copy of the attachment is damaged. It is downloaded again as soon as a device "+
-		"that has it is connected. If no other device has it, attach the file again.")
+	return fault.New(fault.NotFound, "store.Blobs",
+		"This device's copy of the attachment is damaged. It is downloaded again as soon as a device that has it is connected.")
 }
 
 // setAside takes the file that failed its check out of use and requests the blob again. A copy that has replaced it meanwhile stays.

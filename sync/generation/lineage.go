@@ -55,7 +55,7 @@ func (l Lineage) Left(f record.Frontier) bool {
 	for s != nil && f.Commit > 0 && f.Generation < s.Generation {
 		b := s.base(f.Space)
 		switch {
-		case f.Generation > b.Generation || f.Commit > b.Commit:
+		case f.Generation > b.Generation || f.Commit > b.Commit || s.abandons(f):
 			return true
 		case f.Generation == b.Generation && (f.Commit == b.Commit || f.Commit > b.agreed()):
 			return f.Chain != b.chainAt(f.Commit)

@@ -58,6 +58,8 @@ type Statement struct {
 	Founder    record.DeviceID   `cbor:"5,keyasint"` // the first voter
 	Former     []record.DeviceID `cbor:"6,keyasint"` // the nodes of the groups before, which take no part any more
 	Begun      int64             `cbor:"7,keyasint"` // Unix time, for people
+	// Abandoned are frontiers that are known to lie on another branch, however far behind the tails of the bases. Earlier releases ignore them.
+	Abandoned []record.Frontier `cbor:"8,keyasint,omitempty"`
 }
 
 type signed struct {
@@ -165,4 +167,9 @@ func (s *Statement) base(space record.Space) Base {
 		return Base{Space: space}
 	}
 	return s.Bases[at]
+}
+
+// abandons reports whether the statement names a frontier as one of another branch.
+func (s *Statement) abandons(f record.Frontier) bool {
+	return slices.ContainsFunc(s.Abandoned, func(a record.Frontier) bool { return a.Space == f.Space && a.Commit == f.Commit && a.Chain == f.Chain })
 }

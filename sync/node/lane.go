@@ -40,6 +40,9 @@ type flight struct {
 // open reports whether an entry may be planned now.
 func (w *lane) open() bool {
 	st := w.node.cfg.Store
+	if w.node.stopped() {
+		return len(w.flights) == 0 && w.raises()
+	}
 	if len(w.flights) == 0 {
 		return st.PendingIn(w.space) > 0 || w.raises()
 	}
@@ -58,7 +61,7 @@ func (w *lane) raises() bool {
 	return f.Commit > 0 && f.Generation < w.generation
 }
 
-func (w *lane) plan(ctx context.Context, now clock.Stamp) (*Plan, error) {
+func (w *lane) situation(now clock.Stamp) Situation {
 	st := w.node.cfg.Store
 	s := Situation{
 		Frontier: w.frontier(), Generation: w.generation, Now: now, Committed: w, Sequence: w.sequence, EditsMax: limit.EntryEdits,
@@ -76,7 +79,11 @@ func (w *lane) plan(ctx context.Context, now clock.Stamp) (*Plan, error) {
 	if len(w.flights) == 0 {
 		s.Redactable = func(ctx context.Context, r *record.Redaction) error { return st.Redactable(ctx, w.space, r) }
 	}
-	planner := w.node.planner
+	return s
+}
+
+func (w *lane) plan(ctx context.Context, now clock.Stamp) (*Plan, error) {
+	s, planner := w.situation(now), w.node.planner
 	if len(w.blocked) > 0 {
 		s.Touching = nil // what cannot be committed is not given up by deciding on it
 		ready := planner.readiness()

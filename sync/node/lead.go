@@ -73,6 +73,7 @@ func (n *Node) lead() bool {
 				return n.handOver()
 			}
 			l.finish(f)
+		case <-n.resume:
 		case <-l.tick():
 			l.expire()
 		}
@@ -213,7 +214,7 @@ func (l *leading) propose(lane *lane) bool {
 		l.failed = true
 		n.cfg.Log.Warn("A change could not be decided yet.", "space", lane.space, "error", plan.Failed)
 	}
-	if plan.Empty() {
+	if plan.Empty() || n.stopped() && !plan.Raises { // asked after planning: the edits may have come with the reason to stop
 		return false
 	}
 	encoded, err := n.cfg.Formats[l.format()-1].Encode(&plan.Entry)

@@ -34,6 +34,8 @@ type Config struct {
 	Bootstrap bool
 	// Sole reports whether the store shows this node to be the cluster's only one, which may then replace a damaged log. Nil: that is not known.
 	Sole func() bool
+	// Stopped reports whether the leader must leave tentative edits undecided for now; Resume tells it to ask again. Nil: never.
+	Stopped func() bool
 	// Generation is the cluster's incarnation that a re-formed group begins; 0 goes on with the highest that the store holds, at least 1.
 	Generation uint64
 	// Trailing is how many entries stay in the log for members that lag; one that lags more takes over the whole state. 0: 2048, or 64 in an embedded group.
@@ -79,6 +81,7 @@ type Node struct {
 	behind  bool // the store was found older than the log
 	alone   bool // and nobody else is in the group, which begins a new log
 
+	resume   chan struct{}
 	life     context.Context
 	end      context.CancelFunc
 	running  sync.WaitGroup
@@ -113,6 +116,7 @@ func New(ctx context.Context, cfg Config) (*Node, error) {
 		cfg.Log = slog.New(slog.DiscardHandler)
 	}
 	n := &Node{cfg: cfg, planner: Planner{Decider: cfg.Decider}, watchers: map[chan struct{}]struct{}{}, contacts: map[raft.ServerID]contact{}}
+	n.resume = make(chan struct{}, 1)
 	n.life, n.end = context.WithCancel(context.Background())
 	if err := n.start(ctx); err != nil {
 		n.end()

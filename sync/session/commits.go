@@ -28,6 +28,9 @@ func (s *Session) takeCommits(ctx context.Context, m *Commits) error {
 	}
 	s.taken++
 	sh.noteCommit(record.Frontier{Space: m.Space, Generation: m.Generation, Commit: m.From + uint64(len(m.Rows)) - 1, Chain: m.Chain})
+	if s.downloading != "" {
+		s.cfg.Witness.Take(m)
+	}
 	if s.cfg.CommitsFromRaft || sh.rewind != 0 && m.From > sh.rewind {
 		return nil
 	}
@@ -259,6 +262,7 @@ func (s *Session) takeOutOfReach(m *OutOfReach) error {
 		return err
 	}
 	sh.catchUp = 0
+	s.downloadFailed(true)
 	return nil
 }
 

@@ -25,6 +25,9 @@ func (s *Session) takeHello(ctx context.Context, m *Hello) error {
 	if err := s.learn(ctx, m); err != nil {
 		return err
 	}
+	if err := s.reportLost(m.Positions); err != nil {
+		return err
+	}
 	offered := map[record.Space]bool{}
 	for _, position := range m.Positions {
 		sh := s.shared[position.Frontier.Space]

@@ -55,6 +55,14 @@ type HeldTail struct {
 type Position struct {
 	Frontier record.Frontier `cbor:"1,keyasint"`
 	Tails    []HeldTail      `cbor:"2,keyasint,omitempty"`
+	// Oldest is in a desktop's Hello to a node, where the desktop's log does not begin with the space. Earlier releases neither send nor read it.
+	Oldest *OldestCommit `cbor:"3,keyasint,omitempty"`
+}
+
+// OldestCommit names the first commit that a replica keeps one by one.
+type OldestCommit struct {
+	Number  uint64      `cbor:"1,keyasint"`
+	Outcome record.Hash `cbor:"2,keyasint"` // SHA-256 of its outcome; zero: the log is empty
 }
 
 // Hello opens a session, once from each side.

@@ -65,6 +65,8 @@ type Config struct {
 	Log       *slog.Logger
 	// Generations knows the cluster's recoveries; nil: none are known.
 	Generations Generations
+	// Witness is told of commits that the peer holds and this member of the Raft group lacks; nil: nobody is.
+	Witness Witness
 }
 
 type stage uint8
@@ -91,6 +93,8 @@ type Session struct {
 	peer    Hello // without positions
 	shared  map[record.Space]*sharing
 	order   []record.Space // of shared, sorted
+	// downloading is the space whose commits this session downloads for Config.Witness; empty in an ordinary session.
+	downloading record.Space
 
 	taken, told uint64 // data messages taken in, and acknowledged
 	flight      []int  // bytes of each data message under way, oldest first
@@ -140,9 +144,10 @@ func New(cfg Config, replica Replica) *Session {
 // Start gives the greeting. It is called once, before Step.
 func (s *Session) Start() []Message {
 	s.stage = stageHello
+	s.beginDownload()
 	hello := &Hello{
 		Protocol: Range{ProtocolFrom, ProtocolTo}, Format: Range{1, record.FormatVersion},
-		Device: s.cfg.Self, Cluster: s.cfg.Cluster, Role: s.cfg.Role, OwnCommits: s.cfg.CommitsFromRaft,
+		Device: s.cfg.Self, Cluster: s.cfg.Cluster, Role: s.cfg.Role, OwnCommits: s.cfg.CommitsFromRaft && s.downloading == "",
 		Replaces: s.cfg.Trusted && s.cfg.Snapshots != nil && !s.cfg.CommitsFromRaft, Generations: s.cfg.Generations.Statements(),
 		Whispers: s.cfg.Whispers != nil,
 	}
@@ -150,7 +155,7 @@ func (s *Session) Start() []Message {
 	for _, space := range s.cfg.Spaces {
 		sh := newSharing(space)
 		s.shared[space] = sh
-		position := Position{Frontier: s.replica.Frontier(space)}
+		position := Position{Frontier: s.replica.Frontier(space), Oldest: s.oldestCommit(space)}
 		position.Frontier.Space = space
 		sh.toldGeneration, sh.toldCommit = position.Frontier.Generation, position.Frontier.Commit
 		for _, tail := range s.replica.Tails(space) {
@@ -174,6 +179,9 @@ func (s *Session) Step(ctx context.Context, m Message) ([]Message, error) {
 	}
 	if err := s.take(ctx, m); err != nil {
 		return s.fail(err)
+	}
+	if s.downloadOver() {
+		return s.End(), nil
 	}
 	return s.pump(ctx)
 }
@@ -300,6 +308,9 @@ func (s *Session) takeGoodbye(m *Goodbye) error {
 	if code == CodeDone {
 		s.over(nil)
 		return nil
+	}
+	if code == CodeHistoryDiffers {
+		s.downloadFailed(false)
 	}
 	if sentence, known := sentences[code]; known {
 		return fault.New(code, "session.Goodbye", sentence)

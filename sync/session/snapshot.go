@@ -108,6 +108,9 @@ func (s *Session) takeSnapshotOffer(m *SnapshotOffer) error {
 	if err != nil {
 		return err
 	}
+	if s.downloadFailed(false) {
+		return nil
+	}
 	if s.cfg.Snapshots == nil || s.cfg.CommitsFromRaft {
 		return violation("session.SnapshotOffer", "a snapshot was offered to a side that takes none")
 	}

@@ -25,6 +25,9 @@ type SpaceStatus struct {
 	Mine    record.Frontier
 	Theirs  record.Frontier
 	Covered bool
+	// Received says that the peer is on no branch that a recovery has left behind, and that this side holds all its tentative edits. It is only
+	// computed for a Config.Witness.
+	Received bool
 	// DigestDiffers says that both stand at one commit with one history but hold different states: one of the two is damaged.
 	DigestDiffers bool
 	// Arrived of Arriving records are here of a space that this side takes in whole at the moment; zero both: it takes in none, or the peer does not say how
@@ -50,6 +53,7 @@ func (s *Session) noteStatus(tails map[record.Space][]store.Tail) {
 		}
 		one := SpaceStatus{Space: space, Mine: mine, Theirs: sh.theirs}
 		one.Covered = sh.theirs.Commit >= mine.Commit && !sh.behind && !s.cfg.Generations.Left(mine) && sh.covers(tails[space])
+		one.Received = s.cfg.Witness != nil && s.received(sh)
 		one.DigestDiffers = mine.Commit == sh.theirs.Commit && sh.theirs.Digest != record.Hash{} && mine.Digest != sh.theirs.Digest
 		if sh.sink != nil {
 			one.Arrived, one.Arriving = min(sh.sink.Records(), sh.offer.Records), sh.offer.Records

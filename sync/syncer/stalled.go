@@ -1,10 +1,12 @@
 package syncer
 
 import (
+	"slices"
 	"time"
 
 	"holdfast/backend/record"
 	"holdfast/sync/enrol"
+	"holdfast/sync/session"
 )
 
 const (
@@ -33,7 +35,8 @@ func (s *Syncer) noteStall(waiting int, now time.Time) {
 	}
 }
 
-// stalled gives the nodes that something waited at in vain not long ago. The caller holds mu.
+// stalled gives the nodes that something waited at in vain not long ago, and those that lack commits of this desktop: only the leader
+// can tell whether these are lost, so it has to meet the desktop. The caller holds mu.
 func (s *Syncer) stalled() map[record.DeviceID]bool {
 	stalled, now := map[record.DeviceID]bool{}, s.cfg.Wall()
 	for device, p := range s.peers {
@@ -41,5 +44,12 @@ func (s *Syncer) stalled() map[record.DeviceID]bool {
 			stalled[device] = true
 		}
 	}
+	for device, t := range s.talks {
+		if s.cfg.Group == nil && t.peer.Role == enrol.Node && slices.ContainsFunc(t.session.Status().Spaces, peerLags) {
+			stalled[device] = true
+		}
+	}
 	return stalled
 }
+
+func peerLags(s session.SpaceStatus) bool { return s.Theirs.Commit < s.Mine.Commit }

@@ -43,6 +43,8 @@ type Config struct {
 	// Generation is that group's; Generations knows the cluster's recoveries (nil: none).
 	Generation  uint64
 	Generations session.Generations
+	// Witness gives whom a node's session with a desktop tells of commits that the node lacks; nil: nobody.
+	Witness func(record.DeviceID) session.Witness
 	// LeftBehind gives the nodes that recoveries of the cluster have left behind; nil: there are none.
 	LeftBehind func() map[record.DeviceID]bool
 	// Foremost gives the records of a space that people want to see first on a new device; nil: there are none.
@@ -209,6 +211,15 @@ func (s *Syncer) Renew() {
 		t.cancel()
 	}
 	s.retry()
+}
+
+// Reconnect ends the session with one peer, so that a new one begins.
+func (s *Syncer) Reconnect(device record.DeviceID) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if t := s.talks[device]; t != nil {
+		t.cancel()
+	}
 }
 
 // Retry dials at once whoever would be dialled later, as after the network changed.

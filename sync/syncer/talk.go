@@ -83,6 +83,9 @@ func (s *Syncer) sessionConfig(t *talk) session.Config {
 	if self.Role == enrol.Node {
 		c.Role = session.RoleNode
 	}
+	if s.cfg.Witness != nil && t.peer.Role != enrol.Node {
+		c.Witness = s.cfg.Witness(t.peer.Device)
+	}
 	if files := s.cfg.Files; files != nil {
 		c.Blobs = files
 		if t.peer.Role == enrol.Node { // as its certificate says

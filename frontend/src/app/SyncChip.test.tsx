@@ -43,6 +43,11 @@ describe('the sync chip', () => {
     [{ decisions: 2 }, 'risk', '2 need your decision'],
     [{ decisions: 1, state: 'cut_off' }, 'risk', '1 needs your decision'],
     [{ leftBehind: true }, 'risk', 'Begun anew without this node'],
+    [
+      { state: 'sharing', notices: [{ name: 'restored_stopped', ok: false, sentence: '' }] },
+      'risk',
+      'Numbering stopped',
+    ],
     [{ shutOut: true, state: 'cut_off', decisions: 1 }, 'bad', 'Shut out'],
   ])('with %j is %s and says "%s"', (part, tone, words) => {
     expect(chipLook(textsIn('en'), status(part), true, '14:02')).toMatchObject({ tone, words });

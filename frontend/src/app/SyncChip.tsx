@@ -37,6 +37,8 @@ export function chipLook(t: Catalogue, status: SyncStatus | undefined, answering
   if (status === undefined) return { tone: 'quiet', icon: IconRefresh, words: t.frame.chip.unknown };
   if (status.shutOut === true) return { tone: 'bad', icon: IconAlertTriangle, words: t.frame.chip.shutOut };
   if (status.leftBehind === true) return { tone: 'risk', icon: IconAlertTriangle, words: t.frame.chip.leftBehind };
+  if (isNumberingStopped(status))
+    return { tone: 'risk', icon: IconAlertTriangle, words: t.frame.chip.numberingStopped };
   if (isArriving(status)) return { tone: 'quiet', icon: IconRefresh, words: arrivalWords(t, status.arriving) };
   if (status.decisions > 0)
     return { tone: 'risk', icon: IconGitMerge, words: t.frame.chip.decisions(status.decisions) };
@@ -71,6 +73,9 @@ export function chipLook(t: Catalogue, status: SyncStatus | undefined, answering
 function isArriving(status: SyncStatus): status is SyncStatus & { arriving: Arriving } {
   return status.state === 'sharing' && status.arriving !== undefined && status.arriving.records < status.arriving.of;
 }
+
+const isNumberingStopped = (status: SyncStatus): boolean =>
+  (status.notices ?? []).some(({ name }) => name === 'restored_recovering' || name === 'restored_stopped');
 
 const sharesWithNobody = (status: SyncStatus): boolean => (status.peers ?? []).length === 0;
 

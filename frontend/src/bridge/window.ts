@@ -51,10 +51,12 @@ export function beforeWindowCloses(handOver: () => Promise<void>): () => void {
 }
 
 /** Opens a web or mail address outside the program. */
-export function openLink(address: string): void {
+export async function openLink(address: string): Promise<void> {
   const opened = methods()?.OpenLink?.(address);
-  if (opened !== undefined) void opened.catch(() => undefined);
-  else window.open(address, '_blank', 'noopener,noreferrer');
+  if (opened === undefined) window.open(address, '_blank', 'noopener,noreferrer');
+  await opened?.catch((cause: unknown) => {
+    throw problemOf(cause);
+  });
 }
 
 /** The path that a holdfast:// link asked for, once; '' where there is none. */

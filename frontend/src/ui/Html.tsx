@@ -2,6 +2,7 @@ import { useNavigate } from '@tanstack/react-router';
 import type { MouseEvent } from 'react';
 import { openLink } from '@/bridge/window';
 import { useText } from '@/state/language';
+import { toastError } from '@/state/toasts';
 import { usePathOf } from './kinds';
 
 /** HTML that the program rendered from Markdown and made safe. Links open outside, but for numbers of records and pages of the manual, which open here. */
@@ -26,7 +27,7 @@ export function Html({ html, className = 'prose' }: { html: string; className?: 
     }
     if (link === null || link.origin === location.origin) return;
     event.preventDefault();
-    openLink(link.href);
+    openLink(link.href).catch(toastError);
   };
   // The links inside are what is clicked, by mouse or keyboard; the click only passes through here.
   // eslint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-static-element-interactions

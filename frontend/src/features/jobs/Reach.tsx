@@ -4,6 +4,7 @@ import type { MouseEvent } from 'react';
 import type { Job } from '@/bridge/contract.visits';
 import { inWindow, openLink } from '@/bridge/window';
 import { useText } from '@/state/language';
+import { toastError } from '@/state/toasts';
 import classes from './jobs.module.css';
 
 const mapAddress = 'https://www.openstreetmap.org/search?query=';
@@ -20,7 +21,7 @@ export function Reach({ job, short = false }: { job: Job; /** only the signs */ 
   const inHere = (href: string) => (event: MouseEvent) => {
     if (!inWindow()) return; // a browser follows the link
     event.preventDefault();
-    openLink(href);
+    openLink(href).catch(toastError);
   };
   const ways = [
     ...(phone === ''

@@ -237,6 +237,26 @@ export const faults: Readonly<Record<string, Fault>> = {
     "Nodes hold different agreed changes, as after an old copy of a node's data was put back. Nothing is lost, but it does not mend itself: whoever looks after the nodes goes on with “holdfast runbook nodes-apart”.",
     'Knoten haben Verschiedenes vereinbart, wie nach dem Zurückspielen einer alten Kopie der Daten eines Knotens. Nichts ist verloren, aber es heilt nicht von selbst: Wer die Knoten betreut, folgt „holdfast runbook nodes-apart“.',
   ),
+  restored_recovering: fault(
+    'sync',
+    'This node appears to have been restored from an old copy: it lacks committed changes that other devices hold. It has stopped issuing ticket numbers while it recovers them. Your work is saved. Keep those devices connected.',
+    'Dieser Knoten wurde offenbar aus einer alten Kopie wiederhergestellt: Ihm fehlen bestätigte Änderungen, die andere Geräte haben. Bis er sie zurückgeholt hat, vergibt er keine Ticketnummern. Ihre Arbeit ist gespeichert. Lassen Sie diese Geräte verbunden.',
+  ),
+  restored_stopped: fault(
+    'devices',
+    'This node appears to have been restored from an old copy: it lacks committed changes that other devices hold. It has stopped issuing ticket numbers. Your work is saved. An administrator needs to follow “holdfast runbook restored-node”.',
+    'Dieser Knoten wurde offenbar aus einer alten Kopie wiederhergestellt: Ihm fehlen bestätigte Änderungen, die andere Geräte haben. Er vergibt keine Ticketnummern mehr. Ihre Arbeit ist gespeichert. Die Administration muss „holdfast runbook restored-node“ befolgen.',
+  ),
+  restored_unresolved: fault(
+    'devices',
+    'This node appears to have been restored from an old copy: it lacks committed changes that other devices hold. Ticket numbers may be issued twice. An administrator needs to follow “holdfast runbook restored-node”.',
+    'Dieser Knoten wurde offenbar aus einer alten Kopie wiederhergestellt: Ihm fehlen bestätigte Änderungen, die andere Geräte haben. Ticketnummern werden möglicherweise doppelt vergeben. Die Administration muss „holdfast runbook restored-node“ befolgen.',
+  ),
+  restored_recovered: fault(
+    'understood',
+    'This node lacked committed changes, as after a restore from an old copy, and has recovered them from other devices. A ticket that had to be renumbered is still found by its former number.',
+    'Diesem Knoten fehlten bestätigte Änderungen, wie nach der Wiederherstellung aus einer alten Kopie. Er hat sie von anderen Geräten zurückgeholt. Ein neu nummeriertes Ticket ist auch unter seiner früheren Nummer zu finden.',
+  ),
   unproven_generation: fault(
     'copy',
     'Somebody claims a recovery that your organisation never made. It was not believed.',

@@ -34,6 +34,7 @@ export const frame = area(
       unreachable: 'Not answering',
       shutOut: 'Shut out',
       leftBehind: 'Begun anew without this node',
+      numberingStopped: 'Numbering stopped',
     },
     outage: {
       title: 'What changes while you are cut off',
@@ -100,6 +101,7 @@ export const frame = area(
       historyArriving: 'Verlauf kommt an',
       shutOut: 'Gesperrt',
       leftBehind: 'Ohne diesen Knoten neu begonnen',
+      numberingStopped: 'Nummernvergabe angehalten',
     },
     outage: {
       title: 'Was sich ohne Verbindung ändert',

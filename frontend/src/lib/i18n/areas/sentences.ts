@@ -38,6 +38,10 @@ const whole: Record<string, string> = {
   'The end lies before the start. Correct one of the two.':
     'Das Ende liegt vor dem Beginn. Berichtigen Sie eines von beiden.',
   'Up to date.': 'Aktuell.',
+  "This device's copy of the attachment is damaged. It is downloaded again as soon as a device that has it is connected.":
+    'Die Kopie des Anhangs auf diesem Gerät ist beschädigt. Sie wird erneut heruntergeladen, sobald ein Gerät verbunden ist, das den Anhang hat.',
+  "The link could not be opened. Choose a default browser or mail program in the system's settings.":
+    'Der Link konnte nicht geöffnet werden. Legen Sie in den Systemeinstellungen einen Standardbrowser oder ein Mailprogramm fest.',
   'This macro is not for records of this kind.': 'Dieses Makro ist nicht für Datensätze dieser Art.',
   'These two are one already. Undo that merge first to have it the other way round.':
     'Diese beiden sind schon eins. Trennen Sie sie erst, wenn es umgekehrt sein soll.',
@@ -238,6 +242,21 @@ const patterns: readonly [RegExp, (...m: Words) => string][] = [
     /^This site was begun anew without this node, which decides nothing any more\. To make it a node again, stop it and run holdfast rejoin with an invite for a node\.$/,
     () =>
       'Dieser Standort wurde ohne diesen Knoten neu begonnen; er entscheidet nichts mehr. Soll er wieder ein Knoten werden, beenden Sie ihn und starten Sie holdfast rejoin mit einer Einladung für einen Knoten.',
+  ],
+  [
+    /^This node appears to have been restored from an old copy: .+? hold \((.+)\)\. It has stopped issuing ticket numbers while it recovers them\. Your work is saved\. Keep those devices connected\.$/,
+    (devices) =>
+      `Dieser Knoten wurde offenbar aus einer alten Kopie wiederhergestellt: Ihm fehlen bestätigte Änderungen, die andere Geräte haben (${devices ?? ''}). Bis er sie zurückgeholt hat, vergibt er keine Ticketnummern. Ihre Arbeit ist gespeichert. Lassen Sie diese Geräte verbunden.`,
+  ],
+  [
+    /^This node appears to have been restored from an old copy: .+? hold \((.+)\)\. It has stopped issuing ticket numbers\. Your work is saved\. An administrator needs to follow "holdfast runbook restored-node"\.$/,
+    (devices) =>
+      `Dieser Knoten wurde offenbar aus einer alten Kopie wiederhergestellt: Ihm fehlen bestätigte Änderungen, die andere Geräte haben (${devices ?? ''}). Er vergibt keine Ticketnummern mehr. Ihre Arbeit ist gespeichert. Die Administration muss „holdfast runbook restored-node“ befolgen.`,
+  ],
+  [
+    /^This node appears to have been restored from an old copy: .+? hold \((.+)\)\. Ticket numbers may be issued twice\. An administrator needs to follow "holdfast runbook restored-node"\.$/,
+    (devices) =>
+      `Dieser Knoten wurde offenbar aus einer alten Kopie wiederhergestellt: Ihm fehlen bestätigte Änderungen, die andere Geräte haben (${devices ?? ''}). Ticketnummern werden möglicherweise doppelt vergeben. Die Administration muss „holdfast runbook restored-node“ befolgen.`,
   ],
   [
     /^A part of the stored data was damaged\. It comes back from what this computer noted and from other devices; the damaged files are kept in (.+)\.$/,

@@ -1,0 +1,200 @@
+package program
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"holdfast/app/api"
+	"holdfast/backend/people"
+	"holdfast/backend/record"
+	"holdfast/sync/lostcommit"
+	"holdfast/sync/session"
+	"holdfast/sync/syncer"
+)
+
+// The names of the checks about a node that was restored from an old copy.
+const (
+	checkRestoredRecovering = "restored_recovering"
+	checkRestoredStopped    = "restored_stopped"
+	checkRestoredUnresolved = "restored_unresolved"
+	checkRestoredRecovered  = "restored_recovered"
+)
+
+const (
+	// ownGenerationName is the store's named value with the generation that this node began by itself.
+	ownGenerationName = "own_generation"
+	// generationsDailyMax bounds the generations that are begun without an administrator.
+	generationsDailyMax = 8
+)
+
+// openTracker comes before the Raft member starts, so that a node that was stopped decides nothing after a restart either.
+func (sh *sharing) openTracker() (err error) {
+	s := sh.site
+	sh.lost, err = lostcommit.Open(lostcommit.Config{
+		Store: s.store, Devices: s.roster, Generations: s.book, Excluded: s.untrusted, Wall: s.program.config.Wall, Log: s.program.config.Log,
+	})
+	return err
+}
+
+// untrusted reports whether a device is revoked or left behind. A tentative revocation counts, because a stopped leader cannot commit one.
+func (s *site) untrusted(device record.DeviceID) bool {
+	state, err := s.store.View(people.DeviceRecord(device))
+	return s.out(device) || s.trust.Revoked(device) || err == nil && state != nil && len(state.Shown(people.FieldRevoked)) > 0
+}
+
+// startTracker recovers lost commits for as long as this device is a node.
+func (sh *sharing) startTracker(_, life context.Context) error {
+	switch {
+	case sh.node != nil:
+		sh.running.Go(func() {
+			sh.lost.Run(life, lostcommit.Host{
+				Group: sh.node, Peers: sh.syncer, Begin: sh.beginGeneration,
+				MayBegin: func() bool { return sh.alone() && sh.mayBeginGeneration() },
+				Changed:  func() { sh.site.program.changes.send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true}) },
+			})
+		})
+	case sh.fenced() && sh.site.refounder(sh.site.program.device.ID()):
+		sh.running.Go(func() { sh.succeedOwnGeneration(life) })
+	}
+	return nil
+}
+
+// mayBeginGeneration reports whether no other node would be left behind. Peers count too: nodes may have joined since the copy was made.
+func (sh *sharing) mayBeginGeneration() bool {
+	s, recent := sh.site, 0
+	for _, statement := range s.book.Lineage() {
+		if s.program.config.Wall().Sub(time.Unix(statement.Begun, 0)).Abs() < 24*time.Hour {
+			recent++
+		}
+	}
+	others := slices.ContainsFunc(sh.syncer.Status().Peers, func(p syncer.PeerStatus) bool {
+		return p.Role == Node && p.Device != s.program.device.ID() && !s.out(p.Device)
+	})
+	return sh.issuer != nil && recent < generationsDailyMax && !others && sh.soleNode()
+}
+
+// beginGeneration does what holdfast recover does, on the running node. Learning of the statement makes the node enter its site again, where
+// joinOwnGeneration completes the step; after a crash the next start does.
+func (sh *sharing) beginGeneration(ctx context.Context, abandoned []record.Frontier) error {
+	s := sh.site
+	if sh.fenced() && sh.node != nil {
+		return nil // it is standing down already
+	}
+	if sh.node != nil {
+		if err := sh.node.Barrier(ctx); err != nil {
+			return err
+		}
+	}
+	r := &recovery{program: s.program, store: s.store, membership: s.trust.Membership(), authority: sh.issuer.Authority}
+	number, signed, err := r.sign(ctx, s.book, abandoned)
+	if err != nil {
+		return err
+	}
+	if err := s.store.SetMeta(ctx, ownGenerationName, strconv.AppendUint(nil, number, 10)); err != nil {
+		return err
+	}
+	if err := s.store.Sync(); err != nil {
+		return err
+	}
+	s.program.config.Log.Warn("This node begins a new generation, in which desktops hand over the commits that it lacks.")
+	return s.book.Learn(ctx, [][]byte{signed})
+}
+
+// joinOwnGeneration makes this node the first voter of a generation that it has just begun, with a new Raft log.
+func (sh *sharing) joinOwnGeneration(context.Context, context.Context) error {
+	newest := sh.site.book.Generation()
+	own, err := sh.site.store.Meta(ownGenerationName)
+	if err != nil || !sh.fenced() || string(own) != strconv.FormatUint(newest, 10) {
+		return err
+	}
+	if err := (&recovery{program: sh.site.program}).leaveGroup(); err != nil {
+		return err
+	}
+	sh.place.Generation, sh.place.Refounds = newest, true
+	return sh.remember()
+}
+
+// succeedOwnGeneration is for the only node of a cluster whose copy is older than a generation that it began itself. It has stood down, and nobody
+// else can lead: so it catches up with the desktops, and then begins the next generation.
+func (sh *sharing) succeedOwnGeneration(life context.Context) {
+	for settled := 0; ; {
+		select {
+		case <-life.Done():
+			return
+		case <-time.After(leaveTick):
+		}
+		if settled++; !sh.caughtUpWithPeers() {
+			settled = 0
+		}
+		if settled < 2 || !sh.mayBeginGeneration() {
+			continue
+		}
+		err := sh.beginGeneration(life, nil)
+		if err == nil {
+			sh.site.program.leaving.Go(sh.site.program.heal)
+			return
+		}
+		sh.try(life, "a new generation could not be begun yet", err)
+	}
+}
+
+// caughtUpWithPeers reports whether some peer is connected, and none holds commits that this device can still take in.
+func (sh *sharing) caughtUpWithPeers() bool {
+	var spaces []session.SpaceStatus
+	for _, peer := range sh.syncer.Status().Peers {
+		spaces = append(spaces, sh.syncer.Spaces(peer.Device)...)
+	}
+	return len(spaces) > 0 && !slices.ContainsFunc(spaces, func(s session.SpaceStatus) bool {
+		return s.Theirs.Commit > s.Mine.Commit && !sh.site.book.Left(s.Mine)
+	})
+}
+
+// lostCommits says that desktops hold commits which this node lacks, if that is so.
+func (sh *sharing) lostCommits() []api.Check {
+	if sh.node == nil {
+		return nil
+	}
+	status := sh.lost.Status()
+	if len(status.Witnesses) == 0 {
+		return nil
+	}
+	names := make([]string, 0, len(status.Witnesses))
+	for _, peer := range sh.syncer.Status().Peers {
+		if slices.Contains(status.Witnesses, peer.Device) {
+			names = append(names, sh.peer(&peer).Name)
+		}
+	}
+	found := "This node appears to have been restored from an old copy: it lacks changes that were committed and that other devices hold (" +
+		cmp.Or(strings.Join(names, ", "), status.Witnesses[0].String()) + "). "
+	const runbook = "An administrator needs to follow \"holdfast runbook restored-node\"."
+	switch {
+	case !status.Stopped:
+		return []api.Check{{Name: checkRestoredUnresolved, Sentence: found + "Ticket numbers may be issued twice. " + runbook}}
+	case status.Manual:
+		return []api.Check{{Name: checkRestoredStopped, Sentence: found + "It has stopped issuing ticket numbers. Your work is saved. " + runbook}}
+	}
+	return []api.Check{{
+		Name:     checkRestoredRecovering,
+		Sentence: found + "It has stopped issuing ticket numbers while it recovers them. Your work is saved. Keep those devices connected.",
+	}}
+}
+
+// recoveredCommits says for a week that lost commits were recovered.
+func (sh *sharing) recoveredCommits() []api.Check {
+	if sh.node == nil {
+		return nil
+	}
+	status := sh.lost.Status()
+	if len(status.Witnesses) > 0 || sh.site.program.config.Wall().Sub(status.Recovered).Abs() > putBackTold {
+		return nil
+	}
+	return []api.Check{{
+		Name: checkRestoredRecovered,
+		Sentence: "This node lacked committed changes, as after a restore from an old copy, and has recovered them from other devices. " +
+			"A ticket that had to be renumbered is still found by its former number.",
+	}}
+}

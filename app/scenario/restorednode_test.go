@@ -1,0 +1,201 @@
+package scenario
+
+import (
+	"net/http"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"holdfast/app/api"
+)
+
+// copyOf copies the folder of a running device, which is stopped for it.
+func (d *device) copyOf(t *testing.T) string {
+	t.Helper()
+	d.running.stop(t)
+	copied := t.TempDir()
+	if err := os.CopyFS(copied, os.DirFS(d.folder)); err != nil {
+		t.Fatal(err)
+	}
+	d.start(t)
+	return copied
+}
+
+// restoreFrom stops a device and replaces its folder.
+func (d *device) restoreFrom(t *testing.T, copied string) {
+	t.Helper()
+	d.running.stop(t)
+	if err := os.RemoveAll(d.folder); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.CopyFS(d.folder, os.DirFS(copied)); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// awaitNotice waits for a notice. The device may be entering its site again meanwhile.
+func (d *device) awaitNotice(t *testing.T, name string) {
+	t.Helper()
+	await(t, d.name+" shows the notice "+name, agreeTime, func() bool { return d.notice(name) != "" })
+}
+
+// tickets creates numbered tickets and gives their numbers by id.
+func (d *device) tickets(t *testing.T, numbers map[string]string, titles ...string) {
+	t.Helper()
+	for _, title := range titles {
+		id := d.create(t, map[string]any{"title": title}).ID
+		numbers[id] = d.awaitNumber(t, id)
+	}
+}
+
+func (d *device) keepsNumbers(t *testing.T, numbers map[string]string) {
+	t.Helper()
+	for id, want := range numbers {
+		if got := d.awaitNumber(t, id); got != want {
+			t.Errorf("on %s, %s has become %s", d.name, want, got)
+		}
+	}
+}
+
+func founderAndLaptop(t *testing.T) (founder, laptop *device) {
+	t.Helper()
+	founder = desktopOn("Founder", foundSite(t, siteCode, "Ada Lovelace"))
+	founder.start(t)
+	laptop = (&cluster{nodes: []*device{founder}}).join(t, "Laptop", "Blaise Pascal")
+	laptop.numbered(t, "In the copy")
+	awaitSame(t, founder, laptop)
+	return founder, laptop
+}
+
+func TestARestoredNodeRecoversLaterCommitsWithTheirNumbers(t *testing.T) {
+	t.Parallel()
+	founder, laptop := founderAndLaptop(t)
+	copied := founder.copyOf(t)
+	founder.restoreFrom(t, copied) // nothing is later than the copy yet: the folder has merely moved
+	founder.start(t)
+	numbers := map[string]string{}
+	founder.tickets(t, numbers, "From the founder")
+	late := (&cluster{nodes: []*device{founder}}).join(t, "Late", "Carl Gauss")
+	late.pause(t)
+	offline := late.create(t, map[string]any{"title": "Written first, numbered last"}).ID
+	laptop.tickets(t, numbers, "From the laptop", "Another one")
+	late.resume(t)
+	numbers[offline] = late.awaitNumber(t, offline)
+	awaitSame(t, founder, laptop, late)
+	if notices := get[api.SyncStatus](t, founder, "/sync").Notices; len(notices) > 0 {
+		t.Errorf("a moved folder says %v", notices)
+	}
+
+	founder.restoreFrom(t, copied)
+	waiting := laptop.create(t, map[string]any{"title": "While the node was away"}).ID
+	founder.start(t)
+	founder.awaitNotice(t, "restored_recovered")
+	if number := founder.awaitNumber(t, waiting); !strings.HasSuffix(number, "06") {
+		t.Errorf("the sixth ticket is %s", number)
+	}
+	awaitSame(t, founder, laptop, late)
+	founder.keepsNumbers(t, numbers)
+	if recoveries := get[api.Care](t, founder, "/sync/care").Recoveries; len(recoveries) > 0 {
+		t.Errorf("a new generation was begun: %v", recoveries)
+	}
+}
+
+func TestARestoredNodeThatIssuedNumbersAgainMergesBothHistories(t *testing.T) {
+	t.Parallel()
+	founder, laptop := founderAndLaptop(t)
+	copied := founder.copyOf(t)
+	lost := map[string]string{}
+	// The second round restores a copy that is older than the generation which the first round began.
+	for round, titles := range [][]string{{"New"}, {"New", "Newer", "Newest"}} {
+		laptop.tickets(t, lost, "Lost", "Lost too")
+		awaitSame(t, founder, laptop)
+		laptop.pause(t)
+		founder.restoreFrom(t, copied)
+		founder.start(t)
+		issued := map[string]string{}
+		founder.tickets(t, issued, titles...)
+		laptop.resume(t)
+		awaitSame(t, founder, laptop)
+		if round == 0 {
+			founder.awaitNotice(t, "restored_recovered")
+		}
+		founder.keepsNumbers(t, issued)
+		for id := range lost {
+			founder.awaitNumber(t, id)
+		}
+		denseNumbers(t, founder, siteCode)
+	}
+}
+
+// The restored node hears of a node that joined after the copy was made, so it must not begin a generation of its own.
+func TestARestoredNodeStaysStoppedUntilTheWitnessIsRevoked(t *testing.T) {
+	t.Parallel()
+	founder, laptop := founderAndLaptop(t)
+	founder.running.stop(t)
+	founder.args = []string{"node", "--listen", "127.0.0.1:0"}
+	founder.start(t)
+	copied := founder.copyOf(t)
+	laptop.numbered(t, "Lost")
+	second := &device{name: "Second", folder: t.TempDir(), args: []string{"node", "--listen", freeAddress(t), "--join", founder.invite(t, "node")}}
+	second.start(t)
+	await(t, "the laptop knows the second node", agreeTime, func() bool {
+		laptop.pause(t)
+		laptop.resume(t)
+		laptop.numbered(t, "Lost as well")
+		return len(get[api.SyncStatus](t, laptop, "/sync").Peers) == 2
+	})
+	laptop.pause(t)
+	second.running.stop(t)
+	founder.restoreFrom(t, copied)
+	founder.start(t)
+	founder.numbered(t, "Under a number that is taken")
+	laptop.resume(t)
+	founder.awaitNotice(t, "restored_stopped")
+	witness := get[api.SyncStatus](t, laptop, "/sync").Device.ID
+	laptop.running.stop(t)
+	founder.running.stop(t)
+
+	founder.start(t)
+	held := founder.create(t, map[string]any{"title": "Waits for a number"}).ID
+	founder.awaitNotice(t, "restored_stopped")
+	said := succeed(t, "status", "--data", founder.folder)
+	if !strings.Contains(said, "stopped issuing ticket numbers") || !strings.Contains(said, "Desktop Laptop") || strings.Contains(said, "Up to date") {
+		t.Errorf("the status is: %s", said)
+	}
+	if number := founder.ticket(t, held).Number; number != nil {
+		t.Errorf("the stopped node issued %s", *number)
+	}
+	succeed(t, "devices", "--data", founder.folder, "--shut-out", witness, "--as", "left", "--why", "Not ours")
+	founder.awaitNumber(t, held)
+}
+
+func TestThreeRestoredNodesRecoverLaterCommits(t *testing.T) {
+	t.Parallel()
+	c := startNodes(t, "")
+	laptop := c.join(t, "Laptop", "Ada Lovelace")
+	everyone := append(slices.Clone(c.nodes), laptop)
+	laptop.numbered(t, "In the copies")
+	awaitSame(t, everyone...)
+	var copies []string
+	for _, node := range c.nodes {
+		copies = append(copies, node.copyOf(t))
+	}
+	numbers := map[string]string{}
+	laptop.tickets(t, numbers, "Lost", "Lost too")
+	awaitSame(t, everyone...)
+	for i, node := range c.nodes {
+		var status api.SyncStatus
+		if node.call(t, http.MethodGet, "/sync", nil, &status); len(status.Notices) > 0 {
+			t.Errorf("%s was only behind, and says %v", node.name, status.Notices)
+		}
+		node.restoreFrom(t, copies[i])
+	}
+	for _, node := range c.nodes {
+		node.start(t)
+	}
+	awaitSame(t, everyone...)
+	c.nodes[0].keepsNumbers(t, numbers)
+	laptop.numbered(t, "Afterwards")
+	denseNumbers(t, laptop, siteCode)
+}

@@ -1,0 +1,249 @@
+package lostcommit
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/record"
+	"holdfast/sync/node"
+	"holdfast/sync/session"
+)
+
+const (
+	// tick is how often the evidence is looked at while there is any.
+	tick = 500 * time.Millisecond
+	// sourcePatience is how long a witness may send nothing before another one is asked.
+	sourcePatience = 15 * time.Second
+	// repeatAfter is how long a witness that caused a stop cannot cause another one.
+	repeatAfter = 24 * time.Hour
+)
+
+// Group is the Raft cluster; *node.Node is one.
+type Group interface {
+	Leader() node.Leadership
+	Err() error
+	Members() ([]node.Member, error)
+	Barrier(ctx context.Context) error
+	Replay(ctx context.Context, space record.Space, edits []*record.Edit, at clock.Stamp) error
+	Resume()
+}
+
+// Peers are the node's sessions; *syncer.Syncer is one.
+type Peers interface {
+	Spaces(device record.DeviceID) []session.SpaceStatus
+	Reconnect(device record.DeviceID)
+}
+
+// Host is the program that the tracker runs in.
+type Host struct {
+	Group Group
+	Peers Peers
+	// MayBegin reports whether this node can begin a generation without leaving another node behind.
+	MayBegin func() bool
+	// Begin begins a generation that goes on from this node's history and leaves the frontiers behind.
+	Begin func(ctx context.Context, abandoned []record.Frontier) error
+	// Changed is called when Status has changed.
+	Changed func()
+}
+
+// Run works through the evidence until ctx ends. It sleeps while there is none.
+func (t *Tracker) Run(ctx context.Context, host Host) {
+	var told Status
+	for {
+		if err := errors.Join(t.step(ctx, host), t.save(ctx)); err != nil && ctx.Err() == nil {
+			t.cfg.Log.Warn("The recovery of lost commits is tried again.", "error", err)
+		}
+		host.Group.Resume()
+		now := t.Status()
+		if !slices.Equal(now.Witnesses, told.Witnesses) || now.Stopped != told.Stopped || now.Manual != told.Manual {
+			told = now
+			host.Changed()
+		}
+		var again <-chan time.Time
+		if len(t.copyOfEvidence()) > 0 {
+			again = time.After(tick)
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-t.wake:
+		case <-again:
+		}
+	}
+}
+
+func (t *Tracker) copyOfEvidence() []evidence {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	all := make([]evidence, len(t.evidence))
+	for i, e := range t.evidence {
+		all[i] = *e
+	}
+	return all
+}
+
+func (t *Tracker) step(ctx context.Context, host Host) error {
+	all := t.copyOfEvidence()
+	if len(all) == 0 {
+		return nil
+	}
+	// Only the leader, once it has applied its whole log, knows that commits which it lacks are not on their way.
+	leads := host.Group.Leader().Self
+	certain := leads && slices.ContainsFunc(all, func(e evidence) bool { return e.Confirmed == 0 }) && host.Group.Barrier(ctx) == nil
+	if host.Group.Err() != nil { // it applies nothing, and is about to copy everything from the others
+		leads, certain = false, false
+	}
+	members, err := host.Group.Members()
+	if err != nil {
+		return err
+	}
+	t.mu.Lock()
+	t.several = len(members) > 1
+	t.mu.Unlock()
+	for i := range all {
+		t.review(&all[i], host.Peers, certain)
+	}
+	if !leads {
+		return nil
+	}
+	if err := t.save(ctx); err != nil {
+		return err
+	}
+	if err := t.replayDownloaded(ctx, host); err != nil {
+		return err
+	}
+	t.chooseSource(host.Peers)
+	return t.supersede(ctx, host)
+}
+
+// review compares one piece of evidence with the store: it is dropped, confirmed, or found to have diverged.
+func (t *Tracker) review(seen *evidence, peers Peers, certain bool) {
+	excluded, superseded := t.cfg.Excluded(seen.Witness), t.cfg.Generations.Left(seen.Frontier)
+	handedOver := superseded && hasHandedOver(peers.Spaces(seen.Witness), seen.Frontier)
+	relation := session.Diverged
+	if !superseded {
+		relation = session.Compare(t.cfg.Store, seen.Frontier)
+	}
+	now := t.cfg.Wall()
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	e := witness{t, seen.Witness}.find(seen.Frontier.Space)
+	if e == nil || e.Frontier != seen.Frontier {
+		return // it was reported again meanwhile
+	}
+	recovered := handedOver || relation == session.Contained
+	if recovered && e.Confirmed != 0 {
+		t.recovered = now.Unix()
+	}
+	if recovered || excluded || superseded && (e.Confirmed == 0 || e.expired(now, t.limit())) {
+		t.evidence = slices.DeleteFunc(t.evidence, func(other *evidence) bool { return other == e })
+		return
+	}
+	e.Superseded, e.Diverged = superseded, e.Diverged || relation == session.Diverged
+	if certain && e.Confirmed == 0 {
+		if now.Sub(t.confirmed[e.Witness]) > repeatAfter {
+			t.confirmed[e.Witness] = now
+		}
+		e.Confirmed = t.confirmed[e.Witness].Unix()
+		t.cfg.Log.Error("A desktop holds commits that this node lacks: its data was restored from an old copy.",
+			"device", e.Witness, "space", e.Frontier.Space, "commit", e.Frontier.Commit)
+	}
+}
+
+// hasHandedOver reports whether a witness has left its old history, and this node holds the edits that became tentative with that.
+func hasHandedOver(spaces []session.SpaceStatus, abandoned record.Frontier) bool {
+	return slices.ContainsFunc(spaces, func(s session.SpaceStatus) bool { return s.Space == abandoned.Space && s.Received })
+}
+
+// chooseSource picks the witness to download from: one at a time, connected ones first, and each in its turn.
+func (t *Tracker) chooseSource(peers Peers) {
+	var candidates, connected []record.DeviceID
+	for _, e := range t.copyOfEvidence() {
+		if !e.replayable() {
+			continue
+		}
+		if candidates = append(candidates, e.Witness); len(peers.Spaces(e.Witness)) > 0 {
+			connected = append(connected, e.Witness)
+		}
+	}
+	now := t.cfg.Wall()
+	t.mu.Lock()
+	if len(candidates) == 0 || slices.Contains(candidates, t.source) && now.Sub(t.progress[t.source]).Abs() < sourcePatience {
+		t.mu.Unlock()
+		return
+	}
+	if len(connected) > 0 {
+		candidates = connected
+	}
+	source := slices.MinFunc(candidates, func(a, b record.DeviceID) int { return t.progress[a].Compare(t.progress[b]) })
+	t.source, t.progress[source] = source, now
+	for _, e := range t.evidence {
+		if e.Witness != source {
+			e.download = nil
+		}
+	}
+	t.mu.Unlock()
+	peers.Reconnect(source)
+}
+
+// replayDownloaded replays the source's commits once those of all its spaces are here.
+func (t *Tracker) replayDownloaded(ctx context.Context, host Host) error {
+	t.mu.Lock()
+	var ready []*evidence
+	for _, e := range t.evidence {
+		if e.Witness == t.source && e.replayable() {
+			ready = append(ready, e)
+		}
+	}
+	if len(ready) == 0 || slices.ContainsFunc(ready, func(e *evidence) bool { return !e.downloaded() }) {
+		t.mu.Unlock()
+		return nil
+	}
+	var scripts []*script
+	for _, e := range ready {
+		if s, joins := scriptOf(e, t.cfg.Store.Frontier(e.Frontier.Space)); joins {
+			scripts = append(scripts, s)
+		}
+	}
+	t.replaying = true
+	t.mu.Unlock()
+
+	err := t.replay(ctx, host.Group, scripts)
+
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.replaying = false
+	if err != nil {
+		return err
+	}
+	for _, e := range ready {
+		e.Diverged = e.Diverged || e.downloaded() && session.Compare(t.cfg.Store, e.Frontier) != session.Contained
+		e.download = nil
+	}
+	t.source = record.DeviceID{}
+	t.signal()
+	return nil
+}
+
+// supersede begins a new generation for the histories that have diverged, after whatever can be replayed.
+func (t *Tracker) supersede(ctx context.Context, host Host) error {
+	may, now := host.MayBegin(), t.cfg.Wall()
+	t.mu.Lock()
+	var abandoned []record.Frontier
+	waits := false
+	for _, e := range t.evidence {
+		waits = waits || e.Confirmed == 0 || e.replayable() && !e.expired(now, t.limit())
+		if e.Confirmed != 0 && e.Diverged && !e.Superseded {
+			abandoned, may = append(abandoned, e.Frontier), may && !e.Trimmed
+		}
+	}
+	t.manual = len(abandoned) > 0 && !may
+	t.mu.Unlock()
+	if waits || !may || len(abandoned) == 0 {
+		return nil
+	}
+	return host.Begin(ctx, abandoned)
+}

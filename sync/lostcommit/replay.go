@@ -1,0 +1,99 @@
+package lostcommit
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/record"
+	"holdfast/sync/node"
+	"holdfast/sync/session"
+)
+
+// script is the part of a witness's history of one space that is still to be replayed.
+type script struct {
+	space record.Space
+	rows  []session.CommitRow
+}
+
+// scriptOf gives the downloaded commits that lead from this node's frontier to the witness's; false where they do not.
+func scriptOf(e *evidence, mine record.Frontier) (*script, bool) {
+	d, theirs := e.download, e.Frontier
+	if d.from > mine.Commit+1 || theirs.Commit <= mine.Commit {
+		return nil, false
+	}
+	rows, chain := d.rows[mine.Commit+1-d.from:theirs.Commit+1-d.from], mine.Chain
+	for i := range rows {
+		chain = record.ChainHash(chain, rows[i].Outcome)
+	}
+	return &script{theirs.Space, rows}, chain == theirs.Chain
+}
+
+// replay decides the scripts' edits again. Spaces are interleaved by time, because a decision reads people and devices in another space. A space
+// whose replay fails for good is given up; the error is one that may pass.
+func (t *Tracker) replay(ctx context.Context, group Group, scripts []*script) error {
+	for len(scripts) > 0 {
+		next := slices.MinFunc(scripts, func(a, b *script) int { return cmp.Compare(a.rows[0].Time, b.rows[0].Time) })
+		err := t.replayEntry(ctx, group, next)
+		if err != nil && !permanent(err) {
+			return err
+		}
+		if err != nil {
+			t.cfg.Log.Warn("A lost commit cannot be replayed.", "space", next.space, "error", err)
+			next.rows = nil
+		}
+		scripts = slices.DeleteFunc(scripts, func(s *script) bool { return len(s.rows) == 0 })
+	}
+	return nil
+}
+
+func permanent(err error) bool {
+	return !slices.Contains([]fault.Code{fault.Unavailable, fault.DiskFull, node.NotLeader}, fault.CodeOf(err))
+}
+
+// replayEntry replays the script's first commits that share one time: they were one entry.
+func (t *Tracker) replayEntry(ctx context.Context, group Group, s *script) error {
+	at := s.rows[0].Time
+	var edits []*record.Edit
+	for ; len(s.rows) > 0 && s.rows[0].Time == at; s.rows = s.rows[1:] {
+		edit, err := t.tentative(ctx, s)
+		if err != nil {
+			return err
+		}
+		edits = append(edits, edit)
+	}
+	return group.Replay(ctx, s.space, edits, at)
+}
+
+// tentative gives the edit of the script's first commit, which the store verifies and keeps like any edit that it receives.
+func (t *Tracker) tentative(ctx context.Context, s *script) (*record.Edit, error) {
+	place, err := record.DecodeOutcomePlace(s.rows[0].Outcome)
+	if err != nil {
+		return nil, err
+	}
+	if _, held := t.cfg.Store.PendingEdit(place.Edit); !held {
+		if _, err := t.cfg.Store.Receive(ctx, t.cfg.Devices.KeyOf, s.space, signedRun(s.rows, place.Edit.Incarnation)); err != nil {
+			return nil, err
+		}
+	}
+	edit, held := t.cfg.Store.PendingEdit(place.Edit)
+	if !held || edit.Space != s.space || edit.Sealed.Hash() != place.Hash {
+		return nil, fault.New(fault.Conflict, "lostcommit.replay", "This node holds another edit under the id of a lost one.")
+	}
+	return edit, nil
+}
+
+// signedRun gives an incarnation's first edits among the rows, up to one with a signature, which covers those before it.
+func signedRun(rows []session.CommitRow, of record.Incarnation) (run []record.Sealed) {
+	for _, row := range rows {
+		place, err := record.DecodeOutcomePlace(row.Outcome)
+		if err != nil || place.Edit.Incarnation != of || row.Sealed == nil {
+			continue
+		}
+		if run = append(run, *row.Sealed); len(row.Sealed.Signature) > 0 {
+			break
+		}
+	}
+	return run
+}

@@ -1,0 +1,131 @@
+package lostcommit
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"slices"
+	"sync"
+	"time"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/record"
+	"holdfast/backend/store"
+	"holdfast/sync/session"
+)
+
+// storedName is the store's named value that holds the confirmed evidence.
+const storedName = "lost_commits"
+
+type stored struct {
+	Evidence  []*evidence `cbor:"1,keyasint,omitempty"`
+	Recovered int64       `cbor:"2,keyasint,omitempty"` // Unix time
+	Several   bool        `cbor:"3,keyasint,omitempty"`
+}
+
+// Config says what a Tracker needs.
+type Config struct {
+	Store       *store.Store
+	Devices     session.Devices
+	Generations session.Generations
+	// Excluded reports whether a device's word counts for nothing, as when it is revoked.
+	Excluded func(record.DeviceID) bool
+	Wall     clock.Wall
+	Log      *slog.Logger
+}
+
+// Tracker collects the evidence of one node and acts on it. It is safe for concurrent use.
+type Tracker struct {
+	cfg  Config
+	wake chan struct{}
+
+	mu        sync.Mutex
+	evidence  []*evidence
+	recovered int64 // when commits were last recovered
+	several   bool  // the Raft cluster has other members
+	manual    bool  // only an administrator can begin the generation that is needed
+	replaying bool
+	source    record.DeviceID               // the witness whose commits are being downloaded
+	progress  map[record.DeviceID]time.Time // when each witness was last asked for commits or sent some
+	confirmed map[record.DeviceID]time.Time // when each witness first caused a stop, so that it cannot renew it
+}
+
+// Open loads the evidence of earlier runs, so that a stop outlasts a restart.
+func Open(cfg Config) (*Tracker, error) {
+	var before stored
+	raw, err := cfg.Store.Meta(storedName)
+	if err == nil && len(raw) > 0 {
+		err = record.Decode(raw, &before)
+	}
+	return &Tracker{
+		cfg: cfg, wake: make(chan struct{}, 1), evidence: before.Evidence, recovered: before.Recovered, several: before.Several,
+		progress: map[record.DeviceID]time.Time{}, confirmed: map[record.DeviceID]time.Time{},
+	}, err
+}
+
+// Stopped reports whether this node must not decide edits while it leads.
+func (t *Tracker) Stopped() bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.stopped()
+}
+
+func (t *Tracker) stopped() bool { return t.replaying || mustStop(t.evidence, t.cfg.Wall(), t.limit()) }
+
+func (t *Tracker) limit() time.Duration {
+	if t.several {
+		return stopSeveralNodes
+	}
+	return stopSingleNode
+}
+
+// Status is what people are told.
+type Status struct {
+	Witnesses []record.DeviceID // those that hold commits which this node is confirmed to lack
+	Stopped   bool
+	Manual    bool      // the commits do not come back without an administrator
+	Recovered time.Time // when commits were last recovered; zero: never
+}
+
+// Status gives the state of the recovery.
+func (t *Tracker) Status() Status {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	var s Status
+	for _, e := range t.evidence {
+		if e.Confirmed != 0 && !slices.Contains(s.Witnesses, e.Witness) {
+			s.Witnesses = append(s.Witnesses, e.Witness)
+		}
+	}
+	s.Stopped, s.Manual = len(s.Witnesses) > 0 && t.stopped(), t.manual
+	if t.recovered != 0 {
+		s.Recovered = time.Unix(t.recovered, 0)
+	}
+	return s
+}
+
+func (t *Tracker) signal() {
+	select {
+	case t.wake <- struct{}{}:
+	default:
+	}
+}
+
+// save stores the confirmed evidence, unless the store has the same.
+func (t *Tracker) save(ctx context.Context) error {
+	t.mu.Lock()
+	confirmed := slices.DeleteFunc(slices.Clone(t.evidence), func(e *evidence) bool { return e.Confirmed == 0 })
+	empty := len(confirmed) == 0 && t.recovered == 0
+	raw, err := record.Encode(stored{confirmed, t.recovered, t.several})
+	t.mu.Unlock()
+	if err != nil {
+		return err
+	}
+	if empty {
+		raw = nil
+	}
+	if before, err := t.cfg.Store.Meta(storedName); err != nil || slices.Equal(before, raw) {
+		return err
+	}
+	return errors.Join(t.cfg.Store.SetMeta(ctx, storedName, raw), t.cfg.Store.Sync())
+}

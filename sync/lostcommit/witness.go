@@ -1,0 +1,107 @@
+package lostcommit
+
+import (
+	"slices"
+
+	"holdfast/backend/record"
+	"holdfast/sync/session"
+)
+
+// downloadBytesMax bounds the commits of one space that are held in memory. More than that come back through a new generation.
+const downloadBytesMax = 128 << 20
+
+// download holds a witness's commits from number from on.
+type download struct {
+	from  uint64
+	rows  []session.CommitRow
+	bytes int
+}
+
+func (d *download) next() uint64 { return d.from + uint64(len(d.rows)) }
+
+func (e *evidence) downloaded() bool {
+	return e.download != nil && e.download.next() > e.Frontier.Commit
+}
+
+// Witness gives what a session with a desktop reports to.
+func (t *Tracker) Witness(device record.DeviceID) session.Witness { return witness{t, device} }
+
+type witness struct {
+	*Tracker
+	device record.DeviceID
+}
+
+// find gives the evidence of a space, or nil. The caller holds mu.
+func (w witness) find(space record.Space) *evidence {
+	for _, e := range w.evidence {
+		if e.Witness == w.device && e.Frontier.Space == space {
+			return e
+		}
+	}
+	return nil
+}
+
+// Report implements session.Witness.
+func (w witness) Report(found session.Finding) {
+	if w.cfg.Excluded(w.device) {
+		return
+	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	e := w.find(found.Frontier.Space)
+	if e == nil {
+		if len(w.evidence) >= evidenceMax {
+			return
+		}
+		e = &evidence{Witness: w.device}
+		w.evidence = append(w.evidence, e)
+	}
+	e.Frontier, e.Superseded = found.Frontier, false
+	e.Diverged, e.Trimmed = e.Diverged || found.Diverged, e.Trimmed || found.Trimmed
+	w.signal()
+}
+
+// Wanted implements session.Witness.
+func (w witness) Wanted() (record.Space, bool) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	at := slices.IndexFunc(w.evidence, func(e *evidence) bool { return e.Witness == w.device && e.replayable() && !e.downloaded() })
+	if at < 0 || w.source != w.device {
+		return "", false
+	}
+	return w.evidence[at].Frontier.Space, true
+}
+
+// Take implements session.Witness.
+func (w witness) Take(m *session.Commits) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	e := w.find(m.Space)
+	if e == nil || !e.replayable() || w.source != w.device {
+		return
+	}
+	if e.download == nil || e.download.next() != m.From {
+		e.download = &download{from: m.From}
+	}
+	for _, row := range m.Rows {
+		e.download.rows, e.download.bytes = append(e.download.rows, row), e.download.bytes+len(row.Outcome)
+		if row.Sealed != nil {
+			e.download.bytes += len(row.Sealed.Header) + len(row.Sealed.Payload)
+		}
+	}
+	if e.download.bytes > downloadBytesMax {
+		e.download, e.Diverged = nil, true
+	}
+	w.progress[w.device] = w.cfg.Wall()
+	w.signal()
+}
+
+// Unavailable implements session.Witness.
+func (w witness) Unavailable(space record.Space, trimmed bool) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if e := w.find(space); e != nil {
+		e.download, e.Diverged, e.Trimmed = nil, true, e.Trimmed || trimmed
+		w.signal()
+	}
+}

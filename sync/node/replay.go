@@ -1,0 +1,58 @@
+package node
+
+import (
+	"context"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/record"
+	"holdfast/backend/store"
+)
+
+// stopped reports whether the leader must leave tentative edits undecided for now.
+func (n *Node) stopped() bool { return n.cfg.Stopped != nil && n.cfg.Stopped() }
+
+// Deciding reports whether this node leads and is not stopped. Only then is its state a basis for what the system does on its own.
+func (n *Node) Deciding() bool { return n.Leader().Self && !n.stopped() }
+
+// Resume makes the leader ask Config.Stopped again.
+func (n *Node) Resume() {
+	select {
+	case n.resume <- struct{}{}:
+	default:
+	}
+}
+
+// Replay decides tentative edits of a space in the given order, as received at the given time (at the latest now), and returns once they are
+// committed. It is for a stopped leader. Faults: NotLeader, fault.Unavailable, fault.Conflict (an edit cannot be decided).
+func (n *Node) Replay(ctx context.Context, space record.Space, edits []*record.Edit, at clock.Stamp) error {
+	const op = "node.Replay"
+	w := &lane{node: n, space: space, generation: n.generation()}
+	for last := edits[len(edits)-1].ID; w.sequence(last.Incarnation) < last.Sequence; {
+		s, rest := w.situation(min(at, clock.At(n.cfg.Wall()))), edits
+		s.Awaits = nil // the order is given
+		s.Pending = func(_ store.PendingCursor, most int) (page []*record.Edit) {
+			page, rest = rest[:min(most, len(rest))], rest[min(most, len(rest)):]
+			return page
+		}
+		plan, err := n.planner.Plan(ctx, s)
+		if err != nil {
+			return fault.Wrap(err, fault.Unavailable, op, "This node is closing.")
+		}
+		if plan.Empty() || plan.Waiting > 0 {
+			return fault.New(fault.Conflict, op, "An edit depends on something that this node does not have.")
+		}
+		encoded, err := n.cfg.Formats[n.format()-1].Encode(&plan.Entry)
+		if err != nil {
+			return err
+		}
+		future := n.raft.Apply(encoded, n.cfg.Timing.Apply)
+		if err := n.await(ctx, future, op); err != nil {
+			return err
+		}
+		if v, _ := future.Response().(verdict); !v.applied {
+			return fault.New(fault.Conflict, op, "Another entry was committed first.")
+		}
+	}
+	return nil
+}

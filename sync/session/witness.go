@@ -1,0 +1,149 @@
+package session
+
+import (
+	"crypto/sha256"
+	"slices"
+
+	"holdfast/backend/record"
+)
+
+// Witness is told what a session of a node learns about commits that the peer holds and the node lacks, as after the node's data was restored
+// from an old copy. Package lostcommit implements it.
+type Witness interface {
+	// Report is called before any edit of the peer is taken in.
+	Report(Finding)
+	// Wanted gives the space whose commits are to be downloaded from the peer now. A session that begins meanwhile does nothing else.
+	Wanted() (record.Space, bool)
+	// Take is given those commits, unverified.
+	Take(m *Commits)
+	// Unavailable says that the peer cannot give them one by one; trimmed, because it no longer keeps them.
+	Unavailable(space record.Space, trimmed bool)
+}
+
+// Finding says that a peer holds commits of a space that the node lacks.
+type Finding struct {
+	Frontier record.Frontier // the peer's
+	Diverged bool            // the node has other commits in their place
+	Trimmed  bool            // some of them may be in the peer's state only, and no longer in its log
+}
+
+// oldestCommit names the first commit in a desktop's log of a space, for a node. It is nil where the log is complete.
+func (s *Session) oldestCommit(space record.Space) *OldestCommit {
+	log, trims := s.replica.(interface {
+		LogStart(record.Space) (uint64, error)
+	})
+	if !trims || !s.cfg.Trusted || s.cfg.CommitsFromRaft {
+		return nil
+	}
+	first, err := log.LogStart(space)
+	if err == nil && first <= 1 {
+		return nil
+	}
+	return &OldestCommit{Number: first, Outcome: s.outcomeHash(space, first)}
+}
+
+// outcomeHash identifies a commit; it is zero where the log does not have it.
+func (s *Session) outcomeHash(space record.Space, number uint64) record.Hash {
+	commits, err := s.replica.Commits(space, number, 1)
+	if err != nil || len(commits) == 0 {
+		return record.Hash{}
+	}
+	return sha256.Sum256(commits[0].Outcome)
+}
+
+// reachesBack reports whether the peer's log is known to begin within the history that both sides share.
+func (s *Session) reachesBack(theirs Position) bool {
+	oldest := theirs.Oldest
+	return oldest == nil || oldest.Outcome != record.Hash{} && oldest.Outcome == s.outcomeHash(theirs.Frontier.Space, oldest.Number)
+}
+
+// Relation is how a peer's frontier relates to the history of a replica.
+type Relation int
+
+// The relations.
+const (
+	Contained Relation = iota // the history passes through it, or the log no longer tells
+	Ahead                     // it lies beyond the history's end
+	Diverged                  // the history has other commits there
+)
+
+// Compare relates a frontier to a replica's history. It hashes the commits that follow the frontier.
+func Compare(replica Replica, theirs record.Frontier) Relation {
+	mine := replica.Frontier(theirs.Space)
+	if theirs.Commit > mine.Commit {
+		return Ahead
+	}
+	at, chain := theirs.Commit, theirs.Chain
+	for at < mine.Commit {
+		commits, err := replica.Commits(theirs.Space, at+1, batchBytes)
+		if err != nil || len(commits) == 0 {
+			return Contained
+		}
+		for i := 0; i < len(commits) && at < mine.Commit; i++ {
+			at, chain = at+1, record.ChainHash(chain, commits[i].Outcome)
+		}
+	}
+	if chain != mine.Chain {
+		return Diverged
+	}
+	return Contained
+}
+
+// beginDownload limits a new session to the space whose commits are wanted from the peer, if there is one.
+func (s *Session) beginDownload() {
+	if s.cfg.Witness == nil {
+		return
+	}
+	if space, wanted := s.cfg.Witness.Wanted(); wanted && slices.Contains(s.cfg.Spaces, space) {
+		s.downloading, s.cfg.Spaces = space, []record.Space{space}
+	}
+}
+
+// downloadOver reports whether the session has served its purpose, and has to make way for an ordinary one.
+func (s *Session) downloadOver() bool {
+	if s.downloading == "" {
+		return false
+	}
+	space, _ := s.cfg.Witness.Wanted()
+	return space != s.downloading
+}
+
+// downloadFailed takes note that the peer cannot give the wanted commits. It is false in an ordinary session.
+func (s *Session) downloadFailed(trimmed bool) bool {
+	if s.downloading != "" {
+		s.cfg.Witness.Unavailable(s.downloading, trimmed)
+	}
+	return s.downloading != ""
+}
+
+// reportLost tells the witness of every shared space in which the peer holds commits that this node lacks. It fails where the histories have
+// diverged. Commits that a recovery has left behind, or of a generation that no statement explains, are no evidence.
+func (s *Session) reportLost(positions []Position) (err error) {
+	if s.cfg.Witness == nil {
+		return nil
+	}
+	for _, position := range positions {
+		theirs := position.Frontier
+		if s.shared[theirs.Space] == nil || theirs.Commit == 0 || s.cfg.Generations.Left(theirs) || theirs.Generation > max(s.cfg.Generation, 1) {
+			continue
+		}
+		relation := Compare(s.replica, theirs)
+		if relation != Contained {
+			s.cfg.Witness.Report(Finding{Frontier: theirs, Diverged: relation == Diverged, Trimmed: !s.reachesBack(position)})
+		}
+		if relation == Diverged {
+			err = ending(CodeHistoryDiffers, "session.Hello")
+		}
+	}
+	return err
+}
+
+// received reports whether this side holds every tentative edit that the peer has said it holds.
+func (s *Session) received(sh *sharing) bool {
+	for of, held := range sh.held {
+		if !sh.leaves(of) && s.replica.HeldSequence(sh.space, of) < held {
+			return false
+		}
+	}
+	return !sh.behind
+}
