@@ -122,9 +122,11 @@ type liar struct {
 	content []byte
 }
 
-func (l liar) Has(record.Hash) bool            { return true }
-func (l liar) Size(record.Hash) (int64, error) { return int64(len(l.content)), nil }
-func (l liar) Wanted(int) []record.Hash        { return nil }
+func (l liar) Has(record.Hash) bool                               { return true }
+func (l liar) Size(record.Hash) (int64, error)                    { return int64(len(l.content)), nil }
+func (l liar) Wanted(int) []record.Hash                           { return nil }
+func (l liar) Reopen(hash record.Hash) (io.ReadSeekCloser, error) { return l.Open(hash) }
+
 func (l liar) Open(record.Hash) (io.ReadSeekCloser, error) {
 	return struct {
 		io.ReadSeeker

@@ -4530,6 +4530,11 @@ export interface components {
             at: string;
             /** Format: int64 */
             bytes: number;
+            /**
+             * Format: int64
+             * @description attachments that are left out because this device's copy is damaged
+             */
+            damagedFiles?: number;
             file: string;
             /**
              * Format: int64
