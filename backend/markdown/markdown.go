@@ -30,6 +30,7 @@ func with(options ...goldmark.Option) *Renderer {
 	policy := bluemonday.NewPolicy()
 	policy.AllowElements("h1", "h2", "h3", "h4", "h5", "h6", "p", "br", "hr", "strong", "em", "del", "code", "pre", "blockquote")
 	policy.AllowLists()
+	policy.AllowAttrs("start").Matching(bluemonday.Integer).OnElements("ol")
 	policy.AllowTables()
 	policy.AllowURLSchemes("http", "https", "mailto", "tel")
 	policy.AllowRelativeURLs(true)

@@ -1,6 +1,9 @@
 package paper
 
 import (
+	"bufio"
+	"bytes"
+	"html"
 	"strconv"
 	"strings"
 
@@ -8,6 +11,7 @@ import (
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/extension"
 	tables "github.com/yuin/goldmark/extension/ast"
+	rendered "github.com/yuin/goldmark/renderer/html"
 	"github.com/yuin/goldmark/text"
 )
 
@@ -133,7 +137,7 @@ func (m *marked) inline(parent ast.Node, as run) []run {
 		look := as
 		switch node := node.(type) {
 		case *ast.Text:
-			say(string(node.Segment.Value(m.source)), look)
+			say(m.textOf(node), look)
 			if node.HardLineBreak() || node.SoftLineBreak() && m.breaks {
 				say("\n", look)
 			} else if node.SoftLineBreak() {
@@ -164,6 +168,19 @@ func (m *marked) inline(parent ast.Node, as run) []run {
 		runs = append(runs, m.inline(node, look)...)
 	}
 	return runs
+}
+
+// textOf resolves backslash escapes and character references, as the HTML renderer does outside code.
+func (m *marked) textOf(node *ast.Text) string {
+	source := node.Segment.Value(m.source)
+	if node.IsRaw() || !bytes.ContainsAny(source, `\&`) {
+		return string(source)
+	}
+	var resolved strings.Builder
+	out := bufio.NewWriter(&resolved)
+	rendered.DefaultWriter.Write(out, source)
+	_ = out.Flush() // a strings.Builder never fails
+	return html.UnescapeString(resolved.String())
 }
 
 func plainText(runs []run) string {
