@@ -9,6 +9,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
+	"holdfast/backend/markdown"
 	"holdfast/backend/record"
 	"holdfast/backend/trait"
 )
@@ -68,7 +69,7 @@ func (v *Services) mention(state *record.State) MentionView {
 		for _, item := range state.Fields[field].Items {
 			at := moment(item.Origin)
 			if slices.Contains(by, item.Edit) && (view.At == nil || at.After(*view.At)) {
-				view.Text, view.By, view.At = item.Value.AsNamed()[trait.ItemText].AsText(), v.ref(item.Author), &at
+				view.Text, view.By, view.At = markdown.Unescape(item.Value.AsNamed()[trait.ItemText].AsText()), v.ref(item.Author), &at
 			}
 		}
 	}

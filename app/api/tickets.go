@@ -11,6 +11,7 @@ import (
 
 	"holdfast/backend/desk"
 	"holdfast/backend/enclosure"
+	"holdfast/backend/markdown"
 	"holdfast/backend/record"
 	"holdfast/backend/sla"
 	"holdfast/backend/ticket"
@@ -52,18 +53,19 @@ type Freed struct {
 
 // ConversationEntry is one reply, note or event of a ticket.
 type ConversationEntry struct {
-	Item      string      `json:"item"`
-	Kind      string      `json:"kind" enum:"reply,note,event"`
-	Text      string      `json:"text"`
-	HTML      string      `json:"html" doc:"sanitised"`
-	By        *Ref        `json:"by"`
-	At        time.Time   `json:"at"`
-	Pending   bool        `json:"pending"`
-	Device    string      `json:"device,omitempty"`
-	Quoted    string      `json:"quoted,omitempty" doc:"the signature and the history below a mail"`
-	TakenBack bool        `json:"takenBack,omitempty" doc:"its author took it back; somebody may have read it"`
-	On        *Ref        `json:"on,omitempty" doc:"the ticket that it was said on, where that was merged into this one"`
-	Files     []EntryFile `json:"files,omitempty" doc:"the attached files that belong to it"`
+	Item       string      `json:"item"`
+	Kind       string      `json:"kind" enum:"reply,note,event"`
+	Text       string      `json:"text"`
+	HTML       string      `json:"html" doc:"sanitised"`
+	By         *Ref        `json:"by"`
+	At         time.Time   `json:"at"`
+	Pending    bool        `json:"pending"`
+	Device     string      `json:"device,omitempty"`
+	Quoted     string      `json:"quoted,omitempty" doc:"the signature and the history below a mail"`
+	QuotedHTML string      `json:"quotedHtml,omitempty" doc:"the same, rendered and sanitised"`
+	TakenBack  bool        `json:"takenBack,omitempty" doc:"its author took it back; somebody may have read it"`
+	On         *Ref        `json:"on,omitempty" doc:"the ticket that it was said on, where that was merged into this one"`
+	Files      []EntryFile `json:"files,omitempty" doc:"the attached files that belong to it"`
 }
 
 // Clock is one service-level clock with the words that explain its due time.
@@ -320,7 +322,8 @@ func (v *Services) conversation(state *record.State) []ConversationEntry {
 			entries = append(entries, ConversationEntry{
 				Files: entryFiles(files.Files(item.ID)),
 				Item:  item.ID.String(), Kind: list.kind, Text: text, HTML: v.render(text), By: v.ref(item.Author), At: moment(item.Origin),
-				Pending: tentative[item.Edit], Device: v.device(item.Edit.Device).Name, TakenBack: takenBack, Quoted: quoted,
+				Pending: tentative[item.Edit], Device: v.device(item.Edit.Device).Name, TakenBack: takenBack,
+				Quoted: markdown.Unescape(quoted), QuotedHTML: v.render(quoted),
 			})
 		}
 	}

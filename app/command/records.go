@@ -21,6 +21,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/exchange/tabular"
+	"holdfast/backend/markdown"
 	"holdfast/backend/people"
 	"holdfast/backend/record"
 	"holdfast/backend/ticket"
@@ -297,6 +298,9 @@ func writeRecord(w io.Writer, found *api.RecordDetail, links []api.LinkView, spo
 		} else if field.Type == string(record.TypeInstant) {
 			words = dateOrMinute(words, spoken.zone)
 		}
+		if field.Type == string(record.TypeMarkdown) {
+			words = markdown.Unescape(words)
+		}
 		if members, set := field.Value.([]any); words == "" || set && len(members) == 0 {
 			continue
 		}
@@ -327,7 +331,7 @@ func writeRecord(w io.Writer, found *api.RecordDetail, links []api.LinkView, spo
 			atMinute(&entry.At, spoken.zone),
 			by,
 			spoken.word(entry.Kind),
-			strings.ReplaceAll(entry.Text, "\n", "\n    "),
+			strings.ReplaceAll(markdown.Unescape(entry.Text), "\n", "\n    "),
 		)
 	}
 	for _, step := range found.Next {

@@ -45,6 +45,8 @@ type Connector struct {
 	mu     sync.Mutex
 	book   people.Book
 	bookOf query.Edition
+
+	receiving sync.Mutex // held while one incoming mail is stored
 }
 
 // New makes one; Run sets it to work.

@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/connection"
 	"holdfast/backend/desk"
 	"holdfast/backend/mail"
+	"holdfast/backend/markdown"
 	"holdfast/backend/notice"
 	"holdfast/backend/people"
 	"holdfast/backend/record"
@@ -24,7 +25,7 @@ const referencesMax = 10
 func (c *Connector) letterTo(mailbox *record.State, to mail.Address, subject, text string) *mail.Letter {
 	return &mail.Letter{
 		From: mail.Address{Name: mailbox.Text(trait.FieldTitle), Email: mailbox.Text(people.FieldEmail)}, To: to, Subject: subject, Date: c.Services.Now(),
-		Text: text, HTML: c.Services.Markdown.HTML(text), Submitted: mail.Generated,
+		Text: markdown.Unescape(text), HTML: c.Services.Markdown.HTML(text), Submitted: mail.Generated,
 	}
 }
 

@@ -14,12 +14,18 @@ import (
 
 func (j *job) takeMail(ctx context.Context, a desk.Arrival, raw []byte) (written []record.EditID, err error) {
 	a.Mail = mail.Read(raw)
-	id := connection.MailCalled(a.ID)
-	if known, err := j.Store.View(id); err != nil || known != nil || len(raw) == 0 {
-		for _, edit := range j.Store.PendingOf(id) {
+	// Each mailbox has a job of its own, and what a mail becomes depends on the copies that the others have stored.
+	j.receiving.Lock()
+	defer j.receiving.Unlock()
+	known, err := j.desk.Received(&a)
+	if err != nil || len(raw) == 0 {
+		return nil, err
+	}
+	if known != nil {
+		for _, edit := range j.Store.PendingOf(known.ID) {
 			written = append(written, edit.ID)
 		}
-		return written, err
+		return written, nil
 	}
 	if a.Original, err = j.StoreFile(ctx, "original.eml", "message/rfc822", bytes.NewReader(raw)); err != nil {
 		return nil, err

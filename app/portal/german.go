@@ -19,7 +19,9 @@ var inGerman = map[string]string{
 		"Das ist zu viel: Dateien dürfen zusammen 25 MB haben. Gehen Sie zurück und senden Sie weniger.",
 	"That does not work right now. Go back and try again later, or call the service desk.": "" +
 		"Das geht gerade nicht. Gehen Sie zurück und versuchen Sie es später, oder rufen Sie den Service Desk an.",
-	"That did not work": "Das hat nicht geklappt",
+	"Signature and earlier mails":                                  "Signatur und frühere Mails",
+	"Merged into this ticket:":                                     "Mit diesem Ticket zusammengeführt:",
+	"That did not work":                                            "Das hat nicht geklappt",
 	"That was tried too often. Wait a quarter of an hour.":         "Das wurde zu oft versucht. Warten Sie eine Viertelstunde.",
 	"The service desk does not know you, or no longer. Ask there.": "Der Service Desk kennt Sie nicht, oder nicht mehr. Fragen Sie dort nach.",
 	"Sign in":                         "Anmelden",

@@ -32,7 +32,7 @@ func (v *visit) lineOf(state *record.State) line {
 		ID: state.ID, Number: cmp.Or(state.Text(trait.FieldNumber), v.services.Provisional(state)), Title: state.Text(trait.FieldTitle),
 		Status: v.Say(v.services.StatusOf(v.shelf.Current(state))), Created: state.Created.When(),
 	}
-	if caller := state.Ref(ticket.FieldCaller); caller != v.me.ID {
+	if caller := state.Ref(ticket.FieldCaller); caller != v.me.ID && (v.followsDirectly(state) || !v.follows(state)) {
 		one.Caller = v.services.Desk.NameOf(caller)
 	}
 	return one
@@ -64,6 +64,13 @@ func (v *visit) ticketsOf(callers []record.ID, offset int, phases ...workflow.Ph
 	wanted := query.Request{Only: []record.ID{}, Filters: map[string][]string{}, Order: query.OrderCreated, Descending: true, Offset: offset, Limit: linesShown}
 	wanted.Only = append(wanted.Only, table.Having(map[string][]string{trait.FieldWatchers: {v.me.ID.String()}})...)
 	wanted.Only = append(wanted.Only, table.Having(map[string][]string{ticket.FieldCaller: uuid.UUIDs(callers).Strings()})...)
+	if !slices.Contains(phases, desk.PhaseMerged) {
+		survivors, err := v.survivorsOf(table, wanted.Only)
+		if err != nil {
+			return nil, false, err
+		}
+		wanted.Only = append(wanted.Only, survivors...)
+	}
 	for _, phase := range phases {
 		wanted.Filters[query.FacetPhase] = append(wanted.Filters[query.FacetPhase], string(phase))
 	}

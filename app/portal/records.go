@@ -27,6 +27,7 @@ import (
 type said struct {
 	On       record.ID
 	By, Text string
+	Quoted   string // the signature and earlier mails below a reply by mail
 	At       clock.Stamp
 	Files    []attachment.File
 }
@@ -36,16 +37,13 @@ type shown struct {
 	line
 	Provisional bool
 	Said        []said
+	Merged      []string // the numbers of the visitor's tickets that were merged into this one
 	Deciders    []string
 	Outcome     string
 	Takes       bool // an answer
 	Survey      bool // is still to be answered
 	Asked       *api.AskedOf
 	state       *record.State
-}
-
-func (v *visit) follows(state *record.State) bool {
-	return ticket.Is(state.Kind) && (desk.TakesPart(state, v.me.ID) || slices.Contains(v.colleagues(), state.Ref(ticket.FieldCaller)))
 }
 
 // shownOf fails for whoever neither follows a record nor is or was asked about it.
@@ -62,19 +60,26 @@ func (v *visit) shownOf(state *record.State) (*shown, error) {
 	if at := slices.IndexFunc(all.Records, func(one api.AskedOf) bool { return one.Record.ID == state.ID.String() }); at >= 0 {
 		s.Asked = &all.Records[at]
 	}
-	s.Said = []said{v.saidIn(state, state.Created, cmp.Or(state.Text(trait.FieldDescription), state.Text(knowledge.FieldBody)))}
+	threads := v.threadsOf(state)
+	asked := s.Asked != nil || slices.ContainsFunc(approval.VotesOn(state), func(vote approval.Vote) bool { return vote.By == v.me.ID })
+	if asked && (len(threads) == 0 || threads[0].since != 0) {
+		s.Said = []said{v.descriptionOf(state)}
+	}
 	switch {
-	case !v.follows(state) && s.Asked == nil && !slices.ContainsFunc(approval.VotesOn(state), func(vote approval.Vote) bool { return vote.By == v.me.ID }):
+	case len(threads) == 0 && !asked:
 		return nil, errNotHere
-	case !v.follows(state):
+	case len(threads) == 0:
 		return s, nil
 	}
-	replies := state.Fields[trait.FieldReplies].Items
-	unsaid := trait.TakenBack(replies)
-	for _, item := range replies {
-		if _, doesNotCount := unsaid[item.ID]; !doesNotCount {
-			text, _ := trait.Said(item.Value)
-			s.Said = append(s.Said, v.saidIn(state, item.Origin, text))
+	for _, one := range threads {
+		s.Said = append(s.Said, v.conversationOf(one)...)
+	}
+	if len(threads) > 1 {
+		slices.SortStableFunc(s.Said, func(a, b said) int { return cmp.Compare(a.At, b.At) })
+	}
+	for _, merged := range threads[1:] {
+		if merged.since == 0 {
+			s.Merged = append(s.Merged, v.lineOf(merged.state).Number)
 		}
 	}
 	for _, person := range state.Refs(trait.FieldDeciders) {
@@ -84,6 +89,31 @@ func (v *visit) shownOf(state *record.State) (*shown, error) {
 	s.Survey = v.services.Desk.Rateable(state) && state.Ref(ticket.FieldCaller) == v.me.ID && len(state.Fields[ticket.FieldRatings].Items) == 0
 	s.Takes = v.services.Desk.PhaseOf(current) != string(workflow.Closed)
 	return s, nil
+}
+
+func (v *visit) descriptionOf(state *record.State) said {
+	return v.saidIn(state, state.Created, cmp.Or(state.Text(trait.FieldDescription), state.Text(knowledge.FieldBody)))
+}
+
+func (v *visit) conversationOf(t thread) (all []said) {
+	if t.since == 0 {
+		all = append(all, v.descriptionOf(t.state))
+	}
+	replies := t.state.Fields[trait.FieldReplies].Items
+	unsaid := trait.TakenBack(replies)
+	for _, item := range replies {
+		if _, doesNotCount := unsaid[item.ID]; doesNotCount || item.When() < t.since {
+			continue
+		}
+		text, quoted := trait.Said(item.Value)
+		one := v.saidIn(t.state, item.Origin, text)
+		// The history below the mail of an agent or a supplier may quote internal mail.
+		if item.Author == v.me.ID || item.Value.AsNamed()[trait.ItemOutside].AsFlag() && desk.TakesPart(t.state, item.Author) {
+			one.Quoted = quoted
+		}
+		all = append(all, one)
+	}
+	return all
 }
 
 func (v *visit) saidIn(state *record.State, origin record.Origin, text string) said {
@@ -118,7 +148,9 @@ func (v *visit) filesOf(state *record.State) (files []attachment.File, err error
 		return nil, err
 	}
 	for _, one := range page.Said {
-		files = append(files, one.Files...)
+		if one.On == state.ID {
+			files = append(files, one.Files...)
+		}
 	}
 	return files, nil
 }

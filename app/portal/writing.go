@@ -14,7 +14,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/mail"
+	"holdfast/backend/markdown"
 	"holdfast/backend/record"
 	"holdfast/backend/ticket"
 	"holdfast/backend/trait"
@@ -72,7 +72,7 @@ func (v *visit) report() error {
 		return v.reportPage()
 	}
 	return v.open(desk.Creation{Kind: ticket.Incident, Fields: map[string]record.Value{
-		trait.FieldTitle: record.Text(title), trait.FieldDescription: record.Text(mail.Escaped(v.Typed("text"))), ticket.FieldLocation: record.Text(v.Typed("place")),
+		trait.FieldTitle: record.Text(title), trait.FieldDescription: record.Text(markdown.Escape(v.Typed("text"))), ticket.FieldLocation: record.Text(v.Typed("place")),
 		ticket.FieldCaller: record.Ref(v.me.ID), ticket.FieldChannel: record.Text("self_service"),
 	}})
 }
@@ -97,6 +97,9 @@ func (v *visit) answer() error {
 	if state == nil || !v.follows(state) {
 		return errNotHere
 	}
+	if current := v.shelf.Current(state); v.follows(current) { // it may have been merged while the page was open
+		state = current
+	}
 	if v.Typed("text") == "" {
 		v.Mistake = "Write something first."
 		return v.recordPage()
@@ -105,7 +108,7 @@ func (v *visit) answer() error {
 	if err != nil {
 		return err
 	}
-	m.Text = mail.Escaped(m.Text)
+	m.Text = markdown.Escape(m.Text)
 	if err := v.save(v.services.Desk.Adding(state, m), nil); err != nil {
 		return err
 	}

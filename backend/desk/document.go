@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"holdfast/backend/attachment"
+	"holdfast/backend/markdown"
 	"holdfast/backend/record"
 	"holdfast/backend/search"
 	"holdfast/backend/ticket"
@@ -40,7 +41,7 @@ func (d *Desk) Document(state *record.State) search.Document {
 	var text strings.Builder
 	for _, field := range kind.Fields {
 		if field.Searchable && field.Name != kind.Title && field.Rule != record.RuleNumber && (!gone || field.Name == record.FieldFormerNumbers) {
-			writeText(&text, state.Fields[field.Name])
+			writeText(&text, state.Fields[field.Name], field.Type == record.TypeMarkdown)
 		}
 	}
 	document.Text = text.String()
@@ -83,7 +84,7 @@ func cutNumber(rest string) (site string, number uint64) {
 	return parts[0], number
 }
 
-func writeText(text *strings.Builder, field record.Field) {
+func writeText(text *strings.Builder, field record.Field, isMarkdown bool) {
 	write := func(part string) {
 		if part != "" {
 			text.WriteString(part)
@@ -91,7 +92,11 @@ func writeText(text *strings.Builder, field record.Field) {
 		}
 	}
 	for _, held := range field.Values {
-		write(held.Value.AsText())
+		if isMarkdown {
+			write(markdown.Unescape(held.Value.AsText()))
+		} else {
+			write(held.Value.AsText())
+		}
 	}
 	for _, element := range field.Elements {
 		write(element.Value.AsText())
@@ -101,7 +106,7 @@ func writeText(text *strings.Builder, field record.Field) {
 			write(file.Name)
 			continue
 		}
-		write(item.Value.AsNamed()[trait.ItemText].AsText())
+		write(markdown.Unescape(item.Value.AsNamed()[trait.ItemText].AsText()))
 	}
 }
 

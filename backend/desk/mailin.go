@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/link"
 	"holdfast/backend/mail"
+	"holdfast/backend/markdown"
 	"holdfast/backend/notice"
 	"holdfast/backend/people"
 	"holdfast/backend/record"
@@ -39,16 +40,20 @@ type Arrival struct {
 // sorting finds what one mail becomes.
 type sorting struct {
 	*Arrival
-	desk   *Desk
-	shelf  *Shelf
-	id     record.ID
-	before []record.Draft // of people
-	err    error
+	desk       *Desk
+	shelf      *Shelf
+	id         record.ID
+	before     []record.Draft // of people
+	introduced []record.ID
+	err        error
 }
 
 // Receive gives the system's edits for a mail. One of them makes its record together with what it becomes, so that neither is ever there without the other.
 func (d *Desk) Receive(a *Arrival) ([]record.Draft, error) {
 	s := &sorting{Arrival: a, desk: d, shelf: d.Shelf(), id: connection.MailCalled(a.ID)}
+	if s.shelf.One(s.id) != nil {
+		s.id = furtherCopy(a.ID, a.Mailbox.ID)
+	}
 	outcome, drafts := s.sort()
 	if err := cmp.Or(s.err, s.shelf.Err()); err != nil {
 		return nil, err
@@ -71,73 +76,47 @@ func (d *Desk) Receive(a *Arrival) ([]record.Draft, error) {
 }
 
 func (s *sorting) sort() (outcome string, drafts []record.Draft) {
-	about, answered, named := s.thread()
+	t := s.findThread()
 	machine := slices.ContainsFunc(s.Mailbox.Texts(connection.FieldMachines), func(one string) bool { return strings.EqualFold(one, s.From.Email) })
+	recorded := t.about != nil && slices.ContainsFunc(s.ticketsOfCopies(), func(one *record.State) bool { return one.ID == t.about.ID })
 	switch {
-	case slices.Contains(s.Own, s.From.Email), about == nil && s.Reaction && !machine:
+	case s.looped(), recorded, t.about == nil && s.Reaction && !machine:
 		return connection.SetAside, []record.Draft{{Space: record.SiteSpace(s.Site)}}
-	case about != nil && s.Automatic:
-		return connection.Noted, s.automatic(about)
-	case s.rating(about, answered) != nil:
-		draft, err := s.desk.Rating(about, s.rating(about, answered), s.message(about.ID, true))
+	case t.about == nil:
+		return connection.Opened, s.opening(t.related)
+	case s.Automatic:
+		return connection.Noted, s.automatic(t.about)
+	case s.rating(t) != nil:
+		draft, err := s.desk.Rating(t.about, s.rating(t), s.message(t))
 		s.err = cmp.Or(s.err, err)
 		return connection.Noted, []record.Draft{draft}
-	case about == nil || about.Archived || s.desk.PhaseOf(about) == string(workflow.Closed):
-		return connection.Opened, s.opening(cmp.Or(about, named))
 	}
-	m := s.message(about.ID, true)
-	// Anybody can write any sender. Only who answers the very mail that went to them is passed on to the caller.
-	proven := answered != nil && answered.Ref(connection.FieldRecipient) == m.From && s.desk.IsAgent(m.From)
-	m.Mailed = !proven
-	if answered != nil {
-		occasion := notice.OccasionIn(answered.Text(connection.FieldTells))
-		m.Note = occasion != notice.Reply && !notice.ForCaller(occasion)
+	// Anybody can write any sender. Only an agent who answers the very mail that went to them is passed on to the requester.
+	proven := t.answered != nil && s.isAgent(s.From) && t.answered.Ref(connection.FieldRecipient) == s.Book.At(s.From.Email).ID
+	internal := s.isInternal(t, proven)
+	// Internal mail stays a note on a closed ticket too, because the description of a new one would be public.
+	if (t.about.Archived || s.closed(t.about)) && (!internal || s.isRequester(t.about, s.author(t))) {
+		return connection.Opened, s.opening(t.about)
 	}
-	if proven && notice.OccasionIn(answered.Text(connection.FieldTells)) == notice.CallOut && about.Ref(trait.FieldAssignee) == (record.ID{}) {
-		taking := record.Draft{Space: about.Space, Action: ActionMail, Mutations: []record.Mutation{about.Setting(trait.FieldAssignee, record.Ref(m.From))}}
-		taking.Mutations[0].By = m.From
-		return connection.Noted, append(s.desk.Adding(about, m), taking)
+	m := s.message(t)
+	m.Mailed, m.Note = !proven, internal
+	drafts, assignee := s.desk.Adding(t.about, m), t.about.Ref(trait.FieldAssignee)
+	switch {
+	case !internal:
+		return connection.Replied, drafts
+	case proven && t.occasion() == notice.CallOut && assignee == (record.ID{}):
+		taking := t.about.Setting(trait.FieldAssignee, record.Ref(m.From))
+		taking.By = m.From
+		drafts = append(drafts, record.Draft{Space: t.about.Space, Action: ActionMail, Mutations: []record.Mutation{taking}})
+	case !s.desk.IsAgent(m.From) && assignee != (record.ID{}): // a note notifies only whom it mentions, and somebody outside awaits an answer
+		mention := record.Mutation{Op: record.OpAdd, Record: t.about.ID, Field: trait.FieldMentioned, Value: record.Ref(assignee)}
+		drafts[0].Mutations = append(drafts[0].Mutations, mention)
 	}
-	if m.Note {
-		return connection.Noted, s.desk.Adding(about, m)
-	}
-	return connection.Replied, s.desk.Adding(about, m)
+	return connection.Noted, drafts
 }
 
-// thread gives the record that the mail belongs to and the delivery that it answers; or else a ticket that it only names.
-func (s *sorting) thread() (about, answered, named *record.State) {
-	for _, reference := range s.References {
-		answered = s.shelf.One(mail.DeliveryIn(reference))
-		if earlier := cmp.Or(answered, s.shelf.One(connection.MailCalled(reference))); earlier != nil {
-			about = s.shelf.Current(s.shelf.One(earlier.Ref(connection.FieldAbout)))
-		} else if slices.ContainsFunc(s.Own, func(own string) bool { return mail.Domain(own) == mail.Domain(reference) }) {
-			about = s.ticketIn(reference)
-			if about != nil && s.Automatic && s.desk.PhaseOf(about) == string(workflow.Closed) { // the number may be that of another tool
-				about = nil
-			}
-		}
-		if about != nil && about.Space != record.Organisation && s.desk.catalogue().Has(about.Kind, trait.Discussed) {
-			return about, answered, nil
-		}
-	}
-	named = s.ticketIn(s.Subject)
-	if sender := s.Book.At(s.From.Email); named != nil && sender != nil && (TakesPart(named, sender.ID) || s.desk.IsAgent(sender.ID)) {
-		return named, nil, nil
-	}
-	return nil, nil, named
-}
-
-func (s *sorting) ticketIn(text string) *record.State {
-	number := mail.NumberIn(text)
-	if number == "" {
-		return nil
-	}
-	for _, prefix := range []string{"", "INC-", "REQ-"} {
-		if found := s.Numbered(prefix + number); found != nil && ticket.Is(found.Kind) {
-			return s.shelf.Current(found)
-		}
-	}
-	return nil
+func (s *sorting) closed(state *record.State) bool {
+	return s.desk.PhaseOf(state) == string(workflow.Closed)
 }
 
 func (s *sorting) first(drafts []record.Draft, err error) {
@@ -146,7 +125,11 @@ func (s *sorting) first(drafts []record.Draft, err error) {
 
 func (s *sorting) person(who mail.Address) record.ID {
 	id, drafts, err := s.desk.Introducing(s.Book, who, ActionMail)
-	s.first(drafts, err)
+	if !slices.Contains(s.introduced, id) {
+		s.introduced = append(s.introduced, id)
+		s.first(drafts, err)
+	}
+	s.err = cmp.Or(s.err, err)
 	return id
 }
 
@@ -160,16 +143,18 @@ func (s *sorting) title() string {
 	return cmp.Or(s.Subject, inLanguage(s.Mailbox, "Mail without a subject", "Mail ohne Betreff"))
 }
 
-// made gives the id of the ticket or the entry that the mail becomes.
-func (s *sorting) made() record.ID { return uuid.NewSHA1(s.id, nil) }
+// entryOf returns the id of the ticket, reply or note that a received mail becomes.
+func entryOf(received record.ID) record.ID { return uuid.NewSHA1(received, nil) }
 
-// message gives the mail as it stands on a record, with its pictures in place. A file that is there already, such as a logo, does not come again.
-func (s *sorting) message(on record.ID, reply bool) *Message {
-	m := &Message{ID: s.made(), Action: ActionMail, From: s.person(s.From)}
-	m.Text, m.Quoted = s.Said(reply)
+// message returns the mail as an entry of a thread, or for the zero thread as a description, with its pictures in place.
+// A file that the record has already, such as a logo, is not added again.
+func (s *sorting) message(t thread) *Message {
+	m := &Message{ID: entryOf(s.id), Action: ActionMail, From: s.person(s.author(t))}
+	m.Text, m.Quoted = s.Said(t.about != nil)
+	on := m.ID
 	var there []attachment.File
-	if reply {
-		there = attachment.Of(s.shelf.One(on))
+	if t.about != nil {
+		on, there = t.about.ID, attachment.Of(t.about)
 	}
 	for i, file := range s.Stored {
 		if at := slices.IndexFunc(there, func(f attachment.File) bool { return f.Blob == file.Blob && f.Name == file.Name }); at >= 0 {
@@ -182,33 +167,46 @@ func (s *sorting) message(on record.ID, reply bool) *Message {
 			m.Text, m.Quoted = inPlace.Replace(m.Text), inPlace.Replace(m.Quoted)
 		}
 	}
-	if s.Partial {
-		m.Files = append(m.Files, s.Original)
-		m.Text += "\n\n" + inLanguage(s.Mailbox, "This mail could not be read whole. The original is attached.", "Diese Mail war nicht ganz lesbar. Das Original hängt an.")
-	}
+	s.attachIfPartial(m)
 	if sender := s.Book.At(s.From.Email); sender != nil && !s.Automatic && sender.Text(people.FieldBounced) == s.From.Email {
 		s.markBounced(sender, "")
 	}
-	m.Text = cmp.Or(strings.TrimSpace(m.Text), s.title())
+	m.Text = cmp.Or(strings.TrimSpace(m.Text), markdown.Escape(s.title()))
 	return m
 }
 
-func (s *sorting) opening(earlier *record.State) []record.Draft {
-	m := s.message(s.made(), false)
-	caller, title := m.From, s.title()
-	if from, subject, is := s.Forwarded(); is && s.desk.IsAgent(m.From) && !slices.Contains(s.Own, from.Email) {
-		caller, title = s.person(from), cmp.Or(subject, title)
+func (s *sorting) attachIfPartial(m *Message) {
+	if s.Partial {
+		m.Files = append(m.Files, s.Original)
+		m.Text += "\n\n" + inLanguage(s.Mailbox,
+			"This mail could not be read whole. The original is attached.", "Diese Mail war nicht ganz lesbar. Das Original hängt an.")
+	}
+}
+
+func (s *sorting) opening(related *record.State) []record.Draft {
+	var m, remark *Message
+	requester, title := s.requester(), s.title()
+	if forward := s.agentsForward(); forward != nil {
+		m, remark = s.forwardMessages(forward, s.person(s.From))
+		if title = cmp.Or(forward.Subject, title); forward.From.Email != "" && !s.isOwn(forward.From) {
+			requester = forward.From
+		}
+	} else {
+		m = s.message(thread{})
 	}
 	c := Creation{Kind: ticket.Incident, Site: s.Site, Elements: map[string][]record.Value{}, Fields: map[string]record.Value{
-		trait.FieldTitle: record.Text(title), trait.FieldDescription: record.Text(m.Text), ticket.FieldCaller: record.Ref(caller),
-		ticket.FieldChannel: record.Text("email"), trait.FieldTeam: s.Mailbox.Shown(trait.FieldTeam),
+		trait.FieldTitle: record.Text(title), trait.FieldDescription: record.Text(cmp.Or(m.Text, markdown.Escape(title))),
+		ticket.FieldCaller: record.Ref(s.person(requester)), ticket.FieldChannel: record.Text("email"),
+		trait.FieldTeam: s.Mailbox.Shown(trait.FieldTeam),
 	}}
-	if earlier != nil {
-		c.Elements[record.FieldLinks] = []record.Value{record.Link{As: link.RelatesTo, To: earlier.ID}.Value()}
+	linked := map[record.ID]bool{}
+	for _, one := range append(s.ticketsOfCopies(), related) {
+		if one != nil && !linked[one.ID] {
+			linked[one.ID] = true
+			c.Elements[record.FieldLinks] = append(c.Elements[record.FieldLinks], record.Link{As: link.RelatesTo, To: one.ID}.Value())
+		}
 	}
-	others := slices.DeleteFunc(slices.Clone(s.Others), func(one mail.Address) bool {
-		return s.Automatic || one.Email == s.From.Email || slices.Contains(s.Own, one.Email)
-	})
+	others := slices.DeleteFunc(s.otherRecipients(), func(one mail.Address) bool { return s.Automatic || one.Email == requester.Email })
 	for _, one := range others[:min(len(others), watchersMax)] {
 		c.Elements[trait.FieldWatchers] = append(c.Elements[trait.FieldWatchers], record.Ref(s.person(one)))
 	}
@@ -217,7 +215,12 @@ func (s *sorting) opening(earlier *record.State) []record.Draft {
 		words := inLanguage(s.Mailbox, "The mail went to %d others. Only the first %d get replies.", "Die Mail ging an %d weitere. Nur die ersten %d erhalten Antworten.")
 		draft.Mutations = append(draft.Mutations, systemNote(m.ID, s.id, fmt.Sprintf(words, len(others), watchersMax))...)
 	}
-	return []record.Draft{draft}
+	if remark == nil {
+		return []record.Draft{draft}
+	}
+	// The remark is an edit of its own, because the requester sees all files of the edit that creates the ticket.
+	note := record.Draft{Space: draft.Space, Action: ActionMail, Mutations: []record.Mutation{s.desk.entry(m.ID, remark)}}
+	return []record.Draft{draft, remark.signed(note, m.ID)}
 }
 
 // automatic notes an absence or a bounce, which moves nothing. Of a bounce the assignee is told.
@@ -230,17 +233,17 @@ func (s *sorting) automatic(about *record.State) []record.Draft {
 		}
 	}
 	if len(lines) > 0 {
-		return []record.Draft{Warning(about, s.made(), strings.Join(lines, "\n"))}
+		return []record.Draft{Warning(about, entryOf(s.id), strings.Join(lines, "\n"))}
 	}
 	said, below := s.Said(true)
-	text := inLanguage(s.Mailbox, "Automatic mail from ", "Automatische Mail von ") + s.From.Email + ":\n\n" + said
-	return s.desk.Adding(about, &Message{ID: s.made(), Action: ActionMail, Text: text, Quoted: below, Note: true, Files: s.Stored})
+	text := inLanguage(s.Mailbox, "Automatic mail from ", "Automatische Mail von ") + markdown.Escape(s.From.Email) + ":\n\n" + said
+	return s.desk.Adding(about, &Message{ID: entryOf(s.id), Action: ActionMail, Text: text, Quoted: below, Note: true, Files: s.Stored})
 }
 
 // Undelivered says in a mailbox's language that a mail did not arrive.
 func Undelivered(mailbox *record.State, bounce mail.Bounce) string {
 	words := inLanguage(mailbox, "The mail to %s did not arrive: %s", "Die Mail an %s kam nicht an: %s")
-	return fmt.Sprintf(words, bounce.Email, cmp.Or(bounce.Diagnosis, bounce.Status))
+	return markdown.Escape(fmt.Sprintf(words, bounce.Email, cmp.Or(bounce.Diagnosis, bounce.Status)))
 }
 
 // Warning gives the system's note on a record, for its assignee to look at.
@@ -260,10 +263,10 @@ func systemNote(on, item record.ID, text string, mentioned ...record.ID) []recor
 }
 
 // rating gives the mark with which the mail answers a survey; nil for other mail.
-func (s *sorting) rating(about, answered *record.State) *ticket.Rating {
-	if answered == nil || notice.OccasionIn(answered.Text(connection.FieldTells)) != notice.Survey || !s.desk.Rateable(about) {
+func (s *sorting) rating(t thread) *ticket.Rating {
+	if t.occasion() != notice.Survey || !s.desk.Rateable(t.about) {
 		return nil
 	}
 	said, _ := s.Said(true)
-	return ticket.RatingIn(said)
+	return ticket.RatingIn(markdown.Unescape(said))
 }

@@ -9,6 +9,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/figure"
+	"holdfast/backend/markdown"
 	"holdfast/backend/people"
 	"holdfast/backend/record"
 	"holdfast/backend/task"
@@ -36,7 +37,7 @@ func (d *Desk) Rating(state *record.State, rating *ticket.Rating, m *Message) (r
 	lead := cmp.Or(team.Ref(people.FieldLead), service.Ref(trait.FieldOwner), state.Ref(trait.FieldAssignee))
 	title := fmt.Sprintf(inLanguage(shelf.One(lead), "Follow up on a mark of %d of 5", "Bewertung %d von 5 nachgehen"), rating.Mark)
 	followUp, _, err := d.DraftOf(Actor{}, Creation{ID: uuid.NewSHA1(m.ID, nil), Kind: task.Task, Site: state.Space.Site(), Fields: map[string]record.Value{
-		trait.FieldTitle: record.Text(title), trait.FieldDescription: record.Text(rating.Text), task.FieldFor: record.Ref(state.ID),
+		trait.FieldTitle: record.Text(title), trait.FieldDescription: record.Text(markdown.Escape(rating.Text)), task.FieldFor: record.Ref(state.ID),
 		trait.FieldTeam: record.Ref(team.ID), trait.FieldAssignee: record.Ref(lead),
 	}})
 	draft.Mutations = append(draft.Mutations, followUp.Mutations...)

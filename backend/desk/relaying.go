@@ -40,7 +40,7 @@ func TakesPart(state *record.State, person record.ID) bool {
 }
 
 // hopsMax bounds the merges and moves that are followed.
-const hopsMax = 10
+const hopsMax = 100
 
 // Current gives the record as which one goes on after merges and moves; nil for nil.
 func (s *Shelf) Current(state *record.State) *record.State {
@@ -66,24 +66,30 @@ func (d *Desk) Opening(c Creation, m *Message) (record.Draft, error) {
 	return m.signed(draft, m.ID), err
 }
 
-// Adding gives the system's edits that add a message to a record. Where it is the caller's, a ticket that waited or was resolved goes on.
-func (d *Desk) Adding(state *record.State, m *Message) []record.Draft {
+// entry returns the mutation that appends a message to a record's replies or notes.
+func (d *Desk) entry(on record.ID, m *Message) record.Mutation {
 	text := m.Text
 	if m.Quoted != "" {
 		text += "\n\n" + m.Quoted
 	}
-	entry := record.Mutation{Op: record.OpAppend, Record: state.ID, Field: trait.FieldReplies, Item: m.ID, Value: record.Named(map[string]record.Value{
+	entry := record.Mutation{Op: record.OpAppend, Record: on, Field: trait.FieldReplies, Item: m.ID, Value: record.Named(map[string]record.Value{
 		trait.ItemText: record.Text(text), trait.ItemQuoted: record.Integer(int64(len(m.Quoted))),
 		trait.ItemOutside: record.Flag(!d.IsAgent(m.From)), trait.ItemMailed: record.Flag(m.Mailed),
 	})}
 	if m.Note {
 		entry.Field = trait.FieldNotes
 	}
+	return entry
+}
+
+// Adding gives the system's edits that add a message to a record. A requester's reply resumes a ticket that was on hold or resolved.
+func (d *Desk) Adding(state *record.State, m *Message) []record.Draft {
+	entry := d.entry(state.ID, m)
 	state.Complete(&entry)
 	drafts := []record.Draft{m.signed(record.Draft{Space: state.Space, Action: m.Action, Mutations: []record.Mutation{entry}}, state.ID)}
 	phase := workflow.Phase(d.PhaseOf(state))
 	waits := phase == workflow.Resolved || phase == workflow.Paused && state.Text(trait.FieldHoldReason) != ""
-	if step := d.goingOn(state); waits && !m.Note && m.From != (record.ID{}) && m.From == state.Ref(ticket.FieldCaller) && step.Op != "" {
+	if step := d.goingOn(state); waits && !m.Note && step.Op != "" && d.Shelf().Requested(state, m.From) {
 		step.By = m.From
 		drafts = append(drafts, record.Draft{Space: state.Space, Action: m.Action, Mutations: []record.Mutation{step}})
 	}

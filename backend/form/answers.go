@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"holdfast/backend/markdown"
 	"holdfast/backend/record/textmerge"
 )
 
@@ -38,6 +39,8 @@ type Filled struct {
 	Text  string            // the answers in Markdown
 	Given map[string]string // the answers to the questions that are asked
 	form  *Form
+	// unescaped is Text as requests hold it that were stored with Markdown characters in their answers unescaped.
+	unescaped string
 }
 
 // Fill holds answers against a form. Those to questions that are not asked are left out.
@@ -47,7 +50,7 @@ func (f *Form) Fill(answers map[string]string) Filled {
 		given[Caller] = caller
 	}
 	filled := Filled{Wrong: map[string]Wrong{}, Given: given, form: f}
-	var lines []string
+	var lines, unescaped []string
 	for i := range f.Questions {
 		q := &f.Questions[i]
 		if !meets(q.When, given) {
@@ -68,14 +71,18 @@ func (f *Form) Fill(answers map[string]string) Filled {
 		words, price := q.read(answer)
 		filled.Price = filled.Price.plus(price)
 		if words != "" {
-			lines = append(lines, "- **"+q.Label+":** "+strings.ReplaceAll(words, "\n", "\n  ")+f.priced(price))
+			line := func(words string) string {
+				return "- **" + q.Label + ":** " + strings.ReplaceAll(words, "\n", "\n  ") + f.priced(price)
+			}
+			lines, unescaped = append(lines, line(markdown.Escape(words))), append(unescaped, line(words))
 		}
 	}
 	if total := f.Total(filled.Price); total != "" {
-		lines = append(lines, "", "**"+total+"**")
+		lines, unescaped = append(lines, "", "**"+total+"**"), append(unescaped, "", "**"+total+"**")
 	}
 	filled.Title = filled.in(f.Title)
 	filled.Text = textmerge.Normalise(strings.Join(lines, "\n")) // as a record keeps it
+	filled.unescaped = textmerge.Normalise(strings.Join(unescaped, "\n"))
 	return filled
 }
 

@@ -12,7 +12,7 @@ const firstYear = 12
 // Approvers gives who has to agree to a request; nil: nobody. Which of them are asked may follow from the answers and the price, so it holds only while the
 // request says what the answers say: text is what people read in it. Where somebody has written something else there, everybody is asked.
 func (f *Filled) Approvers(text string) *approval.Policy {
-	if f.form.Approval == nil || len(f.Wrong) > 0 || f.Text != text {
+	if f.form.Approval == nil || len(f.Wrong) > 0 || f.Text != text && f.unescaped != text {
 		return f.form.Approval
 	}
 	return f.ApproversSoFar()

@@ -7,6 +7,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	rfc5322 "net/mail"
+	"net/textproto"
 	"regexp"
 	"slices"
 	"strings"
@@ -41,8 +42,11 @@ type File struct {
 
 // Mail is one that came in.
 type Mail struct {
-	ID         string // never empty
-	From       Address
+	ID   string // never empty
+	From Address
+	// OnBehalfOf is whom X-Original-From or Reply-To names instead of From; zero if neither does. No mail server verifies these headers.
+	OnBehalfOf Address
+	Relayed    bool      // a mailing list replaced the author, OnBehalfOf, with its own address in From
 	Others     []Address // To and Cc, each once
 	Subject    string
 	Date       time.Time
@@ -75,21 +79,25 @@ func Read(raw []byte) *Mail {
 	return m
 }
 
-var contentHeaders = regexp.MustCompile(`(?im)^content-`)
+var (
+	contentHeaders = regexp.MustCompile(`(?im)^content-`)
+	mboxLine       = regexp.MustCompile(`^From +[^\s:].*\n`) // mail exported from an mbox file starts with it
+)
 
 func (m *Mail) parse(raw []byte, whole bool) (read bool) {
 	defer func() { read = recover() == nil && read }() // no mail may stop those behind it
 	if bytes.Count(bytes.ToLower(raw), []byte("\ncontent-type:")) > partsMax {
 		return false
 	}
-	envelope, err := enmime.NewParser(enmime.DisableTextConversion(true)).ReadEnvelope(bytes.NewReader(raw))
+	envelope, err := enmime.NewParser(enmime.DisableTextConversion(true)).ReadEnvelope(bytes.NewReader(raw[len(mboxLine.Find(raw)):]))
 	if err != nil {
 		return false
 	}
 	if m.readHead(envelope); whole {
 		m.readBody(envelope)
 	}
-	return m.From.Email != ""
+	m.Partial = m.Partial || m.From.Email == ""
+	return true
 }
 
 var (
@@ -110,10 +118,31 @@ func (m *Mail) readHead(e *enmime.Envelope) {
 	sender, _, _ := strings.Cut(m.From.Email, "@")
 	submitted := lower("Auto-Submitted")
 	m.Reaction = strings.HasPrefix(submitted, "auto-replied") || lower("Return-Path") == "<>" || lower("Precedence") == "auto_reply" ||
-		lower("X-Autoreply")+lower("X-Autorespond") != "" || sender == "mailer-daemon" || sender == "postmaster"
-	m.Automatic = m.Reaction || submitted != "" && submitted != "no" || lower("List-Id") != "" || slices.Contains([]string{"bulk", "junk", "list"}, lower("Precedence"))
+		lower("X-Autoreply")+lower("X-Autorespond") != "" || sender == "mailer-daemon" || sender == "postmaster" ||
+		sender == "" && strings.Contains(lower("From"), "mailer-daemon")
+	listed := lower("List-Id") != "" || lower("Precedence") == "list"
+	m.readOnBehalfOf(header, listed)
+	m.Automatic = m.Reaction || submitted != "" && submitted != "no" || listed && !m.Relayed ||
+		slices.Contains([]string{"bulk", "junk"}, lower("Precedence"))
 	suppress := lower("X-Auto-Response-Suppress")
 	m.NoReceipt = m.Automatic || strings.Contains(suppress, "all") || strings.Contains(suppress, "autoreply")
+}
+
+var noReply = regexp.MustCompile(`^(no|do[-_.]?not)[-_.]?reply\b`)
+
+func (m *Mail) readOnBehalfOf(header textproto.MIMEHeader, listed bool) {
+	among := func(all []Address, one Address) bool {
+		return slices.ContainsFunc(all, func(other Address) bool { return other.Email == one.Email })
+	}
+	original, replyTo := cmp.Or(Addresses(header.Get("X-Original-From"))...), Addresses(header.Get("Reply-To"))
+	switch {
+	case original.Email != "" && original.Email != m.From.Email:
+		m.OnBehalfOf, m.Relayed = original, listed || among(m.Others, m.From)
+	case m.Reaction, len(replyTo) == 0, among(replyTo, m.From), noReply.MatchString(replyTo[0].Email):
+	case listed && among(m.Others, replyTo[0]): // the list asks for replies to itself
+	default:
+		m.OnBehalfOf = replyTo[0]
+	}
 }
 
 // idsIn gives the Message-IDs of a text, the last first.

@@ -28,14 +28,14 @@ func told(m *Mail) string {
 	for _, f := range m.Files {
 		files = append(files, fmt.Sprint(f.Name, ":", len(f.Content)))
 	}
-	from, _, _ := m.Forwarded()
+	from := cmp.Or(m.Forwarded(), &Forward{}).From
 	return fmt.Sprintf("%v %s |%s| %v refers %v automatic %v partial %v %v others %d for %v at %s", m.From, m.Subject, said, files, m.References, m.Automatic, m.Partial,
 		m.Bounces, len(m.Others), from, m.Invitation.From.UTC().Format(time.DateTime))
 }
 
 func TestTheSamples(t *testing.T) {
 	for number, wanted := range map[string][]string{
-		"01": {"{Maren Okaför ", "pages – invoices", "blank. I swapped", "Thank you\nMaren|", "[Zählerstände Dezember.txt:32]"},
+		"01": {"{Maren Okaför ", "pages – invoices", "blank. I swapped", "Thank you\nMaren\n", "5550 0142|", "[Zählerstände Dezember.txt:32]"},
 		"02": {"{Okafor, Maren maren.okafor@", "|It prints again", "although it is full.|", "refers [LYO-00042.3@"},
 		"03": {"|The part is in stock, it leaves today.|", "automatic false"},
 		"04": {"automatic true"},
@@ -64,18 +64,20 @@ func TestTheSamples(t *testing.T) {
 func TestMailAsProgramsSendIt(t *testing.T) {
 	const head, reply = "From: a@b.example\n", "From: a@b.example\nIn-Reply-To: <x@y>\n"
 	for raw, want := range map[string]string{
-		reply + "\n> Which floor?\nSecond\n> Which room?\n214\n> Thanks":                           "|> Which floor?\nSecond\n> Which room?\n214|",
-		reply + "\n> only a quote":                                                                 "|> only a quote|",
+		reply + "\n> Which floor?\nSecond\n> Which room?\n214\n> Thanks":                           "|\\> Which floor?\nSecond\n\\> Which room?\n214|",
+		reply + "\n> only a quote":                                                                 `|\> only a quote|`,
 		reply + "\nJa\n\nAm 08.12.2026 um 10:12 schrieb IT <h@n.example>:\n> Geht es?\n\n-- \nAna": "|Ja|",
 		reply + "Content-Type: text/html\n\n<p>Yes</p><blockquote type=cite>Well?</blockquote>":    "|Yes|",
-		head + "\nSee below\n\n> Error 5":                                                          "|See below\n\n> Error 5|",
+		head + "\nSee below\n\n> Error 5":                                                          "|See below\n\n\\> Error 5|",
 		head + "\nOpen \\\\files\\team and press <Enter>":                                          `|Open \\\\files\team and press \<Enter>|`,
 		"From: M\xfcller <M@b.example>\nSubject: Gr\xfc\xdfe\n\nx":                                 "{Müller m@b.example} Grüße",
 		head + "X-Auto-Response-Suppress: All\n\nx":                                                "automatic false",
 		head + "Subject: Big\n\n" + strings.Repeat("ä", BytesMax/2):                                "Big || [] refers [] automatic false partial true",
 		head + "\n" + strings.Repeat("ä", 2*textBytesMax):                                          "ää…| [] refers [] automatic false partial true",
 		head + "Content-Type: multipart/mixed\n\nno boundary":                                      "partial true",
-		"\x00\x01 no mail": "partial true",
+		head + "\nGrüße ohne Zeichensatz":                                                          "|Grüße ohne Zeichensatz|",
+		"From: MAILER-DAEMON <>\n\nNo such user":                                                   "|No such user| [] refers [] automatic true",
+		"\x00\x01 no mail":                                                                         "partial true",
 	} {
 		if got := told(Read([]byte(raw))); !strings.Contains(got, want) {
 			t.Errorf("%.200q lacks %q: %.300s", raw, want, got)

@@ -19,6 +19,8 @@ const (
 	attributeNextFile       = 0x9002
 	attributeProperties     = 0x9003
 	attributeFileProperties = 0x9005
+	propertyText            = 0x1000
+	propertyRichText        = 0x1009
 	propertyPage            = 0x1013
 	propertyLongName        = 0x3707
 )
@@ -26,6 +28,7 @@ const (
 // winmail is what Outlook packed into winmail.dat.
 type winmail struct {
 	text, page string
+	richText   bool // it has a body in RTF, which is not read
 	files      []File
 }
 
@@ -72,7 +75,8 @@ func readWinmail(raw []byte) (w winmail, whole bool) {
 		case attributeBody:
 			w.text = repaired(string(content))
 		case attributeProperties:
-			w.page = propertyIn(content, propertyPage)
+			w.text, w.page = cmp.Or(propertyIn(content, propertyText), w.text), propertyIn(content, propertyPage)
+			w.richText = propertyIn(content, propertyRichText) != ""
 		case attributeNextFile:
 			w.files = append(w.files, File{})
 			file = &w.files[len(w.files)-1]

@@ -161,6 +161,7 @@ export interface HistoryRow {
 export interface Entry {
   /** the signature and the history below a mail */
   quoted?: string;
+  quotedHtml?: string;
   item: string;
   kind: 'reply' | 'note' | 'event';
   text: string;

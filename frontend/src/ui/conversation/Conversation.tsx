@@ -16,7 +16,6 @@ import { PendingDot } from '../Pending';
 import { Empty } from '../states';
 import { authorOf } from '../authorOf';
 import classes from './conversation.module.css';
-import shared from '../area.module.css';
 
 const spoken = new Set(['replies', 'notes', 'title', 'number', 'mentioned']);
 
@@ -111,10 +110,10 @@ function Said({ id, entry }: { id: string; entry: Entry }) {
       ) : (
         <Html html={entry.html} />
       )}
-      {entry.quoted !== undefined && (
+      {entry.quotedHtml !== undefined && (
         <details className="muted">
           <summary>{t.connections.quoted}</summary>
-          <p className={shared.said}>{entry.quoted}</p>
+          <Html html={entry.quotedHtml} />
         </details>
       )}
       <EntryFiles id={entry.on?.id ?? id} entry={entry} />

@@ -1,0 +1,70 @@
+package portal
+
+import (
+	"slices"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/desk"
+	"holdfast/backend/query"
+	"holdfast/backend/record"
+	"holdfast/backend/ticket"
+)
+
+// survivorsMax bounds how many of a visitor's merged tickets are followed for the home page, newest first.
+const survivorsMax = 100
+
+// thread is a ticket whose conversation the visitor reads from some instant on; zero: from its creation.
+type thread struct {
+	state *record.State
+	since clock.Stamp
+}
+
+// threadsOf returns what the visitor reads on a ticket's page; nothing if they do not follow it. They read all of their own tickets.
+// Of a ticket into which one of theirs was merged they read only what follows the merge, because the rest is somebody else's case.
+func (v *visit) threadsOf(page *record.State) (threads []thread) {
+	if !ticket.Is(page.Kind) {
+		return nil
+	}
+	family, since := v.shelf.WithMerged(page), map[record.ID]clock.Stamp{}
+	for _, one := range family {
+		if !v.followsDirectly(one) {
+			continue
+		}
+		var from clock.Stamp
+		for hops := 0; one != nil && hops < len(family); hops++ {
+			if earlier, known := since[one.ID]; !known || from < earlier {
+				since[one.ID] = from
+			}
+			from, one = max(from, one.Origin(ticket.FieldMergedInto).When()), v.shelf.One(v.services.Desk.MergedInto(one))
+		}
+	}
+	for _, one := range family {
+		if from, reads := since[one.ID]; reads {
+			threads = append(threads, thread{one, from})
+		}
+	}
+	return threads
+}
+
+func (v *visit) followsDirectly(state *record.State) bool {
+	return desk.TakesPart(state, v.me.ID) || slices.Contains(v.colleagues(), state.Ref(ticket.FieldCaller))
+}
+
+func (v *visit) follows(state *record.State) bool { return len(v.threadsOf(state)) > 0 }
+
+// survivorsOf returns the tickets into which some of the given ones were merged.
+func (v *visit) survivorsOf(table *query.Table, tickets []record.ID) (survivors []record.ID, err error) {
+	merged, err := table.List(query.Request{
+		Only: tickets, Filters: map[string][]string{query.FacetPhase: {desk.PhaseMerged}},
+		Order: query.OrderCreated, Descending: true, Limit: survivorsMax,
+	})
+	if err != nil {
+		return nil, err
+	}
+	for _, row := range merged.Rows {
+		if current := v.shelf.Current(v.shelf.One(row.ID)); current != nil {
+			survivors = append(survivors, current.ID)
+		}
+	}
+	return survivors, nil
+}

@@ -1,0 +1,150 @@
+package desk
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"holdfast/backend/connection"
+	"holdfast/backend/mail"
+	"holdfast/backend/notice"
+	"holdfast/backend/record"
+	"holdfast/backend/ticket"
+	"holdfast/backend/trait"
+)
+
+// thread is where a mail belongs.
+type thread struct {
+	about    *record.State // the record that it continues; nil: none
+	answered *record.State // the delivery that it answers directly; nil: none
+	earlier  *record.State // the received mail that it answers directly; nil: none
+	related  *record.State // a ticket that it refers to without belonging to it
+}
+
+func (t thread) occasion() string {
+	if t.answered == nil {
+		return ""
+	}
+	return notice.OccasionIn(t.answered.Text(connection.FieldTells))
+}
+
+// findThread follows the references, nearest first, and then the number in the subject.
+func (s *sorting) findThread() thread {
+	var nearest thread
+	for _, reference := range s.References {
+		found := s.referenced(reference)
+		if found.about == nil || found.about.Space == record.Organisation || !s.desk.catalogue().Has(found.about.Kind, trait.Discussed) {
+			continue
+		}
+		if nearest.about == nil {
+			nearest = found
+		}
+		// An internal thread never opens a ticket for another mailbox, whose description would be public.
+		if !s.handledByOtherMailbox(found) || s.inInternalThread(nearest) {
+			return found
+		}
+	}
+	if nearest.about != nil {
+		return thread{related: nearest.about}
+	}
+	named := s.ticketIn(s.Subject)
+	if sender := s.Book.At(s.sender().Email); named != nil && sender != nil && s.mayWriteOn(named, sender.ID) {
+		return thread{about: named}
+	}
+	return thread{related: named}
+}
+
+func (s *sorting) mayWriteOn(state *record.State, person record.ID) bool {
+	return s.desk.IsAgent(person) || slices.ContainsFunc(s.shelf.WithMerged(state), func(one *record.State) bool { return TakesPart(one, person) })
+}
+
+func (s *sorting) referenced(messageID string) (found thread) {
+	if found.answered = s.shelf.One(mail.DeliveryIn(messageID)); found.answered == nil {
+		copies := slices.DeleteFunc(s.copiesOf(messageID), func(one *record.State) bool { return one.Ref(connection.FieldAbout) == record.ID{} })
+		if len(copies) > 0 {
+			found.earlier = copies[max(slices.IndexFunc(copies, s.cameByThisQueue), 0)]
+		}
+	}
+	if known := cmp.Or(found.answered, found.earlier); known != nil {
+		found.about = s.shelf.Current(s.shelf.One(known.Ref(connection.FieldAbout)))
+	} else if slices.ContainsFunc(s.Own, func(own string) bool { return mail.Domain(own) == mail.Domain(messageID) }) {
+		found.about = s.ticketIn(messageID)
+		if found.about != nil && s.Automatic && s.closed(found.about) { // the number may be that of another tool
+			found.about = nil
+		}
+	}
+	return found
+}
+
+func (s *sorting) ticketIn(text string) *record.State {
+	number := mail.NumberIn(text)
+	if number == "" {
+		return nil
+	}
+	for _, prefix := range []string{"", "INC-", "REQ-"} {
+		if found := s.Numbered(prefix + number); found != nil && ticket.Is(found.Kind) {
+			return s.shelf.Current(found)
+		}
+	}
+	return nil
+}
+
+// inInternalThread reports whether the mail answers an internal notification, a mail that became a note, or an agent's forward.
+func (s *sorting) inInternalThread(t thread) bool {
+	if t.answered != nil {
+		return t.occasion() != notice.Reply && !notice.ForCaller(t.occasion())
+	}
+	if t.earlier == nil {
+		return false
+	}
+	return slices.ContainsFunc(s.shelf.One(t.earlier.Ref(connection.FieldAbout)).Fields[trait.FieldNotes].Items, func(note record.Item) bool {
+		byPerson := note.ID == entryOf(t.earlier.ID) && note.Author != record.ID{} // an absence note has no author
+		return byPerson || note.ID == remarkOf(t.earlier.ID) && !s.isRequester(t.about, s.sender())
+	})
+}
+
+// isInternal reports whether a mail on an existing record is an internal note. Proven says that an agent answers a mail sent to them.
+func (s *sorting) isInternal(t thread, proven bool) bool {
+	switch {
+	case s.inInternalThread(t):
+		return true
+	case s.isRequester(t.about, s.sender()):
+		return false
+	case s.quotesNote(t.about):
+		return true
+	case !s.isAgent(s.From) && !(s.Relayed && s.isAgent(s.OnBehalfOf)):
+		return false
+	}
+	// What an agent forwards, or writes to other people, is internal unless the requester received it too.
+	others := s.otherRecipients()
+	informed := slices.ContainsFunc(others, func(one mail.Address) bool { return s.isRequester(t.about, one) })
+	return !informed && (s.Forwarded() != nil || !proven && len(others) > 0)
+}
+
+// quotesNote catches answers to internal mail that lack its references, such as answers to a digest.
+func (s *sorting) quotesNote(about *record.State) bool {
+	const lettersMin, lettersCompared = 20, 80
+	var public strings.Builder
+	public.WriteString(letters(about.Text(trait.FieldTitle) + about.Text(trait.FieldDescription) + about.Text(ticket.FieldResolutionText)))
+	for _, reply := range about.Fields[trait.FieldReplies].Items {
+		public.WriteString(letters(reply.Value.AsNamed()[trait.ItemText].AsText()))
+	}
+	text := letters(s.Text)
+	return slices.ContainsFunc(about.Fields[trait.FieldNotes].Items, func(note record.Item) bool {
+		said, _ := trait.Said(note.Value)
+		start := letters(said)
+		start = start[:min(len(start), lettersCompared)]
+		return len(start) >= lettersMin && strings.Contains(text, start) && !strings.Contains(public.String(), start)
+	})
+}
+
+// letters keeps the letters and digits of a text, which survive quoting, wrapping and escaping.
+func letters(text string) string {
+	return strings.Join(strings.FieldsFunc(text, func(char rune) bool { return !unicode.IsLetter(char) && !unicode.IsDigit(char) }), "")
+}
+
+func (s *sorting) isRequester(state *record.State, who mail.Address) bool {
+	person := s.Book.At(who.Email)
+	return person != nil && s.shelf.Requested(state, person.ID)
+}
