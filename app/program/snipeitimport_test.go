@@ -32,10 +32,12 @@ func TestSnipeITReportsAndUpdateListsAreImported(t *testing.T) {
 	changeRecord(t, p, assetCalled(t, p, "nb-2").ID.String(), map[string]any{"op": "set", "field": "location", "value": "Desk"})
 	const moves = "Tag,Location\nA-1,Berlin\nA-2,Berlin\nA-3,#REF!\nA-9,Berlin\n"
 	plan := importDetected(t, p, moves).Plan
-	if plan.Change != 1 || plan.Kept["location"] != 1 || plan.Failed != 1 || !strings.Contains(plan.Errors[0].Reason, `"A-9", which no asset`) {
+	if plan.Change != 1 || plan.Kept["location"] != 1 || plan.Failed != 1 ||
+		!strings.Contains(plan.Errors[0].Reason, `"A-9", which no asset`) {
 		t.Errorf("the list of moves would do %+v", plan)
 	}
-	if want := (api.ImportWarning{Cause: "unreadable", Column: "Location", Count: 1, Line: 4, Sample: "#REF!"}); !slices.Contains(plan.Warnings, want) {
+	want := api.ImportWarning{Cause: "unreadable", Column: "Location", Count: 1, Line: 4, Sample: "#REF!"}
+	if !slices.Contains(plan.Warnings, want) {
 		t.Errorf("the warnings are %+v", plan.Warnings)
 	}
 	expectAssets(t, p, 6, map[string]map[string]string{
@@ -77,7 +79,8 @@ func TestAnUncertainKindIsAskedFor(t *testing.T) {
 	defer shutAt(t, p)
 	const file = "Name,Address,City\nDepot,1 Mill Lane,Lyon\n"
 	open := importDetected(t, p, file)
-	if questions := open.Table.Questions; len(questions) != 1 || questions[0].About != "kind" || questions[0].Answer != "" || open.Result != nil {
+	questions := open.Table.Questions
+	if len(questions) != 1 || questions[0].About != "kind" || questions[0].Answer != "" || open.Result != nil {
 		t.Fatalf("it asks %+v and did %+v", questions, open.Result)
 	}
 	exchange := p.Services().Exchange

@@ -229,10 +229,13 @@ func (t *Table) cellOf(cells []string, target string) string {
 	return ""
 }
 
-// lead is 1 for a column that counts before others that go into the same field.
+// lead is 1 for a column that counts before others that go into the same field, and -1 for one that counts after them.
 func (t *Table) lead(column int) int {
 	if vocabulary.Leads(t.Headings[column]) || t.checkout.found && column == t.checkout.holderType {
 		return 1
+	}
+	if vocabulary.IsFallback(t.Headings[column]) {
+		return -1
 	}
 	return 0
 }

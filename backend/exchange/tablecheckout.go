@@ -17,7 +17,8 @@ type checkout struct {
 // separateCheckout keeps locations and assets out of the column of the user, where they would be created as people.
 func (t *Table) separateCheckout(cells []string) {
 	c := t.checkout
-	if !c.found || t.targets[c.holder] != asset.FieldUser || len(cells) <= c.holderType || strings.TrimSpace(cells[c.holder]) == "" {
+	if !c.found || t.targets[c.holder] != asset.FieldUser || len(cells) <= max(c.holder, c.holderType) ||
+		strings.TrimSpace(cells[c.holder]) == "" {
 		return
 	}
 	holderType, location := vocabulary.Plain(cells[c.holderType]), slices.Index(t.targets, asset.FieldLocation)

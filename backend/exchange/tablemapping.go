@@ -35,7 +35,7 @@ type Answers struct {
 	Zone      string `yaml:"zone,omitempty" json:"zone,omitempty"`         // of times that name none, such as Europe/Berlin
 	Commas    string `yaml:"commas,omitempty" json:"commas,omitempty"`     // in tags: separate or belong
 	Inactive  string `yaml:"inactive,omitempty" json:"inactive,omitempty"` // people who work here and are not active in the list: stay or leave
-	Edited    string `yaml:"edited,omitempty" json:"edited,omitempty"`     // values that people entered, in a list that updates assets: keep or replace
+	Edited    string `yaml:"edited,omitempty" json:"edited,omitempty"`     // manually entered values: keep or replace
 }
 
 // Give notes an answer by the name of its question.

@@ -61,6 +61,17 @@ func TestTheSampleFilesOfSnipeITBecomeTheRightKind(t *testing.T) {
 	}
 }
 
+func TestTheColumnsOfASnipeITReportMayBeReordered(t *testing.T) {
+	const table = "Type,Username,Default Location,Category,Checked Out,Location,Asset Name,Asset Tag\n" +
+		"user,tbaker,Store,Laptops,Tom Baker,Lyon,nb-1,A-1\n"
+	items, _ := newTables(t, nil).read(t, table, exchange.TableMapping{})
+	for _, want := range []string{"user: Tom Baker", `location: "Lyon"`, `class: "laptop"`, `status: "in_use"`} {
+		if got := told(items); !strings.Contains(got, want) {
+			t.Errorf("it became\n%s\nwithout %s", got, want)
+		}
+	}
+}
+
 func TestASavedGuessOfAnEarlierReleaseIsCorrected(t *testing.T) {
 	s := newTables(t, nil)
 	s.around.Kept, s.around.Outdated = true, true

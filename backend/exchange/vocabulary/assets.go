@@ -7,9 +7,10 @@ import (
 
 // assetHeadings are those of tables of assets.
 var assetHeadings = meanings(map[string]string{
-	CreatedAt:         `created, created at, date created, date de création, erstellt, erstellt am`,
-	ChangedAt:         `updated, updated at, last update, last updated, last inventory, dernière modification, geändert, letzte änderung`,
-	"name":            `name, item name, asset name, device name, computer name, hostname, host name, device, computer, asset, nom, nom de l'appareil, rechner, rechnername, gerätename`,
+	CreatedAt: `created, created at, date created, date de création, erstellt, erstellt am`,
+	ChangedAt: `updated, updated at, last update, last updated, last inventory, dernière modification, geändert, letzte änderung`,
+	"name": `name, item name, asset name, device name, computer name, hostname, host name, device, computer,
+		asset, nom, nom de l'appareil, rechner, rechnername, gerätename`,
 	"class":           `class, category, type, asset type, device type, asset category, item type, catégorie`,
 	"status":          `status, state, checkout type, asset status, statut, état`,
 	"asset_tag":       `asset tag, tag, asset number, asset no, asset id, inventory number, inventory no, inventory tag, numéro d'inventaire, inventarnummer`,
@@ -33,20 +34,25 @@ var assetHeadings = meanings(map[string]string{
 	"own_operating_system": `operating system, os, operating system name, système d'exploitation, betriebssystem`,
 }, eastAsianAssetHeadings)
 
-// leading are the headings of tables of assets and supplies whose cells say more than another column that means the same: where a device was handed out to is where it is.
+// leading are the headings of tables of assets and supplies whose cells say more than another column that means the same:
+// where a device was handed out to is where it is.
 var leading = []string{"checkout type", "checked out to location", "item name", "remaining", "avail"}
 
 // Leads reports whether the cells of a column count before those of others that mean the same.
 func Leads(heading string) bool { return slices.Contains(leading, Plain(heading)) }
 
+// IsFallback reports whether the cells of a column count only where others that mean the same are empty.
+func IsFallback(heading string) bool { return Plain(heading) == "default location" }
+
 // assetStates are the words for where an asset is in its life.
 var assetStates = meanings(map[string]string{
-	"ordered":   `ordered, on order, bestellt, commandé`,
-	"in_stock":  `in stock, stock, ready to deploy, deployable, available, pending, spare, in store, auf lager, lager, verfügbar, en stock, disponible`,
-	"in_use":    `in use, deployed, active, assigned, user, location, asset, checked out, production, operational, in betrieb, im einsatz, aktiv, en service, en production, utilisé`,
-	"in_repair": `in repair, out for repair, out for diagnostics, repair, broken, defective, maintenance, in reparatur, reparatur, defekt, en réparation, en panne`,
-	"retired":   `retired, archived, undeployable, broken - not fixable, lost/stolen, lost, stolen, decommissioned, out of service, ausgemustert, außer betrieb, verloren, retiré, hors service`,
-	"disposed":  `disposed, disposed of, scrapped, sold, recycled, donated, entsorgt, verkauft, verschrottet, mis au rebut, vendu`,
+	"ordered":  `ordered, on order, bestellt, commandé`,
+	"in_stock": `in stock, stock, ready to deploy, deployable, available, pending, spare, in store, auf lager, lager, verfügbar, en stock, disponible`,
+	"in_use":   `in use, deployed, active, assigned, user, location, asset, checked out, production, operational, in betrieb, im einsatz, aktiv, en service, en production, utilisé`,
+	"in_repair": `in repair, out for repair, out for diagnostics, repair, broken, defective, maintenance,
+		in reparatur, reparatur, defekt, en réparation, en panne`,
+	"retired":  `retired, archived, undeployable, broken - not fixable, lost/stolen, lost, stolen, decommissioned, out of service, ausgemustert, außer betrieb, verloren, retiré, hors service`,
+	"disposed": `disposed, disposed of, scrapped, sold, recycled, donated, entsorgt, verkauft, verschrottet, mis au rebut, vendu`,
 })
 
 // classes are the words for the classes of assets that Holdfast comes with.

@@ -6,15 +6,15 @@ import (
 	"strings"
 )
 
-// CheckoutColumns finds the adjacent columns "Checked Out" and "Type" of Snipe-IT's custom asset report. The first names whoever or
+// CheckoutColumns finds the columns "Checked Out" and "Type" of Snipe-IT's custom asset report. The first names whoever or
 // whatever has the asset, and the second says whether that is a user, a location or another asset.
 func CheckoutColumns(headings []string) (holder, holderType int, found bool) {
-	for i := 0; i+1 < len(headings); i++ {
-		if Plain(headings[i]) == "checked out" && Plain(headings[i+1]) == "type" {
-			return i, i + 1, true
-		}
-	}
-	return 0, 0, false
+	plain := plainAll(headings)
+	holder, holderType = slices.Index(plain, "checked out"), slices.Index(plain, "type")
+	adjacent := holderType == holder+1 || holderType == holder-1
+	// In other lists "Type" is the class of the asset, which the report has under "Category".
+	reordered := slices.Contains(plain, "category") && slices.Contains(plain, "username")
+	return holder, holderType, holder >= 0 && holderType >= 0 && (adjacent || reordered)
 }
 
 // SnipeITFields gives the asset fields of the columns whose headings have their meaning only in Snipe-IT's custom report and import
