@@ -69,9 +69,9 @@ func (b *binding) bindControls(ctx context.Context, of *record.State) {
 	b.Begin("Controls and their evidence")
 	for _, control := range b.controlsOf(of) {
 		view := b.control(ctx, control, b.reader)
-		facts := []audit.Fact{{Label: "Light today", Text: string(view.Light)}}
+		facts := []audit.Fact{{Label: "Light today", Text: lightWord(view.Light)}}
 		for _, proof := range view.Proofs {
-			text := proof.Text + " (" + string(proof.Light) + ")"
+			text := proof.Text + " (" + lightWord(proof.Light) + ")"
 			for _, one := range proof.Records {
 				text += "\n" + joinFilled(" ", one.Number, one.Title)
 			}
@@ -82,6 +82,14 @@ func (b *binding) bindControls(ctx context.Context, of *record.State) {
 			b.sheet(ctx, evidence)
 		}
 	}
+}
+
+// lightWord names a light for an auditor, who could read "none" as "no objections".
+func lightWord(light governance.Light) string {
+	if light == governance.Unlit {
+		return "not enough evidence"
+	}
+	return string(light)
 }
 
 // sheet adds a record with its values, approvals, files and history.

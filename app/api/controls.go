@@ -4,12 +4,10 @@ import (
 	"cmp"
 	"context"
 	"net/http"
-	"strconv"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
 	"holdfast/backend/governance"
 	"holdfast/backend/record"
@@ -54,15 +52,17 @@ func (r *reading) control(ctx context.Context, state *record.State, reader speec
 	}
 	test := r.lastTest(state, reader)
 	view := ControlView{
-		Record: r.linked(state.ID), Light: governance.Unlit, Owner: r.Desk.NameOf(state.Ref(trait.FieldOwner)),
+		Record: r.linked(state.ID), Owner: r.Desk.NameOf(state.Ref(trait.FieldOwner)),
 		Level: state.Text(governance.FieldLevel), Aim: state.Text(governance.FieldAim), Proofs: r.liveProofs(ctx, state, reader),
 	}
 	if test.Light != governance.Unlit {
 		view.Proofs = append(view.Proofs, r.testProof(test, reader))
 	}
+	var lights []governance.Light
 	for _, proof := range view.Proofs {
-		view.Light = view.Light.With(proof.Light)
+		lights = append(lights, proof.Light)
 	}
+	view.Light = governance.Worst(lights)
 	view.LastHeld = governance.LastHeld(state, view.Light, test, r.now)
 	r.controls[state.ID] = view
 	return view
@@ -77,12 +77,7 @@ func (r *reading) liveProofs(ctx context.Context, control *record.State, reader 
 		proofs = append(proofs, g.proof(reader))
 	}
 	if list := control.Text(governance.FieldEmptyList); list != "" {
-		first, all, err := r.firstWritten(ctx, list, reader)
-		proof := Proof{list, governance.Green.With(governance.LightOf(all, all)), reader.fact("Count", strconv.Itoa(all)), first}
-		if err != nil {
-			proof.Light, proof.Text = governance.Red, fault.SentenceOf(err)
-		}
-		proofs = append(proofs, proof)
+		proofs = append(proofs, r.emptyListProof(ctx, list, reader))
 	}
 	return proofs
 }
@@ -120,7 +115,7 @@ func (r *reading) controlList(ctx context.Context, in *controlsInput, reader spe
 		}
 		controls = r.controlsOf(of)
 	}
-	for _, light := range []governance.Light{governance.Red, governance.Amber, governance.Unlit, governance.Green} {
+	for _, light := range governance.WorstFirst() {
 		for _, control := range controls {
 			if view := r.control(ctx, control, reader); view.Light == light {
 				list.Controls = append(list.Controls, view)

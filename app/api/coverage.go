@@ -27,7 +27,7 @@ type CoveredEntry struct {
 	Number    string           `json:"number"`
 	Title     string           `json:"title"`
 	Tier      string           `json:"tier" enum:"core,supporting,linked,data,register,reference"`
-	Light     governance.Light `json:"light" enum:"none,green,amber,red" doc:"the worst of its controls; without any, that of its indicator"`
+	Light     governance.Light `json:"light" enum:"none,green,amber,red" doc:"the worst of its controls and its indicator"`
 	Indicator string           `json:"indicator"`
 	Proof     *Proof           `json:"proof,omitempty"`
 	Kinds     []string         `json:"kinds"`
@@ -78,19 +78,19 @@ var tierLabels = map[string]string{
 
 func (r *reading) covered(ctx context.Context, entry governance.Requirement, controls []*record.State, reader speech) CoveredEntry {
 	view := CoveredEntry{
-		Number: entry.Number, Title: reader.requirement(entry), Tier: cmp.Or(entry.Tier, "register"), Light: governance.Unlit, Indicator: entry.Indicator,
+		Number: entry.Number, Title: reader.requirement(entry), Tier: cmp.Or(entry.Tier, "register"), Indicator: entry.Indicator,
 		Kinds: append([]string{}, entry.Kinds...), Controls: []ControlView{},
 	}
+	var lights []governance.Light
 	for _, state := range controls {
 		control := r.control(ctx, state, reader)
-		view.Controls, view.Light = append(view.Controls, control), view.Light.With(control.Light)
+		view.Controls, lights = append(view.Controls, control), append(lights, control.Light)
 	}
 	if entry.Indicator != "" {
 		view.Proof, view.Tier = new(r.indicated(ctx, entry.Indicator, reader)), cmp.Or(entry.Tier, "data")
-		if len(controls) == 0 {
-			view.Light = view.Proof.Light
-		}
+		lights = append(lights, view.Proof.Light)
 	}
+	view.Light = governance.Worst(lights)
 	return view
 }
 

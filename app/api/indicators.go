@@ -6,12 +6,14 @@ import (
 	"slices"
 	"strconv"
 
+	"holdfast/backend/asset"
 	"holdfast/backend/continuity"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/governance"
 	"holdfast/backend/query"
 	"holdfast/backend/record"
+	"holdfast/backend/trait"
 )
 
 // Proof is one part of the evidence for a control.
@@ -19,7 +21,8 @@ type Proof struct {
 	Label   string           `json:"label"`
 	Light   governance.Light `json:"light" enum:"none,green,amber,red"`
 	Text    string           `json:"text"`
-	Records []LinkedView     `json:"records,omitempty" doc:"the first 20 that fail, or the evidence that counts"`
+	Records []LinkedView     `json:"records,omitempty" doc:"the first 20 that fail, then those without data, or the evidence that counts"`
+	Unknown int              `json:"unknown" doc:"how many records had no data; they never count as passed"`
 }
 
 const failingShown = 20
@@ -75,7 +78,7 @@ func (r *reading) indicated(ctx context.Context, key string, reader speech) Proo
 	if err != nil {
 		proof = Proof{Light: governance.Red, Text: fault.SentenceOf(err)}
 	}
-	if proof.Label = reader.say(indicator.Label); proof.Light == governance.Unlit {
+	if proof.Label = reader.say(indicator.Label); proof.Light == governance.Unlit && proof.Unknown == 0 {
 		proof.Text = reader.say("nothing to judge yet")
 	}
 	r.proofs[key] = proof
@@ -83,7 +86,6 @@ func (r *reading) indicated(ctx context.Context, key string, reader speech) Proo
 }
 
 func (r *reading) prove(ctx context.Context, indicator governance.Indicator, reader speech) (proof Proof, err error) {
-	var failing, all int
 	switch {
 	case indicator.Figure != "":
 		report, err := r.reckon(ctx, indicator.Figure, Asking{Period: trendPeriod}, Tracing{}, reader)
@@ -94,24 +96,86 @@ func (r *reading) prove(ctx context.Context, indicator governance.Indicator, rea
 		return g.proof(reader), err
 	case indicator.Of == "":
 		return r.backupProof(ctx, reader), nil
-	case indicator.Failing != "":
-		if _, all, err = r.firstWritten(ctx, indicator.Of, reader); err == nil && all > 0 {
-			proof.Records, failing, err = r.firstWritten(ctx, indicator.Failing, reader)
-		}
-	default:
-		var ids []record.ID
-		if ids, err = r.allWritten(ctx, indicator.Of, reader); len(ids) == 0 {
-			break
-		}
-		all = len(ids)
-		ids, err = r.refuting(ctx, indicator.Key, ids, reader)
-		failing = len(ids)
-		for _, id := range ids[:min(failing, failingShown)] {
-			proof.Records = append(proof.Records, r.linked(id))
-		}
 	}
-	proof.Light, proof.Text = governance.LightOf(failing, all), reader.sayf("true of %d of %d", all-failing, all)
-	return proof, err
+	var found findings
+	if indicator.Failing != "" {
+		found, err = r.listedFindings(ctx, indicator, reader)
+	} else {
+		found, err = r.inspectedFindings(ctx, indicator, reader)
+	}
+	if kind, _ := governance.ReadList(indicator.Of); kind == governance.KindFinding && found.all == 0 && r.audited() {
+		return Proof{Light: governance.Green, Text: reader.say("no open findings after a completed audit")}, err
+	}
+	return r.proofOf(found, reader), err
+}
+
+// findings are the records that an indicator is about: how many there are, and those that do not pass.
+type findings struct {
+	all              int
+	failing, unknown []record.ID
+}
+
+// listedFindings evaluates an indicator that list filters can decide.
+func (r *reading) listedFindings(ctx context.Context, indicator governance.Indicator, reader speech) (found findings, err error) {
+	judged, err := r.allWritten(ctx, indicator.Of, reader)
+	if err == nil && len(judged) > 0 {
+		found.failing, err = r.allWritten(ctx, indicator.Failing, reader)
+	}
+	if err == nil && indicator.Expected != "" {
+		hasData := make(map[record.ID]bool, len(judged))
+		for _, id := range judged {
+			hasData[id] = true
+		}
+		var classes []string
+		for _, class := range r.Config.Words().Subclasses(indicator.Class) {
+			classes = append(classes, asset.FieldClass+":"+class)
+		}
+		found.unknown, err = r.allWritten(ctx, indicator.Expected, reader, classes...)
+		found.unknown = slices.DeleteFunc(found.unknown, func(id record.ID) bool { return hasData[id] })
+	}
+	found.all = len(judged) + len(found.unknown)
+	return found, err
+}
+
+func (r *reading) proofOf(found findings, reader speech) Proof {
+	failing, unknown := len(found.failing), len(found.unknown)
+	proof := Proof{
+		Light: governance.LightWithUnknown(failing, unknown, found.all), Unknown: unknown,
+		Text: reader.sayf("true of %d of %d", found.all-failing-unknown, found.all),
+	}
+	if unknown > 0 {
+		proof.Text += ", " + reader.sayf("no data for %d", unknown)
+	}
+	for _, id := range slices.Concat(found.failing, found.unknown)[:min(failing+unknown, failingShown)] {
+		proof.Records = append(proof.Records, r.linked(id))
+	}
+	return proof
+}
+
+// audited reports whether an audit was completed. Until then, having no findings proves nothing.
+func (r *reading) audited() bool {
+	return len(r.Tables.For(governance.KindAudit).Having(map[string][]string{trait.FieldStatus: {governance.Closed}})) > 0
+}
+
+// emptyListProof judges a list that must be empty. Where no record of its kind exists at all, an empty list is no evidence.
+func (r *reading) emptyListProof(ctx context.Context, list string, reader speech) Proof {
+	first, count, err := r.firstWritten(ctx, list, reader)
+	if err != nil {
+		return Proof{Label: list, Light: governance.Red, Text: fault.SentenceOf(err)}
+	}
+	proof := Proof{Label: list, Light: governance.Red, Text: reader.fact("Count", strconv.Itoa(count)), Records: first}
+	if count > 0 {
+		return proof
+	}
+	kind, _ := governance.ReadList(list)
+	_, recorded, err := r.firstWritten(ctx, kind, reader)
+	called, known := r.Kinds.Called(kind)
+	if err == nil && recorded > 0 || known && called.Name == governance.KindFinding && r.audited() {
+		proof.Light = governance.Green
+	} else {
+		proof.Light, proof.Text = governance.Unlit, reader.say("nothing to judge yet")
+	}
+	return proof
 }
 
 func (g *Gauge) proof(reader speech) Proof {
@@ -119,6 +183,7 @@ func (g *Gauge) proof(reader speech) Proof {
 		return Proof{Label: g.Figure, Light: governance.Red, Text: g.Mistake}
 	}
 	proof := Proof{Label: g.Report.Label, Light: governance.Unlit, Text: joinFilled(" · ", g.Report.Text, reader.fact("Target", cmp.Or(g.Target, "–")), g.Report.Period)}
+	proof.Text = joinFilled(" · ", append([]string{proof.Text}, g.Report.Notes...)...)
 	if g.missed() {
 		proof.Light = governance.Red
 	} else if g.Reached != nil {

@@ -4,80 +4,119 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"sync"
 
 	"holdfast/backend/approval"
+	"holdfast/backend/asset"
 	"holdfast/backend/catalog"
 	"holdfast/backend/change"
+	"holdfast/backend/figure"
 	"holdfast/backend/governance"
+	"holdfast/backend/query"
 	"holdfast/backend/record"
 	"holdfast/backend/sla"
 	"holdfast/backend/supplier"
 	"holdfast/backend/trait"
 )
 
-// refuting gives those of some records that an indicator is not true of, where no filter of a list can tell.
-func (r *reading) refuting(ctx context.Context, indicator string, ids []record.ID, reader speech) (failing []record.ID, err error) {
-	plans := sync.OnceValues(func() (Readiness, error) { return r.readiness(ctx, nil) })
-	budgets := sync.OnceValues(func() (BudgetList, error) { return r.budgetList(ctx, &budgetsInput{On: "today"}, reader) })
-	for _, id := range ids {
-		state, fails := cmp.Or(r.shelf.One(id), &record.State{}), false
-		switch indicator {
-		case "plans_exercised":
-			var all Readiness
-			all, err = plans()
-			fails = slices.ContainsFunc(all.Plans, func(p PlanReadiness) bool {
-				return p.Plan.ID == id.String() && (p.Exercised.IsZero() || governance.IsOver(p.Due, r.now))
-			})
-		case "budgets_kept":
-			var all BudgetList
-			all, err = budgets()
-			fails = slices.ContainsFunc(all.Budgets, func(b BudgetLine) bool { return b.Budget.ID == id.String() && b.Spending.Forecast > b.Spending.Amount })
-		case "licences_covered":
-			var position LicencePosition
-			position, err = r.positionOf(state, Zoned{})
-			fails = position.Short > 0
-		case "suppliers_reliable":
-			var missed, all int
-			missed, all, err = r.missedBy(ctx, state, reader)
-			fails = governance.LightOf(missed, all) == governance.Red
-		default:
-			fails = r.refutes(ctx, indicator, state, reader)
-		}
-		if err != nil {
-			return nil, err
-		}
-		if fails {
-			failing = append(failing, id)
-		}
+// inspectedFindings evaluates an indicator that no list filter can decide, record by record.
+func (r *reading) inspectedFindings(ctx context.Context, indicator governance.Indicator, reader speech) (found findings, err error) {
+	ids, err := r.allWritten(ctx, indicator.Of, reader)
+	if err != nil || len(ids) == 0 {
+		return found, err
 	}
-	return failing, nil
+	inspect, err := r.inspector(ctx, indicator.Key, reader)
+	if err != nil {
+		return found, err
+	}
+	for _, id := range ids {
+		verdict, err := inspect(cmp.Or(r.shelf.One(id), &record.State{}))
+		switch {
+		case err != nil:
+			return found, err
+		case verdict == governance.NotApplicable:
+			continue
+		case verdict == governance.Fails:
+			found.failing = append(found.failing, id)
+		case verdict == governance.NoData:
+			found.unknown = append(found.unknown, id)
+		}
+		found.all++
+	}
+	return found, nil
 }
 
-func (r *reading) refutes(ctx context.Context, indicator string, state *record.State, reader speech) bool {
+// inspector reads what all records of an indicator are compared with, and returns the function that judges one of them.
+func (r *reading) inspector(ctx context.Context, indicator string, reader speech) (func(*record.State) (governance.Verdict, error), error) {
+	switch indicator {
+	case "plans_exercised":
+		all, err := r.readiness(ctx, nil)
+		return func(state *record.State) (governance.Verdict, error) {
+			at := slices.IndexFunc(all.Plans, func(p PlanReadiness) bool { return p.Plan.ID == state.ID.String() })
+			return governance.VerdictOf(at >= 0 && (all.Plans[at].Exercised.IsZero() || governance.IsOver(all.Plans[at].Due, r.now)), at >= 0), nil
+		}, err
+	case "budgets_kept":
+		all, err := r.budgetList(ctx, &budgetsInput{On: "today"}, reader)
+		return func(state *record.State) (governance.Verdict, error) {
+			at := slices.IndexFunc(all.Budgets, func(b BudgetLine) bool { return b.Budget.ID == state.ID.String() })
+			if at < 0 {
+				return governance.NoData, nil
+			}
+			return governance.VerdictOf(all.Budgets[at].Forecast > all.Budgets[at].Amount, all.Budgets[at].Forecast != 0), nil
+		}, err
+	case "licences_covered":
+		inventoried := slices.ContainsFunc(r.Tables.For(asset.Asset).Keys(asset.FieldSoftware), func(key string) bool { return key != query.None })
+		return func(state *record.State) (governance.Verdict, error) {
+			position, err := r.positionOf(state, Zoned{})
+			return governance.VerdictOf(position.Short > 0, position.Used > 0 || inventoried), err
+		}, nil
+	case "suppliers_reliable":
+		return func(state *record.State) (governance.Verdict, error) {
+			missed, all, err := r.missedBy(ctx, state, reader)
+			return governance.VerdictOf(governance.LightOf(missed, all) == governance.Red, all > 0), err
+		}, nil
+	case "duties_apart":
+		defined := slices.ContainsFunc(r.shelf.All(governance.KindRight, nil), func(right *record.State) bool {
+			return len(right.Refs(governance.FieldExcludes)) > 0
+		})
+		return func(state *record.State) (governance.Verdict, error) {
+			return governance.VerdictOf(r.shelf.Clashes(state.Ref(governance.FieldHolder), state.Ref(governance.FieldRight)), defined), nil
+		}, nil
+	}
+	return func(state *record.State) (governance.Verdict, error) {
+		return r.verdict(ctx, indicator, state, reader), nil
+	}, nil
+}
+
+func (r *reading) verdict(ctx context.Context, indicator string, state *record.State, reader speech) governance.Verdict {
+	fails, hasData := true, true
 	switch indicator {
 	case "changes_approved":
 		decided := r.approval(state)
-		return state.Text(change.FieldType) != change.Standard && (decided == nil || decided.Outcome != string(approval.Approved))
+		fails = state.Text(change.FieldType) != change.Standard && (decided == nil || decided.Outcome != string(approval.Approved))
 	case "access_reviewed":
-		return r.shelf.Grant(state).Confirmed().Before(r.now.AddDate(-1, 0, 0))
+		fails = r.shelf.Grant(state).Confirmed().Before(r.now.AddDate(-1, 0, 0))
 	case "access_removed":
-		return state.Text(trait.FieldStatus) == governance.Revoking && state.Origin(trait.FieldStatus).When().Time().Before(r.now.AddDate(0, 0, -2))
-	case "duties_apart":
-		return r.shelf.Clashes(state.Ref(governance.FieldHolder), state.Ref(governance.FieldRight))
+		since := state.Origin(trait.FieldStatus).When().Time()
+		fails = state.Text(trait.FieldStatus) == governance.Revoking && since.Before(r.now.AddDate(0, 0, -2))
 	case "services_valued":
-		return len(state.Shown(catalog.FieldValue)) == 0
+		fails = len(state.Shown(catalog.FieldValue)) == 0
 	case "targets_reached":
 		g := r.gauge(ctx, state, askedBy(state), reader)
-		return g.missed() || g.Mistake != ""
+		fails, hasData = g.missed() || g.Mistake != "", g.Reached != nil
 	case "controls_tested":
-		return r.lastTest(state, reader).Light == governance.Red
+		light := r.lastTest(state, reader).Light
+		live := cmp.Or(state.Text(governance.FieldIndicator), state.Text(governance.FieldEmptyList), state.Text(figure.FieldFigure)) != ""
+		if light == governance.Unlit && live {
+			return governance.NotApplicable // it relies on live evidence and asks for no tests
+		}
+		fails, hasData = light == governance.Red, light != governance.Unlit
 	case "policies_read":
-		return governance.InForceOf(state).ID == (record.ID{}) || len(r.yetToRead(state)) > 0
+		fails = governance.InForceOf(state).ID == (record.ID{}) || len(r.yetToRead(state)) > 0
+		hasData = len(governance.Readings(state)) > 0
 	case "breaches_reported":
-		return governance.ReportedLate(state, r.now)
+		fails = governance.ReportedLate(state, r.now)
 	}
-	return true
+	return governance.VerdictOf(fails, hasData)
 }
 
 // missedBy counts a supplier's targets and deliveries, as its score does.

@@ -50,6 +50,8 @@ type Words interface {
 	Letterhead() (organisation string, lines []string)
 	// Books gives how the value of assets is reckoned, and over how many months those of a class are written off.
 	Books() (books Books, monthsOf func(class string) int)
+	// Subclasses returns the key of an asset class and of all classes below it.
+	Subclasses(class string) []string
 	// Agreements gives within which time a team has agreed to be done with its tickets.
 	Agreements(team string) []AgreedTarget
 }

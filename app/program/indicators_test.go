@@ -184,6 +184,8 @@ var stories = map[string]func(audited){
 	"suppliers_reliable": func(a audited) {
 		a.make("supplier", facts{"title": "Slowpost"})
 		a.make("asset", facts{"name": "LT-1", "class": "laptop", "supplier": "Slowpost", "expected_on": a.day(0)}, "ordered")
+		a.shows(governance.Unlit, "no data for 1")
+		a.make("asset", facts{"name": "LT-2", "class": "laptop", "supplier": "Slowpost", "expected_on": a.day(0)}, "ordered", "in_stock")
 		a.holds()
 		a.after(1)
 		a.fails("Slowpost")

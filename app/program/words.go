@@ -123,6 +123,9 @@ func (w words) Books() (books api.Books, monthsOf func(class string) int) {
 	return books, func(class string) int { return w.of.Books.MonthsOf(w.of.Classes, class) }
 }
 
+// Subclasses returns the key of an asset class and of all classes below it.
+func (w words) Subclasses(class string) []string { return asset.Sorts(w.of.Classes, class) }
+
 // Agreements gives what teams have agreed to, with the service level that it belongs to.
 func (w words) Agreements(team string) []api.AgreedTarget {
 	var agreed []api.AgreedTarget

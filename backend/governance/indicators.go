@@ -10,10 +10,17 @@ type Indicator struct {
 	Key, Label string
 	// Of lists what it is about, as a kind and its filters; Failing those that refute it. Without Failing, each record is looked into.
 	Of, Failing string
+	// Expected lists the records that should be among Of. Those that are not lack the data to be judged.
+	Expected string
+	// Class narrows Expected to an asset class and its subclasses, if the site has that class.
+	Class string
 	// Figure stands in place of both. It has to reach Target, in percent, over 90 days.
 	Figure string
 	Target int
 }
+
+// anyDay is the filter value for a date that is filled in.
+const anyDay = "1971-01-01.."
 
 // Indicators gives all that there are.
 func Indicators() []Indicator {
@@ -23,7 +30,7 @@ func Indicators() []Indicator {
 		{Key: "access_reviewed", Label: "Access was granted or reviewed within a year", Of: "access status:granted"},
 		{Key: "access_removed", Label: "Access is taken away within two days", Of: "access status:revoking status:revoked"},
 		{Key: "duties_apart", Label: "Nobody has two rights that exclude each other", Of: "access status:granted status:revoking"},
-		{Key: "assets_patched", Label: "Assets with a day of patching were patched within 30 days",
+		{Key: "assets_patched", Label: "Computers in use were patched within 30 days", Expected: "asset status:in_use", Class: "computer",
 			Of: "asset status:in_use patched_on:..today", Failing: "asset status:in_use patched_on:..today-31"},
 		{Key: "assets_placed", Label: "Assets in use have a user or a place",
 			Of: "asset status:in_use", Failing: "asset status:in_use user:- location:- parent:- links:-"},
@@ -33,7 +40,7 @@ func Indicators() []Indicator {
 			Of: "service", Failing: "service owner:-"},
 		{Key: "budgets_kept", Label: "Forecasts stay within their budgets", Of: "budget"},
 		{Key: "reviews_held", Label: "Service reviews are held on time",
-			Of: "service_review", Failing: "service_review status:planned review_on:..today-1"},
+			Of: "service_review status:planned status:held", Failing: "service_review status:planned review_on:..today-1"},
 		{Key: "suppliers_reliable", Label: "Suppliers keep nine of ten targets", Of: "supplier"},
 		{Key: "targets_reached", Label: "Agreed targets are reached", Of: "service_target"},
 		{Key: "levels_kept", Label: "Service levels are kept", Figure: "sla", Target: 90},
@@ -44,19 +51,19 @@ func Indicators() []Indicator {
 			Of: "incident phase:open", Failing: "incident phase:open created:..today-30"},
 		{Key: "problems_moving", Label: "Open problems were worked on within 30 days",
 			Of: "problem phase:open", Failing: "problem phase:open changed:..today-31"},
-		{Key: "articles_reviewed", Label: "Articles are reviewed on time",
-			Of: "article status:published", Failing: "article status:published review_on:..today-1"},
+		{Key: "articles_reviewed", Label: "Articles are reviewed on time", Expected: "article status:published",
+			Of: "article status:published review_on:" + anyDay, Failing: "article status:published review_on:..today-1"},
 		{Key: "plans_exercised", Label: "Recovery plans are exercised on time", Of: "plan status:in_force"},
 		{Key: "risks_decided", Label: "No risk has waited over 30 days for a decision",
 			Of: "risk phase:open", Failing: "risk status:identified created:..today-31"},
-		{Key: "risks_reviewed", Label: "Risks are reviewed on time",
-			Of: "risk phase:open", Failing: "risk phase:open review_on:..today-1"},
+		{Key: "risks_reviewed", Label: "Risks are reviewed on time", Expected: "risk phase:open",
+			Of: "risk phase:open review_on:" + anyDay, Failing: "risk phase:open review_on:..today-1"},
 		{Key: "controls_tested", Label: "No test of a control has failed or is overdue", Of: "control"},
 		{Key: "policies_read", Label: "Policies are published and read", Of: "policy"},
 		{Key: "obligations_served", Label: "Obligations have a control or a policy",
 			Of: "obligation", Failing: "obligation controls:- policies:-"},
-		{Key: "findings_closed", Label: "No finding is overdue",
-			Of: "finding", Failing: "finding phase:open due_on:..today-1"},
+		{Key: "findings_closed", Label: "No finding is overdue", Expected: "finding phase:open",
+			Of: "finding due_on:" + anyDay, Failing: "finding phase:open due_on:..today-1"},
 		{Key: "breaches_reported", Label: "Data breaches are reported within 72 hours", Of: "data_breach"},
 	}
 }

@@ -11,7 +11,7 @@ import (
 // Light says how a control, or a part of its evidence, stands.
 type Light string
 
-// The lights. Unlit: there is nothing to judge by.
+// The lights. Unlit means that there is not enough data to judge by.
 const (
 	Unlit Light = "none"
 	Green Light = "green"
@@ -22,10 +22,51 @@ const (
 // Holds reports whether it can be relied on.
 func (l Light) Holds() bool { return l == Green || l == Amber }
 
-// With gives the worse of two.
-func (l Light) With(other Light) Light {
-	order := []Light{Unlit, Green, Amber, Red}
-	return order[max(slices.Index(order, l), slices.Index(order, other))]
+// WorstFirst returns the lights in order of severity. Missing data ranks below both lights that hold: unknown is not passed.
+func WorstFirst() []Light { return []Light{Red, Unlit, Amber, Green} }
+
+// Worst returns the worst of some lights, or Unlit if there are none.
+func Worst(lights []Light) Light {
+	for _, light := range WorstFirst() {
+		if slices.Contains(lights, light) {
+			return light
+		}
+	}
+	return Unlit
+}
+
+// Verdict is what an indicator says about one record.
+type Verdict int
+
+// The verdicts.
+const (
+	Passes Verdict = iota
+	Fails
+	NoData
+	NotApplicable
+)
+
+// VerdictOf returns Fails for a record that is known to fail, and Passes only if there is data to pass it on.
+func VerdictOf(fails, hasData bool) Verdict {
+	switch {
+	case fails:
+		return Fails
+	case !hasData:
+		return NoData
+	}
+	return Passes
+}
+
+// LightWithUnknown is LightOf where some of the records have no data. These use up the tolerance of a tenth as failures do, but do not
+// dilute the failures among the others.
+func LightWithUnknown(failing, unknown, all int) Light {
+	switch light := LightOf(failing+unknown, all); {
+	case light != Red:
+		return light
+	case LightOf(failing, all-unknown) == Red:
+		return Red
+	}
+	return Unlit
 }
 
 // LightOf judges how many of some records fail: up to a tenth is amber.
@@ -53,13 +94,17 @@ const (
 	warningDays = 14
 )
 
-// LastTest judges the newest evidence that does not lie ahead. A control with months between tests fails without any.
+// LastTest judges the newest evidence that does not lie ahead; of one day, a failed test wins. A control with months between tests fails without any.
 func LastTest(control *record.State, evidence []*record.State, now time.Time) Test {
 	test := Test{Light: Red}
 	var on time.Time
 	for _, one := range evidence {
+		day := DayOf(one, FieldTestedOn, now.Location())
+		if test.Evidence != nil && day.Equal(on) && test.Evidence.Text(FieldResult) != Passed {
+			continue
+		}
 		// In a zone further east, tomorrow has begun.
-		if day := DayOf(one, FieldTestedOn, now.Location()); !day.Before(on) && (!day.After(now) || !one.Time(FieldTestedOn).After(now)) {
+		if !day.Before(on) && (!day.After(now) || !one.Time(FieldTestedOn).After(now)) {
 			test.Evidence, on = one, day
 		}
 	}

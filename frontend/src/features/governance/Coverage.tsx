@@ -41,11 +41,12 @@ function Entry({ entry, tier }: { entry: Described<'CoveredEntry'>; tier: string
             <KindLink key={kind} of={kind} />
           ))}
         </div>
-        {controls.map(({ record, owner, level, aim }) => (
+        {controls.map(({ record, owner, level, aim, light: own }) => (
           <div key={record.id} className={classes.serving}>
             <Numbered record={record} />
             <span>{owner}</span>
             <span>{t.governance.level(level || '–', aim || '–')}</span>
+            {own !== light && <Lit is={own} />}
           </div>
         ))}
       </div>

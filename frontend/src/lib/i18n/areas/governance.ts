@@ -23,7 +23,7 @@ export const governance = area(
       critical: 'critical',
     },
     lights: {
-      none: 'No evidence',
+      none: 'Not enough evidence',
       green: 'Holds',
       amber: 'Needs attention',
       red: 'Fails',
@@ -136,7 +136,7 @@ export const governance = area(
       critical: 'kritisch',
     },
     lights: {
-      none: 'Kein Nachweis',
+      none: 'Nachweis unzureichend',
       green: 'Wirksam',
       amber: 'Gefährdet',
       red: 'Unwirksam',
