@@ -212,6 +212,14 @@ var inGerman = map[string]string{
 	"Successful with issues":            "Mit Problemen",
 	"Unsuccessful":                      "Nicht erfolgreich",
 	"Backed out":                        "Zurückgenommen",
+
+	"Left out: %s, to which these filters do not apply.":                                    "Nicht enthalten: %s, da diese Filter dafür nicht gelten.",
+	"Covers only %s for %s: there is no earlier data.":                                      "Umfasst nur %s für %s: Frühere Daten liegen nicht vor.",
+	"Targets, outages, changes and improvements are filtered by service and customer only.": "Ziele, Ausfälle, Änderungen und Verbesserungen sind nur nach Service und Kunde gefiltert.",
+	"Filters":   "Filter",
+	"Notes":     "Hinweise",
+	"Statistic": "Statistik",
+
 	"Left out: a payment in %s on %s, for lack of an exchange rate.":       "Nicht enthalten: eine Zahlung in %s am %s, denn der Kurs fehlt.",
 	"Left out: %s of work, for which no budget names a rate.":              "Nicht enthalten: %s Arbeit, für die kein Budget einen Stundensatz nennt.",
 	"Write the target in the unit of its figure, such as 95 %, 4 h or 20.": "Schreiben Sie das Ziel in der Einheit der Kennzahl, etwa 95 %, 4 h oder 20.",

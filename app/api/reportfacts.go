@@ -46,6 +46,7 @@ func (k *reckoning) uptimes(q *figure.Question) (facts []figure.Fact) {
 		fact, hours := figure.FactOf(service), k.Config.Words().Calendar(service.Text(catalog.FieldHours))
 		fact.Keys[figure.Service] = service.ID.String()
 		since = finance.FirstOfMonth(sla.DateOf(since.In(k.reader.zone))).Midnight(k.reader.zone)
+		k.recordedSince[service.ID] = since
 		for _, part := range parts {
 			from, to := slices.MaxFunc([]time.Time{part.From, since}, time.Time.Compare), slices.MinFunc([]time.Time{part.To, k.now}, time.Time.Compare)
 			if a := outage.AvailabilityIn(hours, from, to, own); a.Agreed >= time.Millisecond {

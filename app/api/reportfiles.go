@@ -38,6 +38,9 @@ func (s *server) registerReportFiles(api huma.API) {
 }
 
 func (r *reading) reportFile(ctx context.Context, in *reportFileInput, reader speech) (*huma.StreamResponse, error) {
+	if err := checkReportOptions(in.Name, in.Asking, Tracing{}); err != nil {
+		return nil, err
+	}
 	file, err := r.writeReport(ctx, in, reader)
 	return downloadOf(file.Media, file.Name, file.Content), err
 }
@@ -66,7 +69,7 @@ func (r *reading) writeReport(ctx context.Context, in *reportFileInput, reader s
 	file.Name = attachment.Name(strings.ReplaceAll(title, "/", "-") + " " + reports[0].To.Add(-time.Millisecond).Format(time.DateOnly) + "." + in.Format)
 	var out bytes.Buffer
 	if table := (TableFile{Format: in.Format}); in.Format != "pdf" {
-		headings := reader.table("Figure", "Period", "Group", "Value", "Unit", "Count").Headings
+		headings := reader.table("Figure", "Period", "Group", "Value", "Unit", "Count", "Filters", "Notes").Headings
 		rows := r.reportCells(reports, reader)
 		if in.Name == serviceReport && in.Format == "xlsx" { // scripts read a CSV file as one table
 			for _, section := range r.happenings(ctx, &reports[0], reader) {
@@ -81,7 +84,7 @@ func (r *reading) writeReport(ctx context.Context, in *reportFileInput, reader s
 	return file, err
 }
 
-// reportsFor gives of the service report those figures that know all that it is filtered by.
+// reportsFor returns the metrics of a file. The first one notes which parts of a service report its filters do not fit.
 func (r *reading) reportsFor(ctx context.Context, in *reportFileInput, reader speech) (reports []Report, err error) {
 	tiles := []figure.Tile{{Figure: in.Name, By: in.By}}
 	if in.Name == serviceReport {
@@ -101,13 +104,31 @@ func (r *reading) reportsFor(ctx context.Context, in *reportFileInput, reader sp
 			reports = append(reports, report)
 		} else if len(reports) == 0 || !fault.Is(err, fault.Invalid) {
 			return nil, err
+		} else if f, err := figure.Called(tile.Figure); err == nil {
+			reports[0].Notes = append(reports[0].Notes, reader.sayf("Left out: %s, to which these filters do not apply.", reader.say(f.Label)))
 		}
+	}
+	unapplied := func(f figure.Filter) bool {
+		return f.Dimension != figure.Service && f.Dimension != figure.Customer && (f.Dimension != figure.Site || len(r.sites) == 0)
+	}
+	if in.Name == serviceReport && in.Format != "csv" && slices.ContainsFunc(reports[0].asked.Where, unapplied) {
+		reports[0].Notes = append(reports[0].Notes, reader.say("Targets, outages, changes and improvements are filtered by service and customer only."))
 	}
 	return reports, nil
 }
 
+// selection describes the filters of a report, and its statistic if one was chosen.
+func (r *Report) selection(reader speech) []string {
+	if !r.asked.Timed() || r.asked.Statistic == "" {
+		return r.Where
+	}
+	return append(slices.Clip(r.Where), reader.fact("Statistic", r.asked.Statistic))
+}
+
+// reportCells repeats filters and notes in the last two columns of each row, so that the file stays one table that scripts can read.
 func (r *reading) reportCells(reports []Report, reader speech) (rows [][]tabular.Cell) {
 	for _, report := range reports {
+		filters, notes := tabular.Cell{Text: strings.Join(report.selection(reader), "; ")}, tabular.Cell{Text: strings.Join(report.Notes, " ")}
 		for _, row := range append(report.Rows, ReportRow{Label: reader.say("Total"), Value: report.Total, Count: report.Count}) {
 			value, unit := tabular.Cell{}, report.Unit
 			if row.Value != nil {
@@ -120,7 +141,7 @@ func (r *reading) reportCells(reports []Report, reader speech) (rows [][]tabular
 				unit = cmp.Or(books.Currency, unit)
 			}
 			count := tabular.Cell{Text: strconv.Itoa(row.Count), Number: true}
-			rows = append(rows, []tabular.Cell{{Text: report.Label}, {Text: report.Period}, {Text: row.Label}, value, {Text: unit}, count})
+			rows = append(rows, []tabular.Cell{{Text: report.Label}, {Text: report.Period}, {Text: row.Label}, value, {Text: unit}, count, filters, notes})
 		}
 	}
 	return rows

@@ -19,7 +19,7 @@ func (r *reading) printReports(ctx context.Context, to io.Writer, title string, 
 		return err
 	}
 	p := paper.New(letter)
-	p.Title(joinFilled(" · ", append([]string{reports[0].Period}, reports[0].Where...)...), title)
+	p.Title(joinFilled(" · ", append([]string{reports[0].Period}, reports[0].selection(reader)...)...), title)
 	var tiles []paper.Tile
 	for _, report := range reports {
 		tiles = append(tiles, report.tile(reader))

@@ -101,7 +101,7 @@ func (k *reckoning) chooseFilters(facts *figure.Facts, conditions []string) erro
 			return err
 		}
 		wanted[d] = append(wanted[d], keys...)
-		k.report.Where = append(k.report.Where, k.reader.say(d.Label())+": "+k.keyLabel(d, cmp.Or(append(keys, figure.None)...)))
+		k.report.Where = append(k.report.Where, k.filterLabel(d, keys))
 	}
 	for d, keys := range wanted {
 		if d == figure.Customer && k.ofServices() {

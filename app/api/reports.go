@@ -10,6 +10,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
+	"holdfast/backend/core/fault"
 	"holdfast/backend/figure"
 )
 
@@ -96,6 +97,8 @@ type FigureView struct {
 	Unit       string   `json:"unit"`
 	Definition string   `json:"definition"`
 	Fields     []Choice `json:"fields" doc:"to group and filter by"`
+	Timed      bool     `json:"timed" doc:"it takes a statistic"`
+	Periodic   bool     `json:"periodic" doc:"it takes a period"`
 }
 
 func (s *server) registerReports(api huma.API) {
@@ -117,6 +120,7 @@ func worded[I addressed, O any](answers func(*reading, context.Context, I, speec
 func (r *reading) figures(_ context.Context, _ *Reader, reader speech) (list FigureList, err error) {
 	for _, f := range figure.All() {
 		view := FigureView{Name: f.Name, Label: reader.say(f.Label), Unit: f.Unit, Definition: reader.say(f.Definition)}
+		view.Timed, view.Periodic = f.Timed(), !f.Ahead()
 		for _, d := range f.Dimensions {
 			view.Fields = append(view.Fields, Choice{Key: d.Name(), Label: reader.say(d.Label())})
 		}
@@ -129,6 +133,9 @@ func (r *reading) figures(_ context.Context, _ *Reader, reader speech) (list Fig
 }
 
 func (r *reading) report(ctx context.Context, in *reportInput, reader speech) (Report, error) {
+	if err := checkReportOptions(in.Name, in.Asking, in.Tracing); err != nil {
+		return Report{}, err
+	}
 	return r.reckon(ctx, in.Name, in.Asking, in.Tracing, reader)
 }
 
@@ -138,6 +145,8 @@ type reckoning struct {
 	q      figure.Question
 	reader speech
 	report Report
+	// recordedSince is the instant from which each service has availability data.
+	recordedSince map[record.ID]time.Time
 }
 
 // reckon is the one way to a figure, for screens, scripts, papers and targets.
@@ -147,6 +156,7 @@ func (r *reading) reckon(ctx context.Context, name string, asking Asking, tracin
 		return Report{}, err
 	}
 	k := &reckoning{reading: r, reader: reader, q: figure.Question{Figure: f, Now: r.now, Statistic: asking.Statistic}}
+	k.recordedSince = map[record.ID]time.Time{}
 	k.report = Report{Name: f.Name, Label: reader.say(f.Label), Unit: f.Unit, Better: f.Better, Where: []string{}, Rows: []ReportRow{}, asked: &k.q}
 	k.report.Zone = reader.zone.String()
 	if err := k.choosePeriod(asking); err != nil {
@@ -167,10 +177,14 @@ func (k *reckoning) answer(kept *figure.Facts, asking Asking, tracing Tracing) e
 	total, rows := k.q.Answer(facts)
 	r := &k.report
 	r.Total, r.Text, r.Count = total.Value, k.text(total.Value, k.q.Unit), total.Count
+	r.Notes = append(r.Notes, k.availabilityNotes(facts)...)
 	r.Statistics, r.Spread = total.Statistics, total.Spread
 	r.Detail, r.RowUnit = k.detail(total, facts), k.q.RowUnit()
 	for _, row := range rows {
 		r.Rows = append(r.Rows, ReportRow{row.Key, k.rowLabel(row.Key), row.Value, k.text(row.Value, r.RowUnit), row.Count})
+	}
+	if tracing.Row != "" && !slices.ContainsFunc(rows, func(row figure.Row) bool { return row.Key == tracing.Row }) {
+		return fault.Newf(fault.Invalid, opReport, "This report has no row with the key %q.", tracing.Row)
 	}
 	if k.q.Ranked() {
 		orderEquals(r.Rows)

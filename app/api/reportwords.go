@@ -92,6 +92,17 @@ func (k *reckoning) rowLabel(key string) string {
 	return k.keyLabel(*k.q.By, key)
 }
 
+// filterLabel describes a filter with all the values that it stands for, such as every status of a phase.
+func (k *reckoning) filterLabel(d figure.Dimension, keys []string) string {
+	var labels []string
+	for _, key := range keys {
+		if label := k.keyLabel(d, key); !slices.Contains(labels, label) {
+			labels = append(labels, label)
+		}
+	}
+	return k.reader.say(d.Label()) + ": " + cmp.Or(strings.Join(labels, ", "), k.keyLabel(d, figure.None))
+}
+
 func (k *reckoning) keyLabel(d figure.Dimension, key string) string {
 	id, _ := uuid.Parse(key) // only some dimensions have ids
 	switch kind, isKind := k.Kinds.Kind(key); {

@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"net/url"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"text/tabwriter"
@@ -16,6 +17,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/fault"
 	"holdfast/backend/exchange/tabular"
 	"holdfast/backend/figure"
 	"holdfast/backend/sla"
@@ -31,6 +33,9 @@ func (e *environment) reportCommand() *cobra.Command {
 		Example: "  holdfast report resolution --from 2026-03-01 --to 2026-04-01 --by team --where priority=1\n" +
 			"  holdfast report service --period last_month --where customer=Billing --out billing.pdf",
 		RunE: func(c *cobra.Command, args []string) error {
+			if err := checkReportFlags(c, len(args) > 0, file, asCSV && e.asJSON); err != nil {
+				return err
+			}
 			query := url.Values{"where": where, "explain": {strconv.FormatBool(explain)}}
 			for name, value := range passed {
 				if *value != "" {
@@ -39,7 +44,7 @@ func (e *environment) reportCommand() *cobra.Command {
 			}
 			return e.using(c.Context(), func(to *client) error {
 				if len(args) == 0 {
-					return e.printFigures(c.Context(), to)
+					return e.printFigures(c.Context(), to, "/reports?"+query.Encode())
 				}
 				path := "/reports/" + url.PathEscape(args[0])
 				if file != "" {
@@ -59,14 +64,39 @@ func (e *environment) reportCommand() *cobra.Command {
 	}
 	c.Flags().StringArrayVar(&where, "where", nil, "FIELD=VALUE; may be given several times")
 	c.Flags().BoolVar(&explain, "explain", false, "add the definition and the records")
-	c.Flags().BoolVar(&asCSV, "csv", false, "print CSV: the rows, or the total where there are none, or with --explain the records")
+	c.Flags().BoolVar(&asCSV, "csv", false, "print CSV: the rows, or the total where there are none, or with --explain the records; filters and warnings go to standard error")
 	c.Flags().StringVar(&file, "out", "", "write a .pdf, .xlsx or .csv file")
 	return c
 }
 
-func (e *environment) printFigures(ctx context.Context, to *client) error {
+// checkReportFlags refuses flags that would have no effect on what the command prints or writes.
+func checkReportFlags(c *cobra.Command, named bool, file string, twoFormats bool) error {
+	const op = "command.report"
+	var unusable []string
+	var why string
+	switch {
+	case twoFormats:
+		return fault.New(fault.Invalid, op, "Choose either --csv or --json.")
+	case !named:
+		unusable = []string{"from", "to", "period", "by", "statistic", "row", "where", "explain", "csv", "out"}
+		why = "needs the name of a report. Run holdfast report without flags to list them."
+	case file != "":
+		unusable, why = []string{"explain", "row"}, "cannot be combined with --out. Leave out one of the two."
+		if !strings.EqualFold(filepath.Ext(file), ".csv") {
+			unusable = append(unusable, "csv")
+		}
+	}
+	for _, name := range unusable {
+		if c.Flags().Changed(name) {
+			return fault.Newf(fault.Invalid, op, "--%s %s", name, why)
+		}
+	}
+	return nil
+}
+
+func (e *environment) printFigures(ctx context.Context, to *client, path string) error {
 	var list api.FigureList
-	if err := to.call(ctx, http.MethodGet, "/reports", nil, &list); err != nil {
+	if err := to.call(ctx, http.MethodGet, path, nil, &list); err != nil {
 		return err
 	}
 	return e.print(list, func(w io.Writer) {
@@ -86,7 +116,7 @@ func (e *environment) printFigure(ctx context.Context, to *client, path string, 
 		zone = time.Local
 	}
 	if asCSV {
-		for _, note := range report.Notes {
+		for _, note := range slices.Concat(report.Where, report.Notes) { // standard output stays the table alone
 			fmt.Fprintln(e.Stderr, note)
 		}
 		return csv.NewWriter(e.Stdout).WriteAll(reportLines(&report))

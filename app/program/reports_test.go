@@ -230,7 +230,11 @@ func BenchmarkDashboards(b *testing.B) {
 					var tiles sync.WaitGroup
 					for _, tile := range board.Tiles {
 						tiles.Go(func() {
-							ask(b, p, "GET", "/reports/"+tile.Figure+"?period="+period+"&"+url.Values{"by": {tile.By}, "where": tile.Where}.Encode(), nil)
+							question := url.Values{"by": {tile.By}, "where": tile.Where}
+							if f, _ := figure.Called(tile.Figure); !f.Ahead() {
+								question.Set("period", period)
+							}
+							ask(b, p, "GET", "/reports/"+tile.Figure+"?"+question.Encode(), nil)
 						})
 					}
 					tiles.Wait()

@@ -9,6 +9,7 @@ import { useShortcuts } from '@/state/shortcuts';
 import { FieldInput } from '@/ui/fields/FieldInput';
 import { savePaper } from '@/ui/papers/savePaper';
 import classes from './figure.module.css';
+import { withSupportedOptions } from './options';
 
 interface ChooserProps<T> {
   value: T;
@@ -144,13 +145,15 @@ export function TableSwitch({ value, onChange }: ChooserProps<boolean>) {
 export function FileButtons({ question, title }: { question: Question; title: string }) {
   const t = useText();
   const language = useLanguage();
+  const metric = useQuery(figureQueries.all(language)).data?.figures.find(({ name }) => name === question.figure);
+  const asked = withSupportedOptions(question, metric);
   return (
     <Button.Group aria-label={title}>
       {(['pdf', 'xlsx', 'csv'] as const).map((format) => (
         <Button
           key={format}
           variant="default"
-          onClick={() => void savePaper(t, title, reportFile(question, { language, format, title }), format)}
+          onClick={() => void savePaper(t, title, reportFile(asked, { language, format, title }), format)}
         >
           {format.toUpperCase()}
         </Button>

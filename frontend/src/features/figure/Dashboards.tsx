@@ -13,6 +13,7 @@ import { Empty, Loaded } from '@/ui/states';
 import { Arranging } from './Arranging';
 import { PeriodChooser, ScopeChooser, scopes, TableSwitch } from './Choosers';
 import classes from './figure.module.css';
+import { withSupportedOptions } from './options';
 import { Tile } from './Tile';
 import { Ways } from './Ways';
 
@@ -45,7 +46,7 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
           void savePaper(
             t,
             title,
-            reportFile({ figure: 'service', ...time, where }, { language, format: 'pdf', title }),
+            reportFile(withSupportedOptions({ figure: 'service', ...time, where }), { language, format: 'pdf', title }),
           )
         }
       >

@@ -19,6 +19,7 @@ import { numberOf, RecordLink } from '@/ui/links';
 import { Section } from '@/ui/page';
 import { Loaded } from '@/ui/states';
 import { FigureChooser, FileButtons, PeriodChooser, scopeIn, scopes, TableSwitch } from './Choosers';
+import { withSupportedOptions } from './options';
 import { Shown } from './Tile';
 import { Ways } from './Ways';
 import classes from './figure.module.css';
@@ -32,7 +33,7 @@ export function ExploreScreen({ search, setSearch }: ScreenProps) {
   const words = t.figures;
   const [table, setTable] = useState(false);
   const word = (name: string) => wordOf(search[name]);
-  const question = {
+  const chosen = {
     figure: word('figure') || 'created',
     by: word('figure') === '' ? 'time' : word('by'),
     period: word('period') || '30d',
@@ -42,10 +43,16 @@ export function ExploreScreen({ search, setSearch }: ScreenProps) {
     where: wordsOf(search['where']),
     row: word('row'),
   };
+  const metrics = useQuery(figureQueries.all(language));
+  const metric = metrics.data?.figures.find(({ name }) => name === chosen.figure);
+  const question = withSupportedOptions(chosen, metric);
   const offset = Number(word('offset')) || 0;
-  const query = useQuery(figureQueries.report(question, language, { explain: true, offset, limit: pageSize }));
+  const query = useQuery({
+    ...figureQueries.report(question, language, { explain: true, offset, limit: pageSize }),
+    enabled: !metrics.isPending,
+  });
   const set = (change: object) => {
-    setSearch({ ...question, row: '', ...change });
+    setSearch({ ...chosen, row: '', ...change });
   };
   const title = query.data?.label ?? '';
   const row = query.data?.rows.find(({ key }) => key === question.row);
@@ -64,7 +71,7 @@ export function ExploreScreen({ search, setSearch }: ScreenProps) {
     >
       <Group align="end" gap="sm" mb="sm">
         <FigureChooser value={question} onChange={set} />
-        <PeriodChooser value={question} onChange={set} />
+        {metric?.periodic !== false && <PeriodChooser value={question} onChange={set} />}
         {question.where.map((filter, i) => (
           <Button
             key={filter}

@@ -122,7 +122,11 @@ export function Measured({ record }: SectionProps) {
         )}
         {report && (
           <FileButtons
-            question={{ ...questionOf(gauge), figure: gauge.figure || 'service', by: gauge.by }}
+            question={{
+              ...questionOf(gauge),
+              figure: gauge.figure || 'service',
+              by: gauge.figure === '' ? '' : gauge.by,
+            }}
             title={record.title}
           />
         )}

@@ -7,6 +7,7 @@ import { useLanguage, useText } from '@/state/language';
 import { describeError } from '@/state/toasts';
 import { Chart, type ChartProps } from './Chart';
 import classes from './figure.module.css';
+import { withSupportedOptions } from './options';
 import { explore } from './Ways';
 
 /** A figure, how it compares with the period before, and its rows. */
@@ -55,7 +56,7 @@ export function Tile({
   const language = useLanguage();
   const figure = useQuery(figureQueries.all(language)).data?.figures.find(({ name }) => name === own.figure);
   const fits = (filter: string) => figure?.fields.some(({ key }) => filter.startsWith(`${key}=`)) === true;
-  const question = { ...own, where: [...(own.where ?? []), ...around.filter(fits)] };
+  const question = withSupportedOptions({ ...own, where: [...(own.where ?? []), ...around.filter(fits)] }, figure);
   const left = around.filter((one) => !fits(one)).map((one) => fieldLabel(t, one.split('=')[0] ?? '', one));
   const { data, error } = useQuery({ ...figureQueries.report(question, language), enabled: figure !== undefined });
   if (data === undefined || error !== null)

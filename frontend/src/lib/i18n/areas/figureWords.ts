@@ -48,6 +48,14 @@ export const figureWords: Readonly<Record<string, string>> = {
 };
 
 export const figureSentences: Readonly<Record<string, string>> = {
+  'Give either a period, or from and to, but not both.':
+    'Geben Sie entweder einen Zeitraum an oder Von und Bis, nicht beides.',
+  'The service report has its own grouping. Leave out the grouping, or ask for a single metric.':
+    'Der Servicebericht hat eine eigene Gruppierung. Lassen Sie die Gruppierung weg, oder wählen Sie eine einzelne Kennzahl.',
+  'Only times have a median, mean or p90. Leave out the statistic.':
+    'Nur Zeiten haben Median, Mittelwert oder p90. Lassen Sie die Statistik weg.',
+  'This metric always covers the rest of today. Leave out the period.':
+    'Diese Kennzahl gilt immer für den Rest des heutigen Tages. Lassen Sie den Zeitraum weg.',
   'A dashboard has at most 24 tiles.': 'Ein Dashboard hat höchstens 24 Kacheln.',
   'The result is a value of the figure, such as 95 %, 4 h or 20. Measure it, or write it so.':
     'Das Ergebnis ist ein Wert der Kennzahl, etwa 95 %, 4 h oder 20. Messen Sie es, oder schreiben Sie es so.',

@@ -41,8 +41,7 @@ export const governanceWords: Readonly<Record<string, string>> = {
   'Access was granted or reviewed within a year': 'Zugriffe wurden binnen eines Jahres erteilt oder überprüft',
   'Access is taken away within two days': 'Zugriffe werden binnen zwei Tagen entzogen',
   'Nobody has two rights that exclude each other': 'Niemand hat zwei Rechte, die sich ausschließen',
-  'Computers in use were patched within 30 days':
-    'Genutzte Computer wurden binnen 30 Tagen aktualisiert',
+  'Computers in use were patched within 30 days': 'Genutzte Computer wurden binnen 30 Tagen aktualisiert',
   'Assets in use have a user or a place': 'Genutzte Assets haben eine Person oder einen Ort',
   'Licences cover what is installed': 'Lizenzen decken das Installierte',
   'Live services have their value rated': 'Der Nutzen laufender Services ist bewertet',

@@ -1,0 +1,30 @@
+package api
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"holdfast/backend/figure"
+	"holdfast/backend/record"
+)
+
+// availabilityNotes names the services of a report whose availability covers only the end of the period, grouped by their first day.
+func (k *reckoning) availabilityNotes(facts *figure.Facts) (notes []string) {
+	if k.q.Of != figure.Up || k.report.From.IsZero() {
+		return nil
+	}
+	names, seen := map[int64][]string{}, map[record.ID]bool{}
+	for _, trace := range k.q.Traces(facts, "") {
+		if since := k.recordedSince[trace.ID]; !seen[trace.ID] && since.After(k.report.From) {
+			names[since.Unix()] = append(names[since.Unix()], k.ref(trace.ID).name())
+		}
+		seen[trace.ID] = true
+	}
+	for _, since := range slices.Sorted(maps.Keys(names)) {
+		covered := k.reader.period(figure.Period{From: time.Unix(since, 0), To: k.q.To})
+		slices.Sort(names[since])
+		notes = append(notes, k.reader.sayf("Covers only %s for %s: there is no earlier data.", covered, enumerated(names[since])))
+	}
+	return notes
+}

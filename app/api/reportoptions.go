@@ -1,0 +1,32 @@
+package api
+
+import (
+	"holdfast/backend/core/fault"
+	"holdfast/backend/figure"
+)
+
+// checkReportOptions refuses options that would have no effect on a report, so that nobody takes its result for what they asked for.
+func checkReportOptions(name string, asking Asking, tracing Tracing) error {
+	refuse := func(sentence string) error { return fault.New(fault.Invalid, opReport, sentence) }
+	named, dated := asking.Period != "" && asking.Period != "all", asking.From+asking.To != ""
+	switch {
+	case named && dated:
+		return refuse("Give either a period, or from and to, but not both.")
+	case !tracing.Explain && (tracing.Row != "" || tracing.Offset > 0 || tracing.Limit > 0):
+		return refuse("Row, offset and limit select the records behind a report. Add explain, or leave them out.")
+	case name == serviceReport && asking.By != "":
+		return refuse("The service report has its own grouping. Leave out the grouping, or ask for a single metric.")
+	case name == serviceReport:
+		return nil
+	}
+	f, err := figure.Called(name)
+	switch {
+	case err != nil:
+		return err
+	case asking.Statistic != "" && !f.Timed():
+		return refuse("Only times have a median, mean or p90. Leave out the statistic.")
+	case f.Ahead() && (dated || asking.Period != "" && asking.Period != "today"):
+		return refuse("This metric always covers the rest of today. Leave out the period.")
+	}
+	return nil
+}

@@ -1,0 +1,16 @@
+import type { Described } from '@/bridge/described';
+import type { Question } from '@/bridge/figures';
+
+/** Drops the options that a metric does not take, which the program would refuse. Dashboards share one period among all their tiles. */
+export function withSupportedOptions<Q extends Question>(
+  question: Q,
+  metric?: Pick<Described<'FigureView'>, 'timed' | 'periodic'>,
+): Q {
+  const dated = (question.from ?? '') + (question.to ?? '') !== '';
+  return {
+    ...question,
+    ...(dated && { period: 'all' }),
+    ...(metric?.timed === false && { statistic: '' }),
+    ...(metric?.periodic === false && { period: 'today', from: '', to: '' }),
+  };
+}
