@@ -91,6 +91,7 @@ func (s *server) register(api huma.API) {
 	s.registerTargets(api)
 	s.registerProposals(api)
 	s.registerBudgets(api)
+	s.registerBillingHistory(api)
 	s.registerPortfolio(api)
 	s.registerSurveys(api)
 	s.registerDue(api)

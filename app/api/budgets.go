@@ -38,7 +38,7 @@ func (s *server) registerBudgets(api huma.API) {
 	operation(api, http.MethodGet, "/budgets", "list-budgets", "Budgets against actual, with forecast, in cents", read(s, worded((*reading).budgetList)))
 }
 
-func (r *reading) budgetList(_ context.Context, in *budgetsInput, reader speech) (BudgetList, error) {
+func (r *reading) budgetList(ctx context.Context, in *budgetsInput, reader speech) (BudgetList, error) {
 	books, _ := r.Config.Words().Books()
 	list, budgets := BudgetList{Currency: books.Currency, Budgets: []BudgetLine{}}, r.budgets(reader.zone)
 	on, err := boundIn(in.On, r.now, reader.zone)
@@ -47,6 +47,9 @@ func (r *reading) budgetList(_ context.Context, in *budgetsInput, reader speech)
 	}
 	slices.SortStableFunc(budgets, func(a, b finance.Budget) int { return a.From.DaysUntil(b.From) })
 	last := slices.MinFunc(budgets, func(a, b finance.Budget) int { return a.End().DaysUntil(b.End()) })
+	if err := r.Tally.With(ctx, func(kept *figure.Facts) { r.archived = r.archivedAmong(kept, figure.InputArchived) }); err != nil {
+		return list, err
+	}
 	var ledger []finance.Entry
 	ledger, list.Notes = r.ledger(budgets[len(budgets)-1].From, last.End(), reader)
 	for _, b := range budgets {

@@ -220,6 +220,18 @@ var inGerman = map[string]string{
 	"Notes":     "Hinweise",
 	"Statistic": "Statistik",
 
+	"Archived":         "Archiviert",
+	"Members":          "Mitglieder",
+	"Contacts":         "Kontakte",
+	"A month":          "Pro Monat",
+	"A quarter":        "Pro Quartal",
+	"Half a year":      "Pro Halbjahr",
+	"A year":           "Pro Jahr",
+	"The whole term":   "Für die ganze Laufzeit",
+	"In equal parts":   "Zu gleichen Teilen",
+	"By their tickets": "Nach Tickets",
+	"By their people":  "Nach Personen",
+
 	"Left out: a payment in %s on %s, for lack of an exchange rate.":       "Nicht enthalten: eine Zahlung in %s am %s, denn der Kurs fehlt.",
 	"Left out: %s of work, for which no budget names a rate.":              "Nicht enthalten: %s Arbeit, für die kein Budget einen Stundensatz nennt.",
 	"Write the target in the unit of its figure, such as 95 %, 4 h or 20.": "Schreiben Sie das Ziel in der Einheit der Kennzahl, etwa 95 %, 4 h oder 20.",

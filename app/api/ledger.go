@@ -5,9 +5,9 @@ import (
 	"cmp"
 	"math/big"
 	"slices"
+	"strings"
 	"time"
 
-	"holdfast/backend/catalog"
 	"holdfast/backend/contract"
 	"holdfast/backend/figure"
 	"holdfast/backend/finance"
@@ -51,16 +51,27 @@ func (r *reading) budgets(zone *time.Location) (all []finance.Budget) {
 	return all
 }
 
+// costModels returns the budgets, archived ones too, with their hourly rates and splits over time.
+func (r *reading) costModels(zone *time.Location) (all []finance.Budget) {
+	for _, state := range r.withArchived(finance.KindBudget) {
+		budget := finance.BudgetOf(state, zone)
+		budget.Models = r.shelf.Timeline(state, finance.CostModel, r.now)
+		all = append(all, budget)
+	}
+	return all
+}
+
 // ledger gives all cost of the days [from, to), and says what it had to leave out.
 func (r *reading) ledger(from, to sla.Date, reader speech) (entries []finance.Entry, notes []string) {
 	zone := reader.zone
 	payments, unpriced := r.visitPayments(figure.Period{From: from.Midnight(zone), To: to.Midnight(zone)})
-	signed := map[string][]string{trait.FieldStatus: {contract.Approved, contract.Active, contract.Expired, contract.Terminated}}
-	for _, state := range r.shelf.All(contract.Contract, signed) {
-		payments = append(payments, finance.Instalments(r.priced(state, finance.Contracts, contract.FieldStart, contract.FieldEnd, zone), to, zone)...)
+	for _, state := range r.withArchived(contract.Contract) {
+		if slices.Contains(finance.SignedStates(), state.Text(trait.FieldStatus)) {
+			payments = append(payments, r.priced(state, finance.Contracts, finance.ContractPrice).Payments(to, zone)...)
+		}
 	}
-	for _, state := range r.shelf.All(licence.Licence, nil) {
-		payments = append(payments, r.priced(state, finance.Licences, licence.FieldValidFrom, licence.FieldValidUntil, zone))
+	for _, state := range r.withArchived(licence.Licence) {
+		payments = append(payments, r.priced(state, finance.Licences, finance.LicencePrice).Payments(to, zone)...)
 	}
 	for _, state := range r.shelf.All(finance.KindExpense, nil) {
 		payments = append(payments, finance.Payment{
@@ -83,20 +94,35 @@ func (r *reading) ledger(from, to sla.Date, reader speech) (entries []finance.En
 	return entries, notes
 }
 
-// priced gives the price of a contract or a licence for its whole time. It belongs to the services that it is linked with.
-func (r *reading) priced(state *record.State, source, first, last string, zone *time.Location) finance.Payment {
-	p := finance.Payment{Of: state, Source: source, Cents: state.Integer(contract.FieldPrice), Currency: state.Text(finance.FieldCurrency)}
-	p.On = cmp.Or(dayOf(state, first, zone), sla.DateOf(state.Created.When().Time().In(zone)))
-	p.Months = finance.MonthsBetween(p.On, dayOf(state, last, zone))
-	for _, service := range r.shelf.Linked(catalog.Service, state) {
-		p.Services = append(p.Services, service.ID)
+func (r *reading) priced(state *record.State, source string, price finance.Input) finance.Priced {
+	return finance.Priced{
+		Of: state, Source: source, Price: price,
+		Prices: r.shelf.Timeline(state, price, r.now), Services: r.shelf.Timeline(state, finance.LinkedServices, r.now),
 	}
-	return p
+}
+
+// partPrice returns the price on a day of the supply with a name, or 0 if there was none.
+func (r *reading) partPrice(name string, day sla.Date) int64 {
+	stocked := []*record.State{r.shelf.One(cmp.Or(r.Tables.For(supply.Supply).Called(name)...))}
+	for _, state := range r.archived {
+		if state.Kind == supply.Supply && strings.EqualFold(state.Text(trait.FieldTitle), name) {
+			stocked = append(stocked, state)
+		}
+	}
+	for _, state := range slices.Backward(stocked) {
+		if state == nil {
+			continue
+		}
+		if v, applies := r.shelf.Timeline(state, finance.SupplyPrice, r.now).On(day); applies {
+			return v.Integer(contract.FieldPrice)
+		}
+	}
+	return 0
 }
 
 // visitPayments gives the work, travel included, and the parts from stock of the visits that ended in a period, and the minutes that have no rate.
 func (r *reading) visitPayments(p figure.Period) (payments []finance.Payment, unpriced int64) {
-	budgets := r.budgets(p.To.Location())
+	budgets := r.costModels(p.To.Location())
 	for _, state := range r.within(visit.Visit, visit.FieldLeft, p) {
 		job := cmp.Or(r.shelf.One(state.Ref(visit.FieldFor)), state)
 		service := cmp.Or(r.shelf.One(job.Ref(task.FieldFor)), job).Ref(ticket.FieldService)
@@ -108,9 +134,7 @@ func (r *reading) visitPayments(p figure.Period) (payments []finance.Payment, un
 		parts.Source = finance.Parts
 		for _, written := range state.Texts(visit.FieldParts) {
 			part := visit.PartIn(written)
-			if stocked := r.shelf.One(cmp.Or(r.Tables.For(supply.Supply).Called(part.Name)...)); stocked != nil {
-				parts.Cents += finance.Times(stocked.Integer(contract.FieldPrice), part.Amount)
-			}
+			parts.Cents += finance.Times(r.partPrice(part.Name, work.On), part.Amount)
 		}
 		payments = append(payments, work, parts)
 	}

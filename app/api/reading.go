@@ -19,6 +19,7 @@ type reading struct {
 	// sites are those whose records count in figures; none: all that are here.
 	sites     []string
 	customers map[string]string // see customersOf
+	archived  []*record.State   // see withArchived
 	proofs    map[string]Proof  // by indicator
 	controls  map[record.ID]ControlView
 }

@@ -1,9 +1,7 @@
 package api
 
 import (
-	"cmp"
 	"slices"
-	"sync"
 	"time"
 
 	"holdfast/backend/catalog"
@@ -11,9 +9,7 @@ import (
 	"holdfast/backend/finance"
 	"holdfast/backend/outage"
 	"holdfast/backend/record"
-	"holdfast/backend/relation"
 	"holdfast/backend/sla"
-	"holdfast/backend/trait"
 )
 
 // factsFor gives those that are kept, or makes those that hang on the period and on many records.
@@ -83,73 +79,4 @@ func (k *reckoning) costs(q *figure.Question) (facts []figure.Fact) {
 		facts = append(facts, fact)
 	}
 	return facts
-}
-
-// bill is a service in a month.
-type bill struct {
-	service string
-	month   sla.Date
-}
-
-func (k *reckoning) charges(q *figure.Question, kept *figure.Facts) (facts []figure.Fact) {
-	bills := map[bill]finance.Entry{}
-	for _, e := range k.entries(q) {
-		of := bill{keyOfRecord(e.Service), finance.FirstOfMonth(e.Day)}
-		e.Cost += bills[of].Cost
-		bills[of] = e
-	}
-	budgets, shares := k.budgets(k.reader.zone), k.shares(kept)
-	for of, sum := range bills {
-		customers := k.shelf.Naming(relation.Customer, relation.FieldServices, sum.Service)
-		slices.SortStableFunc(customers, func(a, b *record.State) int { return cmp.Compare(a.Text(trait.FieldTitle), b.Text(trait.FieldTitle)) })
-		var weights []int64
-		for _, customer := range customers {
-			weights = append(weights, shares(finance.ModelOn(budgets, sum.Service, of.month).Split, of, customer.ID.String()))
-		}
-		parts := finance.Split(sum.Cost, weights)
-		if parts == nil {
-			parts, customers = []int64{sum.Cost}, []*record.State{{}}
-		}
-		for i, cents := range parts {
-			fact := figure.Fact{ID: cmp.Or(sum.Service, sum.Of.ID)}
-			fact.Keys[figure.Service], fact.Keys[figure.Caller] = of.service, keyOfRecord(customers[i].ID)
-			fact.Note(figure.Charged, sum.Day.Midnight(k.reader.zone), cents)
-			facts = append(facts, fact)
-		}
-	}
-	return facts
-}
-
-// shares gives the weight of a customer in a bill.
-func (k *reckoning) shares(kept *figure.Facts) func(split string, of bill, customer string) int64 {
-	type share struct {
-		bill
-		customer string
-	}
-	customers, heads := k.customersOf(), map[string]int64{}
-	for person, customer := range customers {
-		heads[customer] += figure.Whether(person != customer)
-	}
-	tickets := sync.OnceValue(func() map[share]int64 {
-		counts := map[share]int64{}
-		for i := range kept.Packed {
-			f := &kept.Packed[i]
-			for created := range kept.Points(f, figure.Created) {
-				if customer := customers[kept.Key(f, figure.Caller)]; customer != "" {
-					month := finance.FirstOfMonth(sla.DateOf(time.UnixMilli(created.At).In(k.reader.zone)))
-					counts[share{bill{kept.Key(f, figure.Service), month}, customer}]++
-				}
-			}
-		}
-		return counts
-	})
-	return func(split string, of bill, customer string) int64 {
-		switch split {
-		case finance.ByTickets:
-			return tickets()[share{of, customer}]
-		case finance.ByPeople:
-			return heads[customer]
-		}
-		return 1
-	}
 }

@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/record"
 	"holdfast/backend/relation"
 	"holdfast/backend/ticket"
+	"holdfast/backend/trait"
 )
 
 const opReport = "api.report"
@@ -74,7 +75,7 @@ func (k *reckoning) chooseRows(kept *figure.Facts, by string) (err error) {
 		}
 		k.q.By, k.report.By, k.report.Ordered = &d, k.reader.say(d.Label()), d == figure.Mark
 		if d == figure.Customer {
-			k.q.Customers = k.customersOf()
+			k.q.Customers = k.customerKeys()
 		}
 	}
 	return err
@@ -107,7 +108,7 @@ func (k *reckoning) chooseFilters(facts *figure.Facts, conditions []string) erro
 		if d == figure.Customer && k.ofServices() {
 			d, keys = figure.Service, k.servicesOf(keys)
 		} else if d == figure.Customer {
-			k.q.Customers = k.customersOf()
+			k.q.Customers = k.customerKeys()
 		}
 		k.q.Where = append(k.q.Where, figure.Filter{Dimension: d, Keys: keys})
 	}
@@ -134,6 +135,11 @@ func (k *reckoning) keysMeant(facts *figure.Facts, d figure.Dimension, word stri
 	case kind != "":
 		if keys = uuid.UUIDs(k.Tables.For(kind).Called(word)).Strings(); len(keys) > 0 {
 			return keys, nil
+		}
+	}
+	for _, former := range k.archived {
+		if former.Kind == kindsNamed[d] && (former.ID.String() == word || strings.EqualFold(former.Text(trait.FieldTitle), word)) {
+			return []string{former.ID.String()}, nil
 		}
 	}
 	known := slices.Concat(k.choices(ticket.Incident, d.Name()), k.choices(ticket.Request, d.Name()))
@@ -164,6 +170,14 @@ func (r *reading) servicesOf(customers []string) (services []string) {
 		}
 	}
 	return services
+}
+
+// customerKeys maps the caller of a fact to its customer. A charge names the customer itself, which may be archived by now.
+func (k *reckoning) customerKeys() map[string]string {
+	if k.q.Of == figure.Charged {
+		return relation.CustomersOf(k.withArchived(relation.Customer), nil)
+	}
+	return k.customersOf()
 }
 
 // customersOf gives each person's customer. People are read only where a customer goes by department or domain.

@@ -147,6 +147,7 @@ type reckoning struct {
 	report Report
 	// recordedSince is the instant from which each service has availability data.
 	recordedSince map[record.ID]time.Time
+	unread        error // the first history that could not be read
 }
 
 // reckon is the one way to a figure, for screens, scripts, papers and targets.
@@ -163,10 +164,13 @@ func (r *reading) reckon(ctx context.Context, name string, asking Asking, tracin
 		return Report{}, err
 	}
 	unread := r.Tally.With(ctx, func(kept *figure.Facts) { err = k.answer(kept, asking, tracing) })
-	return k.report, cmp.Or(unread, err)
+	return k.report, cmp.Or(unread, k.unread, err)
 }
 
 func (k *reckoning) answer(kept *figure.Facts, asking Asking, tracing Tracing) error {
+	if k.q.Unit == figure.Money {
+		k.archived = k.archivedAmong(kept, figure.InputArchived)
+	}
 	if err := k.chooseRows(kept, strings.ToLower(strings.TrimSpace(asking.By))); err != nil {
 		return err
 	}

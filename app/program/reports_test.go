@@ -61,7 +61,7 @@ func TestABudgetAgainstWhatWasSpent(t *testing.T) {
 		t.Errorf("%+v", got)
 	}
 	for _, name := range []string{"C", "B", "A"} {
-		made(t, p, "customer", facts{"title": name, "services": []string{service}})
+		made(t, p, "customer", facts{"title": name, "services": []string{service}, "charged_from": on("01-01")})
 	}
 	made(t, p, "supply", facts{"title": "Cable", "price": 250})
 	made(t, p, "visit", facts{"title": "Elsewhere", "visit_for": licence, "arrived_at": on("06-01"), "left_at": on("06-01"), "parts": []string{"3 × Cable"}})

@@ -52,7 +52,7 @@ func Kinds() []record.Kind {
 	return []record.Kind{trait.Compose(record.Kind{
 		Name: Contract, Label: "Contract", Prefix: "CTR", Title: trait.FieldTitle, Like: "ticket",
 		LinkedAs: map[string]string{"asset": link.Covers, "service": link.Covers, "licence": link.Covers},
-		Fields: []record.Definition{
+		Fields: append([]record.Definition{
 			{Name: FieldSupplier, Label: "Supplier", Rule: register, Type: record.TypeRef, Target: "supplier", Facet: true, Judged: true},
 			{Name: FieldCategory, Label: "Category", Rule: register, Type: record.TypeText, Facet: true},
 			{Name: FieldReference, Label: "Number at the supplier", Rule: register, Type: record.TypeText, Searchable: true},
@@ -85,7 +85,7 @@ func Kinds() []record.Kind {
 			{Name: FieldYearly, Label: "Cost a year", Rule: register, Type: record.TypeMoney},
 			{Name: ticket.FieldRejectReason, Label: "Reason for rejecting", Rule: register, Type: record.TypeText},
 			{Name: FieldReminded, Label: "Reminder noted", Rule: register, Type: record.TypeText},
-		},
+		}, trait.EffectiveDated(trait.FieldPriceFrom, trait.FieldServicesFrom)...),
 	}, trait.Numbered, trait.Titled, trait.Staged, trait.Owned, trait.Tagged, trait.Discussed, trait.Approved, trait.Brought, trait.Linked)}
 }
 

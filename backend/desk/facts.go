@@ -11,6 +11,8 @@ import (
 	"holdfast/backend/change"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/figure"
+	"holdfast/backend/finance"
+	"holdfast/backend/people"
 	"holdfast/backend/record"
 	"holdfast/backend/sla"
 	"holdfast/backend/ticket"
@@ -50,6 +52,12 @@ func (r *FactReader) Committed(id record.ID) (*record.State, error) {
 func (r *FactReader) Fact(state *record.State, history func() ([]record.Change, error), now time.Time) (figure.Fact, error) {
 	d, f := r.desk, figure.FactOf(state)
 	switch {
+	case state.Archived && state.Kind == people.Person:
+		f = figure.Fact{ID: state.ID}
+		f.Note(figure.PersonArchived, state.Changed.At.Time(), 0)
+	case state.Archived && len(finance.InputsOf(state.Kind)) > 0:
+		f = figure.Fact{ID: state.ID}
+		f.Note(figure.InputArchived, state.Changed.At.Time(), 0)
 	case state.Archived:
 	case state.Kind == figure.KindMeasurement:
 		f.Keys[figure.Category] = state.Text(trait.FieldTitle)

@@ -101,6 +101,12 @@ func (d *Desk) Link(ctx context.Context, actor Actor, id record.ID, as string, t
 			return state, nil
 		}
 	}
+	if billsService(state, other) {
+		if _, err := d.Link(ctx, actor, to, meaning.Inverse, id); err != nil {
+			return nil, err
+		}
+		return state, nil
+	}
 	return d.Change(ctx, actor, Intent{Record: id, Action: "link", Mutations: []record.Mutation{{
 		Op: record.OpAdd, Field: record.FieldLinks, Value: record.Link{As: as, To: to}.Value(),
 	}}})
@@ -124,6 +130,9 @@ func (d *Desk) Unlink(ctx context.Context, actor Actor, id record.ID, as string,
 		}
 		if holder == nil || !holds(holder, side.link) {
 			continue
+		}
+		if err := d.noteUnlinking(ctx, actor, holder, side.link); err != nil {
+			return nil, err
 		}
 		if _, err := d.Change(ctx, actor, Intent{Record: side.holder, Action: "unlink", Mutations: []record.Mutation{{
 			Op: record.OpRemove, Field: record.FieldLinks, Value: side.link.Value(),

@@ -338,6 +338,7 @@ func (d *Decider) Consequences(r record.Reader, e *record.Edit, touched map[reco
 			derived = append(derived, d.prioritised(r, e, state, m, fields)...)
 			derived = append(derived, d.agreedLevel(r, e, state, fields)...)
 			derived = append(derived, d.implied(r, state, fields)...)
+			derived = append(derived, d.datedInputs(r, e, state, fields)...)
 			derived = append(derived, d.askedAgain(r, e, state)...)
 			derived = append(derived, d.approving(r, e, state, derived)...)
 			derived = append(derived, d.formerTerms(r, e, state, derived)...)

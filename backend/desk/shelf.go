@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"slices"
+	"time"
 
 	"holdfast/backend/bia"
 	"holdfast/backend/connection"
@@ -19,6 +20,7 @@ type Shelf struct {
 	read map[record.ID]*record.State
 	err  error
 
+	zones      map[record.Space]*time.Location
 	objectives map[record.ID]bia.Objective
 }
 
@@ -29,7 +31,7 @@ func (d *Desk) Shelf() *Shelf { return d.shelfOn(views{d.store}) }
 func (d *Desk) AgreedShelf() *Shelf { return d.shelfOn(d.store) }
 
 func (d *Desk) shelfOn(from record.Reader) *Shelf {
-	return &Shelf{desk: d, from: from, read: map[record.ID]*record.State{{}: nil}}
+	return &Shelf{desk: d, from: from, read: map[record.ID]*record.State{{}: nil}, zones: map[record.Space]*time.Location{}}
 }
 
 // Err gives the first failure to read.

@@ -91,6 +91,9 @@ const (
 	Up      // of Weight agreed
 	Spent   // cents
 	Charged // cents
+	// No metric counts these two. They mark archived records that the costs and charges of earlier months depend on.
+	InputArchived
+	PersonArchived
 )
 
 // Point is one thing that happened. Instants are Unix milliseconds.

@@ -17,12 +17,13 @@ type Budget struct {
 	From          sla.Date // the first of a month
 	Months        int
 	Split         string
+	Models        Timeline // Hourly and Split over time
 }
 
 // BudgetOf reads one; it is for a year unless it says otherwise.
 func BudgetOf(state *record.State, zone *time.Location) Budget {
 	return Budget{
-		ID: state.ID, Service: state.Ref(ticket.FieldService), Cents: state.Integer(FieldAmount), Hourly: state.Integer(FieldHourly), Split: state.Text(FieldSplit),
+		ID: state.ID, Service: state.Ref(ticket.FieldService), Cents: state.Integer(FieldAmount),
 		From: FirstOfMonth(sla.DateMeant(state.Time(FieldFrom), zone)), Months: int(min(cmp.Or(max(state.Integer(FieldMonths), 0), 12), MonthsMax)),
 	}
 }
@@ -30,11 +31,12 @@ func BudgetOf(state *record.State, zone *time.Location) Budget {
 // End gives the day after its last.
 func (b Budget) End() sla.Date { return b.From.AddMonths(b.Months) }
 
-// ModelOn gives the last budget of a service that had begun on a day: its rate and its split hold until another says otherwise.
+// ModelOn gives the last budget of a service that had begun on a day, with the rate and the split of that day.
 func ModelOn(budgets []Budget, service record.ID, day sla.Date) (model Budget) {
 	for _, b := range budgets {
-		if b.Service == service && !day.Before(b.From) && !b.From.Before(model.From) {
+		if v, applies := b.Models.On(day); applies && b.Service == service && !day.Before(b.From) && !b.From.Before(model.From) {
 			model = b
+			model.Hourly, model.Split = v.Integer(FieldHourly), v.Text(FieldSplit)
 		}
 	}
 	return model

@@ -10,11 +10,15 @@ import (
 	"holdfast/backend/trait"
 )
 
+// monthsOf returns the length of a price's period, or 0 for a one-off price.
+func monthsOf(period contract.Period) int {
+	return map[contract.Period]int{contract.PerMonth: 1, contract.PerQuarter: 3, contract.PerHalfYear: 6, contract.PerYear: 12}[period]
+}
+
 // Instalments repeats a contract's price for each of its periods until it ends, and at most until a day. A last part of a period costs its months.
-func Instalments(whole Payment, until sla.Date, zone *time.Location) (payments []Payment) {
+func Instalments(whole Payment, period contract.Period, until sla.Date, zone *time.Location) (payments []Payment) {
 	state, months := whole.Of, whole.Months
-	lengths := map[contract.Period]int{contract.PerMonth: 1, contract.PerQuarter: 3, contract.PerHalfYear: 6, contract.PerYear: 12}
-	each := lengths[contract.Period(state.Text(contract.FieldPeriod))]
+	each := monthsOf(period)
 	if each == 0 {
 		return []Payment{whole}
 	}

@@ -40,7 +40,7 @@ func Kinds() []record.Kind {
 		return trait.Compose(record.Kind{Name: name, Label: label, Shared: true, Title: trait.FieldTitle, Like: catalog.Service, Curated: true, Fields: fields}, trait.Titled)
 	}
 	return []record.Kind{
-		kind(KindBudget, "Budget", []record.Definition{
+		kind(KindBudget, "Budget", append([]record.Definition{
 			{Name: ticket.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Required: true, Facet: true},
 			{Name: FieldAmount, Label: "Amount", Rule: record.RuleRegister, Type: record.TypeMoney, Required: true},
 			{Name: FieldFrom, Label: "Valid from", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
@@ -51,7 +51,7 @@ func Kinds() []record.Kind {
 				{Key: ByTickets, Label: "By their tickets"},
 				{Key: ByPeople, Label: "By their people"},
 			}},
-		}),
+		}, trait.EffectiveDated(trait.FieldPriceFrom)...)),
 		kind(KindExpense, "Expense", []record.Definition{
 			{Name: ticket.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
 			{Name: FieldAmount, Label: "Amount", Rule: record.RuleRegister, Type: record.TypeMoney, Required: true},

@@ -33,6 +33,8 @@ type Payment struct {
 	Currency string
 	On       sla.Date
 	Months   int // that it is for, from that of On; 0: it is for its day
+	// From and Until limit its lines to the days [From, Until) on which its price applies. Zero means no limit.
+	From, Until sla.Date
 }
 
 // Entry is a line of the ledger, in the organisation's currency.
@@ -116,11 +118,17 @@ func rateOn(rates []Rate, currency string, day sla.Date) *big.Rat {
 func Ledger(payments []Payment, currency string, rates []Rate, from, to sla.Date) (entries []Entry, unrated []*Payment) {
 	for i := range payments {
 		p := &payments[i]
-		first, cents := p.On, p.Cents
+		first, cents, from, to := p.On, p.Cents, from, to
+		if from.Before(p.From) {
+			from = p.From
+		}
+		if !p.Until.IsZero() && p.Until.Before(to) {
+			to = p.Until
+		}
 		if p.Months > 0 {
 			first = FirstOfMonth(first)
 		}
-		if cents == 0 || !first.Before(to) || first.AddMonths(max(p.Months-1, 0)).Before(from) {
+		if cents == 0 || !from.Before(to) || !first.Before(to) || first.AddMonths(max(p.Months-1, 0)).Before(from) {
 			continue
 		}
 		if p.Currency != "" && !strings.EqualFold(p.Currency, currency) {

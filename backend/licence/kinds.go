@@ -41,7 +41,7 @@ func Kinds() []record.Kind {
 	forCores := []record.Condition{{Field: FieldMetric, Values: []string{PerCore}}}
 	return []record.Kind{trait.Compose(record.Kind{
 		Name: Licence, Label: "Licence", Prefix: "LIC", Title: trait.FieldTitle, Like: "ticket",
-		Fields: []record.Definition{
+		Fields: append([]record.Definition{
 			{Name: FieldProgram, Label: "Program", Rule: register, Type: record.TypeText, Required: true, Filter: true, Searchable: true},
 			{Name: FieldSeats, Label: "Seats", Rule: register, Type: record.TypeInteger, Required: true},
 			{Name: FieldMetric, Label: "Counted by", Rule: register, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
@@ -66,6 +66,6 @@ func Kinds() []record.Kind {
 			{Name: FieldPack, Label: "Cores of a seat", Rule: register, Type: record.TypeInteger, ShownWhen: forCores},
 			{Name: FieldPerProcessor, Label: "Cores of a processor, at least", Rule: register, Type: record.TypeInteger, ShownWhen: forCores},
 			{Name: FieldPerServer, Label: "Cores of a server, at least", Rule: register, Type: record.TypeInteger, ShownWhen: forCores},
-		},
+		}, trait.EffectiveDated(trait.FieldPriceFrom, trait.FieldServicesFrom)...),
 	}, trait.Numbered, trait.Titled, trait.Owned, trait.Tagged, trait.Discussed, trait.Brought, trait.Linked)}
 }

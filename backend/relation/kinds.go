@@ -2,12 +2,7 @@
 package relation
 
 import (
-	"cmp"
-	"slices"
-	"strings"
-
 	"holdfast/backend/catalog"
-	"holdfast/backend/mail"
 	"holdfast/backend/people"
 	"holdfast/backend/record"
 	"holdfast/backend/ticket"
@@ -34,13 +29,13 @@ const (
 func Kinds() []record.Kind {
 	return []record.Kind{
 		trait.Compose(record.Kind{Name: Customer, Label: "Customer", Shared: true, Title: trait.FieldTitle,
-			Like: catalog.Service, Curated: true, Fields: []record.Definition{
+			Like: catalog.Service, Curated: true, Fields: append([]record.Definition{
 				{Name: FieldServices, Label: "Services", Rule: record.RuleSet, Type: record.TypeRef, Target: catalog.Service, Filter: true},
 				{Name: catalog.FieldSLA, Label: "Service level", Rule: record.RuleRegister, Type: record.TypeChoice},
 				{Name: FieldContacts, Label: "Contacts", Rule: record.RuleSet, Type: record.TypeRef, Target: people.Person},
 				{Name: people.FieldMembers, Label: "Members", Rule: record.RuleSet, Type: record.TypeRef, Target: people.Person},
 				{Name: FieldGroups, Label: "Departments or mail domains", Rule: record.RuleSet, Type: record.TypeText},
-			}}, trait.Titled, trait.Owned, trait.Reviewed, trait.Discussed, trait.Linked),
+			}, trait.EffectiveDated(trait.FieldChargedFrom)...)}, trait.Titled, trait.Owned, trait.Reviewed, trait.Discussed, trait.Linked),
 		trait.Compose(record.Kind{Name: Review, Label: "Service review", Shared: true, Title: trait.FieldTitle,
 			Like: catalog.Service, Curated: true, Fields: []record.Definition{
 				{Name: ticket.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
@@ -61,22 +56,4 @@ func Lifecycles() []workflow.Definition {
 		},
 		Transitions: []workflow.Transition{{From: "planned", To: "held", Label: "It was held"}, {From: "planned", To: "cancelled", Label: "Cancel"}},
 	}}
-}
-
-// CustomersOf gives each person's customer, both by id: the one that names them, or else their department or their mail domain. A customer is its own.
-func CustomersOf(customers, persons []*record.State) map[string]string {
-	of, groups := map[string]string{}, map[string]string{}
-	for _, customer := range slices.Backward(customers) {
-		for _, group := range customer.Texts(FieldGroups) {
-			groups[mail.Domain(group)] = customer.ID.String()
-		}
-		for _, person := range append(customer.Refs(people.FieldMembers, FieldContacts), customer.ID) {
-			of[person.String()] = customer.ID.String()
-		}
-	}
-	for _, person := range persons {
-		id := person.ID.String()
-		of[id] = cmp.Or(of[id], groups[strings.ToLower(person.Text(people.FieldDepartment))], groups[mail.Domain(person.Text(people.FieldEmail))])
-	}
-	return of
 }

@@ -35,7 +35,7 @@ func Kinds() []record.Kind {
 	return []record.Kind{
 		trait.Extend(record.Kind{
 			Name: Supply, Label: "Supply", Title: trait.FieldTitle, Like: "ticket",
-			Fields: []record.Definition{
+			Fields: append([]record.Definition{
 				{Name: trait.FieldTitle, Label: "Title", Rule: register, Type: record.TypeText, Required: true, Searchable: true},
 				{Name: FieldStore, Label: "Location", Rule: register, Type: record.TypeText, Facet: true, Searchable: true},
 				{Name: FieldQuantity, Label: "In stock", Rule: record.RuleCounter, Type: record.TypeInteger},
@@ -43,7 +43,7 @@ func Kinds() []record.Kind {
 				{Name: "price", Label: "Price", Rule: register, Type: record.TypeMoney},
 				{Name: "order_number", Label: "Order number", Rule: register, Type: record.TypeText, Searchable: true},
 				{Name: "supplier", Label: "Supplier", Rule: register, Type: record.TypeText, Searchable: true},
-			},
+			}, trait.EffectiveDated(trait.FieldPriceFrom)...),
 		}, trait.Discussed),
 		trait.Extend(record.Kind{
 			Name: Receipt, Label: "Receipt", Title: trait.FieldTitle, Like: "ticket",

@@ -52,6 +52,7 @@ function hasWords(row: HistoryRow): boolean {
     row.field !== undefined &&
     row.field !== '' &&
     row.field !== 'phases' &&
+    row.field !== 'billing_history' &&
     shown(row.fromDisplay, row.from) + shown(row.toDisplay, row.to) !== ''
   );
 }

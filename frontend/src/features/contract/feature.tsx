@@ -1,5 +1,6 @@
 import { IconBuildingStore, IconFileText, IconKey } from '@tabler/icons-react';
 import { below, type Feature, type ShownKind } from '@/ui/feature';
+import { BillingHistory } from '@/ui/figures/BillingHistory';
 import { recordScreens } from '@/ui/record/screens';
 import { EndingsScreen } from './EndingsScreen';
 import { Position } from './Position';
@@ -36,8 +37,8 @@ const contracts: ShownKind = {
   paired: ['notice', 'price'],
   columns: ['number', 'title', 'status', 'supplier', 'owner', 'end', 'notice_until', 'yearly_cost'],
   head: Ways,
-  sections: [Terms],
-  apart: ['notice_until', 'yearly_cost', 'reminded'],
+  sections: [Terms, BillingHistory],
+  apart: ['notice_until', 'yearly_cost', 'reminded', 'billing_history'],
   imported: true,
 };
 
@@ -70,7 +71,8 @@ const licences: ShownKind = {
   ],
   columns: ['number', 'title', 'program', 'seats', 'metric', 'valid_until', 'supplier', 'price'],
   head: Ways,
-  sections: [Position],
+  sections: [Position, BillingHistory],
+  apart: ['billing_history'],
   imported: true,
 };
 

@@ -11,6 +11,7 @@ import {
   IconTrendingUp,
 } from '@tabler/icons-react';
 import { below, type Feature, type ShownKind } from '@/ui/feature';
+import { BillingHistory } from '@/ui/figures/BillingHistory';
 import { Proposed } from '@/ui/figures/Proposed';
 import { recordScreens } from '@/ui/record/screens';
 import { DashboardsScreen } from './Dashboards';
@@ -88,10 +89,13 @@ const customers: ShownKind = {
     de: 'Ein Kunde ist eine Abteilung oder Firma, die Ihre Services nutzt. Tickets gehören über die Meldenden zu ihm.',
   },
   ...below('/figures/customers'),
-  asks: ['title', 'services', 'customer_contacts', 'members', 'customer_groups', 'owner'],
+  asks: ['title', 'services', 'charged_from', 'customer_contacts', 'members', 'customer_groups', 'owner'],
   columns: ['title', 'services', 'owner', 'review_on'],
   head: Ways,
   foremost: [Agreed],
+  sections: [BillingHistory],
+  shows: ['charged_from'],
+  apart: ['billing_history'],
 };
 
 const reviews: ShownKind = {
@@ -128,6 +132,8 @@ const budgets: ShownKind = {
   columns: ['title', 'service', 'amount', 'valid_from', 'for_months'],
   head: Ways,
   foremost: [Budgets],
+  sections: [BillingHistory],
+  apart: ['billing_history'],
   imported: true,
 };
 

@@ -1,5 +1,6 @@
 import { IconBarcode, IconBuildingWarehouse, IconPackage, IconSignature } from '@tabler/icons-react';
 import { below, type Feature, type ShownKind } from '@/ui/feature';
+import { BillingHistory } from '@/ui/figures/BillingHistory';
 import { recordScreens } from '@/ui/record/screens';
 import { BeginScreen } from './BeginScreen';
 import { StockScreen } from './StockScreen';
@@ -34,7 +35,8 @@ const supplies: ShownKind = {
   ...below('/supplies'),
   columns: ['title', 'location', 'quantity', 'minimum', 'order_number', 'supplier'],
   asks: ['title', 'location', 'quantity', 'minimum', 'order_number', 'supplier'],
-  sections: [InStock],
+  sections: [InStock, BillingHistory],
+  apart: ['billing_history'],
   imported: true,
 };
 

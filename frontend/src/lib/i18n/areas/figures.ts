@@ -69,6 +69,12 @@ export const figures = area(
     },
     proposals: (n: number) => `Proposed from what happened: ${String(n)}`,
     takeUp: 'Take up',
+    billing: {
+      title: 'Billing history',
+      beginning: 'From the beginning',
+      hint: (field: string) => `Earlier months keep their figures. To apply the newest values from another day, change “${field}”.`,
+      correct: 'Apply last change as a correction',
+    },
     noBudgets: 'A budget says what a service may cost, what an hour of work costs, and how its customers are charged.',
     spending: {
       amount: 'Budget',
@@ -165,6 +171,12 @@ export const figures = area(
     },
     proposals: (n: number) => `Aus dem Geschehenen vorgeschlagen: ${String(n)}`,
     takeUp: 'Aufnehmen',
+    billing: {
+      title: 'Verrechnungsverlauf',
+      beginning: 'Von Anfang an',
+      hint: (field: string) => `Frühere Monate behalten ihre Beträge. Sollen die neuesten Werte ab einem anderen Tag gelten, ändern Sie „${field}“.`,
+      correct: 'Letzte Änderung als Korrektur übernehmen',
+    },
     noBudgets:
       'Ein Budget sagt, was ein Service kosten darf, was eine Arbeitsstunde kostet und wie an Kunden verrechnet wird.',
     spending: {

@@ -1,0 +1,120 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/contract"
+	"holdfast/backend/figure"
+	"holdfast/backend/finance"
+	"holdfast/backend/people"
+	"holdfast/backend/record"
+	"holdfast/backend/relation"
+)
+
+// BillingHistory lists the effective-dated prices and shares of a record.
+type BillingHistory struct {
+	Inputs []BillingInput `json:"inputs"`
+}
+
+// BillingInput is one group of values over time.
+type BillingInput struct {
+	Field    string           `json:"field" doc:"the field that holds the effective date of the newest values"`
+	Versions []BillingVersion `json:"versions" doc:"the oldest first"`
+}
+
+// BillingVersion is the values that apply from a day on.
+type BillingVersion struct {
+	From string `json:"from" doc:"such as 2026-07-01; empty: from the beginning"`
+	// Value is what the date field is set to in order to replace this version.
+	Value time.Time `json:"value,omitzero" doc:"the same day as a value for the date field"`
+	Text  string    `json:"text"`
+}
+
+func (s *server) registerBillingHistory(api huma.API) {
+	operation(api, http.MethodGet, "/records/{id}/billing-history", "get-billing-history",
+		"Prices, rates and shares of a contract, licence, supply, budget or customer over time", read(s, worded((*reading).billingHistory)))
+}
+
+func (r *reading) billingHistory(ctx context.Context, in *readerInput, reader speech) (BillingHistory, error) {
+	history := BillingHistory{Inputs: []BillingInput{}}
+	state, err := r.named(ctx, in.ID)
+	if err != nil {
+		return history, err
+	}
+	for _, input := range finance.InputsOf(state.Kind) {
+		one := BillingInput{Field: input.Date, Versions: []BillingVersion{}}
+		for _, v := range r.shelf.Timeline(state, input, r.now) {
+			version := BillingVersion{From: written(v.From), Text: cmp.Or(r.versionText(state.Kind, input, v, reader), "–")}
+			if !v.From.IsZero() {
+				version.Value = v.From.Midnight(r.Desk.ZoneOf(state.Space))
+			}
+			one.Versions = append(one.Versions, version)
+		}
+		history.Inputs = append(history.Inputs, one)
+	}
+	return history, nil
+}
+
+func (r *reading) versionText(kind string, input finance.Input, v finance.Version, reader speech) string {
+	if v.Archived() {
+		return reader.say("Archived")
+	}
+	books, _ := r.Config.Words().Books()
+	var parts []string
+	for _, field := range input.Fields {
+		if len(v.Values[field]) == 0 {
+			continue
+		}
+		switch field {
+		case contract.FieldPrice, finance.FieldHourly:
+			amount := reader.number(float64(v.Integer(field))/moneyScale, 2)
+			parts = append(parts, joinFilled(" ", amount, cmp.Or(v.Text(finance.FieldCurrency), books.Currency)))
+		case contract.FieldPeriod, finance.FieldSplit:
+			parts = append(parts, reader.say(r.label(kind, field, v.Text(field))))
+		case finance.FieldLinkedServices, relation.FieldServices:
+			var names []string
+			for _, id := range v.Refs(field) {
+				names = append(names, r.ref(id).name())
+			}
+			parts = append(parts, joinFilled(", ", names...))
+		case people.FieldMembers:
+			parts = append(parts, reader.fact("Members", strconv.Itoa(len(v.Texts(field)))))
+		case relation.FieldContacts:
+			parts = append(parts, reader.fact("Contacts", strconv.Itoa(len(v.Texts(field)))))
+		case relation.FieldGroups:
+			parts = append(parts, joinFilled(", ", v.Texts(field)...))
+		}
+	}
+	if end := v.Day(input.End); v.OneOff() && !end.IsZero() {
+		parts = append(parts, reader.say("until")+" "+reader.day(end.Midnight(reader.zone)))
+	}
+	return joinFilled(" · ", parts...)
+}
+
+// archivedAmong returns the archived records that the facts mark with a happening. No list holds them, but past months depend on them.
+func (r *reading) archivedAmong(kept *figure.Facts, marked figure.Happening) (states []*record.State) {
+	for i := range kept.Packed {
+		if f := &kept.Packed[i]; f.Tells&(1<<marked) != 0 && r.shelf.One(f.ID) != nil {
+			states = append(states, r.shelf.One(f.ID))
+		}
+	}
+	return states
+}
+
+// withArchived is Shelf.All followed by the archived records of the kind, whose timelines end when they were archived.
+func (r *reading) withArchived(kind string) []*record.State {
+	states := r.shelf.All(kind, nil)
+	for _, state := range r.archived {
+		if state.Kind == kind && !slices.Contains(states, state) {
+			states = append(states, state)
+		}
+	}
+	return states
+}

@@ -1,0 +1,153 @@
+package desk
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/catalog"
+	"holdfast/backend/contract"
+	"holdfast/backend/core/clock"
+	"holdfast/backend/finance"
+	"holdfast/backend/link"
+	"holdfast/backend/record"
+	"holdfast/backend/sla"
+	"holdfast/backend/trait"
+)
+
+// datedInputs gives an effective date to the prices and shares that an edit changes, and keeps the previous ones in the billing history.
+// The leader does this, so it holds for every source of edits, including imports and devices of older releases.
+func (d *Decider) datedInputs(r record.Reader, e *record.Edit, state *record.State, given map[string]record.Value) []record.Mutation {
+	inputs := finance.InputsOf(state.Kind)
+	if len(inputs) == 0 {
+		return nil
+	}
+	before, err := r.Committed(state.ID)
+	if err != nil {
+		return nil
+	}
+	b := billingEdit{shelf: d.desk.shelfOn(r), before: before, after: state, zone: d.desk.ZoneOf(state.Space), at: e.Time.Time()}
+	for i := range e.Mutations {
+		m := &e.Mutations[i]
+		if m.Record == state.ID && m.Field == trait.FieldBillingHistory {
+			return nil // an export brings its own history
+		}
+		if removed, is := record.LinkIn(m.Value); is && m.Record == state.ID && m.Op == record.OpRemove && m.Field == record.FieldLinks {
+			b.unlinked = append(b.unlinked, removed.To)
+		}
+	}
+	var derived []record.Mutation
+	for _, input := range inputs {
+		_, dated := given[input.Date]
+		previous, revision, revised := b.revise(input, dated)
+		if revision.Keep {
+			derived = append(derived, record.Mutation{
+				Op: record.OpAppend, Record: state.ID, Field: trait.FieldBillingHistory,
+				Item: uuid.NewSHA1(state.ID, []byte(input.Date+e.ID.String())), Value: input.Entry(state, previous),
+			})
+		}
+		if revised && !dated {
+			derived = append(derived, state.Setting(input.Date, record.Instant(clock.At(revision.From.Midnight(b.zone)))))
+		}
+	}
+	return derived
+}
+
+// billingEdit is a record before and after an edit. before is nil for a new record.
+type billingEdit struct {
+	shelf         *Shelf
+	before, after *record.State
+	unlinked      []record.ID // records whose links the edit removes
+	zone          *time.Location
+	at            time.Time
+}
+
+func (b billingEdit) revise(input finance.Input, dated bool) (previous finance.Version, revision finance.Revision, revised bool) {
+	today := sla.DateOf(b.at.In(b.zone))
+	if b.before == nil { // a record that an import brings with its own creation time keeps the past that it had
+		return previous, finance.Revision{From: today}, input.StartsEmpty && !dated && b.after.Created.On == 0
+	}
+	if b.before.Kind == contract.Contract && !slices.Contains(finance.SignedStates(), b.before.Text(trait.FieldStatus)) {
+		return previous, revision, false
+	}
+	previous = input.Current(b.before, b.shelf.paidServices(b.before, b.unlinked), b.zone)
+	remaining := slices.DeleteFunc(b.shelf.paidServices(b.after, nil), func(id record.ID) bool {
+		return slices.Contains(b.unlinked, id) && !slices.ContainsFunc(record.LinksOf(b.after), func(l record.Link) bool { return l.To == id })
+	})
+	revision, revised = input.Revise(previous, input.Current(b.after, remaining, b.zone), dated, today)
+	return previous, revision, revised
+}
+
+// paidServices returns the services among a contract's or licence's links and some further records, oldest first.
+func (s *Shelf) paidServices(state *record.State, further []record.ID) (services []record.ID) {
+	if !finance.PaysForServices(state.Kind) {
+		return nil
+	}
+	links, err := s.desk.Links(state)
+	if s.err == nil {
+		s.err = err
+	}
+	ids := slices.Clone(further)
+	for _, one := range links {
+		ids = append(ids, one.To)
+	}
+	for _, service := range slices.Compact(s.among(catalog.Service, ids)) {
+		services = append(services, service.ID)
+	}
+	return services
+}
+
+// Timeline returns the versions of one input of a record. Edits that are not committed yet are dated as the leader will date them, so
+// past months do not change on a device that is offline either.
+func (s *Shelf) Timeline(state *record.State, input finance.Input, now time.Time) finance.Timeline {
+	zone := s.zoneOf(state.Space)
+	versions, current := input.Earlier(state), input.Current(state, s.paidServices(state, nil), zone)
+	if state.Pending > 0 {
+		committed, err := s.desk.store.Committed(state.ID)
+		if s.err == nil {
+			s.err = err
+		}
+		dated := state.Fields[input.Date].Pending && (committed != nil || !current.From.IsZero())
+		previous, revision, revised := billingEdit{shelf: s, before: committed, after: state, zone: zone, at: now}.revise(input, dated)
+		if revision.Keep {
+			versions = append(versions, previous)
+		}
+		if revised {
+			current.From = revision.From
+		}
+	}
+	// A price that is archived in the month of its entry was a mistake or a duplicate, and counts nowhere.
+	if created := sla.DateOf(state.Created.When().Time().In(zone)); state.Archived && !input.StartsEmpty &&
+		input.Date != trait.FieldServicesFrom && !finance.LastOfMonth(created).Before(current.From) {
+		return nil
+	}
+	return input.Timeline(append(versions, current))
+}
+
+func (s *Shelf) zoneOf(space record.Space) *time.Location {
+	if s.zones[space] == nil {
+		s.zones[space] = s.desk.ZoneOf(space)
+	}
+	return s.zones[space]
+}
+
+// billsService reports whether a link from one record to another assigns the other's cost to a service. Such a link is kept, and its
+// removal noted, on the contract or licence, because only an edit of that record can add to its billing history.
+func billsService(from, to *record.State) bool {
+	return from != nil && to != nil && from.Kind == catalog.Service && finance.PaysForServices(to.Kind)
+}
+
+// noteUnlinking dates the removal of a link that a service holds to a contract or licence, as older releases stored them.
+func (d *Desk) noteUnlinking(ctx context.Context, actor Actor, service *record.State, held record.Link) error {
+	paying, err := d.store.View(held.To)
+	if err != nil || !billsService(service, paying) {
+		return err
+	}
+	meaning, _ := link.Of(held.As)
+	_, err = d.Change(ctx, actor, Intent{Record: paying.ID, Action: "unlink", Mutations: []record.Mutation{{
+		Op: record.OpRemove, Field: record.FieldLinks, Value: record.Link{As: meaning.Inverse, To: service.ID}.Value(),
+	}}})
+	return err
+}
