@@ -2755,6 +2755,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/records/{id}/billing-history": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Prices, rates and shares of a contract, licence, supply, budget or customer over time */
+        get: operations["get-billing-history"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/records/{id}/changes": {
         parameters: {
             query?: never;
@@ -4561,6 +4578,25 @@ export interface components {
             /** @description ids */
             incidents: string[] | null;
         };
+        BillingHistory: {
+            inputs: components["schemas"]["BillingInput"][] | null;
+        };
+        BillingInput: {
+            /** @description the field that holds the effective date of the newest values */
+            field: string;
+            /** @description the oldest first */
+            versions: components["schemas"]["BillingVersion"][] | null;
+        };
+        BillingVersion: {
+            /** @description such as 2026-07-01; empty: from the beginning */
+            from: string;
+            text: string;
+            /**
+             * Format: date-time
+             * @description the same day as a value for the date field
+             */
+            value?: string;
+        };
         Board: {
             columns: components["schemas"]["BoardColumn"][] | null;
             /** @description filters that mean nothing any more */
@@ -5410,7 +5446,7 @@ export interface components {
             indicator: string;
             kinds: string[] | null;
             /**
-             * @description the worst of its controls; without any, that of its indicator
+             * @description the worst of its controls and its indicator
              * @enum {string}
              */
             light: "none" | "green" | "amber" | "red";
@@ -5814,6 +5850,10 @@ export interface components {
             fields: components["schemas"]["Choice"][] | null;
             label: string;
             name: string;
+            /** @description it takes a period */
+            periodic: boolean;
+            /** @description it takes a statistic */
+            timed: boolean;
             unit: string;
         };
         FileFigures: {
@@ -7276,9 +7316,14 @@ export interface components {
             label: string;
             /** @enum {string} */
             light: "none" | "green" | "amber" | "red";
-            /** @description the first 20 that fail, or the evidence that counts */
+            /** @description the first 20 that fail, then those without data, or the evidence that counts */
             records?: components["schemas"]["LinkedView"][] | null;
             text: string;
+            /**
+             * Format: int64
+             * @description how many records had no data; they never count as passed
+             */
+            unknown: number;
         };
         Proposal: {
             fields: {
@@ -14684,6 +14729,44 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Upload"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "get-billing-history": {
+        parameters: {
+            query?: {
+                /** @description of the dates, and of what the document says itself */
+                language?: "en" | "de";
+                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                zone?: string;
+                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                words?: string[] | null;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BillingHistory"];
                 };
             };
             /** @description What went wrong, with a sentence for people */

@@ -26,7 +26,8 @@ export const figureQueries = {
   proposals: (route: '/improvements/proposals' | '/risks/proposals', language: string) =>
     asking<Described<'Proposals'>>(route, '', { language }),
   budgets: (language: string) => asking<Described<'BudgetList'>>('/budgets', '', { language }),
-  billingHistory: (id: string, language: string) => asking<Described<'BillingHistory'>>('/records/{id}/billing-history', id, { language }),
+  billingHistory: (id: string, language: string) =>
+    asking<Described<'BillingHistory'>>('/records/{id}/billing-history', id, { language }),
   portfolio: (language: string) => asking<Described<'Portfolio'>>('/portfolio', '', { language }),
   survey: (id: string) => asking<Described<'Survey'>>('/tickets/{id}/survey', id),
   due: () => asking<Described<'DueList'>>('/due'),

@@ -72,7 +72,8 @@ export const figures = area(
     billing: {
       title: 'Billing history',
       beginning: 'From the beginning',
-      hint: (field: string) => `Earlier months keep their figures. To apply the newest values from another day, change “${field}”.`,
+      hint: (field: string) =>
+        `Earlier months keep their figures. To apply the newest values from another day, change “${field}”.`,
       correct: 'Apply last change as a correction',
     },
     noBudgets: 'A budget says what a service may cost, what an hour of work costs, and how its customers are charged.',
@@ -174,7 +175,8 @@ export const figures = area(
     billing: {
       title: 'Verrechnungsverlauf',
       beginning: 'Von Anfang an',
-      hint: (field: string) => `Frühere Monate behalten ihre Beträge. Sollen die neuesten Werte ab einem anderen Tag gelten, ändern Sie „${field}“.`,
+      hint: (field: string) =>
+        `Frühere Monate behalten ihre Beträge. Sollen die neuesten Werte ab einem anderen Tag gelten, ändern Sie „${field}“.`,
       correct: 'Letzte Änderung als Korrektur übernehmen',
     },
     noBudgets:
