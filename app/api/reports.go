@@ -12,6 +12,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/figure"
+	"holdfast/backend/record"
 )
 
 // Report is a figure with its rows.
