@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
 	"holdfast/backend/link"
+	"holdfast/backend/policy"
 	"holdfast/backend/query"
 	"holdfast/backend/record"
 	"holdfast/backend/store"
@@ -23,15 +24,16 @@ import (
 
 // ApprovalView is how it stands with a record that people decide on.
 type ApprovalView struct {
-	Round     string          `json:"round" doc:"goes back with a vote, so that it holds for what was shown"`
-	Outcome   string          `json:"outcome" enum:"waiting,approved,refused"`
-	Open      bool            `json:"open" doc:"whether a decision is still asked for"`
-	Until     *time.Time      `json:"until,omitempty" doc:"from then on whoever may approve by their role may decide alone"`
-	May       bool            `json:"may" doc:"whether you are asked, or stand in for somebody who is"`
-	Escalated bool            `json:"escalated,omitempty" doc:"the time of those who are asked is over, and your answer decides alone"`
-	For       *Ref            `json:"for,omitempty" doc:"in whose place you would decide"`
-	Groups    []ApprovalGroup `json:"groups"`
-	Late      int             `json:"late" doc:"votes given after it was decided; they are kept and count for nothing"`
+	Round        string          `json:"round" doc:"goes back with a vote, so that it holds for what was shown"`
+	Outcome      string          `json:"outcome" enum:"waiting,approved,refused"`
+	Open         bool            `json:"open" doc:"whether a decision is still asked for"`
+	Until        *time.Time      `json:"until,omitempty" doc:"from then on whoever may approve by their role may decide alone"`
+	May          bool            `json:"may" doc:"whether you are asked, or stand in for somebody who is"`
+	Escalated    bool            `json:"escalated,omitempty" doc:"the time of those who are asked is over, and your answer decides alone"`
+	Reassignable []string        `json:"reassignable,omitempty" doc:"the ids of the approvers whose pending approval you may reassign"`
+	For          *Ref            `json:"for,omitempty" doc:"in whose place you would decide"`
+	Groups       []ApprovalGroup `json:"groups"`
+	Late         int             `json:"late" doc:"votes given after it was decided; they are kept and count for nothing"`
 }
 
 // ApprovalGroup are people of whom some have to agree.
@@ -76,9 +78,37 @@ type voteInput struct {
 	}
 }
 
+type reassignInput struct {
+	ByID
+	Body struct {
+		From string `json:"from" doc:"the id of an approver who has not answered yet"`
+		To   string `json:"to" doc:"the id of the active person who decides instead"`
+	}
+}
+
 func (s *server) registerApprovals(api huma.API) {
 	operation(api, http.MethodGet, "/approvals", "list-approvals", "What waits for your decision", s.approvals)
 	operation(api, http.MethodPost, "/records/{id}/vote", "vote", "Approve or refuse what a record asks for", s.vote)
+	operation(api, http.MethodPost, "/records/{id}/reassign-approval", "reassign-approval", "Reassign a pending approval", s.reassignApproval)
+}
+
+func (s *server) reassignApproval(ctx context.Context, in *reassignInput) (*body[RecordView], error) {
+	v, state, err := s.state(ctx, "api.reassignApproval", in.ID)
+	if err != nil {
+		return nil, err
+	}
+	from, err := parseID(in.Body.From)
+	if err != nil {
+		return nil, err
+	}
+	to, err := parseID(in.Body.To)
+	if err != nil {
+		return nil, err
+	}
+	if state, err = v.Desk.Reassign(ctx, v.Actor, state.ID, from, to); err != nil {
+		return nil, err
+	}
+	return answer(v.record(state), nil)
 }
 
 func (s *server) approvals(_ context.Context, _ *struct{}) (*body[AskedOfYou], error) {
@@ -235,6 +265,11 @@ func (v *Services) approval(state *record.State) *ApprovalView {
 	}
 	if stands.Open && stands.Result.Outcome == approval.Waiting && v.Desk.Escalated(state, v.Actor.Person, v.Now()) {
 		view.May, view.Escalated, view.For = true, true, nil
+	}
+	if may, err := v.Desk.May(v.Actor.Person, []string{policy.ApprovalReassign}); err == nil && may[policy.ApprovalReassign] && stands.Open {
+		for _, seat := range stands.Result.Open() {
+			view.Reassignable = append(view.Reassignable, seat.String())
+		}
 	}
 	tentative := map[string]bool{}
 	for _, edit := range v.Store.PendingOf(state.ID) {

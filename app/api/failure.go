@@ -55,6 +55,7 @@ var statuses = map[fault.Code]int{
 	fault.NewerFormat: http.StatusConflict, fault.ClockSkewed: http.StatusConflict, CodeNotSetUp: http.StatusConflict,
 	workflow.FieldMissing: http.StatusUnprocessableEntity, desk.ReasonMissing: http.StatusUnprocessableEntity,
 	desk.ReasonMoved: http.StatusConflict, desk.JudgedChanged: http.StatusConflict, desk.OnHold: http.StatusConflict, desk.ApprovalOpen: http.StatusConflict,
+	desk.PersonInactive: http.StatusForbidden,
 	desk.NotAChoice:     http.StatusUnprocessableEntity,
 	workflow.NotAllowed: http.StatusConflict, record.ReasonClaimed: http.StatusConflict, "not_initial": http.StatusConflict, workflow.RoleMissing: http.StatusForbidden,
 	"invite_damaged": http.StatusUnprocessableEntity, "invite_expired": http.StatusGone, "invite_used": http.StatusGone, "person_known": http.StatusConflict,

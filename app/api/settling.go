@@ -13,14 +13,17 @@ import (
 
 // Settled says whether what this device changed is agreed.
 type Settled struct {
-	Agreed   bool   `json:"agreed" doc:"the group has decided on all that this device had changed"`
-	Waiting  int    `json:"waiting" doc:"changes of all devices that are not agreed yet"`
-	Sentence string `json:"sentence" doc:"how sharing stands"`
+	Agreed   bool          `json:"agreed" doc:"the group has decided on all that this device had changed"`
+	Waiting  int           `json:"waiting" doc:"changes of all devices that are not agreed yet"`
+	Sentence string        `json:"sentence" doc:"how sharing stands"`
+	Inactive bool          `json:"inactive,omitempty" doc:"this device's person is inactive, so its edits go to review"`
+	Refused  []RefusedEdit `json:"refused,omitempty" doc:"the edits made after the mark that the leader parked for review"`
 }
 
 type settleInput struct {
 	Body struct {
-		Seconds int `json:"seconds,omitempty" minimum:"0" maximum:"600" doc:"how long to wait at most; 30 when left out"`
+		Seconds int       `json:"seconds,omitempty" minimum:"0" maximum:"600" doc:"how long to wait at most; 30 when left out"`
+		Mark    *EditMark `json:"mark,omitempty" doc:"taken before writing; with it the answer lists the refused edits"`
 	}
 }
 
@@ -33,6 +36,7 @@ const (
 
 func (s *server) registerSettling(api huma.API) {
 	operation(api, http.MethodPost, "/sync/settle", "settle", "Wait until what this device has changed is agreed", s.settle)
+	operation(api, http.MethodGet, "/sync/edit-mark", "edit-mark", "Mark the edits that this device has made so far", s.editMark)
 }
 
 func (s *server) settle(ctx context.Context, in *settleInput) (*body[Settled], error) {
@@ -45,7 +49,12 @@ func (s *server) settle(ctx context.Context, in *settleInput) (*body[Settled], e
 		within = time.Duration(in.Body.Seconds) * time.Second
 	}
 	agreed, err := v.settle(ctx, within)
-	return answer(Settled{Agreed: agreed, Waiting: v.Store.PendingCount(), Sentence: v.Sync.Status().Sentence}, err)
+	status := v.Sync.Status()
+	settled := Settled{Agreed: agreed, Waiting: v.Store.PendingCount(), Sentence: status.Sentence, Inactive: status.Inactive}
+	if err == nil && in.Body.Mark != nil {
+		settled.Refused, err = v.refusedAfter(ctx, in.Body.Mark)
+	}
+	return answer(settled, err)
 }
 
 // settle waits for the last change of this device in each space: those before it are decided first.

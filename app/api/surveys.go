@@ -23,7 +23,7 @@ type ratingInput struct {
 
 func (s *server) registerSurveys(api huma.API) {
 	operation(api, http.MethodGet, "/tickets/{id}/survey", "survey", "What the caller said of a ticket", read(s, (*reading).survey))
-	operation(api, http.MethodPost, "/tickets/{id}/survey", "answer-survey", "Note the caller's answer, in place of an earlier one", read(s, (*reading).answerSurvey))
+	operation(api, http.MethodPost, "/tickets/{id}/survey", "answer-survey", "Record the requester's rating", read(s, (*reading).answerSurvey))
 }
 
 func (r *reading) survey(ctx context.Context, in *ByID) (Survey, error) {

@@ -17,6 +17,7 @@ import (
 	"holdfast/app/browser"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/desk"
 )
 
 // client calls the API: of the Holdfast that runs on the data folder, or of one opened for this command.
@@ -25,6 +26,9 @@ type client struct {
 	http    *http.Client
 	running bool // another process has the folder open
 	close   func() error
+
+	mark    *api.EditMark // taken before the first write
+	records []string      // the ids of the records that the command changes; none: any record
 }
 
 // connect finds the running Holdfast, or opens the folder. A folder that holds nothing of a site is refused, and not made, unless begins says that one is begun
@@ -61,15 +65,25 @@ func holdsSite(folder string) bool {
 }
 
 // settled waits until the group has decided what the command wrote, so that the next one finds it agreed, with its numbers. When that takes too long, it says
-// so: nothing is lost.
+// so: nothing is lost. It fails when the leader has refused an edit.
 func (e *environment) settled(ctx context.Context, to *client) error {
 	seconds := int(e.wait.Seconds())
 	if seconds == 0 {
 		return nil
 	}
+	request := map[string]any{"seconds": seconds}
+	if to.mark != nil {
+		request["mark"] = to.mark
+	}
 	var settled api.Settled
-	if err := to.call(ctx, http.MethodPost, "/sync/settle", map[string]int{"seconds": seconds}, &settled); err != nil {
+	if err := to.call(ctx, http.MethodPost, "/sync/settle", request, &settled); err != nil {
 		return err
+	}
+	if err := to.refusal(settled.Refused); err != nil {
+		return err
+	}
+	if settled.Inactive && !settled.Agreed {
+		return fault.New(desk.PersonInactive, "command.settled", settled.Sentence)
 	}
 	if !settled.Agreed {
 		fmt.Fprintf(e.Stderr, "All is saved on this device. %s to be agreed still; new records have their numbers then. %s\n",
@@ -122,7 +136,10 @@ func (c *client) send(ctx context.Context, method, path string, in any) (*http.R
 		return nil, err
 	}
 	request.Header.Set("Content-Type", "application/json")
-	c.wrote = c.wrote || method != http.MethodGet
+	if !c.wrote && method != http.MethodGet {
+		c.wrote = true
+		c.markEdits(ctx)
+	}
 	response, err := c.http.Do(request)
 	if ctx.Err() != nil {
 		return nil, ctx.Err()

@@ -108,6 +108,7 @@ func change(ctx context.Context, to *client, kind *api.KindDetail, found *api.Re
 
 // printAgreed shows a record once the group has decided on it: by then it has its number.
 func (e *environment) printAgreed(ctx context.Context, to *client, id string) error {
+	to.records = append(to.records, id)
 	if err := e.settled(ctx, to); err != nil {
 		return err
 	}

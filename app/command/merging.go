@@ -67,5 +67,6 @@ func (e *environment) merge(ctx context.Context, to *client, words []string, int
 			return fault.New(fault.Code(why.Code), "command.merge", why.Records[0].Number+": "+why.Sentence)
 		}
 	}
+	to.records = ids
 	return e.printAgreed(ctx, to, shown)
 }

@@ -83,6 +83,7 @@ func (c *Connector) lead(ctx context.Context) {
 	for _, round := range []func(context.Context) error{
 		crew.muster, c.reseal, leavers.look, c.callOut, news.follow, c.issueReports,
 		c.whenChanged(c.followAccess, governance.KindGrant, governance.KindCampaign, people.Person),
+		c.whenChanged(c.rerouteApprovals, people.Person),
 		c.whenChanged(c.noteControls, governance.KindControl, governance.KindEvidence),
 	} {
 		running.Go(func() { c.repeat(ctx, round) })

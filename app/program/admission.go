@@ -33,6 +33,9 @@ func (s *site) admitted(ctx context.Context, a enrol.Admission) error {
 	if a.Role == Node && a.PersonName == "" {
 		facts.Person = record.ID{}
 	}
+	if s.desk.IsInactive(facts.Person) {
+		return inactiveInvitee("program.admitted")
+	}
 	edit, err := s.desk.Admit(ctx, facts, a.PersonName, s.tables.For(people.Person).Len() == 0)
 	if fault.Is(err, fault.Conflict) {
 		return fault.Wrap(err, enrol.InviteUsed, "program.admitted", fault.SentenceOf(err))
@@ -46,6 +49,10 @@ func (s *site) admitted(ctx context.Context, a enrol.Admission) error {
 		return err
 	}
 	return s.invitedAs(ctx, facts.Invite, a.Device)
+}
+
+func inactiveInvitee(op string) error {
+	return fault.New(desk.PersonInactive, op, "No device can be enrolled for an inactive person. Reactivate the person first.")
 }
 
 // invitedAs waits until the cluster has agreed which device an invite admitted, and fails when that is another one than this: at another node, which had a copy
@@ -110,7 +117,7 @@ func (s *sharing) Invite(ctx context.Context, wish api.InviteWish) (api.Invite, 
 	if err := s.mayInvite(op); err != nil {
 		return api.Invite{}, err
 	}
-	actor := s.site.actor()
+	actor := s.site.operator()
 	asked := enrol.InviteWish{
 		Site: cmp.Or(
 			wish.Site,
@@ -121,6 +128,9 @@ func (s *sharing) Invite(ctx context.Context, wish api.InviteWish) (api.Invite, 
 		id, err := parseID(wish.Person)
 		if err != nil {
 			return api.Invite{}, err
+		}
+		if s.site.desk.IsInactive(id) {
+			return api.Invite{}, inactiveInvitee(op)
 		}
 		asked.Person = id
 	}
@@ -144,7 +154,7 @@ func (s *sharing) Invite(ctx context.Context, wish api.InviteWish) (api.Invite, 
 }
 
 func (s *sharing) mayInvite(op string) error {
-	person := s.site.actor().Person
+	person := s.site.operator().Person
 	if person == (record.ID{}) {
 		return nil
 	}

@@ -69,7 +69,7 @@ func (sh *sharing) Backup(ctx context.Context, file string) (api.Backup, error) 
 	if err := s.store.SetMeta(ctx, lastBackupName, raw); err != nil {
 		return view, err
 	}
-	sh.try(ctx, "how far the backup goes could not be told to the others; the next one tells", s.desk.AnnounceBackup(ctx, s.actor(), made.Head.Frontiers))
+	sh.try(ctx, "how far the backup goes could not be told to the others; the next one tells", s.desk.AnnounceBackup(ctx, s.maintainer(), made.Head.Frontiers))
 	return view, nil
 }
 

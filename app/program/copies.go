@@ -40,7 +40,7 @@ func (sh *sharing) tellCopies(ctx context.Context) error {
 		if state == nil || state.Shown(people.FieldCopied).AsFlag() {
 			continue
 		}
-		_, err = s.desk.Change(ctx, s.actor(), desk.Intent{Record: state.ID, Action: "note_copy", Mutations: []record.Mutation{{
+		_, err = s.desk.Change(ctx, s.maintainer(), desk.Intent{Record: state.ID, Action: "note_copy", Mutations: []record.Mutation{{
 			Op: record.OpSet, Field: people.FieldCopied, Value: record.Flag(true), Seen: state.SeenIn(people.FieldCopied),
 		}}})
 		if err != nil {

@@ -89,7 +89,7 @@ func (sh *sharing) ShutOut(ctx context.Context, id string, wish api.ShutOutWish)
 	if err := sh.mayShutOut(op); err != nil {
 		return err
 	}
-	return sh.site.desk.Revoke(ctx, sh.site.actor(), device, desk.Revocation{Why: wish.Why, As: wish.As, Wipe: wish.Wipe})
+	return sh.site.desk.Revoke(ctx, sh.site.operator(), device, desk.Revocation{Why: wish.Why, As: wish.As, Wipe: wish.Wipe})
 }
 
 // LetIn lets a device that was shut out take part again, from when that is agreed.
@@ -102,12 +102,12 @@ func (sh *sharing) LetIn(ctx context.Context, id string) error {
 	if err := sh.mayShutOut(op); err != nil {
 		return err
 	}
-	return sh.site.desk.LetIn(ctx, sh.site.actor(), device)
+	return sh.site.desk.LetIn(ctx, sh.site.operator(), device)
 }
 
 // mayShutOut checks that the person of this device may say which devices take part. Nobody in particular works on a node, and may.
 func (sh *sharing) mayShutOut(op string) error {
-	person := sh.site.actor().Person
+	person := sh.site.operator().Person
 	if person == (record.ID{}) {
 		return nil
 	}

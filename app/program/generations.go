@@ -170,7 +170,7 @@ func (sh *sharing) noteNumbers(ctx context.Context) (again bool) {
 			again = true
 			continue
 		}
-		if _, err = s.desk.FormerNumber(ctx, s.actor(), was.Record, was.Number); err == nil {
+		if _, err = s.desk.FormerNumber(ctx, s.maintainer(), was.Record, was.Number); err == nil {
 			err = s.store.ForgetWithdrawn(ctx, was)
 		}
 		again = again || err != nil

@@ -284,7 +284,7 @@ func (sh *sharing) Remove(ctx context.Context, id string) error {
 		return err
 	}
 	out := desk.Revocation{Why: "Taken out of the group of nodes", As: people.Left}
-	if err := sh.site.desk.Revoke(ctx, sh.site.actor(), device, out); err != nil {
+	if err := sh.site.desk.Revoke(ctx, sh.site.operator(), device, out); err != nil {
 		return err
 	}
 	err = sh.node.Remove(ctx, device)
@@ -333,7 +333,7 @@ func (sh *sharing) mayManage(op string) error {
 
 // manages reports whether the person of this device may change how the cluster is made up. Nobody in particular works on a node, and may.
 func (sh *sharing) manages() (bool, error) {
-	person := sh.site.actor().Person
+	person := sh.site.operator().Person
 	if person == (record.ID{}) {
 		return true, nil
 	}

@@ -37,7 +37,7 @@ func (sh *sharing) Rename(ctx context.Context, id, name string) error {
 	if state.Shown(people.FieldTitle).AsText() == name {
 		return nil
 	}
-	_, err = sh.site.desk.Change(ctx, sh.site.actor(), desk.Intent{Record: state.ID, Action: "rename", Mutations: []record.Mutation{{
+	_, err = sh.site.desk.Change(ctx, sh.site.operator(), desk.Intent{Record: state.ID, Action: "rename", Mutations: []record.Mutation{{
 		Op: record.OpSet, Field: people.FieldTitle, Value: record.Text(name), Seen: state.SeenIn(people.FieldTitle),
 	}}})
 	return err

@@ -28,7 +28,7 @@ func (r *rejoining) retire(ctx context.Context, s *site, former record.DeviceID)
 	err := committed(func(*record.State) bool { return !s.undecided(former) })
 	if err == nil {
 		out := desk.Revocation{Why: "It joined again as " + s.program.device.ID().String(), As: people.Left}
-		err = s.desk.Revoke(within, s.actor(), former, out)
+		err = s.desk.Revoke(within, s.maintainer(), former, out)
 	}
 	if err == nil {
 		err = committed(func(state *record.State) bool { return len(state.Shown(people.FieldRevoked)) > 0 })

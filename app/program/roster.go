@@ -17,6 +17,8 @@ import (
 type roster struct {
 	store *store.Store
 	trust *enrol.Credentials
+
+	refounder func(record.DeviceID) bool
 }
 
 // certificatePrefix is where the certificates of other devices lie among the store's named values.
@@ -78,7 +80,12 @@ func (r *roster) Admit(ctx context.Context, device session.Device) error {
 func (r *roster) standing(device record.DeviceID) enrol.Standing {
 	state, err := r.store.Committed(people.DeviceRecord(device))
 	switch {
-	case err != nil || state == nil || len(state.Shown(people.FieldRevoked)) == 0:
+	case err != nil || state == nil:
+		return enrol.Welcome
+	case len(state.Shown(people.FieldRevoked)) == 0:
+		if r.ofInactivePerson(state) {
+			return enrol.Inactive
+		}
 		return enrol.Welcome
 	case state.Shown(people.FieldWipe).AsFlag():
 		return enrol.ToBeWiped
@@ -86,5 +93,15 @@ func (r *roster) standing(device record.DeviceID) enrol.Standing {
 	return enrol.ShutOut
 }
 
-// revoked reports whether the cluster has shut a device out.
+// ofInactivePerson reports whether a device is the desktop of an inactive person. A node serves the site whoever it belongs to, and so
+// does a desktop that has recovered the cluster.
+func (r *roster) ofInactivePerson(device *record.State) bool {
+	if device.Text(people.FieldRole) == people.RoleNode {
+		return false
+	}
+	person, err := r.store.Committed(device.Ref(people.FieldPerson))
+	return err == nil && person != nil && !people.Works(person) && !r.refounder(record.DeviceID(device.ID))
+}
+
+// revoked reports whether a device may no longer receive data: it is revoked, or its person is inactive.
 func (r *roster) revoked(device record.DeviceID) bool { return r.standing(device) != enrol.Welcome }

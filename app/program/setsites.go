@@ -52,7 +52,7 @@ func (sh *sharing) SetSites(ctx context.Context, id string, wish api.SitesWish) 
 	if len(mutations) == 0 {
 		return nil
 	}
-	_, err = sh.site.desk.Change(ctx, sh.site.actor(), desk.Intent{Record: state.ID, Action: "set_sites", Mutations: mutations})
+	_, err = sh.site.desk.Change(ctx, sh.site.operator(), desk.Intent{Record: state.ID, Action: "set_sites", Mutations: mutations})
 	return err
 }
 
@@ -119,7 +119,7 @@ func (sh *sharing) SetAddress(ctx context.Context, id, address string) error {
 	if err != nil || state == nil || state.Shown(people.FieldAddress).AsText() == address {
 		return err
 	}
-	_, err = sh.site.desk.Change(ctx, sh.site.actor(), desk.Intent{Record: state.ID, Action: "set_address", Mutations: []record.Mutation{{
+	_, err = sh.site.desk.Change(ctx, sh.site.operator(), desk.Intent{Record: state.ID, Action: "set_address", Mutations: []record.Mutation{{
 		Op: record.OpSet, Field: people.FieldAddress, Value: record.Text(address), Seen: state.SeenIn(people.FieldAddress),
 	}}})
 	return err

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"github.com/google/uuid"
 
@@ -31,6 +32,8 @@ import (
 
 // site is everything that runs while this device belongs to a site.
 type site struct {
+	inactive atomic.Pointer[func() bool] // whether a node said that this device's person is inactive; nil until sync starts
+
 	connector *connector.Connector
 	tally     *tally.Tally
 	intake    intake
@@ -77,7 +80,7 @@ func (p *Program) enter(ctx context.Context, membership *enrol.Membership, found
 // start brings up the parts, each on top of those before it.
 func (s *site) start(ctx context.Context, membership *enrol.Membership) error {
 	var err error
-	s.roster = &roster{}
+	s.roster = &roster{refounder: s.refounder}
 	if s.trust, err = enrol.NewCredentials(s.program.device, membership, s.roster.standing); err != nil {
 		return err
 	}
@@ -151,7 +154,7 @@ func (s *site) startDesk(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	s.desk, err = s.newDesk(kept, s.config.rulebook)
+	s.desk, err = s.newDesk(reportedInactive{kept, s}, s.config.rulebook)
 	return err
 }
 

@@ -44,6 +44,7 @@ func (sh *sharing) startSyncer(ctx, life context.Context) error {
 		return err
 	}
 	sh.site.onClose(sh.syncer.Close)
+	sh.site.inactive.Store(new(sh.syncer.Inactive))
 	sh.running.Go(func() { sh.tellStatus(life) })
 	sh.running.Go(func() { sh.followRecoveries(life) })
 	sh.running.Go(func() { sh.keepVersions(life, met) })
@@ -154,6 +155,7 @@ func (sh *sharing) Status() api.SyncStatus {
 			view.State = string(syncer.Sharing)
 		}
 	}
+	sh.reportInactive(&view)
 	if !status.Since.IsZero() {
 		view.Since = &status.Since
 	}

@@ -16,6 +16,7 @@ const (
 	itemUntil     = "until"
 	itemRequester = "requester"
 	itemFiler     = "filer"
+	itemContinues = "continues"
 	itemGroups    = "groups"
 	itemLabel     = "label"
 	itemQuorum    = "quorum"
@@ -31,13 +32,9 @@ const (
 func (r *Round) Entry() record.Value {
 	groups := map[string]record.Value{}
 	for i, group := range r.Groups {
-		seats := map[string]record.Value{}
-		for j, seat := range group.Seats {
-			seats[place(j)] = record.Ref(seat)
-		}
 		groups[place(i)] = record.Named(map[string]record.Value{
 			itemLabel: record.Text(group.Label), itemQuorum: record.Text(string(group.Quorum)), itemAdvisory: record.Flag(group.Advisory),
-			itemSeats: record.Named(seats),
+			itemSeats: refList(group.Seats),
 		})
 	}
 	named := map[string]record.Value{itemTurn: record.Integer(r.Turn), itemRequester: record.Ref(r.Requester), itemGroups: record.Named(groups)}
@@ -47,7 +44,25 @@ func (r *Round) Entry() record.Value {
 	if r.Until != 0 {
 		named[itemUntil] = record.Instant(r.Until)
 	}
+	if len(r.Continues) > 0 {
+		named[itemContinues] = refList(r.Continues)
+	}
 	return record.Named(named)
+}
+
+func refList(ids []record.ID) record.Value {
+	named := map[string]record.Value{}
+	for i, id := range ids {
+		named[place(i)] = record.Ref(id)
+	}
+	return record.Named(named)
+}
+
+func refsIn(list record.Value) (ids []record.ID) {
+	for _, value := range inOrder(list.AsNamed()) {
+		ids = append(ids, value.AsRef())
+	}
+	return ids
 }
 
 // place names the places of a list in their order.
@@ -64,8 +79,8 @@ func inOrder(named map[string]record.Value) []record.Value {
 // RoundOn gives the newest round of a record, or nil when nobody was ever asked. The newest is the one that was agreed last, whatever time its edit bears.
 func RoundOn(state *record.State) *Round {
 	var newest *Round
-	for i := range state.Fields[trait.FieldApprovals].Items {
-		if round := roundIn(&state.Fields[trait.FieldApprovals].Items[i]); newest == nil || round.Turn > newest.Turn {
+	for _, item := range state.Fields[trait.FieldApprovals].Items {
+		if round := RoundIn(item.ID, item.Value); newest == nil || round.Turn > newest.Turn {
 			newest = round
 		}
 	}
@@ -76,15 +91,17 @@ func RoundOn(state *record.State) *Round {
 func RoundCalled(state *record.State, id record.ID) *Round {
 	for i := range state.Fields[trait.FieldApprovals].Items {
 		if item := &state.Fields[trait.FieldApprovals].Items[i]; item.ID == id {
-			return roundIn(item)
+			return RoundIn(item.ID, item.Value)
 		}
 	}
 	return nil
 }
 
-func roundIn(item *record.Item) *Round {
-	named := item.Value.AsNamed()
-	round := &Round{ID: item.ID, Turn: named[itemTurn].AsInteger(), Requester: named[itemRequester].AsRef(), Filer: named[itemFiler].AsRef()}
+// RoundIn reads the round in an entry.
+func RoundIn(id record.ID, entry record.Value) *Round {
+	named := entry.AsNamed()
+	round := &Round{ID: id, Turn: named[itemTurn].AsInteger(), Requester: named[itemRequester].AsRef(), Filer: named[itemFiler].AsRef()}
+	round.Continues = refsIn(named[itemContinues])
 	if until := named[itemUntil]; len(until) > 0 {
 		round.Until = until.AsInstant()
 	}
@@ -96,9 +113,7 @@ func roundIn(item *record.Item) *Round {
 
 func groupOf(named map[string]record.Value) Group {
 	group := Group{Label: named[itemLabel].AsText(), Quorum: Quorum(named[itemQuorum].AsText()), Advisory: named[itemAdvisory].AsFlag()}
-	for _, seat := range inOrder(named[itemSeats].AsNamed()) {
-		group.Seats = append(group.Seats, seat.AsRef())
-	}
+	group.Seats = refsIn(named[itemSeats])
 	return group
 }
 

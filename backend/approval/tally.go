@@ -24,6 +24,7 @@ type Round struct {
 	Requester record.ID   // whom it is for: nobody approves their own
 	Filer     record.ID   // who asked for it in their name, and has no vote either; zero: they did so themselves
 	Groups    []Group
+	Continues []record.ID // earlier rounds whose votes still count, because only the approvers changed
 }
 
 // Vote is what somebody said.
@@ -69,7 +70,7 @@ type Result struct {
 // Tally counts the votes of a round by the time at which each was given, whenever it arrived. Those of other rounds are no matter.
 func Tally(round *Round, votes []Vote) Result {
 	votes = slices.DeleteFunc(slices.Clone(votes), func(v Vote) bool {
-		return v.Round != round.ID || round.Own(v.By) || round.Own(v.Seat) || !round.Asks(v.Seat)
+		return !round.Counts(v.Round) || round.Own(v.By) || round.Own(v.Seat) || !round.Asks(v.Seat)
 	})
 	slices.SortFunc(votes, func(a, b Vote) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Tie, b.Tie)) })
 	result := count(round, nil)

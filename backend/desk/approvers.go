@@ -17,7 +17,11 @@ import (
 // approvers gives who decides on what a record asks for with its form, or on any record of its kind; nil: whoever may take the step.
 func (d *Desk) approvers(state *record.State) *approval.Policy {
 	if filled := d.formOf(state); filled != nil {
-		return filled.Approvers(state.Shown(trait.FieldDescription).AsText())
+		policy := filled.Approvers(state.Shown(trait.FieldDescription).AsText())
+		if policy == nil && !neededApproval(state) {
+			return &approval.Policy{} // a form without an approval block asks nobody
+		}
+		return policy
 	}
 	policy := d.rulebook().Approvals[state.Kind]
 	if policy == nil {
@@ -29,6 +33,19 @@ func (d *Desk) approvers(state *record.State) *approval.Policy {
 		return group.Over > 0 && cost <= group.Over || !group.Fits(func(field string) string { return state.Shown(field).AsText() })
 	})
 	return &asked
+}
+
+// neededApproval reports whether approvers were ever asked about a record. Switching it to a form without approval does not bypass them.
+func neededApproval(state *record.State) bool {
+	return slices.ContainsFunc(state.Fields[trait.FieldApprovals].Items, func(item record.Item) bool {
+		return len(approval.RoundIn(item.ID, item.Value).Groups) > 0
+	})
+}
+
+// needsNoApproval reports whether nobody is asked about a record as it stands.
+func (d *Desk) needsNoApproval(state *record.State) bool {
+	policy := d.approvers(state)
+	return policy != nil && len(policy.Groups) == 0
 }
 
 // called gives the people whom a form means, as they are known now.
@@ -99,7 +116,7 @@ func (d *Decider) members(r record.Reader, name string) []record.ID {
 	return found
 }
 
-// team gives those who are in a team, by its own list or by what is said of them.
+// team gives the active people in a team, by its own list or by what is said of them.
 func (d *Decider) team(r record.Reader, id record.ID) []record.ID {
 	team, err := r.Committed(id)
 	if err != nil || team == nil {
@@ -109,7 +126,7 @@ func (d *Decider) team(r record.Reader, id record.ID) []record.ID {
 	for _, member := range team.Fields[people.FieldMembers].Elements {
 		found = append(found, member.Value.AsRef())
 	}
-	return append(found, d.persons(r, map[string][]string{people.FieldTeam: {id.String()}}, func(person *record.State) bool {
+	return append(withoutInactive(r, found), d.persons(r, map[string][]string{people.FieldTeam: {id.String()}}, func(person *record.State) bool {
 		return person.Shown(people.FieldTeam).AsRef() == id
 	})...)
 }

@@ -66,7 +66,7 @@ func (d *Decider) approving(r record.Reader, e *record.Edit, state *record.State
 		return d.ask(r, e, machine, state, round, now)
 	}
 	if round == nil || len(round.Groups) == 0 {
-		return nil
+		return awaited(state, nil)
 	}
 	result := approval.Tally(round, approval.VotesOn(state))
 	if result.Outcome != approval.Waiting && !d.desk.onHold(state) {
@@ -108,15 +108,14 @@ func (d *Decider) ask(
 ) []record.Mutation {
 	yes, _, _ := machine.Decision(status)
 	round := d.roundAfter(r, e, state, former, yes)
-	if policy := d.desk.approvers(state); policy != nil && len(policy.Groups) == 0 {
+	if d.desk.needsNoApproval(state) {
 		return append(wavedThrough(state, &round, yes), awaited(state, nil)...)
 	}
 	if former == nil && len(round.Groups) == 0 {
 		return nil
 	}
 	result := approval.Tally(&round, nil)
-	entry := record.Mutation{Op: record.OpAppend, Record: state.ID, Field: trait.FieldApprovals, Item: round.ID, Value: round.Entry()}
-	return append([]record.Mutation{entry}, awaited(state, d.voices(r, state, &round, &result))...)
+	return append([]record.Mutation{roundEntry(state, &round)}, awaited(state, d.voices(r, state, &round, &result))...)
 }
 
 // roundAfter gives who is asked for a step because of an edit. Its id follows from that edit, so that every device knows it beforehand.
@@ -138,15 +137,14 @@ func (d *Decider) roundAfter(r record.Reader, e *record.Edit, state *record.Stat
 		for _, asked := range policy.Groups {
 			seats := round.Seats(d.called(r, state, &asked))
 			if len(seats) == 0 {
-				for _, role := range yes.Roles {
-					seats = append(seats, d.holders(r, role)...)
-				}
-				seats = round.Seats(seats)
+				seats = round.Seats(d.entitled(r, yes))
 			}
 			if len(seats) > 0 {
 				round.Groups = append(round.Groups, approval.Group{Label: asked.Label, Quorum: asked.Quorum, Advisory: asked.Advisory, Seats: seats})
 			}
 		}
+		unanswered := approval.Tally(&round, nil)
+		round.Groups, _ = approval.Reroute(&round, &unanswered, d.substitutes(r, state, yes))
 		if policy.Days > 0 {
 			round.Until = e.Time.Add(time.Duration(policy.Days) * 24 * time.Hour)
 		}
@@ -161,7 +159,7 @@ func roundID(of record.ID, asking record.EditID) record.ID {
 // wavedThrough takes the step for which nobody has to be asked with these answers.
 func wavedThrough(state *record.State, round *approval.Round, yes workflow.Transition) []record.Mutation {
 	return []record.Mutation{
-		{Op: record.OpAppend, Record: state.ID, Field: trait.FieldApprovals, Item: round.ID, Value: round.Entry()},
+		roundEntry(state, round),
 		{
 			Op: record.OpTransition, Record: state.ID, Field: trait.FieldStatus, From: yes.From, Value: record.Text(yes.To),
 			Seen: state.SeenIn(trait.FieldStatus),

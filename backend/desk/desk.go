@@ -206,6 +206,9 @@ func (d *Desk) Create(ctx context.Context, actor Actor, c Creation) (*record.Sta
 	if err != nil {
 		return nil, err
 	}
+	if err := d.checkAssignee(&record.State{ID: id}, draft.Mutations); err != nil && c.Action != ActionImport {
+		return nil, err
+	}
 	tasks, err := d.plannedTasks(actor, id, c)
 	if err != nil {
 		return nil, err
@@ -299,6 +302,9 @@ func (d *Desk) fitted(state *record.State, author record.ID, action string, muta
 		}
 	}
 	if err := d.checkMutations(state, mutations); err != nil {
+		return nil, err
+	}
+	if err := d.checkAssignee(state, mutations); err != nil && action != ActionUndo {
 		return nil, err
 	}
 	if err := d.leadsOn(state, mutations); err != nil && action != ActionUndo {

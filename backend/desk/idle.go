@@ -53,6 +53,8 @@ func (d *Decider) idle(r record.Reader, e *record.Edit, received clock.Stamp) (b
 		return state != nil && d.turned(r, state, e, received), nil
 	case ActionFulfil:
 		return d.fulfilled(r, state, e)
+	case ActionReroute:
+		return d.obsoleteReroute(r, state, e), nil
 	case ActionRemind:
 		return state == nil || d.untimely(r, state, e, received), nil
 	case ActionAutomate:

@@ -72,15 +72,15 @@ func (d *Desk) bind(state *record.State, m *record.Mutation) error {
 	if len(m.Base) == 0 {
 		m.Base = sight(kind, state)
 	}
-	if reason := judgedUnseen(kind, machine, state, m); reason != nil {
+	if reason := judgedUnseen(kind, machine, state, record.EditID{}, m); reason != nil {
 		return fault.New(JudgedChanged, "desk.Change", reason.Sentence)
 	}
 	return nil
 }
 
 // unseen names, as people know them, the judged fields that hold something which the author of the step had not seen. A step of an older program does not say
-// what it saw.
-func unseen(kind *record.Kind, state *record.State, m *record.Mutation) []string {
+// what it saw. own is the step's edit, whose other mutations its author has seen.
+func unseen(kind *record.Kind, state *record.State, own record.EditID, m *record.Mutation) []string {
 	saw := m.Base.AsNamed()
 	var labels []string
 	for _, field := range kind.Fields {
@@ -88,7 +88,7 @@ func unseen(kind *record.Kind, state *record.State, m *record.Mutation) []string
 		if !field.Judged || !bound {
 			continue
 		}
-		ids := strings.Fields(known.AsText())
+		ids := append(strings.Fields(known.AsText()), own.String())
 		if slices.ContainsFunc(wentInto(state, field.Name), func(id record.EditID) bool { return !slices.Contains(ids, id.String()) }) {
 			labels = append(labels, lower(field.Label))
 		}
@@ -97,16 +97,16 @@ func unseen(kind *record.Kind, state *record.State, m *record.Mutation) []string
 }
 
 // judgedUnseen refuses a decision on something else than what is there now.
-func (d *Decider) judgedUnseen(machine *workflow.Machine, state *record.State, m *record.Mutation) *record.Reason {
+func (d *Decider) judgedUnseen(machine *workflow.Machine, state *record.State, own record.EditID, m *record.Mutation) *record.Reason {
 	kind, known := d.catalogue().Kind(state.Kind)
 	if !known {
 		return nil
 	}
-	return judgedUnseen(kind, machine, state, m)
+	return judgedUnseen(kind, machine, state, own, m)
 }
 
-func judgedUnseen(kind *record.Kind, machine *workflow.Machine, state *record.State, m *record.Mutation) *record.Reason {
-	changed := unseen(kind, state, m)
+func judgedUnseen(kind *record.Kind, machine *workflow.Machine, state *record.State, own record.EditID, m *record.Mutation) *record.Reason {
+	changed := unseen(kind, state, own, m)
 	if len(changed) == 0 {
 		return nil
 	}
@@ -133,6 +133,10 @@ func (d *Decider) askedAgain(r record.Reader, e *record.Edit, state *record.Stat
 	}
 	if !slices.ContainsFunc(kind.Fields, func(f record.Definition) bool { return f.Judged && differs(before, state, f.Name) }) {
 		return nil
+	}
+	sameOrder := len(state.Shown(trait.FieldForm)) > 0 && !differs(before, state, trait.FieldForm) && !differs(before, state, trait.FieldAnswers)
+	if sameOrder && d.desk.needsNoApproval(before) && d.desk.needsNoApproval(state) {
+		return nil // a new round would ask nobody and only repeat the tasks
 	}
 	return []record.Mutation{{
 		Op: record.OpTransition, Record: state.ID, Field: status, From: before.Shown(status).AsText(), Value: record.Text(from), Seen: state.SeenIn(status),

@@ -9,6 +9,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/asset"
+	"holdfast/backend/connection"
 	"holdfast/backend/link"
 	"holdfast/backend/people"
 	"holdfast/backend/query"
@@ -32,7 +33,7 @@ func (d *Desk) Leavers(checklist Creation, now time.Time) (drafts []record.Draft
 		c.Action, c.Site, c.Fields = ActionLeaver, shelf.SiteOf(person, c.Site), maps.Clone(c.Fields)
 		c.Fields[trait.FieldTitle] = record.Text(strings.TrimSpace(c.Fields[trait.FieldTitle].AsText()) + " " + person.Text(people.FieldTitle))
 		c.Fields[ticket.FieldCallerName] = person.Shown(people.FieldTitle)
-		c.Fields[trait.FieldDescription] = record.Text(d.describeLeaver(person) + c.Fields[trait.FieldDescription].AsText())
+		c.Fields[trait.FieldDescription] = record.Text(d.describeLeaver(person) + shelf.leaverAccess(person.ID) + c.Fields[trait.FieldDescription].AsText())
 		draft, _, err := d.DraftOf(Actor{}, c)
 		if err != nil {
 			return nil, err
@@ -74,4 +75,26 @@ func (d *Desk) describeLeaver(person *record.State) (lines string) {
 		}
 	}
 	return lines + "\n"
+}
+
+// leaverAccess lists the enrolled devices and script tokens of a leaver, with what remains to be done about each.
+func (s *Shelf) leaverAccess(person record.ID) (lines string) {
+	for _, device := range s.All(people.Device, nil) {
+		switch {
+		case device.Ref(people.FieldPerson) != person || device.Text(people.FieldRevoked) != "":
+		case device.Text(people.FieldRole) == people.RoleNode:
+			lines += "- Sync node: " + device.Text(people.FieldTitle) + " (continues to serve the site and holds all its data; take it over or replace it)\n"
+		default:
+			lines += "- Device: " + device.Text(people.FieldTitle) + " (no longer syncs; revoke it and erase its data)\n"
+		}
+	}
+	for _, token := range s.All(connection.KindToken, nil) {
+		if token.Ref(connection.FieldActsAs) == person {
+			lines += "- Script token: " + token.Text(trait.FieldTitle) + " (no longer works; archive it, or choose another person and renew it)\n"
+		}
+	}
+	if lines == "" {
+		return ""
+	}
+	return "Devices and tokens in Holdfast:\n\n" + lines + "\n"
 }

@@ -125,6 +125,7 @@ func (d *Decider) permitOwn(r record.Reader, e *record.Edit) (*record.Reason, er
 			created[m.Record] = true
 		case slices.ContainsFunc(m.With, func(p record.Pair) bool { return ticket.IsMoving(p.Field) }):
 			return notAMove(), nil
+		case reassigns(e.Action, m): // see invalidReassignment
 		case slices.Contains(notedBySystem, m.Field) && !(e.Action == ActionImport && created[m.Record]):
 			return &record.Reason{Code: "not_system", Sentence: "Which promises were broken is noted by the sync nodes, not by people."}, nil
 		case !ticket.IsMoving(m.Field):

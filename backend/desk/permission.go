@@ -91,6 +91,8 @@ func (d *Desk) permissionFor(kind, action string, m *record.Mutation, creating b
 	switch {
 	case kind == "" && m.Op == record.OpSettle:
 		return policy.TicketEdit // of a record that is gone nobody knows what it was
+	case reassigns(action, m):
+		return policy.ApprovalReassign
 	case kind == continuity.Cluster:
 		return policy.ClusterManage
 	case plan.TakesPart(kind, m), governance.TakesPart(kind, m):
@@ -166,10 +168,10 @@ func ticketPermission(m *record.Mutation, creating bool) string {
 // ticketArea is the area of the actions for tickets.
 const ticketArea = "ticket"
 
-// roles gives the keys of a person's roles. A person who is not known has none.
+// roles gives the keys of a person's roles. A person who is unknown or inactive has none.
 func roles(r record.Reader, person record.ID) ([]string, error) {
 	state, err := r.Committed(person)
-	if err != nil || state == nil {
+	if err != nil || state == nil || !people.Works(state) {
 		return nil, err
 	}
 	field := state.Fields[people.FieldRoles]
@@ -192,6 +194,9 @@ func (d *Desk) permitLocally(op string, draft record.Draft) error {
 		return err
 	}
 	if reason != nil {
+		if code := fault.Code(reason.Code); code == PersonInactive || code == LastAdministrator {
+			return fault.New(code, op, reason.Sentence)
+		}
 		return fault.New(fault.Forbidden, op, reason.Sentence)
 	}
 	if reason, err = d.moved(views{d.store}, draft.Author, draft.Mutations); err != nil {
@@ -212,7 +217,16 @@ func (d *Desk) permitLocally(op string, draft record.Draft) error {
 
 // refusal gives the reason why a person may not do something, or nil when they may. The zero person is the system.
 func (d *Desk) refusal(r record.Reader, author record.ID, action string, mutations []record.Mutation) (*record.Reason, error) {
-	if author == (record.ID{}) || people.OwnContact(author, mutations) {
+	if author == (record.ID{}) {
+		return d.removesLastAdministrator(r, mutations)
+	}
+	if reason := inactiveAuthor(r, author); reason != nil {
+		if ends, err := d.endsLockout(r, author, mutations); ends || err != nil {
+			return nil, err
+		}
+		return reason, nil
+	}
+	if people.OwnContact(author, mutations) {
 		return nil, nil
 	}
 	if own, err := savedview.Own(r, author, mutations); own || err != nil {
@@ -229,6 +243,20 @@ func (d *Desk) refusal(r record.Reader, author record.ID, action string, mutatio
 	for _, permission := range needed {
 		if decision := d.rulebook().Policy.May(held, permission); !decision.Allowed {
 			return &record.Reason{Code: "forbidden", Sentence: decision.Reason}, nil
+		}
+	}
+	if reason, err := d.removesLastAdministrator(r, mutations); reason != nil || err != nil {
+		return reason, err
+	}
+	if reason, err := d.altersAttestation(r, author, action, mutations); reason != nil || err != nil {
+		return reason, err
+	}
+	for i := range mutations {
+		if !reassigns(action, &mutations[i]) {
+			continue
+		}
+		if reason, err := d.invalidReassignment(r, &mutations[i]); reason != nil || err != nil {
+			return reason, err
 		}
 	}
 	if action != ActionImport {

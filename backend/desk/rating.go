@@ -34,7 +34,8 @@ func (d *Desk) Rating(state *record.State, rating *ticket.Rating, m *Message) (r
 	}
 	shelf := d.Shelf()
 	team, service := cmp.Or(shelf.One(state.Ref(trait.FieldTeam)), &record.State{}), cmp.Or(shelf.One(state.Ref(ticket.FieldService)), &record.State{})
-	lead := cmp.Or(team.Ref(people.FieldLead), service.Ref(trait.FieldOwner), state.Ref(trait.FieldAssignee))
+	leads := []record.ID{team.Ref(people.FieldLead), service.Ref(trait.FieldOwner), state.Ref(trait.FieldAssignee)}
+	lead := cmp.Or(withoutInactive(views{d.store}, leads)...)
 	title := fmt.Sprintf(inLanguage(shelf.One(lead), "Follow up on a mark of %d of 5", "Bewertung %d von 5 nachgehen"), rating.Mark)
 	followUp, _, err := d.DraftOf(Actor{}, Creation{ID: uuid.NewSHA1(m.ID, nil), Kind: task.Task, Site: state.Space.Site(), Fields: map[string]record.Value{
 		trait.FieldTitle: record.Text(title), trait.FieldDescription: record.Text(markdown.Escape(rating.Text)), task.FieldFor: record.Ref(state.ID),

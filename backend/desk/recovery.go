@@ -3,6 +3,7 @@ package desk
 import (
 	"context"
 	"encoding/base64"
+	"slices"
 
 	"holdfast/backend/continuity"
 	"holdfast/backend/core/fault"
@@ -172,19 +173,25 @@ func (d *Desk) Reinstate(ctx context.Context, f DeviceFacts) (record.EditID, err
 	return d.appendOne(ctx, draft)
 }
 
-// empower makes a person an administrator.
+// empower makes a person an active administrator.
 func (d *Desk) empower(ctx context.Context, id record.ID) error {
 	state, err := d.store.View(id)
 	if err != nil || state == nil {
 		return err
 	}
-	for _, role := range state.Fields[people.FieldRoles].Elements {
-		if role.Value.AsText() == RoleAdministrator {
-			return nil
-		}
+	var mutations []record.Mutation
+	if !slices.Contains(state.Texts(people.FieldRoles), RoleAdministrator) {
+		mutations = append(mutations, record.Mutation{Op: record.OpAdd, Record: id, Field: people.FieldRoles, Value: record.Text(RoleAdministrator)})
 	}
-	_, err = d.appendOne(ctx, record.Draft{Space: state.Space, Action: ActionRecover, Mutations: []record.Mutation{
-		{Op: record.OpAdd, Record: id, Field: people.FieldRoles, Value: record.Text(RoleAdministrator)},
-	}})
+	if !people.Works(state) {
+		mutations = append(mutations, state.Setting(people.FieldActive, record.Flag(true)))
+	}
+	if state.Archived {
+		mutations = append(mutations, record.Mutation{Op: record.OpRestore, Record: id, Seen: state.SeenAll()})
+	}
+	if len(mutations) == 0 {
+		return nil
+	}
+	_, err = d.appendOne(ctx, record.Draft{Space: state.Space, Action: ActionRecover, Mutations: mutations})
 	return err
 }

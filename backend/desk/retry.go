@@ -8,7 +8,7 @@ import (
 	"holdfast/backend/record"
 )
 
-// Retry makes the change of a parked edit anew, against the record as it is now, and settles the parked one with it. Comments of the parked edit stand already.
+// Retry makes the change of a parked edit anew, against the record as it is now, and settles the parked one with it. Comments that stand already are skipped.
 // It gives the record. Faults: the reason's code when it would be refused again; fault.Conflict (it changes several records); fault.NotFound.
 func (d *Desk) Retry(ctx context.Context, actor Actor, parked *record.Edit) (record.ID, error) {
 	const op = "desk.Retry"
@@ -40,7 +40,7 @@ func (d *Desk) Retry(ctx context.Context, actor Actor, parked *record.Edit) (rec
 	}
 	again := []record.Mutation{}
 	for _, m := range parked.Mutations {
-		if m.Op == record.OpAppend || m.Op == record.OpSettle {
+		if m.Op == record.OpSettle || known(state, []record.Mutation{m}) {
 			continue
 		}
 		if err := d.renew(actor, parked, state, &m); err != nil {

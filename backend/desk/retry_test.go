@@ -26,6 +26,7 @@ func TestAParkedStepIsTriedAgainFromWhereTheRecordIsNow(t *testing.T) {
 	b := newBench(t)
 	id := b.incident().ID
 	late := b.parkedStep(id)
+	b.force("a", ana, id, "note", late.Mutations[1]) // the leader keeps the note of a step that it parks
 	if _, err := b.Retry(t.Context(), admin, late); !fault.Is(err, "transition_refused") {
 		t.Errorf("a step that is refused again gives %v", err)
 	}
@@ -35,7 +36,7 @@ func TestAParkedStepIsTriedAgainFromWhereTheRecordIsNow(t *testing.T) {
 		t.Fatal(err)
 	}
 	b.expect(record.Applied, "")
-	if o := b.last(); len(o.Settles) != 1 || o.Settles[0] != late.ID || len(b.committed[id].Fields["notes"].Items) != 0 {
+	if o := b.last(); len(o.Settles) != 1 || o.Settles[0] != late.ID || len(b.committed[id].Fields["notes"].Items) != 1 {
 		t.Errorf("the outcome is %+v", o)
 	}
 	if got := b.committed[id].Shown("status").AsText(); got != "resolved" {

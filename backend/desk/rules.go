@@ -197,7 +197,7 @@ func (d *Decider) Transition(r record.Reader, s *record.State, e *record.Edit, m
 	if reason := d.mayTake(r, machine, e, current, to); reason != nil {
 		return reason
 	}
-	return d.judgedUnseen(machine, s, m)
+	return d.judgedUnseen(machine, s, e.ID, m)
 }
 
 // takesBack reports whether a person goes back the step that they took themselves, and that nobody followed with another. What is closed stays closed.

@@ -50,7 +50,7 @@ func (d *Desk) Vote(ctx context.Context, actor Actor, id record.ID, b Ballot) (*
 	if round == nil || !d.deciding(state) || d.onHold(state) {
 		return nil, fault.New(fault.Conflict, op, "Nobody is asked to approve this now. It may have been decided meanwhile.")
 	}
-	if b.Round != (record.ID{}) && b.Round != round.ID {
+	if b.Round != (record.ID{}) && !round.Counts(b.Round) {
 		return nil, fault.New(JudgedChanged, op, "It was changed after it was shown to you. Look at what it says now, and decide again.")
 	}
 	if !b.Yes && strings.TrimSpace(b.Reason) == "" {
@@ -220,7 +220,7 @@ func standIns(r record.Reader, state *record.State, seat record.ID) []record.ID 
 			deputies = append(deputies, service.Shown(catalog.FieldDeputy).AsRef())
 		}
 	}
-	return slices.DeleteFunc(deputies, func(id record.ID) bool { return id == record.ID{} || id == seat })
+	return slices.DeleteFunc(deputies, func(id record.ID) bool { return id == record.ID{} || id == seat || isInactive(r, id) })
 }
 
 // votes reports whether a mutation is part of a vote, for which nobody needs more than to be asked.
@@ -306,8 +306,11 @@ func (d *Desk) outrun(r record.Reader, e *record.Edit) (*record.Reason, error) {
 		return nil, err
 	}
 	vote, round := approval.VoteIn(e.Mutations[at].Value, e.Author, e.Time), approval.RoundOn(state)
-	if round == nil || round.ID != vote.Round {
+	if round == nil || !round.Counts(vote.Round) {
 		return &record.Reason{Code: string(RoundClosed), Sentence: "It was changed before this answer arrived, and is asked about anew."}, nil
+	}
+	if !round.Asks(vote.Seat) {
+		return &record.Reason{Code: string(RoundClosed), Sentence: "The approval was reassigned before this answer arrived."}, nil
 	}
 	machine, alive := d.machineOf(state)
 	if !alive || d.deciding(state) {

@@ -22,6 +22,8 @@ const (
 	RecordExport   = "record.export"
 	RoleGrant      = "role.grant"
 	RecordRedact   = "record.redact"
+
+	ApprovalReassign = "approval.reassign"
 )
 
 // Everything is the wildcard: alone it grants every action, behind an area and a full stop every action of that area.
@@ -76,5 +78,6 @@ func Actions() []Action {
 		{Name: RecordExport, Label: "export all records"},
 		{Name: RoleGrant, Label: "give people roles"},
 		{Name: RecordRedact, Label: "remove content for good"},
+		{Name: ApprovalReassign, Label: "reassign approvals"},
 	}
 }

@@ -68,6 +68,7 @@ const (
 	Welcome Standing = iota
 	ShutOut
 	ToBeWiped // shut out, and its data is to be removed at the next contact
+	Inactive  // the desktop of an inactive person: it receives nothing, and only nodes take its edits
 )
 
 type credential struct {
@@ -143,7 +144,7 @@ func (c *Credentials) Verify(der []byte) (Identity, error) { return c.current.Lo
 // Standing gives what the cluster has decided about a device.
 func (c *Credentials) Standing(device record.DeviceID) Standing { return c.standing(device) }
 
-// Revoked reports whether the cluster has shut a device out.
+// Revoked reports whether a device may no longer receive data: it is revoked, or its person is inactive.
 func (c *Credentials) Revoked(device record.DeviceID) bool { return c.standing(device) != Welcome }
 
 // RenewalDue reports whether it is time to renew this device's certificate.

@@ -31,6 +31,8 @@ type card struct {
 	Whole bool `cbor:"6,keyasint,omitempty"`
 	// Version is that of the sender's program. The first release tells none.
 	Version string `cbor:"7,keyasint,omitempty"`
+	// Inactive says that the receiver's person is inactive, so the sender takes edits and gives nothing.
+	Inactive bool `cbor:"8,keyasint,omitempty"`
 }
 
 type cardOfOther struct {

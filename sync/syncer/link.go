@@ -183,5 +183,6 @@ func (s *Syncer) accept() {
 func (s *Syncer) refuses(conn *transport.Conn) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.paused || s.life.Err() != nil || s.cfg.Credentials.Revoked(conn.Peer().Device)
+	device := conn.Peer().Device
+	return s.paused || s.life.Err() != nil || s.cfg.Credentials.Revoked(device) && !s.uploadsOnly(device)
 }

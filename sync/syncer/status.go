@@ -31,6 +31,7 @@ type Status struct {
 	Peers   []PeerStatus
 	// Arriving is how far the records of a first sync are; nil: none is going on.
 	Arriving *Arrival
+	Inactive bool // a node said that this device's person is inactive
 }
 
 // PeerStatus is one other device.
@@ -114,7 +115,7 @@ func (s *Syncer) currentStatus() Status {
 		s.noteTalk(t)
 	}
 	now := s.cfg.Wall()
-	status := Status{Waiting: s.cfg.Store.PendingCount(), Peers: s.peerStatuses(), Arriving: s.arriving(now)}
+	status := Status{Waiting: s.cfg.Store.PendingCount(), Peers: s.peerStatuses(), Arriving: s.arriving(now), Inactive: s.Inactive()}
 	s.noteStall(status.Waiting, now)
 	reached := s.reached()
 	switch {
@@ -163,7 +164,7 @@ func (s *Syncer) reached() bool {
 		return !s.cfg.Group.Leader().Leader.IsZero()
 	}
 	for _, t := range s.talks {
-		if t.session.Status().Live {
+		if t.session.Status().Live && !t.withheld {
 			return true
 		}
 	}
@@ -196,7 +197,7 @@ func (s *Syncer) peerStatuses() []PeerStatus {
 		}
 		one.Address = p.address()
 		if t := s.talks[device]; t != nil {
-			one.Connected = t.session.Status().Live
+			one.Connected = t.session.Status().Live && !t.withheld && !t.uploadsOnly
 			one.Covered = one.Connected && p.covered
 			if t.address != "" {
 				one.Address = t.address
@@ -213,7 +214,7 @@ func (s *Status) same(other *Status) bool {
 	if (s.Arriving == nil) != (other.Arriving == nil) || s.Arriving != nil && *s.Arriving != *other.Arriving {
 		return false
 	}
-	return s.State == other.State && s.Since.Equal(other.Since) && s.Waiting == other.Waiting &&
+	return s.State == other.State && s.Since.Equal(other.Since) && s.Waiting == other.Waiting && s.Inactive == other.Inactive &&
 		slices.EqualFunc(s.Peers, other.Peers, func(a, b PeerStatus) bool {
 			return a.Device == b.Device && a.Name == b.Name && a.Address == b.Address && a.Role == b.Role && a.Connected == b.Connected &&
 				a.Covered == b.Covered && (a.Trouble == nil) == (b.Trouble == nil) && (a.Trouble == nil || *a.Trouble == *b.Trouble)

@@ -9,6 +9,7 @@ import (
 	"net"
 	"runtime"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"holdfast/backend/core/clock"
@@ -102,6 +103,8 @@ type Syncer struct {
 	relay   relay
 	tails   sharedTails
 
+	inactive atomic.Bool // see Inactive
+
 	mu        sync.Mutex
 	peers     map[record.DeviceID]*peer
 	links     map[record.DeviceID]*link
@@ -134,6 +137,7 @@ func New(ctx context.Context, cfg Config) (*Syncer, error) {
 	}
 	s.life, s.end = context.WithCancel(context.Background())
 	s.load()
+	s.loadInactive()
 	s.refresh()
 	changes := cfg.Store.Subscribe(1)
 	s.running.Go(func() { s.follow(changes) })
@@ -346,8 +350,8 @@ func (s *Syncer) spread(set store.ChangeSet) {
 		return
 	}
 	s.undecided = time.Time{}
-	for device, t := range s.talks {
-		if s.cfg.Credentials.Revoked(device) {
+	for _, t := range s.talks {
+		if !s.admits(t) {
 			t.cancel()
 		}
 	}

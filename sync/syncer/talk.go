@@ -28,6 +28,9 @@ type talk struct {
 	whispers mailbox
 	cancel   context.CancelFunc
 	over     chan struct{} // closed when nothing is sent or received any more
+
+	uploadsOnly bool // the peer's person is inactive, so this device gives nothing
+	withheld    bool // this device's person is inactive, so the peer gives nothing
 }
 
 // errDoubled says that the same two devices have another session, which is the one that stays.
@@ -36,9 +39,17 @@ var errDoubled = errors.New("another session with the device stays")
 // talkOver holds a session over a connection until it ends. address is where the peer was dialled, "" when it dialled.
 func (s *Syncer) talkOver(ctx context.Context, conn *transport.Conn, address string) error {
 	wires := &frames{conn: conn, reader: transport.NewFrameReader(conn, s.codec), writer: transport.NewFrameWriter(conn, s.codec), moved: s.rouse}
-	theirs, err := s.showCards(ctx, wires, conn.Peer().Identity)
+	uploadsOnly := s.uploadsOnly(conn.Peer().Device)
+	theirs, err := s.showCards(ctx, wires, conn.Peer().Identity, uploadsOnly)
 	if err != nil {
 		return errors.Join(cut(err), conn.Close())
+	}
+	s.noteInactive(ctx, conn.Peer().Identity, theirs.Inactive)
+	var carrier drive.FrameConn = wires
+	if uploadsOnly {
+		if carrier, err = awaitUpload(wires); err != nil {
+			return errors.Join(cut(err), conn.Close())
+		}
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -49,10 +60,13 @@ func (s *Syncer) talkOver(ctx context.Context, conn *transport.Conn, address str
 		changes:  make(chan struct{}, 1),
 		cancel:   cancel,
 		over:     make(chan struct{}),
+
+		uploadsOnly: uploadsOnly,
+		withheld:    theirs.Inactive,
 	}
 	defer close(t.over)
 	t.whispers.heard = func(m *session.Whisper) { s.overhear(t, m) }
-	t.spaces = s.spacesWith(t.peer, theirs)
+	t.spaces = s.spacesWith(t.peer, theirs.Spaces)
 	var replica session.Replica = s.cfg.Store
 	if s.cfg.Group != nil && t.peer.Role != enrol.Node {
 		replica = relaying{s.cfg.Store, &s.relay, &s.tails}
@@ -65,7 +79,7 @@ func (s *Syncer) talkOver(ctx context.Context, conn *transport.Conn, address str
 	if s.cfg.Met != nil {
 		s.cfg.Met(conn.Peer())
 	}
-	err = drive.Run(ctx, wires, t.session, t.changes)
+	err = drive.Run(ctx, carrier, t.session, t.changes)
 	s.noteStanding(t)
 	if errors.Is(err, context.Canceled) {
 		return nil
@@ -91,6 +105,9 @@ func (s *Syncer) sessionConfig(t *talk) session.Config {
 		if t.peer.Role == enrol.Node { // as its certificate says
 			c.Holds = func(hash record.Hash) { files.HeldBy(hash, t.peer.Device) }
 		}
+	}
+	if t.uploadsOnly {
+		receiveOnly(&c)
 	}
 	return c
 }
@@ -121,7 +138,7 @@ func (s *Syncer) outgrown(t *talk) bool {
 func (s *Syncer) enter(t *talk, who transport.Peer) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.paused || s.cfg.Credentials.Revoked(t.peer.Device) { // spread ends only the sessions that it finds
+	if s.paused || !s.admits(t) { // spread ends only the sessions that it finds
 		return false
 	}
 	if other := s.talks[t.peer.Device]; other != nil {
@@ -196,40 +213,41 @@ func cut(err error) error {
 	return fault.Wrap(err, fault.Unavailable, "syncer.talk", "The other device ended the connection; perhaps it works offline. It is tried again.")
 }
 
-// showCards exchanges cards with a peer and gives the spaces that its card names.
-func (s *Syncer) showCards(ctx context.Context, wires *frames, to enrol.Identity) ([]record.Space, error) {
+// showCards exchanges cards with a peer and gives the peer's. inactive tells the peer that its person is inactive.
+func (s *Syncer) showCards(ctx context.Context, wires *frames, to enrol.Identity, inactive bool) (card, error) {
 	stop := context.AfterFunc(ctx, func() { _ = wires.Close() })
 	defer stop()
 	if err := wires.conn.SetDeadline(time.Now().Add(cardTime)); err != nil {
-		return nil, err
+		return card{}, err
 	}
 	mine, err := s.ownCard(to)
 	if err != nil {
-		return nil, err
+		return card{}, err
 	}
+	mine.Inactive = inactive
 	first := s.brief(to.Device, mine)
 	if err := wires.writeCard(first); err != nil {
-		return nil, err
+		return card{}, err
 	}
 	theirs, err := wires.readCard()
 	if err != nil {
-		return nil, err
+		return card{}, err
 	}
 	others := theirs.Others
 	if len(theirs.Digest) > 0 && first.follows(theirs.Held) {
 		if err := wires.writeCard(card{Others: mine.Others}); err != nil {
-			return nil, err
+			return card{}, err
 		}
 	}
 	if theirs.follows(first.Held) {
 		second, err := wires.readCard()
 		if err != nil {
-			return nil, err
+			return card{}, err
 		}
 		others = second.Others
 	}
-	spaces := s.takeCards(to, &theirs, others)
-	return spaces, wires.conn.SetDeadline(time.Time{})
+	theirs.Spaces = s.takeCards(to, &theirs, others)
+	return theirs, wires.conn.SetDeadline(time.Time{})
 }
 
 // frames is a connection as drive needs it.

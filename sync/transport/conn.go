@@ -113,7 +113,7 @@ func HTTPPeer(credentials *enrol.Credentials, state *tls.ConnectionState, now ti
 		return enrol.Identity{}, false
 	}
 	identity, err := peerOf(credentials, state.PeerCertificates)
-	if err != nil || objection(credentials, identity, now) != nil {
+	if err != nil || credentials.Revoked(identity.Device) || expiry(identity, now) != nil {
 		return enrol.Identity{}, false
 	}
 	return identity, true

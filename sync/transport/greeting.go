@@ -64,6 +64,10 @@ func objection(credentials *enrol.Credentials, peer enrol.Identity, now time.Tim
 	switch credentials.Standing(peer.Device) {
 	case enrol.ShutOut:
 		return shutOut(peer.Name)
+	case enrol.Inactive:
+		if credentials.Identity().Role != enrol.Node {
+			return fault.Newf(enrol.PersonInactive, "transport.objection", "The device %s belongs to an inactive person and no longer syncs.", peer.Name)
+		}
 	case enrol.ToBeWiped:
 		return fault.Newf(
 			enrol.WipeAsked,

@@ -31,7 +31,9 @@ export function OutageBanner() {
   return (
     <section className={classes.outage} aria-label={t.frame.outage.title}>
       <IconPlugConnectedX size={16} stroke={1.5} aria-hidden />
-      <span>{data.shutOut === true ? t.errors.said(data.state, data.sentence) : words.join(' ')}</span>
+      <span>
+        {data.shutOut === true || data.inactive === true ? t.errors.said(data.state, data.sentence) : words.join(' ')}
+      </span>
       <Link to="/continuity/cut-off">{t.cutOff.whatNow}</Link>
       <Link to="/sync">{t.frame.outage.more}</Link>
       <CloseButton

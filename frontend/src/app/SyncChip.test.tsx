@@ -48,6 +48,7 @@ describe('the sync chip', () => {
       'risk',
       'Numbering stopped',
     ],
+    [{ inactive: true, state: 'cut_off', waiting: 2 }, 'bad', 'Account inactive'],
     [{ shutOut: true, state: 'cut_off', decisions: 1 }, 'bad', 'Shut out'],
   ])('with %j is %s and says "%s"', (part, tone, words) => {
     expect(chipLook(textsIn('en'), status(part), true, '14:02')).toMatchObject({ tone, words });

@@ -36,6 +36,7 @@ export function chipLook(t: Catalogue, status: SyncStatus | undefined, answering
   if (!answering) return { tone: 'bad', icon: IconPlugConnectedX, words: t.frame.chip.unreachable };
   if (status === undefined) return { tone: 'quiet', icon: IconRefresh, words: t.frame.chip.unknown };
   if (status.shutOut === true) return { tone: 'bad', icon: IconAlertTriangle, words: t.frame.chip.shutOut };
+  if (status.inactive === true) return { tone: 'bad', icon: IconAlertTriangle, words: t.frame.chip.inactive };
   if (status.leftBehind === true) return { tone: 'risk', icon: IconAlertTriangle, words: t.frame.chip.leftBehind };
   if (isNumberingStopped(status))
     return { tone: 'risk', icon: IconAlertTriangle, words: t.frame.chip.numberingStopped };

@@ -2909,6 +2909,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/records/{id}/reassign-approval": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Reassign a pending approval */
+        post: operations["reassign-approval"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/records/{id}/receipt": {
         parameters: {
             query?: never;
@@ -3692,6 +3709,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/sync/edit-mark": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Mark the edits that this device has made so far */
+        get: operations["edit-mark"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/sync/give-up": {
         parameters: {
             query?: never;
@@ -4197,7 +4231,7 @@ export interface paths {
         /** What the caller said of a ticket */
         get: operations["survey"];
         put?: never;
-        /** Note the caller's answer, in place of an earlier one */
+        /** Record the requester's rating */
         post: operations["answer-survey"];
         delete?: never;
         options?: never;
@@ -4372,6 +4406,8 @@ export interface components {
             open: boolean;
             /** @enum {string} */
             outcome: "waiting" | "approved" | "refused";
+            /** @description the ids of the approvers whose pending approval you may reassign */
+            reassignable?: string[] | null;
             /** @description goes back with a vote, so that it holds for what was shown */
             round: string;
             /**
@@ -5649,6 +5685,10 @@ export interface components {
             /** @description the commit that the author saw; empty where they saw no such file */
             base: string;
             text: string;
+        };
+        EditMark: {
+            /** @description hand it to settle, which then reports the later edits that were refused */
+            after: string[] | null;
         };
         Emergencies: {
             /** @description you hold a role, and have to confirm your number */
@@ -7403,6 +7443,12 @@ export interface components {
             code: string;
             sentence: string;
         };
+        ReassignInputBody: {
+            /** @description the id of an approver who has not answered yet */
+            from: string;
+            /** @description the id of the active person who decides instead */
+            to: string;
+        };
         RecentChanges: {
             changes: components["schemas"]["LinkedView"][] | null;
         };
@@ -7567,6 +7613,12 @@ export interface components {
             /** @description the first of them */
             records: components["schemas"]["Ref"][] | null;
             sentence: string;
+        };
+        RefusedEdit: {
+            edit: string;
+            reason: components["schemas"]["ReasonView"];
+            /** @description the ids of the records that it changes */
+            records: string[] | null;
         };
         Rehearsal: {
             /** @description the newest of them */
@@ -8198,6 +8250,8 @@ export interface components {
             theme: "system" | "light" | "dark";
         };
         SettleInputBody: {
+            /** @description taken before writing; with it the answer lists the refused edits */
+            mark?: components["schemas"]["EditMark"];
             /**
              * Format: int64
              * @description how long to wait at most; 30 when left out
@@ -8207,6 +8261,10 @@ export interface components {
         Settled: {
             /** @description the group has decided on all that this device had changed */
             agreed: boolean;
+            /** @description this device's person is inactive, so its edits go to review */
+            inactive?: boolean;
+            /** @description the edits made after the mark that the leader parked for review */
+            refused?: components["schemas"]["RefusedEdit"][] | null;
             /** @description how sharing stands */
             sentence: string;
             /**
@@ -8362,6 +8420,8 @@ export interface components {
             device: components["schemas"]["DeviceSelf"];
             /** @description this device is a site of its own and shares with nobody yet */
             embedded: boolean;
+            /** @description this device's person is inactive: it receives nothing, and its unsynced edits go to review */
+            inactive?: boolean;
             /** @description the site was begun anew without this node, which decides nothing any more */
             leftBehind?: boolean;
             /** @description what happened to this device's data that its person should know at once */
@@ -8500,6 +8560,8 @@ export interface components {
             device: components["schemas"]["DeviceSelf"];
             /** @description this device is a site of its own and shares with nobody yet */
             embedded: boolean;
+            /** @description this device's person is inactive: it receives nothing, and its unsynced edits go to review */
+            inactive?: boolean;
             /** @description the site was begun anew without this node, which decides nothing any more */
             leftBehind?: boolean;
             /** @description what happened to this device's data that its person should know at once */
@@ -15100,6 +15162,41 @@ export interface operations {
             };
         };
     };
+    "reassign-approval": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReassignInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecordView"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "receipt-paper": {
         parameters: {
             query?: {
@@ -16753,6 +16850,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Devices"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "edit-mark": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EditMark"];
                 };
             };
             /** @description What went wrong, with a sentence for people */

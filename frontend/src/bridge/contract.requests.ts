@@ -26,6 +26,8 @@ export interface Approval {
   /** the time of those who are asked is over, and this person decides alone */
   escalated?: boolean;
   for?: Ref;
+  /** the ids of the approvers whose pending approval this person may reassign */
+  reassignable?: string[];
   groups: { label: string; needed: number; yes: number; outcome: Outcome; advisory?: boolean; people: Voter[] }[];
   late: number;
 }

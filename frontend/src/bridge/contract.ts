@@ -346,6 +346,8 @@ export interface SyncStatus {
   decisions: number;
   /** an administrator shut this device out */
   shutOut?: boolean;
+  /** this device's person is inactive, so it no longer syncs */
+  inactive?: boolean;
   /** the site was begun anew without this node */
   leftBehind?: boolean;
   embedded: boolean;

@@ -22,10 +22,11 @@ const never: ReadonlySet<string> = new Set([
   'not_system',
   'nothing_to_remove',
 ]);
-/** What somebody else may make in their own name: the device was shut out, or its person had no role for it. */
+/** What somebody else may make in their own name: the device was shut out, or its person is inactive or had no role for it. */
 const byAnother: ReadonlySet<string> = new Set([
   'device_revoked',
   'device_compromised',
+  'person_inactive',
   'unknown_device',
   'not_author',
   'forbidden',

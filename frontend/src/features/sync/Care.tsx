@@ -160,7 +160,7 @@ function Fact({ name, action, children }: { name: string; action?: ReactNode; ch
 function Health({ checks }: { checks: CareFacts['checks'] }) {
   const t = useText();
   const { data } = useQuery(queries.sync());
-  const apart = data?.leftBehind === true || data?.shutOut === true;
+  const apart = data?.leftBehind === true || data?.shutOut === true || data?.inactive === true;
   const bad = checks.filter((check) => !check.ok).length + (apart ? 1 : 0);
   return <>{bad === 0 ? t.care.fine : t.care.troubles(bad)}</>;
 }

@@ -1,10 +1,12 @@
 import { IconCheck, IconClock, IconX } from '@tabler/icons-react';
+import type { ReactNode } from 'react';
 import type { Approval, Voter } from '@/bridge/contract.requests';
 import { useText } from '@/state/language';
 import { Ago } from '../Ago';
 import { Mark } from '../marks';
 import { PendingDot } from '../Pending';
 import classes from './approval.module.css';
+import { Reassign } from './Reassign';
 import { Vote } from './Vote';
 
 const looks = {
@@ -37,7 +39,11 @@ export function ApprovalCard({ id, approval }: { id: string; approval: Approval 
           </div>
           <ul className={classes.people}>
             {group.people.map((voter) => (
-              <Answer key={voter.person.id} voter={voter} />
+              <Answer key={voter.person.id} voter={voter}>
+                {group.outcome === 'waiting' && approval.reassignable?.includes(voter.person.id) === true && (
+                  <Reassign id={id} approver={voter.person} />
+                )}
+              </Answer>
             ))}
           </ul>
         </div>
@@ -53,7 +59,7 @@ export function ApprovalCard({ id, approval }: { id: string; approval: Approval 
   );
 }
 
-function Answer({ voter }: { voter: Voter }) {
+function Answer({ voter, children }: { voter: Voter; children: ReactNode }) {
   const t = useText();
   return (
     <li>
@@ -69,6 +75,7 @@ function Answer({ voter }: { voter: Voter }) {
       )}
       {voter.pending === true && <PendingDot />}
       {voter.reason !== undefined && voter.reason !== '' && <span> “{voter.reason}”</span>}
+      {children}
     </li>
   );
 }

@@ -156,6 +156,16 @@ export const faults: Readonly<Record<string, Fault>> = {
     'Der Knoten, der entscheidet, hat gerade gewechselt. Bitte noch einmal versuchen.',
   ),
   device_revoked: fault('devices', 'This device was shut out.', 'Dieses Gerät wurde ausgeschlossen.'),
+  person_inactive: fault(
+    'understood',
+    'This person is inactive and has no rights. Ask an administrator.',
+    'Diese Person ist inaktiv und hat keine Rechte. Wenden Sie sich an die Administration.',
+  ),
+  last_administrator: fault(
+    'understood',
+    'At least one administrator must stay active. Make another person an administrator first.',
+    'Mindestens eine Person mit der Rolle Administration muss aktiv bleiben. Geben Sie diese Rolle zuerst einer anderen Person.',
+  ),
   device_compromised: fault(
     'devices',
     'The device of this change was lost or broken into. The change is kept apart.',

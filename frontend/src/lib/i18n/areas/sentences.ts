@@ -1,3 +1,4 @@
+import { accessSentences } from './accessSentences';
 import { changeWords } from './changeWords';
 import { configurationFiles } from './configurationFiles';
 import { continuityPatterns, continuitySentences, continuityWords } from './continuityWords';
@@ -19,6 +20,7 @@ const whole: Record<string, string> = {
   ...monitoringSentences,
   ...helpSentences,
   ...governanceSentences,
+  ...accessSentences,
   ...figureSentences,
   ...connectionSentences,
   'It is on hold. Take the hold off first, or cancel it.': 'Es ruht. Heben Sie das erst auf, oder brechen Sie es ab.',

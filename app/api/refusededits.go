@@ -1,0 +1,77 @@
+package api
+
+import (
+	"context"
+	"slices"
+
+	"holdfast/backend/record"
+	"holdfast/backend/store"
+)
+
+// EditMark separates the edits that this device has made so far from later ones.
+type EditMark struct {
+	After []string `json:"after" doc:"hand it to settle, which then reports the later edits that were refused"`
+}
+
+// RefusedEdit is an edit of this device that the leader parked for review.
+type RefusedEdit struct {
+	Edit    string     `json:"edit"`
+	Records []string   `json:"records" doc:"the ids of the records that it changes"`
+	Reason  ReasonView `json:"reason"`
+}
+
+func (s *server) editMark(ctx context.Context, _ *struct{}) (*body[EditMark], error) {
+	v, err := s.services("api.editMark")
+	if err != nil {
+		return nil, err
+	}
+	newest := map[record.Incarnation]record.EditID{}
+	note := func(id record.EditID) {
+		if id.Device == v.Device && id.Sequence > newest[id.Incarnation].Sequence {
+			newest[id.Incarnation] = id
+		}
+	}
+	// Tentative edits come first, so that one that is parked meanwhile is still found.
+	for _, space := range v.Store.Spaces() {
+		for _, edit := range v.Store.PendingAfter(space, store.PendingCursor{}, v.Store.PendingIn(space)) {
+			note(edit.ID)
+		}
+	}
+	_, err = v.parked(ctx, func(p store.ParkedEdit) bool {
+		note(p.Edit.ID)
+		return false
+	})
+	mark := EditMark{After: []string{}}
+	for _, id := range newest {
+		mark.After = append(mark.After, id.String())
+	}
+	slices.Sort(mark.After)
+	return answer(mark, err)
+}
+
+// refusedAfter gives the parked edits that the actor made on this device after a mark.
+func (v *Services) refusedAfter(ctx context.Context, mark *EditMark) ([]RefusedEdit, error) {
+	earlier := map[record.Incarnation]uint64{}
+	for _, text := range mark.After {
+		id, err := record.ParseEditID(text)
+		if err != nil {
+			return nil, err
+		}
+		earlier[id.Incarnation] = id.Sequence
+	}
+	var refused []RefusedEdit
+	_, err := v.parked(ctx, func(p store.ParkedEdit) bool {
+		if id := p.Edit.ID; id.Device != v.Device || p.Edit.Author != v.Actor.Person || id.Sequence <= earlier[id.Incarnation] {
+			return false
+		}
+		one := RefusedEdit{Edit: p.Edit.ID.String(), Reason: v.parkedView(p).Reason}
+		for i := range p.Edit.Mutations {
+			if id := p.Edit.Mutations[i].Record.String(); !slices.Contains(one.Records, id) {
+				one.Records = append(one.Records, id)
+			}
+		}
+		refused = append(refused, one)
+		return false
+	})
+	return refused, err
+}

@@ -1,0 +1,35 @@
+package command
+
+import (
+	"context"
+	"net/http"
+	"slices"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/fault"
+)
+
+// markEdits notes which edits the device had made before this command's first write. There is no mark before a site exists, or when an
+// older Holdfast runs on the folder. Any other cause of failure also fails the write, which reports it.
+func (c *client) markEdits(ctx context.Context) {
+	var mark api.EditMark
+	if c.call(ctx, http.MethodGet, "/sync/edit-mark", nil, &mark) == nil {
+		c.mark = &mark
+	}
+}
+
+// refusal gives the error of a command whose edits the leader parked, or nil. Commands that name their records are not failed by the
+// edits of another command that runs at the same time.
+func (c *client) refusal(refused []api.RefusedEdit) error {
+	refused = slices.DeleteFunc(refused, func(edit api.RefusedEdit) bool {
+		return len(c.records) > 0 && !slices.ContainsFunc(edit.Records, func(id string) bool { return slices.Contains(c.records, id) })
+	})
+	if len(refused) == 0 {
+		return nil
+	}
+	reason := refused[0].Reason
+	return fault.Newf(
+		fault.Code(reason.Code), "command.settled", "%s not applied and kept for review. %s",
+		counted(len(refused), "edit was", "edits were"), reason.Sentence,
+	)
+}

@@ -1,0 +1,12 @@
+package connector
+
+import "context"
+
+// rerouteApprovals passes the pending approvals of inactive people on to others.
+func (c *Connector) rerouteApprovals(ctx context.Context) error {
+	drafts, err := c.desk.Reroutes()
+	if err != nil {
+		return err
+	}
+	return c.agree(ctx, drafts...)
+}

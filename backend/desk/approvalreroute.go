@@ -1,0 +1,187 @@
+package desk
+
+import (
+	"context"
+	"slices"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/approval"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/people"
+	"holdfast/backend/record"
+	"holdfast/backend/trait"
+	"holdfast/backend/workflow"
+)
+
+// Actions of the edits that change who is asked for an approval.
+const (
+	ActionReroute  = "reroute"  // by the system, because an approver is inactive
+	ActionReassign = "reassign" // by an administrator
+)
+
+// Reroutes gives the system's edits that pass the pending approvals of inactive people on to others.
+func (d *Desk) Reroutes() ([]record.Draft, error) {
+	var drafts []record.Draft
+	shelf := d.AgreedShelf()
+	for _, kind := range d.catalogue().Having(trait.Approved) {
+		states := d.decisionStates(kind)
+		if len(states) == 0 {
+			continue
+		}
+		for _, state := range shelf.All(kind, map[string][]string{trait.FieldStatus: states}) {
+			if m, needed := d.Decider().reroute(d.store, state); needed {
+				drafts = append(drafts, draftAt(state.Space, ActionReroute, []record.Mutation{m}))
+			}
+		}
+	}
+	return drafts, shelf.Err()
+}
+
+// decisionStates gives the states in which records of a kind may wait for approval.
+func (d *Desk) decisionStates(kind string) (keys []string) {
+	machine, alive := d.machine(kind)
+	if !alive {
+		return nil
+	}
+	for _, state := range machine.States() {
+		if _, _, asks := machine.Decision(state.Key); asks {
+			keys = append(keys, state.Key)
+		}
+	}
+	return keys
+}
+
+// pendingRound gives the round that a record waits for, or nil.
+func (d *Desk) pendingRound(r record.Reader, state *record.State) *approval.Round {
+	if state == nil || state.Archived || !d.deciding(state) || d.workedOnElsewhere(r, state) {
+		return nil
+	}
+	return approval.RoundOn(state)
+}
+
+// reroute gives the entry that amends a record's round, and reports whether the round waits for somebody inactive.
+func (d *Decider) reroute(r record.Reader, state *record.State) (record.Mutation, bool) {
+	round := d.desk.pendingRound(r, state)
+	if round == nil {
+		return record.Mutation{}, false
+	}
+	machine, _ := d.desk.machineOf(state)
+	yes, _, _ := machine.Decision(state.Text(trait.FieldStatus))
+	result := approval.Tally(round, approval.VotesOn(state))
+	groups, changed := approval.Reroute(round, &result, d.substitutes(r, state, yes))
+	amended := round.Amended(uuid.NewSHA1(round.ID, []byte(ActionReroute)), groups)
+	return roundEntry(state, &amended), changed
+}
+
+func roundEntry(state *record.State, round *approval.Round) record.Mutation {
+	return record.Mutation{Op: record.OpAppend, Record: state.ID, Field: trait.FieldApprovals, Item: round.ID, Value: round.Entry()}
+}
+
+// obsoleteReroute reports whether a proposed reroute is no longer the one that the record needs.
+func (d *Decider) obsoleteReroute(r record.Reader, state *record.State, e *record.Edit) bool {
+	m, needed := d.reroute(r, state)
+	return !needed || !m.Value.Equal(e.Mutations[0].Value)
+}
+
+// substitutes names who replaces an inactive approver: their deputy, then whoever the group names today, such as a service's new owner,
+// and finally everybody whose role may take the step.
+func (d *Decider) substitutes(r record.Reader, state *record.State, yes workflow.Transition) approval.Substitutes {
+	return approval.Substitutes{
+		Inactive: func(person record.ID) bool { return isInactive(r, person) },
+		For: func(group *approval.Group, person record.ID) []record.ID {
+			candidates := standIns(r, state, person)
+			if policy := d.desk.approvers(state); policy != nil {
+				for i := range policy.Groups {
+					if asked := &policy.Groups[i]; asked.Label == group.Label && asked.Label != "" {
+						candidates = append(candidates, d.called(r, state, asked)...)
+					}
+				}
+			}
+			return withoutInactive(r, candidates)
+		},
+		Fallback: func() []record.ID { return d.entitled(r, yes) },
+	}
+}
+
+// entitled gives the active people whose role may take a step.
+func (d *Decider) entitled(r record.Reader, step workflow.Transition) (found []record.ID) {
+	for _, role := range step.Roles {
+		found = append(found, d.holders(r, role)...)
+	}
+	return found
+}
+
+func withoutInactive(r record.Reader, ids []record.ID) []record.ID {
+	return slices.DeleteFunc(ids, func(id record.ID) bool { return isInactive(r, id) })
+}
+
+// Reassign passes one approver's pending approval on to another person. The votes of the others still count.
+func (d *Desk) Reassign(ctx context.Context, actor Actor, id, from, to record.ID) (*record.State, error) {
+	const op = "desk.Reassign"
+	state, err := d.find(op, id)
+	if err != nil {
+		return nil, err
+	}
+	item, err := d.newID()
+	if err != nil {
+		return nil, err
+	}
+	m, reason := d.reassignment(views{d.store}, state, item, from, to)
+	if reason != nil {
+		return nil, fault.New(fault.Code(reason.Code), op, reason.Sentence)
+	}
+	return d.Change(ctx, actor, Intent{Record: id, Action: ActionReassign, Mutations: []record.Mutation{m}})
+}
+
+// reassignment gives the entry that amends a record's round, or the reason why the approval cannot be reassigned.
+func (d *Desk) reassignment(r record.Reader, state *record.State, item, from, to record.ID) (record.Mutation, *record.Reason) {
+	refuse := func(code fault.Code, sentence string) (record.Mutation, *record.Reason) {
+		return record.Mutation{}, &record.Reason{Code: string(code), Sentence: sentence}
+	}
+	round := d.pendingRound(r, state)
+	if round == nil {
+		return refuse(RoundClosed, notPending)
+	}
+	if result := approval.Tally(round, approval.VotesOn(state)); !slices.Contains(result.Open(), from) {
+		return refuse(RoundClosed, notPending)
+	}
+	if person, err := r.Committed(to); err != nil || person == nil || person.Kind != people.Person || !people.Works(person) {
+		return refuse(fault.Invalid, "The new approver must be an active person.")
+	}
+	if round.Own(to) {
+		return refuse(fault.Invalid, "Nobody can approve their own request. Choose another person.")
+	}
+	groups, distinct := round.Reassigned(from, to)
+	if !distinct {
+		return refuse(fault.Invalid, "This person is already an approver in the same group. Choose another person.")
+	}
+	amended := round.Amended(item, groups)
+	return roundEntry(state, &amended), nil
+}
+
+const notPending = "This approval is no longer pending. Check who the record is waiting for now."
+
+// reassigns reports whether a mutation reassigns an approval, which is the only way in which people add a round.
+func reassigns(action string, m *record.Mutation) bool {
+	return action == ActionReassign && m.Field == trait.FieldApprovals && m.Op == record.OpAppend
+}
+
+// invalidReassignment refuses a person's approval round unless it is a valid reassignment of the current one.
+func (d *Desk) invalidReassignment(r record.Reader, m *record.Mutation) (*record.Reason, error) {
+	state, err := r.Committed(m.Record)
+	if err != nil {
+		return nil, err
+	}
+	outdated := &record.Reason{Code: string(RoundClosed), Sentence: notPending}
+	round := d.pendingRound(r, state)
+	if round == nil {
+		return outdated, nil
+	}
+	from, to := round.Reassignment(approval.RoundIn(m.Item, m.Value))
+	expected, reason := d.reassignment(r, state, m.Item, from, to)
+	if reason == nil && !expected.Value.Equal(m.Value) {
+		reason = outdated
+	}
+	return reason, nil
+}

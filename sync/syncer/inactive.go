@@ -1,0 +1,68 @@
+package syncer
+
+import (
+	"context"
+
+	"holdfast/backend/record"
+	"holdfast/sync/enrol"
+	"holdfast/sync/session"
+)
+
+// inactiveName is the store's named value that is set while the nodes report this device's person as inactive.
+const inactiveName = "syncer/inactive"
+
+// uploadsOnly reports whether a peer may only hand in its unsynced edits: it is an inactive person's desktop, and this device is a node.
+// The leader parks those edits for review.
+func (s *Syncer) uploadsOnly(peer record.DeviceID) bool {
+	return s.cfg.Credentials.Identity().Role == enrol.Node && s.cfg.Credentials.Standing(peer) == enrol.Inactive
+}
+
+// admits reports whether a session may begin or continue with the rights that its peer has now.
+func (s *Syncer) admits(t *talk) bool {
+	if t.uploadsOnly {
+		return s.uploadsOnly(t.peer.Device)
+	}
+	if s.Inactive() && t.peer.Role != enrol.Node {
+		return false // that desktop has not heard of the deactivation yet
+	}
+	return !s.cfg.Credentials.Revoked(t.peer.Device)
+}
+
+// receiveOnly restricts a session to taking edits and their attachments.
+func receiveOnly(c *session.Config) {
+	c.TakesOnly, c.Blobs = true, withheldBlobs{c.Blobs}
+	c.Snapshots, c.Whispers, c.Foremost, c.Witness = nil, nil, nil, nil
+}
+
+// withheldBlobs accepts attachments and serves none.
+type withheldBlobs struct{ session.Blobs }
+
+// Has implements session.Blobs.
+func (withheldBlobs) Has(record.Hash) bool { return false }
+
+// noteInactive remembers across restarts what a node said about this device's person. A desktop's word does not count, because it may
+// have been offline since before a reactivation.
+func (s *Syncer) noteInactive(ctx context.Context, peer enrol.Identity, inactive bool) {
+	if peer.Role != enrol.Node || s.inactive.Swap(inactive) == inactive {
+		return
+	}
+	var value []byte
+	if inactive {
+		value = []byte{1}
+	}
+	if err := s.cfg.Store.SetMeta(ctx, inactiveName, value); err != nil {
+		s.cfg.Log.Warn("Whether this device's person is inactive could not be stored.", "error", err)
+	}
+	s.rouse()
+}
+
+func (s *Syncer) loadInactive() {
+	value, err := s.cfg.Store.Meta(inactiveName)
+	if err != nil {
+		s.cfg.Log.Warn("Whether this device's person is inactive could not be read.", "error", err)
+	}
+	s.inactive.Store(len(value) > 0)
+}
+
+// Inactive reports whether the node that this device met last said that its person is inactive.
+func (s *Syncer) Inactive() bool { return s.inactive.Load() }
