@@ -39,11 +39,10 @@ func (c *cluster) handLeadTo(t *testing.T, program string) {
 
 // TestThreeNodesAreUpgradedOneByOne has each version lead while nodes and desktops of both work, also on a kind that only the newer one knows.
 func TestThreeNodesAreUpgradedOneByOne(t *testing.T) {
-	t.Parallel()
-	old := buildFirstRelease(t)
-	if old == "" {
-		return
-	}
+	forEachRelease(t, upgradeNodesOneByOne)
+}
+
+func upgradeNodesOneByOne(t *testing.T, old string) {
 	c := startNodes(t, old)
 	c.a, c.b = desktopOn("A", filepath.Join(t.TempDir(), "data")), desktopOn("B", filepath.Join(t.TempDir(), "data"))
 	for _, d := range []*device{c.a, c.b} {

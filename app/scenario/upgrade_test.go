@@ -33,7 +33,7 @@ func (d *device) as(t *testing.T, program string) {
 // TestTwoLaptopsAreUpgradedAndPutBack follows the manual's page on upgrades, from the first release on.
 func TestTwoLaptopsAreUpgradedAndPutBack(t *testing.T) {
 	t.Parallel()
-	old := buildFirstRelease(t)
+	old := releasedProgram(t, firstRelease)
 	if old == "" {
 		return
 	}

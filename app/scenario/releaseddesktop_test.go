@@ -2,8 +2,6 @@ package scenario
 
 import (
 	"net/http"
-	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -11,35 +9,6 @@ import (
 
 	"holdfast/app/api"
 )
-
-// firstRelease is the commit whose program people use beside newer ones.
-const firstRelease = "00eee5a"
-
-// buildFirstRelease gives the program of the first release, built from the repository's history; "" where that is not here.
-func buildFirstRelease(t *testing.T) string {
-	t.Helper()
-	folder := t.TempDir()
-	archive := filepath.Join(folder, "source.tar")
-	if out, err := exec.Command("git", "-C", moduleRoot, "archive", "-o", archive, firstRelease).CombinedOutput(); err != nil {
-		notChecked(t, "the first release beside this one: its commit is not in this clone ("+strings.TrimSpace(string(out))+")")
-		return ""
-	}
-	source := filepath.Join(folder, "source")
-	if err := os.Mkdir(source, 0o700); err != nil {
-		t.Fatal(err)
-	}
-	if out, err := exec.Command("tar", "-xf", archive, "-C", source).CombinedOutput(); err != nil {
-		t.Fatalf("%v: %s", err, out)
-	}
-	program := filepath.Join(folder, "holdfast.exe")
-	build := exec.Command("go", "build", "-o", program, ".")
-	build.Dir = source
-	build.Env = append(os.Environ(), "CGO_ENABLED=0")
-	if out, err := build.CombinedOutput(); err != nil {
-		t.Fatalf("the first release does not build: %v\n%s", err, out)
-	}
-	return program
-}
 
 // published puts files into the draft of a device and publishes them.
 func published(t *testing.T, d *device, files map[string]func(before string) string) string {
@@ -67,14 +36,13 @@ func callsAllHands(kind api.KindView) bool {
 	})
 }
 
-// TestTheFirstReleaseGoesOnBesideThisOne has a desktop with the program of the first release work in a cluster that uses what came since: it follows the
-// configuration, and what it does not know of a record stays there when it changes the rest.
-func TestTheFirstReleaseGoesOnBesideThisOne(t *testing.T) {
-	t.Parallel()
-	program := buildFirstRelease(t)
-	if program == "" {
-		return
-	}
+// TestAReleasedDesktopSyncsWithThisVersion runs a desktop of each release in a cluster that uses newer features. It follows the
+// configuration, and fields that it does not know survive when it edits the others.
+func TestAReleasedDesktopSyncsWithThisVersion(t *testing.T) {
+	forEachRelease(t, syncReleasedDesktop)
+}
+
+func syncReleasedDesktop(t *testing.T, program string) {
 	c := &cluster{}
 	node := &device{name: "N1", folder: filepath.Join(t.TempDir(), "data")}
 	node.args = []string{"node", "--listen", freeAddress(t), "--bootstrap", "--cluster", "Works", "--site", siteCode}
