@@ -130,7 +130,8 @@ func (q *Question) wrong(answer string) Wrong {
 			return OutOfBounds
 		}
 	case Date:
-		if _, err := time.Parse(time.DateOnly, answer); err != nil {
+		// A browser's date input turns a year typed as 26 into 0026.
+		if day, err := time.Parse(time.DateOnly, answer); err != nil || day.Year() < 1000 {
 			return NoDate
 		}
 	}

@@ -47,6 +47,7 @@ func TestWhatIsWrongIsSaidByQuestion(t *testing.T) {
 	}{
 		{"who", " ", form.Missing}, {"model", "heavy", form.NoChoice}, {"why", "", form.Missing}, {"screens", "two", form.NoNumber},
 		{"screens", "3", form.OutOfBounds}, {"screens", "-1", form.NoNumber}, {"from", "4.1.2027", form.NoDate}, {"who", strings.Repeat("x", 9000), form.TooLong},
+		{"from", "0027-01-04", form.NoDate},
 	} {
 		answers := map[string]string{"who": "Nadia", "model": "own", "why": "x"}
 		answers[c.key] = c.answer

@@ -10,6 +10,9 @@ const toDay = (at: Date): string => at.toISOString().slice(0, 10);
 export const isDay = (text: string): boolean =>
   /^\d{4}-\d\d-\d\d$/.test(text) && !Number.isNaN(asUtc(text).getTime()) && toDay(asUtc(text)) === text;
 
+/** Whether a typed day has all four digits of its year: a date input pads a shorter year with zeros. */
+export const isFullDay = (text: string): boolean => isDay(text) && !text.startsWith('0');
+
 /** The day of an instant at the site. */
 export const dayOf = (at: Date): string => toDay(wallClock(at));
 

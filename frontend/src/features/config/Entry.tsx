@@ -1,5 +1,7 @@
 import { TextInput } from '@mantine/core';
 import { type KeyboardEvent, useState } from 'react';
+import { isFullDay } from '@/lib/days';
+import { useText } from '@/state/language';
 
 interface EntryProps {
   label: string;
@@ -15,12 +17,14 @@ interface EntryProps {
 
 /** A text that counts when the field is left or Enter is pressed, so that the file does not change with every key. */
 export function Entry({ label, value, commit, placeholder, wrong, type = 'text', visible = false }: EntryProps) {
+  const t = useText();
   const [typed, setTyped] = useState<string | null>(null);
   const [refused, setRefused] = useState(false);
   const done = () => {
     if (typed === null) return;
     const text = typed.trim();
-    const bad = text !== value && commit(text) === false;
+    const shortYear = type === 'date' && text !== '' && !isFullDay(text);
+    const bad = shortYear || (text !== value && commit(text) === false);
     setRefused(bad);
     if (!bad) setTyped(null);
   };
@@ -34,7 +38,7 @@ export function Entry({ label, value, commit, placeholder, wrong, type = 'text',
       placeholder={placeholder}
       autoComplete="off"
       spellCheck={false}
-      error={refused ? wrong : undefined}
+      error={refused ? (wrong ?? (type === 'date' ? t.common.notDate : undefined)) : undefined}
       onChange={(event) => {
         setTyped(event.currentTarget.value);
         setRefused(false); // now, and not when the field is left: what somebody clicks on then must not move

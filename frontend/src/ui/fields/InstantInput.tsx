@@ -1,16 +1,18 @@
-import { Group, TextInput, type TextInputProps } from '@mantine/core';
+import { Group, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import type { Value } from '@/bridge/contract';
 import { fromLocalInput, parseInstant, toLocalInput } from '@/lib/time';
 import { dayMeant } from '@/lib/dateOnly';
 import { isDay } from '@/lib/days';
 import { useText } from '@/state/language';
+import { DateInput } from './DateInput';
+import type { InputLook } from './ParsedInput';
 
 interface InstantInputProps {
   /** the field's name for people; the time of day is called after it */
   label: string;
   /** what the input of the day gets, its label included */
-  day: TextInputProps;
+  day: InputLook;
   /** the field means a day, which has no time */
   alone?: boolean;
   value: Value;
@@ -32,15 +34,7 @@ export function InstantInput({ label, day, alone = false, value, onChange }: Ins
   };
   return (
     <Group gap={6} align="end">
-      <TextInput
-        {...day}
-        type="date"
-        flex="1 1 128px"
-        value={date}
-        onChange={(e) => {
-          change(e.currentTarget.value, shown);
-        }}
-      />
+      <DateInput {...day} flex="1 1 128px" value={date} onChange={(next) => { change(next, shown); }} />
       {!alone && (
         <TextInput
           type="time"

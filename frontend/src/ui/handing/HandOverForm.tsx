@@ -1,4 +1,4 @@
-import { Button, Group, TextInput } from '@mantine/core';
+import { Button, Group } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
 import { api } from '@/bridge/api';
@@ -7,6 +7,7 @@ import { storedDay } from '@/lib/dateOnly';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { attachFile } from '@/state/uploads';
+import { DateInput } from '../fields/DateInput';
 import { RefInput } from '../fields/RefInput';
 import { type Pad, SignaturePad } from '../signing/SignaturePad';
 import classes from './handing.module.css';
@@ -88,15 +89,7 @@ export function HandOverForm({ direction, devices, person, close }: Handed & { c
         }}
       />
       {out ? (
-        <TextInput
-          type="date"
-          label={t.stock.until}
-          description={t.stock.untilHint}
-          value={until}
-          onChange={(event) => {
-            setUntil(event.currentTarget.value);
-          }}
-        />
+        <DateInput label={t.stock.until} description={t.stock.untilHint} value={until} onChange={setUntil} />
       ) : (
         <TextInput
           label={t.stock.whereTo}

@@ -1,4 +1,4 @@
-import { screen } from '@testing-library/react';
+import { fireEvent, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { useState } from 'react';
 import { expect, it } from 'vitest';
@@ -25,7 +25,8 @@ async function typeInto(type: FieldSpec['type'], language: Language, text: strin
   };
   await show(<Form />);
   const input = screen.getByLabelText('N');
-  await userEvent.type(input, text);
+  if (type === 'instant') fireEvent.change(input, { target: { value: text } });
+  else await userEvent.type(input, text);
   return { input, saved: screen.getByRole('status').textContent };
 }
 
@@ -44,6 +45,7 @@ it.each([
 it.each([
   ['money', 'en', '1.800', /at most two decimals/],
   ['integer', 'de', '2,5', /ganze Zahl/],
+  ['instant', 'en', '0026-12-24', /four digits/],
 ] as const)(
   'refuses %s typed in %s as %s, keeps the text and holds the form back',
   async (type, language, text, says) => {
