@@ -3,7 +3,6 @@ package exchange
 import (
 	"fmt"
 	"regexp"
-	"strconv"
 	"strings"
 	"time"
 
@@ -83,30 +82,4 @@ func (t *Table) measure(field record.Definition, column int, word string) (value
 		}
 	}
 	return nil, fmt.Sprintf("The column %s says %q, which cannot be %s.", t.Headings[column], shortened(word), strings.ToLower(field.Label)), nil
-}
-
-var whole = regexp.MustCompile(`^(-?\d{1,3}(?:[.,' ]\d{3})+|-?\d+)(?:[.,]0+)?$`)
-
-// wholeNumber reads a number without a fraction, such as 1200, 1,200 or 1200.0.
-func wholeNumber(text string) (int64, bool) {
-	m := whole.FindStringSubmatch(text)
-	if m == nil {
-		return 0, false
-	}
-	n, err := strconv.ParseInt(withoutGroups.Replace(m[1]), 10, 64)
-	return n, err == nil
-}
-
-var withoutGroups = strings.NewReplacer(",", "", ".", "", "'", "", " ", "")
-
-var amount = regexp.MustCompile(`^[^\d-]*(-?\d{1,3}(?:[.,' ]\d{3})*|-?\d+)(?:[.,](\d{1,2}))?[^\d]*$`)
-
-// centsOf reads an amount such as 1,299.00 or 1.299,00 €.
-func centsOf(text string) (int64, bool) {
-	m := amount.FindStringSubmatch(text)
-	if m == nil {
-		return 0, false
-	}
-	cents, err := strconv.ParseInt(withoutGroups.Replace(m[1])+(m[2] + "00")[:2], 10, 64)
-	return cents, err == nil
 }

@@ -34,7 +34,14 @@ export function InstantInput({ label, day, alone = false, value, onChange }: Ins
   };
   return (
     <Group gap={6} align="end">
-      <DateInput {...day} flex="1 1 128px" value={date} onChange={(next) => { change(next, shown); }} />
+      <DateInput
+        {...day}
+        flex="1 1 128px"
+        value={date}
+        onChange={(next) => {
+          change(next, shown);
+        }}
+      />
       {!alone && (
         <TextInput
           type="time"
