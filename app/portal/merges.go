@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/query"
 	"holdfast/backend/record"
 	"holdfast/backend/ticket"
+	"holdfast/backend/trait"
 )
 
 // survivorsMax bounds how many of a visitor's merged tickets are followed for the home page, newest first.
@@ -44,6 +45,15 @@ func (v *visit) threadsOf(page *record.State) (threads []thread) {
 		}
 	}
 	return threads
+}
+
+// fromOtherRequester reports whether a reply comes from the other side of a merge. It is not shown, because its author's name, text
+// and signature would reveal their address.
+func (v *visit) fromOtherRequester(t thread, reply record.Item) bool {
+	if reply.Author == v.me.ID || !reply.Value.AsNamed()[trait.ItemOutside].AsFlag() {
+		return false
+	}
+	return t.since != 0 || v.shelf.JoinedByMerge(t.state, reply.Author)
 }
 
 func (v *visit) followsDirectly(state *record.State) bool {

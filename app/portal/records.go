@@ -92,21 +92,22 @@ func (v *visit) shownOf(state *record.State) (*shown, error) {
 }
 
 func (v *visit) descriptionOf(state *record.State) said {
-	return v.saidIn(state, state.Created, cmp.Or(state.Text(trait.FieldDescription), state.Text(knowledge.FieldBody)))
+	text := cmp.Or(state.Text(trait.FieldDescription), state.Text(knowledge.FieldBody))
+	return v.saidIn(state, state.Created, text, enclosure.Of(state).Files(state.ID))
 }
 
 func (v *visit) conversationOf(t thread) (all []said) {
 	if t.since == 0 {
 		all = append(all, v.descriptionOf(t.state))
 	}
-	replies := t.state.Fields[trait.FieldReplies].Items
+	replies, files := t.state.Fields[trait.FieldReplies].Items, enclosure.Of(t.state)
 	unsaid := trait.TakenBack(replies)
 	for _, item := range replies {
-		if _, doesNotCount := unsaid[item.ID]; doesNotCount || item.When() < t.since {
+		if _, doesNotCount := unsaid[item.ID]; doesNotCount || item.When() < t.since || v.fromOtherRequester(t, item) {
 			continue
 		}
 		text, quoted := trait.Said(item.Value)
-		one := v.saidIn(t.state, item.Origin, text)
+		one := v.saidIn(t.state, item.Origin, text, files.Files(item.ID))
 		// The history below the mail of an agent or a supplier may quote internal mail.
 		if item.Author == v.me.ID || item.Value.AsNamed()[trait.ItemOutside].AsFlag() && desk.TakesPart(t.state, item.Author) {
 			one.Quoted = quoted
@@ -116,16 +117,8 @@ func (v *visit) conversationOf(t thread) (all []said) {
 	return all
 }
 
-func (v *visit) saidIn(state *record.State, origin record.Origin, text string) said {
-	one := said{On: state.ID, By: cmp.Or(v.services.Desk.NameOf(origin.Author), v.House()), Text: text, At: origin.When()}
-	entry := state.ID
-	for _, reply := range state.Fields[trait.FieldReplies].Items {
-		if reply.Origin == origin && origin != state.Created {
-			entry = reply.ID
-		}
-	}
-	one.Files = enclosure.Of(state).Files(entry)
-	return one
+func (v *visit) saidIn(state *record.State, origin record.Origin, text string, files []attachment.File) said {
+	return said{On: state.ID, By: cmp.Or(v.services.Desk.NameOf(origin.Author), v.House()), Text: text, At: origin.When(), Files: files}
 }
 
 func (v *visit) recordPage() error {

@@ -225,5 +225,5 @@ func TestTheSecondRequesterFollowsAMergedTicket(t *testing.T) {
 	tom.sees("", "", "Network down")
 	lacksAll(t, tom.sees("records/"+toms, "text=Second+floor", "INC-LYO-00003", "INC-LYO-00001", "own words", "Which floor?", "Old thread", "Second floor"),
 		"PRIVATE", "eva@")
-	lacksAll(t, login("eva@k.example").sees("records/"+survivor, "", "PRIVATE answer to Eva", "Second floor"), "own words", "of Uma")
+	lacksAll(t, login("eva@k.example").sees("records/"+survivor, "", "PRIVATE answer to Eva"), "own words", "of Uma", "Second floor", "tom@")
 }

@@ -41,7 +41,7 @@ func TestEveryRequesterOfMergedTicketsIsAnsweredSeparately(t *testing.T) {
 	saysAll(t, out["cc@other.example"], "We are on it")
 	holdsNone(t, out[tom], eva, "Only for Eva", "No network")
 
-	// Neither gets what the other writes.
+	// Neither gets what the other writes, by mail or in the portal.
 	answer := letterFrom(tom, "In-Reply-To: <"+mail.Read([]byte(out[tom])).ID+">", "Still gone")
 	o.receive(t, answer)
 	connect(t, p, "portal", facts{})
@@ -57,8 +57,8 @@ func TestEveryRequesterOfMergedTicketsIsAnsweredSeparately(t *testing.T) {
 	out = o.sentTo(t, 2)
 	saysAll(t, out[eva], "INC-LYO-00001 is resolved", "Switch replaced")
 	saysAll(t, out[tom], "INC-LYO-00002 is resolved", "Switch replaced")
-	holdsNone(t, out[eva], tom, mail.Read([]byte(answer)).ID, "Still gone", "Any news")
-	holdsNone(t, out[tom], eva, "Call me")
+	holdsNone(t, out[eva]+asEva.sees("records/"+target.String(), ""), tom, mail.Read([]byte(answer)).ID, "Still gone", "Any news")
+	holdsNone(t, out[tom]+asTom.sees("records/"+merged.String(), "", "We are on it", "Any news", "Switch replaced"), eva, "Call me")
 
 	third := o.receive(t, letterFrom("zoe@k.example", "Subject: Me too", "x"))[2].ID
 	if done := mergeInto(t, p, third, target.String()); done.Refused != 1 || !strings.Contains(done.Reasons[0].Sentence, "Reopen") {
