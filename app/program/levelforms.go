@@ -109,7 +109,7 @@ func (c *configuration) draftWith(ctx context.Context, name, text string) (confi
 
 // Holidays reads the days of an iCalendar file.
 func (c *configuration) Holidays(text string) (api.Holidays, error) {
-	found, err := icalendar.ReadHolidays(text, sla.DateOf(c.site.program.config.Wall()))
+	found, err := icalendar.ReadHolidays(text, sla.DateOf(c.site.program.config.Wall().In(c.site.zone())))
 	view := api.Holidays{Days: make([]api.Holiday, 0, len(found.Days)), Left: found.Skipped, LastYear: found.LastYear}
 	for _, d := range found.Days {
 		view.Days = append(view.Days, api.Holiday{From: d.From.String(), To: d.To.String(), Yearly: d.Yearly, Name: d.Name, Group: d.Group})

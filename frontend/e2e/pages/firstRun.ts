@@ -8,6 +8,7 @@ export class FirstRun {
     name: string;
     code: string;
     person: string;
+    zone?: string;
     starter?: boolean;
     sample?: boolean;
     encrypt?: boolean;
@@ -17,6 +18,10 @@ export class FirstRun {
     await form.getByLabel('Site name').fill(site.name);
     await form.getByLabel('Site code').fill(site.code);
     await form.getByLabel('Your name').fill(site.person);
+    if (site.zone !== undefined) {
+      await form.getByRole('combobox', { name: 'Time zone' }).fill(site.zone);
+      await this.page.getByRole('option', { name: site.zone }).click();
+    }
     await form.getByLabel('Begin with the starter pack').setChecked(site.starter ?? true);
     await form.getByLabel('Add a sample organisation').setChecked(site.sample ?? false);
     await form.getByLabel('Encrypt the data on this computer').setChecked(site.encrypt ?? false);

@@ -3,7 +3,7 @@ import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { connectionApi, connectionQueries } from '@/bridge/connections';
 import type { Described } from '@/bridge/described';
-import { browserZone } from '@/lib/zone';
+import { siteZone } from '@/lib/zone';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { FigureTable } from '@/ui/figures/FigureTable';
@@ -20,7 +20,7 @@ export function Notifications() {
   if (data === undefined) return null;
   const wishes = chosen ?? data.wishes;
   const save = (change: Partial<typeof wishes>) => {
-    const next = { ...wishes, ...change, zone: browserZone() };
+    const next = { ...wishes, ...change, zone: siteZone() };
     setChosen(next);
     saving.mutate(next);
   };
