@@ -217,6 +217,7 @@ var inGerman = map[string]string{
 	"Covers only %s for %s: there is no earlier data.":                                      "Umfasst nur %s für %s: Frühere Daten liegen nicht vor.",
 	"Targets, outages, changes and improvements are filtered by service and customer only.": "Ziele, Ausfälle, Änderungen und Verbesserungen sind nur nach Service und Kunde gefiltert.",
 	"Filters":   "Filter",
+	"Time zone": "Zeitzone",
 	"Notes":     "Hinweise",
 	"Statistic": "Statistik",
 

@@ -69,7 +69,7 @@ func (r *reading) writeReport(ctx context.Context, in *reportFileInput, reader s
 	file.Name = attachment.Name(strings.ReplaceAll(title, "/", "-") + " " + reports[0].To.Add(-time.Millisecond).Format(time.DateOnly) + "." + in.Format)
 	var out bytes.Buffer
 	if table := (TableFile{Format: in.Format}); in.Format != "pdf" {
-		headings := reader.table("Figure", "Period", "Group", "Value", "Unit", "Count", "Filters", "Notes").Headings
+		headings := reader.table("Figure", "Period", "Group", "Value", "Unit", "Count", "Filters", "Notes", "Time zone").Headings
 		rows := r.reportCells(reports, reader)
 		if in.Name == serviceReport && in.Format == "xlsx" { // scripts read a CSV file as one table
 			for _, section := range r.happenings(ctx, &reports[0], reader) {
@@ -125,7 +125,7 @@ func (r *Report) selection(reader speech) []string {
 	return append(slices.Clip(r.Where), reader.fact("Statistic", r.asked.Statistic))
 }
 
-// reportCells repeats filters and notes in the last two columns of each row, so that the file stays one table that scripts can read.
+// reportCells repeats filters, notes and time zone in each row, so that the file stays one table that scripts can read.
 func (r *reading) reportCells(reports []Report, reader speech) (rows [][]tabular.Cell) {
 	for _, report := range reports {
 		filters, notes := tabular.Cell{Text: strings.Join(report.selection(reader), "; ")}, tabular.Cell{Text: strings.Join(report.Notes, " ")}
@@ -141,7 +141,9 @@ func (r *reading) reportCells(reports []Report, reader speech) (rows [][]tabular
 				unit = cmp.Or(books.Currency, unit)
 			}
 			count := tabular.Cell{Text: strconv.Itoa(row.Count), Number: true}
-			rows = append(rows, []tabular.Cell{{Text: report.Label}, {Text: report.Period}, {Text: row.Label}, value, {Text: unit}, count, filters, notes})
+			rows = append(rows, []tabular.Cell{
+				{Text: report.Label}, {Text: report.Period}, {Text: row.Label}, value, {Text: unit}, count, filters, notes, {Text: report.Zone},
+			})
 		}
 	}
 	return rows
