@@ -93,7 +93,7 @@ func (v *Services) noticesOf(state *record.State) []ClockNotice {
 		var newest *ClockNotice
 		note := func(item *record.Item, step string) {
 			if at := item.When().Time(); newest == nil || !at.Before(newest.At) {
-				newest = &ClockNotice{ID: item.ID.String(), Clock: string(c.Metric), Label: clockLabels[string(c.Metric)], Party: c.Party, Step: step, At: at}
+				newest = &ClockNotice{ID: item.ID.String(), Clock: string(c.Metric), Label: clockLabels[string(c.Metric)], Party: c.PartyName, Step: step, At: at}
 			}
 		}
 		for i := range reminders {

@@ -2,12 +2,13 @@ package api
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"holdfast/backend/asset"
+	"holdfast/backend/catalog"
 	"holdfast/backend/change"
 	"holdfast/backend/core/clock"
+	"holdfast/backend/desk"
 	"holdfast/backend/impact"
 	"holdfast/backend/query"
 	"holdfast/backend/record"
@@ -20,7 +21,7 @@ const nearSteps = 2
 
 // SurroundingsOf gives what a change that is done in a span of time, or later, is held against: the other planned ones, the times for maintenance and the
 // blackouts, and how assets hang together.
-func SurroundingsOf(tables *query.Tables, rules *change.Rules, from time.Time) *change.Surroundings {
+func SurroundingsOf(d *desk.Desk, tables *query.Tables, rules *change.Rules, from time.Time) *change.Surroundings {
 	around := &change.Surroundings{Near: remembering(func(of record.ID) []record.ID { return near(tables, of) })}
 	table := tables.For(change.Change)
 	underWay := []string{string(workflow.Open), string(workflow.Paused)}
@@ -30,17 +31,17 @@ func SurroundingsOf(tables *query.Tables, rules *change.Rules, from time.Time) *
 			around.Others = append(around.Others, plannedRow(table, &row))
 		}
 	}
-	around.Windows = WindowsOf(tables, rules)
+	around.Windows = WindowsOf(d, tables, rules)
 	return around
 }
 
 // WindowsOf gives the periods of the configuration, in its order, with the assets that they are for.
-func WindowsOf(tables *query.Tables, rules *change.Rules) (windows []change.Window) {
+func WindowsOf(d *desk.Desk, tables *query.Tables, rules *change.Rules) (windows []change.Window) {
 	for i := range rules.Periods {
 		period := &rules.Periods[i]
 		window := change.Window{Label: period.Label, Blackout: period.Blackout, Times: period.Times}
 		if !period.ForAll() {
-			window.Fits = remembering(func(id record.ID) bool { return inPeriod(tables, period, id) })
+			window.Fits = remembering(func(id record.ID) bool { return inPeriod(d, tables, period, id) })
 		}
 		windows = append(windows, window)
 	}
@@ -99,7 +100,7 @@ func near(tables *query.Tables, of record.ID) []record.ID {
 }
 
 // inPeriod reports whether an asset is one of those that a period is for.
-func inPeriod(tables *query.Tables, period *change.Period, id record.ID) bool {
+func inPeriod(d *desk.Desk, tables *query.Tables, period *change.Period, id record.ID) bool {
 	table := tables.For(asset.Asset)
 	row, listed := table.Row(id)
 	if !listed {
@@ -110,8 +111,8 @@ func inPeriod(tables *query.Tables, period *change.Period, id record.ID) bool {
 			return true
 		}
 	}
-	names := append([]string{row.Title, row.Number}, table.Values(&row, asset.FieldTag)...)
-	if slices.ContainsFunc(names, func(name string) bool { return slices.Contains(period.Assets, name) }) {
+	shelf := d.Shelf()
+	if len(period.Assets) > 0 && d.Refers(shelf.One(id), period.File, period.Assets...) {
 		return true
 	}
 	if len(period.Services) == 0 {
@@ -120,6 +121,6 @@ func inPeriod(tables *query.Tables, period *change.Period, id record.ID) bool {
 	graph := impact.Walk([]record.ID{id}, impact.Breaks, tables.Relations, impact.Limits{Steps: impact.DepthMax, Records: impact.RecordsMax})
 	return slices.ContainsFunc(graph.Nodes, func(node impact.Node) bool {
 		service, here := tables.Row(node.ID)
-		return here && slices.ContainsFunc(period.Services, func(name string) bool { return strings.EqualFold(name, service.Title) })
+		return here && service.Kind == catalog.Service && d.Refers(shelf.One(node.ID), period.File, period.Services...)
 	})
 }

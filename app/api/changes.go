@@ -121,7 +121,7 @@ func (s *server) clashes(ctx context.Context, in *clashesInput) (*body[ClashList
 	if phase := v.Desk.PhaseOf(state); phase != string(workflow.Open) && phase != string(workflow.Paused) || state.Shown(trait.FieldStatus).AsText() == change.Review {
 		return answer(list, nil)
 	}
-	around := SurroundingsOf(v.Tables, v.Config.Words().Changes(), slices.MinFunc([]time.Time{planned.Start, v.Now()}, time.Time.Compare))
+	around := SurroundingsOf(v.Desk, v.Tables, v.Config.Words().Changes(), slices.MinFunc([]time.Time{planned.Start, v.Now()}, time.Time.Compare))
 	for _, clash := range around.Clashes(planned) {
 		list.Clashes = append(list.Clashes, v.clash(&clash))
 	}
@@ -180,7 +180,7 @@ func (s *server) clashingChanges(_ context.Context, _ *struct{}) (*body[Clashing
 	}
 	all := ClashingChanges{Changes: []ClashingChange{}}
 	table := v.Tables.For(change.Change)
-	around := SurroundingsOf(v.Tables, v.Config.Words().Changes(), v.Now())
+	around := SurroundingsOf(v.Desk, v.Tables, v.Config.Words().Changes(), v.Now())
 	me := v.Actor.Person.String()
 	mine := map[record.ID]bool{}
 	for _, field := range []string{trait.FieldOwner, change.FieldImplementer} {

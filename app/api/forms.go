@@ -104,11 +104,16 @@ func (v *Services) FormsOf(service *record.State) []RequestForm {
 	}
 	forms := v.Config.Words().Forms()
 	for i := range forms {
-		if forms[i].Offers(service.Shown(catalog.FieldTitle).AsText()) {
+		if v.offers(service, &forms[i]) {
 			all = append(all, formView(&forms[i]))
 		}
 	}
 	return all
+}
+
+// offers reports whether a form belongs to a service.
+func (v *Services) offers(service *record.State, f *form.Form) bool {
+	return f.ForAllServices() || v.Desk.Refers(service, f.File, f.Services...)
 }
 
 // orderable reports whether a service is live: nothing is asked of one that is planned or retired.
@@ -213,7 +218,7 @@ func (v *Services) Order(service *record.State, key string, caller record.ID, ty
 	if err != nil {
 		return desk.Creation{}, err
 	}
-	if !orderable(service) || !f.Offers(service.Shown(catalog.FieldTitle).AsText()) {
+	if !orderable(service) || !v.offers(service, f) {
 		return desk.Creation{}, fault.New(fault.Conflict, op, "The service does not offer this now. Ask whoever owns it.")
 	}
 	given := maps.Clone(typed)

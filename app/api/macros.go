@@ -70,6 +70,8 @@ func (v *Services) actionSaid(kindName string, do *automation.Action) []string {
 		word := do.Fields[field]
 		if me := v.ref(v.Actor.Person); word == automation.Me && me != nil {
 			word = me.Title
+		} else if id, found := v.referencedIn(kindName, do.File, field, word); found {
+			word = v.Desk.NameOf(id)
 		}
 		say(field, word)
 	}

@@ -17,6 +17,7 @@ import (
 
 // ReadyReply is a text that people send often, with what it changes.
 type ReadyReply struct {
+	File    string       `json:"-"`
 	Key     string       `json:"key"`
 	Label   string       `json:"label"`
 	Text    string       `json:"text" doc:"with the record's caller, number, title and service filled in"`
@@ -41,7 +42,7 @@ func (s *server) readyReplies(ctx context.Context, in *ByID) (*body[ReadyReplies
 	}
 	all := ReadyReplies{Replies: []ReadyReply{}}
 	said := v.wordFor(state)
-	for _, reply := range v.Config.Words().Replies(state.Kind) {
+	for _, reply := range v.replies(state.Kind) {
 		reply.Text, reply.Says = automation.Fill(strings.TrimSpace(reply.Text), said), v.changesSaid(state.Kind, reply.Changes)
 		all.Replies = append(all.Replies, reply)
 	}
@@ -51,7 +52,7 @@ func (s *server) readyReplies(ctx context.Context, in *ByID) (*body[ReadyReplies
 // sending gives what a ready text says on a record, and what it changes there.
 func (v *Services) sending(kind *record.Kind, state *record.State, key string) ([]record.Mutation, error) {
 	const op = "api.sending"
-	replies := v.Config.Words().Replies(kind.Name)
+	replies := v.replies(kind.Name)
 	at := slices.IndexFunc(replies, func(reply ReadyReply) bool { return reply.Key == key })
 	if at < 0 || !kind.Has(trait.Discussed) {
 		return nil, fault.Newf(fault.Invalid, op, "There is no ready text %q for records such as %s.", key, kind.Label)
@@ -104,6 +105,9 @@ func (v *Services) changesSaid(kindName string, changes []ChangeWish) []string {
 		}
 		definition, _ := kind.Field(name)
 		text, _ := value.(string)
+		if id, found := v.referencedIn(kindName, "", name, text); found {
+			text = v.Desk.NameOf(id)
+		}
 		said = append(said, definition.Label+": "+v.label(kindName, name, text))
 	}
 	return said

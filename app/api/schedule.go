@@ -70,7 +70,7 @@ func (s *server) schedule(_ context.Context, in *scheduleInput) (*body[Schedule]
 		return nil, fault.New(fault.Invalid, op, "A schedule covers up to 100 days, and ends after it begins.")
 	}
 	rules := v.Config.Words().Changes()
-	schedule := Schedule{Rows: v.scheduleRows(in, SurroundingsOf(v.Tables, rules, in.From)), Periods: []SchedulePeriod{}, Holidays: []ScheduleHoliday{}}
+	schedule := Schedule{Rows: v.scheduleRows(in, SurroundingsOf(v.Desk, v.Tables, rules, in.From)), Periods: []SchedulePeriod{}, Holidays: []ScheduleHoliday{}}
 	zone := v.Zone()
 	for noon := in.From.Add(12 * time.Hour); noon.Before(in.To); noon = noon.Add(24 * time.Hour) {
 		day := sla.DateOf(noon.In(zone))

@@ -110,7 +110,8 @@ func (s *server) score(ctx context.Context, in *termsInput) (*body[ScoreView], e
 // scoreTickets looks at the tickets that the team of a supplier had.
 func (v *Services) scoreTickets(view *ScoreView, team record.ID, since time.Time) error {
 	name := v.ref(team).Title
-	if agreed := v.Config.Words().Agreements(name); agreed != nil {
+	itself := v.Desk.Shelf().One(team)
+	if agreed := v.Config.Words().Agreements(func(file, party string) bool { return v.Desk.Refers(itself, file, party) }); agreed != nil {
 		view.Targets = agreed
 	}
 	table := v.Tables.For(ticket.Incident)
@@ -136,7 +137,7 @@ func (v *Services) scoreTickets(view *ScoreView, team record.ID, since time.Time
 				view.OpenTickets++
 			}
 			for _, c := range v.Desk.Clocks(state, v.Now()) {
-				if c.Metric != sla.Agreement || c.Party != name {
+				if c.Metric != sla.Agreement || c.PartyName != name {
 					continue
 				}
 				switch {

@@ -139,6 +139,7 @@ type TicketForm struct {
 
 // FormTemplate fills a form in advance.
 type FormTemplate struct {
+	File   string         `json:"-"`
 	Key    string         `json:"key"`
 	Label  string         `json:"label"`
 	Fields map[string]any `json:"fields"`
@@ -411,7 +412,7 @@ func (v *Services) clocks(state *record.State) []Clock {
 			view.Due = &due
 		}
 		if clock.Party != "" { // an agreement goes by the name of whom it is with
-			view.Name, view.Label = view.Name+" "+clock.Party, clock.Party
+			view.Name, view.Label = view.Name+" "+clock.Party, clock.PartyName
 		}
 		if len(clock.Breaches) > 0 && clock.Condition != sla.Paused {
 			view.State = "breached"

@@ -53,7 +53,7 @@ type Words interface {
 	// Subclasses returns the key of an asset class and of all classes below it.
 	Subclasses(class string) []string
 	// Agreements gives within which time a team has agreed to be done with its tickets.
-	Agreements(team string) []AgreedTarget
+	Agreements(isTeam func(file, name string) bool) []AgreedTarget
 }
 
 // choices gives the keys of a field; categories that the site keeps itself come after those of the configuration.
@@ -114,7 +114,11 @@ func (v *Services) label(kind, field, key string) string {
 }
 
 func (v *Services) templates(kind string) []FormTemplate {
-	return append([]FormTemplate{}, v.Config.Words().Templates(kind)...)
+	templates := append([]FormTemplate{}, v.Config.Words().Templates(kind)...)
+	for _, template := range templates {
+		v.withRecordIDs(kind, template.File, template.Fields)
+	}
+	return templates
 }
 
 func (v *Services) siteName(code string) string {

@@ -9,23 +9,6 @@ import (
 	"holdfast/backend/record"
 )
 
-// addFile puts a new file, or a new text of a file, into the draft of the configuration.
-func addFile(t *testing.T, p *Program, name, text string) {
-	t.Helper()
-	config := p.site.config
-	tree, err := config.repository.ReadTree(t.Context(), config.force.Load().commit)
-	if err == nil {
-		tree[name] = text
-		err = config.draftAll(t.Context(), tree, "Write "+name)
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	before := config.force.Load()
-	publish(t, p)
-	until(t, p, func() bool { return config.force.Load() != before })
-}
-
 func stateWithID(p *Program, id string) *record.State {
 	return p.site.desk.Shelf().One(uuid.MustParse(id))
 }
@@ -44,7 +27,7 @@ func TestBulkResolveFillsRequiredFieldsOnlyWhereEmpty(t *testing.T) {
 	defer shutAt(t, p)
 	mail, printing := made(t, p, "service", facts{"title": "Mail"}), made(t, p, "service", facts{"title": "Printing"})
 	agreed(t, p)
-	addFile(t, p, "macros/solved.yaml", "label: Solved\nkinds: [incident]\nthen:\n  status: resolved\n"+
+	writeConfig(t, p, "macros/solved.yaml", "label: Solved\nkinds: [incident]\nthen:\n  status: resolved\n"+
 		"  fields: {service: Printing, resolution_code: solved, resolution_text: Restarted}\n")
 	with := facts{"service": printing, "resolution_code": "solved", "resolution_text": "Restarted"}
 	for _, request := range []facts{{"changes": []facts{{"op": "transition", "to": "resolved", "with": with}}}, {"macro": "solved"}} {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"holdfast/backend/config"
+	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
 	"holdfast/backend/record"
 )
@@ -21,7 +22,7 @@ const formerRulesMax = 64
 
 // publication is a version that came into force.
 type publication struct {
-	at     time.Time
+	stamp  clock.Stamp
 	commit config.Hash
 }
 
@@ -30,7 +31,7 @@ func (c *configuration) published() []publication {
 	var all []publication
 	err := desk.EachVolume(c.site.store, func(volume *record.State) error {
 		for _, item := range volume.Fields[desk.FieldPacks].Items {
-			all = append(all, publication{item.When().Time(), config.Hash(item.Value.AsNamed()[desk.ItemCommit].AsText())})
+			all = append(all, publication{item.When(), config.Hash(item.Value.AsNamed()[desk.ItemCommit].AsText())})
 		}
 		return nil
 	})
@@ -45,12 +46,12 @@ func (c *configuration) published() []publication {
 func (c *configuration) rulebookAt(at time.Time) *desk.Rulebook {
 	force := c.force.Load()
 	versions := force.published()
-	if len(versions) == 0 || !at.Before(versions[len(versions)-1].at) {
+	if len(versions) == 0 || !at.Before(versions[len(versions)-1].stamp.Time()) {
 		return force.rulebook
 	}
 	var commit config.Hash // none: the starter configuration
 	for _, version := range versions {
-		if version.at.After(at) {
+		if version.stamp.Time().After(at) {
 			break
 		}
 		commit = version.commit

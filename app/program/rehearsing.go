@@ -56,7 +56,7 @@ func (s *site) rehearse(ctx context.Context, rule *automation.Rule, kinds record
 		}
 		seen.Records++
 		seen.Since = row.Created.Time()
-		times := automation.Rehearse(rule, kind, changes, ticket.FieldCaller, s.titleOf, now)
+		times := automation.Rehearse(rule, kind, changes, ticket.FieldCaller, s.desk.RefersByID(s.store, rule.Do.File), now)
 		if len(times) == 0 {
 			continue
 		}
@@ -89,17 +89,4 @@ func (s *site) rowsOf(kinds []string) []query.Row {
 		}
 	}
 	return rows
-}
-
-// titleOf gives what people call a record, or "".
-func (s *site) titleOf(id record.ID) string {
-	state, err := s.store.View(id)
-	if err != nil || state == nil {
-		return ""
-	}
-	kind, known := s.desk.Kinds().Kind(state.Kind)
-	if !known {
-		return ""
-	}
-	return state.Shown(kind.Title).AsText()
 }

@@ -56,6 +56,7 @@ type site struct {
 	files     *keeping.Files
 	sharing   *sharing
 	services  *api.Services
+	names     *nameHistory
 	kinds     record.Catalogue
 	parked    parkedCount
 	// book is what is known of the cluster's recoveries; recovered holds a value when there is a new one.
@@ -154,6 +155,7 @@ func (s *site) startDesk(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	s.names = &nameHistory{site: s}
 	s.desk, err = s.newDesk(reportedInactive{kept, s}, s.config.rulebook)
 	return err
 }
@@ -169,12 +171,7 @@ func (s *site) newDesk(kept desk.Store, rulebook func() *desk.Rulebook) (*desk.D
 			}
 			return s.tables.For(kind).Having(wanted)
 		},
-		Called: func(kind, title string) []record.ID {
-			if s.tables == nil || s.tables.For(kind) == nil {
-				return nil
-			}
-			return s.tables.For(kind).Called(title)
-		},
+		Names:   s.names,
 		Objects: s.objects, Windows: s.changeWindows, Tentative: s.store.PendingOf,
 	})
 }

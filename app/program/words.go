@@ -52,7 +52,7 @@ func (w words) Templates(kind string) []api.FormTemplate {
 		if len(template.Tags) > 0 {
 			fields["tags"] = template.Tags
 		}
-		made := api.FormTemplate{Key: template.Key, Label: template.Label, Fields: fields}
+		made := api.FormTemplate{File: template.File, Key: template.Key, Label: template.Label, Fields: fields}
 		for _, planned := range template.Tasks {
 			made.Tasks = append(made.Tasks, planned.Title)
 		}
@@ -78,7 +78,9 @@ func (w words) Replies(kind string) []api.ReadyReply {
 		if reply.Kind != "" && reply.Kind != kind {
 			continue
 		}
-		made := api.ReadyReply{Key: reply.Key, Label: reply.Label, Text: reply.Text, Note: reply.Note, Changes: []api.ChangeWish{}}
+		made := api.ReadyReply{
+			File: reply.File, Key: reply.Key, Label: reply.Label, Text: reply.Text, Note: reply.Note, Changes: []api.ChangeWish{},
+		}
 		fields := map[string]any{}
 		for name, value := range reply.Fields {
 			fields[name] = value
@@ -127,12 +129,12 @@ func (w words) Books() (books api.Books, monthsOf func(class string) int) {
 func (w words) Subclasses(class string) []string { return asset.Sorts(w.of.Classes, class) }
 
 // Agreements gives what teams have agreed to, with the service level that it belongs to.
-func (w words) Agreements(team string) []api.AgreedTarget {
+func (w words) Agreements(isTeam func(file, name string) bool) []api.AgreedTarget {
 	var agreed []api.AgreedTarget
 	for _, level := range w.of.SLA {
 		for _, promise := range level.Promises {
 			for _, one := range promise.Agreements {
-				if one.Party != team {
+				if !isTeam(one.File, one.Party) {
 					continue
 				}
 				target := api.AgreedTarget{Level: level.Label, Within: one.Target.String(), Calendar: one.Calendar.Label()}

@@ -4,6 +4,7 @@ import "slices"
 
 // Asked are people of whom some have to agree, as a form names them: by what they are, not by who that is today.
 type Asked struct {
+	File  string // the configuration file that defines it
 	Label string
 	Owner bool // of each service that the record names
 	// AssetOwner asks the owner of each asset that the record names, Colleagues everybody of the team that has it.

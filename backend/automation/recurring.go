@@ -36,6 +36,7 @@ func Periods() []string { return []string{"day", "week", "month", "year"} }
 
 // Recurring is a record that is made again and again.
 type Recurring struct {
+	File   string // the configuration file that defines it
 	Key    string // the name of its file
 	Label  string
 	Kind   string

@@ -11,13 +11,15 @@ import (
 
 // Rehearse gives when a rule would have had something to do on a record, from the record's history and up to now. What the rule itself would have changed, and
 // what would have followed from that, is left out. caller is the field that says who asked.
-func Rehearse(rule *Rule, kind *record.Kind, rows []record.Change, caller string, name func(record.ID) string, now time.Time) []time.Time {
+func Rehearse(
+	rule *Rule, kind *record.Kind, rows []record.Change, caller string, refers func(record.ID, string) bool, now time.Time,
+) []time.Time {
 	var times []time.Time
 	says := map[string][]record.Value{}
 	value := func(field string) []record.Value { return says[field] }
 	var touched clock.Stamp // by a person, last
 	quietUntil := func(next clock.Stamp) {
-		if touched == 0 || !slices.Contains(rule.On, Quiet) || !rule.Fires(kind, &Moment{Quiet: true, Value: value}, name) {
+		if touched == 0 || !slices.Contains(rule.On, Quiet) || !rule.Fires(kind, &Moment{Quiet: true, Value: value}, refers) {
 			return
 		}
 		if due, err := sla.Due(rule.Calendar, touched.Time(), rule.After, nil); err == nil && clock.At(due.Due) <= next {
@@ -42,7 +44,7 @@ func Rehearse(rule *Rule, kind *record.Kind, rows []record.Change, caller string
 		for i := range edit {
 			moment.hear(kind, &edit[i], says, caller)
 		}
-		if rule.Fires(kind, moment, name) {
+		if rule.Fires(kind, moment, refers) {
 			times = append(times, edit[0].At.Time())
 		}
 		if person || touched == 0 {

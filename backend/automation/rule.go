@@ -47,6 +47,7 @@ type Rule struct {
 
 // Action is what a rule changes and says.
 type Action struct {
+	File   string            // of the rule or macro in the configuration
 	Status string            // the state to go to, by whatever steps lead there
 	Fields map[string]string // by their names: keys of choices, names of people and teams, texts
 	Tags   []string
@@ -65,14 +66,14 @@ type Moment struct {
 	Value func(field string) []record.Value
 }
 
-// Fires reports whether a rule has something to do at a moment. name gives what people call a record.
-func (r *Rule) Fires(kind *record.Kind, m *Moment, name func(record.ID) string) bool {
+// Fires reports whether a rule has something to do at a moment. refers tells whether a name in the rule means a record.
+func (r *Rule) Fires(kind *record.Kind, m *Moment, refers func(id record.ID, name string) bool) bool {
 	if !slices.Contains(r.Kinds, kind.Name) || !slices.ContainsFunc(r.On, func(on Event) bool { return r.happened(on, m) }) {
 		return false
 	}
 	holds := func(condition record.Condition) bool {
 		definition, known := kind.Field(condition.Field)
-		return known && fulfilled(definition, m.Value(condition.Field), condition.Values, name)
+		return known && fulfilled(definition, m.Value(condition.Field), condition.Values, refers)
 	}
 	for _, condition := range r.If {
 		if !holds(condition) {
@@ -100,13 +101,16 @@ func (r *Rule) happened(on Event, m *Moment) bool {
 }
 
 // fulfilled reports whether a field has one of the values wanted. Of a text, a part is enough.
-func fulfilled(definition record.Definition, values []record.Value, wanted []string, name func(record.ID) string) bool {
+func fulfilled(definition record.Definition, values []record.Value, wanted []string, refers func(record.ID, string) bool) bool {
 	if len(values) == 0 {
 		return slices.Contains(wanted, Nothing)
 	}
 	return slices.ContainsFunc(values, func(value record.Value) bool {
-		said := words(definition.Type, value, name)
+		said := words(definition.Type, value)
 		return slices.ContainsFunc(wanted, func(want string) bool {
+			if definition.Type == record.TypeRef {
+				return refers(value.AsRef(), want)
+			}
 			if isProse(definition) {
 				return strings.Contains(strings.ToLower(said), strings.ToLower(want))
 			}
@@ -120,10 +124,8 @@ func isProse(definition record.Definition) bool {
 }
 
 // words gives a value as files write it.
-func words(kind record.Type, value record.Value, name func(record.ID) string) string {
+func words(kind record.Type, value record.Value) string {
 	switch kind {
-	case record.TypeRef:
-		return name(value.AsRef())
 	case record.TypeFlag:
 		if value.AsFlag() {
 			return "yes"

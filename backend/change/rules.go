@@ -17,6 +17,7 @@ type Rules struct {
 
 // Period is a time for changes, with the assets that it is for as people name them.
 type Period struct {
+	File     string // the configuration file that defines it
 	Key      string // the name of its file
 	Label    string
 	Blackout bool

@@ -90,6 +90,7 @@ type Choice struct {
 
 // Template fills the form of a new ticket.
 type Template struct {
+	File        string            `yaml:"-"`
 	Key         string            `yaml:"-"` // the name of its file
 	Label       string            `yaml:"label"`
 	Kind        string            `yaml:"kind"`
@@ -101,6 +102,7 @@ type Template struct {
 
 // Reply is a text that people send often, with what it changes.
 type Reply struct {
+	File   string            `yaml:"-"`
 	Key    string            `yaml:"-"` // the name of its file
 	Label  string            `yaml:"label"`
 	Kind   string            `yaml:"kind"` // "": every kind that people talk on

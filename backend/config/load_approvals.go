@@ -79,6 +79,7 @@ func (l *loader) approval(d *document, above string, content *approvalFile) *app
 			d.wrong(path, "This names nobody. Say owner, role, team or people.", nil)
 		}
 		made.Groups = append(made.Groups, approval.Asked{
+			File:  d.path,
 			Label: g.Label, Owner: g.Owner, Role: g.Role, Team: g.Team, People: g.People, Quorum: quorum, Advisory: g.Advisory,
 			AssetOwner: g.AssetOwner, Colleagues: g.Colleagues,
 			When: g.When, Over: d.price(path, g.Over, "").Once,

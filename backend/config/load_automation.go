@@ -100,6 +100,7 @@ func (l *loader) action(d *document, kind string, then *actionFile) automation.A
 		d.one("then.status", then.Status, states, "state")
 	}
 	do := automation.Action{
+		File:   d.path,
 		Status: then.Status, Tags: then.Tags, Reply: then.Reply, Note: then.Note,
 		Fields: l.filledInAt(d, "then.fields", kind, then.Fields, l.fieldNames(kind)),
 	}

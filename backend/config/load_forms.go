@@ -98,7 +98,8 @@ func (l *loader) form(file string) {
 	}
 	defer l.keep(d)
 	made := form.Form{
-		Key: keyOf(file), Label: content.Label, Description: content.Description, Services: content.Services, Category: content.Category,
+		File: d.path,
+		Key:  keyOf(file), Label: content.Label, Description: content.Description, Services: content.Services, Category: content.Category,
 		Subcategory: content.Subcategory, Title: content.Title, Currency: content.Currency,
 		Once: cmp.Or(content.PriceWords.Once, "once"), Monthly: cmp.Or(content.PriceWords.Monthly, "monthly"),
 	}
@@ -115,7 +116,9 @@ func (l *loader) form(file string) {
 		made.Questions = append(made.Questions, question)
 	}
 	for _, t := range content.Tasks {
-		made.Tasks = append(made.Tasks, form.Task{Key: t.Key, Label: t.Label, Description: t.Description, Team: t.Team, After: t.After, When: t.When})
+		made.Tasks = append(made.Tasks, form.Task{
+			File: d.path, Key: t.Key, Label: t.Label, Description: t.Description, Team: t.Team, After: t.After, When: t.When,
+		})
 	}
 	made.Done = content.Done
 	made.Approval = l.approval(d, "approval.", content.Approval)

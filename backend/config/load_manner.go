@@ -89,7 +89,9 @@ func (l *loader) manner(file string) {
 	agreements := make([]sla.PartyTarget, len(content.Agreements))
 	for i, a := range content.Agreements {
 		path := fmt.Sprintf("agreements[%d]", i)
-		agreements[i] = sla.PartyTarget{Party: a.Team, Calendar: l.calendarNamed(d, path+".calendar", a.Calendar), Target: d.target(path+".within", a.Within)}
+		agreements[i] = sla.PartyTarget{
+			File: d.path, Party: a.Team, Calendar: l.calendarNamed(d, path+".calendar", a.Calendar), Target: d.target(path+".within", a.Within),
+		}
 		for n, priority := range a.Priorities {
 			l.checkPriority(d, fmt.Sprintf("%s.priorities[%d]", path, n), priority)
 		}

@@ -66,7 +66,8 @@ func (l *loader) recurring(file string) {
 	plan, err := automation.NewPlan(when, calendar)
 	d.fail("days", err)
 	made := automation.Recurring{
-		Key: keyOf(file), Label: content.Label, Kind: content.Kind, Sites: content.Sites, Tags: content.Tags, Plan: plan,
+		File: d.path,
+		Key:  keyOf(file), Label: content.Label, Kind: content.Kind, Sites: content.Sites, Tags: content.Tags, Plan: plan,
 		Fields: l.filledIn(d, content.Kind, content.Fields, l.fieldNames(content.Kind)),
 	}
 	if made.Fields[trait.FieldTitle] == "" {

@@ -13,7 +13,7 @@ import (
 )
 
 func (l *loader) template(file string) {
-	content := Template{Key: keyOf(file)}
+	content := Template{Key: keyOf(file), File: file}
 	d := l.read(file, &content)
 	if d == nil {
 		return
@@ -31,11 +31,14 @@ func (l *loader) template(file string) {
 			file, "Devices with the first release of Holdfast stop following the configuration because of this file. Keep it at templates/kinds/"+path.Base(file)+".",
 		))
 	}
+	for i := range content.Tasks {
+		content.Tasks[i].File = file
+	}
 	l.made.Templates = append(l.made.Templates, content)
 }
 
 func (l *loader) reply(file string) {
-	content := Reply{Key: keyOf(file)}
+	content := Reply{Key: keyOf(file), File: file}
 	d := l.read(file, &content)
 	if d == nil {
 		return

@@ -68,13 +68,11 @@ func (d *Decider) called(r record.Reader, state *record.State, asked *approval.A
 		found = append(found, d.holders(r, asked.Role)...)
 	}
 	if asked.Team != "" {
-		found = append(found, d.members(r, asked.Team)...)
+		found = append(found, d.members(r, asked.File, asked.Team)...)
 	}
 	if len(asked.People) > 0 {
 		found = append(found, d.persons(r, nil, func(person *record.State) bool {
-			return slices.ContainsFunc([]string{people.FieldLogin, people.FieldEmail, people.FieldTitle}, func(field string) bool {
-				return slices.Contains(asked.People, person.Shown(field).AsText())
-			})
+			return d.desk.Refers(person, asked.File, asked.People...)
 		})...)
 	}
 	return found
@@ -104,11 +102,11 @@ func (d *Decider) holders(r record.Reader, role string) []record.ID {
 	})
 }
 
-func (d *Decider) members(r record.Reader, name string) []record.ID {
+func (d *Decider) members(r record.Reader, file, name string) []record.ID {
 	var found []record.ID
 	for _, id := range d.desk.having(people.Team, nil) {
 		team, err := r.Committed(id)
-		if err != nil || team == nil || team.Archived || team.Shown(people.FieldTitle).AsText() != name {
+		if err != nil || team == nil || team.Archived || !d.desk.Refers(team, file, name) {
 			continue
 		}
 		found = append(found, d.team(r, id)...)

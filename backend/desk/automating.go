@@ -41,7 +41,7 @@ func (d *Decider) fired(r record.Reader, e *record.Edit, touched map[record.ID]*
 		moment := momentOf(e, before, state, derived)
 		chain := chainOf(e)
 		for j := range rules {
-			if rules[j].Fires(kind, moment, d.desk.called(r)) {
+			if rules[j].Fires(kind, moment, d.desk.RefersByID(r, rules[j].Do.File)) {
 				run := automation.RunOf(&rules[j], state.ID, e.ID.String(), chain)
 				notes = append(notes, run.Entry(state.ID))
 			}
@@ -216,7 +216,7 @@ func (d *Desk) wishes(kind *record.Kind, label string, do *automation.Action, me
 		value := record.Ref(me)
 		if word != automation.Me || me == (record.ID{}) || field.Type != record.TypeRef {
 			var err error
-			if value, err = d.valueCalled(field, word); err != nil {
+			if value, err = d.valueCalled(field, do.File, word); err != nil {
 				return nil, err
 			}
 		}
@@ -239,14 +239,14 @@ func (d *Desk) wishes(kind *record.Kind, label string, do *automation.Action, me
 }
 
 // valueCalled reads a value as files write it. People, teams and other records go by what they are called.
-func (d *Desk) valueCalled(field record.Definition, word string) (record.Value, error) {
+func (d *Desk) valueCalled(field record.Definition, file, word string) (record.Value, error) {
 	const op = "desk.automate"
 	if word == automation.Nothing {
 		return nil, nil
 	}
 	switch field.Type {
 	case record.TypeRef:
-		found := d.titled(field.Target, word)
+		found := d.Referenced(field.Target, file, word)
 		if len(found) != 1 {
 			return nil, fault.Newf(fault.Invalid, op, "%s: %q names %d records here, and has to name one.", field.Label, word, len(found))
 		}

@@ -78,8 +78,8 @@ type Config struct {
 	Pointing func(record.ID) []record.ID
 	// Having finds the records of a kind that have one of some keys in each field named; nil: there are none.
 	Having func(kind string, wanted map[string][]string) []record.ID
-	// Called finds the records of a kind by what people call them; nil: there are none.
-	Called func(kind, title string) []record.ID
+	// Names resolves the names in the configuration across renames; nil: see currentNames.
+	Names NameHistory
 	// Tentative gives the edits of a record that are not decided yet, oldest first; nil: there are none.
 	Tentative func(record.ID) []*record.Edit
 	// Objects tells whoever takes a step what other records have to say to it: fields that it needs because of them, or why it cannot be taken. It is asked on
@@ -103,7 +103,7 @@ type Desk struct {
 	system     func(record.DeviceID) bool
 	pointing   func(record.ID) []record.ID
 	having     func(kind string, wanted map[string][]string) []record.ID
-	titled     func(kind, title string) []record.ID
+	names      NameHistory
 	tentative  func(record.ID) []*record.Edit
 	windows    func() []change.Window
 	making     turns // a double click asks for the same record twice at once
@@ -121,8 +121,8 @@ func New(c Config) (*Desk, error) {
 	if c.Having == nil {
 		c.Having = func(string, map[string][]string) []record.ID { return nil }
 	}
-	if c.Called == nil {
-		c.Called = func(string, string) []record.ID { return nil }
+	if c.Names == nil {
+		c.Names = currentNames{c.Kinds}
 	}
 	if c.Tentative == nil {
 		c.Tentative = func(record.ID) []*record.Edit { return nil }
@@ -136,7 +136,7 @@ func New(c Config) (*Desk, error) {
 	}
 	return &Desk{
 		store: c.Store, kinds: c.Kinds, rulebook: c.Rulebook, newID: c.NewID, lifecycles: machines, rules: area.RulesOf(), log: c.Log, system: c.System, pointing: c.Pointing,
-		having: c.Having, titled: c.Called, objects: c.Objects, tentative: c.Tentative, windows: c.Windows,
+		having: c.Having, names: c.Names, objects: c.Objects, tentative: c.Tentative, windows: c.Windows,
 	}, nil
 }
 

@@ -196,7 +196,7 @@ func (w *work) make() ([]record.Mutation, error) {
 		c := Creation{Kind: task.Task, ID: taskID(w.request.ID, round, place), Site: w.request.Space.Site(), Elements: map[string][]record.Value{}}
 		c.Fields = map[string]record.Value{
 			task.FieldFor: record.Ref(w.request.ID), task.FieldPlace: record.Integer(begun + int64(place)*int64(time.Second/time.Microsecond)),
-			trait.FieldTitle: record.Text(one.Label), trait.FieldDescription: record.Text(one.Description), trait.FieldTeam: w.team(one.Team),
+			trait.FieldTitle: record.Text(one.Label), trait.FieldDescription: record.Text(one.Description), trait.FieldTeam: w.team(one.File, one.Team),
 		}
 		for _, before := range one.After {
 			c.Elements[task.FieldAfter] = append(c.Elements[task.FieldAfter], record.Ref(taskID(w.request.ID, round, places[before])))
@@ -220,10 +220,10 @@ func (d *Desk) knows(kind, state string) bool {
 }
 
 // team gives the team of a name; where there is none, the one that has the request.
-func (w *work) team(name string) record.Value {
+func (w *work) team(file, name string) record.Value {
 	for _, id := range w.desk.having(people.Team, nil) {
 		team, err := w.reader.Committed(id)
-		if err == nil && name != "" && team != nil && !team.Archived && strings.EqualFold(team.Shown(people.FieldTitle).AsText(), name) {
+		if err == nil && name != "" && team != nil && !team.Archived && w.desk.Refers(team, file, name) {
 			return record.Ref(id)
 		}
 	}

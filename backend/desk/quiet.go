@@ -34,7 +34,7 @@ func (d *Desk) Quiet(r record.Reader, state *record.State, now time.Time) (draft
 	var notes []record.Mutation
 	for i := range rules {
 		rule := &rules[i]
-		if !rule.Fires(kind, moment, d.called(r)) || !slices.Contains(rule.On, automation.Quiet) {
+		if !rule.Fires(kind, moment, d.RefersByID(r, rule.Do.File)) || !slices.Contains(rule.On, automation.Quiet) {
 			continue
 		}
 		run := automation.RunOf(rule, state.ID, "quiet "+touched.Edit.String(), nil)

@@ -72,7 +72,7 @@ func (d *Desk) comingBack(one *automation.Recurring, site string, id record.ID) 
 			if !given {
 				continue
 			}
-			value, err := d.valueCalled(field, word)
+			value, err := d.valueCalled(field, one.File, word)
 			if err != nil {
 				return record.Draft{}, err
 			}

@@ -81,7 +81,7 @@ func (d *Desk) plannedTasks(actor Actor, of record.ID, c Creation) ([]record.Mut
 		if planned.Compulsory {
 			one.Fields[task.FieldCompulsory] = record.Flag(true)
 		}
-		if teams := d.titled(people.Team, planned.Team); planned.Team != "" && len(teams) > 0 {
+		if teams := d.Referenced(people.Team, planned.File, planned.Team); len(teams) > 0 {
 			one.Fields[trait.FieldTeam] = record.Ref(teams[0])
 		}
 		draft, _, err := d.DraftOf(actor, one)

@@ -82,7 +82,11 @@ func (d *Desk) then(state *record.State, c choice) func(time.Time) (*sla.Promise
 func (d *Desk) handled(r record.Reader, state *record.State, former []ticket.Terms) []sla.Event {
 	var events []sla.Event
 	add := func(at time.Time, tie string, what sla.Happening, team record.ID) {
-		events = append(events, sla.Event{At: at, Tie: tie, What: what, Party: partyOf(r, team)})
+		event := sla.Event{At: at, Tie: tie, What: what}
+		if team != (record.ID{}) {
+			event.Party, event.Agreed = d.called(r)(team), d.agreedWith(r, team)
+		}
+		events = append(events, event)
 	}
 	for _, terms := range former {
 		if terms.Team != (record.ID{}) {
@@ -104,16 +108,12 @@ func (d *Desk) handled(r record.Reader, state *record.State, former []ticket.Ter
 	return events
 }
 
-// partyOf gives the name by which agreements know a team.
-func partyOf(r record.Reader, team record.ID) string {
-	if team == (record.ID{}) {
-		return ""
-	}
+// agreedWith tells the agreements that are with a team.
+func (d *Desk) agreedWith(r record.Reader, team record.ID) func(*sla.PartyTarget) bool {
 	state, err := r.Committed(team)
-	if err != nil || state == nil {
-		return ""
+	return func(agreement *sla.PartyTarget) bool {
+		return err == nil && d.Refers(state, agreement.File, agreement.Party)
 	}
-	return state.Shown(trait.FieldTitle).AsText()
 }
 
 // awaitingSince gives since when a ticket waits for a decision that is promised; zero: it does not.
@@ -157,7 +157,8 @@ func (d *Decider) formerTerms(r record.Reader, e *record.Edit, state *record.Sta
 	}
 	promise := d.desk.promiseOf(r, before)
 	if team := before.Shown(trait.FieldTeam).AsRef(); promise != nil && len(promise.Agreements) > 0 && team != state.Shown(trait.FieldTeam).AsRef() {
-		if agreed, _ := promise.For(sla.Agreement, partyOf(r, team)); !agreed.IsZero() {
+		agreed := d.desk.agreedWith(r, team)
+		if slices.ContainsFunc(promise.Agreements, func(one sla.PartyTarget) bool { return agreed(&one) }) {
 			terms.Team, terms.TeamSince = team, before.Fields[trait.FieldTeam].Values[0].When().Time()
 		}
 	}

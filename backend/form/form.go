@@ -3,7 +3,7 @@
 package form
 
 import (
-	"strings"
+	"slices"
 
 	"holdfast/backend/approval"
 )
@@ -51,6 +51,7 @@ type Question struct {
 
 // Form is what people fill in to ask for something.
 type Form struct {
+	File                    string // the configuration file that defines it
 	Key, Label, Description string
 	Services                []string // the names of those that it belongs to
 	Category, Subcategory   string
@@ -65,6 +66,7 @@ type Form struct {
 
 // Task is a part of the work that a request leads to.
 type Task struct {
+	File                    string // the configuration file that defines it
 	Key, Label, Description string // {key} stands for the answer to a question, as in the title
 	Team                    string // by name; "": whoever has the request
 	After                   []string
@@ -77,15 +79,8 @@ const Any = "*"
 // Caller stands among the answers for the name of whoever the request is for, unless a question has that key: {caller} in titles and tasks.
 const Caller = "caller"
 
-// Offers reports whether a form belongs to the service of a name.
-func (f *Form) Offers(service string) bool {
-	for _, name := range f.Services {
-		if name == Any || strings.EqualFold(strings.TrimSpace(name), strings.TrimSpace(service)) {
-			return true
-		}
-	}
-	return false
-}
+// ForAllServices reports whether every service offers the form.
+func (f *Form) ForAllServices() bool { return slices.Contains(f.Services, Any) }
 
 func (q *Question) option(key string) *Option {
 	for i := range q.Options {

@@ -7,7 +7,7 @@ import (
 
 // clock reckons one cycle under every promise that was in force in it. It reports false when nothing is promised at its end.
 func (s *story) clock(c cycle) (Clock, bool, error) {
-	clock := Clock{Metric: c.metric, Party: c.party, Condition: Running, Start: c.from}
+	clock := Clock{Metric: c.metric, PartyName: c.party.name, Condition: Running, Start: c.from}
 	end := s.now
 	switch {
 	case c.unmet:
@@ -28,7 +28,7 @@ func (s *story) clock(c cycle) (Clock, bool, error) {
 		if !c.to.IsZero() {
 			t = t.asOf(c.to)
 		}
-		if promised = t.promises(&clock); !promised {
+		if promised = t.promises(&clock, c.party); !promised {
 			continue
 		}
 		if fixed {
@@ -52,9 +52,17 @@ func (t term) asOf(at time.Time) term {
 	return t
 }
 
-func (t term) promises(clock *Clock) bool {
+// promises reports whether the term has a target for a clock. It gives the clock of an agreement the name of its party.
+func (t term) promises(clock *Clock, with party) bool {
 	if t.event.Promise == nil {
 		return false
+	}
+	if clock.Metric == Agreement {
+		name, agreed := with.nameIn(t.event.Promise)
+		if !agreed {
+			return false
+		}
+		clock.Party = name
 	}
 	target, _ := t.event.Promise.For(clock.Metric, clock.Party)
 	return !target.IsZero()

@@ -53,6 +53,9 @@ type Event struct {
 	// Then gives the promise and the policy's name as they were at an instant: clocks that stopped keep the version of then. Nil: they never changed.
 	Then func(at time.Time) (*Promise, string)
 
+	// Agreed tells, for Handed, whether an agreement is with the party, which it may know by a former name. Nil: the names are equal.
+	Agreed func(*PartyTarget) bool
+
 	Party  string    // for Handed
 	Due    time.Time // for Fixed; zero: released
 	Reason string    // for Fixed
@@ -83,7 +86,8 @@ type Breach struct {
 // Clock is one clock of a ticket. NextUpdate has one for each time that a customer waited; the others have one.
 type Clock struct {
 	Metric    Metric
-	Party     string // for Agreement: with whom
+	Party     string // for Agreement: with whom, as the agreement names them
+	PartyName string // for Agreement: what they are called now
 	Condition Condition
 	Start     time.Time
 	Deadline  Deadline      // under the promise now in force
@@ -154,9 +158,25 @@ func NextDue(events []Event, now time.Time) (time.Time, error) {
 // cycle is one run of a clock; to is zero while it goes on.
 type cycle struct {
 	metric   Metric
-	party    string
+	party    party
 	from, to time.Time
 	unmet    bool // it ended without its goal
+}
+
+// party is a team or supplier that has a ticket.
+type party struct {
+	name   string
+	agreed func(*PartyTarget) bool
+}
+
+// nameIn gives the name by which a promise knows the party, or false when it has no agreement with it.
+func (p party) nameIn(promise *Promise) (string, bool) {
+	for i := 0; promise != nil && i < len(promise.Agreements); i++ {
+		if one := &promise.Agreements[i]; p.agreed == nil && one.Party == p.name || p.agreed != nil && p.agreed(one) {
+			return one.Party, true
+		}
+	}
+	return "", false
 }
 
 // term is the time in which one promise was in force.
@@ -179,7 +199,7 @@ type story struct {
 	withdrawn  bool
 	doneAt     time.Time
 	openCycles map[Metric]int // index into cycles
-	party      string         // who has the ticket now, by agreement or not
+	party      party          // who has the ticket now, by agreement or not
 	fixed      Event          // the last that set when it is due; without Due: none does
 }
 
@@ -238,7 +258,7 @@ func (s *story) add(e Event) {
 		s.end(Approval, e.At)
 	case Handed:
 		s.end(Agreement, e.At)
-		s.party = e.Party
+		s.party = party{e.Party, e.Agreed}
 		s.handOver(e.At)
 	case Fixed:
 		s.fixed = e
@@ -262,7 +282,7 @@ func (s *story) keepInformed(at time.Time) {
 }
 
 func (s *story) handOver(at time.Time) {
-	if s.party != "" && !s.done {
+	if s.party.name != "" && !s.done {
 		s.begin(Agreement, at)
 	}
 }

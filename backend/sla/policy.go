@@ -34,6 +34,7 @@ type Promise struct {
 
 // PartyTarget is what a team or a supplier has agreed to: how long it may have a ticket.
 type PartyTarget struct {
+	File     string // the configuration file that defines it
 	Party    string
 	Calendar *Calendar
 	Target   Target

@@ -7,4 +7,5 @@ type Planned struct {
 	Team        string `yaml:"team"` // its name; "": that of the record
 	Part        string `yaml:"part"`
 	Compulsory  bool   `yaml:"compulsory"`
+	File        string `yaml:"-"` // the configuration file that defines it
 }

@@ -20,7 +20,7 @@ var pure = []string{
 	"./backend/visit/...", "./backend/handover/...", "./backend/trait/...", "./backend/link/...", "./backend/impact/...", "./backend/area/...",
 	"./backend/stocktake/...", "./backend/supply/...", "./backend/meeting/...", "./backend/icalendar/...",
 	"./backend/bia/...", "./backend/plan/...", "./backend/major/...", "./backend/outage/...", "./backend/alert/...", "./backend/check/...",
-	"./backend/connection/...", "./backend/mail/...", "./backend/notice/...", "./backend/rota/...",
+	"./backend/connection/...", "./backend/mail/...", "./backend/notice/...", "./backend/rota/...", "./backend/reference/...",
 	"./backend/figure/...", "./backend/finance/...", "./backend/relation/...",
 	"./backend/contract/...", "./backend/licence/...", "./backend/supplier/...", "./backend/depreciation/...",
 	"./backend/exchange/dates/...", "./backend/exchange/markup/...", "./backend/exchange/vocabulary/...", "./backend/exchange/tabular/...",

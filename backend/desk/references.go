@@ -1,0 +1,98 @@
+package desk
+
+import (
+	"slices"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/asset"
+	"holdfast/backend/core/clock"
+	"holdfast/backend/people"
+	"holdfast/backend/record"
+	"holdfast/backend/reference"
+	"holdfast/backend/trait"
+)
+
+// NameHistory knows what records are and were called. It is safe for concurrent use.
+type NameHistory interface {
+	// OfRecord lists the names of one record.
+	OfRecord(state *record.State) []reference.Tenure
+	// OfName lists who had a name among the records of a kind that are not archived.
+	OfName(kind, name string) []reference.Tenure
+	// Published gives the time since which a file contains a name.
+	Published(name reference.Name) clock.Stamp
+}
+
+// NameFields lists the fields by which the configuration may name a record of a kind.
+func NameFields(kinds record.Catalogue, kind string) []string {
+	definition, known := kinds.Kind(kind)
+	switch {
+	case !known:
+		return nil
+	case kind == people.Person:
+		return []string{definition.Title, people.FieldLogin, people.FieldEmail}
+	case kind == asset.Asset:
+		return []string{definition.Title, asset.FieldTag, trait.FieldNumber}
+	}
+	return []string{definition.Title}
+}
+
+// currentNames is the NameHistory of a desk that was given none: it knows only what a record at hand is called now.
+type currentNames struct{ kinds record.Catalogue }
+
+func (c currentNames) OfRecord(state *record.State) []reference.Tenure {
+	return reference.Tenures(state, NameFields(c.kinds, state.Kind), nil)
+}
+
+func (currentNames) OfName(string, string) []reference.Tenure { return nil }
+
+func (currentNames) Published(reference.Name) clock.Stamp { return 0 }
+
+// Refers reports whether one of the names in a configuration file means a record, which may be nil.
+func (d *Desk) Refers(state *record.State, file string, names ...string) bool {
+	if state == nil || len(names) == 0 {
+		return false
+	}
+	own := d.names.OfRecord(state)
+	return slices.ContainsFunc(names, func(name string) bool {
+		if id, err := uuid.Parse(name); err == nil && id == state.ID {
+			return true
+		}
+		key := reference.Key(name)
+		tenures := slices.DeleteFunc(slices.Clone(own), func(t reference.Tenure) bool { return t.Key != key })
+		if len(tenures) == 0 {
+			return false
+		}
+		for _, other := range d.names.OfName(state.Kind, name) {
+			if other.Record != state.ID { // the lists may lag behind the state at hand
+				tenures = append(tenures, other)
+			}
+		}
+		return slices.Contains(d.resolve(tenures, reference.Name{File: file, Text: name}), state.ID)
+	})
+}
+
+// Referenced gives the records of a kind that a name in a configuration file means.
+func (d *Desk) Referenced(kind, file, name string) []record.ID {
+	if id, err := uuid.Parse(name); err == nil {
+		if state, err := d.store.View(id); err == nil && state != nil && state.Kind == kind {
+			return []record.ID{id}
+		}
+	}
+	if reference.Key(name) == "" {
+		return nil
+	}
+	return d.resolve(d.names.OfName(kind, name), reference.Name{File: file, Text: name})
+}
+
+func (d *Desk) resolve(tenures []reference.Tenure, name reference.Name) []record.ID {
+	return reference.Resolve(tenures, func() clock.Stamp { return d.names.Published(name) })
+}
+
+// RefersByID is Refers for the conditions of a rule, which hold ids.
+func (d *Desk) RefersByID(r record.Reader, file string) func(id record.ID, name string) bool {
+	return func(id record.ID, name string) bool {
+		state, err := r.Committed(id)
+		return err == nil && d.Refers(state, file, name)
+	}
+}
