@@ -19,7 +19,9 @@ type ChangeBrief struct {
 
 // surroundings gives what changes are held against from now on; it is gathered when it is first needed.
 func (v *Services) surroundings() func() *change.Surroundings {
-	return sync.OnceValue(func() *change.Surroundings { return SurroundingsOf(v.Desk, v.Tables, v.Config.Words().Changes(), v.Now()) })
+	return sync.OnceValue(func() *change.Surroundings {
+		return SurroundingsOf(v.Desk, v.Tables, v.Config.Words().Changes(), v.Now())
+	})
 }
 
 // briefOf gives nil for what is no change.

@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/notice"
 	"holdfast/backend/people"
 	"holdfast/backend/query"
+	"holdfast/backend/rota"
 	"holdfast/backend/trait"
 )
 
@@ -28,7 +29,7 @@ type Notifications struct {
 type Notification struct {
 	ID       string    `json:"id" doc:"stays the same, so that nobody is told twice"`
 	Record   Ref       `json:"record"`
-	Occasion string    `json:"occasion" enum:"assigned,reply,mention,approval,call_out"`
+	Occasion string    `json:"occasion" enum:"assigned,reply,mention,approval,call_out,shifts"`
 	By       string    `json:"by"`
 	At       time.Time `json:"at"`
 }
@@ -66,6 +67,11 @@ func (r *reading) touchingMe() (rows []query.Row) {
 			if row, listed := r.Tables.Row(id); listed && r.now.Sub(row.Changed.Time()) < newsTime {
 				rows = append(rows, row)
 			}
+		}
+	}
+	for _, id := range r.Tables.For(rota.Kind).Having(nil) { // also those that somebody has just left
+		if row, listed := r.Tables.Row(id); listed {
+			rows = append(rows, row)
 		}
 	}
 	slices.SortFunc(rows, func(a, b query.Row) int {

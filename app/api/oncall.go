@@ -5,11 +5,17 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
 
+	"holdfast/backend/core/fault"
+	"holdfast/backend/desk"
 	"holdfast/backend/icalendar"
+	"holdfast/backend/people"
+	"holdfast/backend/record"
 	"holdfast/backend/rota"
 	"holdfast/backend/sla"
 )
@@ -27,6 +33,9 @@ type RotaView struct {
 	Zone   string      `json:"zone" doc:"the one that counts: UTC where the rota's own is unknown"`
 	Chain  []Ref       `json:"chain" doc:"who would be called now, one after the other"`
 	Shifts []ShiftView `json:"shifts"`
+
+	Members   []Ref      `json:"members" doc:"the active ones in their order, as last edited"`
+	ChangesAt *time.Time `json:"changesAt,omitempty" doc:"the hand-over from which the last edit applies, while that lies ahead"`
 }
 
 // ShiftView is a time on call.
@@ -39,8 +48,17 @@ type ShiftView struct {
 // OnCallCalendarPath gives all shifts as iCalendar.
 const OnCallCalendarPath = "/on-call.ics"
 
+type rotationOrderInput struct {
+	ByID
+	Body struct {
+		Members []string `json:"members" minItems:"1" doc:"ids; members who are left out follow in their present order"`
+	}
+}
+
 func (s *server) registerOnCall(api huma.API) {
 	operation(api, http.MethodGet, "/on-call", "on-call", "Who is on call", read(s, (*reading).onCall))
+	operation(api, http.MethodPut, "/on-call/{id}/order", "set-rota-order", "Set the order in which a rota's members take turns",
+		read(s, (*reading).setRotationOrder))
 	fetching(api, OnCallCalendarPath, "on-call-calendar", "Shifts from a month ago to half a year ahead", "text/calendar", laidOut(s, (*reading).onCallCalendar))
 }
 
@@ -52,8 +70,15 @@ func (r *reading) onCallBetween(from, to time.Time) OnCall {
 	view := OnCall{Rotas: []RotaView{}}
 	var all []rota.Shift
 	for _, state := range r.shelf.All(rota.Kind, nil) {
-		turns := r.shelf.Rota(state)
-		one := RotaView{Rota: r.linked(state.ID), Zone: turns.First.Location().String(), Chain: []Ref{}, Shifts: []ShiftView{}}
+		turns := r.shelf.Rota(state, r.now)
+		latest := turns.Latest()
+		one := RotaView{Rota: r.linked(state.ID), Zone: latest.First.Location().String(), Chain: []Ref{}, Shifts: []ShiftView{}, Members: []Ref{}}
+		for _, person := range latest.Members {
+			one.Members = append(one.Members, *r.ref(person))
+		}
+		if latest.From.After(r.now) {
+			one.ChangesAt = &latest.From
+		}
 		for _, person := range turns.Chain(r.now) {
 			one.Chain = append(one.Chain, *r.ref(person))
 		}
@@ -65,6 +90,33 @@ func (r *reading) onCallBetween(from, to time.Time) OnCall {
 	nobody, several := rota.Coverage(all, from, to)
 	view.Gaps, view.Overlaps = nobodysShifts(nobody), nobodysShifts(several)
 	return view
+}
+
+func (r *reading) setRotationOrder(ctx context.Context, in *rotationOrderInput) (RecordView, error) {
+	state, err := r.find(ctx, rota.Kind, in.ID)
+	if err != nil {
+		return RecordView{}, err
+	}
+	order, err := parseIDs(in.Body.Members)
+	if err != nil {
+		return RecordView{}, err
+	}
+	for i, id := range order {
+		if !slices.Contains(state.Refs(people.FieldMembers), id) || slices.Contains(order[:i], id) {
+			return RecordView{}, fault.New(fault.Invalid, "api.setRotationOrder", "The order can name only members of the rota, each of them once.")
+		}
+	}
+	edit := desk.Intent{Record: state.ID, Mutations: []record.Mutation{state.Setting(rota.FieldOrder, rota.Order(order))}}
+	return r.made(r.Desk.Change(ctx, r.Actor, edit))
+}
+
+// rotationOrder names the members in a value of rota.FieldOrder.
+func (v *Services) rotationOrder(value record.Value) string {
+	var names []string
+	for _, id := range rota.OrderIn(value) {
+		names = append(names, v.Desk.NameOf(id))
+	}
+	return strings.Join(names, ", ")
 }
 
 func nobodysShifts(spans []sla.Span) []ShiftView {

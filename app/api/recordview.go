@@ -18,6 +18,7 @@ import (
 	"holdfast/backend/problem"
 	"holdfast/backend/query"
 	"holdfast/backend/record"
+	"holdfast/backend/rota"
 	"holdfast/backend/ticket"
 	"holdfast/backend/trait"
 	"holdfast/backend/visit"
@@ -223,6 +224,8 @@ func (v *Services) derived(kind string, definition record.Definition) bool {
 		return v.Kinds.Has(kind, trait.Approved)
 	case governance.FieldReportBy:
 		return kind == governance.KindBreach
+	case rota.FieldSchedule:
+		return kind == rota.Kind
 	case problem.FieldKnownError:
 		return kind == problem.Problem
 	case contract.FieldNoticeUntil, contract.FieldYearly, contract.FieldReminded:
@@ -290,6 +293,9 @@ func (v *Services) display(kind string, definition record.Definition, value reco
 	case record.TypeInstant:
 		return value.AsInstant().Time().Format(time.RFC3339)
 	case record.TypeEntry:
+		if definition.Name == rota.FieldOrder {
+			return v.rotationOrder(value)
+		}
 		return entryWords(value)
 	case record.TypeLink:
 		return v.linkWords(value)

@@ -81,7 +81,7 @@ func (c *Connector) lead(ctx context.Context) {
 	defer running.Wait()
 	defer resign()
 	for _, round := range []func(context.Context) error{
-		crew.muster, c.reseal, leavers.look, c.callOut, news.follow, c.issueReports,
+		crew.muster, c.reseal, leavers.look, c.recordSchedules, c.callOut, news.follow, c.issueReports,
 		c.whenChanged(c.followAccess, governance.KindGrant, governance.KindCampaign, people.Person),
 		c.whenChanged(c.rerouteApprovals, people.Person),
 		c.whenChanged(c.noteControls, governance.KindControl, governance.KindEvidence),
@@ -101,6 +101,14 @@ func (c *Connector) repeat(ctx context.Context, round func(context.Context) erro
 			wait = retryMax
 		}
 	}
+}
+
+func (c *Connector) recordSchedules(ctx context.Context) error {
+	drafts, err := c.desk.RotaUpdates(c.Services.Now())
+	if err != nil {
+		return err
+	}
+	return c.agree(ctx, drafts...)
 }
 
 func (c *Connector) callOut(ctx context.Context) error {

@@ -18,8 +18,8 @@ import (
 )
 
 // Rota reads one with its covers.
-func (s *Shelf) Rota(state *record.State) rota.Rota {
-	return rota.Of(state, s.Naming(rota.KindCover, rota.FieldRota, state.ID), s.One)
+func (s *Shelf) Rota(state *record.State, now time.Time) rota.Rota {
+	return rota.Of(state, s.Naming(rota.KindCover, rota.FieldRota, state.ID), s.One, now)
 }
 
 // CallOuts gives the system's edits that call somebody for the grave incidents that nobody has taken. What is older than its rota calls nobody.
@@ -29,7 +29,7 @@ func (d *Desk) CallOuts(now time.Time) (drafts []record.Draft, err error) {
 	// A team's own goes before those for everybody.
 	slices.SortStableFunc(rotas, func(a, b *record.State) int { return len(b.Shown(trait.FieldTeam)) - len(a.Shown(trait.FieldTeam)) })
 	for _, state := range rotas {
-		turns := shelf.Rota(state)
+		turns := shelf.Rota(state, now)
 		if len(turns.Chain(now)) == 0 {
 			continue
 		}
@@ -39,7 +39,7 @@ func (d *Desk) CallOuts(now time.Time) (drafts []record.Draft, err error) {
 			}
 			settled[incident.ID] = true
 			calls, last := callsOn(incident)
-			if person := shelf.One(turns.Next(calls, last, now)); person != nil {
+			if person := shelf.One(turns.Next(calls, last, now)); person != nil && people.Works(person) {
 				drafts = append(drafts, callOut(incident, person, state, calls))
 			}
 		}

@@ -36,6 +36,7 @@ func (d *Desk) complete(actor Actor, kind *record.Kind, c *Creation) error {
 	if actor.Person == (record.ID{}) && c.Action != ActionImport && d.IsInactive(fields[trait.FieldAssignee].AsRef()) {
 		delete(fields, trait.FieldAssignee) // it then shows among the unassigned records, where somebody sees it
 	}
+	withMemberOrder(c)
 	if kind.Name == governance.KindGrant && len(fields[trait.FieldTitle]) == 0 {
 		right, holder := fields[governance.FieldRight].AsRef(), fields[governance.FieldHolder].AsRef()
 		fields[trait.FieldTitle] = record.Text(governance.GrantTitle(d.NameOf(right), d.NameOf(holder)))

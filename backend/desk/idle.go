@@ -67,7 +67,7 @@ func (d *Decider) idle(r record.Reader, e *record.Edit, received clock.Stamp) (b
 		return heardBefore(state, e), nil
 	case ActionCorrelate:
 		return correlatedBefore(r, e)
-	case ActionMail, ActionPortal, ActionKeep, ActionDirectory, ActionLeaver, ActionCallOut, ActionIssue, ActionAccess:
+	case ActionMail, ActionPortal, ActionKeep, ActionDirectory, ActionLeaver, ActionCallOut, ActionSchedule, ActionIssue, ActionAccess:
 		return overtaken(state, e), nil
 	case ActionForward:
 		return pointless(r, state)

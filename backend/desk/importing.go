@@ -20,7 +20,7 @@ type receiving struct {
 // Consequences settles, beside what follows from any edit, what time has done already to the tickets that an import brings: promises that are broken, and
 // resolved ones whose days are over. Thousands may come at once, and none of them needs an edit of its own for that.
 func (d receiving) Consequences(r record.Reader, e *record.Edit, touched map[record.ID]*record.State) []record.Mutation {
-	derived := d.Decider.Consequences(r, e, touched)
+	derived := append(d.Decider.Consequences(r, e, touched), d.rescheduled(r, e, touched)...)
 	if e.Action != ActionImport {
 		return derived
 	}

@@ -17,6 +17,7 @@ const (
 	ActionLeaver    = "leaver"
 	ActionAccess    = "access"
 	ActionIssue     = "issue"
+	ActionSchedule  = "schedule"
 	ActionCallOut   = "call_out"
 )
 

@@ -6,7 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"holdfast/backend/core/clock"
 	"holdfast/backend/record"
+	"holdfast/backend/rota"
 	"holdfast/backend/ticket"
 	"holdfast/backend/trait"
 	"holdfast/backend/workflow"
@@ -19,6 +21,7 @@ const (
 	Mention  = "mention"
 	Approval = "approval"
 	Clock    = "clock"
+	Shifts   = "shifts"   // of a rota have changed
 	CallOut  = "call_out" // nobody can switch it off, and it knows no quiet hours
 )
 
@@ -77,6 +80,7 @@ func On(state *record.State, phase string) []Notice {
 		all.ofCaller(state, phase)
 	}
 	all.ofConversation(state)
+	all.ofSchedule(state)
 	assignee := state.Ref(trait.FieldAssignee)
 	if phase == string(workflow.Open) {
 		all.tell(Notice{Origin: state.Origin(trait.FieldAssignee), Occasion: Assigned}, assignee)
@@ -125,6 +129,16 @@ func (all *notices) ofOutcome(state *record.State, phase string, caller record.I
 func ofEntry(item record.Item, occasion string) Notice {
 	text, _ := trait.Said(item.Value)
 	return Notice{Origin: item.Origin, Occasion: occasion, Text: text, Mailed: item.Value.AsNamed()[trait.ItemMailed].AsFlag(), Item: item.ID}
+}
+
+// ofSchedule tells those whose on-call shifts an edit has changed, as of the instant at which it was recorded.
+func (all *notices) ofSchedule(state *record.State) {
+	for _, version := range rota.Versions(state) {
+		zone := version.First.Location()
+		n := Notice{Origin: version.Item.Origin, Occasion: Shifts, Item: version.Item.ID}
+		n.At, n.Text = clock.At(version.Made), version.From.In(zone).Format("2006-01-02 15:04")+" ("+zone.String()+")"
+		all.tell(n, version.Affected...)
+	}
 }
 
 func (all *notices) ofConversation(state *record.State) {

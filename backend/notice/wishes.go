@@ -19,7 +19,7 @@ const (
 
 // Wishes say how somebody wants to be told. The zero value wants everything at once.
 type Wishes struct {
-	Off        []string `json:"off" doc:"such as mail:assigned. Ways: mail, system, window. Occasions: assigned, reply, mention, approval, clock"`
+	Off        []string `json:"off" doc:"such as mail:assigned. Ways: mail, system, window. Occasions: assigned, reply, mention, approval, clock, shifts"`
 	QuietFrom  string   `json:"quietFrom" pattern:"^(([01][0-9]|2[0-3]):[0-5][0-9])?$"`
 	QuietUntil string   `json:"quietUntil" pattern:"^(([01][0-9]|2[0-3]):[0-5][0-9])?$"`
 	Zone       string   `json:"zone" doc:"of the quiet hours, such as Europe/Berlin"`

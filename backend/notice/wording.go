@@ -33,6 +33,10 @@ var usual = map[string]struct{ english, german string }{
 	Mention:  {"{by} mentions you in an internal note:\n\n{text}", "{by} erwähnt Sie in einer internen Notiz:\n\n{text}"},
 	Approval: {"{number} waits for your approval.\n\n{text}", "{number} wartet auf Ihre Genehmigung.\n\n{text}"},
 	Clock:    {"The time for {number} is running out.", "Die Frist für {number} läuft ab."},
+	Shifts: {
+		"Your on-call shifts in “{title}” change from {text}. See Monitoring → On call in Holdfast for the new schedule.",
+		"Ihre Schichten in der Bereitschaft „{title}“ ändern sich ab {text}. Den neuen Plan finden Sie in Holdfast unter Bereitschaft.",
+	},
 	CallOut: {
 		"You are called out: nobody has taken {number}. Take it, in Holdfast or by any reply to this mail, or the next person is called.\n\n{text}",
 		"Sie werden gerufen: Niemand hat {number} übernommen. Übernehmen Sie in Holdfast oder mit einer Antwort, sonst wird weitergerufen.\n\n{text}",

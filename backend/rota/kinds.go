@@ -21,6 +21,8 @@ const (
 	FieldPriority = "call_priority" // empty: the highest only
 	FieldMinutes  = "escalate_minutes"
 	FieldFallback = "called_last"
+	FieldOrder    = "member_order"
+	FieldSchedule = "shift_schedule" // the versions of the rotation, which the leader records
 	FieldRota     = "of_rota"
 )
 
@@ -29,6 +31,8 @@ func Kinds() []record.Kind {
 	return []record.Kind{
 		trait.Compose(record.Kind{Name: Kind, Label: "Rota", Shared: true, Title: trait.FieldTitle, Like: "ticket", Curated: true, Fields: []record.Definition{
 			{Name: people.FieldMembers, Label: "Members", Rule: record.RuleSet, Type: record.TypeRef, Target: people.Person},
+			{Name: FieldOrder, Label: "Rotation order", Rule: record.RuleRegister, Type: record.TypeEntry},
+			{Name: FieldSchedule, Label: "Shift schedule", Rule: record.RuleList, Type: record.TypeEntry},
 			{Name: FieldFirst, Label: "First hand-over", Rule: record.RuleRegister, Type: record.TypeInstant, Required: true},
 			{Name: FieldDays, Label: "Days of a turn", Rule: record.RuleRegister, Type: record.TypeInteger},
 			{Name: FieldHours, Label: "Hours each day", Rule: record.RuleRegister, Type: record.TypeInteger},

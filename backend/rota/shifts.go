@@ -1,7 +1,6 @@
 package rota
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -17,61 +16,70 @@ type Shift struct {
 	From, To time.Time
 }
 
-// Rota has its members take turns by the clock on the wall.
+// Rota is a schedule with its covers and its escalation.
 type Rota struct {
-	Members  []record.ID
-	First    time.Time // in the rota's zone
-	Days     int       // of a turn, 1 or more
-	Hours    int       // of each day, 1 to 24
-	Covers   []Shift   // a later one goes before an earlier one
+	Schedule Schedule
+	Covers   []Shift // a later one goes before an earlier one
 	Fallback record.ID
 	Patience time.Duration
 }
 
-// Of reads a rota. Those of its members who still work take turns by the alphabet. An unknown zone is UTC.
-func Of(state *record.State, covers []*record.State, person func(record.ID) *record.State) Rota {
-	number := func(field string, usual, most int64) int {
-		return int(min(cmp.Or(max(state.Integer(field), 0), usual), most))
-	}
-	zone, _ := time.LoadLocation(state.Text(people.FieldZone))
+// Of reads a rota, including the edits that its recorded schedule does not have yet. Nobody who is inactive is on call at now or later.
+func Of(state *record.State, covers []*record.State, person People, now time.Time) Rota {
 	r := Rota{
-		First: state.Time(FieldFirst).In(cmp.Or(zone, time.UTC)), Days: number(FieldDays, 7, 366), Hours: number(FieldHours, 24, 24),
-		Fallback: state.Ref(FieldFallback), Patience: time.Duration(number(FieldMinutes, 15, 24*60)) * time.Minute,
+		Schedule: ScheduleOf(state, person).Following(state, person, lastEdited(state, person, now)),
+		Patience: time.Duration(bounded(state.Integer(FieldMinutes), 15, 24*60)) * time.Minute,
 	}
-	r.Members = slices.DeleteFunc(state.Refs(people.FieldMembers), func(id record.ID) bool { return person(id) == nil || !people.Works(person(id)) })
-	slices.SortStableFunc(r.Members, func(a, b record.ID) int {
-		return cmp.Compare(person(a).Text(people.FieldTitle), person(b).Text(people.FieldTitle))
-	})
+	if fallback := state.Ref(FieldFallback); person.active(fallback) {
+		r.Fallback = fallback
+	}
 	for _, cover := range covers {
-		r.Covers = append(r.Covers, Shift{cover.Ref(people.FieldPerson), cover.Time(trait.FieldStart), cover.Time(trait.FieldEnd)})
+		shift := Shift{cover.Ref(people.FieldPerson), cover.Time(trait.FieldStart), cover.Time(trait.FieldEnd)}
+		if who := person(shift.Person); who != nil && !people.Works(who) {
+			shift.To = earlier(shift.To, activityChanged(who, now))
+		}
+		r.Covers = append(r.Covers, shift)
 	}
 	return r
 }
 
+// lastEdited gives the instant from which unrecorded edits count. One that is not committed yet can take effect now at the earliest.
+func lastEdited(state *record.State, person People, now time.Time) time.Time {
+	if state.Pending > 0 {
+		return now
+	}
+	last := earlier(state.Changed.At.Time(), now)
+	for _, id := range state.Refs(people.FieldMembers) {
+		if member := person(id); member != nil {
+			last = later(last, activityChanged(member, now))
+		}
+	}
+	return last
+}
+
+// activityChanged gives when a person was last deactivated, archived or reactivated; never later than now.
+func activityChanged(person *record.State, now time.Time) time.Time {
+	if person.Fields[people.FieldActive].Pending || person.Fields[record.FieldArchived].Pending {
+		return now
+	}
+	return earlier(max(person.Origin(people.FieldActive).At, person.Origin(record.FieldArchived).At).Time(), now)
+}
+
+// Latest gives the version that applies once all edits have taken effect.
+func (r *Rota) Latest() *Version { return &r.Schedule[len(r.Schedule)-1] }
+
 // Shifts gives those that touch a time, whole and in order.
-func (r *Rota) Shifts(from, to time.Time) (shifts []Shift) {
-	first, wall := sla.DateOf(r.First), sla.Always(r.First.Location())
-	at := func(day, hours int) time.Time {
-		hours += r.First.Hour()
-		return wall.At(first.Add(day+hours/24), hours%24*3600+r.First.Minute()*60)
-	}
-	days := 1
-	if r.Hours == 24 {
-		days = r.Days
-	}
-	before := max(first.DaysUntil(sla.DateOf(from.In(r.First.Location())))-1, 0)
-	for day := before - before%days; len(r.Members) > 0 && at(day, 0).Before(to); day += days {
-		shifts = append(shifts, Shift{r.Members[day/r.Days%len(r.Members)], at(day, 0), at(day+days-1, r.Hours)})
-	}
+func (r *Rota) Shifts(from, to time.Time) []Shift {
+	shifts := r.Schedule.Shifts(from, to)
 	for _, cover := range r.Covers {
 		shifts = covered(shifts, cover)
 	}
-	return slices.DeleteFunc(shifts, func(s Shift) bool { return !s.To.After(from) || !s.From.Before(to) })
+	return touching(shifts, from, to)
 }
 
 func covered(shifts []Shift, cover Shift) (after []Shift) {
 	for _, s := range shifts {
-		from, to := slices.MaxFunc([]time.Time{s.From, cover.From}, time.Time.Compare), slices.MinFunc([]time.Time{s.To, cover.To}, time.Time.Compare)
+		from, to := later(s.From, cover.From), earlier(s.To, cover.To)
 		if from.Before(to) {
 			after = append(after, Shift{s.Person, s.From, from}, Shift{cover.Person, from, to}, Shift{s.Person, to, s.To})
 		} else {
@@ -87,8 +95,10 @@ func (r *Rota) Chain(now time.Time) (chain []record.ID) {
 	if len(shifts) == 0 {
 		return nil
 	}
-	next := slices.Index(r.Members, shifts[0].Person) + 1
-	for _, person := range slices.Concat([]record.ID{shifts[0].Person}, r.Members[next:], r.Members[:next], []record.ID{r.Fallback}) {
+	version := r.Schedule.at(now)
+	members := slices.DeleteFunc(slices.Clone(version.Members), func(id record.ID) bool { return slices.Contains(version.Absent, id) })
+	next := slices.Index(members, shifts[0].Person) + 1
+	for _, person := range slices.Concat([]record.ID{shifts[0].Person}, members[next:], members[:next], []record.ID{r.Fallback}) {
 		if person != (record.ID{}) && !slices.Contains(chain, person) {
 			chain = append(chain, person)
 		}
@@ -118,10 +128,10 @@ func Coverage(shifts []Shift, from, to time.Time) (nobody, several []sla.Span) {
 	for _, s := range append(shifts, Shift{From: to, To: to}) {
 		if s.From.After(reached) {
 			nobody = append(nobody, sla.Span{From: reached, To: s.From})
-		} else if until := slices.MinFunc([]time.Time{reached, s.To}, time.Time.Compare); until.After(s.From) && until.After(from) {
+		} else if until := earlier(reached, s.To); until.After(s.From) && until.After(from) {
 			several = append(several, sla.Span{From: s.From, To: until})
 		}
-		reached = slices.MaxFunc([]time.Time{reached, s.To}, time.Time.Compare)
+		reached = later(reached, s.To)
 	}
 	return nobody, several
 }

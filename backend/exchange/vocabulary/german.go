@@ -109,6 +109,8 @@ var germanWords = map[string]string{
 	"customer":            `Kunde`,
 	"customer_groups":     `Abteilungen oder Mail-Domains`,
 	"customer_contacts":   `Ansprechpersonen`,
+	"member_order":        `Reihenfolge`,
+	"shift_schedule":      `Schichtplan`,
 	"of_rota":             `Bereitschaft`,
 	"called_last":         `Zuletzt gerufen`,
 	"escalate_minutes":    `Minuten bis zum nächsten Ruf`,

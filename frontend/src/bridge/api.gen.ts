@@ -2206,6 +2206,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/on-call/{id}/order": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /** Set the order in which a rota's members take turns */
+        put: operations["set-rota-order"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/opened": {
         parameters: {
             query?: never;
@@ -5394,6 +5411,8 @@ export interface components {
             pending: boolean;
             /** @description the signature and the history below a mail */
             quoted?: string;
+            /** @description the same, rendered and sanitised */
+            quotedHtml?: string;
             /** @description its author took it back; somebody may have read it */
             takenBack?: boolean;
             text: string;
@@ -6979,7 +6998,7 @@ export interface components {
             /** @description stays the same, so that nobody is told twice */
             id: string;
             /** @enum {string} */
-            occasion: "assigned" | "reply" | "mention" | "approval" | "call_out";
+            occasion: "assigned" | "reply" | "mention" | "approval" | "call_out" | "shifts";
             record: components["schemas"]["Ref"];
         };
         Notifications: {
@@ -7938,10 +7957,21 @@ export interface components {
         RotaView: {
             /** @description who would be called now, one after the other */
             chain: components["schemas"]["Ref"][] | null;
+            /**
+             * Format: date-time
+             * @description the hand-over from which the last edit applies, while that lies ahead
+             */
+            changesAt?: string;
+            /** @description the active ones in their order, as last edited */
+            members: components["schemas"]["Ref"][] | null;
             rota: components["schemas"]["LinkedView"];
             shifts: components["schemas"]["ShiftView"][] | null;
             /** @description the one that counts: UTC where the rota's own is unknown */
             zone: string;
+        };
+        RotationOrderInputBody: {
+            /** @description ids; members who are left out follow in their present order */
+            members: string[] | null;
         };
         RoundView: {
             /** Format: date-time */
@@ -9004,7 +9034,7 @@ export interface components {
             ticket?: components["schemas"]["Ref"];
         };
         Wishes: {
-            /** @description such as mail:assigned. Ways: mail, system, window. Occasions: assigned, reply, mention, approval, clock */
+            /** @description such as mail:assigned. Ways: mail, system, window. Occasions: assigned, reply, mention, approval, clock, shifts */
             off: string[] | null;
             quietFrom: string;
             quietUntil: string;
@@ -13518,6 +13548,41 @@ export interface operations {
             };
         };
     };
+    "set-rota-order": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RotationOrderInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecordView"];
+                };
+            };
+            /** @description What went wrong, with a sentence for people */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     opened: {
         parameters: {
             query?: never;
@@ -14809,7 +14874,7 @@ export interface operations {
             query?: {
                 /** @description of the dates, and of what the document says itself */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; this computer's zone when it is left out */
+                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
                 words?: string[] | null;

@@ -13,5 +13,7 @@ export const connectionQueries = {
 export const connectionApi = {
   setSecret: (id: string, secret = '') =>
     call<Described<'ConnectionSecret'>>('POST', to('/connections/{id}/secret', { id }), { body: { secret } }),
+  setRotaOrder: (id: string, members: readonly string[]) =>
+    call<Described<'RecordView'>>('PUT', to('/on-call/{id}/order', { id }), { body: { members } }),
   setWishes: (body: Described<'Wishes'>) => call<Described<'Wishes'>>('PUT', to('/notifications/wishes'), { body }),
 };

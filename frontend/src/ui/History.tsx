@@ -53,6 +53,7 @@ function hasWords(row: HistoryRow): boolean {
     row.field !== '' &&
     row.field !== 'phases' &&
     row.field !== 'billing_history' &&
+    row.field !== 'shift_schedule' &&
     shown(row.fromDisplay, row.from) + shown(row.toDisplay, row.to) !== ''
   );
 }

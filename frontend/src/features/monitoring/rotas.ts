@@ -2,6 +2,7 @@ import { IconPhoneCall, IconReplace } from '@tabler/icons-react';
 import { siteZone } from '@/lib/zone';
 import { below, type ShownKind } from '@/ui/feature';
 import { Shifts } from './OnCall';
+import { RotationOrder } from './RotationOrder';
 import { Ways } from './Ways';
 
 export const rotas: ShownKind = {
@@ -16,7 +17,7 @@ export const rotas: ShownKind = {
     return { turn_days: 7, daily_hours: 24, zone: siteZone(), escalate_minutes: 15, call_priority: 1 }; // the site's zone is not known yet when this module loads
   },
   shows: ['called_last'],
-  foremost: [Shifts],
+  foremost: [RotationOrder, Shifts],
 };
 
 export const covers: ShownKind = {

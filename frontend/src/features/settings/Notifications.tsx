@@ -10,7 +10,7 @@ import { FigureTable } from '@/ui/figures/FigureTable';
 import { Section } from '@/ui/page';
 
 const ways = ['window', 'system', 'mail'] as const;
-const occasions = ['assigned', 'reply', 'mention', 'approval', 'clock'] as const;
+const occasions = ['assigned', 'reply', 'mention', 'approval', 'clock', 'shifts'] as const;
 
 export function Notifications() {
   const words = useText().notifications;

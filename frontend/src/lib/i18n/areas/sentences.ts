@@ -364,6 +364,10 @@ const patterns: readonly [RegExp, (...m: Words) => string][] = [
     (n, unit, end, from, calendar, zone) =>
       `${n ?? ''} ${units[unit ?? ''] ?? unit ?? ''}${(end ?? '') === '' ? '' : ', Tagesende'} ab ${from ?? ''} nach dem Kalender ${calendar ?? ''} (${zone ?? ''}).`,
   ],
+  [
+    /^The order can name only members of the rota, each of them once\.$/,
+    () => 'Die Reihenfolge darf nur Mitglieder der Bereitschaft nennen, jedes einmal.',
+  ],
   [/^Paused since (.+)\.$/, (from) => `Angehalten seit ${from ?? ''}.`],
   [/^Counted: (\d+) more windows\.$/, (n) => `Gezählt: ${n ?? ''} weitere Zeiträume.`],
   [/^Counted: (.+) to (.+)\.$/, (from, to) => `Gezählt: ${from ?? ''} bis ${to ?? ''}.`],

@@ -1,0 +1,86 @@
+package program
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"holdfast/app/api"
+)
+
+func titlesOfRefs(refs []api.Ref) string {
+	var titles []string
+	for _, ref := range refs {
+		titles = append(titles, ref.Title)
+	}
+	return strings.Join(titles, " ")
+}
+
+func TestEditingARotaKeepsWhoIsOnCallAndNotifiesThoseAffected(t *testing.T) {
+	o := newPostOffice(t)
+	p, ids := o.Program, map[string]string{"Ana": o.site.actor().Person.String()}
+	for _, name := range []string{"Ben", "Cem", "Abe"} {
+		ids[name] = made(t, p, "person", facts{"title": name, "email": strings.ToLower(name) + "@northlake.example", "roles": []string{"technician"}})
+	}
+	first := o.config.Wall().UTC().Truncate(time.Hour).AddDate(0, 0, -22) // the fourth week has begun
+	id := made(t, p, "rota", facts{
+		"title": "Nights", "members": []string{ids["Cem"], ids["Ben"], ids["Ana"]}, "first_hand_over": first, "zone": "UTC", "called_last": ids["Cem"],
+	})
+	agreed(t, p)
+	view := func() api.RotaView { return shownBy[api.OnCall](t, p, "/on-call").Rotas[0] }
+	begun := func() string { // the calendar's shifts that have begun
+		var starts []string
+		now := "DTSTART:" + o.config.Wall().UTC().Format("20060102T150405Z")
+		for event := range strings.SplitSeq(ask(t, p, "GET", "/on-call.ics", nil).Body.String(), "BEGIN:VEVENT") {
+			lines := slices.DeleteFunc(strings.Split(event, "\r\n"), func(line string) bool {
+				return !strings.HasPrefix(line, "DTSTART") && !strings.HasPrefix(line, "SUMMARY")
+			})
+			if slices.Sort(lines); len(lines) == 2 && lines[0] < now {
+				starts = append(starts, lines[0]+lines[1][:len("SUMMARY:Nights: X")])
+			}
+		}
+		return strings.Join(starts, " ")
+	}
+	past := begun()
+	check := func(step, chain, members string) {
+		t.Helper()
+		agreed(t, p)
+		if got := view(); titlesOfRefs(got.Chain) != chain || titlesOfRefs(got.Members) != members || begun() != past {
+			t.Fatalf("%s: paged are %q, the order is %q, and the past is\n%s, not\n%s", step, titlesOfRefs(got.Chain), titlesOfRefs(got.Members), begun(), past)
+		}
+	}
+	check("as entered", "Cem Ben Ana", "Cem Ben Ana")
+
+	changeOn(t, p, id, facts{"op": "add", "field": "members", "value": ids["Abe"]})
+	check("added", "Cem Ben Ana", "Cem Ben Ana Abe")
+	handOver := first.AddDate(0, 0, 28)
+	if got := view().ChangesAt; got == nil || !got.Equal(handOver) {
+		t.Errorf("the edit applies from %v, want %v", got, handOver)
+	}
+	var mails string
+	for _, mail := range o.sent(t, 3) {
+		mails += fmt.Sprintln(mail.Others, mail.Text)
+	}
+	saysAll(t, mails, "abe@", "ben@", "cem@", "change from "+handOver.Format("2006-01-02 15:04"))
+	asAbe := &Program{handler: api.New(api.Config{Program: actingAs{p, stateWithID(p, ids["Abe"]).ID}}), site: p.site}
+	if news := shownBy[api.Notifications](t, asAbe, "/notifications").News; len(news) != 1 || news[0].Occasion != "shifts" {
+		t.Errorf("the new member is told %+v", news)
+	}
+
+	setOn(t, p, ids["Ben"], "title", "Bob")
+	setOn(t, p, id, "turn_days", 3)
+	if answer := ask(t, p, "PUT", "/on-call/"+id+"/order", facts{"members": []string{ids["Cem"], ids["Cem"]}}); answer.Code < 400 {
+		t.Errorf("an order that names somebody twice is answered with %d", answer.Code)
+	}
+	asked[api.RecordView](t, p, "PUT", "/on-call/"+id+"/order", facts{"members": []string{ids["Cem"], ids["Abe"], ids["Ben"]}})
+	check("renamed, shortened and reordered", "Cem Bob Ana", "Cem Abe Bob Ana")
+
+	o.now.pass(time.Minute)
+	setOn(t, p, ids["Cem"], "active", false)
+	o.now.pass(time.Minute)
+	if got := view(); titlesOfRefs(got.Chain) != "Bob Ana" || !strings.HasPrefix(begun(), past) || !got.Shifts[0].End.Equal(handOver) {
+		t.Errorf("after the deactivation: %+v; the past is %s", got, begun())
+	}
+}

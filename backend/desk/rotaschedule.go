@@ -1,0 +1,83 @@
+package desk
+
+import (
+	"bytes"
+	"maps"
+	"slices"
+	"time"
+
+	"holdfast/backend/people"
+	"holdfast/backend/record"
+	"holdfast/backend/rota"
+)
+
+// rescheduled records what an edit of a rota, or the deactivation or return of a member, means for the schedule. It counts from the
+// instant at which the leader received the edit, so one made offline changes no shift that has been worked since.
+func (d receiving) rescheduled(r record.Reader, e *record.Edit, touched map[record.ID]*record.State) (entries []record.Mutation) {
+	ids := d.rotasConcerned(r, touched)
+	if len(ids) == 0 {
+		return nil
+	}
+	before := d.desk.shelfOn(r)
+	after := func(id record.ID) *record.State {
+		if state := touched[id]; state != nil {
+			return state
+		}
+		return before.One(id)
+	}
+	for _, id := range ids {
+		state := after(id)
+		if state == nil || state.Archived || state.Space != e.Space {
+			continue
+		}
+		schedule := rota.ScheduleOf(state, after)
+		if earlier := before.One(id); earlier != nil && len(rota.Versions(state)) == 0 {
+			schedule = rota.ScheduleOf(earlier, before.One)
+		}
+		entries = append(entries, schedule.Following(state, after, d.at.Time()).Unrecorded(state)...)
+	}
+	if before.Err() != nil {
+		return nil // a member who could not be read must not count as gone; RotaUpdates catches up
+	}
+	return entries
+}
+
+// rotasConcerned gives the rotas that an edit touches, and all of them where it deactivates or reactivates somebody.
+func (d *Decider) rotasConcerned(r record.Reader, touched map[record.ID]*record.State) (ids []record.ID) {
+	for state := range maps.Values(touched) {
+		switch {
+		case state == nil:
+		case state.Kind == rota.Kind:
+			ids = append(ids, state.ID)
+		case state.Kind == people.Person:
+			if before, err := r.Committed(state.ID); err == nil && before != nil && people.Works(before) != people.Works(state) {
+				ids = append(ids, d.desk.having(rota.Kind, nil)...)
+			}
+		}
+	}
+	slices.SortFunc(ids, func(a, b record.ID) int { return bytes.Compare(a[:], b[:]) })
+	return slices.Compact(ids)
+}
+
+// RotaUpdates gives the system's edits that record the schedules of rotas that were made or edited under a leader of an older release.
+func (d *Desk) RotaUpdates(now time.Time) (drafts []record.Draft, err error) {
+	shelf := d.AgreedShelf()
+	for _, state := range shelf.All(rota.Kind, nil) {
+		if entries := rota.Of(state, nil, shelf.One, now).Schedule.Unrecorded(state); len(entries) > 0 {
+			drafts = append(drafts, draftAt(state.Space, ActionSchedule, entries))
+		}
+	}
+	return drafts, shelf.Err()
+}
+
+// withMemberOrder gives a new rota the order in which its members were entered.
+func withMemberOrder(c *Creation) {
+	if c.Kind != rota.Kind || len(c.Fields[rota.FieldOrder]) > 0 || len(c.Elements[people.FieldMembers]) < 2 {
+		return
+	}
+	var members []record.ID
+	for _, member := range c.Elements[people.FieldMembers] {
+		members = append(members, member.AsRef())
+	}
+	c.Fields[rota.FieldOrder] = rota.Order(members)
+}

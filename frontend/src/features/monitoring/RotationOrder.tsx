@@ -1,0 +1,79 @@
+import { ActionIcon, Button, Group } from '@mantine/core';
+import { IconArrowDown, IconArrowUp } from '@tabler/icons-react';
+import { useMutation, useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import { connectionApi, connectionQueries } from '@/bridge/connections';
+import { exactTime } from '@/lib/time';
+import { useLanguage, useText } from '@/state/language';
+import { toastError } from '@/state/toasts';
+import type { SectionProps } from '@/ui/feature';
+import { useKind } from '@/ui/kinds';
+import { Section } from '@/ui/page';
+
+/** The order in which a rota's members take turns. Moves are saved together, so that members are notified once. */
+export function RotationOrder({ record }: SectionProps) {
+  const t = useText();
+  const words = t.notifications;
+  const language = useLanguage();
+  const mayEdit = useKind(record.kind).detail?.may.edit === true;
+  const query = useQuery(connectionQueries.onCall());
+  const [draft, setDraft] = useState<readonly string[]>([]);
+  const saving = useMutation({
+    mutationFn: (members: readonly string[]) => connectionApi.setRotaOrder(record.id, members),
+    onError: toastError,
+    onSuccess: async () => {
+      await query.refetch();
+      setDraft([]);
+    },
+  });
+  const rota = query.data?.rotas.find((one) => one.rota.id === record.id);
+  if (rota === undefined || rota.members.length === 0) return null;
+
+  const place = (id: string) => (draft.includes(id) ? draft.indexOf(id) : draft.length);
+  const members = rota.members.toSorted((a, b) => place(a.id) - place(b.id));
+  const ids = members.map(({ id }) => id);
+  const moved = rota.members.some(({ id }, at) => id !== ids[at]);
+  const mover = (id: string, to: number, label: string, Arrow: typeof IconArrowUp) => (
+    <ActionIcon
+      variant="subtle"
+      color="gray"
+      aria-label={label}
+      disabled={to < 0 || to >= ids.length}
+      onClick={() => {
+        setDraft(ids.filter((one) => one !== id).toSpliced(to, 0, id));
+      }}
+    >
+      <Arrow size={16} aria-hidden />
+    </ActionIcon>
+  );
+  return (
+    <Section title={t.fields.member_order} hint={words.orderHint}>
+      <ol style={{ margin: 0, maxWidth: 360 }}>
+        {members.map(({ id, title }, at) => (
+          <li key={id}>
+            <Group gap={4} wrap="nowrap">
+              <span style={{ flex: 1 }}>{title}</span>
+              {mayEdit && mover(id, at - 1, words.moveUp(title), IconArrowUp)}
+              {mayEdit && mover(id, at + 1, words.moveDown(title), IconArrowDown)}
+            </Group>
+          </li>
+        ))}
+      </ol>
+      {moved && (
+        <Button
+          size="compact-sm"
+          mt="xs"
+          loading={saving.isPending}
+          onClick={() => {
+            saving.mutate(ids);
+          }}
+        >
+          {words.saveOrder}
+        </Button>
+      )}
+      {rota.changesAt !== undefined && (
+        <p role="status">{words.changesAt(exactTime(new Date(rota.changesAt), language))}</p>
+      )}
+    </Section>
+  );
+}
