@@ -31,7 +31,7 @@ func scriptOf(e *evidence, mine record.Frontier) (*script, bool) {
 }
 
 // replay decides the scripts' edits again. Spaces are interleaved by time, because a decision reads people and devices in another space. A space
-// whose replay fails for good is given up; the error is one that may pass.
+// whose replay fails permanently is skipped; only temporary errors are returned.
 func (t *Tracker) replay(ctx context.Context, group Group, scripts []*script) error {
 	for len(scripts) > 0 {
 		next := slices.MinFunc(scripts, func(a, b *script) int { return cmp.Compare(a.rows[0].Time, b.rows[0].Time) })
