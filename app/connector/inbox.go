@@ -26,8 +26,8 @@ const (
 	firstRetry = 2 * time.Second
 )
 
-const unreadableMail = "A message cannot be read and is being retried. Other mail still arrives. " +
-	"Open it in a mail program, then move it out of the folder."
+const unreadableMail = "" +
+	"A message cannot be read and is being retried. Other mail still arrives. Open it in a mail program, then move it out of the folder."
 
 // mailReader fetches the messages of one mailbox. It outlives its connections, so that each one makes progress even if the server
 // keeps cutting them.

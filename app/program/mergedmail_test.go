@@ -53,7 +53,6 @@ func TestEveryRequesterOfMergedTicketsIsAnsweredSeparately(t *testing.T) {
 	changeOn(t, p, target.String(), facts{"op": "transition", "to": "resolved", "with": facts{
 		"service": service, "resolution_code": "solved", "resolution_text": "Switch replaced",
 	}})
-	until(t, p, func() bool { return len(o.site.tables.For("delivery").Having(nil)) >= 8 })
 	out = o.sentTo(t, 2)
 	saysAll(t, out[eva], "INC-LYO-00001 is resolved", "Switch replaced")
 	saysAll(t, out[tom], "INC-LYO-00002 is resolved", "Switch replaced")

@@ -57,7 +57,10 @@ journey(
     await phone.keyboard.press('v');
     await expect(phone.getByText(/On site since/)).toBeVisible();
     await usePart(phone, '2', 'Toner 26X');
-    await phone.locator('input[type=file]').setInputFiles({ name: 'drum.png', mimeType: 'image/png', buffer: photo });
+    await phone
+      .locator('input[type=file]')
+      .first()
+      .setInputFiles({ name: 'drum.png', mimeType: 'image/png', buffer: photo });
     await expect(phone.getByRole('img', { name: 'drum.png' })).toBeVisible();
     await button(phone, 'Done, and have it signed').tap();
     const pad = await phone.getByRole('img', { name: /^Sign here/ }).boundingBox();

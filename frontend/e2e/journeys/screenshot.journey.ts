@@ -1,4 +1,5 @@
 import { TicketPage } from '../pages/ticket';
+import { TicketList } from '../pages/ticketList';
 import { expect, journey } from '../support/world';
 
 /** Puts a picture of 40 by 30 points into the clipboard, as a screenshot tool does. */
@@ -56,11 +57,10 @@ journey('a screenshot pasted into a reply is sent with it, and a file of a note 
   const { a } = await world.office();
   const { page } = a;
   const ticket = new TicketPage(page);
-  const { id } = await a.device.incident({ title: 'The login page shows an error' });
-  await expect(async () => {
-    await page.goto(new URL(`/tickets/${id}`, page.url()).href);
-    await expect(ticket.title).toHaveText('The login page shows an error', { timeout: 4_000 });
-  }).toPass();
+  await a.device.incident({ title: 'The login page shows an error' });
+  const list = new TicketList(page);
+  await list.open();
+  await list.openTicket('The login page shows an error');
   const add = async (button: string, name: string) => {
     const chooser = page.waitForEvent('filechooser');
     await page.getByRole('button', { name: button }).click();

@@ -43,7 +43,10 @@ export function Traffic({ record }: { record: { id: string } }) {
                 </>
               )}
               <div className="muted">
-                {[line.answer, line.nextTry !== undefined && words.nextTry(exactTime(new Date(line.nextTry), language))]
+                {[
+                  t.errors.said('', line.answer ?? ''),
+                  line.nextTry !== undefined && words.nextTry(exactTime(new Date(line.nextTry), language)),
+                ]
                   .filter(Boolean)
                   .join(' · ')}
               </div>

@@ -61,6 +61,8 @@ export const connectionSentences: Readonly<Record<string, string>> = {
     'Die Anmeldung gelingt, aber das Postfach ist über IMAP nicht erreichbar. Aktivieren Sie IMAP dafür und prüfen Sie die Berechtigungen am Postfach.',
   'A message cannot be read and is being retried. Other mail still arrives. Open it in a mail program, then move it out of the folder.':
     'Eine Nachricht ist nicht lesbar und wird erneut abgerufen. Andere Mails kommen weiter an. Öffnen Sie sie in einem Mailprogramm und verschieben Sie sie dann aus dem Ordner.',
+  'A file of this reply has not reached the node yet. The mail goes out as soon as it has.':
+    'Eine Datei dieser Antwort hat den Knoten noch nicht erreicht. Die Mail wird gesendet, sobald sie da ist.',
   'Something was refused. It is tried again for three days.':
     'Etwas wurde abgewiesen. Es wird drei Tage lang erneut versucht.',
   'The server offers no TLS on this port. Try 587 or 465.':
