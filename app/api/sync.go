@@ -23,7 +23,7 @@ type SyncStatus struct {
 	Waiting    int           `json:"waiting" doc:"changes that are not agreed yet"`
 	Decisions  int           `json:"decisions" doc:"conflicts and parked changes that wait for a person"`
 	ShutOut    bool          `json:"shutOut,omitempty" doc:"an administrator shut this device out: nobody shares with it any more"`
-	Inactive   bool          `json:"inactive,omitempty" doc:"this device's person is inactive: it receives nothing, and its unsynced edits go to review"`
+	Inactive   bool          `json:"inactive,omitempty" doc:"this device's person is inactive, so it no longer syncs"`
 	LeftBehind bool          `json:"leftBehind,omitempty" doc:"the site was begun anew without this node, which decides nothing any more"`
 	Embedded   bool          `json:"embedded" doc:"this device is a site of its own and shares with nobody yet"`
 	Cluster    NamedID       `json:"cluster"`

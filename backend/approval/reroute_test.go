@@ -28,7 +28,8 @@ func TestReroutingKeepsTheNumberOfApprovals(t *testing.T) {
 			asked: group("all", left, a), fallback: []record.ID{a, b, manager}, want: groups{group("1", a), group("1", b, manager)},
 		},
 		"after a refusal": {
-			asked: group("any", left, a), votes: []approval.Vote{{Seat: a, By: a}}, fallback: []record.ID{manager}, want: groups{group("1", manager)},
+			asked: group("any", left, a), votes: []approval.Vote{{Seat: a, By: a}},
+			fallback: []record.ID{manager}, want: groups{group("1", manager)},
 		},
 		"she has voted": {
 			asked: group("all", left, a), votes: []approval.Vote{{Seat: left, By: left, Yes: true}}, want: groups{group("all", left, a)},

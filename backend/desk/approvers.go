@@ -124,7 +124,8 @@ func (d *Decider) team(r record.Reader, id record.ID) []record.ID {
 	for _, member := range team.Fields[people.FieldMembers].Elements {
 		found = append(found, member.Value.AsRef())
 	}
-	return append(withoutInactive(r, found), d.persons(r, map[string][]string{people.FieldTeam: {id.String()}}, func(person *record.State) bool {
+	found = withoutInactive(r, found)
+	return append(found, d.persons(r, map[string][]string{people.FieldTeam: {id.String()}}, func(person *record.State) bool {
 		return person.Shown(people.FieldTeam).AsRef() == id
 	})...)
 }

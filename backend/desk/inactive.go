@@ -32,11 +32,13 @@ func inactiveAuthor(r record.Reader, author record.ID) *record.Reason {
 	}
 	if _, local := r.(views); local {
 		return &record.Reason{
-			Code: string(PersonInactive), Sentence: "Your account is inactive, so you cannot change anything. Ask an administrator to reactivate it.",
+			Code:     string(PersonInactive),
+			Sentence: "Your account is inactive, so you cannot change anything. Ask an administrator to reactivate it.",
 		}
 	}
 	return &record.Reason{
-		Code: string(PersonInactive), Sentence: "The author of this edit is inactive. Review the edit and apply it in your own name if it is correct.",
+		Code:     string(PersonInactive),
+		Sentence: "The author of this edit is inactive. Review the edit and apply it in your own name if it is correct.",
 	}
 }
 

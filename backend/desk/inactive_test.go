@@ -38,7 +38,8 @@ func TestAnInactivePersonHasNoRights(t *testing.T) {
 	b := newBench(t)
 	id := b.incident().ID
 	b.deactivate(ben)
-	reply := record.Mutation{Op: record.OpAppend, Field: "replies", Item: cleo, Value: record.Named(map[string]record.Value{"text": record.Text("Bye")})}
+	text := record.Named(map[string]record.Value{"text": record.Text("Bye")})
+	reply := record.Mutation{Op: record.OpAppend, Field: "replies", Item: cleo, Value: text}
 	for _, device := range []string{"b", "a"} { // the node writes for tokens and the portal
 		b.force(device, ben, id, "reply", reply)
 		b.expect(record.Parked, "person_inactive")
@@ -48,7 +49,8 @@ func TestAnInactivePersonHasNoRights(t *testing.T) {
 	}
 	b.force("b", ben, ben, "edit", b.committed[ben].Setting(people.FieldEmergencyPhone, record.Text("112")))
 	b.expect(record.Parked, "person_inactive")
-	if _, err := b.Change(t.Context(), tech, desk.Intent{Record: id, Mutations: []record.Mutation{reply}}); fault.CodeOf(err) != "person_inactive" {
+	_, err := b.Change(t.Context(), tech, desk.Intent{Record: id, Mutations: []record.Mutation{reply}})
+	if fault.CodeOf(err) != "person_inactive" {
 		t.Errorf("his own device takes the edit: %v", err)
 	}
 	if may, err := b.May(ben, []string{"ticket.edit"}); err != nil || may["ticket.edit"] || b.IsAgent(ben) {
@@ -56,7 +58,8 @@ func TestAnInactivePersonHasNoRights(t *testing.T) {
 	}
 
 	reply.Record = id
-	_, err := b.Retry(t.Context(), admin, b.seal(record.Draft{Space: b.committed[id].Space, Author: ben, Action: "reply", Mutations: []record.Mutation{reply}}))
+	parked := b.seal(record.Draft{Space: b.committed[id].Space, Author: ben, Action: "reply", Mutations: []record.Mutation{reply}})
+	_, err = b.Retry(t.Context(), admin, parked)
 	must(t, err)
 	if replies := b.committed[id].Fields["replies"].Items; len(replies) != 1 || replies[0].Author != ana {
 		t.Errorf("after the review the replies are %v, want his text in Ana's name", replies)
@@ -89,7 +92,8 @@ func TestTheLastActiveAdministratorStays(t *testing.T) {
 			b.force("a", author, ana, action, m)
 			b.expect(record.Parked, "last_administrator")
 		}
-		if _, err := b.Change(t.Context(), admin, desk.Intent{Record: ana, Mutations: []record.Mutation{m}}); fault.CodeOf(err) != "last_administrator" {
+		_, err := b.Change(t.Context(), admin, desk.Intent{Record: ana, Mutations: []record.Mutation{m}})
+		if fault.CodeOf(err) != "last_administrator" {
 			t.Errorf("%s of %q: %v", m.Op, m.Field, err)
 		}
 	}
@@ -133,14 +137,16 @@ func TestTheLeaverChecklistNamesDevicesAndTokens(t *testing.T) {
 		})
 	}
 	b.deactivate(ben)
-	drafts, err := b.Leavers(desk.Creation{Kind: "request", Site: "LYO", Fields: map[string]record.Value{"title": record.Text("Leaver:")}}, b.now)
+	checklist := desk.Creation{Kind: "request", Site: "LYO", Fields: map[string]record.Value{"title": record.Text("Leaver:")}}
+	drafts, err := b.Leavers(checklist, b.now)
 	if err != nil || len(drafts) != 1 {
 		t.Fatalf("%d checklists: %v", len(drafts), err)
 	}
 	_, err = b.Append(t.Context(), drafts...)
 	must(t, err)
 	text := b.committed[drafts[0].Mutations[0].Record].Text("description")
-	for words, want := range map[string]bool{"Device: other laptop": true, "Script token: Nightly export": true, "Monitoring": false, "Sync node": false} {
+	named := map[string]bool{"Device: other laptop": true, "Script token: Nightly export": true, "Monitoring": false, "Sync node": false}
+	for words, want := range named {
 		if strings.Contains(text, words) != want {
 			t.Errorf("%q in the checklist: want %v\n%s", words, want, text)
 		}

@@ -134,7 +134,8 @@ func (d *Decider) askedAgain(r record.Reader, e *record.Edit, state *record.Stat
 	if !slices.ContainsFunc(kind.Fields, func(f record.Definition) bool { return f.Judged && differs(before, state, f.Name) }) {
 		return nil
 	}
-	sameOrder := len(state.Shown(trait.FieldForm)) > 0 && !differs(before, state, trait.FieldForm) && !differs(before, state, trait.FieldAnswers)
+	sameOrder := len(state.Shown(trait.FieldForm)) > 0 && !differs(before, state, trait.FieldForm) &&
+		!differs(before, state, trait.FieldAnswers)
 	if sameOrder && d.desk.needsNoApproval(before) && d.desk.needsNoApproval(state) {
 		return nil // a new round would ask nobody and only repeat the tasks
 	}

@@ -33,7 +33,8 @@ func (d *Desk) Leavers(checklist Creation, now time.Time) (drafts []record.Draft
 		c.Action, c.Site, c.Fields = ActionLeaver, shelf.SiteOf(person, c.Site), maps.Clone(c.Fields)
 		c.Fields[trait.FieldTitle] = record.Text(strings.TrimSpace(c.Fields[trait.FieldTitle].AsText()) + " " + person.Text(people.FieldTitle))
 		c.Fields[ticket.FieldCallerName] = person.Shown(people.FieldTitle)
-		c.Fields[trait.FieldDescription] = record.Text(d.describeLeaver(person) + shelf.leaverAccess(person.ID) + c.Fields[trait.FieldDescription].AsText())
+		facts := d.describeLeaver(person) + shelf.leaverAccess(person.ID)
+		c.Fields[trait.FieldDescription] = record.Text(facts + c.Fields[trait.FieldDescription].AsText())
 		draft, _, err := d.DraftOf(Actor{}, c)
 		if err != nil {
 			return nil, err
@@ -83,7 +84,7 @@ func (s *Shelf) leaverAccess(person record.ID) (lines string) {
 		switch {
 		case device.Ref(people.FieldPerson) != person || device.Text(people.FieldRevoked) != "":
 		case device.Text(people.FieldRole) == people.RoleNode:
-			lines += "- Sync node: " + device.Text(people.FieldTitle) + " (continues to serve the site and holds all its data; take it over or replace it)\n"
+			lines += "- Sync node: " + device.Text(people.FieldTitle) + " (still serves the site and holds all its data; replace it)\n"
 		default:
 			lines += "- Device: " + device.Text(people.FieldTitle) + " (no longer syncs; revoke it and erase its data)\n"
 		}

@@ -181,7 +181,8 @@ func (d *Desk) empower(ctx context.Context, id record.ID) error {
 	}
 	var mutations []record.Mutation
 	if !slices.Contains(state.Texts(people.FieldRoles), RoleAdministrator) {
-		mutations = append(mutations, record.Mutation{Op: record.OpAdd, Record: id, Field: people.FieldRoles, Value: record.Text(RoleAdministrator)})
+		role := record.Text(RoleAdministrator)
+		mutations = append(mutations, record.Mutation{Op: record.OpAdd, Record: id, Field: people.FieldRoles, Value: role})
 	}
 	if !people.Works(state) {
 		mutations = append(mutations, state.Setting(people.FieldActive, record.Flag(true)))

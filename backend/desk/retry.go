@@ -8,7 +8,8 @@ import (
 	"holdfast/backend/record"
 )
 
-// Retry makes the change of a parked edit anew, against the record as it is now, and settles the parked one with it. Comments that stand already are skipped.
+// Retry makes the change of a parked edit anew, against the record as it is now, and settles the parked one with it.
+// Entries that the record already has are skipped.
 // It gives the record. Faults: the reason's code when it would be refused again; fault.Conflict (it changes several records); fault.NotFound.
 func (d *Desk) Retry(ctx context.Context, actor Actor, parked *record.Edit) (record.ID, error) {
 	const op = "desk.Retry"

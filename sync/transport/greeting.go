@@ -66,7 +66,7 @@ func objection(credentials *enrol.Credentials, peer enrol.Identity, now time.Tim
 		return shutOut(peer.Name)
 	case enrol.Inactive:
 		if credentials.Identity().Role != enrol.Node {
-			return fault.Newf(enrol.PersonInactive, "transport.objection", "The device %s belongs to an inactive person and no longer syncs.", peer.Name)
+			return fault.Newf(enrol.PersonInactive, "transport.objection", "The person of the device %s is inactive.", peer.Name)
 		}
 	case enrol.ToBeWiped:
 		return fault.Newf(
