@@ -31,12 +31,11 @@ func (v *visit) threadsOf(page *record.State) (threads []thread) {
 		if !v.followsDirectly(one) {
 			continue
 		}
-		var from clock.Stamp
-		for hops := 0; one != nil && hops < len(family); hops++ {
-			if earlier, known := since[one.ID]; !known || from < earlier {
-				since[one.ID] = from
+		since[one.ID] = 0
+		for _, target := range v.shelf.MergeTargets(one) {
+			if earlier, known := since[target.Ticket.ID]; !known || target.Since < earlier {
+				since[target.Ticket.ID] = target.Since
 			}
-			from, one = max(from, one.Origin(ticket.FieldMergedInto).When()), v.shelf.One(v.services.Desk.MergedInto(one))
 		}
 	}
 	for _, one := range family {

@@ -78,8 +78,9 @@ func TestInternalMailStaysInternal(t *testing.T) {
 	ben := made(t, p, "person", facts{"title": "Ben", "email": "ben@northlake.example", "roles": []string{"technician"}})
 	made(t, p, "person", facts{"title": "Cem", "email": "cem@northlake.example", "roles": []string{"technician"}})
 	agreed(t, p)
-	forward := letterFrom("ben@northlake.example", "Subject: VB: Scanner", "SECRET remark\r\n\r\n-------- Vidarebefordrat meddelande --------\r\n"+
-		"Ämne: Scanner\r\nDatum: 3 Nov 2021\r\nFrån: Eva <eva@k.example>\r\n\r\nIt jams")
+	forward := letterFrom("ben@northlake.example", "Subject: VB: Scanner",
+		"SECRET remark\r\n\r\n-------- Vidarebefordrat meddelande --------\r\n"+
+			"Ämne: Scanner\r\nDatum: 3 Nov 2021\r\nFrån: Eva <eva@k.example>\r\n\r\nIt jams")
 	opened := o.receive(t, forward)[0]
 	id := opened.ID.String()
 	if opened.Text("description") != "It jams" || opened.Text("title") != "Scanner" || o.requesterOf(opened) != "eva@k.example" {
@@ -90,7 +91,8 @@ func TestInternalMailStaysInternal(t *testing.T) {
 		{"op": "add", "field": "mentioned", "value": ben},
 	}})
 	out := o.sent(t, 2)
-	answer := letterFrom("ben@northlake.example", "Cc: cem@northlake.example\r\nIn-Reply-To: <"+mailTo(t, out, "ben@northlake.example").ID+">", "SECRET 1")
+	answer := letterFrom("ben@northlake.example",
+		"Cc: cem@northlake.example\r\nIn-Reply-To: <"+mailTo(t, out, "ben@northlake.example").ID+">", "SECRET 1")
 	replyAll := letterFrom("cem@northlake.example", inReplyTo(answer), "SECRET 2")
 	state := o.receive(t, answer, replyAll,
 		letterFrom("vendor@v.example", inReplyTo(replyAll), "SECRET 3"),
@@ -99,14 +101,16 @@ func TestInternalMailStaysInternal(t *testing.T) {
 		letterFrom("cem@northlake.example", "To: vendor@v.example\r\nSubject: INC-LYO-00001", "SECRET 5"),
 		letterFrom("cem@northlake.example", "To: eva@k.example\r\nSubject: INC-LYO-00001", "On my way"),
 		letterFrom("eva@k.example", "In-Reply-To: <"+mailTo(t, out, "eva@k.example").ID+">", "Thanks"))[0]
-	if replies, notes := entriesOf(state, "replies"), entriesOf(state, "notes"); fmt.Sprint(replies) != "[On my way Thanks]" || len(notes) != 8 {
+	replies, notes := entriesOf(state, "replies"), entriesOf(state, "notes")
+	if fmt.Sprint(replies) != "[On my way Thanks]" || len(notes) != 8 {
 		t.Errorf("replies %q, notes %q", replies, notes)
 	}
 	lacksAll(t, o.portalLogin(t)("eva@k.example").sees("records/"+id, "", "It jams", "On my way"), "SECRET")
 
 	changeOn(t, p, id, facts{"op": "transition", "to": "cancelled", "with": facts{"cancel_reason": "Withdrawn"}})
 	agreed(t, p)
-	if all := o.receive(t, letterFrom("cem@northlake.example", inReplyTo(answer), "SECRET 6")); len(all) != 1 || len(entriesOf(all[0], "notes")) != 9 {
+	all := o.receive(t, letterFrom("cem@northlake.example", inReplyTo(answer), "SECRET 6"))
+	if len(all) != 1 || len(entriesOf(all[0], "notes")) != 9 {
 		t.Errorf("an internal mail on a closed ticket leaves %d tickets", len(all))
 	}
 }
@@ -126,7 +130,8 @@ func TestMailTextIsShownAsWritten(t *testing.T) {
 	ben := made(t, p, "person", facts{"title": "Ben", "email": "ben@northlake.example", "roles": []string{"technician"}})
 	changeOn(t, p, id, facts{"op": "add", "field": "watchers", "value": ben})
 	agreed(t, p)
-	o.receive(t, letterFrom("eva@k.example", inReplyTo(script), "Also 5*6*7\r\n\r\nOn 8 Dec 2026, IT <help@northlake.example> wrote:\r\n> Is it _new_?"))
+	o.receive(t, letterFrom("eva@k.example", inReplyTo(script),
+		"Also 5*6*7\r\n\r\nOn 8 Dec 2026, IT <help@northlake.example> wrote:\r\n> Is it _new_?"))
 	saysAll(t, markdown.Unescape(mailTo(t, o.sent(t, 3), "ben@northlake.example").Text), "Also 5*6*7")
 	saysAll(t, ask(t, p, "GET", "/records/"+id, nil).Body.String(), "Is it _new_?")
 	o.portalLogin(t)("eva@k.example").sees("records/"+id, "text="+url.QueryEscape("# 8*9*10"),
@@ -153,7 +158,8 @@ func TestReplyToNamesTheRequesterAndGrantsNothing(t *testing.T) {
 		letterFrom("stranger@x.example", group+"eva@k.example\r\nSubject: INC-LYO-00001", "x"),
 		letterFrom("stranger@x.example", "Reply-To: ben@northlake.example\r\nSubject: INC-LYO-00001", "x"),
 		letterFrom("it@northlake.example", group+"ben@northlake.example\r\nSubject: INC-LYO-00001", "x"))
-	if got := fmt.Sprint(entriesOf(all[0], "replies"), entriesOf(all[1], "replies")); got != "[Eva again] [Tom again]" || len(all) != 7 || len(out) != 3 {
+	got := fmt.Sprint(entriesOf(all[0], "replies"), entriesOf(all[1], "replies"))
+	if got != "[Eva again] [Tom again]" || len(all) != 7 || len(out) != 3 {
 		t.Fatalf("%d tickets, %d receipts, replies %s", len(all), len(out), got)
 	}
 	if o.requesterOf(all[0]) != "eva@k.example" || all[0].Fields["replies"].Items[0].Author != all[0].Ref("caller") {
@@ -223,7 +229,9 @@ func TestTheSecondRequesterFollowsAMergedTicket(t *testing.T) {
 	login := o.portalLogin(t)
 	tom := login("tom@k.example")
 	tom.sees("", "", "Network down")
-	lacksAll(t, tom.sees("records/"+toms, "text=Second+floor", "INC-LYO-00003", "INC-LYO-00001", "own words", "Which floor?", "Old thread", "Second floor"),
+	lacksAll(t, tom.sees("records/"+toms, "text=Second+floor",
+		"INC-LYO-00003", "INC-LYO-00001", "own words", "Which floor?", "Old thread", "Second floor"),
 		"PRIVATE", "eva@")
-	lacksAll(t, login("eva@k.example").sees("records/"+survivor, "", "PRIVATE answer to Eva"), "own words", "of Uma", "Second floor", "tom@")
+	lacksAll(t, login("eva@k.example").sees("records/"+survivor, "", "PRIVATE answer to Eva"),
+		"own words", "of Uma", "Second floor", "tom@")
 }

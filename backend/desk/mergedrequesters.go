@@ -1,7 +1,6 @@
 package desk
 
 import (
-	"cmp"
 	"slices"
 
 	"holdfast/backend/record"
@@ -10,9 +9,7 @@ import (
 
 // WithMerged returns a ticket followed by the tickets that were merged into it, directly or through others.
 func (s *Shelf) WithMerged(state *record.State) []*record.State {
-	merged, err := s.desk.Merged(state)
-	s.err = cmp.Or(s.err, err)
-	return append([]*record.State{state}, merged...)
+	return append([]*record.State{state}, s.MergedTickets(state)...)
 }
 
 // Requested reports whether a person is the requester of a ticket, or of one that was merged into it.

@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/knowledge"
+	"holdfast/backend/markdown"
 	"holdfast/backend/meeting"
 	"holdfast/backend/people"
 	"holdfast/backend/record"
@@ -121,7 +122,7 @@ func (d *Desk) decideAlone(ctx context.Context, actor Actor, state *record.State
 		if state.Kind == knowledge.Article {
 			said = knowledge.FieldFeedback
 		}
-		why := record.Named(map[string]record.Value{trait.ItemText: record.Text(b.Reason)})
+		why := record.Named(map[string]record.Value{trait.ItemText: record.Text(markdown.Escape(b.Reason))})
 		mutations = append(mutations, record.Mutation{Op: record.OpAppend, Field: said, Value: why})
 	}
 	return d.Change(ctx, actor, Intent{Record: state.ID, Action: ActionRefuse, Mutations: mutations})

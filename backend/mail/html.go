@@ -23,6 +23,8 @@ var (
 	hiddenStyle = regexp.MustCompile(`(?i)display\s*:\s*none|visibility\s*:\s*hidden`)
 	linkScheme  = regexp.MustCompile(`(?i)^(https?://|mailto:|tel:)`)
 	whiteSpace  = regexp.MustCompile(`[ \t\r\n\f\v]+`)
+	// openAddress matches text that ends in a web address, which would take in the markup that follows it.
+	openAddress = regexp.MustCompile(`(://|www\.)\S*$`)
 	emphasis    = map[string]string{"b": "**", "strong": "**", "i": "*", "em": "*", "s": "~~", "del": "~~", "strike": "~~", "code": "`"}
 )
 
@@ -190,6 +192,9 @@ func (c *converter) add(next span) {
 
 func (c *converter) endLine() {
 	if line := strings.TrimRightFunc(inline(c.line), unicode.IsSpace); line != "" {
+		if c.head != "" && strings.HasSuffix(line, "#") { // Markdown drops the last run of # from a heading
+			line += " #"
+		}
 		words := strings.TrimLeft(line, " ")
 		c.write(c.head + strings.Repeat("\u00a0", len(line)-len(words)) + words) // as markdown.Escape indents
 	} else if len(c.line) > 0 {
@@ -218,6 +223,9 @@ func inline(spans []span) string {
 		if strings.HasSuffix(before, "!") { // it would turn a link into a picture
 			before = before[:len(before)-1] + `\!`
 		}
+		if openAddress.MatchString(before) {
+			before += " "
+		}
 		out.WriteString(before + text)
 		plain.Reset()
 	}
@@ -229,7 +237,8 @@ func inline(spans []span) string {
 		plain.WriteString(lead)
 		last, _ := utf8.DecodeLastRuneInString(words)
 		opens := out.Len()+plain.Len() == 0 || strings.HasSuffix(plain.String(), " ")
-		closes := trail != "" || len(spans) == 0 || strings.HasPrefix(spans[0].text, " ") || unicode.IsLetter(last) || unicode.IsDigit(last)
+		closes := trail != "" || len(spans) == 0 || strings.HasPrefix(spans[0].text, " ") ||
+			(unicode.IsLetter(last) || unicode.IsDigit(last)) && !strings.Contains(spans[0].text, "@") // an address would take in the mark
 		switch {
 		case one.picture != "":
 			markup(pictureAt(one.picture))
@@ -237,7 +246,7 @@ func inline(spans []span) string {
 			markup(markdown.Link(words, one.link))
 		case words != "" && one.mark == "`" && opens && !strings.Contains(words, "`"):
 			markup("`" + words + "`")
-		case words != "" && one.mark != "" && one.mark != "`" && opens && closes:
+		case words != "" && one.mark != "" && one.mark != "`" && opens && closes && !strings.Contains(words, "~") && !openAddress.MatchString(words):
 			markup(one.mark + markdown.Escape(words) + one.mark)
 		default:
 			plain.WriteString(words)

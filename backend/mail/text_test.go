@@ -48,11 +48,12 @@ func TestHTMLKeepsItsTextAndFormat(t *testing.T) {
 func FuzzHTMLTextIsDisplayedAsWritten(f *testing.F) {
 	f.Add("2*3", "*4_ ", "_[x](y)")
 	f.Add("1", ". a!", "# `b`")
+	f.Add("http://k.example/", "~ #", "")
 	f.Fuzz(func(t *testing.T, a, b, c string) {
 		if !utf8.ValidString(a) || !utf8.ValidString(b) || !utf8.ValidString(c) || strings.Contains(a+b+c, "\x00") {
 			return
 		}
-		for _, tag := range []string{"b", "i", "code", "div", "span", "blockquote", "pre", "a href=https://k.example"} {
+		for _, tag := range []string{"b", "i", "s", "h1", "code", "div", "span", "blockquote", "pre", "a href=https://k.example"} {
 			page := html.EscapeString(a) + "<" + tag + ">" + html.EscapeString(b) + "</" + strings.Fields(tag)[0] + ">" + html.EscapeString(c)
 			if source := fromHTML(page, nil); compact(displayed(source)) != compact(a+b+c) {
 				t.Errorf("%q, stored as %q, is displayed as %q", page, source, displayed(source))

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/clock"
+	"holdfast/backend/markdown"
 	"holdfast/backend/record"
 	"holdfast/backend/rota"
 	"holdfast/backend/ticket"
@@ -122,7 +123,7 @@ func (all *notices) ofOutcome(state *record.State, phase string, caller record.I
 		all.tell(Notice{Origin: state.Origin(trait.FieldResolvedAt), Occasion: Resolved, Text: text}, caller)
 	}
 	if why := state.Text(ticket.FieldRejectReason); why != "" {
-		all.tell(Notice{Origin: state.Origin(trait.FieldStatus), Occasion: Rejected, Text: why}, caller)
+		all.tell(Notice{Origin: state.Origin(trait.FieldStatus), Occasion: Rejected, Text: markdown.Escape(why)}, caller)
 	}
 }
 
