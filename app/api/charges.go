@@ -110,8 +110,9 @@ func (s *shares) in(month sla.Date) *billingMonth {
 			asOf = slices.MaxFunc([]time.Time{asOf, v.Entered}, time.Time.Compare)
 		}
 	}
+	byName := func(a, b relation.Membership) int { return cmp.Compare(a.Name, b.Name) }
 	s.months[month] = &billingMonth{
-		customers: slices.SortedStableFunc(slices.Values(members), func(a, b relation.Membership) int { return cmp.Compare(a.Name, b.Name) }),
+		customers: slices.SortedStableFunc(slices.Values(members), byName),
 		people:    sync.OnceValues(func() (map[string]string, map[string]int64) { return s.peopleOf(members, asOf) }),
 	}
 	return s.months[month]
@@ -127,7 +128,8 @@ func (s *shares) peopleOf(customers []relation.Membership, asOf time.Time) (cust
 			}
 			absent[person.ID.String()] = person.Created.When().Time().After(asOf)
 			persons = append(persons, relation.Affiliation{
-				ID: person.ID, Department: s.textAsOf(person, people.FieldDepartment, asOf), Email: s.textAsOf(person, people.FieldEmail, asOf),
+				ID: person.ID, Department: s.textAsOf(person, people.FieldDepartment, asOf),
+				Email: s.textAsOf(person, people.FieldEmail, asOf),
 			})
 		}
 	}

@@ -52,7 +52,8 @@ func (r *reading) inspector(ctx context.Context, indicator string, reader speech
 		all, err := r.readiness(ctx, nil)
 		return func(state *record.State) (governance.Verdict, error) {
 			at := slices.IndexFunc(all.Plans, func(p PlanReadiness) bool { return p.Plan.ID == state.ID.String() })
-			return governance.VerdictOf(at >= 0 && (all.Plans[at].Exercised.IsZero() || governance.IsOver(all.Plans[at].Due, r.now)), at >= 0), nil
+			overdue := at >= 0 && (all.Plans[at].Exercised.IsZero() || governance.IsOver(all.Plans[at].Due, r.now))
+			return governance.VerdictOf(overdue, at >= 0), nil
 		}, err
 	case "budgets_kept":
 		all, err := r.budgetList(ctx, &budgetsInput{On: "today"}, reader)
@@ -64,7 +65,8 @@ func (r *reading) inspector(ctx context.Context, indicator string, reader speech
 			return governance.VerdictOf(all.Budgets[at].Forecast > all.Budgets[at].Amount, all.Budgets[at].Forecast != 0), nil
 		}, err
 	case "licences_covered":
-		inventoried := slices.ContainsFunc(r.Tables.For(asset.Asset).Keys(asset.FieldSoftware), func(key string) bool { return key != query.None })
+		installed := r.Tables.For(asset.Asset).Keys(asset.FieldSoftware)
+		inventoried := slices.ContainsFunc(installed, func(key string) bool { return key != query.None })
 		return func(state *record.State) (governance.Verdict, error) {
 			position, err := r.positionOf(state, Zoned{})
 			return governance.VerdictOf(position.Short > 0, position.Used > 0 || inventoried), err

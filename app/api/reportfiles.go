@@ -105,14 +105,16 @@ func (r *reading) reportsFor(ctx context.Context, in *reportFileInput, reader sp
 		} else if len(reports) == 0 || !fault.Is(err, fault.Invalid) {
 			return nil, err
 		} else if f, err := figure.Called(tile.Figure); err == nil {
-			reports[0].Notes = append(reports[0].Notes, reader.sayf("Left out: %s, to which these filters do not apply.", reader.say(f.Label)))
+			reports[0].Notes = append(reports[0].Notes,
+				reader.sayf("Left out: %s, to which these filters do not apply.", reader.say(f.Label)))
 		}
 	}
 	unapplied := func(f figure.Filter) bool {
 		return f.Dimension != figure.Service && f.Dimension != figure.Customer && (f.Dimension != figure.Site || len(r.sites) == 0)
 	}
 	if in.Name == serviceReport && in.Format != "csv" && slices.ContainsFunc(reports[0].asked.Where, unapplied) {
-		reports[0].Notes = append(reports[0].Notes, reader.say("Targets, outages, changes and improvements are filtered by service and customer only."))
+		reports[0].Notes = append(reports[0].Notes,
+			reader.say("Targets, outages, changes and improvements are filtered by service and customer only."))
 	}
 	return reports, nil
 }
@@ -128,7 +130,8 @@ func (r *Report) selection(reader speech) []string {
 // reportCells repeats filters, notes and time zone in each row, so that the file stays one table that scripts can read.
 func (r *reading) reportCells(reports []Report, reader speech) (rows [][]tabular.Cell) {
 	for _, report := range reports {
-		filters, notes := tabular.Cell{Text: strings.Join(report.selection(reader), "; ")}, tabular.Cell{Text: strings.Join(report.Notes, " ")}
+		filters := tabular.Cell{Text: strings.Join(report.selection(reader), "; ")}
+		notes := tabular.Cell{Text: strings.Join(report.Notes, " ")}
 		for _, row := range append(report.Rows, ReportRow{Label: reader.say("Total"), Value: report.Total, Count: report.Count}) {
 			value, unit := tabular.Cell{}, report.Unit
 			if row.Value != nil {

@@ -1,6 +1,8 @@
 package api
 
 import (
+	"slices"
+
 	"holdfast/backend/core/fault"
 	"holdfast/backend/figure"
 )
@@ -29,4 +31,17 @@ func checkReportOptions(name string, asking Asking, tracing Tracing) error {
 		return refuse("This metric always covers the rest of today. Leave out the period.")
 	}
 	return nil
+}
+
+// checkRow refuses a row key that means nothing. A valid key may have no row just now, as when a team has resolved its last ticket.
+func (k *reckoning) checkRow(facts *figure.Facts, rows []figure.Row, key string) error {
+	if key == "" || slices.ContainsFunc(rows, func(row figure.Row) bool { return row.Key == key }) {
+		return nil
+	}
+	if k.q.By != nil {
+		if keys, err := k.keysMeant(facts, *k.q.By, key); err == nil && slices.Contains(keys, key) {
+			return nil
+		}
+	}
+	return fault.Newf(fault.Invalid, opReport, "This report has no row with the key %q.", key)
 }

@@ -10,7 +10,6 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/core/fault"
 	"holdfast/backend/figure"
 	"holdfast/backend/record"
 )
@@ -188,8 +187,8 @@ func (k *reckoning) answer(kept *figure.Facts, asking Asking, tracing Tracing) e
 	for _, row := range rows {
 		r.Rows = append(r.Rows, ReportRow{row.Key, k.rowLabel(row.Key), row.Value, k.text(row.Value, r.RowUnit), row.Count})
 	}
-	if tracing.Row != "" && !slices.ContainsFunc(rows, func(row figure.Row) bool { return row.Key == tracing.Row }) {
-		return fault.Newf(fault.Invalid, opReport, "This report has no row with the key %q.", tracing.Row)
+	if err := k.checkRow(facts, rows, tracing.Row); err != nil {
+		return err
 	}
 	if k.q.Ranked() {
 		orderEquals(r.Rows)

@@ -64,7 +64,8 @@ func (e *environment) reportCommand() *cobra.Command {
 	}
 	c.Flags().StringArrayVar(&where, "where", nil, "FIELD=VALUE; may be given several times")
 	c.Flags().BoolVar(&explain, "explain", false, "add the definition and the records")
-	c.Flags().BoolVar(&asCSV, "csv", false, "print CSV: the rows, or the total where there are none, or with --explain the records; filters and warnings go to standard error")
+	c.Flags().BoolVar(&asCSV, "csv", false,
+		"print CSV: the rows, or the total where there are none, or with --explain the records; filters and warnings go to standard error")
 	c.Flags().StringVar(&file, "out", "", "write a .pdf, .xlsx or .csv file")
 	return c
 }

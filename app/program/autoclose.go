@@ -76,7 +76,8 @@ func (sh *sharing) moveOn(ctx context.Context, table *query.Table, now time.Time
 		phases = append(phases, string(workflow.Open))
 	}
 	ids := table.Having(map[string][]string{query.FacetPhase: phases})
-	if slices.Contains(table.Kinds(), change.Change) && !slices.Contains(phases, string(workflow.Open)) { // a blackout may have been published
+	// A blackout may have been published over a scheduled change.
+	if slices.Contains(table.Kinds(), change.Change) && !slices.Contains(phases, string(workflow.Open)) {
 		ids = append(ids, table.Having(map[string][]string{trait.FieldStatus: {change.Scheduled}})...)
 	}
 	for _, id := range ids {

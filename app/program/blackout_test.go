@@ -19,7 +19,8 @@ func TestAScheduledChangeCannotBeMovedIntoABlackout(t *testing.T) {
 	t.Parallel()
 	p, _ := foundedOn(t, time.Date(2026, 10, 20, 10, 0, 0, 0, time.UTC))
 	writeConfig(t, p, "changes/periods/year-end.yaml", yearEndBlackout)
-	writeConfig(t, p, "changes/periods/servers.yaml", "label: Servers\nblackout: true\nclasses: [server]\ntimes: [{from: 2026-11-02, to: 2026-11-03}]\n")
+	writeConfig(t, p, "changes/periods/servers.yaml",
+		"label: Servers\nblackout: true\nclasses: [server]\ntimes: [{from: 2026-11-02, to: 2026-11-03}]\n")
 	publish(t, p)
 	service := made(t, p, "service", facts{"title": "Files"})
 	normal, emergency := changeFor(t, p, "normal", service, nil), changeFor(t, p, "emergency", service, nil)

@@ -63,7 +63,8 @@ func TestAPriceAppliesFromItsDate(t *testing.T) {
 	setOn(t, b.p, b.contract, "price", 120000)
 	setOn(t, b.p, b.contract, "price", 12000)
 	b.months("charge?where=customer=Ward", "100 100 120")
-	saysAll(t, ask(t, b.p, "GET", "/records/"+b.contract+"/billing-history", nil).Body.String(), `"100.00 EUR · A month"`, `"from":"2026-03-10"`)
+	saysAll(t, ask(t, b.p, "GET", "/records/"+b.contract+"/billing-history", nil).Body.String(),
+		`"100.00 EUR · A month"`, `"from":"2026-03-10"`)
 	for _, one := range []struct {
 		from any
 		want string
@@ -99,7 +100,8 @@ func TestHeadCountsAndTheSplitAreThoseOfEachMonth(t *testing.T) {
 		"title": "Lab", "services": []string{b.service}, "members": []any{b.me()}, "customer_groups": []string{"Lab"},
 		"charged_from": "2026-01-01T00:00:00Z",
 	})
-	budget := b.make("budget", facts{"title": "Year", "service": b.service, "amount": 1, "valid_from": "2026-01-01T00:00:00Z", "charged_by": "people"})
+	budget := b.make("budget", facts{"title": "Year", "service": b.service, "amount": 1,
+		"valid_from": "2026-01-01T00:00:00Z", "charged_by": "people"})
 	b.months("charge?where=customer=Ward", "75 75 75")
 	b.after(30)
 	setOn(t, b.p, eva, "department", "Lab")
@@ -118,10 +120,12 @@ func TestServicesOfAContractAreDatedFromWhicheverSideTheyAreLinked(t *testing.T)
 	b.months("cost?where=service=Mail", "100 100 50")
 
 	licence := b.make("licence", facts{
-		"title": "DB", "program": "DB", "seats": 1, "price": 12000, "valid_from": "2026-01-01T00:00:00Z", "valid_until": "2026-12-31T00:00:00Z",
+		"title": "DB", "program": "DB", "seats": 1, "price": 12000,
+		"valid_from": "2026-01-01T00:00:00Z", "valid_until": "2026-12-31T00:00:00Z",
 	})
 	files := uuid.MustParse(b.make("service", facts{"title": "Files"}))
-	held := record.Mutation{Op: record.OpAdd, Field: record.FieldLinks, Value: record.Link{As: "relates_to", To: uuid.MustParse(licence)}.Value()}
+	held := record.Mutation{Op: record.OpAdd, Field: record.FieldLinks,
+		Value: record.Link{As: "relates_to", To: uuid.MustParse(licence)}.Value()}
 	edited(t, b.p, files, held) // as older releases stored a link that was made on the service's page
 	b.months("cost?where=service=Files", "10 10 10")
 	setOn(t, b.p, licence, "valid_until", "2027-12-31T00:00:00Z")
@@ -135,11 +139,13 @@ func TestServicesOfAContractAreDatedFromWhicheverSideTheyAreLinked(t *testing.T)
 func TestWorkAndPartsCostWhatTheyCostOnTheirDay(t *testing.T) {
 	t.Parallel()
 	b := billedSite(t)
-	budget := b.make("budget", facts{"title": "Year", "service": b.service, "amount": 1, "valid_from": "2026-01-01T00:00:00Z", "hourly_rate": 5000})
+	budget := b.make("budget", facts{"title": "Year", "service": b.service, "amount": 1,
+		"valid_from": "2026-01-01T00:00:00Z", "hourly_rate": 5000})
 	cable := b.make("supply", facts{"title": "Cable", "price": 200})
 	job := b.make("incident", facts{"title": "Move", "caller_name": "Eva", "channel": "phone", "service": b.service})
 	for _, day := range []string{"2026-02-04", "2026-03-10"} {
-		b.make("visit", facts{"title": "Move", "visit_for": job, "arrived_at": day + "T08:00:00Z", "left_at": day + "T09:00:00Z", "parts": []string{"1 × Cable"}})
+		b.make("visit", facts{"title": "Move", "visit_for": job,
+			"arrived_at": day + "T08:00:00Z", "left_at": day + "T09:00:00Z", "parts": []string{"1 × Cable"}})
 	}
 	setOn(t, b.p, budget, "hourly_rate", 6000)
 	setOn(t, b.p, cable, "price", 300)

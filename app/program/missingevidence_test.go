@@ -68,7 +68,8 @@ func TestHavingNoFindingsCountsOnlyAfterAnAudit(t *testing.T) {
 	byIndicator := a.testedControl(facts{"title": "Reviewed", "indicator": "findings_closed"})
 	byList := a.make("control", facts{"title": "Nothing open", "empty_list": "finding phase:open"})
 	saysAll(t, fmt.Sprint(a.lightOf(byIndicator), " ", a.lightOf(byList)), "none none")
-	a.make("audit", facts{"title": "Year", "audited_from": a.day(-9), "audited_until": a.day(0), "owner": a.me(), "sample_seed": "7"}, "under_way", "closed")
+	a.make("audit", facts{"title": "Year", "audited_from": a.day(-9), "audited_until": a.day(0), "owner": a.me(), "sample_seed": "7"},
+		"under_way", "closed")
 	saysAll(t, fmt.Sprint(a.lightOf(byIndicator), " ", a.lightOf(byList)), "green green")
 }
 

@@ -25,7 +25,8 @@ func TestReportFilesCarryFiltersAndWarnings(t *testing.T) {
 	saysAll(t, strings.Join(rows[1], "|"), "|Service: Billing|Left out: a payment in USD")
 	saysAll(t, sheetOf(t, []byte(file("cost/file?format=xlsx&where=service=Billing"))), ">Service: Billing<", ">Left out: a payment in USD")
 	saysAll(t, file("resolution/file?format=csv&statistic=p90&where=status=open"), "Status: New, ", "Statistic: p90")
-	saysAll(t, sheetOf(t, []byte(file("service/file?format=xlsx&where=priority=1"))), "Left out: Availability", "by service and customer only")
+	saysAll(t, sheetOf(t, []byte(file("service/file?format=xlsx&where=priority=1"))),
+		"Left out: Availability", "by service and customer only")
 }
 
 func TestAvailabilitySaysWhenItCoversOnlyPartOfThePeriod(t *testing.T) {

@@ -74,7 +74,8 @@ func (b billingEdit) revise(input finance.Input, dated bool) (previous finance.V
 	}
 	previous = input.Current(b.before, b.shelf.paidServices(b.before, b.unlinked), b.zone)
 	remaining := slices.DeleteFunc(b.shelf.paidServices(b.after, nil), func(id record.ID) bool {
-		return slices.Contains(b.unlinked, id) && !slices.ContainsFunc(record.LinksOf(b.after), func(l record.Link) bool { return l.To == id })
+		return slices.Contains(b.unlinked, id) &&
+			!slices.ContainsFunc(record.LinksOf(b.after), func(l record.Link) bool { return l.To == id })
 	})
 	revision, revised = input.Revise(previous, input.Current(b.after, remaining, b.zone), dated, today)
 	return previous, revision, revised

@@ -28,7 +28,9 @@ func (d *Desk) endAfterNotice(r record.Reader, before *record.State, given map[s
 	if err != nil {
 		return nil // the notice itself is still recorded
 	}
-	history = slices.DeleteFunc(history, func(row record.Change) bool { return row.Result == record.Parked || row.Result == "" && !tentative })
+	history = slices.DeleteFunc(history, func(row record.Change) bool {
+		return row.Result == record.Parked || row.Result == "" && !tentative
+	})
 	automatic := func(row *record.Change) bool { return row.Action == ActionProlong || row.Action == ActionUndo }
 	end, follows := contract.Notice{Terms: terms, Zone: zone, Automatic: automatic}.End(notice, history)
 	if !follows {

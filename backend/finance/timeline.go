@@ -15,7 +15,8 @@ import (
 	"holdfast/backend/trait"
 )
 
-// Version is the values of an input from a day on. Sets and days are kept as text, so that they read the same in every time zone and export.
+// Version is the values of an input from a day on. Sets and days are kept as text, so that they read the same in every
+// time zone and export.
 type Version struct {
 	From    sla.Date  // zero: from the beginning
 	Entered time.Time // when the effective date was entered
@@ -38,7 +39,8 @@ func (in Input) Current(state *record.State, services []record.ID, zone *time.Lo
 		}
 		return sla.DateMeant(state.Time(field), zone)
 	}
-	v := Version{From: day(in.Date), Entered: max(state.Origin(in.Date).When(), state.Created.When()).Time(), Values: map[string]record.Value{}}
+	entered := max(state.Origin(in.Date).When(), state.Created.When()).Time()
+	v := Version{From: day(in.Date), Entered: entered, Values: map[string]record.Value{}}
 	for _, field := range in.Fields {
 		var members []string
 		for _, element := range state.Fields[field].Elements {

@@ -94,7 +94,8 @@ const (
 	warningDays = 14
 )
 
-// LastTest judges the newest evidence that does not lie ahead; of one day, a failed test wins. A control with months between tests fails without any.
+// LastTest judges the newest evidence that does not lie ahead; of one day, a failed test wins.
+// A control with months between tests fails without any.
 func LastTest(control *record.State, evidence []*record.State, now time.Time) Test {
 	test := Test{Light: Red}
 	var on time.Time

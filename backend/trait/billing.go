@@ -17,7 +17,10 @@ func EffectiveDated(dates ...string) (fields []record.Definition) {
 		FieldPriceFrom: "Price applies from", FieldServicesFrom: "Linked services apply from", FieldChargedFrom: "Charges apply from",
 	}
 	for _, name := range dates {
-		fields = append(fields, record.Definition{Name: name, Label: labels[name], Rule: record.RuleRegister, Type: record.TypeInstant, Day: true})
+		fields = append(fields, record.Definition{
+			Name: name, Label: labels[name], Rule: record.RuleRegister, Type: record.TypeInstant, Day: true,
+		})
 	}
-	return append(fields, record.Definition{Name: FieldBillingHistory, Label: "Billing history", Rule: record.RuleList, Type: record.TypeEntry})
+	history := record.Definition{Name: FieldBillingHistory, Label: "Billing history", Rule: record.RuleList, Type: record.TypeEntry}
+	return append(fields, history)
 }

@@ -1,4 +1,4 @@
-import { Button } from '@mantine/core';
+import { Button, Stack } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { figureQueries } from '@/bridge/figures';
 import { fieldLabel } from '@/lib/i18n';
@@ -25,7 +25,7 @@ export function BillingHistory({ record, edits }: SectionProps) {
         const correct = () =>
           edits.save('edit', [{ op: 'set', field, value: previous?.value ?? null, seen: date?.seen ?? [] }]);
         return (
-          <div key={field}>
+          <Stack key={field} gap="xs">
             <FigureTable
               label={label}
               columns={[{ label }, { label: t.figures.value }]}
@@ -36,11 +36,11 @@ export function BillingHistory({ record, edits }: SectionProps) {
             />
             <p className="muted">{words.hint(label)}</p>
             {previous !== undefined && date?.readOnly !== true && (
-              <Button size="compact-sm" variant="default" mb="sm" onClick={() => void correct()}>
+              <Button size="compact-sm" variant="default" w="fit-content" onClick={() => void correct()}>
                 {words.correct}
               </Button>
             )}
-          </div>
+          </Stack>
         );
       })}
     </Section>

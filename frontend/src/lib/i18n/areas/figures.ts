@@ -73,7 +73,7 @@ export const figures = area(
       title: 'Billing history',
       beginning: 'From the beginning',
       hint: (field: string) =>
-        `Earlier months keep their figures. To apply the newest values from another day, change “${field}”.`,
+        `Earlier months keep their amounts. To apply the newest values from another day, change “${field}”.`,
       correct: 'Apply last change as a correction',
     },
     noBudgets: 'A budget says what a service may cost, what an hour of work costs, and how its customers are charged.',
