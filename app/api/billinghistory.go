@@ -53,7 +53,7 @@ func (r *reading) billingHistory(ctx context.Context, in *readerInput, reader sp
 		for _, v := range r.shelf.Timeline(state, input, r.now) {
 			version := BillingVersion{From: written(v.From), Text: cmp.Or(r.versionText(state.Kind, input, v, reader), "–")}
 			if !v.From.IsZero() {
-				version.Value = v.From.Midnight(r.Desk.ZoneOf(state.Space))
+				version.Value = v.From.Stored(r.Desk.ZoneOf(state.Space))
 			}
 			one.Versions = append(one.Versions, version)
 		}

@@ -172,7 +172,7 @@ func (s *site) newDesk(kept desk.Store, rulebook func() *desk.Rulebook) (*desk.D
 			return s.tables.For(kind).Having(wanted)
 		},
 		Names:   s.names,
-		Objects: s.objects, Windows: s.changeWindows, Tentative: s.store.PendingOf,
+		Objects: s.objects, Windows: s.changeWindows, History: s.store.History, Tentative: s.store.PendingOf,
 	})
 }
 

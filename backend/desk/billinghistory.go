@@ -49,7 +49,7 @@ func (d *Decider) datedInputs(r record.Reader, e *record.Edit, state *record.Sta
 			})
 		}
 		if revised && !dated {
-			derived = append(derived, state.Setting(input.Date, record.Instant(clock.At(revision.From.Midnight(b.zone)))))
+			derived = append(derived, state.Setting(input.Date, record.Instant(clock.At(revision.From.Stored(b.zone)))))
 		}
 	}
 	return derived

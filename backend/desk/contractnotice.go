@@ -15,8 +15,7 @@ import (
 func (d *Desk) endAfterNotice(r record.Reader, before *record.State, given map[string]record.Value, tentative bool) []record.Mutation {
 	notice := given[contract.FieldNoticeGiven]
 	_, setsEnd := given[contract.FieldEnd]
-	past, kept := d.store.(historian)
-	if before.Kind != contract.Contract || len(notice) == 0 || setsEnd || !kept {
+	if before.Kind != contract.Contract || len(notice) == 0 || setsEnd || d.history == nil {
 		return nil
 	}
 	zone, status := d.ZoneOf(before.Space), before.Text(trait.FieldStatus)
@@ -24,7 +23,7 @@ func (d *Desk) endAfterNotice(r record.Reader, before *record.State, given map[s
 	if !terms.GoesOn() || status != contract.Active && status != contract.Expired {
 		return nil
 	}
-	history, err := past.History(context.Background(), before.ID)
+	history, err := d.history(context.Background(), before.ID)
 	if err != nil {
 		return nil // the notice itself is still recorded
 	}

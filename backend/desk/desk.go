@@ -85,6 +85,8 @@ type Config struct {
 	// Objects tells whoever takes a step what other records have to say to it: fields that it needs because of them, or why it cannot be taken. It is asked on
 	// their device alone: what others plan meanwhile is told to both afterwards. Nil: nothing.
 	Objects func(state *record.State, to string, value func(field string) record.Value) (lacking []string, why string)
+	// History returns the edits of a record, field by field. Nil: none are kept.
+	History func(ctx context.Context, id record.ID) ([]record.Change, error)
 	// Windows returns the maintenance windows and blackouts in force. Nil: there are none.
 	Windows func() []change.Window
 	Log     *slog.Logger
@@ -105,6 +107,7 @@ type Desk struct {
 	having     func(kind string, wanted map[string][]string) []record.ID
 	names      NameHistory
 	tentative  func(record.ID) []*record.Edit
+	history    func(ctx context.Context, id record.ID) ([]record.Change, error)
 	windows    func() []change.Window
 	making     turns // a double click asks for the same record twice at once
 	objects    func(state *record.State, to string, value func(field string) record.Value) (lacking []string, why string)
@@ -136,7 +139,7 @@ func New(c Config) (*Desk, error) {
 	}
 	return &Desk{
 		store: c.Store, kinds: c.Kinds, rulebook: c.Rulebook, newID: c.NewID, lifecycles: machines, rules: area.RulesOf(), log: c.Log, system: c.System, pointing: c.Pointing,
-		having: c.Having, names: c.Names, objects: c.Objects, tentative: c.Tentative, windows: c.Windows,
+		having: c.Having, names: c.Names, objects: c.Objects, tentative: c.Tentative, windows: c.Windows, history: c.History,
 	}, nil
 }
 

@@ -28,21 +28,15 @@ func (d *Desk) withEmptied(state *record.State, mutations []record.Mutation) []r
 	return mutations
 }
 
-// historian is a store that keeps what records said before.
-type historian interface {
-	History(ctx context.Context, id record.ID) ([]record.Change, error)
-}
-
 // withRefilled has a step that is taken back bring back what it emptied.
 func (d *Desk) withRefilled(state *record.State, mutations []record.Mutation) []record.Mutation {
 	emptied := d.rules[state.Kind].Emptied
-	past, kept := d.store.(historian)
 	at := slices.IndexFunc(mutations, func(m record.Mutation) bool { return m.Op == record.OpTransition })
-	if emptied == nil || !kept || at < 0 {
+	if emptied == nil || d.history == nil || at < 0 {
 		return mutations
 	}
 	status := state.Fields[mutations[at].Field].Values
-	rows, err := past.History(context.Background(), state.ID)
+	rows, err := d.history(context.Background(), state.ID)
 	if err != nil || len(status) == 0 {
 		return mutations // the step itself can still be taken back
 	}
