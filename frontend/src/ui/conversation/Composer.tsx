@@ -128,12 +128,7 @@ export function Composer({ id, kind, onKind, say, takesFiles, focusSignal, help 
     }
   };
   return (
-    <section
-      className={classes.composer}
-      onDrop={() => box.current?.focus()}
-      data-kind={kind}
-      aria-label={reply ? t.ticket.reply : t.ticket.note}
-    >
+    <section className={classes.composer} data-kind={kind} aria-label={reply ? t.ticket.reply : t.ticket.note}>
       <div className={classes.composerBar}>
         {onKind !== undefined && (
           <SegmentedControl
@@ -160,6 +155,9 @@ export function Composer({ id, kind, onKind, say, takesFiles, focusSignal, help 
         minRows={3}
         maxRows={16}
         onKeyDown={onKeyDown}
+        onDrop={(event) => {
+          event.currentTarget.focus(); // so that dropped files join this draft
+        }}
         onChange={(e) => {
           setDraft(
             e.currentTarget.value === '' && (draft.files ?? []).length === 0
