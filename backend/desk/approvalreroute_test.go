@@ -47,6 +47,9 @@ func TestAnInactiveApproverIsReplacedAndOtherVotesStay(t *testing.T) {
 	if err := b.vote("d", dora, id, true, ""); fault.CodeOf(err) != desk.PersonInactive {
 		t.Errorf("she still votes: %v", err)
 	}
+	if seat := b.ApprovalOf(b.committed[id], dora).Seat; seat != (record.ID{}) {
+		t.Error("she is still offered the vote")
+	}
 	b.reroute()
 	b.waitsFor(id, ana)
 	if rounds := len(b.committed[id].Fields["approvals"].Items); rounds != 2 {

@@ -194,7 +194,7 @@ func (d *Desk) ApprovalOf(state *record.State, person record.ID) *Approval {
 
 // seatOf gives for whom a person may speak: for themselves, or for the first of those whom they stand in for.
 func (d *Desk) seatOf(r record.Reader, state *record.State, round *approval.Round, person record.ID) record.ID {
-	if round.Own(person) || person == (record.ID{}) {
+	if round.Own(person) || person == (record.ID{}) || isInactive(r, person) {
 		return record.ID{}
 	}
 	if round.Asks(person) {

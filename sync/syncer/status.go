@@ -99,11 +99,12 @@ func (s *Syncer) Held(device record.DeviceID, space record.Space) uint64 {
 	return 0
 }
 
-// Spaces gives how far this device and a connected peer are in each space that both hold; none while they do not talk.
+// Spaces gives how far this device and a connected peer are in each space that both hold; none while they do not talk,
+// or while the peer withholds its commits, because the gap then says nothing about their histories.
 func (s *Syncer) Spaces(device record.DeviceID) []session.SpaceStatus {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if t := s.talks[device]; t != nil {
+	if t := s.talks[device]; t != nil && !t.withheld {
 		return t.session.Status().Spaces
 	}
 	return nil
