@@ -77,7 +77,8 @@ func TestRulesMacrosTemplatesAgreementsAndBlackoutsSurviveRenames(t *testing.T) 
 		"replies/passed-on.yaml":      "label: Passed on\ntext: Passed on.\nfields: {team: Network}\n",
 		"levels/standard.yaml":        "agreements: [{team: Network, within: 3 hours}]\n",
 		"changes/periods/freeze.yaml": "label: Freeze\nblackout: true\nassets: [rt-1]\ntimes: [{from: 2030-01-02, to: 2030-01-03}]\n",
-		"templates/kinds/ap.yaml":     "label: Access point\nkind: incident\nfields: {service: Wireless}\ntasks: [{title: Mount, team: Network}]\n",
+		"templates/kinds/ap.yaml": "label: Access point\nkind: incident\n" +
+			"fields: {service: Wireless}\ntasks: [{title: Mount, team: Network}]\n",
 	} {
 		writeConfig(t, p, file, text)
 	}

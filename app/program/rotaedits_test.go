@@ -22,11 +22,13 @@ func TestEditingARotaKeepsWhoIsOnCallAndNotifiesThoseAffected(t *testing.T) {
 	o := newPostOffice(t)
 	p, ids := o.Program, map[string]string{"Ana": o.site.actor().Person.String()}
 	for _, name := range []string{"Ben", "Cem", "Abe"} {
-		ids[name] = made(t, p, "person", facts{"title": name, "email": strings.ToLower(name) + "@northlake.example", "roles": []string{"technician"}})
+		email := strings.ToLower(name) + "@northlake.example"
+		ids[name] = made(t, p, "person", facts{"title": name, "email": email, "roles": []string{"technician"}})
 	}
 	first := o.config.Wall().UTC().Truncate(time.Hour).AddDate(0, 0, -22) // the fourth week has begun
 	id := made(t, p, "rota", facts{
-		"title": "Nights", "members": []string{ids["Cem"], ids["Ben"], ids["Ana"]}, "first_hand_over": first, "zone": "UTC", "called_last": ids["Cem"],
+		"title": "Nights", "members": []string{ids["Cem"], ids["Ben"], ids["Ana"]},
+		"first_hand_over": first, "zone": "UTC", "called_last": ids["Cem"],
 	})
 	agreed(t, p)
 	view := func() api.RotaView { return shownBy[api.OnCall](t, p, "/on-call").Rotas[0] }
@@ -48,7 +50,8 @@ func TestEditingARotaKeepsWhoIsOnCallAndNotifiesThoseAffected(t *testing.T) {
 		t.Helper()
 		agreed(t, p)
 		if got := view(); titlesOfRefs(got.Chain) != chain || titlesOfRefs(got.Members) != members || begun() != past {
-			t.Fatalf("%s: paged are %q, the order is %q, and the past is\n%s, not\n%s", step, titlesOfRefs(got.Chain), titlesOfRefs(got.Members), begun(), past)
+			t.Fatalf("%s: paged are %q, the order is %q, and the past is\n%s, not\n%s",
+				step, titlesOfRefs(got.Chain), titlesOfRefs(got.Members), begun(), past)
 		}
 	}
 	check("as entered", "Cem Ben Ana", "Cem Ben Ana")

@@ -108,7 +108,8 @@ func (l *loader) period(file string) {
 	defer l.keep(d)
 	made := change.Period{
 		File: d.path,
-		Key:  keyOf(file), Label: content.Label, Blackout: content.Blackout, Classes: content.Classes, Assets: content.Assets, Services: content.Services,
+		Key:  keyOf(file), Label: content.Label, Blackout: content.Blackout,
+		Classes: content.Classes, Assets: content.Assets, Services: content.Services,
 	}
 	classes := make([]string, len(l.made.Classes))
 	for i, class := range l.made.Classes {

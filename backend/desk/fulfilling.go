@@ -196,7 +196,8 @@ func (w *work) make() ([]record.Mutation, error) {
 		c := Creation{Kind: task.Task, ID: taskID(w.request.ID, round, place), Site: w.request.Space.Site(), Elements: map[string][]record.Value{}}
 		c.Fields = map[string]record.Value{
 			task.FieldFor: record.Ref(w.request.ID), task.FieldPlace: record.Integer(begun + int64(place)*int64(time.Second/time.Microsecond)),
-			trait.FieldTitle: record.Text(one.Label), trait.FieldDescription: record.Text(one.Description), trait.FieldTeam: w.team(one.File, one.Team),
+			trait.FieldTitle: record.Text(one.Label), trait.FieldDescription: record.Text(one.Description),
+			trait.FieldTeam: w.team(one.File, one.Team),
 		}
 		for _, before := range one.After {
 			c.Elements[task.FieldAfter] = append(c.Elements[task.FieldAfter], record.Ref(taskID(w.request.ID, round, places[before])))

@@ -21,8 +21,9 @@ func berlin(wall string) time.Time { return at("Europe/Berlin", wall) }
 
 // Cases 31 and 32.
 func TestShiftsGoByTheWallAndLastRealHours(t *testing.T) {
-	weeks := &Rota{Schedule: Schedule{{Settings: Settings{Members: []record.ID{ana, ben}, First: berlin("2026-01-05 09:00"), Days: 7, Hours: 24}}}}
-	nights := &Rota{Schedule: Schedule{{Settings: Settings{Members: []record.ID{ana, ben}, First: berlin("2026-01-05 20:00"), Days: 7, Hours: 12}}}}
+	weeks := &Rota{Schedule: Schedule{{Settings: weekly(ana, ben)}}}
+	nightly := Settings{Members: []record.ID{ana, ben}, First: berlin("2026-01-05 20:00"), Days: 7, Hours: 12}
+	nights := &Rota{Schedule: Schedule{{Settings: nightly}}}
 	for rota, cases := range map[*Rota]map[string]float64{
 		weeks: {"2026-03-23 09:00": 167, "2026-10-19 09:00": 169, "2026-11-02 09:00": 168}, nights: {"2026-03-28 20:00": 11, "2026-10-24 20:00": 13},
 	} {

@@ -169,7 +169,7 @@ function Effect({ effect }: { effect: FieldEffect }) {
   return (
     <li>
       {fieldLabel(t, field, label)}
-      {shown !== '' && !unformatted.includes(type) && ` → ${shown}`}: {counts.filter((one) => one !== false).join(', ')}
+      {shown !== '' && !unformatted.includes(type) && ` → ${shown}`}: {counts.filter((one) => one !== false).join('; ')}
     </li>
   );
 }
