@@ -42,7 +42,10 @@ func columnsOf(kind *api.KindDetail, chosen []string) ([]column, error) {
 	if columnCalled(known, columnDue) == nil { // a day that is due by is a field
 		add(column{name: columnDue, label: "Due"})
 	}
-	for _, c := range []column{{name: columnCreated, label: "Created"}, {name: columnChanged, label: "Changed"}, {name: columnKind, label: "Kind"}, {name: columnSite, label: "Site"}} {
+	for _, c := range []column{
+		{name: columnCreated, label: "Created"}, {name: columnChanged, label: "Changed"},
+		{name: columnKind, label: "Kind"}, {name: columnSite, label: "Site"},
+	} {
 		add(c)
 	}
 	if len(chosen) == 0 {
@@ -86,7 +89,7 @@ func columnCalled(known []column, word string) *column {
 // cell gives what a record has in a column, in words.
 func cell(r *api.RecordRow, c column, zone *time.Location) string {
 	if c.dateOnly {
-		return dateOnly(r.Words[c.name], zone)
+		return dateOnly(r.Words[c.name], time.DateOnly, zone)
 	}
 	switch c.name {
 	case columnNumber:

@@ -190,7 +190,11 @@ func writeCSV(w io.Writer, columns []column, records []api.RecordRow, zone *time
 	}
 	for i := range records {
 		for at, c := range columns {
-			row[at] = tabular.GuardText(cell(&records[i], c, zone))
+			if c.dateOnly { // scripts parse these cells as RFC 3339
+				row[at] = dateOnly(records[i].Words[c.name], time.RFC3339, zone)
+			} else {
+				row[at] = tabular.GuardText(cell(&records[i], c, zone))
+			}
 		}
 		if err := out.Write(row); err != nil {
 			return err
@@ -294,7 +298,7 @@ func writeRecord(w io.Writer, found *api.RecordDetail, links []api.LinkView, spo
 			words = spoken.word(inWords(field.Value, spoken.zone))
 		}
 		if field.Day {
-			words = dateOnly(words, spoken.zone)
+			words = dateOnly(words, time.DateOnly, spoken.zone)
 		} else if field.Type == string(record.TypeInstant) {
 			words = dateOrMinute(words, spoken.zone)
 		}

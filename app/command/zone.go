@@ -54,11 +54,11 @@ func dateOrMinute(instant string, zone *time.Location) string {
 	return atMinute(&at, zone)
 }
 
-// dateOnly formats the value of a date-only field.
-func dateOnly(stored string, zone *time.Location) string {
+// dateOnly formats the value of a date-only field, as the day's midnight in zone.
+func dateOnly(stored, layout string, zone *time.Location) string {
 	at, err := time.Parse(time.RFC3339, stored)
 	if err != nil {
 		return stored
 	}
-	return sla.DateMeant(at, zone).String()
+	return sla.DateMeant(at, zone).Midnight(zone).Format(layout)
 }

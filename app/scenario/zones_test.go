@@ -87,9 +87,10 @@ func TestAPurchaseDateIsTheSameDayOnEveryComputer(t *testing.T) {
 		t.Fatal(err)
 	}
 	auckland("import", table, "--answer", "zone=Europe/Berlin")
+	const midnight = "2026-03-10T00:00:00-07:00\n"
 	for _, computer := range []func(...string) string{losAngeles, auckland} {
 		expectText(t, "the list", computer("list", "assets", "--filter", "purchased_at:2026-03-10", "--columns", "name,purchased_at", "--csv"),
-			"typed,2026-03-10\n", "midnight-in-auckland,2026-03-10\n", "imported,2026-03-10\n")
+			"typed,"+midnight, "midnight-in-auckland,"+midnight, "imported,"+midnight)
 		expectText(t, "the asset", computer("show", "midnight-in-auckland"), " 2026-03-10\n")
 	}
 }
