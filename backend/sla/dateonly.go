@@ -13,6 +13,8 @@ const (
 	usualLead = 13*time.Hour + 45*time.Minute
 	// Midnights at -11:00 and +14:00 coincide with those at +13:00 and -10:00 on another date. Readers there assume their own zone.
 	samoaLead, kiritimatiLead = 12*time.Hour + 45*time.Minute, 14 * time.Hour
+	// easternmost is the largest UTC offset whose midnight is stored as it is.
+	easternmost = 11 * time.Hour
 )
 
 func windowLead(at time.Time, zone *time.Location) time.Duration {
@@ -37,17 +39,22 @@ func (d Date) WindowStart(zone *time.Location) time.Time {
 }
 
 // Stored returns the value to store for the date in a date-only field: its midnight in the site's zone, as earlier releases expect. Near
-// the date line the value moves by up to two hours, so that readers in every zone get the same date.
+// the date line the value moves by up to three hours, so that readers in every zone get the same date and it is never noon UTC.
 func (d Date) Stored(zone *time.Location) time.Time {
 	offset := d.midnight().Sub(d.Midnight(zone))
-	return d.midnight().Add(-min(max(offset, -9*time.Hour-30*time.Minute), 12*time.Hour)).In(zone)
+	return d.midnight().Add(-min(max(offset, -9*time.Hour-30*time.Minute), easternmost)).In(zone)
 }
 
 // StoredFrom returns the value to store when a client sends an instant for a date-only field. An instant with an offset means the date
 // written in it. One in UTC is kept if it is midnight somewhere; otherwise it means the date on which it falls at the site.
+// Noon UTC, which scripts send in order to be safe in every zone, counts as a midnight only at a site near the date line.
 func StoredFrom(at time.Time, site *time.Location) time.Time {
 	if _, offset := at.Zone(); offset != 0 {
 		return DateOf(at).Stored(at.Location())
+	}
+	_, siteOffset := at.In(site).Zone()
+	if at.Equal(DateOf(at).midnight().Add(12*time.Hour)) && time.Duration(siteOffset)*time.Second <= easternmost {
+		return DateOf(at).Stored(site)
 	}
 	if isMidnightSomewhere(at) {
 		return at

@@ -64,7 +64,7 @@ func TestAnInstantSentForADateOnlyField(t *testing.T) {
 	}
 	for _, sent := range []string{
 		"2026-03-10T00:00:00Z", "2026-03-09T23:00:00Z", "2026-03-10T00:00:00+14:00", "2026-03-10T00:00:00-11:00",
-		"2026-03-10T17:30:00+01:00", "2026-03-11T02:41:07Z",
+		"2026-03-10T17:30:00+01:00", "2026-03-11T02:41:07Z", "2026-03-10T12:00:00Z",
 	} {
 		at, err := time.Parse(time.RFC3339, sent)
 		if err != nil {
