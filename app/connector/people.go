@@ -65,6 +65,10 @@ func (j *job) takePeople(ctx context.Context) error {
 			connection.FieldTrouble: record.Text(tooMany), connection.FieldAnswer: nil, connection.FieldPosition: connection.Position(run),
 		})
 	}
+	updates, spared, err := j.sparingLastAdministrator(updates)
+	if err != nil {
+		return err
+	}
 	for batch := range slices.Chunk(updates, limit.BatchEdits) {
 		var all []desk.Creation
 		for _, one := range batch {
@@ -75,7 +79,26 @@ func (j *job) takePeople(ctx context.Context) error {
 		}
 	}
 	run.Applied = true
+	if spared {
+		const stays = "The last active administrator has left the directory but stays active. Make another person an administrator."
+		return j.note(ctx, map[string]record.Value{
+			connection.FieldTrouble: record.Text(stays), connection.FieldAnswer: nil, connection.FieldPosition: connection.Position(run),
+		})
+	}
 	return j.works(ctx, run)
+}
+
+// sparingLastAdministrator leaves out the one deactivation that the leader would refuse again in every run.
+func (j *job) sparingLastAdministrator(updates []people.Update) (rest []people.Update, spared bool, err error) {
+	for i, update := range updates {
+		if !update.Fields[people.FieldActive].Equal(record.Flag(false)) {
+			continue
+		}
+		if last, err := j.desk.IsLastAdministrator(update.ID); last || err != nil {
+			return slices.Delete(updates, i, i+1), last, err
+		}
+	}
+	return updates, false, nil
 }
 
 // leaverTemplate is the key of the template for requests that is the checklist.

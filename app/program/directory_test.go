@@ -3,6 +3,7 @@ package program
 import (
 	"testing"
 
+	"holdfast/app/api"
 	"holdfast/app/remote/remotetest"
 	"holdfast/backend/people"
 )
@@ -36,5 +37,20 @@ func TestADirectoryNamesSharedAddressesAndDeactivatesExpiredAccounts(t *testing.
 	}
 	if len(active) != 6 || !active["Eva"] || active["Tom"] || !active["Zoe"] || !active["Ned"] {
 		t.Errorf("active: %v", active)
+	}
+}
+
+func TestADirectoryLeavesTheLastAdministratorActive(t *testing.T) {
+	t.Parallel()
+	server := remotetest.StartLDAP(t, 1, remotetest.Account("boss", "Boss", "boss@northlake.example", "shadowExpire: 18262"))
+	p, _ := dated(t)
+	setOn(t, p, asked[api.Me](t, p, "GET", "/me", nil).Person.ID, "email", "boss@northlake.example")
+	agreed(t, p)
+	connect(t, p, "directory", facts{
+		"url": "ldap://" + server.Address, "account": remotetest.Reader, "search_base": remotetest.Base, "applies": true,
+	})
+	untilSays(t, p, "/connections", "The last active administrator has left the directory")
+	if review := asked[api.Review](t, p, "GET", "/conflicts", nil); review.Total > 0 {
+		t.Errorf("these wait for review: %+v", review)
 	}
 }

@@ -102,6 +102,16 @@ func (d *Desk) hasOtherAdministrator(r record.Reader, except record.ID, mutation
 	return false, nil
 }
 
+// IsLastAdministrator reports whether a person is the only active administrator, and so cannot be deactivated.
+func (d *Desk) IsLastAdministrator(id record.ID) (bool, error) {
+	person, err := d.store.View(id)
+	if err != nil || person == nil || !d.remainsAdministrator(person, nil) {
+		return false, err
+	}
+	other, err := d.hasOtherAdministrator(views{d.store}, id, nil)
+	return !other, err
+}
+
 // removesLastAdministrator refuses to deactivate, archive or demote the last active administrator. It also binds imports and the system.
 func (d *Desk) removesLastAdministrator(r record.Reader, mutations []record.Mutation) (*record.Reason, error) {
 	for i := range mutations {

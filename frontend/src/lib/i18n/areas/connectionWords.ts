@@ -47,6 +47,8 @@ export const connectionSentences: Readonly<Record<string, string>> = {
     'Die Adresse meldet, dass es sie nicht mehr gibt (410). Ändern Sie den Webhook, damit er wieder gerufen wird.',
   'More than a tenth would leave at once, so nothing was taken over. If that is right, raise the leavers allowed.':
     'Mehr als ein Zehntel ginge auf einmal, daher wurde nichts übernommen. Stimmt das, erhöhen Sie die erlaubten Abgänge.',
+  'The last active administrator has left the directory but stays active. Make another person an administrator.':
+    'Der letzte aktive Administrator hat das Verzeichnis verlassen, bleibt aber aktiv. Machen Sie eine weitere Person zum Administrator.',
   'It names a kind of records that there is not. Write them as incident, change, or by their letters: INC.':
     'Er nennt eine Art von Einträgen, die es nicht gibt. Schreiben Sie incident, change, oder das Kürzel: INC.',
   'The mail server limits sending from this mailbox, for example by a daily quota. Mail is retried for three days.':
