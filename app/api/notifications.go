@@ -52,7 +52,8 @@ func (r *reading) notifications(context.Context, *none) (Notifications, error) {
 		}
 		for _, one := range slices.Backward(notice.On(state, r.Desk.PhaseOf(state))) {
 			if one.Person == r.Actor.Person && one.On == 0 && r.now.Sub(one.At.Time()) < newsTime && one.Occasion != notice.Clock && !notice.ForCaller(one.Occasion) {
-				all.News = append(all.News, Notification{one.Key(), *r.ref(state.ID), one.Occasion, r.Desk.NameOf(one.Author), one.At.Time()})
+				by := r.Desk.NameOf(one.Author)
+				all.News = append(all.News, Notification{one.Key(), *r.ref(state.ID), one.Category(), by, one.At.Time()})
 				break
 			}
 		}

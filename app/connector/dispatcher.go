@@ -139,7 +139,7 @@ func (n *news) hears(hook *record.State, name string) bool {
 func (n *news) mails(one *notice.Notice, about *record.State) bool {
 	person := n.desk.Shelf().One(one.Person) // a new sender may be agreed a moment after their ticket
 	switch {
-	case people.Address(person) == "" || !notice.WishesOf(person).Wants(notice.ByMail, one.Occasion):
+	case people.Address(person) == "" || !notice.WishesOf(person).Wants(notice.ByMail, one.Category()):
 		return false
 	case one.Occasion == notice.Receipt:
 		first := cmp.Or(n.shelf.Naming(connection.KindMail, connection.FieldAbout, about.ID)...)

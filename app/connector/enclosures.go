@@ -73,12 +73,16 @@ func (p *postman) awaitFiles(ctx context.Context, shelf *desk.Shelf, one *tellin
 	return p.agree(ctx, desk.Warning(source, warning, desk.FileDelay(p.of, missing[0].Name)))
 }
 
-// split divides an envelope so that the files of replies that were written in one go do not exceed the limit together.
+// split divides an envelope so that the files of replies that were written in one go do not exceed the limit together. It also
+// separates the messages of different requesters on a merge target, because an answer to the mail goes to only one of them.
 func (e envelope) split() (parts []envelope) {
 	var size int64
 	for _, one := range e {
 		more := enclosure.Size(one.files)
-		if size += more; len(parts) == 0 || size > enclosure.BytesMax {
+		mixes := len(parts) > 0 && one.Occasion == notice.Reply && slices.ContainsFunc(parts[len(parts)-1], func(other telling) bool {
+			return other.Occasion == notice.Reply && other.about == one.about && !slices.Equal(other.Audience, one.Audience)
+		})
+		if size += more; len(parts) == 0 || size > enclosure.BytesMax || mixes {
 			parts, size = append(parts, nil), more
 		}
 		parts[len(parts)-1] = append(parts[len(parts)-1], one)

@@ -68,7 +68,7 @@ func (p *postman) letter(shelf *desk.Shelf, e envelope) (*mail.Letter, error) {
 	var parts, headed []string
 	for _, one := range e {
 		abouts[one.about] = true
-		parts = append(parts, p.say(&one, one.Occasion, one.Text))
+		parts = append(parts, p.say(&one, one.Template(), one.Text))
 		headed = append(headed, "**"+p.heading(one.about)+"**", parts[len(parts)-1])
 	}
 	if len(abouts) > 1 {
@@ -130,7 +130,7 @@ func Portal(shelf *desk.Shelf) *record.State {
 func threadOf(shelf *desk.Shelf, about *record.State, from string) (ids []string) {
 	private := map[record.EditID]bool{}
 	for _, reply := range about.Fields[trait.FieldReplies].Items {
-		private[reply.Edit] = shelf.JoinedByMerge(about, reply.Author)
+		private[reply.Edit] = shelf.JoinedByMerge(about, reply.Author) || !ticket.Admits(ticket.AudienceOf(about.ID, reply), about.ID)
 	}
 	for _, one := range shelf.Naming(connection.KindMail, connection.FieldAbout, about.ID) {
 		if one.Text(connection.FieldOutcome) != connection.Noted && !private[one.Created.Edit] && one.Text(connection.FieldMessageID) != "" {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"strings"
 
+	"holdfast/backend/attachment"
 	"holdfast/backend/connection"
 	"holdfast/backend/desk"
 	"holdfast/backend/mail"
@@ -30,8 +31,11 @@ func (j *job) takeMail(ctx context.Context, a desk.Arrival, raw []byte) (written
 	if a.Original, err = j.StoreFile(ctx, "original.eml", "message/rfc822", bytes.NewReader(raw)); err != nil {
 		return nil, err
 	}
+	a.Store = func(file mail.File) (attachment.File, error) {
+		return j.StoreFile(ctx, file.Name, file.Media, bytes.NewReader(file.Content))
+	}
 	for _, file := range a.Files {
-		stored, err := j.StoreFile(ctx, file.Name, file.Media, bytes.NewReader(file.Content))
+		stored, err := a.Store(file)
 		if err != nil {
 			return nil, err
 		}

@@ -46,13 +46,19 @@ func (v *visit) threadsOf(page *record.State) (threads []thread) {
 	return threads
 }
 
-// fromOtherRequester reports whether a reply comes from the other side of a merge. It is not shown, because its author's name, text
-// and signature would reveal their address.
-func (v *visit) fromOtherRequester(t thread, reply record.Item) bool {
-	if reply.Author == v.me.ID || !reply.Value.AsNamed()[trait.ItemOutside].AsFlag() {
+// forOtherRequester reports whether a reply belongs to the other side of a merge, also one that has been undone. Replies of earlier
+// releases have no audience, so their author decides.
+func (v *visit) forOtherRequester(t thread, reply record.Item) bool {
+	if reply.Author == v.me.ID {
 		return false
 	}
-	return t.since != 0 || v.shelf.JoinedByMerge(t.state, reply.Author)
+	if audience := ticket.AudienceOf(t.state.ID, reply); len(audience) > 0 {
+		return !slices.ContainsFunc(audience, func(id record.ID) bool {
+			one := v.shelf.One(id)
+			return one != nil && v.followsDirectly(one)
+		})
+	}
+	return reply.Value.AsNamed()[trait.ItemOutside].AsFlag() && (t.since != 0 || v.shelf.JoinedByMerge(t.state, reply.Author))
 }
 
 func (v *visit) followsDirectly(state *record.State) bool {

@@ -94,7 +94,12 @@ func (v *visit) shownOf(state *record.State) (*shown, error) {
 
 func (v *visit) descriptionOf(state *record.State) said {
 	text := cmp.Or(state.Text(trait.FieldDescription), state.Text(knowledge.FieldBody))
-	return v.saidIn(state, state.Created, text, enclosure.Of(state).Files(state.ID))
+	origin := state.Created
+	// An agent who forwards a mail creates the ticket, but the description is by the author of that mail.
+	if written := state.Origin(trait.FieldDescription); written.Edit == origin.Edit && written.When() == origin.When() {
+		origin.Author = cmp.Or(written.Author, origin.Author)
+	}
+	return v.saidIn(state, origin, text, enclosure.Of(state).Files(state.ID))
 }
 
 func (v *visit) conversationOf(t thread) (all []said) {
@@ -104,7 +109,7 @@ func (v *visit) conversationOf(t thread) (all []said) {
 	replies, files := t.state.Fields[trait.FieldReplies].Items, enclosure.Of(t.state)
 	unsaid := trait.TakenBack(replies)
 	for _, item := range replies {
-		if _, doesNotCount := unsaid[item.ID]; doesNotCount || item.When() < t.since || v.fromOtherRequester(t, item) {
+		if _, doesNotCount := unsaid[item.ID]; doesNotCount || item.When() < t.since || v.forOtherRequester(t, item) {
 			continue
 		}
 		text, quoted := trait.Said(item.Value)

@@ -108,7 +108,7 @@ func (v *visit) answer() error {
 	if err != nil {
 		return err
 	}
-	m.Text = markdown.Escape(m.Text)
+	m.Text, m.Audience = markdown.Escape(m.Text), v.shelf.Audience(state, v.followsDirectly)
 	if err := v.save(v.services.Desk.Adding(state, m), nil); err != nil {
 		return err
 	}

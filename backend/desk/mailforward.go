@@ -1,14 +1,16 @@
 package desk
 
 import (
+	"bytes"
 	"cmp"
-	"strings"
+	"slices"
 
 	"github.com/google/uuid"
 
 	"holdfast/backend/attachment"
 	"holdfast/backend/mail"
 	"holdfast/backend/record"
+	"holdfast/backend/trait"
 )
 
 // remarkOf returns the id of the note that holds what an agent wrote around the mail that they forwarded.
@@ -28,22 +30,34 @@ func (s *sorting) agentsForward() *mail.Forward {
 }
 
 // forwardMessages returns the description and the internal note that a forward becomes.
-// The note takes the files that show the remark: the pictures in it, and the whole mail if that is attached.
+// The note takes every file that is not known to come from the author of the original, including an attached original itself.
 func (s *sorting) forwardMessages(forward *mail.Forward, from record.ID) (description, note *Message) {
 	description = &Message{ID: entryOf(s.id), Action: ActionMail, From: from, Text: forward.Original}
 	note = &Message{ID: remarkOf(s.id), Action: ActionMail, From: from, Note: true, Text: forward.Remark, Quoted: forward.Header}
 	note.Text = cmp.Or(note.Text, inLanguage(s.Mailbox, "Forwarded without a comment.", "Ohne Kommentar weitergeleitet."))
-	for i, file := range s.Stored {
-		owner, place := description, s.Files[i].Place
-		if place != "" && !strings.Contains(forward.Original, place) {
-			owner = note
+	for i, file := range s.Files {
+		same := func(one mail.File) bool { return one.Place == file.Place && bytes.Equal(one.Content, file.Content) }
+		if file.Place == "" || !slices.ContainsFunc(forward.Files, same) {
+			note.Files = append(note.Files, s.Stored[i])
+			note.showPicture(file.Place, attachment.Path(description.ID, s.Stored[i].ID))
 		}
-		owner.Files = append(owner.Files, file)
-		if place != "" {
-			path := attachment.Path(description.ID, file.ID)
-			description.Text, note.Text = strings.ReplaceAll(description.Text, place, path), strings.ReplaceAll(note.Text, place, path)
-		}
+	}
+	for _, file := range forward.Files {
+		stored, err := s.Store(file)
+		s.err = cmp.Or(s.err, err)
+		description.Files = append(description.Files, stored)
+		description.showPicture(file.Place, attachment.Path(description.ID, stored.ID))
+		note.showPicture(file.Place, attachment.Path(description.ID, stored.ID))
 	}
 	s.attachIfPartial(note)
 	return description, note
+}
+
+// creditDescription records the author of a forwarded mail as the author of the description. The agent remains the ticket's creator.
+func creditDescription(draft *record.Draft, author record.ID) {
+	for i := range draft.Mutations {
+		if draft.Mutations[i].Field == trait.FieldDescription {
+			draft.Mutations[i].By = author
+		}
+	}
 }

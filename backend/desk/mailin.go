@@ -35,6 +35,7 @@ type Arrival struct {
 	Own      []string          // the addresses of all mailboxes, in small letters
 	Book     people.Book
 	Numbered func(number string) *record.State
+	Store    func(file mail.File) (attachment.File, error) // for the files inside an attached mail
 }
 
 // sorting finds what one mail becomes.
@@ -100,6 +101,9 @@ func (s *sorting) sort() (outcome string, drafts []record.Draft) {
 	}
 	m := s.message(t)
 	m.Mailed, m.Note = !proven, internal
+	if !internal {
+		m.Audience = s.audience(t, m.From)
+	}
 	drafts, assignee := s.desk.Adding(t.about, m), t.about.Ref(trait.FieldAssignee)
 	switch {
 	case !internal:
@@ -162,10 +166,7 @@ func (s *sorting) message(t thread) *Message {
 		} else {
 			m.Files = append(m.Files, file)
 		}
-		if place := s.Files[i].Place; place != "" {
-			inPlace := strings.NewReplacer(place, attachment.Path(on, file.ID))
-			m.Text, m.Quoted = inPlace.Replace(m.Text), inPlace.Replace(m.Quoted)
-		}
+		m.showPicture(s.Files[i].Place, attachment.Path(on, file.ID))
 	}
 	s.attachIfPartial(m)
 	if sender := s.Book.At(s.From.Email); sender != nil && !s.Automatic && sender.Text(people.FieldBounced) == s.From.Email {
@@ -173,6 +174,13 @@ func (s *sorting) message(t thread) *Message {
 	}
 	m.Text = cmp.Or(strings.TrimSpace(m.Text), markdown.Escape(s.title()))
 	return m
+}
+
+// showPicture replaces the placeholder of a mail's picture with the path of the stored file. Other files have no placeholder.
+func (m *Message) showPicture(place, path string) {
+	if place != "" {
+		m.Text, m.Quoted = strings.ReplaceAll(m.Text, place, path), strings.ReplaceAll(m.Quoted, place, path)
+	}
 }
 
 func (s *sorting) attachIfPartial(m *Message) {
@@ -218,6 +226,7 @@ func (s *sorting) opening(related *record.State) []record.Draft {
 	if remark == nil {
 		return []record.Draft{draft}
 	}
+	creditDescription(&draft, s.person(requester))
 	// The remark is an edit of its own, because the requester sees all files of the edit that creates the ticket.
 	note := record.Draft{Space: draft.Space, Action: ActionMail, Mutations: []record.Mutation{s.desk.entry(m.ID, remark)}}
 	return []record.Draft{draft, remark.signed(note, m.ID)}

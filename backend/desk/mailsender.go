@@ -16,6 +16,11 @@ func (s *sorting) isAgent(who mail.Address) bool {
 	return person != nil && s.desk.IsAgent(person.ID)
 }
 
+// sentByAgent also counts an agent behind a mailing list. It restricts who reads a mail and grants nothing.
+func (s *sorting) sentByAgent() bool {
+	return s.isAgent(s.From) || s.Relayed && s.isAgent(s.OnBehalfOf)
+}
+
 func (s *sorting) isOwn(who mail.Address) bool { return slices.Contains(s.Own, who.Email) }
 
 // looped reports whether one of the mailboxes sent the mail. A web form that sends from a mailbox's address names its user in Reply-To.

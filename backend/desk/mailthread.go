@@ -20,6 +20,7 @@ type thread struct {
 	answered *record.State // the delivery that it answers directly; nil: none
 	earlier  *record.State // the received mail that it answers directly; nil: none
 	related  *record.State // a ticket that it refers to without belonging to it
+	audience []record.ID   // the tickets whose conversation it continues, before merges are followed
 }
 
 func (t thread) occasion() string {
@@ -48,11 +49,11 @@ func (s *sorting) findThread() thread {
 	if nearest.about != nil {
 		return thread{related: nearest.about}
 	}
-	named := s.ticketIn(s.Subject)
-	if sender := s.Book.At(s.sender().Email); named != nil && sender != nil && s.mayWriteOn(named, sender.ID) {
-		return thread{about: named}
+	named := s.threadByNumber(s.Subject)
+	if sender := s.Book.At(s.sender().Email); named.about != nil && sender != nil && s.mayWriteOn(named.about, sender.ID) {
+		return named
 	}
-	return thread{related: named}
+	return thread{related: named.about}
 }
 
 func (s *sorting) mayWriteOn(state *record.State, person record.ID) bool {
@@ -67,9 +68,11 @@ func (s *sorting) referenced(messageID string) (found thread) {
 		}
 	}
 	if known := cmp.Or(found.answered, found.earlier); known != nil {
-		found.about = s.shelf.Current(s.shelf.One(known.Ref(connection.FieldAbout)))
+		// After a merge is undone, the conversation with its requester returns to their own ticket.
+		found.audience = s.audienceOfTraffic(known)
+		found.about = s.shelf.Current(s.shelf.One(cmp.Or(found.audience...)))
 	} else if slices.ContainsFunc(s.Own, func(own string) bool { return mail.Domain(own) == mail.Domain(messageID) }) {
-		found.about = s.ticketIn(messageID)
+		found = s.threadByNumber(messageID)
 		if found.about != nil && s.Automatic && s.closed(found.about) { // the number may be that of another tool
 			found.about = nil
 		}
@@ -77,17 +80,17 @@ func (s *sorting) referenced(messageID string) (found thread) {
 	return found
 }
 
-func (s *sorting) ticketIn(text string) *record.State {
+func (s *sorting) threadByNumber(text string) thread {
 	number := mail.NumberIn(text)
 	if number == "" {
-		return nil
+		return thread{}
 	}
 	for _, prefix := range []string{"", "INC-", "REQ-"} {
 		if found := s.Numbered(prefix + number); found != nil && ticket.Is(found.Kind) {
-			return s.shelf.Current(found)
+			return thread{about: s.shelf.Current(found), audience: []record.ID{s.afterMoves(found).ID}}
 		}
 	}
-	return nil
+	return thread{}
 }
 
 // inInternalThread reports whether the mail answers an internal notification, a mail that became a note, or an agent's forward.
@@ -113,13 +116,12 @@ func (s *sorting) isInternal(t thread, proven bool) bool {
 		return false
 	case s.quotesNote(t.about):
 		return true
-	case !s.isAgent(s.From) && !(s.Relayed && s.isAgent(s.OnBehalfOf)):
+	case !s.sentByAgent():
 		return false
 	}
-	// What an agent forwards, or writes to other people, is internal unless the requester received it too.
-	others := s.otherRecipients()
-	informed := slices.ContainsFunc(others, func(one mail.Address) bool { return s.isRequester(t.about, one) })
-	return !informed && (s.Forwarded() != nil || !proven && len(others) > 0)
+	// An agent's mail is public only if it reaches the requester: directly, or because Holdfast passes a proven answer on.
+	informed := slices.ContainsFunc(s.otherRecipients(), func(one mail.Address) bool { return s.isRequester(t.about, one) })
+	return !informed && (s.Forwarded() != nil || !proven)
 }
 
 // quotesNote catches answers to internal mail that lack its references, such as answers to a digest.

@@ -67,7 +67,7 @@ func (s *Shelf) Notices(state *record.State) []notice.Notice {
 		if _, known := private[n.Author]; !known {
 			private[n.Author] = s.JoinedByMerge(state, n.Author)
 		}
-		return private[n.Author] && !s.desk.IsAgent(n.Person)
+		return (private[n.Author] || !ticket.Admits(n.Audience, state.ID)) && !s.desk.IsAgent(n.Person)
 	})
 	for _, target := range s.MergeTargets(state) {
 		all = append(all, notice.Through(state, target.Ticket, s.desk.PhaseOf(target.Ticket), target.Since)...)

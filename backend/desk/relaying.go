@@ -23,7 +23,8 @@ type Message struct {
 	Action       string    // ActionMail or ActionPortal
 	From         record.ID // zero: nobody who is known
 	Text, Quoted string
-	Note         bool // it is internal, and moves nothing
+	Note         bool        // it is internal
+	Audience     []record.ID // on a merge target, the tickets whose people may read it; none: all
 	Mailed       bool
 	Files        []attachment.File
 }
@@ -72,24 +73,30 @@ func (d *Desk) entry(on record.ID, m *Message) record.Mutation {
 	if m.Quoted != "" {
 		text += "\n\n" + m.Quoted
 	}
-	entry := record.Mutation{Op: record.OpAppend, Record: on, Field: trait.FieldReplies, Item: m.ID, Value: record.Named(map[string]record.Value{
+	values := map[string]record.Value{
 		trait.ItemText: record.Text(text), trait.ItemQuoted: record.Integer(int64(len(m.Quoted))),
 		trait.ItemOutside: record.Flag(!d.IsAgent(m.From)), trait.ItemMailed: record.Flag(m.Mailed),
-	})}
+	}
+	if len(m.Audience) > 0 {
+		values[ticket.ItemAudience] = ticket.Audience(on, m.Audience)
+	}
+	entry := record.Mutation{Op: record.OpAppend, Record: on, Field: trait.FieldReplies, Item: m.ID, Value: record.Named(values)}
 	if m.Note {
 		entry.Field = trait.FieldNotes
 	}
 	return entry
 }
 
-// Adding gives the system's edits that add a message to a record. A requester's reply resumes a ticket that was on hold or resolved.
+// Adding gives the system's edits that add a message to a record. A requester's answer resumes a ticket that was on hold or resolved,
+// also if it is kept as a note. The note of a requester who is an agent is ordinary work on the ticket.
 func (d *Desk) Adding(state *record.State, m *Message) []record.Draft {
 	entry := d.entry(state.ID, m)
 	state.Complete(&entry)
 	drafts := []record.Draft{m.signed(record.Draft{Space: state.Space, Action: m.Action, Mutations: []record.Mutation{entry}}, state.ID)}
 	phase := workflow.Phase(d.PhaseOf(state))
 	waits := phase == workflow.Resolved || phase == workflow.Paused && state.Text(trait.FieldHoldReason) != ""
-	if step := d.goingOn(state); waits && !m.Note && step.Op != "" && d.Shelf().Requested(state, m.From) {
+	answers := waits && !(m.Note && d.IsAgent(m.From)) && d.Shelf().Requested(state, m.From)
+	if step := d.goingOn(state); answers && step.Op != "" {
 		step.By = m.From
 		drafts = append(drafts, record.Draft{Space: state.Space, Action: m.Action, Mutations: []record.Mutation{step}})
 	}

@@ -22,11 +22,15 @@ type Forward struct {
 	Remark   string // what the forwarder wrote above the original, and below it if the original is quoted
 	Header   string // the lines that introduce the original
 	Original string
+	// Files are those known to come from the original's author: the files inside an attached original, or the pictures that a quoted
+	// one shows. Any other file may be the forwarder's own.
+	Files    []File
+	attached *Mail // nil if the original is quoted in the text
 }
 
 // Forwarded returns the mail that this one forwards, in its text or as its only attached mail; nil for other mail.
 func (m *Mail) Forwarded() *Forward {
-	if found := forwardIn(m.Subject, m.Text); found != nil {
+	if found := forwardIn(m.Subject, m.Text, m.Files); found != nil {
 		return found
 	}
 	attached := slices.DeleteFunc(slices.Clone(m.Files), func(file File) bool { return file.Media != "message/rfc822" })
@@ -34,22 +38,30 @@ func (m *Mail) Forwarded() *Forward {
 		return nil
 	}
 	original := Read(attached[0].Content)
-	for _, file := range original.Files { // they stay inside the attached mail
-		original.Text = strings.ReplaceAll(original.Text, pictureAt(file.Place), "")
+	return &Forward{
+		From: original.From, Subject: original.Subject, Remark: m.Text, Original: original.Text, Files: original.Files, attached: original,
 	}
-	return &Forward{From: original.From, Subject: original.Subject, Remark: m.Text, Original: original.Text}
 }
 
 // Inner returns the forward inside the original, with the remarks of both forwarders; nil if the original forwards nothing.
 func (f *Forward) Inner() *Forward {
-	inner := forwardIn(f.Subject, f.Original)
-	if inner != nil {
-		inner.Remark = strings.TrimSpace(f.Remark + "\n\n" + f.Header + "\n\n" + inner.Remark)
+	inner := forwardIn(f.Subject, f.Original, f.Files)
+	if f.attached != nil {
+		inner = f.attached.Forwarded()
 	}
+	if inner == nil {
+		return nil
+	}
+	if f.attached != nil {
+		for _, file := range f.Files { // the pictures of this remark stay inside the attached mail
+			inner.Remark = strings.ReplaceAll(inner.Remark, pictureAt(file.Place), "")
+		}
+	}
+	inner.Remark = strings.TrimSpace(f.Remark + "\n\n" + f.Header + "\n\n" + inner.Remark)
 	return inner
 }
 
-func forwardIn(subject, text string) *Forward {
+func forwardIn(subject, text string, files []File) *Forward {
 	lines := linesOf(text)
 	for at := range lines {
 		found, is := attributionAt(lines, at)
@@ -68,11 +80,15 @@ func forwardIn(subject, text string) *Forward {
 				original[i].source = unquoted(original[i].source)
 			}
 		}
-		return &Forward{
+		forward := &Forward{
 			From: found.from, Subject: cmp.Or(found.subject, forwardPrefix.ReplaceAllString(subject, "")),
 			Remark: strings.TrimSpace(joined(lines[:at]) + "\n\n" + joined(lines[end:])),
 			Header: joined(lines[at:found.end]), Original: joined(original),
 		}
+		forward.Files = slices.DeleteFunc(slices.Clone(files), func(file File) bool {
+			return file.Place == "" || !strings.Contains(forward.Original, file.Place)
+		})
+		return forward
 	}
 	return nil
 }

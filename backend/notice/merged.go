@@ -19,8 +19,10 @@ func Through(merged, target *record.State, targetPhase string, since clock.Stamp
 	caller := merged.Ref(ticket.FieldCaller)
 	watchers := slices.DeleteFunc(merged.Refs(trait.FieldWatchers), func(id record.ID) bool { return id == caller })
 	for _, item := range SharedReplies(target, since) {
-		all.tell(ofEntry(item, Answer), caller)
-		all.tell(ofEntry(item, Reply), watchers...)
+		if ticket.Admits(ticket.AudienceOf(target.ID, item), merged.ID) {
+			all.tell(ofEntry(target, item, Answer), caller)
+			all.tell(ofEntry(target, item, Reply), watchers...)
+		}
 	}
 	all.ofOutcome(target, targetPhase, caller)
 	return all.from(target)

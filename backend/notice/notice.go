@@ -40,14 +40,36 @@ type Notice struct {
 	record.Origin
 	Person   record.ID
 	Occasion string
-	Text     string // Markdown
-	Mailed   bool   // it came by mail, so those outside have it
+	Text     string      // Markdown
+	Mailed   bool        // it came by mail, so those outside have it
+	Outside  bool        // its author is not an agent
+	Audience []record.ID // of a reply on a merge target: the tickets whose people may read it; none: all
 	// Source is the record on which it happened, and Item the reply, note or reminder there.
 	Source, Item record.ID
 }
 
 // Key tells a notice from the others of its record and person.
 func (n *Notice) Key() string { return n.Occasion + " " + n.Edit.String() + " " + n.Item.String() }
+
+// answersInNote reports whether somebody who is not an agent answered in an internal thread. The occasion is a mention, so that an
+// answer to the notification stays internal too.
+func (n *Notice) answersInNote() bool { return n.Occasion == Mention && n.Outside }
+
+// Category returns the occasion under which a person sees the notice and can switch it off.
+func (n *Notice) Category() string {
+	if n.answersInNote() {
+		return Reply
+	}
+	return n.Occasion
+}
+
+// Template returns the name of the text for the notice's mail.
+func (n *Notice) Template() string {
+	if n.answersInNote() {
+		return answerInNote
+	}
+	return n.Occasion
+}
 
 // OccasionIn gives the occasion of a key.
 func OccasionIn(key string) string {
@@ -127,9 +149,13 @@ func (all *notices) ofOutcome(state *record.State, phase string, caller record.I
 	}
 }
 
-func ofEntry(item record.Item, occasion string) Notice {
+func ofEntry(state *record.State, item record.Item, occasion string) Notice {
 	text, _ := trait.Said(item.Value)
-	return Notice{Origin: item.Origin, Occasion: occasion, Text: text, Mailed: item.Value.AsNamed()[trait.ItemMailed].AsFlag(), Item: item.ID}
+	named := item.Value.AsNamed()
+	return Notice{
+		Origin: item.Origin, Occasion: occasion, Text: text, Item: item.ID, Audience: ticket.AudienceOf(state.ID, item),
+		Mailed: named[trait.ItemMailed].AsFlag(), Outside: named[trait.ItemOutside].AsFlag(),
+	}
 }
 
 // ofSchedule tells those whose on-call shifts an edit has changed, as of the instant at which it was recorded.
@@ -154,16 +180,16 @@ func (all *notices) ofConversation(state *record.State) {
 			switch called := item.Value.AsNamed()[trait.ItemCalled].AsRef(); {
 			case called != (record.ID{}):
 				if state.Ref(trait.FieldAssignee) == (record.ID{}) {
-					call := ofEntry(item, CallOut)
+					call := ofEntry(state, item, CallOut)
 					call.Text = "P" + state.Text(trait.FieldPriority) + " · " + cmp.Or(state.Text(trait.FieldDescription), state.Text(trait.FieldTitle))
 					all.tell(call, called)
 				}
 			case field == trait.FieldNotes:
-				all.tell(ofEntry(item, Mention), mentionedBy(state, item.Edit)...)
+				all.tell(ofEntry(state, item, Mention), mentionedBy(state, item.Edit)...)
 			default:
 				others := slices.Concat(state.Refs(trait.FieldWatchers), mentionedBy(state, item.Edit), []record.ID{state.Ref(trait.FieldAssignee)})
-				all.tell(ofEntry(item, Answer), caller)
-				all.tell(ofEntry(item, Reply), slices.DeleteFunc(others, func(id record.ID) bool { return id == caller })...)
+				all.tell(ofEntry(state, item, Answer), caller)
+				all.tell(ofEntry(state, item, Reply), slices.DeleteFunc(others, func(id record.ID) bool { return id == caller })...)
 			}
 		}
 	}

@@ -16,6 +16,9 @@ const (
 	Digest = "digest"
 )
 
+// answerInNote cannot be reworded, because earlier releases reject a configuration with a key that they do not know.
+const answerInNote = "answer_in_note"
+
 // Wording has an organisation's own texts for mail, by language and occasion.
 type Wording map[string]map[string]string
 
@@ -41,13 +44,19 @@ var usual = map[string]struct{ english, german string }{
 		"You are called out: nobody has taken {number}. Take it, in Holdfast or by any reply to this mail, or the next person is called.\n\n{text}",
 		"Sie werden gerufen: Niemand hat {number} übernommen. Übernehmen Sie in Holdfast oder mit einer Antwort, sonst wird weitergerufen.\n\n{text}",
 	},
+	answerInNote: {
+		"{by} answered in an internal mail thread. The answer is saved as an internal note:\n\n{text}",
+		"{by} hat in einem internen Mailverlauf geantwortet. Die Antwort ist als interne Notiz gespeichert:\n\n{text}",
+	},
 	Footer: {"Reply to this mail to add something.", "Antworten Sie auf diese Mail, um etwas zu ergänzen."},
 	Link:   {"In the portal: {text}", "Im Portal: {text}"},
 	Digest: {"News on {text} records", "Neues zu {text} Einträgen"},
 }
 
-// Worded names all that has a text.
-func Worded() []string { return slices.Sorted(maps.Keys(usual)) }
+// Worded names the texts that an organisation can replace.
+func Worded() []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(usual)), func(name string) bool { return name == answerInNote })
+}
 
 // Facts are what a text can name, each in braces and small letters.
 type Facts struct{ Name, Number, Title, By, Text string }

@@ -1,0 +1,78 @@
+package desk
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"holdfast/backend/connection"
+	"holdfast/backend/mail"
+	"holdfast/backend/record"
+	"holdfast/backend/ticket"
+	"holdfast/backend/trait"
+)
+
+// Audience selects among a merge target and the tickets merged into it. It returns none for a ticket without merges.
+func (s *Shelf) Audience(target *record.State, selects func(*record.State) bool) (tickets []record.ID) {
+	family := s.WithMerged(target)
+	for _, one := range family {
+		if len(family) > 1 && selects(one) {
+			tickets = append(tickets, one.ID)
+		}
+	}
+	return tickets
+}
+
+// audience returns the tickets whose people may read a mail that becomes a reply on a merge target. An agent's mail is for the
+// requesters that it is addressed to. Any other mail stays with the conversation that it continues, or else with its author's tickets.
+func (s *sorting) audience(t thread, author record.ID) []record.ID {
+	if len(s.shelf.MergedTickets(t.about)) == 0 {
+		return nil
+	}
+	own := s.shelf.Audience(t.about, func(one *record.State) bool { return TakesPart(one, author) })
+	continued := slices.DeleteFunc(slices.Clone(own), func(id record.ID) bool { return !slices.Contains(t.audience, id) })
+	addressed := s.shelf.Audience(t.about, func(one *record.State) bool {
+		return slices.ContainsFunc(s.otherRecipients(), func(to mail.Address) bool {
+			person := s.Book.At(to.Email)
+			return person != nil && person.ID == one.Ref(ticket.FieldCaller)
+		})
+	})
+	byAgent := s.sentByAgent() && !s.shelf.Requested(t.about, author)
+	switch {
+	case byAgent && len(addressed) > 0:
+		return addressed
+	case byAgent || len(own) == 0:
+		return t.audience
+	case len(continued) > 0:
+		return continued
+	}
+	return own
+}
+
+// audienceOfTraffic returns the tickets whose conversation a received mail or a delivery belongs to: the audience of the reply that
+// it became or announced, or else the record that it is about.
+func (s *sorting) audienceOfTraffic(traffic *record.State) []record.ID {
+	about := s.afterMoves(s.shelf.One(traffic.Ref(connection.FieldAbout)))
+	if about == nil {
+		return nil
+	}
+	entry, tells := entryOf(traffic.ID), traffic.Text(connection.FieldTells)
+	for _, reply := range about.Fields[trait.FieldReplies].Items {
+		if reply.ID == entry || strings.HasSuffix(tells, reply.ID.String()) {
+			if audience := ticket.AudienceOf(about.ID, reply); len(audience) > 0 && !slices.Contains(audience, about.ID) {
+				return audience
+			}
+		}
+	}
+	return []record.ID{about.ID}
+}
+
+// afterMoves follows a ticket to the site to which it was moved, but not into a merge target.
+func (s *sorting) afterMoves(state *record.State) *record.State {
+	if state == nil || ticket.MovedTo(state) == "" {
+		return state
+	}
+	_, landed, err := ticket.Landing(s.shelf.from, state)
+	s.err = cmp.Or(s.err, err)
+	return cmp.Or(landed, state)
+}
