@@ -72,6 +72,9 @@ func (b billingEdit) revise(input finance.Input, dated bool) (previous finance.V
 	if b.before.Kind == contract.Contract && !slices.Contains(finance.SignedStates(), b.before.Text(trait.FieldStatus)) {
 		return previous, revision, false
 	}
+	if !dated && b.settlesConflict(input) {
+		return previous, revision, false
+	}
 	previous = input.Current(b.before, b.shelf.paidServices(b.before, b.unlinked), b.zone)
 	remaining := slices.DeleteFunc(b.shelf.paidServices(b.after, nil), func(id record.ID) bool {
 		return slices.Contains(b.unlinked, id) &&
@@ -79,6 +82,16 @@ func (b billingEdit) revise(input finance.Input, dated bool) (previous finance.V
 	})
 	revision, revised = input.Revise(previous, input.Current(b.after, remaining, b.zone), dated, today)
 	return previous, revision, revised
+}
+
+// settlesConflict reports whether the edit picks one of the conflicting values of an input. That corrects the version which the
+// conflicting edits began; it is not a new price from today.
+func (b billingEdit) settlesConflict(input finance.Input) bool {
+	return slices.ContainsFunc(append([]string{input.Start, input.End}, input.Fields...), func(name string) bool {
+		before, after := b.before.Fields[name], b.after.Fields[name]
+		picked := func(held record.Held) bool { return held.Value.Equal(b.after.Shown(name)) }
+		return len(after.Conflicts()) == 0 && slices.ContainsFunc(before.Conflicts(), picked)
+	})
 }
 
 // paidServices returns the services among a contract's or licence's links and some further records, oldest first.
