@@ -67,12 +67,23 @@ func (r *reading) gauge(ctx context.Context, state *record.State, asking Asking,
 		return g
 	}
 	g.Report = &report
-	if target, readable := report.asked.Read(g.Target); readable && report.Total != nil {
+	target, readable := report.asked.Read(g.Target)
+	if readable && report.Total != nil && !r.countsNothing(ctx, &report, asking, reader) {
 		g.Reached = new(report.asked.Reaches(*report.Total, target))
 	} else if !readable && g.Target != "" {
 		g.Mistake = reader.say("Write the target in the unit of its figure, such as 95 %, 4 h or 20.")
 	}
 	return g
+}
+
+// countsNothing reports whether a count of tickets is zero only because no ticket was created in the period. That is no data, not a
+// reached target.
+func (r *reading) countsNothing(ctx context.Context, report *Report, asking Asking, reader speech) bool {
+	if report.Unit != figure.Count || *report.Total != 0 || report.Better != figure.Less {
+		return false
+	}
+	created, err := r.reckon(ctx, "created", Asking{Period: asking.Period, From: asking.From, To: asking.To}, Tracing{}, reader)
+	return err == nil && (created.Total == nil || *created.Total == 0)
 }
 
 func (g *Gauge) missed() bool { return g.Reached != nil && !*g.Reached }

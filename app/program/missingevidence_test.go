@@ -73,6 +73,16 @@ func TestHavingNoFindingsCountsOnlyAfterAnAudit(t *testing.T) {
 	saysAll(t, fmt.Sprint(a.lightOf(byIndicator), " ", a.lightOf(byList)), "green green")
 }
 
+func TestACountOfZeroPassesOnlyWhereThereAreTickets(t *testing.T) {
+	t.Parallel()
+	a := auditedSite(t)
+	control := a.make("control", facts{"title": "Few reopened", "figure": "reopened", "figure_period": "30d", "target": "5"})
+	saysAll(t, fmt.Sprint(a.lightOf(control)), "none")
+	a.make("incident", facts{"title": "VPN drops", "caller": a.me(), "channel": "phone"})
+	a.now.pass(time.Minute)
+	saysAll(t, fmt.Sprint(a.lightOf(control)), "green")
+}
+
 func TestTheWorstEvidenceWins(t *testing.T) {
 	t.Parallel()
 	a := auditedSite(t)
