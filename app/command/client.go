@@ -2,6 +2,7 @@ package command
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -12,6 +13,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"holdfast/app/api"
 	"holdfast/app/browser"
@@ -158,6 +160,10 @@ func (c *client) send(ctx context.Context, method, path string, in any) (*http.R
 	}
 	if err != nil {
 		return nil, fault.Wrap(err, fault.Internal, "command.call", "Holdfast gave an answer that could not be read.")
+	}
+	for _, detail := range problem.Errors {
+		_, name, _ := strings.Cut(detail.Location, ".")
+		problem.Detail += fmt.Sprintf(" %s: %s.", cmp.Or(name, detail.Location), detail.Message)
 	}
 	return nil, fault.New(fault.Code(problem.Code), problem.Op, problem.Detail)
 }

@@ -51,6 +51,9 @@ func (e *environment) reportCommand() *cobra.Command {
 					query.Set("format", strings.ToLower(strings.TrimPrefix(filepath.Ext(file), ".")))
 					return to.save(c.Context(), path+"/file?"+query.Encode(), file)
 				}
+				if args[0] == "service" {
+					return fault.New(fault.Invalid, "command.report", "The service report is a document. Name its file, as in --out report.pdf.")
+				}
 				return e.printFigure(c.Context(), to, path+"?"+query.Encode(), asCSV)
 			})
 		},
