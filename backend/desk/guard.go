@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/finance"
 	"holdfast/backend/record"
 	"holdfast/backend/ticket"
 	"holdfast/backend/trait"
@@ -18,6 +19,9 @@ const reasonWanted = "The priority follows from impact and urgency. To set anoth
 
 // dueReasonWanted tells how a due time is set by hand.
 const dueReasonWanted = "When the ticket is due follows from its service level. To set another time, say why in the same step."
+
+// rateWanted tells how an exchange rate is written.
+const rateWanted = "Write the exchange rate as a number without thousands separators, such as 0.92."
 
 // shortcoming gives the reason why an edit is not taken although the roles allow it: a new record lacks what its life cycle asks of it, a field does not take
 // the value, or a priority comes without a reason. Imports and the system are free of both: what another system let happen, happened.
@@ -41,6 +45,9 @@ func (d *Desk) shortcoming(r record.Reader, author record.ID, action string, mut
 		m := &mutations[i]
 		if why := shelf.againstGovernance(author, m, given[m.Record]); why != "" || shelf.Err() != nil {
 			return &record.Reason{Code: string(fault.Invalid), Sentence: why}, shelf.Err()
+		}
+		if rate := given[m.Record][finance.FieldRate].AsText(); rate != "" && !finance.IsRate(rate) {
+			return &record.Reason{Code: string(fault.Invalid), Sentence: rateWanted}, nil
 		}
 		if m.Op.Redacts() {
 			if reason, err := d.unremovable(r, m); reason != nil || err != nil {

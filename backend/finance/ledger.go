@@ -99,6 +99,9 @@ type Rate struct {
 
 var decimal = regexp.MustCompile(`^\d{1,9}([.,]\d{1,12})?$`)
 
+// IsRate reports whether a text is an exchange rate: digits with a decimal point or comma, and no thousands separators.
+func IsRate(text string) bool { return decimal.MatchString(text) }
+
 // rateOn gives the newest that holds on a day; nil: none does, or it is no number.
 func rateOn(rates []Rate, currency string, day sla.Date) *big.Rat {
 	var newest Rate
@@ -107,7 +110,7 @@ func rateOn(rates []Rate, currency string, day sla.Date) *big.Rat {
 			newest = rate
 		}
 	}
-	if !decimal.MatchString(newest.Worth) {
+	if !IsRate(newest.Worth) {
 		return nil
 	}
 	worth, _ := new(big.Rat).SetString(strings.Replace(newest.Worth, ",", ".", 1))

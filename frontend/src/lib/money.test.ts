@@ -15,23 +15,25 @@ it('writes amounts as people of the language do', () => {
 it.each([
   ['en', '1,249.00', 124900],
   ['en', '1,249', 124900],
-  ['en', '-€0.05', -5],
-  ['en', 'USD 1,234,567.8', 123456780],
+  ['en', '-0.05', -5],
+  ['en', '1,234,567.8', 123456780],
   ['en', '12,50', 1250],
   ['en', '1.249,00', 124900],
   ['en', '19.99', 1999],
   ['en', '.5', 50],
   ['de', '1.800', 180000],
   ['de', '1.800,-', 180000],
-  ['de', '1.249,00\u00a0€', 124900],
+  ['de', '1.249,00', 124900],
   ['de', '1 249,5', 124950],
-  ['de', "CHF 1'249.50", 124950],
+  ['de', "1'249.50", 124950],
   ['de', '12.50', 1250],
   ['en', '1.800', null],
   ['de', '1,800', null],
   ['en', '1.2345', null],
   ['en', '1,24,9', null],
   ['en', '1.5k', null],
+  ['en', '2,000 USD', null],
+  ['en', '$15', null],
   ['de', '2 MIO', null],
   ['en', '1e3', null],
   ['en', '9'.repeat(16), null],
@@ -43,7 +45,7 @@ it.each([
 it('reads back every amount that it writes', () => {
   for (const language of ['en', 'de'])
     for (let cents = -7; Math.abs(cents) < 1e14; cents = cents * -3 + 1)
-      expect(parseAmount(amountText(cents, language, 'EUR'), language)).toBe(cents);
+      expect(parseAmount(amountText(cents, language), language)).toBe(cents);
 });
 
 it('reads a midnight of another zone as the day that was meant', () => {

@@ -11,14 +11,6 @@ export function amountText(cents: number, language: string, currency = ''): stri
   return amount.toLocaleString(language, { ...options, style: 'currency', currency });
 }
 
-/** Reads an amount as hundredths. A currency symbol or code may stand before or after it, and German ",-" for no cents. Null: no amount. */
-export function parseAmount(typed: string, language: string): number | null {
-  const withoutCurrency = (all: string, mark: string) =>
-    mark.length === 1 || Intl.supportedValuesOf('currency').includes(mark) ? all.replace(mark, '') : all;
-  const number = typed
-    .trim()
-    .replace(/^[-−]?(\p{Sc}|[A-Z]{3})/u, withoutCurrency)
-    .replace(/(\p{Sc}|[A-Z]{3})$/u, withoutCurrency)
-    .replace(/,[-–]\s*$/, ',00');
-  return parseNumber(number, language, 2);
-}
+/** Reads an amount as hundredths, also with the German ",-" for no cents. Null for anything else, a currency included: it may be the wrong one. */
+export const parseAmount = (typed: string, language: string): number | null =>
+  parseNumber(typed.replace(/,[-–]\s*$/, ',00'), language, 2);

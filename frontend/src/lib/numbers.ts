@@ -1,7 +1,7 @@
 /** The largest number of digits, decimals included, that stays exact. */
 const digitsMax = 15;
 
-const decimalSeparatorOf = (language: string): string =>
+export const decimalSeparatorOf = (language: string): string =>
   new Intl.NumberFormat(language).formatToParts(1.5).find((part) => part.type === 'decimal')?.value ?? '.';
 
 /** Reads digits with a given decimal separator. The other one, a space or an apostrophe may separate thousands. */

@@ -2,7 +2,9 @@ import { Button, Checkbox, FileButton, Group as Row } from '@mantine/core';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { Holiday } from '@/bridge/contract';
+import { dayOf } from '@/lib/days';
 import { savedText } from '@/lib/savedText';
+import { useNow } from '@/state/clock';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
@@ -18,6 +20,7 @@ interface Read {
 /** Takes holidays from a calendar file, those of one country or of several. */
 export function HolidayFile({ change }: { change: ChangeValue }) {
   const t = useText();
+  const today = dayOf(useNow());
   const [read, setRead] = useState<Read | null>(null);
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
   const pick = async (file: File | null) => {
@@ -69,6 +72,9 @@ export function HolidayFile({ change }: { change: ChangeValue }) {
           })}
           {read !== null && read.left > 0 && <p className={classes.hint}>{t.levels.holidaysLeft(read.left)}</p>}
           {read?.lastYear !== undefined && <p className={classes.hint}>{t.levels.holidaysThrough(read.lastYear)}</p>}
+          {taken.length > 0 && taken.every((day) => !day.yearly && day.to < today) && (
+            <p role="alert">{t.levels.holidaysPast}</p>
+          )}
           <Row gap={8}>
             <Button
               disabled={taken.length === 0}

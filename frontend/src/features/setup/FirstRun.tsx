@@ -1,4 +1,4 @@
-import { Button, Checkbox, Select, TextInput, Textarea, UnstyledButton } from '@mantine/core';
+import { Button, Checkbox, TextInput, Textarea, UnstyledButton } from '@mantine/core';
 import { IconArrowLeft, IconBuilding, IconTicket, type Icon } from '@tabler/icons-react';
 import { type SubmitEvent, useEffect, useState } from 'react';
 import { api } from '@/bridge/api';
@@ -8,6 +8,8 @@ import { followingCode, siteCode } from '@/lib/siteCode';
 import { browserZone, zoneNames } from '@/lib/zone';
 import { useDraft } from '@/state/drafts';
 import { useLanguage, useText } from '@/state/language';
+import { FieldInput } from '@/ui/fields/FieldInput';
+import { fieldLeftOpen } from '@/ui/fields/useSubmission';
 import { Encryption, useLock } from './Passphrase';
 import classes from './setup.module.css';
 import { StepProblem, useStep } from './steps';
@@ -170,7 +172,10 @@ function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: 
     event.preventDefault();
     setTried(true);
     const fits = lock.check();
-    if (!fits || form.name.trim() === '' || form.person.trim() === '' || !siteCode.test(form.code)) return;
+    const unchosen = fieldLeftOpen();
+    unchosen?.focus();
+    if (!fits || unchosen !== null || form.name.trim() === '' || form.person.trim() === '' || !siteCode.test(form.code))
+      return;
     const past = form.sample ? { tickets: sampleTickets } : {};
     run(() =>
       api.startSite({
@@ -229,20 +234,20 @@ function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: 
         required
         withAsterisk={false}
       />
-      <Select
-        size="sm"
-        label={t.setup.zone}
-        description={t.setup.zoneHint}
-        searchable
-        allowDeselect={false}
-        comboboxProps={{ keepMounted: false }}
-        value={zone}
-        data={zoneNames(zone).map((name) => ({ value: name, label: name.replaceAll('_', ' ') }))}
-        onFocus={(e) => {
-          e.currentTarget.select();
+      <FieldInput
+        spec={{
+          name: 'zone',
+          label: t.setup.zone,
+          type: 'choice',
+          rule: 'register',
+          target: '',
+          required: true,
+          choices: zoneNames(zone).map((name) => ({ key: name, label: name.replaceAll('_', ' ') })),
         }}
+        description={t.setup.zoneHint}
+        value={zone}
         onChange={(next) => {
-          if (next !== null) setForm({ ...form, zone: next });
+          if (typeof next === 'string') setForm({ ...form, zone: next });
         }}
       />
       <Checkbox

@@ -45,8 +45,8 @@ describe('the first run', () => {
     const zone = screen.getByRole('combobox', { name: 'Time zone' });
     expect(zone).toHaveValue('America/New York');
     await userEvent.clear(zone);
-    await userEvent.type(zone, 'Auckl');
-    await userEvent.click(screen.getByText('Pacific/Auckland'));
+    await userEvent.type(zone, 'Auckland{Enter}');
+    expect(asked).toEqual([]);
     await userEvent.type(screen.getByRole('textbox', { name: 'Your name' }), 'Ana{Enter}');
     await waitFor(() => {
       expect(asked[0]?.body).toMatchObject({ zone: 'Pacific/Auckland' });

@@ -1,5 +1,7 @@
-import { isFullDay } from '@/lib/days';
-import { useText } from '@/state/language';
+import { Input } from '@mantine/core';
+import type { ReactNode } from 'react';
+import { dayWords, isFullDay } from '@/lib/days';
+import { useLanguage, useText } from '@/state/language';
 import { type InputLook, ParsedInput } from './ParsedInput';
 
 interface DateInputProps extends InputLook {
@@ -12,9 +14,18 @@ interface DateInputProps extends InputLook {
 /** The system's own date input, which follows its locale. It would take a year typed as 26 for the year 26, so that is refused. */
 export function DateInput({ value, onChange, ...input }: DateInputProps) {
   const t = useText();
+  const language = useLanguage();
+  // The system's order of day and month may not be the one that a reader of the interface's language expects.
+  const spelledOut = !navigator.language.startsWith(language) && isFullDay(value);
+  const readBack = (field: ReactNode) => (
+    <>
+      {field}
+      {spelledOut && <Input.Description mt={4}>{dayWords(value, language, { dateStyle: 'long' })}</Input.Description>}
+    </>
+  );
   return (
     <ParsedInput
-      input={{ ...input, type: 'date', max: '9999-12-31' }}
+      input={{ ...input, type: 'date', max: '9999-12-31', inputContainer: readBack }}
       value={value === '' ? null : value}
       onChange={(day) => {
         onChange(day ?? '');

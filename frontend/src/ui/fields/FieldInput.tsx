@@ -5,7 +5,7 @@ import { asList } from '@/state/changes';
 import { useText } from '@/state/language';
 import { InstantInput } from './InstantInput';
 import { ManyPicker, type ManyPickerProps } from './ManyPicker';
-import { AmountInput, MinutesInput, WholeNumberInput } from './NumberInputs';
+import { AmountInput, MinutesInput, RateInput, WholeNumberInput } from './NumberInputs';
 import { type Beyond, Picker, wordsOf } from './Picker';
 import { fitting, withChosen } from './picking';
 import { RefInput, RefsInput } from './RefInput';
@@ -36,6 +36,8 @@ const number = (value: Value): number | null => (typeof value === 'number' ? val
 export function FieldInput(props: FieldInputProps) {
   const { spec, value, onChange } = props;
   if (spec.rule === 'set') return <SetInput {...props} />;
+  if (spec.name === 'unit_worth')
+    return <RateInput {...labelled(props)} value={text(value) || null} onChange={onChange} />;
   switch (spec.type) {
     case 'choice':
       return <ChoiceInput {...props} />;

@@ -1,13 +1,13 @@
 import { typedMinutes } from '@/lib/minutes';
 import { amountText, parseAmount } from '@/lib/money';
-import { formatNumber, parseNumber } from '@/lib/numbers';
+import { decimalSeparatorOf, formatNumber, parseNumber } from '@/lib/numbers';
 import { useLanguage, useText } from '@/state/language';
 import { type InputLook, ParsedInput } from './ParsedInput';
 
-interface NumberInputProps extends InputLook {
-  value: number | null;
+interface NumberInputProps<T = number> extends InputLook {
+  value: T | null;
   /** gets null while the input is empty or cannot be read */
-  onChange: (value: number | null) => void;
+  onChange: (value: T | null) => void;
 }
 
 /** A whole number as the interface's language writes it. With `upTo` it has to lie between 1 and that limit. */
@@ -42,6 +42,28 @@ export function AmountInput({ value, onChange, ...input }: NumberInputProps) {
       parse={(typed) => parseAmount(typed, language)}
       format={(cents) => amountText(cents, language)}
       refusal={t.common.notAmount}
+    />
+  );
+}
+
+const rateDecimals = 9;
+
+/** An exchange rate. It is stored as text with a decimal point or comma, and without thousands separators. */
+export function RateInput({ value, onChange, ...input }: NumberInputProps<string>) {
+  const t = useText();
+  const language = useLanguage();
+  const parse = (typed: string) => {
+    const rate = parseNumber(typed, language, rateDecimals);
+    return rate === null || rate <= 0 ? null : formatNumber(rate, language, rateDecimals);
+  };
+  return (
+    <ParsedInput
+      input={{ inputMode: 'decimal', ...input }}
+      value={value}
+      onChange={onChange}
+      parse={parse}
+      format={(stored) => stored.replace(/[.,]/, decimalSeparatorOf(language))}
+      refusal={t.common.notRate}
     />
   );
 }

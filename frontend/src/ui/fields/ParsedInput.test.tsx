@@ -11,7 +11,8 @@ import type { FieldSpec } from './spec';
 import { fieldLeftOpen } from './useSubmission';
 
 async function typeInto(type: FieldSpec['type'], language: Language, text: string) {
-  const spec: FieldSpec = { name: 'n', label: 'N', type, rule: 'register', choices: [], target: '', required: false };
+  const name = type === 'text' ? 'unit_worth' : 'n';
+  const spec: FieldSpec = { name, label: 'N', type, rule: 'register', choices: [], target: '', required: false };
   const Form = () => {
     const [value, setValue] = useState<Value>(null);
     return (
@@ -35,6 +36,9 @@ it.each([
   ['money', 'de', '1.800', '180000'],
   ['integer', 'en', '1,200', '1200'],
   ['integer', 'de', '1.200', '1200'],
+  ['text', 'en', '1,249.50', '"1249.5"'],
+  ['text', 'de', '1.800', '"1800"'],
+  ['text', 'de', '1,085', '"1,085"'],
 ] as const)('saves %s typed in %s as %s', async (type, language, text, want) => {
   const { input, saved } = await typeInto(type, language, text);
   expect(saved).toBe(want);
@@ -56,3 +60,8 @@ it.each([
     expect(fieldLeftOpen()).toBe(input);
   },
 );
+
+it('spells a date out where the system writes dates in another language than the interface', async () => {
+  await typeInto('instant', 'de', '2026-04-05');
+  expect(screen.getByText('5. April 2026')).toBeInTheDocument();
+});

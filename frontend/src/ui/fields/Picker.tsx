@@ -243,17 +243,18 @@ export function Picker(props: SearchedPickerProps) {
       <Combobox.Dropdown>
         <Combobox.Options id={`${id}-list`} aria-label={label}>
           <ScrollArea.Autosize mah={260} type="scroll" scrollbarSize="var(--combobox-padding)" offsetScrollbars="y">
-            {offered.map((option, i) => (
-              <Combobox.Option
-                key={option.value}
-                id={`${id}-${String(i)}`}
-                value={option.value}
-                selected={i === marked}
-                aria-selected={option.value === value}
-              >
-                {option.label}
-              </Combobox.Option>
-            ))}
+            {opened &&
+              offered.map((option, i) => (
+                <Combobox.Option
+                  key={option.value}
+                  id={`${id}-${String(i)}`}
+                  value={option.value}
+                  selected={i === marked}
+                  aria-selected={option.value === value}
+                >
+                  {option.label}
+                </Combobox.Option>
+              ))}
           </ScrollArea.Autosize>
           {offered.length === 0 && settled && <Combobox.Empty>{t.common.nothingFound}</Combobox.Empty>}
         </Combobox.Options>

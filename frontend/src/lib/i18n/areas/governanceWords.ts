@@ -124,6 +124,8 @@ export const governanceSentences: Readonly<Record<string, string>> = {
     'Eine Regel beendet diesen Zugriff. Er kann neu beantwortet oder erneut beantragt werden.',
   'This person has, or has asked for, a right that nobody may have together with this one. End that first.':
     'Diese Person hat oder beantragt ein Recht, das niemand zusammen mit diesem haben darf. Beenden Sie das zuerst.',
+  'Write the exchange rate as a number without thousands separators, such as 0.92.':
+    'Schreiben Sie den Wechselkurs als Zahl ohne Tausendertrennzeichen, etwa 0,92.',
   'Write the times a year as a number, such as 0.3.': 'Schreiben Sie die Fälle pro Jahr als Zahl, etwa 0,3.',
   'Somebody else reviews this access.': 'Diesen Zugriff prüft jemand anderes.',
   'An access stays as it was requested until it is taken away. Request another.':

@@ -64,6 +64,7 @@ export const levels = area(
     holidaysHint: 'Days that the calendar has already are left as they are.',
     allOf: (group: string, n: number) => `${group === '' ? 'Others' : group} · ${count(n, 'day', 'days')}`,
     holidaysLeft: (n: number) => `${count(n, 'event has', 'events have')} a time of day and no place here.`,
+    holidaysPast: 'All of these holidays are in the past. Use a current file for the coming years.',
     holidaysThrough: (year: number) =>
       `Holidays that follow a rule, such as the first Monday in May, are added through ${String(year)}.`,
     take: (n: number) => `Take ${count(n, 'day', 'days')}`,
@@ -167,6 +168,8 @@ export const levels = area(
     holidaysHint: 'Tage, die der Kalender schon hat, bleiben, wie sie sind.',
     allOf: (group: string, n: number) => `${group === '' ? 'Weitere' : group} · ${anzahl(n, 'Tag', 'Tage')}`,
     holidaysLeft: (n: number) => `${anzahl(n, 'Termin hat', 'Termine haben')} eine Uhrzeit und hier keinen Platz.`,
+    holidaysPast:
+      'Alle diese Feiertage liegen in der Vergangenheit. Verwenden Sie für die kommenden Jahre eine aktuelle Datei.',
     holidaysThrough: (year: number) =>
       `Feiertage mit einer Regel, etwa der erste Montag im Mai, werden bis einschließlich ${String(year)} eingetragen.`,
     take: (n: number) => `${anzahl(n, 'Tag', 'Tage')} übernehmen`,
