@@ -67,3 +67,35 @@ func TestNoticeEnteredOfflineTakesBackTheRenewalMadeMeanwhile(t *testing.T) {
 		t.Errorf("end and notice deadline are %s", got)
 	}
 }
+
+func TestACorrectionMakesAnExpiredContractActiveAgain(t *testing.T) {
+	t.Parallel()
+	p, _ := foundedOn(t, time.Date(2026, 12, 26, 10, 0, 0, 0, time.UTC))
+	id := made(t, p, "contract", facts{
+		"title": "Care", "supplier": made(t, p, "supplier", facts{"title": "Brightline"}), "owner": p.site.actor().Person,
+		"start": "2024-12-01T00:00:00Z", "end": "2025-11-30T00:00:00Z", "notice": 3, "renewal": "by_months", "renewal_months": 12,
+	})
+	takeSteps(t, p, id, "under_review", "approved", "active")
+	runSchedule := func() {
+		t.Helper()
+		p.site.feed.catchUp(t.Context())
+		if err := p.site.sharing.closeResolved(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, correction := range []struct {
+		field string
+		value any
+	}{{"notice_given_on", "2026-09-15T00:00:00Z"}, {"notice_given_on", nil}, {"end", "2027-11-30T00:00:00Z"}} {
+		setOn(t, p, id, "notice_given_on", "2026-08-15T00:00:00Z")
+		runSchedule()
+		expectStatus(t, p, id, "expired")
+		setOn(t, p, id, "notice_given_on", "2026-08-20T00:00:00Z")
+		expectStatus(t, p, id, "expired")
+		setOn(t, p, id, correction.field, correction.value)
+		runSchedule()
+		expectStatus(t, p, id, "active")
+		saysAll(t, endOfContract(t, p, id), "2027-11-30 2027-08-31")
+		untilSays(t, p, "/endings?days=365", "Care")
+	}
+}

@@ -50,3 +50,14 @@ func (n Notice) endAfter(agreed sla.Date, given record.Value) sla.Date {
 	terms.End = agreed
 	return terms.On(dayIn(given, n.Zone)).End
 }
+
+// Reactivated reports whether an edit shows that an expired contract is still running today: its end has moved from the past to today or
+// later, or the notice that stopped its automatic renewal is withdrawn. renewed says that another contract takes its place.
+func Reactivated(before, after func(field string) record.Value, zone *time.Location, renewed bool, today sla.Date) bool {
+	was, terms := TermsOf(before, zone), TermsOf(after, zone)
+	if was.End.IsZero() || !was.End.Before(today) || terms.End.IsZero() {
+		return false
+	}
+	withdrawn := len(before(FieldNoticeGiven)) > 0 && len(after(FieldNoticeGiven)) == 0
+	return !terms.End.Before(today) || withdrawn && !renewed && terms.GoesOn()
+}

@@ -26,8 +26,11 @@ const rateWanted = "Write the exchange rate as a number without thousands separa
 // shortcoming gives the reason why an edit is not taken although the roles allow it: a new record lacks what its life cycle asks of it, a field does not take
 // the value, or a priority comes without a reason. Imports and the system are free of both: what another system let happen, happened.
 func (d *Desk) shortcoming(r record.Reader, author record.ID, action string, mutations []record.Mutation) (*record.Reason, error) {
-	if author == (record.ID{}) || action == ActionImport {
+	if author == (record.ID{}) {
 		return nil, nil
+	}
+	if action == ActionImport {
+		return d.importRefusal(r, author, mutations)
 	}
 	if action != ActionUndo {
 		if reason, err := d.unchoosable(r, mutations); reason != nil || err != nil {

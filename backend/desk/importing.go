@@ -21,9 +21,11 @@ type receiving struct {
 // resolved ones whose days are over. Thousands may come at once, and none of them needs an edit of its own for that.
 func (d receiving) Consequences(r record.Reader, e *record.Edit, touched map[record.ID]*record.State) []record.Mutation {
 	derived := append(d.Decider.Consequences(r, e, touched), d.rescheduled(r, e, touched)...)
+	derived = append(derived, d.reactivations(r, e, touched, derived)...)
 	if e.Action != ActionImport {
 		return derived
 	}
+	derived = append(derived, d.reapprovals(r, e, touched)...)
 	now := min(e.Time, d.at)
 	for i := range e.Mutations {
 		state := touched[e.Mutations[i].Record]

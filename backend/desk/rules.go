@@ -214,7 +214,7 @@ func takesBack(machine *workflow.Machine, s *record.State, e *record.Edit, m *re
 // mayHaveLacked reports whether a record may have been in a state without what that asks for: imports and the system are not asked. Going back there asks for
 // nothing either. Calling a step an undo is still no way to end work without saying how.
 func mayHaveLacked(machine *workflow.Machine, s *record.State, state string) bool {
-	imported := s.Created.On != 0 || filledIn(s, trait.FieldSource) || filledIn(s, trait.FieldSourceNumber)
+	imported := wasImported(s)
 	if phase := machine.Phase(state); phase == workflow.Open || phase == workflow.Paused {
 		return imported || ticket.Is(s.Kind) || state == machine.Initial()
 	}

@@ -1,0 +1,105 @@
+package desk
+
+import (
+	"slices"
+
+	"holdfast/backend/approval"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/record"
+	"holdfast/backend/trait"
+	"holdfast/backend/workflow"
+)
+
+const approvalWanted = "This status needs an approval, which an import cannot give. Remove the status from the line and request approval."
+
+// managedHere reports whether a record was created or last moved on in Holdfast, rather than in the tool that it was imported from.
+// An import that updates such a record is an ordinary edit, not history.
+func managedHere(state *record.State) bool {
+	status := state.Origin(trait.FieldStatus)
+	return !wasImported(state) || filledIn(state, trait.FieldStatus) && status.On == 0 && status.Edit != state.Created.Edit
+}
+
+func wasImported(state *record.State) bool {
+	return state.Created.On != 0 || filledIn(state, trait.FieldSource) || filledIn(state, trait.FieldSourceNumber)
+}
+
+// importRefusal holds an import's updates of existing records to the rules for blackouts, approvals and attestations.
+func (d *Desk) importRefusal(r record.Reader, author record.ID, mutations []record.Mutation) (*record.Reason, error) {
+	if len(mutations) == 0 || mutations[0].Op == record.OpCreate {
+		return nil, nil
+	}
+	var plan, values []record.Mutation
+	for _, m := range mutations {
+		if reschedules(m) || m.Op == record.OpTransition {
+			plan = append(plan, m)
+		}
+		state, err := r.Committed(m.Record)
+		if err != nil {
+			return nil, err
+		}
+		if state == nil || !managedHere(state) {
+			continue
+		}
+		if m.Op == record.OpSet {
+			values = append(values, m)
+		}
+		if m.Op == record.OpTransition && d.skipsApproval(state, m.Value.AsText()) {
+			return &record.Reason{Code: string(fault.Forbidden), Sentence: approvalWanted}, nil
+		}
+	}
+	if reason, err := d.blackoutRefusal(r, plan); reason != nil || err != nil {
+		return reason, err
+	}
+	return d.altersAttestation(r, author, "edit", values)
+}
+
+// skipsApproval reports whether a record that is not approved would reach an open state that only an approval leads to.
+func (d *Desk) skipsApproval(state *record.State, to string) bool {
+	machine, alive := d.machineOf(state)
+	if !alive || !d.catalogue().Has(state.Kind, trait.Approved) {
+		return false
+	}
+	from := state.Text(trait.FieldStatus)
+	free := machine.Allowed(from, to) == nil && !machine.Judges(from, to)
+	return !free && machine.Phase(to) == workflow.Open && !machine.Granted(from) && machine.Granted(to)
+}
+
+// reapprovals requests approval again for the records in which an import changes what approvers decide on.
+func (d receiving) reapprovals(r record.Reader, e *record.Edit, touched map[record.ID]*record.State) (derived []record.Mutation) {
+	ordinary := *e
+	ordinary.Action = "edit"
+	for _, id := range updatedBy(e) {
+		before, err := r.Committed(id)
+		state := touched[id]
+		if err != nil || before == nil || state == nil || !d.revisesDecision(before, state) {
+			continue
+		}
+		back := d.askedAgain(r, &ordinary, state)
+		derived = slices.Concat(derived, back, d.approving(r, &ordinary, state, back))
+	}
+	return derived
+}
+
+// revisesDecision reports whether an import changes the subject of a decision that Holdfast keeps. An import that also brings the
+// status or the votes tells of another tool's decision.
+func (d receiving) revisesDecision(before, state *record.State) bool {
+	kind, known := d.catalogue().Kind(state.Kind)
+	if !known || !managedHere(before) && approval.RoundOn(before) == nil ||
+		differs(before, state, trait.FieldStatus) || differs(before, state, trait.FieldVotes) {
+		return false
+	}
+	return slices.ContainsFunc(kind.Fields, func(f record.Definition) bool { return f.Judged && differs(before, state, f.Name) })
+}
+
+// updatedBy returns the records that an edit changes without creating them, in the order of its mutations.
+func updatedBy(e *record.Edit) (ids []record.ID) {
+	seen := map[record.ID]bool{}
+	for i := range e.Mutations {
+		m := &e.Mutations[i]
+		if !seen[m.Record] && m.Op != record.OpCreate {
+			ids = append(ids, m.Record)
+		}
+		seen[m.Record] = true
+	}
+	return ids
+}
