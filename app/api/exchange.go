@@ -112,7 +112,7 @@ type ImportPlan struct {
 
 // ImportWarning tells of cells of one column that are not imported although their rows are.
 type ImportWarning struct {
-	Cause  string `json:"cause" enum:"unused_text,unreadable,placeholder,shared_tag"`
+	Cause  string `json:"cause" enum:"unused_text,unreadable,placeholder,shared_tag,duplicate_name"`
 	Column string `json:"column"`
 	Count  int    `json:"count" doc:"the number of rows"`
 	Line   int    `json:"line" doc:"the line of the first cell"`
@@ -125,6 +125,7 @@ type ImportDifference struct {
 	Field  string `json:"field"`
 	Label  string `json:"label"`
 	Type   string `json:"type" doc:"of the field"`
+	Day    bool   `json:"day,omitempty" doc:"the field holds a date: both instants are midnight at the site and begin with that date"`
 	Here   string `json:"here" doc:"in words; an instant as in RFC 3339"`
 	There  string `json:"there" doc:"the same of the file"`
 	Kept   bool   `json:"kept" doc:"somebody changed it here, so it stays"`

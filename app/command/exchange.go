@@ -245,6 +245,10 @@ func printPlan(w io.Writer, did string, plan *api.ImportPlan) {
 		if one.Kept {
 			sentence = "%s, %s: %q stays, the file says %q\n"
 		}
+		if one.Day {
+			one.Here, _, _ = strings.Cut(one.Here, "T")
+			one.There, _, _ = strings.Cut(one.There, "T")
+		}
 		fmt.Fprintf(w, sentence, one.Record.Title, one.Label, one.Here, one.There)
 	}
 	if more := plan.DifferenceCount - len(plan.Differences); more > 0 {

@@ -92,6 +92,8 @@ var warningSentences = map[string]string{
 	"unreadable":  "The column %q has values that could not be read and are not imported (rows: %d). Correct them, or map them with --word.",
 	"placeholder": "The column %q has placeholders, which identify no device and are not imported (rows: %d).",
 	"shared_tag":  "The value of %q already belongs to another device and is not imported (rows: %d). Check the asset tag in the BIOS.",
+	"duplicate_name": "The column %q repeats names (rows: %d). Rows that differ in no imported column are skipped. " +
+		"Give different records different names.",
 }
 
 func printWarnings(w io.Writer, warnings []api.ImportWarning) {

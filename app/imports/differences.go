@@ -27,7 +27,7 @@ func (x *Imports) differences(s *exchange.Summary) []api.ImportDifference {
 		field, _ := kind.Field(one.Field)
 		told = append(told, api.ImportDifference{
 			Record: api.Ref{ID: one.Record.String(), Kind: one.Kind, Title: one.Title}, Field: one.Field, Label: field.Label, Type: string(field.Type),
-			Here: x.inWords(s, one.Kind, field, one.Here), There: x.inWords(s, one.Kind, field, one.There), Kept: one.Kept,
+			Here: x.inWords(s, one.Kind, field, one.Here), There: x.inWords(s, one.Kind, field, one.There), Kept: one.Kept, Day: field.Day,
 		})
 	}
 	return told
@@ -50,8 +50,8 @@ func (x *Imports) inWords(s *exchange.Summary, kind string, field record.Definit
 	case record.TypeFlag:
 		return strconv.FormatBool(value.AsFlag())
 	case record.TypeInstant:
-		if zone := x.config.Zone(); field.Day { // as midnight at the site, which the preview shows without a time
-			return sla.DateMeant(value.AsInstant().Time(), zone).Midnight(zone).UTC().Format(time.RFC3339)
+		if zone := x.config.Zone(); field.Day { // with the site's offset, so that the text begins with the date
+			return sla.DateMeant(value.AsInstant().Time(), zone).Midnight(zone).In(zone).Format(time.RFC3339)
 		}
 		return value.AsInstant().Time().Format(time.RFC3339)
 	case record.TypeChoice:

@@ -286,6 +286,9 @@ func (t *Table) row(row tabular.Row) error {
 	} else if here != nil {
 		skip = t.standing(here)
 	}
+	if isKnownByName(t.kind) && here != nil || t.isListedByName() && skip != "" {
+		problem = "" // it does not matter that several records have the name: this row has been imported before
+	}
 	switch {
 	case skip != "":
 		item.Skip, item.Fresh = skip, false
@@ -359,7 +362,7 @@ func (t *Table) fill(item *Item, cells []string, here *record.State) (problem st
 	}
 	b.source()
 	if b.renewal != nil {
-		b.renewal.renew(item, cells)
+		b.renewal.renew(item, cells, b.alignStatusAndUser)
 	}
 	return "", nil
 }

@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/people"
 	"holdfast/backend/record"
+	"holdfast/backend/supplier"
 	"holdfast/backend/supply"
 	"holdfast/backend/trait"
 )
@@ -53,6 +54,9 @@ func (t *Table) again(item *Item, cells []string) bool {
 		again = again || t.taken[row]
 		t.taken[row] = true
 	}
+	if t.isListedByName() {
+		again = t.repeatsName(item.Title, cells) || again
+	}
 	if t.kind.Name != people.Person {
 		return again
 	}
@@ -63,6 +67,32 @@ func (t *Table) again(item *Item, cells []string) bool {
 		}
 	}
 	return again
+}
+
+// isListedByName reports whether other records refer to those of the table by name alone, so that two of one name are ambiguous.
+func (t *Table) isListedByName() bool {
+	return t.kind.Name != people.Person && aliases[t.kind.Name] != nil || t.kind.Name == supplier.Supplier
+}
+
+// repeatsName warns of a name that an earlier row has. It reports whether the two rows also agree in all other cells that are imported.
+func (t *Table) repeatsName(title string, cells []string) (duplicate bool) {
+	column := slices.Index(t.targets, t.kind.Title)
+	if column < 0 || title == "" {
+		return false
+	}
+	imported := slices.Clone(cells)
+	for i, target := range t.targets {
+		if target == "" {
+			imported[i] = ""
+		}
+	}
+	name, row := alias{"name", plainName(title)}, alias{"imported cells", plainRow(imported)}
+	if t.taken[name] {
+		t.warn(WarnDuplicateName, column, title)
+	}
+	duplicate = t.taken[row]
+	t.taken[name], t.taken[row] = true, true
+	return duplicate
 }
 
 func plainRow(cells []string) string {

@@ -43,8 +43,8 @@ func (t *Table) renewing(here *record.State, m *moments) *renewal {
 	return r
 }
 
-// renew leaves of a row's mutations those that change something.
-func (r *renewal) renew(item *Item, cells []string) {
+// renew leaves of a row's mutations those that change something. complete then adds what follows from them.
+func (r *renewal) renew(item *Item, cells []string, complete func()) {
 	all := slices.Concat(item.Mutations, r.emptied(cells), r.clearedPlaceholders(cells))
 	item.Mutations, item.Fresh = nil, false
 	var facts record.Mutation
@@ -62,6 +62,7 @@ func (r *renewal) renew(item *Item, cells []string) {
 			r.keep(item, m.Field, m.Value)
 		}
 	}
+	complete()
 	item.Mutations = append(item.Mutations, r.seenAgain()...)
 	switch {
 	case len(item.Mutations) > 0 && len(facts.Value) > 0:

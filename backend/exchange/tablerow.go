@@ -238,6 +238,8 @@ func (b *rowBuilder) state() (problem string, err error) {
 		b.status = key
 	} else if b.renewal != nil {
 		return "", nil
+	} else if b.handsOut(key) {
+		key = asset.InUse
 	}
 	if key == "" {
 		return "", nil

@@ -54,7 +54,8 @@ func TestTheSampleFilesOfSnipeITBecomeTheRightKind(t *testing.T) {
 			t.Fatalf("%s gives\n%s", name, told(items))
 		}
 		for _, item := range items {
-			if item.Kind != want[0] || !item.Fresh {
+			repeated := name == "locations" && (item.Line == 16 || item.Line == 18) // Rocky Mountain House and Airdrie
+			if item.Kind != want[0] || item.Fresh == repeated {
 				t.Errorf("%s, line %d: kind %q. %s%s", name, item.Line, item.Kind, item.Problem, item.Skip)
 			}
 		}

@@ -13,6 +13,8 @@ const (
 	WarnUnreadable  = "unreadable"  // the cell could not be read, and its field is left as it is
 	WarnPlaceholder = "placeholder" // the tag or serial number is a manufacturer's placeholder
 	WarnSharedTag   = "shared_tag"  // an inventory reports the tag of another device
+
+	WarnDuplicateName = "duplicate_name" // an earlier row has the same name
 )
 
 // Warning tells of cells of one column that are not imported although their rows are.

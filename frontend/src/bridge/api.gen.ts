@@ -6287,6 +6287,8 @@ export interface components {
             samples: string[] | null;
         };
         ImportDifference: {
+            /** @description the field holds a date: both instants are midnight at the site and begin with that date */
+            day?: boolean;
             field: string;
             /** @description in words; an instant as in RFC 3339 */
             here: string;
@@ -6385,7 +6387,7 @@ export interface components {
         };
         ImportWarning: {
             /** @enum {string} */
-            cause: "unused_text" | "unreadable" | "placeholder" | "shared_tag";
+            cause: "unused_text" | "unreadable" | "placeholder" | "shared_tag" | "duplicate_name";
             column: string;
             /**
              * Format: int64
@@ -8450,7 +8452,7 @@ export interface components {
             device: components["schemas"]["DeviceSelf"];
             /** @description this device is a site of its own and shares with nobody yet */
             embedded: boolean;
-            /** @description this device's person is inactive: it receives nothing, and its unsynced edits go to review */
+            /** @description this device's person is inactive, so it no longer syncs */
             inactive?: boolean;
             /** @description the site was begun anew without this node, which decides nothing any more */
             leftBehind?: boolean;
@@ -8590,7 +8592,7 @@ export interface components {
             device: components["schemas"]["DeviceSelf"];
             /** @description this device is a site of its own and shares with nobody yet */
             embedded: boolean;
-            /** @description this device's person is inactive: it receives nothing, and its unsynced edits go to review */
+            /** @description this device's person is inactive, so it no longer syncs */
             inactive?: boolean;
             /** @description the site was begun anew without this node, which decides nothing any more */
             leftBehind?: boolean;

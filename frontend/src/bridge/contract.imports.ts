@@ -50,7 +50,7 @@ export interface ImportPlan {
 
 /** Cells of one column that are not imported although their rows are. */
 export interface ImportWarning {
-  cause: 'unused_text' | 'unreadable' | 'placeholder' | 'shared_tag';
+  cause: 'unused_text' | 'unreadable' | 'placeholder' | 'shared_tag' | 'duplicate_name';
   column: string;
   count: number;
   /** of the first cell */
@@ -64,6 +64,8 @@ export interface ImportDifference {
   field: string;
   label: string;
   type: string;
+  /** the field holds a date, with which both instants begin */
+  day?: boolean;
   here: string;
   there: string;
   /** somebody changed it here, so it stays */

@@ -1,5 +1,6 @@
 import { anzahl, area, count } from '../area';
 import { germanImportReason } from './importReasons';
+import { germanSentence } from './sentences';
 
 export const exchange = area(
   {
@@ -80,6 +81,8 @@ export const exchange = area(
         `The column “${column}” has placeholders, which identify no device and are not imported (${rows}).`,
       shared_tag: (column: string, rows: string) =>
         `The value of “${column}” already belongs to another device and is not imported (${rows}). Check the asset tag in the BIOS.`,
+      duplicate_name: (column: string, rows: string) =>
+        `The column “${column}” repeats names (${rows}). Rows that differ in no imported column are skipped. Give different records different names.`,
     },
     warningExample: (line: number, sample: string) => `First in line ${String(line)}: “${sample}”`,
     answers: {
@@ -235,6 +238,8 @@ export const exchange = area(
         `Die Spalte „${column}“ enthält Platzhalter, die kein Gerät identifizieren und nicht importiert werden (${rows}).`,
       shared_tag: (column: string, rows: string) =>
         `Der Wert von „${column}“ gehört bereits zu einem anderen Gerät und wird nicht importiert (${rows}). Prüfen Sie die Inventarnummer im BIOS.`,
+      duplicate_name: (column: string, rows: string) =>
+        `In der Spalte „${column}“ kommen Namen mehrfach vor (${rows}). Zeilen, die sich in keiner importierten Spalte unterscheiden, werden übersprungen. Geben Sie verschiedenen Datensätzen verschiedene Namen.`,
     },
     warningExample: (line: number, sample: string) => `Zuerst in Zeile ${String(line)}: „${sample}“`,
     answers: {
@@ -290,7 +295,7 @@ export const exchange = area(
     stays: 'bleibt',
     kept: 'Hier seither geändert: Das bleibt, obwohl die Datei anderes sagt',
     reckoned: 'Fälligkeiten berechnet Holdfast aus Priorität und Service',
-    said: germanImportReason,
+    said: (reason: string) => germanSentence('', germanImportReason(reason)), // the site's rules refuse lines too
     accountOnly: (account: string) => `Name (die Tabelle nennt nur das Konto ${account})`,
     without: (field: string) => `ohne „${field}“`,
     matches: (n: number) => `${anzahl(n, 'Name steht', 'Namen stehen')} für etwas, das schon da ist`,

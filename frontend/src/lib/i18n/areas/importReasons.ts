@@ -19,6 +19,10 @@ const formats: readonly [string, string][] = [
   ],
   ['The %s is here already.', '$1 ist schon da.'],
   ['The record stands further up in the file.', 'Der Datensatz steht weiter oben in der Datei.'],
+  [
+    'This status needs an approval, which an import cannot give. Remove the status from the line and request approval.',
+    'Dieser Status erfordert eine Genehmigung, die ein Import nicht erteilen kann. Entfernen Sie den Status aus der Zeile und beantragen Sie die Genehmigung.',
+  ],
   ['A line further up is of the same record.', 'Eine Zeile weiter oben gehört zum selben Datensatz.'],
   ['The record belongs to the cluster that it comes from.', 'Der Datensatz gehört zu dem Verbund, aus dem er kommt.'],
   [

@@ -1,0 +1,55 @@
+package exchange
+
+import (
+	"slices"
+
+	"holdfast/backend/asset"
+	"holdfast/backend/record"
+)
+
+// handsOut reports whether an asset in a status goes into use because its row names a user and no status. An inventory only reports
+// who signed in last, which hands nothing out.
+func (b *rowBuilder) handsOut(status string) bool {
+	t := b.table
+	if t.kind.Name != asset.Asset || t.around.Agent || status != asset.InStock || b.status != "" {
+		return false
+	}
+	if key, known := t.keyFor(asset.FieldStatus, asset.InUse); !known || key != asset.InUse {
+		return false
+	}
+	return slices.ContainsFunc(b.item.Mutations, func(m record.Mutation) bool { return m.Field == asset.FieldUser && len(m.Value) > 0 })
+}
+
+// alignStatusAndUser completes the update of an asset as handing it out or taking it back does. The item holds only what changes.
+func (b *rowBuilder) alignStatusAndUser() {
+	r, item := b.renewal, b.item
+	if r.kind.Name != asset.Asset {
+		return
+	}
+	from := r.here.Text(asset.FieldStatus)
+	indexOf := func(field string) int {
+		return slices.IndexFunc(item.Mutations, func(m record.Mutation) bool { return m.Field == field })
+	}
+	step, user := indexOf(asset.FieldStatus), indexOf(asset.FieldUser)
+	switch {
+	case step >= 0:
+		emptied := asset.Emptied(from, item.Mutations[step].Value.AsText())
+		if len(emptied) > 0 && len(r.here.Shown(asset.FieldUser)) > 0 && !r.mayReplace(asset.FieldUser) {
+			r.keep(item, asset.FieldStatus, item.Mutations[step].Value) // the user was entered manually and stays, so the status does too
+			item.Mutations = slices.Delete(item.Mutations, step, step+1)
+			return
+		}
+		for _, field := range emptied {
+			if indexOf(field) < 0 && len(r.here.Shown(field)) > 0 {
+				b.add(record.Mutation{Op: record.OpSet, Field: field, Seen: r.here.SeenIn(field), On: r.on})
+			}
+		}
+	case b.handsOut(from):
+		b.add(record.Mutation{
+			Op: record.OpTransition, Field: asset.FieldStatus, From: from, Value: record.Text(asset.InUse),
+			Seen: r.here.SeenIn(asset.FieldStatus), On: r.on,
+		})
+	case user >= 0 && from == asset.InStock && b.status == from && r.said[asset.FieldUser] == checksum(item.Mutations[user].Value):
+		item.Mutations = slices.Delete(item.Mutations, user, user+1) // the same list still names the user from whom it took the asset back
+	}
+}
