@@ -119,6 +119,11 @@ func (s *server) doctor(ctx context.Context, _ *none) (*body[Checkup], error) {
 	if err != nil {
 		return nil, err
 	}
+	lost, err := v.lostAttachments()
+	if err != nil {
+		return nil, err
+	}
+	findings = append(findings, lost...)
 	checkup := Checkup{Checks: []Check{v.checkData(len(findings))}}
 	for _, finding := range findings {
 		checkup.Checks = append(checkup.Checks, Check{Name: "damage", Sentence: finding.What})

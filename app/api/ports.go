@@ -123,6 +123,7 @@ type Store interface {
 	Spaces() []record.Space
 	Health() store.Health
 	Verify(ctx context.Context) ([]store.Finding, error)
+	Blobs() *store.Blobs
 	Parked(ctx context.Context, cursor string) ([]store.ParkedEdit, string, error)
 	Conflicted(ctx context.Context) ([]record.ID, error)
 }

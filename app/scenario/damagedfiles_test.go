@@ -48,6 +48,13 @@ func TestADamagedAttachmentIsNotServedAndComesBackFromAPeer(t *testing.T) {
 	if said := succeed(t, "backup", "--data", a.folder, filepath.Join(t.TempDir(), "backup.age")); !strings.Contains(said, "1 damaged attachment") {
 		t.Errorf("the backup says %q", said)
 	}
+	doctor := holdfast(t, "doctor", "--data", a.folder)
+	if doctor.code == 0 || !strings.Contains(doctor.stdout, `"invoice.txt" of INC-`) || strings.Contains(doctor.stdout, "is whole") {
+		t.Errorf("the doctor exits with %d and says %q", doctor.code, doctor.stdout)
+	}
+	b.start(t)
+	awaitFile(a)
+	succeed(t, "doctor", "--data", a.folder)
 }
 
 func TestTheOnlyNodeRepairsAFlippedBitInItsRaftLog(t *testing.T) {

@@ -113,16 +113,45 @@ func (b *Blobs) OnDamage(notify func()) {
 	b.onDamage = notify
 }
 
+// DamagedBlob is a blob that failed its check and has not been replaced yet.
+type DamagedBlob struct {
+	Missing        // zero where no held edit names it
+	Path    string // where the damaged copy is kept
+}
+
 // Damaged counts the blobs that were found damaged and have not been replaced yet.
 func (b *Blobs) Damaged() (int, error) {
-	entries, err := os.ReadDir(filepath.Join(b.folder, partialName))
-	count := 0
+	paths, err := b.damagedPaths()
+	return len(paths), err
+}
+
+// ListDamaged gives the blobs that Damaged counts. Verify does not see them, because they are out of use.
+func (b *Blobs) ListDamaged() ([]DamagedBlob, error) {
+	paths, err := b.damagedPaths()
+	if err != nil || len(paths) == 0 {
+		return nil, err
+	}
+	missing, _ := b.Missing()
+	byPath := make(map[string]Missing, len(missing)) // the name of an encrypted file does not reveal its hash
+	for _, one := range missing {
+		byPath[b.damagedPath(one.Hash)] = one
+	}
+	damaged := make([]DamagedBlob, 0, len(paths))
+	for _, path := range paths {
+		damaged = append(damaged, DamagedBlob{byPath[path], path})
+	}
+	return damaged, nil
+}
+
+func (b *Blobs) damagedPaths() (paths []string, err error) {
+	folder := filepath.Join(b.folder, partialName)
+	entries, err := os.ReadDir(folder)
 	for _, entry := range entries {
 		if strings.HasPrefix(entry.Name(), damagedPrefix) {
-			count++
+			paths = append(paths, filepath.Join(folder, entry.Name()))
 		}
 	}
-	return count, folderFault(err, "store.Blobs.Damaged", b.folder)
+	return paths, folderFault(err, "store.Blobs.Damaged", b.folder)
 }
 
 // dropDamaged removes the damaged copy of a blob that is intact again.

@@ -297,6 +297,11 @@ const patterns: readonly [RegExp, (...m: Words) => string][] = [
     (label) =>
       `Während „${label ?? ''}“ wird nichts geändert. Wählen Sie eine andere Zeit; nur ein Notfall geht dann weiter.`,
   ],
+  [
+    /^(?:The attachment "(.+)" of (.+)|An attachment) is missing\. Its damaged copy is (.+)\. Connect a device that has the file, or attach it again\.$/,
+    (name, record, path) =>
+      `${name === undefined ? 'Ein Anhang' : `Der Anhang „${name}“ von ${record ?? ''}`} fehlt. Die beschädigte Kopie liegt unter ${path ?? ''}. Verbinden Sie ein Gerät, das die Datei hat, oder hängen Sie sie erneut an.`,
+  ],
   [/^Damaged parts of the stored data: (\d+)\.$/, (n) => `Beschädigte Teile der gespeicherten Daten: ${n ?? ''}.`],
   [
     /^The node (.+) has no vote: it is new, or its data was damaged, and takes over what the others have\. It gets its vote by itself\.$/,
