@@ -90,9 +90,9 @@ func differ(mine, theirs *record.Frontier) bool {
 
 func sameCommit(a, b *record.Frontier) bool { return a.Commit == b.Commit && a.Chain == b.Chain }
 
-// keepCompared looks, as long as the device shares, whether nodes stand apart from it.
+// keepCompared looks, as long as the device shares, whether nodes stand apart from it, and whether a recovery has renumbered records.
 func (sh *sharing) keepCompared(life context.Context) {
-	seen := newComparison()
+	seen, renumbered := newComparison(), 0
 	for {
 		select {
 		case <-life.Done():
@@ -105,7 +105,10 @@ func (sh *sharing) keepCompared(life context.Context) {
 		}
 		found.nodes = sh.standApart(seen)
 		sh.apart.Store(found)
-		if !slices.Equal(before.in(found.generation), found.nodes) {
+		sh.raiseAlert()
+		renumberedBefore := renumbered
+		renumbered = sh.renumberedCount(life)
+		if !slices.Equal(before.in(found.generation), found.nodes) || renumbered != renumberedBefore {
 			sh.site.program.changes.send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true})
 		}
 	}

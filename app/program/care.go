@@ -16,7 +16,7 @@ import (
 )
 
 // Care gives what makes the cluster recoverable, and of the checks only what is not seen in this device's data alone.
-func (sh *sharing) Care(context.Context) (api.Care, error) {
+func (sh *sharing) Care(ctx context.Context) (api.Care, error) {
 	s := sh.site
 	care := api.Care{
 		Recoveries: []api.Recovery{},
@@ -49,8 +49,9 @@ func (sh *sharing) Care(context.Context) (api.Care, error) {
 	if err != nil {
 		return care, err
 	}
-	care.Checks = slices.Concat(care.Checks, sh.lacking(), sh.standingApart(), sh.putBack(), sh.olderNode(sh.syncer.Status().Peers), copies, s.ended, configuration)
-	care.Checks = slices.Concat(sh.lostCommits(), care.Checks, s.damagedAttachments())
+	status := sh.syncer.Status()
+	care.Checks = slices.Concat(care.Checks, sh.lacking(), sh.putBack(), sh.olderNode(status.Peers), copies, s.ended, configuration)
+	care.Checks = slices.Concat(sh.historyChecks(&status), care.Checks, sh.renumberedChecks(ctx), s.damagedAttachments())
 	care.MayManage, err = sh.manages()
 	return care, err
 }

@@ -54,7 +54,10 @@ func (sh *sharing) startTracker(_, life context.Context) error {
 			sh.lost.Run(life, lostcommit.Host{
 				Group: sh.node, Peers: sh.syncer, Begin: sh.beginGeneration,
 				MayBegin: func() bool { return sh.alone() && sh.mayBeginGeneration() },
-				Changed:  func() { sh.site.program.changes.send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true}) },
+				Changed: func() {
+					sh.raiseAlert()
+					sh.site.program.changes.send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true})
+				},
 			})
 		})
 	case sh.fenced() && sh.site.refounder(sh.site.program.device.ID()):
@@ -153,34 +156,72 @@ func (sh *sharing) caughtUpWithPeers() bool {
 	})
 }
 
-// lostCommits says that desktops hold commits which this node lacks, if that is so.
-func (sh *sharing) lostCommits() []api.Check {
+// raiseAlert passes this node's own evidence on to the other devices.
+func (sh *sharing) raiseAlert() {
 	if sh.node == nil {
-		return nil
+		return
 	}
-	status := sh.lost.Status()
-	if len(status.Witnesses) == 0 {
-		return nil
+	status, alert := sh.lost.Status(), session.AlertRecovering
+	switch {
+	case len(status.Witnesses) == 0:
+		alert = session.AlertNone
+	case len(sh.standingApart()) > 0:
+		alert = session.AlertNodesApart
+	case !status.Stopped:
+		alert = session.AlertUnresolved
+	case status.Manual:
+		alert = session.AlertStopped
 	}
-	names := make([]string, 0, len(status.Witnesses))
-	for _, peer := range sh.syncer.Status().Peers {
-		if slices.Contains(status.Witnesses, peer.Device) {
+	sh.syncer.SetAlert(alert)
+}
+
+// historyChecks gives the one warning about lost or diverged commits. The cluster's alert comes before a desktop's own comparison,
+// which cannot tell restored nodes from nodes that differ from each other, so that every device names the same runbook.
+func (sh *sharing) historyChecks(status *syncer.Status) []api.Check {
+	apart := sh.standingApart()
+	if sh.node != nil && len(apart) > 0 {
+		return apart
+	}
+	found := "A sync node appears to have been restored from an old copy: it lacks changes that were committed and that other devices hold" +
+		sh.witnessNames(status.Peers) + ". "
+	const runbook = "An administrator needs to follow \"holdfast runbook restored-node\"."
+	switch status.Alert {
+	case session.AlertUnresolved:
+		return []api.Check{{Name: checkRestoredUnresolved, Sentence: found + "Ticket numbers may be issued twice. " + runbook}}
+	case session.AlertStopped:
+		return []api.Check{{Name: checkRestoredStopped, Sentence: found + "It has stopped issuing ticket numbers. Your work is saved. " + runbook}}
+	case session.AlertRecovering:
+		return []api.Check{{
+			Name:     checkRestoredRecovering,
+			Sentence: found + "It has stopped issuing ticket numbers while it recovers them. Your work is saved. Keep those devices connected.",
+		}}
+	case session.AlertNodesApart:
+		return []api.Check{{
+			Name: checkApart,
+			Sentence: "The sync nodes hold different committed changes, as after a restore from an old copy. New tickets may wait for a number. " +
+				"Your work is saved. An administrator needs to follow \"holdfast runbook nodes-apart\".",
+		}}
+	default:
+		return apart
+	}
+}
+
+// witnessNames lists in parentheses the devices that hold the lost commits. Only the node that has the evidence knows them.
+func (sh *sharing) witnessNames(peers []syncer.PeerStatus) string {
+	if sh.node == nil {
+		return ""
+	}
+	witnesses := sh.lost.Status().Witnesses
+	if len(witnesses) == 0 {
+		return ""
+	}
+	names := make([]string, 0, len(witnesses))
+	for _, peer := range peers {
+		if slices.Contains(witnesses, peer.Device) {
 			names = append(names, sh.peer(&peer).Name)
 		}
 	}
-	found := "This node appears to have been restored from an old copy: it lacks changes that were committed and that other devices hold (" +
-		cmp.Or(strings.Join(names, ", "), status.Witnesses[0].String()) + "). "
-	const runbook = "An administrator needs to follow \"holdfast runbook restored-node\"."
-	switch {
-	case !status.Stopped:
-		return []api.Check{{Name: checkRestoredUnresolved, Sentence: found + "Ticket numbers may be issued twice. " + runbook}}
-	case status.Manual:
-		return []api.Check{{Name: checkRestoredStopped, Sentence: found + "It has stopped issuing ticket numbers. Your work is saved. " + runbook}}
-	}
-	return []api.Check{{
-		Name:     checkRestoredRecovering,
-		Sentence: found + "It has stopped issuing ticket numbers while it recovers them. Your work is saved. Keep those devices connected.",
-	}}
+	return " (" + cmp.Or(strings.Join(names, ", "), witnesses[0].String()) + ")"
 }
 
 // recoveredCommits says for a week that lost commits were recovered.

@@ -27,28 +27,29 @@ var _ node.Expectant = (*desk.Decider)(nil)
 
 // sharing is all that connects this device with others: its port, the group it may be a member of, and the sessions with its peers.
 type sharing struct {
-	site     *site
-	begun    time.Time // when it came up
-	place    place
-	listener *transport.Listener
-	dialer   *transport.Dialer
-	ledger   *enrol.FileLedger
-	issuer   *enrol.Issuer
-	node     *node.Node          // nil on a desktop that joined a cluster
-	lost     *lostcommit.Tracker // set with node
-	syncer   *syncer.Syncer
-	company  *company
-	lookout  lookout
-	masses   *paced     // the store for what the system writes
-	closing  sync.Mutex // held with resolved
-	resolved resolved
-	backing  sync.Mutex  // one backup at a time: each is proven in the same folder
-	group    sync.Mutex  // one change of who is in the group, and where, at a time
-	compared atomic.Bool // a group of one was compared with what it was before its database was rebuilt
-	whole    atomic.Bool // it has its vote again after it took everything over anew
-	apart    atomic.Pointer[rift]
-	running  sync.WaitGroup
-	end      context.CancelFunc
+	site       *site
+	begun      time.Time // when it came up
+	place      place
+	listener   *transport.Listener
+	dialer     *transport.Dialer
+	ledger     *enrol.FileLedger
+	issuer     *enrol.Issuer
+	node       *node.Node          // nil on a desktop that joined a cluster
+	lost       *lostcommit.Tracker // set with node
+	syncer     *syncer.Syncer
+	company    *company
+	lookout    lookout
+	masses     *paced     // the store for what the system writes
+	closing    sync.Mutex // held with resolved
+	resolved   resolved
+	backing    sync.Mutex  // one backup at a time: each is proven in the same folder
+	group      sync.Mutex  // one change of who is in the group, and where, at a time
+	compared   atomic.Bool // a group of one was compared with what it was before its database was rebuilt
+	whole      atomic.Bool // it has its vote again after it took everything over anew
+	apart      atomic.Pointer[rift]
+	renumbered renumberings
+	running    sync.WaitGroup
+	end        context.CancelFunc
 }
 
 // place is what a device remembers of its part in the network.

@@ -148,8 +148,9 @@ func (sh *sharing) Status() api.SyncStatus {
 			"This computer's clock is %s behind those of the sync nodes. What you write bears their time. Set the clock right.", behind.Round(time.Minute),
 		)}
 	}
-	view.Notices = append(sh.notices(), sh.olderNode(status.Peers)...)
-	if wrong := slices.Concat(sh.stopped(), sh.lostCommits(), sh.standingApart()); len(wrong) > 0 { // what it holds is not what the others hold, whatever the sessions say
+	view.Notices = append(sh.notices(&status), sh.olderNode(status.Peers)...)
+	// These warnings take precedence over what the sessions report.
+	if wrong := slices.Concat(sh.stopped(), sh.historyChecks(&status)); len(wrong) > 0 {
 		view.Sentence = wrong[0].Sentence
 		if status.State == syncer.UpToDate {
 			view.State = string(syncer.Sharing)
@@ -169,13 +170,14 @@ func (sh *sharing) Status() api.SyncStatus {
 }
 
 // notices are the checks that its person should see wherever they work.
-func (sh *sharing) notices() []api.Check {
+func (sh *sharing) notices(status *syncer.Status) []api.Check {
 	configuration, err := sh.site.config.checks()
 	if err != nil {
 		sh.site.program.config.Log.Warn("what happened to the configuration's folder cannot be told", "error", err)
 	}
 	return slices.Concat(
-		sh.stopped(), sh.lostCommits(), sh.lacking(), sh.standingApart(), sh.recoveredCommits(), sh.putBack(), configuration, sh.site.mendedChecks(),
+		sh.stopped(), sh.historyChecks(status), sh.lacking(), sh.recoveredCommits(), sh.renumberedChecks(context.Background()), sh.putBack(),
+		configuration, sh.site.mendedChecks(),
 	)
 }
 

@@ -99,6 +99,9 @@ func TestARestoredNodeRecoversLaterCommitsWithTheirNumbers(t *testing.T) {
 	if recoveries := get[api.Care](t, founder, "/sync/care").Recoveries; len(recoveries) > 0 {
 		t.Errorf("a new generation was begun: %v", recoveries)
 	}
+	if said := founder.notice("records_renumbered"); said != "" {
+		t.Errorf("every ticket kept its number, but the founder says %q", said)
+	}
 }
 
 func TestARestoredNodeThatIssuedNumbersAgainMergesBothHistories(t *testing.T) {
@@ -125,6 +128,12 @@ func TestARestoredNodeThatIssuedNumbersAgainMergesBothHistories(t *testing.T) {
 			founder.awaitNumber(t, id)
 		}
 		denseNumbers(t, founder, siteCode)
+		for _, d := range []*device{founder, laptop} {
+			d.awaitNotice(t, "records_renumbered")
+			if said := succeed(t, "status", "--data", d.folder); !strings.Contains(said, "were renumbered after a recovery") {
+				t.Errorf("the status of %s is: %s", d.name, said)
+			}
+		}
 	}
 }
 
@@ -198,4 +207,39 @@ func TestThreeRestoredNodesRecoverLaterCommits(t *testing.T) {
 	c.nodes[0].keepsNumbers(t, numbers)
 	laptop.numbered(t, "Afterwards")
 	denseNumbers(t, laptop, siteCode)
+
+	// The second restore issues a number again before the laptop returns, which several nodes cannot repair by themselves.
+	other := c.join(t, "Other", "Blaise Pascal")
+	everyone = append(everyone, other)
+	awaitSame(t, everyone...)
+	for i, node := range c.nodes {
+		copies[i] = node.copyOf(t)
+	}
+	other.pause(t)
+	lost := laptop.numbered(t, "Lost again")
+	laptop.pause(t)
+	for i, node := range c.nodes {
+		node.restoreFrom(t, copies[i])
+	}
+	for _, node := range c.nodes {
+		node.start(t)
+	}
+	other.resume(t)
+	if number := other.numbered(t, "Under the same number"); number != lost {
+		t.Fatalf("the restored nodes issued %s, not %s", number, lost)
+	}
+	laptop.resume(t)
+	for _, d := range everyone {
+		d.awaitNotice(t, "restored_stopped")
+		said := succeed(t, "status", "--data", d.folder)
+		if !strings.Contains(said, "runbook restored-node") || strings.Contains(said, "nodes-apart") || strings.Contains(said, "Up to date") {
+			t.Errorf("the status of %s is: %s", d.name, said)
+		}
+	}
+	witness := get[api.SyncStatus](t, laptop, "/sync").Device.ID
+	leader, _ := c.leader(t)
+	succeed(t, "devices", "--data", leader.folder, "--shut-out", witness, "--as", "left", "--why", "Not ours")
+	for _, d := range append(slices.Clone(c.nodes), other) {
+		await(t, "the warning ends on "+d.name, agreeTime, func() bool { return get[api.SyncStatus](t, d, "/sync").State == "up_to_date" })
+	}
 }

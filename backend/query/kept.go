@@ -225,4 +225,5 @@ func (f *formerNumbers) clear() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	clear(f.of)
+	f.revision++
 }

@@ -16,8 +16,9 @@ type Renumbered struct {
 
 // formerNumbers keeps the records that have some: there are few if any, so nobody has to look through all records for them. It is safe for concurrent use.
 type formerNumbers struct {
-	mu sync.RWMutex
-	of map[record.ID][]string
+	mu       sync.RWMutex
+	of       map[record.ID][]string
+	revision uint64
 }
 
 func (f *formerNumbers) put(sources []Source) {
@@ -42,6 +43,9 @@ func (f *formerNumbers) put(sources []Source) {
 func (f *formerNumbers) set(id record.ID, numbers []string) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
+	if !slices.Equal(f.of[id], numbers) {
+		f.revision++
+	}
 	if len(numbers) == 0 {
 		delete(f.of, id)
 		return
@@ -50,6 +54,13 @@ func (f *formerNumbers) set(id record.ID, numbers []string) {
 		f.of = map[record.ID][]string{}
 	}
 	f.of[id] = numbers
+}
+
+// FormerNumbersRevision changes whenever a record gains or loses a former number. It is zero until the first one does.
+func (t *Tables) FormerNumbersRevision() uint64 {
+	t.former.mu.RLock()
+	defer t.former.mu.RUnlock()
+	return t.former.revision
 }
 
 // Renumbered gives all records that had other numbers before the cluster was recovered, by the number that they have now.

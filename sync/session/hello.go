@@ -22,6 +22,7 @@ func (s *Session) takeHello(ctx context.Context, m *Hello) error {
 	}
 	s.peer = *m
 	s.peer.Positions, s.peer.Generations = nil, nil
+	s.takeAlert(m.Alert)
 	if err := s.learn(ctx, m); err != nil {
 		return err
 	}

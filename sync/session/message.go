@@ -81,12 +81,15 @@ type Hello struct {
 	Generations [][]byte `cbor:"9,keyasint,omitempty"`
 	// Whispers says that the sender knows that kind of message.
 	Whispers bool `cbor:"10,keyasint,omitempty"`
+	// Alert is here as well as in Progress, because a session between diverged histories ends after the Hello.
+	Alert Alert `cbor:"11,keyasint,omitempty"`
 }
 
 // Progress says what the sender holds by now, and acknowledges.
 type Progress struct {
 	Taken     uint64     `cbor:"1,keyasint"` // how many data messages (Commits, Edits, Snapshot, BlobChunk) the sender has taken in
 	Positions []Position `cbor:"2,keyasint,omitempty"`
+	Alert     Alert      `cbor:"3,keyasint,omitempty"` // the sender's current one
 }
 
 // CommitRow is one commit: the outcome's exact bytes, and the edit where the receiver may lack it.

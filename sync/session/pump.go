@@ -95,7 +95,8 @@ func (s *Session) launch(size int) {
 
 // progress gives the message that says what this side holds and has taken since it last said so, or nil.
 func (s *Session) progress(tails map[record.Space][]store.Tail) *Progress {
-	m := &Progress{Taken: s.taken}
+	sentAlert := s.sentAlert
+	m := &Progress{Taken: s.taken, Alert: s.alert()}
 	for _, space := range s.order {
 		sh, front := s.shared[space], s.replica.Frontier(space)
 		front.Space = space
@@ -120,7 +121,7 @@ func (s *Session) progress(tails map[record.Space][]store.Tail) *Progress {
 		sh.toldGeneration, sh.toldCommit = front.Generation, front.Commit
 		clear(sh.touched)
 	}
-	if m.Taken == s.told && len(m.Positions) == 0 {
+	if m.Taken == s.told && len(m.Positions) == 0 && m.Alert == sentAlert {
 		return nil
 	}
 	s.told = m.Taken
@@ -136,6 +137,9 @@ func (s *Session) takeProgress(m *Progress) error {
 		s.flightBytes -= size
 	}
 	s.flight = s.flight[m.Taken-acknowledged:]
+	if m.Alert != s.peer.Alert {
+		s.takeAlert(m.Alert)
+	}
 	for _, position := range m.Positions {
 		sh, err := s.space(position.Frontier.Space)
 		if err != nil {

@@ -67,6 +67,10 @@ type Config struct {
 	Generations Generations
 	// Witness is told of commits that the peer holds and this member of the Raft group lacks; nil: nobody is.
 	Witness Witness
+	// Alert gives the alert that the peer is told; nil: none. Alerted receives a trusted peer's, at the Hello and when it changes.
+	// Neither may wait.
+	Alert   func() Alert
+	Alerted func(Alert)
 }
 
 type stage uint8
@@ -95,6 +99,7 @@ type Session struct {
 	order   []record.Space // of shared, sorted
 	// downloading is the space whose commits this session downloads for Config.Witness; empty in an ordinary session.
 	downloading record.Space
+	sentAlert   Alert
 
 	taken, told uint64 // data messages taken in, and acknowledged
 	flight      []int  // bytes of each data message under way, oldest first
@@ -149,7 +154,7 @@ func (s *Session) Start() []Message {
 		Protocol: Range{ProtocolFrom, ProtocolTo}, Format: Range{1, record.FormatVersion},
 		Device: s.cfg.Self, Cluster: s.cfg.Cluster, Role: s.cfg.Role, OwnCommits: s.cfg.CommitsFromRaft && s.downloading == "",
 		Replaces: s.cfg.Trusted && s.cfg.Snapshots != nil && !s.cfg.CommitsFromRaft, Generations: s.cfg.Generations.Statements(),
-		Whispers: s.cfg.Whispers != nil,
+		Whispers: s.cfg.Whispers != nil, Alert: s.alert(),
 	}
 	tails := 0
 	for _, space := range s.cfg.Spaces {
@@ -209,7 +214,7 @@ func (s *Session) Beat() []Message {
 		return nil
 	}
 	s.told = s.taken
-	return []Message{&Progress{Taken: s.taken}}
+	return []Message{&Progress{Taken: s.taken, Alert: s.alert()}}
 }
 
 // Owed reports whether the peer owes this side something: word that it took what was sent, or data that it was asked for. moved goes up with each of them that

@@ -31,7 +31,7 @@ func (s *Syncer) admits(t *talk) bool {
 // receiveOnly restricts a session to taking edits and their attachments.
 func receiveOnly(c *session.Config) {
 	c.TakesOnly, c.Blobs = true, withheldBlobs{c.Blobs}
-	c.Snapshots, c.Whispers, c.Foremost, c.Witness = nil, nil, nil, nil
+	c.Snapshots, c.Whispers, c.Foremost, c.Witness, c.Alert = nil, nil, nil, nil, nil
 }
 
 // withheldBlobs accepts attachments and serves none.

@@ -32,6 +32,8 @@ type Status struct {
 	// Arriving is how far the records of a first sync are; nil: none is going on.
 	Arriving *Arrival
 	Inactive bool // a node said that this device's person is inactive
+	// Alert is the cluster's warning about a restored node, whichever node raised it.
+	Alert session.Alert
 }
 
 // PeerStatus is one other device.
@@ -117,6 +119,7 @@ func (s *Syncer) currentStatus() Status {
 	}
 	now := s.cfg.Wall()
 	status := Status{Waiting: s.cfg.Store.PendingCount(), Peers: s.peerStatuses(), Arriving: s.arriving(now), Inactive: s.Inactive()}
+	status.Alert = s.spreadAlert()
 	s.noteStall(status.Waiting, now)
 	reached := s.reached()
 	switch {
@@ -216,6 +219,7 @@ func (s *Status) same(other *Status) bool {
 		return false
 	}
 	return s.State == other.State && s.Since.Equal(other.Since) && s.Waiting == other.Waiting && s.Inactive == other.Inactive &&
+		s.Alert == other.Alert &&
 		slices.EqualFunc(s.Peers, other.Peers, func(a, b PeerStatus) bool {
 			return a.Device == b.Device && a.Name == b.Name && a.Address == b.Address && a.Role == b.Role && a.Connected == b.Connected &&
 				a.Covered == b.Covered && (a.Trouble == nil) == (b.Trouble == nil) && (a.Trouble == nil || *a.Trouble == *b.Trouble)

@@ -103,7 +103,8 @@ type Syncer struct {
 	relay   relay
 	tails   sharedTails
 
-	inactive atomic.Bool // see Inactive
+	inactive                  atomic.Bool   // see Inactive
+	nodesAlert, desktopsAlert atomic.Uint64 // see alertFor
 
 	mu        sync.Mutex
 	peers     map[record.DeviceID]*peer
@@ -118,6 +119,8 @@ type Syncer struct {
 	status    Status
 	arrivals  arrivals
 	whispered whispered
+	ownAlert  session.Alert
+	alerts    map[record.DeviceID]nodeAlert
 	listeners map[chan struct{}]struct{}
 }
 
@@ -133,7 +136,7 @@ func New(ctx context.Context, cfg Config) (*Syncer, error) {
 	s := &Syncer{
 		cfg: cfg, codec: codec, claims: session.NewClaims(), wake: make(chan struct{}, 1), hurry: make(chan struct{}, 1), peers: map[record.DeviceID]*peer{},
 		links: map[record.DeviceID]*link{}, talks: map[record.DeviceID]*talk{}, sights: map[string]*sight{}, listeners: map[chan struct{}]struct{}{},
-		paused: cfg.Paused, pausedAt: cfg.Wall(), aloneAt: cfg.Wall(),
+		paused: cfg.Paused, pausedAt: cfg.Wall(), aloneAt: cfg.Wall(), alerts: map[record.DeviceID]nodeAlert{},
 	}
 	s.life, s.end = context.WithCancel(context.Background())
 	s.load()

@@ -93,6 +93,8 @@ func (s *Syncer) sessionConfig(t *talk) session.Config {
 		Self: self.Device, Peer: t.peer.Device, Role: session.RoleDesktop, Cluster: self.Cluster.String(), Spaces: t.spaces,
 		CommitsFromRaft: s.cfg.Group != nil, Generation: s.cfg.Generation, Generations: s.cfg.Generations, Devices: s.cfg.Devices, Snapshots: session.SnapshotsOf(s.cfg.Store), Blobs: s.cfg.Store.Blobs(),
 		Trusted: t.peer.Role == enrol.Node, Claims: s.claims, Foremost: s.cfg.Foremost, Log: s.cfg.Log, Whispers: &t.whispers,
+		Alert:   func() session.Alert { return s.alertFor(t.peer.Role) },
+		Alerted: func(alert session.Alert) { s.noteAlert(t.peer.Device, alert) },
 	}
 	if self.Role == enrol.Node {
 		c.Role = session.RoleNode

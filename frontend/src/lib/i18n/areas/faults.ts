@@ -249,23 +249,28 @@ export const faults: Readonly<Record<string, Fault>> = {
   ),
   restored_recovering: fault(
     'sync',
-    'This node appears to have been restored from an old copy: it lacks committed changes that other devices hold. It has stopped issuing ticket numbers while it recovers them. Your work is saved. Keep those devices connected.',
-    'Dieser Knoten wurde offenbar aus einer alten Kopie wiederhergestellt: Ihm fehlen bestätigte Änderungen, die andere Geräte haben. Bis er sie zurückgeholt hat, vergibt er keine Ticketnummern. Ihre Arbeit ist gespeichert. Lassen Sie diese Geräte verbunden.',
+    'A sync node appears to have been restored from an old copy: it lacks committed changes that other devices hold. It has stopped issuing ticket numbers while it recovers them. Your work is saved. Keep those devices connected.',
+    'Ein Knoten wurde offenbar aus einer alten Kopie wiederhergestellt: Ihm fehlen bestätigte Änderungen, die andere Geräte haben. Bis er sie zurückgeholt hat, vergibt er keine Ticketnummern. Ihre Arbeit ist gespeichert. Lassen Sie diese Geräte verbunden.',
   ),
   restored_stopped: fault(
     'devices',
-    'This node appears to have been restored from an old copy: it lacks committed changes that other devices hold. It has stopped issuing ticket numbers. Your work is saved. An administrator needs to follow “holdfast runbook restored-node”.',
-    'Dieser Knoten wurde offenbar aus einer alten Kopie wiederhergestellt: Ihm fehlen bestätigte Änderungen, die andere Geräte haben. Er vergibt keine Ticketnummern mehr. Ihre Arbeit ist gespeichert. Die Administration muss „holdfast runbook restored-node“ befolgen.',
+    'A sync node appears to have been restored from an old copy: it lacks committed changes that other devices hold. It has stopped issuing ticket numbers. Your work is saved. An administrator needs to follow “holdfast runbook restored-node”.',
+    'Ein Knoten wurde offenbar aus einer alten Kopie wiederhergestellt: Ihm fehlen bestätigte Änderungen, die andere Geräte haben. Er vergibt keine Ticketnummern mehr. Ihre Arbeit ist gespeichert. Die Administration muss „holdfast runbook restored-node“ befolgen.',
   ),
   restored_unresolved: fault(
     'devices',
-    'This node appears to have been restored from an old copy: it lacks committed changes that other devices hold. Ticket numbers may be issued twice. An administrator needs to follow “holdfast runbook restored-node”.',
-    'Dieser Knoten wurde offenbar aus einer alten Kopie wiederhergestellt: Ihm fehlen bestätigte Änderungen, die andere Geräte haben. Ticketnummern werden möglicherweise doppelt vergeben. Die Administration muss „holdfast runbook restored-node“ befolgen.',
+    'A sync node appears to have been restored from an old copy: it lacks committed changes that other devices hold. Ticket numbers may be issued twice. An administrator needs to follow “holdfast runbook restored-node”.',
+    'Ein Knoten wurde offenbar aus einer alten Kopie wiederhergestellt: Ihm fehlen bestätigte Änderungen, die andere Geräte haben. Ticketnummern werden möglicherweise doppelt vergeben. Die Administration muss „holdfast runbook restored-node“ befolgen.',
   ),
   restored_recovered: fault(
     'understood',
     'This node lacked committed changes, as after a restore from an old copy, and has recovered them from other devices. A ticket that had to be renumbered is still found by its former number.',
     'Diesem Knoten fehlten bestätigte Änderungen, wie nach der Wiederherstellung aus einer alten Kopie. Er hat sie von anderen Geräten zurückgeholt. Ein neu nummeriertes Ticket ist auch unter seiner früheren Nummer zu finden.',
+  ),
+  records_renumbered: fault(
+    'understood',
+    'Tickets or other records were renumbered after a recovery. A former number may now belong to another ticket as well; search finds both. The Sync screen lists the old and new numbers.',
+    'Nach einer Wiederherstellung wurden Tickets oder andere Einträge neu nummeriert. Eine frühere Nummer kann jetzt auch zu einem anderen Ticket gehören; die Suche findet beide. Die alten und neuen Nummern stehen unter „Abgleich“.',
   ),
   unproven_generation: fault(
     'copy',

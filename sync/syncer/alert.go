@@ -1,0 +1,114 @@
+package syncer
+
+import (
+	"time"
+
+	"holdfast/backend/record"
+	"holdfast/sync/enrol"
+	"holdfast/sync/session"
+)
+
+// alertMemory is how long a node's alert counts without a session. It outlasts the longest wait between two attempts, because a device whose
+// history has diverged never gets beyond the Hello.
+const alertMemory = 2 * waitMax
+
+// nodeAlert is what a node reported last.
+type nodeAlert struct {
+	alert session.Alert
+	at    time.Time
+}
+
+// alertView is what the alert of a device depends on.
+type alertView struct {
+	own    session.Alert
+	member bool // of the Raft cluster
+	leads  bool
+	leader record.DeviceID
+	live   map[record.DeviceID]session.Alert // of the nodes with a live session
+	recent map[record.DeviceID]session.Alert // of the other nodes, within alertMemory
+}
+
+// shown gives the alert that people see. Followers repeat the leader's, and desktops that of their nodes.
+func (v *alertView) shown() session.Alert {
+	switch {
+	case v.leads && v.own == session.AlertNone:
+		// A former leader holds the evidence, which does not stop this one.
+		return min(highestAlert(v.live), session.AlertUnresolved)
+	case v.member:
+		if alert := max(v.live[v.leader], v.recent[v.leader]); alert != session.AlertNone {
+			return alert
+		}
+		return v.own
+	case len(v.live) > 0:
+		return highestAlert(v.live)
+	}
+	return highestAlert(v.recent)
+}
+
+// sentTo gives the alert for a peer. A follower tells other nodes only its own, so that no alert circles among them after its cause has ended.
+func (v *alertView) sentTo(role enrol.Role) session.Alert {
+	if v.leads || v.member && role != enrol.Node {
+		return v.shown()
+	}
+	return v.own
+}
+
+func highestAlert(alerts map[record.DeviceID]session.Alert) (highest session.Alert) {
+	for _, alert := range alerts {
+		highest = max(highest, alert)
+	}
+	return highest
+}
+
+// SetAlert sets the alert that this node raises from its own evidence.
+func (s *Syncer) SetAlert(alert session.Alert) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.ownAlert != alert {
+		s.ownAlert = alert
+		s.rouse()
+	}
+}
+
+func (s *Syncer) noteAlert(node record.DeviceID, alert session.Alert) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.alerts[node] = nodeAlert{alert, s.cfg.Wall()}
+	s.rouse()
+}
+
+// spreadAlert updates what each session reports, and gives the alert that people see. The caller holds mu.
+func (s *Syncer) spreadAlert() session.Alert {
+	v := s.alertView()
+	toNodes, toDesktops := uint64(v.sentTo(enrol.Node)), uint64(v.sentTo(enrol.Desktop))
+	nodesChanged, desktopsChanged := s.nodesAlert.Swap(toNodes) != toNodes, s.desktopsAlert.Swap(toDesktops) != toDesktops
+	if nodesChanged || desktopsChanged {
+		s.poll()
+	}
+	return v.shown()
+}
+
+// alertFor gives the alert that spreadAlert last chose for peers of a role.
+func (s *Syncer) alertFor(role enrol.Role) session.Alert {
+	if role == enrol.Node {
+		return session.Alert(s.nodesAlert.Load())
+	}
+	return session.Alert(s.desktopsAlert.Load())
+}
+
+// alertView collects the current alerts. The caller holds mu.
+func (s *Syncer) alertView() alertView {
+	v := alertView{own: s.ownAlert, live: map[record.DeviceID]session.Alert{}, recent: map[record.DeviceID]session.Alert{}}
+	if s.cfg.Group != nil {
+		leader := s.cfg.Group.Leader()
+		v.member, v.leads, v.leader = true, leader.Self, leader.Leader
+	}
+	for node, heard := range s.alerts {
+		if t := s.talks[node]; t != nil && t.session.Status().Live {
+			v.live[node] = heard.alert
+		} else if s.cfg.Wall().Sub(heard.at).Abs() < alertMemory {
+			v.recent[node] = heard.alert
+		}
+	}
+	return v
+}
