@@ -31,6 +31,8 @@ type ApprovalView struct {
 	May          bool            `json:"may" doc:"whether you are asked, or stand in for somebody who is"`
 	Escalated    bool            `json:"escalated,omitempty" doc:"the time of those who are asked is over, and your answer decides alone"`
 	Reassignable []string        `json:"reassignable,omitempty" doc:"the ids of the approvers whose pending approval you may reassign"`
+	NoApprover   bool            `json:"noApprover,omitempty" doc:"nobody is eligible to approve; it is routed as soon as somebody is"`
+	Assignable   bool            `json:"assignable,omitempty" doc:"it has no approver, and you may assign one"`
 	For          *Ref            `json:"for,omitempty" doc:"in whose place you would decide"`
 	Groups       []ApprovalGroup `json:"groups"`
 	Late         int             `json:"late" doc:"votes given after it was decided; they are kept and count for nothing"`
@@ -81,7 +83,7 @@ type voteInput struct {
 type reassignInput struct {
 	ByID
 	Body struct {
-		From string `json:"from" doc:"the id of an approver who has not answered yet"`
+		From string `json:"from,omitempty" doc:"the id of an approver who has not answered yet; left out when there is no approver"`
 		To   string `json:"to" doc:"the id of the active person who decides instead"`
 	}
 }
@@ -97,9 +99,11 @@ func (s *server) reassignApproval(ctx context.Context, in *reassignInput) (*body
 	if err != nil {
 		return nil, err
 	}
-	from, err := parseID(in.Body.From)
-	if err != nil {
-		return nil, err
+	var from record.ID
+	if in.Body.From != "" {
+		if from, err = parseID(in.Body.From); err != nil {
+			return nil, err
+		}
 	}
 	to, err := parseID(in.Body.To)
 	if err != nil {
@@ -244,6 +248,7 @@ func (v *Services) approval(state *record.State) *ApprovalView {
 	}
 	view := &ApprovalView{
 		Round: stands.Round.ID.String(), Outcome: string(stands.Result.Outcome), Open: stands.Open, Late: len(stands.Result.Late), Groups: []ApprovalGroup{},
+		NoApprover: stands.NoApprover,
 	}
 	if stands.Round.Until != 0 {
 		until := stands.Round.Until.Time()
@@ -267,6 +272,7 @@ func (v *Services) approval(state *record.State) *ApprovalView {
 		view.May, view.Escalated, view.For = true, true, nil
 	}
 	if may, err := v.Desk.May(v.Actor.Person, []string{policy.ApprovalReassign}); err == nil && may[policy.ApprovalReassign] && stands.Open {
+		view.Assignable = stands.NoApprover
 		for _, seat := range stands.Result.Open() {
 			view.Reassignable = append(view.Reassignable, seat.String())
 		}

@@ -150,6 +150,9 @@ func (v *Services) parked(ctx context.Context, keep func(store.ParkedEdit) bool)
 		for _, parked := range edits {
 			if len(parked.Edit.Mutations) > 0 && keep(parked) {
 				view := v.parkedView(parked)
+				if view.Proposed, err = v.proposedValues(parked.Edit); err != nil {
+					return nil, err
+				}
 				if view.Reason.Code == string(desk.JudgedChanged) || view.Reason.Code == string(desk.RoundClosed) {
 					if view.Changed, err = v.differences(ctx, parked.Edit.Mutations[0].Record, view.Record.Kind, parked.Edit); err != nil {
 						return nil, err

@@ -151,6 +151,8 @@ type Parked struct {
 	Texts  []TypedText `json:"texts"`
 	Kept   bool        `json:"kept" doc:"what was typed stands on the record as a note already"`
 	Mine   bool        `json:"mine"`
+	// Proposed lets a reviewer see what applying the edit would do.
+	Proposed []ProposedValue `json:"proposed,omitempty" doc:"every field that the edit would change"`
 	// Changed is there for a decision on what was changed meanwhile.
 	Changed []DifferenceView `json:"changed,omitempty" doc:"what its author had not seen"`
 }

@@ -2,7 +2,7 @@ package connector
 
 import "context"
 
-// rerouteApprovals passes the pending approvals of inactive people on to others.
+// rerouteApprovals passes the pending approvals of inactive people on to others, and routes those without an approver.
 func (c *Connector) rerouteApprovals(ctx context.Context) error {
 	drafts, err := c.desk.Reroutes()
 	if err != nil {

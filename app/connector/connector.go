@@ -15,7 +15,9 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
+	"holdfast/backend/asset"
 	"holdfast/backend/attachment"
+	"holdfast/backend/catalog"
 	"holdfast/backend/connection"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
@@ -83,7 +85,7 @@ func (c *Connector) lead(ctx context.Context) {
 	for _, round := range []func(context.Context) error{
 		crew.muster, c.reseal, leavers.look, c.recordSchedules, c.callOut, news.follow, c.issueReports,
 		c.whenChanged(c.followAccess, governance.KindGrant, governance.KindCampaign, people.Person),
-		c.whenChanged(c.rerouteApprovals, people.Person),
+		c.whenChanged(c.rerouteApprovals, people.Person, people.Team, catalog.Service, asset.Asset, governance.KindRight),
 		c.whenChanged(c.noteControls, governance.KindControl, governance.KindEvidence),
 	} {
 		running.Go(func() { c.repeat(ctx, round) })

@@ -30,10 +30,15 @@ func Reroute(round *Round, result *Result, s Substitutes) (groups []Group, chang
 		}
 		groups, changed = append(groups, refill(round, standing, vacant, s)...), true
 	}
-	if changed && !slices.ContainsFunc(groups, func(group Group) bool { return !group.Advisory }) {
+	if changed && !CanDecide(groups) {
 		return nil, true
 	}
 	return groups, changed
+}
+
+// CanDecide reports whether any of the groups has a binding vote.
+func CanDecide(groups []Group) bool {
+	return slices.ContainsFunc(groups, func(group Group) bool { return !group.Advisory })
 }
 
 // refill gives what becomes of a group with vacant seats. Approvals that its remaining people cannot give are asked of the fallback in a
@@ -96,8 +101,12 @@ func (r *Round) Reassigned(from, to record.ID) ([]Group, bool) {
 	return groups, true
 }
 
-// Reassignment gives the first seat that differs between r and the round that follows it, or zero ids if none does.
+// Reassignment gives the first seat that differs between r and the round that follows it, or zero ids if none does. For a seat in an added
+// group, from is zero.
 func (r *Round) Reassignment(next *Round) (from, to record.ID) {
+	if added := len(r.Groups); added < len(next.Groups) && len(next.Groups[added].Seats) > 0 {
+		return record.ID{}, next.Groups[added].Seats[0]
+	}
 	for i := range min(len(r.Groups), len(next.Groups)) {
 		before, after := r.Groups[i].Seats, next.Groups[i].Seats
 		for j := range min(len(before), len(after)) {

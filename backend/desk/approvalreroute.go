@@ -16,11 +16,12 @@ import (
 
 // Actions of the edits that change who is asked for an approval.
 const (
-	ActionReroute  = "reroute"  // by the system, because an approver is inactive
+	ActionReroute  = "reroute"  // by the system, because an approver is inactive or one has become eligible
 	ActionReassign = "reassign" // by an administrator
 )
 
-// Reroutes gives the system's edits that pass the pending approvals of inactive people on to others.
+// Reroutes gives the system's edits that pass the pending approvals of inactive people on to others, and route approvals without an
+// approver once somebody is eligible.
 func (d *Desk) Reroutes() ([]record.Draft, error) {
 	var drafts []record.Draft
 	shelf := d.AgreedShelf()
@@ -60,7 +61,20 @@ func (d *Desk) pendingRound(r record.Reader, state *record.State) *approval.Roun
 	return approval.RoundOn(state)
 }
 
-// reroute gives the entry that amends a record's round, and reports whether the round waits for somebody inactive.
+// unfilledGroup gives the first binding group of a record's policy if nobody in the round can decide, and nil otherwise.
+func (d *Desk) unfilledGroup(state *record.State, round *approval.Round) *approval.Asked {
+	if approval.CanDecide(round.Groups) {
+		return nil
+	}
+	if policy := d.approvers(state); policy != nil {
+		if at := slices.IndexFunc(policy.Groups, func(group approval.Asked) bool { return !group.Advisory }); at >= 0 {
+			return &policy.Groups[at]
+		}
+	}
+	return nil
+}
+
+// reroute gives the entry that amends a record's round, and reports whether its approvers have to change.
 func (d *Decider) reroute(r record.Reader, state *record.State) (record.Mutation, bool) {
 	round := d.desk.pendingRound(r, state)
 	if round == nil {
@@ -70,6 +84,11 @@ func (d *Decider) reroute(r record.Reader, state *record.State) (record.Mutation
 	yes, _, _ := machine.Decision(state.Text(trait.FieldStatus))
 	result := approval.Tally(round, approval.VotesOn(state))
 	groups, changed := approval.Reroute(round, &result, d.substitutes(r, state, yes))
+	if d.desk.unfilledGroup(state, round) != nil {
+		if eligible := d.eligibleGroups(r, state, *round, d.desk.approvers(state), yes); approval.CanDecide(eligible) {
+			groups, changed = eligible, true
+		}
+	}
 	amended := round.Amended(uuid.NewSHA1(round.ID, []byte(ActionReroute)), groups)
 	return roundEntry(state, &amended), changed
 }
@@ -117,6 +136,7 @@ func withoutInactive(r record.Reader, ids []record.ID) []record.ID {
 }
 
 // Reassign passes one approver's pending approval on to another person. The votes of the others still count.
+// With a zero from, it assigns an approver to an approval that has none.
 func (d *Desk) Reassign(ctx context.Context, actor Actor, id, from, to record.ID) (*record.State, error) {
 	const op = "desk.Reassign"
 	state, err := d.find(op, id)
@@ -143,7 +163,9 @@ func (d *Desk) reassignment(r record.Reader, state *record.State, item, from, to
 	if round == nil {
 		return refuse(RoundClosed, notPending)
 	}
-	if result := approval.Tally(round, approval.VotesOn(state)); !slices.Contains(result.Open(), from) {
+	unfilled := d.unfilledGroup(state, round)
+	assigns := from == (record.ID{}) && unfilled != nil
+	if result := approval.Tally(round, approval.VotesOn(state)); !assigns && !slices.Contains(result.Open(), from) {
 		return refuse(RoundClosed, notPending)
 	}
 	if person, err := r.Committed(to); err != nil || person == nil || person.Kind != people.Person || !people.Works(person) {
@@ -155,6 +177,9 @@ func (d *Desk) reassignment(r record.Reader, state *record.State, item, from, to
 	groups, distinct := round.Reassigned(from, to)
 	if !distinct {
 		return refuse(fault.Invalid, "This person is already an approver in the same group. Choose another person.")
+	}
+	if assigns {
+		groups = append(groups, approval.Group{Label: unfilled.Label, Quorum: approval.Any, Seats: []record.ID{to}})
 	}
 	amended := round.Amended(item, groups)
 	return roundEntry(state, &amended), nil

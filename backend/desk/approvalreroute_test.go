@@ -144,3 +144,54 @@ func TestAFormWithoutApprovalGoesStraightToFulfilment(t *testing.T) {
 		t.Errorf("a request that was switched to a form without approval is %s", got)
 	}
 }
+
+func TestAnAdministratorAssignsAMissingApprover(t *testing.T) {
+	b := askedOf(t, approval.Asked{People: []string{"d"}})
+	service := b.create(admin, "service", map[string]record.Value{"title": record.Text("Laptops")})
+	id := b.create(admin, "request", map[string]record.Value{
+		"title": record.Text("A laptop"), "description": record.Text("900"), "form": record.Text("laptop"),
+		"caller": record.Ref(ben), "channel": record.Text("self_service"), "service": record.Ref(service),
+	})
+	var nobody record.ID
+	if _, err := b.Reassign(t.Context(), admin, id, nobody, cleo); fault.CodeOf(err) != desk.RoundClosed {
+		t.Errorf("an approver is added although there is one: %v", err)
+	}
+	b.deactivate(dora)
+	b.reroute()
+	b.says(id, "awaiting_approval", 0)
+	if drafts, err := b.Reroutes(); err != nil || len(drafts) > 0 {
+		t.Errorf("it is rerouted although nobody is eligible: %v, %v", drafts, err)
+	}
+	if _, err := b.Reassign(t.Context(), tech, id, nobody, cleo); !fault.Is(err, fault.Forbidden) {
+		t.Errorf("a technician assigns an approver: %v", err)
+	}
+	for _, to := range []record.ID{ana, ben, dora} { // the filer, the requester and an inactive person
+		if _, err := b.Reassign(t.Context(), admin, id, nobody, to); !fault.Is(err, fault.Invalid) {
+			t.Errorf("assigning %v: %v", to, err)
+		}
+	}
+	_, err := b.Reassign(t.Context(), admin, id, nobody, cleo)
+	must(t, err)
+	b.waitsFor(id, cleo)
+	must(t, b.vote("c", cleo, id, true, ""))
+	b.says(id, "approved", 0)
+}
+
+func TestARequestFiledWithoutAnEligibleApproverIsRoutedLater(t *testing.T) {
+	b := askedOf(t, approval.Asked{Owner: true})
+	service := b.create(admin, "service", map[string]record.Value{"title": record.Text("Laptops")})
+	id := b.create(admin, "request", map[string]record.Value{
+		"title": record.Text("A laptop"), "description": record.Text("900"), "form": record.Text("laptop"),
+		"caller": record.Ref(ben), "channel": record.Text("self_service"), "service": record.Ref(service),
+	})
+	b.says(id, "awaiting_approval", 0)
+	if got := b.ApprovalOf(b.committed[id], ana); got == nil || !got.NoApprover {
+		t.Fatalf("there is no warning: %+v", got)
+	}
+	b.change(admin, service, b.committed[service].Setting("owner", record.Ref(cleo)))
+	b.reroute()
+	b.waitsFor(id, cleo)
+	if b.ApprovalOf(b.committed[id], ana).NoApprover {
+		t.Error("the warning stays")
+	}
+}

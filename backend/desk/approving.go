@@ -102,7 +102,7 @@ func (d *Decider) send(r record.Reader, e *record.Edit, machine *workflow.Machin
 	}}, asked...)
 }
 
-// ask begins a round. Where a form names nobody, or only whoever asks, the step is left to the roles that the life cycle names for it.
+// ask begins a round. If nobody is eligible, the round has no approvers until it is rerouted or an administrator assigns one.
 func (d *Decider) ask(
 	r record.Reader, e *record.Edit, machine *workflow.Machine, state *record.State, former *approval.Round, status string,
 ) []record.Mutation {
@@ -111,7 +111,7 @@ func (d *Decider) ask(
 	if d.desk.needsNoApproval(state) {
 		return append(wavedThrough(state, &round, yes), awaited(state, nil)...)
 	}
-	if former == nil && len(round.Groups) == 0 {
+	if former == nil && len(round.Groups) == 0 && d.desk.unfilledGroup(state, &round) == nil {
 		return nil
 	}
 	result := approval.Tally(&round, nil)
@@ -134,22 +134,31 @@ func (d *Decider) roundAfter(r record.Reader, e *record.Edit, state *record.Stat
 		round.Filer = filer
 	}
 	if policy := d.desk.approvers(state); policy != nil {
-		for _, asked := range policy.Groups {
-			seats := round.Seats(d.called(r, state, &asked))
-			if len(seats) == 0 {
-				seats = round.Seats(d.entitled(r, yes))
-			}
-			if len(seats) > 0 {
-				round.Groups = append(round.Groups, approval.Group{Label: asked.Label, Quorum: asked.Quorum, Advisory: asked.Advisory, Seats: seats})
-			}
-		}
-		unanswered := approval.Tally(&round, nil)
-		round.Groups, _ = approval.Reroute(&round, &unanswered, d.substitutes(r, state, yes))
+		round.Groups = d.eligibleGroups(r, state, round, policy, yes)
 		if policy.Days > 0 {
 			round.Until = e.Time.Add(time.Duration(policy.Days) * 24 * time.Hour)
 		}
 	}
 	return round
+}
+
+// eligibleGroups gives the groups of a policy with the people who can approve in a round today.
+func (d *Decider) eligibleGroups(
+	r record.Reader, state *record.State, round approval.Round, policy *approval.Policy, yes workflow.Transition,
+) []approval.Group {
+	round.Groups = nil
+	for _, asked := range policy.Groups {
+		seats := round.Seats(d.called(r, state, &asked))
+		if len(seats) == 0 {
+			seats = round.Seats(d.entitled(r, yes))
+		}
+		if len(seats) > 0 {
+			round.Groups = append(round.Groups, approval.Group{Label: asked.Label, Quorum: asked.Quorum, Advisory: asked.Advisory, Seats: seats})
+		}
+	}
+	unanswered := approval.Tally(&round, nil)
+	groups, _ := approval.Reroute(&round, &unanswered, d.substitutes(r, state, yes))
+	return groups
 }
 
 func roundID(of record.ID, asking record.EditID) record.ID {

@@ -58,6 +58,9 @@ func (s *Shelf) attestedByOther(state *record.State, author record.ID, m *record
 		if decided && overwrites(state, m, governance.FieldLikelihood, governance.FieldImpact, governance.FieldLoss, governance.FieldRate) {
 			return "This risk was decided with its current score. Reopen it before you change the score."
 		}
+		if decided && status == governance.Accepted && overwrites(state, m, trait.FieldOwner, trait.FieldReviewOn, governance.FieldDecision) {
+			return "This risk was accepted with its current owner, review date and reason. Reopen it before you change them."
+		}
 	case state.Kind == governance.KindGrant:
 		for _, proof := range []string{governance.FieldGrantProof, governance.FieldRevokeProof} {
 			if state.Text(proof) != "" && state.Origin(proof).Author != author && overwrites(state, m, proof) {

@@ -69,6 +69,28 @@ func TestRescoringAnAcceptedRiskReopensTheDecision(t *testing.T) {
 	b.expect(record.Parked, "judged_changed")
 }
 
+func TestPostponingOrHandingOverAnAcceptedRiskReopensTheDecision(t *testing.T) {
+	b := newBench(t)
+	for field, value := range map[string]record.Value{"review_on": record.Instant(clock.At(b.now.AddDate(9, 0, 0))), "owner": record.Ref(ben)} {
+		id := b.create(admin, "risk", map[string]record.Value{
+			"title": record.Text("Flood"), "likelihood": record.Text("1"), "risk_impact": record.Text("2"), "owner": record.Ref(ana),
+			"review_on": record.Instant(clock.At(b.now.AddDate(1, 0, 0))), "decision_reason": record.Text("Unlikely"),
+		})
+		b.create(admin, "risk_alternative", map[string]record.Value{"title": record.Text("Move upstairs"), "of_risk": record.Ref(id)})
+		b.change(admin, id, record.Mutation{Op: record.OpTransition, Field: "status", Value: record.Text("accepted")})
+		b.force("a", ana, id, "edit", b.committed[id].Setting("review_on", record.Instant(clock.At(b.now.AddDate(2, 0, 0)))))
+		b.force("b", ben, id, desk.ActionImport, b.committed[id].Setting(field, value))
+		b.expect(record.Parked, "forbidden")
+		if got := b.status(id); got != "accepted" {
+			t.Fatalf("after an edit by the person who accepted it, the risk is %s", got)
+		}
+		b.force("b", ben, id, "edit", b.committed[id].Setting(field, value))
+		if got := b.status(id); got != "identified" {
+			t.Errorf("after a technician changed %s, the risk is %s, want identified", field, got)
+		}
+	}
+}
+
 func TestAControlTestAndAFindingBelongToTheirAuthor(t *testing.T) {
 	b := newBench(t)
 	today := record.Instant(clock.At(b.now))

@@ -128,7 +128,8 @@ func (d *Decider) askedAgain(r record.Reader, e *record.Edit, state *record.Stat
 	status := lifeCycleField(kind)
 	decided := before.Fields[status]
 	from, judged := machine.JudgedFrom(before.Shown(status).AsText())
-	if !judged || len(decided.Values) == 0 || decided.Values[0].Author == e.Author && approval.RoundOn(before) == nil || !state.Shown(status).Equal(before.Shown(status)) {
+	if !judged || len(decided.Values) == 0 || decided.Values[0].Author == e.Author && d.desk.decidedWithoutRound(before) ||
+		!state.Shown(status).Equal(before.Shown(status)) {
 		return nil
 	}
 	if !slices.ContainsFunc(kind.Fields, func(f record.Definition) bool { return f.Judged && differs(before, state, f.Name) }) {
@@ -142,6 +143,12 @@ func (d *Decider) askedAgain(r record.Reader, e *record.Edit, state *record.Stat
 	return []record.Mutation{{
 		Op: record.OpTransition, Record: state.ID, Field: status, From: before.Shown(status).AsText(), Value: record.Text(from), Seen: state.SeenIn(status),
 	}}
+}
+
+// decidedWithoutRound reports whether a record's decision rests on the step alone, because it has no round or never had an approver.
+func (d *Desk) decidedWithoutRound(state *record.State) bool {
+	round := approval.RoundOn(state)
+	return round == nil || !neededApproval(state) && d.unfilledGroup(state, round) != nil
 }
 
 func differs(before, after *record.State, field string) bool {

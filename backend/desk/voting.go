@@ -175,17 +175,23 @@ type Approval struct {
 	Result approval.Result
 	Open   bool      // whether it still waits
 	Seat   record.ID // for whom a person may speak now; zero: for nobody
+	// NoApprover is set while the record needs approval and nobody is eligible to give it.
+	NoApprover bool
 }
 
-// ApprovalOf gives how the newest round of a record stands, and what a person may say to it; nil where nobody was asked.
+// ApprovalOf gives how the newest round of a record stands, and what a person may say to it; nil where nobody was or has to be asked.
 func (d *Desk) ApprovalOf(state *record.State, person record.ID) *Approval {
 	state = d.withForeseenRound(state)
 	round := approval.RoundOn(state)
-	if round == nil || len(round.Groups) == 0 {
+	if round == nil {
 		return nil
 	}
 	a := &Approval{Round: *round, Result: approval.Tally(round, approval.VotesOn(state))}
 	a.Open = d.deciding(state) && !state.Archived && !d.workedOnElsewhere(views{d.store}, state)
+	a.NoApprover = a.Open && d.unfilledGroup(state, round) != nil
+	if len(round.Groups) == 0 && !a.NoApprover {
+		return nil
+	}
 	if a.Open && !d.onHold(state) && a.Result.Outcome == approval.Waiting {
 		a.Seat = d.seatOf(views{d.store}, state, round, person)
 	}

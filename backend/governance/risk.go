@@ -63,13 +63,15 @@ func riskKinds() []record.Kind {
 		{Name: FieldLoss, Label: "Loss each time", Rule: record.RuleRegister, Type: record.TypeMoney},
 		{Name: FieldRate, Label: "Times a year", Rule: record.RuleRegister, Type: record.TypeText},
 	}
-	// An acceptance holds for the score that was accepted: when somebody else changes it, the risk has to be assessed again.
+	// An acceptance holds for the accepted score, owner and review date: when somebody else changes one, the risk is assessed again.
 	score := slices.Clone(estimate)
 	for i := range score {
 		score[i].Judged = true
 	}
 	return []record.Kind{
 		owned(record.Kind{Name: KindRisk, Label: "Risk", Prefix: "RSK", Like: likeTickets, Fields: slices.Concat(score, []record.Definition{
+			{Name: trait.FieldOwner, Label: "Owner", Rule: record.RuleRegister, Type: record.TypeRef, Target: "person", Facet: true, Judged: true},
+			{Name: trait.FieldReviewOn, Label: "Review on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Judged: true},
 			{Name: FieldCause, Label: "Cause", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 			{Name: FieldEvent, Label: "What could happen", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 			{Name: FieldEffect, Label: "Effect", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},

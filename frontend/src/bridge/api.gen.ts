@@ -4407,6 +4407,8 @@ export interface components {
             yes: number;
         };
         ApprovalView: {
+            /** @description it has no approver, and you may assign one */
+            assignable?: boolean;
             /** @description the time of those who are asked is over, and your answer decides alone */
             escalated?: boolean;
             /** @description in whose place you would decide */
@@ -4419,6 +4421,8 @@ export interface components {
             late: number;
             /** @description whether you are asked, or stand in for somebody who is */
             may: boolean;
+            /** @description nobody is eligible to approve; it is routed as soon as somebody is */
+            noApprover?: boolean;
             /** @description whether a decision is still asked for */
             open: boolean;
             /** @enum {string} */
@@ -7122,6 +7126,8 @@ export interface components {
             /** @description what was typed stands on the record as a note already */
             kept: boolean;
             mine: boolean;
+            /** @description every field that the edit would change */
+            proposed?: components["schemas"]["ProposedValue"][] | null;
             reason: components["schemas"]["ReasonView"];
             record: components["schemas"]["Ref"];
             texts: components["schemas"]["TypedText"][] | null;
@@ -7397,6 +7403,23 @@ export interface components {
         Proposals: {
             proposals: components["schemas"]["Proposal"][] | null;
         };
+        ProposedValue: {
+            /** @description in words; a set has one for each member */
+            current: string[] | null;
+            /** @description the values are dates without a time */
+            day?: boolean;
+            /**
+             * @description add: an entry of a list, or a field of a new record
+             * @enum {string}
+             */
+            effect: "replace" | "add" | "erase";
+            field: string;
+            label: string;
+            proposed: string[] | null;
+            /** @description left out for the edit's own record */
+            record?: components["schemas"]["Ref"];
+            type: string;
+        };
         Publication: {
             commit: string;
             /** @description files that two people changed in the same lines */
@@ -7465,8 +7488,8 @@ export interface components {
             sentence: string;
         };
         ReassignInputBody: {
-            /** @description the id of an approver who has not answered yet */
-            from: string;
+            /** @description the id of an approver who has not answered yet; left out when there is no approver */
+            from?: string;
             /** @description the id of the active person who decides instead */
             to: string;
         };

@@ -228,7 +228,7 @@ export const api = {
   approvals: (signal?: Signal) => call<{ records: AskedOf[] }>('GET', to('/approvals'), { signal }),
   vote: (id: string, body: { approve: boolean; reason: string; round: string; meeting?: string }) =>
     call<RecordView>('POST', to('/records/{id}/vote', { id }), { body }),
-  reassignApproval: (id: string, body: { from: string; to: string }) =>
+  reassignApproval: (id: string, body: { from?: string; to: string }) =>
     call<RecordView>('POST', to('/records/{id}/reassign-approval', { id }), { body }),
   forms: (service: string, signal?: Signal) =>
     call<{ forms: RequestForm[] }>('GET', to('/forms'), { query: { service }, signal }),

@@ -28,6 +28,10 @@ export interface Approval {
   for?: Ref;
   /** the ids of the approvers whose pending approval this person may reassign */
   reassignable?: string[];
+  /** nobody is eligible to approve */
+  noApprover?: boolean;
+  /** it has no approver, and this person may assign one */
+  assignable?: boolean;
   groups: { label: string; needed: number; yes: number; outcome: Outcome; advisory?: boolean; people: Voter[] }[];
   late: number;
 }

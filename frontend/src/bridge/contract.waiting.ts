@@ -35,8 +35,24 @@ export interface Parked {
   device: string;
   texts: TypedText[];
   mine: boolean;
+  /** every field that the edit would change */
+  proposed?: ProposedValue[] | null;
   /** what the author of a decision had not seen */
   changed?: Difference[] | null;
+}
+
+/** What a parked edit would do to one field. */
+export interface ProposedValue {
+  /** left out for the edit's own record */
+  record?: Ref;
+  field: string;
+  label: string;
+  type: string;
+  /** the values are dates without a time */
+  day?: boolean;
+  effect: 'replace' | 'add' | 'erase';
+  current: string[] | null;
+  proposed: string[] | null;
 }
 
 /** A field that was changed after somebody decided on it, in words. */

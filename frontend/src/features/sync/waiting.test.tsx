@@ -113,6 +113,21 @@ describe('a change that could not be applied', () => {
   });
 
   it.each([
+    ['en', ['ActiveCurrent: NoProposed: Yes', 'AssigneeCurrent: Not setProposed: Ben Tech', 'New: log.txt']],
+    ['de', ['AktivAktuell: NeinVorgeschlagen: Ja', 'Aktuell: Nicht gesetztVorgeschlagen: Ben Tech', 'Neu: log.txt']],
+  ] as const)('lists the current and the proposed values in %s', async (language, lines) => {
+    const proposed = [
+      { field: 'active', label: 'Active', type: 'flag', effect: 'replace', current: ['false'], proposed: ['true'] },
+      { field: 'assignee', label: 'Assignee', type: 'ref', effect: 'replace', current: [], proposed: ['Ben Tech'] },
+      { field: 'attachments', label: 'Attachments', type: 'entry', effect: 'add', current: [], proposed: ['log.txt'] },
+    ];
+    program({ 'GET /conflicts': { conflicts: [], parked: [{ ...parked, texts: [], proposed }], total: 1 } });
+    await show(<Decisions />, { language });
+    const card = await screen.findByRole('group', { name: /could not be applied|ließ sich nicht anwenden/ });
+    for (const line of lines) expect(card).toHaveTextContent(line);
+  });
+
+  it.each([
     [
       'transition_refused',
       'Change and send',

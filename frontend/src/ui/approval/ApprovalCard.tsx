@@ -1,4 +1,5 @@
-import { IconCheck, IconClock, IconX } from '@tabler/icons-react';
+import { Alert, Stack } from '@mantine/core';
+import { IconAlertTriangle, IconCheck, IconClock, IconX } from '@tabler/icons-react';
 import type { ReactNode } from 'react';
 import type { Approval, Voter } from '@/bridge/contract.requests';
 import { useText } from '@/state/language';
@@ -31,6 +32,14 @@ export function ApprovalCard({ id, approval }: { id: string; approval: Approval 
         )}
         {approval.late > 0 && <span className="muted">{t.requests.late(approval.late)}</span>}
       </div>
+      {approval.noApprover === true && (
+        <Alert color="yellow" variant="light" icon={<IconAlertTriangle aria-hidden />} title={t.requests.noApprover}>
+          <Stack gap="xs" align="flex-start">
+            {t.requests.noApproverHint}
+            {approval.assignable === true && <Reassign id={id} />}
+          </Stack>
+        </Alert>
+      )}
       {approval.groups.map((group, i) => (
         <div key={i}>
           <div className="muted">

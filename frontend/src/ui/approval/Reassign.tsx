@@ -12,30 +12,32 @@ import { RefInput } from '../fields/RefInput';
 interface ReassignProps {
   /** the record that waits for approval */
   id: string;
-  approver: Ref;
+  /** left out when the approval has no approver */
+  approver?: Ref | undefined;
 }
 
-/** Lets an administrator pass one approver's pending approval on to another person. */
+/** Lets an administrator pass one approver's pending approval on to another person, or assign a missing approver. */
 export function Reassign({ id, approver }: ReassignProps) {
   const words = useText().requests;
   const [opened, setOpened] = useState(false);
   const close = () => {
     setOpened(false);
   };
+  const title = approver === undefined ? words.assign : words.reassignFrom(approver.title);
   return (
     <>
       <Button
         size="compact-xs"
-        variant="subtle"
-        aria-label={words.reassignFrom(approver.title)}
+        variant={approver === undefined ? 'default' : 'subtle'}
+        aria-label={title}
         onClick={() => {
           setOpened(true);
         }}
       >
-        {words.reassign}
+        {approver === undefined ? words.assign : words.reassign}
       </Button>
       {opened && (
-        <Dialog opened onClose={close} title={words.reassignFrom(approver.title)}>
+        <Dialog opened onClose={close} title={title}>
           <ReassignForm id={id} approver={approver} onDone={close} />
         </Dialog>
       )}
@@ -48,11 +50,11 @@ function ReassignForm({ id, approver, onDone }: ReassignProps & { onDone: () => 
   const client = useQueryClient();
   const [person, setPerson] = useState<{ id: string | null; name: string }>({ id: null, name: '' });
   const reassignment = useMutation({
-    mutationFn: (to: string) => api.reassignApproval(id, { from: approver.id, to }),
+    mutationFn: (to: string) => api.reassignApproval(id, approver === undefined ? { to } : { from: approver.id, to }),
     onSuccess: (record) => {
       onDone();
       showRecord(client, record);
-      toast({ tone: 'good', sentence: words.reassigned });
+      toast({ tone: 'good', sentence: approver === undefined ? words.assigned : words.reassigned });
     },
     onError: toastError,
   });
@@ -60,9 +62,9 @@ function ReassignForm({ id, approver, onDone }: ReassignProps & { onDone: () => 
     <Stack>
       <RefInput
         target="person"
-        except={approver.id}
+        {...(approver !== undefined && { except: approver.id })}
         label={words.newApprover}
-        description={words.reassignHint}
+        description={approver === undefined ? words.assignHint : words.reassignHint}
         autoFocus
         value={person.id}
         display={person.name}
@@ -77,7 +79,7 @@ function ReassignForm({ id, approver, onDone }: ReassignProps & { onDone: () => 
           if (person.id !== null) reassignment.mutate(person.id);
         }}
       >
-        {words.reassign}
+        {approver === undefined ? words.assign : words.reassign}
       </Button>
     </Stack>
   );

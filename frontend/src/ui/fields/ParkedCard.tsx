@@ -7,11 +7,12 @@ import { useText } from '@/state/language';
 import { Ago } from '../Ago';
 import { RecordLink } from '../links';
 import { Differences } from './Differences';
+import { ProposedValues } from './ProposedValues';
 import classes from './property.module.css';
 
 const steps = ['again', 'look', 'dismiss'] as const;
 
-/** A change that could not be applied: why, by whom, and all that was typed. */
+/** A change that could not be applied: why, by whom, what it would change, and all that was typed. */
 export function ParkedCard({
   parked,
   dismiss,
@@ -57,6 +58,8 @@ export function ParkedCard({
   };
   const title = t.ticket.parkedTitle(actionLabel(t, parked.action));
   const typed = parked.texts.map((one) => one.text).join('\n\n');
+  const proposed = parked.proposed ?? [];
+  const otherTexts = parked.texts.filter((one) => !proposed.some(({ field }) => field === one.field));
   return (
     <div className={classes.card} role="group" aria-label={title}>
       <div className={classes.cardTitle}>
@@ -65,7 +68,8 @@ export function ParkedCard({
       </div>
       <div>{t.errors.said(parked.reason.code, parked.reason.sentence)}</div>
       <Differences changed={parked.changed ?? []} />
-      {parked.texts.map((one, i) => (
+      <ProposedValues values={proposed} />
+      {otherTexts.map((one, i) => (
         <div key={i} className={classes.held}>
           <div className={classes.heldMeta}>{fieldLabel(t, one.field, one.label)}</div>
           <div className={classes.parkedText}>{one.text}</div>

@@ -16,6 +16,8 @@ export const accessSentences: Record<string, string> = {
     'Diese Genehmigung steht nicht mehr aus. Prüfen Sie, auf wen der Datensatz jetzt wartet.',
   'The approval was reassigned before this answer arrived.':
     'Die Genehmigung wurde neu zugewiesen, bevor diese Antwort eintraf.',
+  'This risk was accepted with its current owner, review date and reason. Reopen it before you change them.':
+    'Dieses Risiko wurde mit der aktuellen verantwortlichen Person, dem Prüfdatum und der Begründung akzeptiert. Öffnen Sie es wieder, bevor Sie diese ändern.',
   'The new approver must be an active person.': 'Die neue genehmigende Person muss aktiv sein.',
   'Nobody can approve their own request. Choose another person.':
     'Niemand kann die eigene Anfrage genehmigen. Wählen Sie eine andere Person.',

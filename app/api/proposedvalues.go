@@ -1,0 +1,212 @@
+package api
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+
+	"holdfast/backend/approval"
+	"holdfast/backend/people"
+	"holdfast/backend/record"
+	"holdfast/backend/ticket"
+	"holdfast/backend/trait"
+)
+
+// ProposedValue is what a parked edit would do to one field.
+type ProposedValue struct {
+	Record   *Ref     `json:"record,omitempty" doc:"left out for the edit's own record"`
+	Field    string   `json:"field"`
+	Label    string   `json:"label"`
+	Type     string   `json:"type"`
+	Day      bool     `json:"day,omitempty" doc:"the values are dates without a time"`
+	Effect   string   `json:"effect" enum:"replace,add,erase" doc:"add: an entry of a list, or a field of a new record"`
+	Current  []string `json:"current" doc:"in words; a set has one for each member"`
+	Proposed []string `json:"proposed"`
+}
+
+const (
+	effectReplace = "replace"
+	effectAdd     = "add"
+	effectErase   = "erase"
+)
+
+// fieldProposal collects the mutations of one field, so that a set is shown once with its final members.
+type fieldProposal struct {
+	record            record.ID
+	kind, effect      string
+	definition        record.Definition
+	current, proposed []record.Value
+}
+
+// proposedValues lists every field that an edit would change in the records as they are now.
+func (v *Services) proposedValues(edit *record.Edit) ([]ProposedValue, error) {
+	var proposals []*fieldProposal
+	for i := range edit.Mutations {
+		m := &edit.Mutations[i]
+		state, err := v.Store.View(m.Record)
+		if err != nil {
+			return nil, err
+		}
+		kind := cmp.Or(v.kindIn(edit, m), &record.Kind{})
+		if state != nil { // an archived record is in no list
+			known, _ := v.Kinds.Kind(state.Kind)
+			kind = cmp.Or(known, kind)
+		}
+		proposals = propose(proposals, kind, state, m)
+		for _, pair := range m.With {
+			proposals = propose(proposals, kind, state, &record.Mutation{Op: record.OpSet, Record: m.Record, Field: pair.Field, Value: pair.Value})
+		}
+	}
+	var views []ProposedValue
+	for _, p := range proposals {
+		if p.effect != effectErase && slices.EqualFunc(p.current, p.proposed, record.Value.Equal) {
+			continue
+		}
+		view := ProposedValue{
+			Field: p.definition.Name, Label: p.definition.Label, Type: string(p.definition.Type), Day: p.definition.Day, Effect: p.effect,
+			Current: v.valueWords(p, p.current), Proposed: v.valueWords(p, p.proposed),
+		}
+		if p.record != edit.Mutations[0].Record {
+			view.Record = v.ref(p.record)
+		}
+		views = append(views, view)
+	}
+	return views, nil
+}
+
+// propose adds a mutation to the proposals. state is nil for a record that does not exist.
+func propose(proposals []*fieldProposal, kind *record.Kind, state *record.State, m *record.Mutation) []*fieldProposal {
+	if m.Op == record.OpCreate || m.Op == record.OpSettle {
+		return proposals
+	}
+	p := newProposal(kind, state, m)
+	at := slices.IndexFunc(proposals, func(earlier *fieldProposal) bool {
+		return earlier.record == p.record && earlier.definition.Name == p.definition.Name && earlier.effect == p.effect
+	})
+	if at < 0 || p.definition.Rule == record.RuleList {
+		proposals = append(proposals, p)
+	} else {
+		p = proposals[at]
+	}
+	switch {
+	case m.Op.Redacts():
+		p.proposed = nil
+	case m.Op == record.OpArchive, m.Op == record.OpRestore:
+		p.proposed = []record.Value{record.Flag(m.Op == record.OpArchive)}
+	case m.Op == record.OpAdd:
+		if !slices.ContainsFunc(p.proposed, m.Value.Equal) {
+			p.proposed = append(p.proposed, m.Value)
+		}
+	case m.Op == record.OpRemove:
+		p.proposed = slices.DeleteFunc(p.proposed, m.Value.Equal)
+	case m.Op == record.OpCount:
+		sum := m.Delta
+		for _, value := range p.proposed {
+			sum += value.AsInteger()
+		}
+		p.proposed = []record.Value{record.Integer(sum)}
+	case len(m.Value) == 0 && kind.Name == people.Person && m.Field == people.FieldActive:
+		p.proposed = []record.Value{record.Flag(true)} // clearing the flag reactivates the person
+	case len(m.Value) == 0:
+		p.proposed = nil
+	default:
+		p.proposed = []record.Value{m.Value}
+	}
+	return proposals
+}
+
+// newProposal gives the field of a mutation as it is now, with nothing changed yet.
+func newProposal(kind *record.Kind, state *record.State, m *record.Mutation) *fieldProposal {
+	definition, known := kind.Field(m.Field)
+	if m.Op == record.OpArchive || m.Op == record.OpRestore {
+		definition = record.Definition{Name: record.FieldArchived, Label: "Archived", Type: record.TypeFlag}
+	} else if !known {
+		definition = record.Definition{Name: m.Field, Label: m.Field, Type: record.TypeText}
+	}
+	p := &fieldProposal{record: m.Record, kind: kind.Name, effect: effectReplace, definition: definition}
+	if state == nil || m.Op == record.OpAppend && m.Field != trait.FieldApprovals {
+		p.effect = effectAdd
+		return p
+	}
+	if m.Op.Redacts() {
+		p.effect = effectErase
+	}
+	p.current = currentValues(state, definition, m)
+	p.proposed = slices.Clone(p.current)
+	return p
+}
+
+func currentValues(state *record.State, definition record.Definition, m *record.Mutation) (values []record.Value) {
+	field := state.Fields[definition.Name]
+	switch {
+	case definition.Name == record.FieldArchived:
+		values = append(values, record.Flag(state.Archived))
+	case definition.Name == trait.FieldApprovals:
+		if round := approval.RoundOn(state); round != nil {
+			values = append(values, round.Entry())
+		}
+	case definition.Rule == record.RuleSet:
+		for _, element := range field.Elements {
+			values = append(values, element.Value)
+		}
+	case definition.Rule == record.RuleList:
+		for i := range field.Items {
+			if m.Item == (record.ID{}) || field.Items[i].ID == m.Item {
+				values = append(values, field.Items[i].Value)
+			}
+		}
+	case definition.Rule == record.RuleCounter:
+		values = append(values, record.Integer(field.Sum))
+	case len(state.Shown(definition.Name)) > 0:
+		values = append(values, state.Shown(definition.Name))
+	}
+	return values
+}
+
+func (v *Services) valueWords(p *fieldProposal, values []record.Value) []string {
+	words := []string{}
+	for _, value := range values {
+		switch {
+		case p.definition.Type == record.TypeEntry:
+			words = append(words, v.entryDetails(p, value)...)
+		case p.definition.Type == record.TypeRef && v.ref(value.AsRef()) != nil:
+			words = append(words, v.titleOrID(value.AsRef()))
+		case p.definition.Type != record.TypeRef:
+			words = append(words, v.display(p.kind, p.definition, value))
+		}
+	}
+	return slices.DeleteFunc(words, func(word string) bool { return word == "" })
+}
+
+func (v *Services) titleOrID(id record.ID) string {
+	if ref := v.ref(id); ref != nil {
+		return cmp.Or(ref.Title, ref.Number, ref.ID)
+	}
+	return ""
+}
+
+// entryDetails describes an entry of a list: a file by its name, a note by its text, an approval round by its approvers.
+func (v *Services) entryDetails(p *fieldProposal, value record.Value) (words []string) {
+	text := value.AsNamed()[trait.ItemText].AsText()
+	switch p.definition.Name {
+	case trait.FieldApprovals:
+		for _, group := range approval.RoundIn(record.ID{}, value).Groups {
+			for _, seat := range group.Seats {
+				words = append(words, v.titleOrID(seat))
+			}
+		}
+		return words
+	case trait.FieldVotes:
+		return []string{strconv.FormatBool(approval.VoteIn(value, record.ID{}, 0).Yes), text}
+	}
+	if summary := cmp.Or(v.display(p.kind, p.definition, value), text); summary != "" && p.definition.Name != ticket.FieldRatings {
+		return []string{summary}
+	}
+	parts := plainEntry(value)
+	for _, name := range slices.Sorted(maps.Keys(parts)) {
+		words = append(words, name+": "+cmp.Or(v.titleOrID(value.AsNamed()[name].AsRef()), fmt.Sprint(parts[name])))
+	}
+	return words
+}

@@ -1,0 +1,40 @@
+import type { ProposedValue } from '@/bridge/contract.waiting';
+import { dayMeant } from '@/lib/dateOnly';
+import { fieldLabel } from '@/lib/i18n';
+import { dayText, exactTime } from '@/lib/time';
+import { useLanguage, useText } from '@/state/language';
+import classes from './property.module.css';
+
+/** Every field that a parked edit would change, with its current and its proposed value. */
+export function ProposedValues({ values }: { values: readonly ProposedValue[] }) {
+  const t = useText();
+  const language = useLanguage();
+  const word = (one: ProposedValue, value: string) => {
+    if (one.type === 'instant')
+      return one.day === true ? dayText(dayMeant(new Date(value)), language) : exactTime(new Date(value), language);
+    if (one.type === 'money') return Number(value).toLocaleString(language, { minimumFractionDigits: 2 });
+    if (one.type === 'flag' || one.field === 'votes')
+      return value === 'true' ? t.common.yes : value === 'false' ? t.common.no : value;
+    return one.type === 'choice' ? t.common.word(value) : value;
+  };
+  const line = (one: ProposedValue, caption: string, words: string[] | null) => (
+    <div className={classes.parkedText}>
+      <span className={classes.heldMeta}>{caption}: </span>
+      <span>{words?.length ? words.map((value) => word(one, value)).join(', ') : t.waiting.noValue}</span>
+    </div>
+  );
+  return values.map((one, i) => (
+    <div key={i} className={classes.held}>
+      <div className={classes.heldMeta}>
+        {one.record !== undefined && `${one.record.number ?? one.record.title} · `}
+        {fieldLabel(t, one.field, one.label)}
+      </div>
+      {one.effect !== 'add' && line(one, t.waiting.currentValue, one.current)}
+      {one.effect === 'erase' ? (
+        <strong>{t.waiting.erasesValue}</strong>
+      ) : (
+        line(one, one.effect === 'add' ? t.waiting.addedValue : t.waiting.proposedValue, one.proposed)
+      )}
+    </div>
+  ));
+}
