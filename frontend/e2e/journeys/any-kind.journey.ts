@@ -59,9 +59,7 @@ journey('a kind that is only defined is listed, written, found, linked, imported
   const file = join(world.folder, 'loans.csv');
   await writeFile(file, table);
   await frame.goTo('Import & export');
-  await exchange.check(file);
-  await page.getByRole('combobox', { name: 'The rows are' }).click();
-  await page.getByRole('option', { name: 'Loans' }).click();
+  await exchange.check(file, 'Loans');
   await expect(exchange.figure(exchange.plan, 'Loans would be created')).toHaveText('2');
   await exchange.run();
   await exchange.result.waitFor();

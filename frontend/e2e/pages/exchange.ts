@@ -10,12 +10,16 @@ export class Exchange {
     this.result = page.getByRole('region', { name: 'What happened' });
   }
 
-  /** Hands in a file and waits until it is checked. */
-  async check(file: string): Promise<void> {
+  /** Hands in a file and waits until it is checked. With a kind, the import is expected to ask for it. */
+  async check(file: string, kind?: string): Promise<void> {
     const chooser = this.page.waitForEvent('filechooser');
     await this.page.getByRole('button', { name: 'Choose a file…' }).click();
     await (await chooser).setFiles(file);
     await this.page.getByRole('button', { name: 'Check the file' }).click();
+    if (kind !== undefined) {
+      await this.page.getByRole('combobox', { name: 'Which kind of record are the rows?' }).click();
+      await this.page.getByRole('option', { name: kind }).click();
+    }
     await this.plan.waitFor({ timeout: 60_000 });
   }
 
