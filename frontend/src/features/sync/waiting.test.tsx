@@ -113,8 +113,15 @@ describe('a change that could not be applied', () => {
   });
 
   it.each([
-    ['en', ['ActiveCurrent: NoProposed: Yes', 'AssigneeCurrent: Not setProposed: Ben Tech', 'New: log.txt']],
-    ['de', ['AktivAktuell: NeinVorgeschlagen: Ja', 'Aktuell: Nicht gesetztVorgeschlagen: Ben Tech', 'Neu: log.txt']],
+    ['en', ['ActiveCurrent: NoProposed: Yes', 'AssigneeCurrent: Not setProposed: Ben Tech', 'Proposed: log.txt']],
+    [
+      'de',
+      [
+        'AktivAktuell: NeinVorgeschlagen: Ja',
+        'Aktuell: Nicht gesetztVorgeschlagen: Ben Tech',
+        'Vorgeschlagen: log.txt',
+      ],
+    ],
   ] as const)('lists the current and the proposed values in %s', async (language, lines) => {
     const proposed = [
       { field: 'active', label: 'Active', type: 'flag', effect: 'replace', current: ['false'], proposed: ['true'] },

@@ -33,7 +33,13 @@ export function ApprovalCard({ id, approval }: { id: string; approval: Approval 
         {approval.late > 0 && <span className="muted">{t.requests.late(approval.late)}</span>}
       </div>
       {approval.noApprover === true && (
-        <Alert color="yellow" variant="light" icon={<IconAlertTriangle aria-hidden />} title={t.requests.noApprover}>
+        <Alert
+          color="yellow"
+          variant="light"
+          icon={<IconAlertTriangle aria-hidden />}
+          title={t.requests.noApprover}
+          styles={{ title: { color: 'var(--mantine-color-text)' } }}
+        >
           <Stack gap="xs" align="flex-start">
             {t.requests.noApproverHint}
             {approval.assignable === true && <Reassign id={id} />}

@@ -33,7 +33,7 @@ export function ProposedValues({ values }: { values: readonly ProposedValue[] })
       {one.effect === 'erase' ? (
         <strong>{t.waiting.erasesValue}</strong>
       ) : (
-        line(one, one.effect === 'add' ? t.waiting.addedValue : t.waiting.proposedValue, one.proposed)
+        line(one, t.waiting.proposedValue, one.proposed)
       )}
     </div>
   ));
