@@ -113,6 +113,17 @@ func TestHeadCountsAndTheSplitAreThoseOfEachMonth(t *testing.T) {
 	b.months("charge?where=customer=Ward", "75 75 75")
 }
 
+func TestALinkIsDatedEvenIfItIsCommittedBeforeItsService(t *testing.T) {
+	t.Parallel()
+	b := billedSite(t)
+	chat := uuid.Must(uuid.NewV7())
+	covers := record.Mutation{Op: record.OpAdd, Field: record.FieldLinks, Value: record.Link{As: "covers", To: chat}.Value()}
+	edited(t, b.p, uuid.MustParse(b.contract), covers)
+	agreed(t, b.p)
+	asked[any](t, b.p, "POST", "/records/service", facts{"id": chat, "fields": facts{"title": "Chat"}})
+	b.months("cost?where=service=Mail", "100 100 50")
+}
+
 func TestServicesOfAContractAreDatedFromWhicheverSideTheyAreLinked(t *testing.T) {
 	t.Parallel()
 	b := billedSite(t)

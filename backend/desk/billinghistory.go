@@ -80,8 +80,21 @@ func (b billingEdit) revise(input finance.Input, dated bool) (previous finance.V
 		return slices.Contains(b.unlinked, id) &&
 			!slices.ContainsFunc(record.LinksOf(b.after), func(l record.Link) bool { return l.To == id })
 	})
+	remaining = append(remaining, b.newLinksToUnknown()...)
 	revision, revised = input.Revise(previous, input.Current(b.after, remaining, b.zone), dated, today)
 	return previous, revision, revised
+}
+
+// newLinksToUnknown returns the records that the edit links to and that are not committed yet. A service is created in another space, so
+// its creation may be decided after the link; the link has to be dated all the same.
+func (b billingEdit) newLinksToUnknown() (ids []record.ID) {
+	before := record.LinksOf(b.before)
+	for _, added := range record.LinksOf(b.after) {
+		if !slices.Contains(before, added) && b.shelf.One(added.To) == nil {
+			ids = append(ids, added.To)
+		}
+	}
+	return ids
 }
 
 // settlesConflict reports whether the edit picks one of the conflicting values of an input. That corrects the version which the
