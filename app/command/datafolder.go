@@ -20,8 +20,9 @@ func defaultData() string {
 	return chooseDataFolder(config, local)
 }
 
-// chooseDataFolder prefers the local folder (Windows only), because a roaming profile copies the configuration folder between computers, and with it the
-// device's identity and an open database. A data folder that an earlier release created in the configuration folder stays in use.
+// chooseDataFolder prefers the local folder (Windows only), because a roaming profile copies the configuration folder between computers,
+// and with it the device's identity and an open database. A data folder that an earlier release created in the configuration folder stays
+// in use.
 func chooseDataFolder(config, local string) string {
 	switch {
 	case config == "" && local == "":

@@ -11,8 +11,8 @@ import (
 // launchTime is how long a failure of the system's opener is waited for. On Linux it may run for as long as the browser does.
 const launchTime = 2 * time.Second
 
-// openInBrowser passes an address to the system's opener as one argument, without a shell. Wails' BrowserOpenURL is not used: it silently drops
-// addresses that contain ( ) ~ ! ; * $ [ ] and the like, and percent-encoding those can change what an address means.
+// openInBrowser passes an address to the system's opener as one argument, without a shell. Wails' BrowserOpenURL is not used: it silently
+// drops addresses that contain ( ) ~ ! ; * $ [ ] and the like, and percent-encoding those can change what an address means.
 func openInBrowser(address string) error {
 	ended := make(chan error, 1)
 	go func() { ended <- browser.OpenURL(escapeLink(address)) }()
@@ -24,7 +24,8 @@ func openInBrowser(address string) error {
 	}
 }
 
-// escapeLink percent-encodes the characters that no URL may contain and that could end an argument on the command line of a Windows protocol handler.
+// escapeLink percent-encodes the characters that no URL may contain and that could end an argument on the command line of a Windows
+// protocol handler.
 func escapeLink(address string) string {
 	var escaped strings.Builder
 	for _, c := range []byte(address) {

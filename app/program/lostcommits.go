@@ -80,8 +80,8 @@ func (sh *sharing) mayBeginGeneration() bool {
 	return sh.issuer != nil && recent < generationsDailyMax && !others && sh.soleNode()
 }
 
-// beginGeneration does what holdfast recover does, on the running node. Learning of the statement makes the node enter its site again, where
-// joinOwnGeneration completes the step; after a crash the next start does.
+// beginGeneration does what holdfast recover does, on the running node. Learning of the statement makes the node enter its site again,
+// where joinOwnGeneration completes the step; after a crash the next start does.
 func (sh *sharing) beginGeneration(ctx context.Context, abandoned []record.Frontier) error {
 	s := sh.site
 	if sh.fenced() && sh.node != nil {
@@ -121,8 +121,8 @@ func (sh *sharing) joinOwnGeneration(context.Context, context.Context) error {
 	return sh.remember()
 }
 
-// succeedOwnGeneration is for the only node of a cluster whose copy is older than a generation that it began itself. It has stood down, and nobody
-// else can lead: so it catches up with the desktops, and then begins the next generation.
+// succeedOwnGeneration is for the only node of a cluster whose copy is older than a generation that it began itself. It has stood down, and
+// nobody else can lead: so it catches up with the desktops, and then begins the next generation.
 func (sh *sharing) succeedOwnGeneration(life context.Context) {
 	for settled := 0; ; {
 		select {

@@ -243,7 +243,7 @@ func (r *recovery) begin(ctx context.Context) (uint64, error) {
 	return number, book.Learn(ctx, [][]byte{raw})
 }
 
-// sign gives the number and the signed statement of a generation that goes on from the store as it is.
+// sign gives the number and the signed statement of a generation that continues from the store as it is.
 func (r *recovery) sign(ctx context.Context, book *generation.Book, abandoned []record.Frontier) (number uint64, signed []byte, err error) {
 	var salt [4]byte
 	if _, err := io.ReadFull(r.program.config.Random, salt[:]); err != nil {

@@ -23,7 +23,8 @@ type renumberings struct {
 	times    []time.Time // the latest one of each record
 }
 
-// renumberedChecks says for a week that a recovery has renumbered records. It relies on the records alone, so every device that holds them says it.
+// renumberedChecks says for a week that a recovery has renumbered records. It relies on the records alone, so every device that holds them
+// says it.
 func (sh *sharing) renumberedChecks(ctx context.Context) []api.Check {
 	count := sh.renumberedCount(ctx)
 	if count == 0 {
@@ -60,7 +61,8 @@ func (sh *sharing) renumberedCount(ctx context.Context) (count int) {
 	return count
 }
 
-// renumberingTimes gives when a recovery last renumbered each record. Imports and moves between sites leave former numbers too, and do not count.
+// renumberingTimes gives when a recovery last renumbered each record. Imports and moves between sites leave former numbers too, and do not
+// count.
 func (s *site) renumberingTimes(ctx context.Context) ([]time.Time, error) {
 	var times []time.Time
 	for _, one := range s.tables.Renumbered() {

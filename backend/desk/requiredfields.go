@@ -8,7 +8,8 @@ import (
 	"holdfast/backend/workflow"
 )
 
-// assignmentFields are replaced by a macro or canned response that names them, even where a status requires them: reassigning is its purpose.
+// assignmentFields are replaced by a macro or canned response that names them, even where a status requires them: reassigning is its
+// purpose.
 var assignmentFields = []string{trait.FieldAssignee, trait.FieldTeam, trait.FieldOwner}
 
 // KeepExisting adapts a transition that was written for many records to one of them: a field that the status requires is filled only

@@ -14,15 +14,17 @@ import (
 	"holdfast/backend/record"
 )
 
-// damagedPrefix begins the name of a blob that failed its check. It is kept beside the downloads until an intact copy arrives: it may be the only one.
+// damagedPrefix begins the name of a blob that failed its check. It is kept beside the downloads until an intact copy arrives: it may be
+// the only one.
 const damagedPrefix = "damaged-"
 
 func (b *Blobs) damagedPath(h record.Hash) string {
 	return filepath.Join(b.folder, partialName, damagedPrefix+b.shelf.name(h))
 }
 
-// Open checks a blob's whole content against its hash and opens it for reading at any offset. Close it. A damaged blob is set aside and requested from peers
-// again; until it is back it gives fault.NotFound like any file that is not here, with a sentence that names the damage.
+// Open checks a blob's whole content against its hash and opens it for reading at any offset. Close it. A damaged blob is set aside and
+// requested from peers again; until it is back it gives fault.NotFound like any file that is not here, with a sentence that names the
+// damage.
 func (b *Blobs) Open(h record.Hash) (io.ReadSeekCloser, error) {
 	checked, err := os.Stat(b.path(h))
 	if err != nil {
@@ -39,7 +41,8 @@ func (b *Blobs) Open(h record.Hash) (io.ReadSeekCloser, error) {
 	return f, nil
 }
 
-// Reopen opens a blob without checking it. It is for the later chunks of a transfer that began with Open, whose receiver checks the hash too.
+// Reopen opens a blob without checking it. It is for the later chunks of a transfer that began with Open, whose receiver checks the hash
+// too.
 func (b *Blobs) Reopen(h record.Hash) (io.ReadSeekCloser, error) {
 	f, err := b.shelf.read(b.path(h))
 	if err != nil {

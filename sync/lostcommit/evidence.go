@@ -1,5 +1,5 @@
-// Package lostcommit recovers the commits that a node lost when its data folder was restored from an old copy, and keeps it from issuing their
-// record numbers again. The evidence is a desktop, the witness, that holds commits which the leader lacks.
+// Package lostcommit recovers the commits that a node lost when its data folder was restored from an old copy, and keeps it from issuing
+// their record numbers again. The evidence is a desktop, the witness, that holds commits which the leader lacks.
 //
 // Commits are not signed by the cluster, so a witness's outcomes are never adopted. Its edits are verified by their authors' signatures and
 // decided again, in the original order and with the original times, which gives the same outcomes and numbers. Where the two histories have
@@ -14,8 +14,8 @@ import (
 )
 
 const (
-	// One witness may be mistaken or lying, so on its word alone the leader stops only for a limited time: long enough for a laptop that was closed
-	// to come back, and briefly where several nodes, a majority of which would have to be restored, agree with each other.
+	// One witness may be mistaken or lying, so on its word alone the leader stops only for a limited time: long enough for a laptop that was
+	// closed to come back, and briefly where several nodes, a majority of which would have to be restored, agree with each other.
 	stopSingleNode   = time.Hour
 	stopSeveralNodes = 2 * time.Minute
 	// evidenceMax keeps the stored evidence within one named value of the store.
@@ -28,8 +28,8 @@ type evidence struct {
 	Frontier record.Frontier `cbor:"2,keyasint"` // the witness's
 	// Diverged says that replaying cannot reach that frontier.
 	Diverged bool `cbor:"3,keyasint,omitempty"`
-	// Confirmed is the Unix time at which this node, as the leader and with its whole log applied, still lacked the commits. Until then it is zero:
-	// the node may merely be behind its leader.
+	// Confirmed is the Unix time at which this node, as the leader and with its whole log applied, still lacked the commits. Until then it is
+	// zero: the node may merely be behind its leader.
 	Confirmed int64 `cbor:"4,keyasint,omitempty"`
 	// Superseded says that a new generation has left the frontier behind, and the witness has yet to hand over its commits.
 	Superseded bool `cbor:"5,keyasint,omitempty"`

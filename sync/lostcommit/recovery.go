@@ -43,7 +43,7 @@ type Host struct {
 	Peers Peers
 	// MayBegin reports whether this node can begin a generation without leaving another node behind.
 	MayBegin func() bool
-	// Begin begins a generation that goes on from this node's history and leaves the frontiers behind.
+	// Begin begins a generation that continues from this node's history and leaves the frontiers behind.
 	Begin func(ctx context.Context, abandoned []record.Frontier) error
 	// Changed is called when Status has changed.
 	Changed func()

@@ -30,8 +30,8 @@ func scriptOf(e *evidence, mine record.Frontier) (*script, bool) {
 	return &script{theirs.Space, rows}, chain == theirs.Chain
 }
 
-// replay decides the scripts' edits again. Spaces are interleaved by time, because a decision reads people and devices in another space. A space
-// whose replay fails permanently is skipped; only temporary errors are returned.
+// replay decides the scripts' edits again. Spaces are interleaved by time, because a decision reads people and devices in another space. A
+// space whose replay fails permanently is skipped; only temporary errors are returned.
 func (t *Tracker) replay(ctx context.Context, group Group, scripts []*script) error {
 	for len(scripts) > 0 {
 		next := slices.MinFunc(scripts, func(a, b *script) int { return cmp.Compare(a.rows[0].Time, b.rows[0].Time) })

@@ -12,7 +12,8 @@ import (
 	"holdfast/backend/record"
 )
 
-// checkLog finds damage that checksums cannot: entries or the term that are missing altogether. raft would panic over it, or never elect a leader.
+// checkLog finds damage that checksums cannot: entries or the term that are missing altogether. raft would panic over it, or never elect a
+// leader.
 func (n *Node) checkLog(snapshots *snapshots) error {
 	last, err := n.log.LastIndex()
 	if err != nil {

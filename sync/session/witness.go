@@ -7,8 +7,8 @@ import (
 	"holdfast/backend/record"
 )
 
-// Witness is told what a session of a node learns about commits that the peer holds and the node lacks, as after the node's data was restored
-// from an old copy. Package lostcommit implements it.
+// Witness is told what a session of a node learns about commits that the peer holds and the node lacks, as after the node's data was
+// restored from an old copy. Package lostcommit implements it.
 type Witness interface {
 	// Report is called before any edit of the peer is taken in.
 	Report(Finding)
@@ -116,8 +116,8 @@ func (s *Session) downloadFailed(trimmed bool) bool {
 	return s.downloading != ""
 }
 
-// reportLost tells the witness of every shared space in which the peer holds commits that this node lacks. It fails where the histories have
-// diverged. Commits that a recovery has left behind, or of a generation that no statement explains, are no evidence.
+// reportLost tells the witness of every shared space in which the peer holds commits that this node lacks. It fails where the histories
+// have diverged. Commits that a recovery has left behind, or of a generation that no statement explains, are no evidence.
 func (s *Session) reportLost(positions []Position) (err error) {
 	if s.cfg.Witness == nil {
 		return nil

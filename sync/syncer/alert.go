@@ -8,8 +8,8 @@ import (
 	"holdfast/sync/session"
 )
 
-// alertMemory is how long a node's alert counts without a session. It outlasts the longest wait between two attempts, because a device whose
-// history has diverged never gets beyond the Hello.
+// alertMemory is how long a node's alert counts without a session. It outlasts the longest wait between two attempts, because a device
+// whose history has diverged never gets beyond the Hello.
 const alertMemory = 2 * waitMax
 
 // nodeAlert is what a node reported last.
@@ -45,7 +45,8 @@ func (v *alertView) shown() session.Alert {
 	return highestAlert(v.recent)
 }
 
-// sentTo gives the alert for a peer. A follower tells other nodes only its own, so that no alert circles among them after its cause has ended.
+// sentTo gives the alert for a peer. A follower tells other nodes only its own, so that no alert circles among them after its cause has
+// ended.
 func (v *alertView) sentTo(role enrol.Role) session.Alert {
 	if v.leads || v.member && role != enrol.Node {
 		return v.shown()
