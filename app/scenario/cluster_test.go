@@ -29,7 +29,10 @@ func startNodes(t *testing.T, program string) *cluster {
 		node := &device{name: fmt.Sprintf("N%d", i+1), folder: filepath.Join(t.TempDir(), "data"), program: program}
 		node.args = []string{"node", "--listen", freeAddress(t)}
 		if i == 0 {
-			node.args = append(node.args, "--bootstrap", "--cluster", "Works", "--site", siteCode, "--berlin-calendar")
+			node.args = append(node.args, "--bootstrap", "--cluster", "Works", "--site", siteCode)
+			if program == "" { // the releases begin with that calendar anyway, and have no flag for it
+				node.args = append(node.args, "--berlin-calendar")
+			}
 		} else {
 			node.args = append(node.args, "--join", c.nodes[0].inviteOverAPI(t, "node"))
 		}
