@@ -34,6 +34,11 @@ export function ParsedInput<T>({ input, value, onChange, parse, format, refusal 
       ref={element}
       value={current ? typed.text : value === null ? '' : format(value)}
       error={unreadable ? refusal : input.error}
+      onInvalid={(event) => {
+        if (!unreadable) return;
+        event.preventDefault(); // the browser's own bubble would cover the same message
+        event.currentTarget.focus();
+      }}
       onChange={(event) => {
         const text = event.currentTarget.value;
         setTyped({ text, over: value });
