@@ -297,20 +297,20 @@ func (s *Store) AwaitLull(stop <-chan struct{}, began time.Time) {
 // segment, and files go. A crash leaves the old database or the new one, and Purge is gone on with at the next Open. What was written over by then, a disk may
 // still hold: that is out of reach.
 func (s *Store) Purge(ctx context.Context) error {
-	again, err := s.purgeDatabase(ctx)
-	if err != nil || !again {
+	if err := s.purgeDatabase(ctx); err != nil || s.Redactions() == 0 {
 		return err
 	}
+	// Even if the database was purged already: that call may have been stopped before it reached the journal.
 	s.rotate.Store(true)
 	signal(s.tidy)
 	return s.Settle(ctx)
 }
 
-func (s *Store) purgeDatabase(ctx context.Context) (bool, error) {
+func (s *Store) purgeDatabase(ctx context.Context) error {
 	s.writing.Lock()
 	defer s.writing.Unlock()
 	if err := s.mend(); err != nil {
-		return false, err
+		return err
 	}
 	s.mu.RLock()
 	count := s.redactions.count
@@ -320,7 +320,7 @@ func (s *Store) purgeDatabase(ctx context.Context) (bool, error) {
 	}
 	s.mu.RUnlock()
 	if done, err := s.purged(); err != nil || done == count {
-		return false, err
+		return err
 	}
 	err := s.rebuild(func(fresh *database) error {
 		w := &rowCopy{fresh: fresh, room: s.room}
@@ -333,9 +333,9 @@ func (s *Store) purgeDatabase(ctx context.Context) (bool, error) {
 		return w.flush()
 	})
 	if err != nil {
-		return false, err
+		return err
 	}
-	return true, s.blobs.remove(blobs)
+	return s.blobs.remove(blobs)
 }
 
 func (s *Store) purged() (int, error) {
