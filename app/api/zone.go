@@ -1,6 +1,7 @@
 package api
 
 import (
+	"strings"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -37,6 +38,9 @@ func (v *Services) zoneCalled(name string) (*time.Location, error) {
 
 // instantValue reads the value of a date or time field. A plain date such as 2026-03-10 is accepted for both.
 func (v *Services) instantValue(definition record.Definition, text string) (record.Value, error) {
+	if isBefore1970(text) {
+		return nil, fault.Newf(fault.Invalid, "api.valueOf", "%s takes no date before 1970. Check the year.", definition.Label)
+	}
 	if day, err := sla.ParseDate(text); err == nil {
 		if definition.Day {
 			return dayValue(day, v.Zone()), nil
@@ -51,6 +55,13 @@ func (v *Services) instantValue(definition record.Definition, text string) (reco
 		return v.dayValueFrom(at), nil
 	}
 	return record.Instant(clock.At(at)), nil
+}
+
+// isBefore1970 reports whether a date or an instant is too early to be stored. The zero time, which programs send for none, passes.
+func isBefore1970(text string) bool {
+	date, _, _ := strings.Cut(text, "T")
+	day, err := time.Parse(time.DateOnly, date)
+	return err == nil && !day.IsZero() && day.Year() < 1970
 }
 
 // dayValueFrom returns the value of a date-only field for which a client sent an instant.

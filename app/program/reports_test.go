@@ -53,6 +53,8 @@ func TestABudgetAgainstWhatWasSpent(t *testing.T) {
 	made(t, p, "visit", facts{"title": "Move", "visit_for": job, "arrived_at": on("05-04"), "left_at": "2025-05-05T16:00:00Z"})
 	const year = "?from=2025-01-01&to=2026-01-01"
 	saysAll(t, figured(t, p, "cost"+year), "|7,200.00 EUR|", "a payment in usd", "40 h of work")
+	tooEarly := facts{"fields": facts{"currency": "USD", "unit_worth": "2", "valid_from": "1965-05-05"}}
+	saysAll(t, ask(t, p, "POST", "/records/exchange_rate", tooEarly).Body.String(), "takes no date before 1970")
 	unreadable := facts{"fields": facts{"currency": "USD", "unit_worth": "1,249.50", "valid_from": on("01-01")}}
 	saysAll(t, ask(t, p, "POST", "/records/exchange_rate", unreadable).Body.String(), "without thousands separators")
 	made(t, p, "exchange_rate", facts{"currency": "USD", "unit_worth": "0,8", "valid_from": on("01-01")})

@@ -1,7 +1,7 @@
 /** The largest number of digits, decimals included, that stays exact. */
 const digitsMax = 15;
 
-export const decimalSeparatorOf = (language: string): string =>
+const decimalSeparatorOf = (language: string): string =>
   new Intl.NumberFormat(language).formatToParts(1.5).find((part) => part.type === 'decimal')?.value ?? '.';
 
 /** Reads digits with a given decimal separator. The other one, a space or an apostrophe may separate thousands. */
@@ -32,3 +32,10 @@ export function parseNumber(typed: string, language: string, decimals: number): 
 /** Writes what parseNumber returns, so that it reads back the same. */
 export const formatNumber = (count: number, language: string, decimals: number): string =>
   (count / 10 ** decimals).toLocaleString(language, { maximumFractionDigits: decimals, useGrouping: false });
+
+/** The field that holds an exchange rate, as text with a decimal point or comma. */
+export const rateField = 'unit_worth';
+
+/** Writes a stored exchange rate with the language's decimal separator. */
+export const rateText = (stored: string, language: string): string =>
+  stored.replace(/[.,]/, decimalSeparatorOf(language));

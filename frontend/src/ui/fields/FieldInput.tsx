@@ -1,6 +1,7 @@
 import { Switch, TagsInput, Textarea, TextInput } from '@mantine/core';
 import { type ReactNode, useState } from 'react';
 import type { Value } from '@/bridge/contract';
+import { rateField } from '@/lib/numbers';
 import { asList } from '@/state/changes';
 import { useText } from '@/state/language';
 import { InstantInput } from './InstantInput';
@@ -36,7 +37,7 @@ const number = (value: Value): number | null => (typeof value === 'number' ? val
 export function FieldInput(props: FieldInputProps) {
   const { spec, value, onChange } = props;
   if (spec.rule === 'set') return <SetInput {...props} />;
-  if (spec.name === 'unit_worth')
+  if (spec.name === rateField)
     return <RateInput {...labelled(props)} value={text(value) || null} onChange={onChange} />;
   switch (spec.type) {
     case 'choice':

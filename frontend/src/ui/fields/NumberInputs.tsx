@@ -1,6 +1,6 @@
 import { typedMinutes } from '@/lib/minutes';
 import { amountText, parseAmount } from '@/lib/money';
-import { decimalSeparatorOf, formatNumber, parseNumber } from '@/lib/numbers';
+import { formatNumber, parseNumber, rateText } from '@/lib/numbers';
 import { useLanguage, useText } from '@/state/language';
 import { type InputLook, ParsedInput } from './ParsedInput';
 
@@ -62,7 +62,7 @@ export function RateInput({ value, onChange, ...input }: NumberInputProps<string
       value={value}
       onChange={onChange}
       parse={parse}
-      format={(stored) => stored.replace(/[.,]/, decimalSeparatorOf(language))}
+      format={(stored) => rateText(stored, language)}
       refusal={t.common.notRate}
     />
   );

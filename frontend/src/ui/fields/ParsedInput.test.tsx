@@ -4,10 +4,10 @@ import { useState } from 'react';
 import { expect, it } from 'vitest';
 import { show } from '@test/world';
 import type { Value } from '@/bridge/contract';
-import type { Language } from '@/lib/i18n';
+import { type Language, textsIn } from '@/lib/i18n';
 import { LanguageContext } from '@/state/language';
 import { FieldInput } from './FieldInput';
-import type { FieldSpec } from './spec';
+import { type FieldSpec, valueText } from './spec';
 import { fieldLeftOpen } from './useSubmission';
 
 async function typeInto(type: FieldSpec['type'], language: Language, text: string) {
@@ -50,6 +50,7 @@ it.each([
   ['money', 'en', '1.800', /at most two decimals/],
   ['integer', 'de', '2,5', /ganze Zahl/],
   ['instant', 'en', '0026-12-24', /four digits/],
+  ['instant', 'en', '1201-02-02', /1970 or later/],
 ] as const)(
   'refuses %s typed in %s as %s, keeps the text and holds the form back',
   async (type, language, text, says) => {
@@ -64,4 +65,8 @@ it.each([
 it('spells a date out where the system writes dates in another language than the interface', async () => {
   await typeInto('instant', 'de', '2026-04-05');
   expect(screen.getByText('5. April 2026')).toBeInTheDocument();
+});
+
+it('shows an exchange rate that was entered in German with a decimal point in English', () => {
+  expect(valueText(textsIn('en'), 'en', { name: 'unit_worth', type: 'text', value: '1,085' }, [])).toBe('1.085');
 });

@@ -1,6 +1,7 @@
 import type { Choice, FieldRule, FieldState, FieldType, Meta, Value } from '@/bridge/contract';
 import { type Catalogue, fieldLabel } from '@/lib/i18n';
 import { amountText } from '@/lib/money';
+import { rateField, rateText } from '@/lib/numbers';
 import { dateOrTime, dayText, parseInstant } from '@/lib/time';
 import { dayMeant } from '@/lib/dateOnly';
 import { siteZone, zoneNames } from '@/lib/zone';
@@ -82,7 +83,7 @@ export function presumed<Field extends Pick<FieldState, 'name' | 'value'>>(kind:
 export function valueText(
   t: Catalogue,
   language: string,
-  field: Pick<FieldState, 'type' | 'value' | 'display' | 'day'>,
+  field: Pick<FieldState, 'type' | 'value' | 'display' | 'day'> & { name?: string },
   choices: readonly Choice[],
 ): string {
   const { value, type, display } = field;
@@ -106,7 +107,7 @@ export function valueText(
     case 'ref':
       return display ?? '';
     default:
-      return String(value);
+      return field.name === rateField ? rateText(String(value), language) : String(value);
   }
 }
 
