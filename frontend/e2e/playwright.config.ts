@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { defineConfig } from '@playwright/test';
-import { surroundings } from './support/surroundings';
+import { surroundings } from './support/environment';
 
 const { chromium, out } = surroundings();
 

@@ -15,7 +15,7 @@ import { newQueryClient } from '@/bridge/client';
 import type { FieldState, RecordView, Ticket } from '@/bridge/contract';
 import type { Language } from '@/lib/i18n';
 import { LanguageContext } from '@/state/language';
-import { KindsContext } from '@/ui/kinds';
+import { KindsContext } from '../src/records/kinds';
 import { theme } from '@/ui/theme';
 
 export interface Asked {

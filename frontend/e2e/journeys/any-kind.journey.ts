@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { Configuration } from '../pages/configuration';
 import { Exchange } from '../pages/exchange';
 import { TicketList } from '../pages/ticketList';
-import { surroundings } from '../support/surroundings';
+import { surroundings } from '../support/environment';
 import { expect, journey } from '../support/world';
 
 // A loan is a definition in backend/area/specimen.go and nothing else.

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, type Page } from '@playwright/test';
-import { surroundings } from './surroundings';
+import { surroundings } from './environment';
 
 const folder = join(surroundings().out, 'screens');
 const manual = fileURLToPath(new URL('../../../build/docs/manual/pictures', import.meta.url));

@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import { type Browser, type BrowserContextOptions, test as base, expect, type Page } from '@playwright/test';
 import { Frame } from '../pages/frame';
 import { type Beginning, Device } from './device';
-import { surroundings } from './surroundings';
+import { surroundings } from './environment';
 
 /** A desktop with the browser window that a person has open on it. */
 export interface Desktop {

@@ -3,8 +3,8 @@ import { useQuery } from '@tanstack/react-query';
 import { useLocation } from '@tanstack/react-router';
 import { connectionQueries } from '@/bridge/connections';
 import { useText } from '@/state/language';
-import { mayCreate, useKind } from '@/ui/kinds';
-import { RecordLink } from '@/ui/links';
+import { mayCreate, useKind } from '@/records/kinds';
+import { RecordLink } from '@/records/links';
 import classes from './frame.module.css';
 
 /** Says on every screen that mail does not come or go. Of other connections only those hear who can mend them. */

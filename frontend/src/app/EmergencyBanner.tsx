@@ -7,8 +7,8 @@ import { notify } from '@/bridge/window';
 import { minutesText } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useText } from '@/state/language';
-import { MajorDue, minutesPast } from '@/ui/continuity/MajorLines';
-import { RecordLink } from '@/ui/links';
+import { MajorDue, minutesPast } from '@/entities/continuity/MajorIncidentLines';
+import { RecordLink } from '@/records/links';
 import classes from './frame.module.css';
 
 /** Whoever owes an update is told again after so many minutes. */

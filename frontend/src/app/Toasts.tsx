@@ -7,7 +7,7 @@ import { type Remedy, remedyOf } from '@/lib/i18n/areas/faults';
 import { useStore } from '@/lib/store';
 import { useText } from '@/state/language';
 import { dismissToast, type Toast, toasts } from '@/state/toasts';
-import { numberOf } from '@/ui/links';
+import { numberOf } from '@/records/links';
 import classes from './toasts.module.css';
 
 const icons = { bad: IconAlertTriangle, good: IconCircleCheck, idle: IconInfoCircle };

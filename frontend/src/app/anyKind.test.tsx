@@ -7,7 +7,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { newQueryClient } from '@/bridge/client';
 import type { KindDetail, RecordDetail, RecordLinks } from '@/bridge/contract';
 import { LanguageContext } from '@/state/language';
-import { KindsContext } from '@/ui/kinds';
+import { KindsContext } from '@/records/kinds';
 import { theme } from '@/ui/theme';
 import { ana, type Asked, field, program, record } from '@test/world';
 import { shownKinds } from './features';

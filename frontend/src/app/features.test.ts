@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { KindDetail, RecordRow } from '@/bridge/contract';
 import { textsIn } from '@/lib/i18n';
-import { chosenColumns, columnsOf, gridOf, smallList } from '@/ui/records/columns';
+import { chosenColumns, columnsOf, gridOf, smallList } from '@/records/list/columns';
 import { places, screens, shownKinds } from './features';
 
 const twice = (all: readonly string[]) => all.filter((one, i) => all.indexOf(one) !== i);

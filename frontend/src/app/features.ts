@@ -11,7 +11,7 @@ import { knowledge } from '@/features/knowledge/feature';
 import { major } from '@/features/major/feature';
 import { meeting } from '@/features/meeting/feature';
 import { connection } from '@/features/connection/feature';
-import { figure } from '@/features/figure/feature';
+import { figure } from '@/features/reports/feature';
 import { governance } from '@/features/governance/feature';
 import { manual } from '@/features/manual/feature';
 import { monitoring } from '@/features/monitoring/feature';
@@ -28,8 +28,8 @@ import { task } from '@/features/task/feature';
 import { ticket } from '@/features/ticket/feature';
 import { tickets } from '@/features/tickets/feature';
 import { work } from '@/features/work/feature';
-import type { Feature } from '@/ui/feature';
-import { otherScreens } from '@/ui/record/screens';
+import type { Feature } from '@/records/feature';
+import { otherScreens } from '@/records/page/screens';
 
 /**
  * All features, in the order of the sidebar. Routes, sidebar, New menu, palette, shortcuts, links between records and the import's list of kinds follow from

@@ -5,8 +5,8 @@ import { connectionQueries } from '@/bridge/connections';
 import { notify } from '@/bridge/window';
 import { useText } from '@/state/language';
 import { toast } from '@/state/toasts';
-import { usePathOf } from '@/ui/kinds';
-import { untold } from './clockNotices';
+import { usePathOf } from '@/records/kinds';
+import { untold } from './slaNotifications';
 
 const dayMs = 86_400_000;
 

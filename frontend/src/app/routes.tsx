@@ -2,11 +2,11 @@ import { createRootRoute, createRoute, createRouter, Navigate, redirect, useNavi
 import { formatSearch, parseSearch, type SearchParams } from '@/lib/search';
 import { rememberWay } from '@/state/listMemory';
 import { leaveToasts } from '@/state/toasts';
-import type { Screen } from '@/ui/feature';
-import { ByNumber } from './ByNumber';
+import type { Screen } from '@/records/feature';
+import { ByNumber } from './NumberRedirect';
 import { screens } from './features';
 import { Frame } from './Frame';
-import { Crashed, NotFound } from './Problems';
+import { Crashed, NotFound } from './ErrorScreen';
 
 const root = createRootRoute({ component: Frame, notFoundComponent: NotFound, errorComponent: Crashed });
 

@@ -1,5 +1,5 @@
 import type { QueryClient } from '@tanstack/react-query';
-import { burst } from '@/lib/burst';
+import { burst } from '@/lib/batch';
 import type { Changed } from './contract';
 import { type Key, keys } from './keys';
 import { isTicketKind } from './ticketKinds';

@@ -1,4 +1,4 @@
-import { shortened } from './shortened';
+import { shortened } from './truncate';
 
 /** A line of a difference: kept, added or removed, with its number on each side that has it. */
 export interface DiffedLine {

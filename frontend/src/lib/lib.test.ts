@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { toBase64 } from './base64';
-import { burst } from './burst';
+import { burst } from './batch';
 import { byFolder } from './folders';
 import { groupRuns } from './groups';
 import { newId } from './ids';

@@ -1,4 +1,4 @@
-import { shortened } from './shortened';
+import { shortened } from './truncate';
 
 /** How wide the letters of the interface's font are, 13 px high, by what is to be seen of them. */
 const letters: readonly (readonly [width: number, letters: string])[] = [

@@ -4,10 +4,10 @@ import { api } from '@/bridge/api';
 import type { Query } from '@/bridge/http';
 import { useLanguage, useText } from '@/state/language';
 import { Dialog } from '@/ui/Dialog';
-import type { MarkedProps } from '@/ui/feature';
-import { readerOf } from '@/ui/papers/reader';
-import { savePaper } from '@/ui/papers/savePaper';
-import { WholeNumberInput } from '@/ui/fields/NumberInputs';
+import type { MarkedProps } from '@/records/feature';
+import { readerOf } from '@/records/pdf/readerLocale';
+import { savePaper } from '@/records/pdf/savePdf';
+import { WholeNumberInput } from '@/ui/inputs/NumberInputs';
 import classes from './asset.module.css';
 
 /** The sheets that the program prints on, with how many labels they have. */

@@ -1,13 +1,13 @@
 import { IconDevices } from '@tabler/icons-react';
-import { below, type Feature, type ShownKind } from '@/ui/feature';
-import { recordScreens } from '@/ui/record/screens';
-import { Programs } from './Programs';
-import { Reported } from './Reported';
-import { ToValues, ValuesScreen } from './ValuesScreen';
-import { Worth } from './Worth';
-import { Hands } from './Hands';
+import { below, type Feature, type ShownKind } from '@/records/feature';
+import { recordScreens } from '@/records/page/screens';
+import { Programs } from './InstalledSoftware';
+import { Reported } from './AssetTickets';
+import { ToValues, ValuesScreen } from './BookValuesScreen';
+import { Worth } from './BookValue';
+import { Hands } from './Assignment';
 import { MarkedLabels } from './Labels';
-import { TidyScreen, ToTidy } from './Tidy';
+import { TidyScreen, ToTidy } from './DataQuality';
 
 const assets: ShownKind = {
   kind: 'asset',

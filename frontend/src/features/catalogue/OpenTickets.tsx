@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
-import { TicketsOf } from '@/ui/TicketsOf';
+import { TicketsOf } from '@/entities/ticket/FilteredTickets';
 
 /** What is open about a service: its own tickets, and those of others that name it as affected. */
 export function OpenTickets({ id }: { id: string }) {

@@ -1,7 +1,7 @@
 import { useText } from '@/state/language';
-import type { RowProps } from '@/ui/feature';
-import { PersonName, StatusMark } from '@/ui/marks';
-import { PendingDot } from '@/ui/Pending';
+import type { RowProps } from '@/records/feature';
+import { PersonName, StatusMark } from '@/ui/badges';
+import { PendingDot } from '@/ui/PendingDot';
 import classes from './catalogue.module.css';
 
 /** A service as people look for it: what it is, whether they can have it, and who answers for it. */

@@ -6,17 +6,17 @@ import { queries } from '@/bridge/queries';
 import { fieldLabel } from '@/lib/i18n';
 import { useRecordEdits } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
-import { CreateForm } from '@/ui/CreateForm';
-import { LongText } from '@/ui/fields/LongText';
-import { Around } from '@/ui/impact/Around';
-import { Mark } from '@/ui/marks';
-import { newOf, useKind } from '@/ui/kinds';
+import { CreateForm } from '@/records/form/CreateForm';
+import { LongText } from '@/records/fields/LongText';
+import { Around } from '@/records/dependencies/DependencySummary';
+import { Mark } from '@/ui/badges';
+import { newOf, useKind } from '@/records/kinds';
 import { Page } from '@/ui/page';
-import { fieldNamed, RecordPage } from '@/ui/RecordPage';
-import { StateButtons } from '@/ui/StateButtons';
+import { fieldNamed, RecordPage } from '@/records/page/RecordPage';
+import { StateButtons } from '@/records/workflow/StateButtons';
 import { Loaded } from '@/ui/states';
 import { OpenTickets } from './OpenTickets';
-import { RequestThis } from './Requesting';
+import { RequestThis } from './RequestItems';
 import classes from './catalogue.module.css';
 
 const properties = [

@@ -1,7 +1,7 @@
 import { IconLayoutGrid } from '@tabler/icons-react';
-import { below, type Feature, type ShownKind } from '@/ui/feature';
-import { recordScreens } from '@/ui/record/screens';
-import { RequestScreen } from './Requesting';
+import { below, type Feature, type ShownKind } from '@/records/feature';
+import { recordScreens } from '@/records/page/screens';
+import { RequestScreen } from './RequestItems';
 import { ServiceCard } from './ServiceCard';
 import { NewServiceScreen, ServiceScreen } from './ServiceScreen';
 

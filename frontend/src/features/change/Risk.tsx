@@ -6,7 +6,7 @@ import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
-import type { SectionProps } from '@/ui/feature';
+import type { SectionProps } from '@/records/feature';
 import classes from './change.module.css';
 
 /** The questions from which the risk of a change follows, and what it comes to. */

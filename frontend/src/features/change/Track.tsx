@@ -1,11 +1,11 @@
 import { memo } from 'react';
 import type { ChangeSchedule, ScheduleRow } from '@/bridge/contract';
 import { useText } from '@/state/language';
-import { usePathOf } from '@/ui/kinds';
-import { RecordLink } from '@/ui/links';
+import { usePathOf } from '@/records/kinds';
+import { RecordLink } from '@/records/links';
 import classes from './schedule.module.css';
 import { placed } from './timeline';
-import { type Dragged, isMovable } from './useMoving';
+import { type Dragged, isMovable } from './useReschedule';
 
 const laneHeight = 26;
 

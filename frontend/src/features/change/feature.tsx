@@ -1,14 +1,14 @@
 import { IconReplace } from '@tabler/icons-react';
-import { Ways } from '@/ui/changes/Ways';
-import { below, type Feature, type ShownKind } from '@/ui/feature';
-import { recordScreens } from '@/ui/record/screens';
-import { Aftermath } from './Aftermath';
-import { Clashes } from './Clashes';
-import { Notice } from './Notice';
+import { Ways } from '@/entities/change/ChangeNav';
+import { below, type Feature, type ShownKind } from '@/records/feature';
+import { recordScreens } from '@/records/page/screens';
+import { Aftermath } from './ChangeOutcome';
+import { Clashes } from './ScheduleConflicts';
+import { Notice } from './Announcement';
 import { Risk } from './Risk';
 import { ScheduleScreen } from './Schedule';
-import { Success } from './Success';
-import { WayBack } from './WayBack';
+import { Success } from './SuccessRate';
+import { WayBack } from './BackoutPlan';
 
 const changes: ShownKind = {
   kind: 'change',

@@ -2,9 +2,9 @@ import { Select, TagsInput, Textarea } from '@mantine/core';
 import { useState } from 'react';
 import type { KindDetail } from '@/bridge/contract.kinds';
 import { useText } from '@/state/language';
-import { FilledFields } from './FilledFields';
+import { FilledFields } from './PresetFields';
 import { type ChangeValue, type Group, groupOf, textOf, textsOf, withValue } from './formValue';
-import classes from './levels.module.css';
+import classes from './sla.module.css';
 
 interface ActionFieldsProps {
   detail: KindDetail;

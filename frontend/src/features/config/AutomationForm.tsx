@@ -5,12 +5,12 @@ import type { KindDetail } from '@/bridge/contract.kinds';
 import { queries } from '@/bridge/queries';
 import { fieldLabel } from '@/lib/i18n';
 import { useLanguage, useText } from '@/state/language';
-import { useKind } from '@/ui/kinds';
+import { useKind } from '@/records/kinds';
 import { type ChangeValue, groupOf, type Group, targetOf, targetShown, textOf, textsOf, withValue } from './formValue';
 import { ActionFields } from './ActionFields';
-import { AddField, Remove } from './FilledFields';
-import { Entry } from './Entry';
-import classes from './levels.module.css';
+import { AddField, Remove } from './PresetFields';
+import { Entry } from './CommitInput';
+import classes from './sla.module.css';
 
 const events = ['created', 'changed', 'answered', 'replied', 'quiet'] as const;
 const nothing = 'none';

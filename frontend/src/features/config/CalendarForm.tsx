@@ -14,9 +14,9 @@ import {
   withValue,
 } from './formValue';
 import { HolidayFile } from './HolidayFile';
-import { Entry } from './Entry';
-import { Opens } from './Opens';
-import classes from './levels.module.css';
+import { Entry } from './CommitInput';
+import { Opens } from './NextOccurrences';
+import classes from './sla.module.css';
 import { zoneNames } from '@/lib/zone';
 
 const days = ['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday', 'sunday'] as const;

@@ -1,6 +1,6 @@
 import { useText } from '@/state/language';
 import { type ChangeValue, groupsOf, type Group, keyFor, moved, replaced, textOf, withValue } from './formValue';
-import { Items } from './Items';
+import { Items } from './OrderedList';
 
 /** The categories of tickets, in the order in which people choose among them. */
 export function CategoriesForm({ value, change }: { value: Group; change: ChangeValue }) {

@@ -1,8 +1,8 @@
 import { Checkbox, MultiSelect, Select } from '@mantine/core';
 import { useLanguage, useText } from '@/state/language';
-import { useAllKinds } from '@/ui/kinds';
+import { useAllKinds } from '@/records/kinds';
 import classes from './editors.module.css';
-import { Entry } from './Entry';
+import { Entry } from './CommitInput';
 import {
   type ChangeValue,
   type Group,
@@ -14,8 +14,8 @@ import {
   textsOf,
   withValue,
 } from './formValue';
-import { NewItem, Order } from './Items';
-import { choicesCalled, freshField, isOwnType, ownTypes, withType } from './ownFields';
+import { NewItem, Order } from './OrderedList';
+import { choicesCalled, freshField, isOwnType, ownTypes, withType } from './customFields';
 
 /** Fields that an organisation adds to its records, and to which of them. */
 export function FieldsForm({ value, change }: { value: Group; change: ChangeValue }) {

@@ -9,12 +9,12 @@ import { useDraft } from '@/state/drafts';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { ConfirmButton } from '@/ui/ConfirmButton';
-import { Preview } from '@/ui/MarkdownEditor';
+import { Preview } from '@/records/fields/MarkdownEditor';
 import { Loaded } from '@/ui/states';
 import { CodeField } from './CodeField';
 import classes from './config.module.css';
 import { FileForm, hasForm } from './FileForm';
-import levels from './levels.module.css';
+import levels from './sla.module.css';
 
 /** Text that is typed and not saved, with what it began from. */
 interface Typed {

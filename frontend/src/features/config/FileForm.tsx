@@ -9,19 +9,19 @@ import { toastError } from '@/state/toasts';
 import { AutomationForm } from './AutomationForm';
 import { CalendarForm } from './CalendarForm';
 import { CategoriesForm } from './CategoriesForm';
-import { Effects } from './Effects';
+import { Effects } from './DraftImpact';
 import { FieldsForm } from './FieldsForm';
 import type { ChangeValue } from './formValue';
-import classes from './levels.module.css';
-import { LifecycleForm } from './LifecycleForm';
+import classes from './sla.module.css';
+import { LifecycleForm } from './WorkflowForm';
 import { MacroForm } from './MacroForm';
-import { MannerForm } from './MannerForm';
+import { MannerForm } from './SlaOptionsForm';
 import { PeriodForm } from './PeriodForm';
 import { PolicyForm } from './PolicyForm';
 import { PrioritiesForm } from './PrioritiesForm';
 import { RecurringForm } from './RecurringForm';
-import { Rehearsal } from './Rehearsal';
-import { ReplyForm } from './ReplyForm';
+import { Rehearsal } from './DryRun';
+import { ReplyForm } from './CannedResponseForm';
 
 interface FormProps {
   path: string;

@@ -9,7 +9,7 @@ import { useText } from '@/state/language';
 import type { Jump } from './ConfigScreen';
 import classes from './config.module.css';
 import { draftKey, draftStart, FileEditor } from './FileEditor';
-import { StarterNews } from './StarterNews';
+import { StarterNews } from './StarterUpdates';
 import { NoticeList, ProblemList } from './ProblemList';
 import { isFolder } from './topicList';
 import { Topics } from './Topics';

@@ -8,7 +8,7 @@ import { queries } from '@/bridge/queries';
 import { exactTime, parseInstant } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
-import { Ago } from '@/ui/Ago';
+import { Ago } from '@/ui/RelativeTime';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import { Empty, Loaded } from '@/ui/states';
 import classes from './config.module.css';

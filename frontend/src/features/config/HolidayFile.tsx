@@ -3,13 +3,13 @@ import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { Holiday } from '@/bridge/contract';
 import { dayOf } from '@/lib/days';
-import { savedText } from '@/lib/savedText';
+import { savedText } from '@/lib/textEncoding';
 import { useNow } from '@/state/clock';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 import { type ChangeValue, groupsOf, type Group, textOf } from './formValue';
-import classes from './levels.module.css';
+import classes from './sla.module.css';
 
 interface Read {
   days: Holiday[];

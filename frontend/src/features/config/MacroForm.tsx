@@ -2,11 +2,11 @@ import { MultiSelect, Select } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
-import { useKind } from '@/ui/kinds';
+import { useKind } from '@/records/kinds';
 import { ActionFields } from './ActionFields';
-import { Entry } from './Entry';
+import { Entry } from './CommitInput';
 import { type ChangeValue, type Group, textOf, textsOf, withValue } from './formValue';
-import classes from './levels.module.css';
+import classes from './sla.module.css';
 
 const usualKinds = ['incident', 'request'];
 const digits = ['1', '2', '3', '4', '5', '6', '7', '8', '9'];

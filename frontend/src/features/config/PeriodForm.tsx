@@ -2,16 +2,16 @@ import { Button, Checkbox, CloseButton, FileButton, Group as Row, MultiSelect, S
 import { useState } from 'react';
 import { api } from '@/bridge/api';
 import { dayOf } from '@/lib/days';
-import { savedText } from '@/lib/savedText';
+import { savedText } from '@/lib/textEncoding';
 import { useNow } from '@/state/clock';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
-import { useKind } from '@/ui/kinds';
-import { Days, periods } from './Days';
-import { Entry } from './Entry';
+import { useKind } from '@/records/kinds';
+import { Days, periods } from './RecurrenceDays';
+import { Entry } from './CommitInput';
 import { type ChangeValue, type Group, groupsOf, hoursOf, replaced, textOf, textsOf, withValue } from './formValue';
-import classes from './levels.module.css';
-import { Opens } from './Opens';
+import classes from './sla.module.css';
+import { Opens } from './NextOccurrences';
 
 interface PeriodFormProps {
   value: Group;

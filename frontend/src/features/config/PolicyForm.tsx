@@ -13,8 +13,8 @@ import {
   textOf,
   withValue,
 } from './formValue';
-import { Entry } from './Entry';
-import classes from './levels.module.css';
+import { Entry } from './CommitInput';
+import classes from './sla.module.css';
 
 const clocks = [
   ['first_response', 'response'],

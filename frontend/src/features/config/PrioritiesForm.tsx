@@ -2,7 +2,7 @@ import { Select } from '@mantine/core';
 import { useText } from '@/state/language';
 import classes from './editors.module.css';
 import { type ChangeValue, groupsOf, type Group, replaced, textOf, withValue } from './formValue';
-import { Items } from './Items';
+import { Items } from './OrderedList';
 import { matrixOf, type Scale, withAdded, withCell, withMoved, withRemoved } from './priorityScales';
 
 const scales: readonly Scale[] = ['impacts', 'urgencies', 'priorities'];

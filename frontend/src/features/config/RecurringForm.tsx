@@ -2,14 +2,14 @@ import { Select, TagsInput } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
-import { useKind } from '@/ui/kinds';
-import { WholeNumberInput } from '@/ui/fields/NumberInputs';
-import { FilledFields } from './FilledFields';
+import { useKind } from '@/records/kinds';
+import { WholeNumberInput } from '@/ui/inputs/NumberInputs';
+import { FilledFields } from './PresetFields';
 import { type ChangeValue, groupOf, type Group, textOf, textsOf, withValue } from './formValue';
-import { Days, periods } from './Days';
-import { Entry } from './Entry';
-import classes from './levels.module.css';
-import { Opens } from './Opens';
+import { Days, periods } from './RecurrenceDays';
+import { Entry } from './CommitInput';
+import classes from './sla.module.css';
+import { Opens } from './NextOccurrences';
 
 const shifts = ['next open day', 'open day before', 'left out'] as const;
 

@@ -4,9 +4,9 @@ import { useQuery } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
 import { queries } from '@/bridge/queries';
 import { useLanguage, useText } from '@/state/language';
-import { Html } from '@/ui/Html';
-import { readerOf } from '@/ui/papers/reader';
-import { savePaper } from '@/ui/papers/savePaper';
+import { Html } from '@/records/Html';
+import { readerOf } from '@/records/pdf/readerLocale';
+import { savePaper } from '@/records/pdf/savePdf';
 import { Empty, Loaded } from '@/ui/states';
 import classes from './config.module.css';
 

@@ -1,6 +1,6 @@
 import { IconTool } from '@tabler/icons-react';
 import { wordOf } from '@/lib/search';
-import type { Feature, ScreenProps } from '@/ui/feature';
+import type { Feature, ScreenProps } from '@/records/feature';
 import { ConfigScreen } from './ConfigScreen';
 import { topics } from './topicList';
 

@@ -4,12 +4,12 @@ import type { Described } from '@/bridge/described';
 import { useLanguage, useText } from '@/state/language';
 import { AreaPage, AreaWays } from '@/ui/area';
 import shared from '@/ui/area.module.css';
-import { useKind } from '@/ui/kinds';
-import { RecordLink } from '@/ui/links';
+import { useKind } from '@/records/kinds';
+import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
-import { NewButton } from '@/ui/record/NewButton';
+import { NewButton } from '@/records/page/NewButton';
 import { Loaded } from '@/ui/states';
-import { Jobs } from './Standing';
+import { Jobs } from './ConnectionStatus';
 
 export function Ways() {
   const t = useText();

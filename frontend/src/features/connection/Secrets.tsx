@@ -5,12 +5,12 @@ import { connectionApi } from '@/bridge/connections';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { ConfirmButton } from '@/ui/ConfirmButton';
-import type { SectionProps } from '@/ui/feature';
-import { mayCreate, useKind } from '@/ui/kinds';
+import type { SectionProps } from '@/records/feature';
+import { mayCreate, useKind } from '@/records/kinds';
 import { Section } from '@/ui/page';
-import { fieldNamed } from '@/ui/RecordPage';
+import { fieldNamed } from '@/records/page/RecordPage';
 import { Secret } from '@/ui/Secret';
-import { useConnection } from './Standing';
+import { useConnection } from './ConnectionStatus';
 
 function useSecret({ record }: SectionProps) {
   return {

@@ -1,10 +1,10 @@
 import { IconAddressBook, IconKey, IconMail, IconPlugConnected, IconWebhook, IconWorld } from '@tabler/icons-react';
-import { Traffic } from '@/ui/connection/Traffic';
-import { below, type Feature, type ShownKind } from '@/ui/feature';
-import { recordScreens } from '@/ui/record/screens';
+import { Traffic } from '@/entities/connection/MessageLog';
+import { below, type Feature, type ShownKind } from '@/records/feature';
+import { recordScreens } from '@/records/page/screens';
 import { Overview, Ways } from './Overview';
 import { GivenSecret, MadeSecret } from './Secrets';
-import { Run, Standing } from './Standing';
+import { Run, Standing } from './ConnectionStatus';
 
 const list = { to: '/connections' };
 

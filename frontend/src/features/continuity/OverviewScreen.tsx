@@ -8,17 +8,17 @@ import { clockTime, minutesText } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import shared from '@/ui/area.module.css';
-import { MajorLines, ProposeButton } from '@/ui/continuity/MajorLines';
-import { PlanList } from '@/ui/continuity/PlanList';
-import { ContinuityPage } from '@/ui/continuity/Ways';
-import { FigureTable } from '@/ui/figures/FigureTable';
-import { mayCreate, useKind } from '@/ui/kinds';
-import { numberOf, RecordLink } from '@/ui/links';
-import { Mark } from '@/ui/marks';
+import { MajorLines, ProposeButton } from '@/entities/continuity/MajorIncidentLines';
+import { PlanList } from '@/entities/continuity/PlanList';
+import { ContinuityPage } from '@/entities/continuity/ContinuityNav';
+import { FigureTable } from '@/entities/reports/MetricTable';
+import { mayCreate, useKind } from '@/records/kinds';
+import { numberOf, RecordLink } from '@/records/links';
+import { Mark } from '@/ui/badges';
 import { Section } from '@/ui/page';
-import { MorePart, usePart } from '@/ui/Part';
-import { Contradictions } from './Analysis';
-import { FromRunbook } from './FromRunbook';
+import { MorePart, usePart } from '@/ui/ShowMore';
+import { Contradictions } from './ImpactAnalysis';
+import { FromRunbook } from './RunbookImport';
 
 /** What runs, what can be started, and where the organisation is not prepared. */
 export function OverviewScreen() {

@@ -1,13 +1,13 @@
 import { IconFirstAidKit, IconHourglass, IconLifebuoy, IconPhoneCall, IconPlugConnectedX } from '@tabler/icons-react';
-import { Ways } from '@/ui/continuity/Ways';
-import { below, type Feature, type ShownKind } from '@/ui/feature';
-import { recordScreens } from '@/ui/record/screens';
-import { Analysis } from './Analysis';
+import { Ways } from '@/entities/continuity/ContinuityNav';
+import { below, type Feature, type ShownKind } from '@/records/feature';
+import { recordScreens } from '@/records/page/screens';
+import { Analysis } from './ImpactAnalysis';
 import { ContactsScreen } from './ContactsScreen';
-import { CutOffScreen } from './CutOffScreen';
-import { harmFields } from './HarmGrid';
+import { CutOffScreen } from './OfflineScreen';
+import { harmFields } from './ImpactGrid';
 import { OverviewScreen } from './OverviewScreen';
-import { PackScreen } from './PackScreen';
+import { PackScreen } from './EmergencyPackScreen';
 
 const judged = ['service', 'bia_asset', 'rto_minutes', 'rpo_minutes', 'bia_needs', 'hourly_loss'];
 

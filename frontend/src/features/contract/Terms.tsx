@@ -15,11 +15,11 @@ import { showRecord } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
 import { useMay } from '@/state/queries';
 import { toastError } from '@/state/toasts';
-import type { SectionProps } from '@/ui/feature';
-import { type Figure, Figures } from '@/ui/figures/Figures';
-import { usePathOf } from '@/ui/kinds';
-import { numberOf, RecordLink } from '@/ui/links';
-import { StatusMark } from '@/ui/marks';
+import type { SectionProps } from '@/records/feature';
+import { type Figure, Figures } from '@/entities/reports/MetricSummary';
+import { usePathOf } from '@/records/kinds';
+import { numberOf, RecordLink } from '@/records/links';
+import { StatusMark } from '@/ui/badges';
 import { Section } from '@/ui/page';
 import classes from './contract.module.css';
 

@@ -1,12 +1,12 @@
 import { IconBuildingStore, IconFileText, IconKey } from '@tabler/icons-react';
-import { below, type Feature, type ShownKind } from '@/ui/feature';
-import { BillingHistory } from '@/ui/figures/BillingHistory';
-import { recordScreens } from '@/ui/record/screens';
-import { EndingsScreen } from './EndingsScreen';
-import { Position } from './Position';
-import { Score } from './Score';
+import { below, type Feature, type ShownKind } from '@/records/feature';
+import { BillingHistory } from '@/entities/reports/BillingHistory';
+import { recordScreens } from '@/records/page/screens';
+import { EndingsScreen } from './RenewalsScreen';
+import { Position } from './LicencePosition';
+import { Score } from './SupplierScorecard';
 import { Terms } from './Terms';
-import { Ways } from './Ways';
+import { Ways } from './ContractNav';
 
 const contracts: ShownKind = {
   kind: 'contract',

@@ -12,7 +12,7 @@ import { beginImport, currentImport, rememberImport, type Sending, sending } fro
 import { useLanguage, useText } from '@/state/language';
 import { useMay } from '@/state/queries';
 import { toast, toastError } from '@/state/toasts';
-import { useImportedKinds } from '@/ui/kinds';
+import { useImportedKinds } from '@/records/kinds';
 import { Page, Section } from '@/ui/page';
 import classes from './exchange.module.css';
 import { ImportProgress } from './ImportProgress';

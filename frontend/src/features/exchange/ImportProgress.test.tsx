@@ -5,7 +5,7 @@ import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
 import type { ImportJob, ImportPlan } from '@/bridge/contract';
 import { keys } from '@/bridge/keys';
-import { KindsContext, plainKind } from '@/ui/kinds';
+import { KindsContext, plainKind } from '@/records/kinds';
 import { Stage } from './ImportProgress';
 
 vi.mock('@tanstack/react-router', () => ({ useNavigate: () => vi.fn() }));

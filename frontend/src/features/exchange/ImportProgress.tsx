@@ -12,7 +12,7 @@ import { isBusy } from '@/state/imports';
 import { useText } from '@/state/language';
 import { useMeta } from '@/state/queries';
 import { toast, toastError } from '@/state/toasts';
-import { Mark } from '@/ui/marks';
+import { Mark } from '@/ui/badges';
 import { Loaded } from '@/ui/states';
 import classes from './exchange.module.css';
 import { PlanView } from './PlanView';

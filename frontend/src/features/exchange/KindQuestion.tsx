@@ -1,7 +1,7 @@
 import { Select } from '@mantine/core';
 import type { ImportTable } from '@/bridge/contract.imports';
 import { useLanguage, useText } from '@/state/language';
-import { useImportedKinds } from '@/ui/kinds';
+import { useImportedKinds } from '@/records/kinds';
 
 interface Props {
   table: ImportTable;

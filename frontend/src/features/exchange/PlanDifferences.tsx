@@ -2,7 +2,7 @@ import type { ImportDifference, ImportPlan } from '@/bridge/contract.imports';
 import { fieldLabel } from '@/lib/i18n';
 import { dateOrTime } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
-import { RecordLink } from '@/ui/links';
+import { RecordLink } from '@/records/links';
 import classes from './exchange.module.css';
 
 /** Which records an import changes, from what to what, and before them where what people wrote stays. */

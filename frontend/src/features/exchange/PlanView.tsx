@@ -1,7 +1,7 @@
 import type { ImportPlan } from '@/bridge/contract';
 import { fieldSaid } from '@/lib/i18n';
 import { useLanguage, useText } from '@/state/language';
-import { useAllKinds } from '@/ui/kinds';
+import { useAllKinds } from '@/records/kinds';
 import classes from './exchange.module.css';
 import { PlanDifferences } from './PlanDifferences';
 import { PlanWarnings } from './PlanWarnings';

@@ -5,7 +5,7 @@ import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
 import type { ImportTable } from '@/bridge/contract.imports';
 import { keys } from '@/bridge/keys';
-import { KindsContext, plainKind } from '@/ui/kinds';
+import { KindsContext, plainKind } from '@/records/kinds';
 import { TableLayout } from './TableLayout';
 
 const kinds = [

@@ -4,7 +4,7 @@ import type { ImportCorrections, ImportTable } from '@/bridge/contract.imports';
 import { fieldLabel } from '@/lib/i18n';
 import { useLanguage, useText } from '@/state/language';
 import { useMeta } from '@/state/queries';
-import { useImportedKinds } from '@/ui/kinds';
+import { useImportedKinds } from '@/records/kinds';
 import classes from './exchange.module.css';
 import { KindQuestion } from './KindQuestion';
 

@@ -1,5 +1,5 @@
 import { IconArrowsExchange } from '@tabler/icons-react';
-import type { Feature } from '@/ui/feature';
+import type { Feature } from '@/records/feature';
 import { ExchangeScreen } from './ExchangeScreen';
 
 export const exchange: Feature = {

@@ -3,14 +3,14 @@ import { useQuery } from '@tanstack/react-query';
 import { governanceQueries } from '@/bridge/governance';
 import { amountText } from '@/lib/money';
 import { useLanguage, useText } from '@/state/language';
-import type { SectionProps } from '@/ui/feature';
-import { Figures } from '@/ui/figures/Figures';
-import { FigureTable } from '@/ui/figures/FigureTable';
-import { RecordLink } from '@/ui/links';
+import type { SectionProps } from '@/records/feature';
+import { Figures } from '@/entities/reports/MetricSummary';
+import { FigureTable } from '@/entities/reports/MetricTable';
+import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
-import { fieldNamed } from '@/ui/RecordPage';
-import { Adding } from './Adding';
-import { Band } from './Band';
+import { fieldNamed } from '@/records/page/RecordPage';
+import { Adding } from './AddRecordButton';
+import { Band } from './RiskBand';
 
 export function Alternatives({ record, edits }: SectionProps) {
   const t = useText();

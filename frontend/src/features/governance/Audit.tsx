@@ -2,10 +2,10 @@ import { Button } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { governanceFiles, governanceQueries } from '@/bridge/governance';
 import { useText } from '@/state/language';
-import type { SectionProps } from '@/ui/feature';
+import type { SectionProps } from '@/records/feature';
 import { Section } from '@/ui/page';
-import { savePaper } from '@/ui/papers/savePaper';
-import { Adding } from './Adding';
+import { savePaper } from '@/records/pdf/savePdf';
+import { Adding } from './AddRecordButton';
 import { RecordLines } from './RecordLines';
 import classes from './governance.module.css';
 

@@ -8,17 +8,17 @@ import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import { AreaPage } from '@/ui/area';
 import shared from '@/ui/area.module.css';
-import type { SectionProps } from '@/ui/feature';
-import { Figures } from '@/ui/figures/Figures';
-import { Light } from '@/ui/figures/Light';
+import type { SectionProps } from '@/records/feature';
+import { Figures } from '@/entities/reports/MetricSummary';
+import { Light } from '@/entities/reports/StatusLight';
 import { Section } from '@/ui/page';
-import { MorePart, usePart } from '@/ui/Part';
-import { ListButton } from '@/ui/record/ListButton';
-import { NewButton } from '@/ui/record/NewButton';
+import { MorePart, usePart } from '@/ui/ShowMore';
+import { ListButton } from '@/records/page/ListButton';
+import { NewButton } from '@/records/page/NewButton';
 import { Empty, Loaded } from '@/ui/states';
-import { Adding } from './Adding';
+import { Adding } from './AddRecordButton';
 import { Numbered, RecordLines } from './RecordLines';
-import { Ways } from './Ways';
+import { Ways } from './GovernanceNav';
 
 type Control = Described<'ControlView'>;
 

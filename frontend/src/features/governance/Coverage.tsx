@@ -8,14 +8,14 @@ import { wordOf } from '@/lib/search';
 import { useLanguage, useText } from '@/state/language';
 import { AreaPage } from '@/ui/area';
 import shared from '@/ui/area.module.css';
-import type { ScreenProps } from '@/ui/feature';
-import { useKind } from '@/ui/kinds';
+import type { ScreenProps } from '@/records/feature';
+import { useKind } from '@/records/kinds';
 import { Loaded } from '@/ui/states';
-import { Adding } from './Adding';
+import { Adding } from './AddRecordButton';
 import { Lit } from './Controls';
 import classes from './governance.module.css';
 import { Numbered } from './RecordLines';
-import { Ways } from './Ways';
+import { Ways } from './GovernanceNav';
 
 function KindLink({ of }: { of: string }) {
   const language = useLanguage();

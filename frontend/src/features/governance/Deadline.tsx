@@ -1,9 +1,9 @@
 import { exactTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
-import type { SectionProps } from '@/ui/feature';
-import { Figures } from '@/ui/figures/Figures';
-import { fieldNamed } from '@/ui/RecordPage';
+import type { SectionProps } from '@/records/feature';
+import { Figures } from '@/entities/reports/MetricSummary';
+import { fieldNamed } from '@/records/page/RecordPage';
 
 const hourMs = 3_600_000;
 

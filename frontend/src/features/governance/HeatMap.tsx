@@ -7,17 +7,17 @@ import { wordOf } from '@/lib/search';
 import { useLanguage, useText } from '@/state/language';
 import { AreaPage } from '@/ui/area';
 import shared from '@/ui/area.module.css';
-import type { ScreenProps } from '@/ui/feature';
-import { Proposed } from '@/ui/figures/Proposed';
-import { useKind } from '@/ui/kinds';
-import { MorePart, usePart } from '@/ui/Part';
-import { ListButton } from '@/ui/record/ListButton';
-import { NewButton } from '@/ui/record/NewButton';
+import type { ScreenProps } from '@/records/feature';
+import { Proposed } from '@/entities/reports/SuggestedRecords';
+import { useKind } from '@/records/kinds';
+import { MorePart, usePart } from '@/ui/ShowMore';
+import { ListButton } from '@/records/page/ListButton';
+import { NewButton } from '@/records/page/NewButton';
 import { Loaded } from '@/ui/states';
-import { Band } from './Band';
+import { Band } from './RiskBand';
 import classes from './governance.module.css';
 import { Numbered } from './RecordLines';
-import { Ways } from './Ways';
+import { Ways } from './GovernanceNav';
 
 const keyOf = ({ likelihood, impact }: Described<'Exposure'>) => `${String(likelihood)}x${String(impact)}`;
 

@@ -1,9 +1,9 @@
 import { Group } from '@mantine/core';
 import { Link } from '@tanstack/react-router';
 import { useText } from '@/state/language';
-import type { SectionProps } from '@/ui/feature';
-import { useKind } from '@/ui/kinds';
-import { Adding } from './Adding';
+import type { SectionProps } from '@/records/feature';
+import { useKind } from '@/records/kinds';
+import { Adding } from './AddRecordButton';
 
 export function Holders({ record }: SectionProps) {
   const t = useText();

@@ -6,11 +6,11 @@ import { dayText, exactTime } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import shared from '@/ui/area.module.css';
-import type { SectionProps } from '@/ui/feature';
-import { Html } from '@/ui/Html';
-import { mayCreate, useKind } from '@/ui/kinds';
+import type { SectionProps } from '@/records/feature';
+import { Html } from '@/records/Html';
+import { mayCreate, useKind } from '@/records/kinds';
 import { Section } from '@/ui/page';
-import { MorePart, usePart } from '@/ui/Part';
+import { MorePart, usePart } from '@/ui/ShowMore';
 import classes from './governance.module.css';
 
 export function Policy({ record }: SectionProps) {

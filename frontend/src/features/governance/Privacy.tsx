@@ -10,16 +10,16 @@ import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { AreaPage } from '@/ui/area';
 import shared from '@/ui/area.module.css';
-import { saveAttachment } from '@/ui/attachments/saveAttachment';
-import type { ScreenProps } from '@/ui/feature';
-import { FieldInput } from '@/ui/fields/FieldInput';
-import { savePaper } from '@/ui/papers/savePaper';
-import { MorePart, usePart } from '@/ui/Part';
-import { ListButton } from '@/ui/record/ListButton';
+import { saveAttachment } from '@/records/attachments/saveAttachment';
+import type { ScreenProps } from '@/records/feature';
+import { FieldInput } from '@/records/fields/FieldInput';
+import { savePaper } from '@/records/pdf/savePdf';
+import { MorePart, usePart } from '@/ui/ShowMore';
+import { ListButton } from '@/records/page/ListButton';
 import classes from './governance.module.css';
 import { Numbered } from './RecordLines';
-import { Receipt, Removing } from './Removing';
-import { Ways } from './Ways';
+import { Receipt, Removing } from './ErasureStatus';
+import { Ways } from './GovernanceNav';
 
 type Place = Described<'PersonalPlace'>;
 

@@ -1,8 +1,8 @@
 import type { Described } from '@/bridge/described';
 import { useText } from '@/state/language';
 import shared from '@/ui/area.module.css';
-import { RecordLink } from '@/ui/links';
-import { MorePart, usePart } from '@/ui/Part';
+import { RecordLink } from '@/records/links';
+import { MorePart, usePart } from '@/ui/ShowMore';
 
 type Linked = Described<'LinkedView'>;
 

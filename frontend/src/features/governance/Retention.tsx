@@ -6,11 +6,11 @@ import { governanceApi } from '@/bridge/governance';
 import { dayText } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
-import type { SectionProps } from '@/ui/feature';
-import { fieldNamed } from '@/ui/RecordPage';
+import type { SectionProps } from '@/records/feature';
+import { fieldNamed } from '@/records/page/RecordPage';
 import { RecordLines } from './RecordLines';
-import { Receipt, Removing } from './Removing';
-import { inRounds } from './rounds';
+import { Receipt, Removing } from './ErasureStatus';
+import { inRounds } from './retentionRuns';
 
 /** What was confirmed holds for the rule as it was: another kind or other months end the removal. */
 export function Retention({ record }: SectionProps) {

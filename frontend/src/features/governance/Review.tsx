@@ -7,10 +7,10 @@ import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { toastError } from '@/state/toasts';
 import shared from '@/ui/area.module.css';
-import type { SectionProps } from '@/ui/feature';
-import { RecordLink } from '@/ui/links';
+import type { SectionProps } from '@/records/feature';
+import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
-import { MorePart, usePart } from '@/ui/Part';
+import { MorePart, usePart } from '@/ui/ShowMore';
 import classes from './governance.module.css';
 
 type Answer = Described<'ReviewAnswer'>;

@@ -15,9 +15,9 @@ import {
   IconUserCheck,
   IconZoomCheck,
 } from '@tabler/icons-react';
-import { below, type Feature, type ShownKind } from '@/ui/feature';
-import { ListButton } from '@/ui/record/ListButton';
-import { recordScreens } from '@/ui/record/screens';
+import { below, type Feature, type ShownKind } from '@/records/feature';
+import { ListButton } from '@/records/page/ListButton';
+import { recordScreens } from '@/records/page/screens';
 import { Alternatives } from './Alternatives';
 import { Audit } from './Audit';
 import { Evidence, ItsControls, StandingScreen } from './Controls';
@@ -29,7 +29,7 @@ import { Policy } from './Policy';
 import { PrivacyScreen } from './Privacy';
 import { Retention } from './Retention';
 import { Review } from './Review';
-import { paths, Ways } from './Ways';
+import { paths, Ways } from './GovernanceNav';
 
 const risks: ShownKind = {
   kind: 'risk',

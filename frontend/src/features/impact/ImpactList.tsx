@@ -1,11 +1,11 @@
 import type { Impact, ImpactNode } from '@/bridge/contract';
 import { useText } from '@/state/language';
-import { WorkMark } from '@/ui/impact/WorkMark';
-import { numberOf, RecordLink } from '@/ui/links';
-import { Mark } from '@/ui/marks';
-import { Picture } from '@/ui/Picture';
+import { WorkMark } from '@/records/dependencies/OpenWorkBadge';
+import { numberOf, RecordLink } from '@/records/links';
+import { Mark } from '@/ui/badges';
+import { Picture } from '@/records/RecordIcon';
 import { IconRefreshAlert } from '@tabler/icons-react';
-import { useSort } from './ImpactPicture';
+import { useSort } from './ImpactGraph';
 import classes from './impact.module.css';
 
 interface Leaf {

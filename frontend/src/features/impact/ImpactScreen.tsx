@@ -8,14 +8,14 @@ import { saveText } from '@/bridge/window';
 import { wordOf } from '@/lib/search';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
-import type { ScreenProps } from '@/ui/feature';
-import { RecordLink } from '@/ui/links';
+import type { ScreenProps } from '@/records/feature';
+import { RecordLink } from '@/records/links';
 import { Page } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
 import { ImpactList } from './ImpactList';
-import { ImpactPicture } from './ImpactPicture';
+import { ImpactPicture } from './ImpactGraph';
 import classes from './impact.module.css';
-import { onPaper } from './onPaper';
+import { onPaper } from './svgExport';
 
 const depths = ['1', '2', '3', '5', '20'] as const;
 const usualDepth = '5';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Impact, ImpactNode } from '@/bridge/contract';
-import { gathered } from './gather';
+import { gathered } from './nodeGroups';
 import { laidOut, type Line } from './layout';
 
 const sizes = { boxWidth: 200, gap: 60, between: 12 };

@@ -6,13 +6,13 @@ import type { Job } from '@/bridge/contract.visits';
 import { queries } from '@/bridge/queries';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
-import { numberOf } from '@/ui/links';
+import { numberOf } from '@/records/links';
 import { Page, Section } from '@/ui/page';
-import { PendingDot } from '@/ui/Pending';
+import { PendingDot } from '@/ui/PendingDot';
 import { Empty, Loaded } from '@/ui/states';
 import classes from './jobs.module.css';
-import { Reach, whereabouts } from './Reach';
-import { isLate, standing, whenText } from './when';
+import { Reach, whereabouts } from './ContactActions';
+import { isLate, standing, whenText } from './jobTime';
 
 /** The jobs of a technician's day in the order of time and place, for a finger on a small window. */
 export function DayScreen() {

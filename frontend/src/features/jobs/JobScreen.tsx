@@ -10,23 +10,23 @@ import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { toastError } from '@/state/toasts';
-import { Ago } from '@/ui/Ago';
-import { Html } from '@/ui/Html';
-import { numberOf, RecordLink } from '@/ui/links';
+import { Ago } from '@/ui/RelativeTime';
+import { Html } from '@/records/Html';
+import { numberOf, RecordLink } from '@/records/links';
 import { Page, Section } from '@/ui/page';
-import { readerOf } from '@/ui/papers/reader';
-import { savePaper } from '@/ui/papers/savePaper';
+import { readerOf } from '@/records/pdf/readerLocale';
+import { savePaper } from '@/records/pdf/savePdf';
 import { Loaded } from '@/ui/states';
-import { isUnderWay, nextStep } from '@/ui/visits/steps';
-import { useVisitStep } from '@/ui/visits/useVisit';
-import { Finish } from './Finish';
+import { isUnderWay, nextStep } from '@/records/visits/steps';
+import { useVisitStep } from '@/records/visits/useVisit';
+import { Finish } from './FinishJob';
 import classes from './jobs.module.css';
-import { OwnVisit } from './OwnVisit';
+import { OwnVisit } from './MyVisit';
 import { Photos } from './Photos';
-import { Reach } from './Reach';
-import { Signatures, SignDialog } from './Signing';
-import { Times } from './Times';
-import { standing, whenText } from './when';
+import { Reach } from './ContactActions';
+import { Signatures, SignDialog } from './CustomerSignature';
+import { Times } from './VisitTimes';
+import { standing, whenText } from './jobTime';
 
 /** One job as a technician needs it on site: who and where, the device, and all that is noted on the way. */
 export function JobScreen({ id }: { id: string }) {

@@ -1,9 +1,9 @@
 import { IconRoute } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
-import { below, type Feature, type ShownKind } from '@/ui/feature';
-import { PlaceCount } from '@/ui/PlaceCount';
-import { recordScreens } from '@/ui/record/screens';
+import { below, type Feature, type ShownKind } from '@/records/feature';
+import { PlaceCount } from '@/ui/NavCount';
+import { recordScreens } from '@/records/page/screens';
 import { DayScreen } from './DayScreen';
 import { JobScreen } from './JobScreen';
 

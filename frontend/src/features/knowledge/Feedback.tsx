@@ -6,8 +6,8 @@ import { type RecordEdits, useRecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useMay } from '@/state/queries';
 import { toast } from '@/state/toasts';
-import { Ago } from '@/ui/Ago';
-import { fieldNamed } from '@/ui/RecordPage';
+import { Ago } from '@/ui/RelativeTime';
+import { fieldNamed } from '@/records/page/RecordPage';
 import classes from './knowledge.module.css';
 
 /** Whether an article helped, with a word for whoever keeps it. */

@@ -5,7 +5,7 @@ import { useRecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useMay } from '@/state/queries';
 import { toast } from '@/state/toasts';
-import { fieldNamed } from '@/ui/RecordPage';
+import { fieldNamed } from '@/records/page/RecordPage';
 import classes from './knowledge.module.css';
 import { reviewIn } from './reviews';
 

@@ -1,6 +1,6 @@
 import { IconBook2 } from '@tabler/icons-react';
-import { below, type Feature, type ShownKind } from '@/ui/feature';
-import { recordScreens } from '@/ui/record/screens';
+import { below, type Feature, type ShownKind } from '@/records/feature';
+import { recordScreens } from '@/records/page/screens';
 import { ArticleScreen, NewArticleScreen } from './ArticleScreen';
 
 const articles: ShownKind = {

@@ -1,8 +1,8 @@
 import { IconSpeakerphone } from '@tabler/icons-react';
-import { Ways } from '@/ui/continuity/Ways';
-import { below, type Feature, type ShownKind } from '@/ui/feature';
-import { recordScreens } from '@/ui/record/screens';
-import { Command } from './Command';
+import { Ways } from '@/entities/continuity/ContinuityNav';
+import { below, type Feature, type ShownKind } from '@/records/feature';
+import { recordScreens } from '@/records/page/screens';
+import { Command } from './CommandPanel';
 
 const majors: ShownKind = {
   kind: 'major_incident',

@@ -1,5 +1,5 @@
 import { IconHelp } from '@tabler/icons-react';
-import type { Feature } from '@/ui/feature';
+import type { Feature } from '@/records/feature';
 import { Contents } from './Contents';
 import { ManualPage } from './ManualPage';
 

@@ -5,11 +5,11 @@ import type { AgendaItem } from '@/bridge/contract';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
-import type { SectionProps } from '@/ui/feature';
+import type { SectionProps } from '@/records/feature';
 import { Section } from '@/ui/page';
-import { MorePart, usePart } from '@/ui/Part';
+import { MorePart, usePart } from '@/ui/ShowMore';
 import classes from './meeting.module.css';
-import { namesOf, Topic } from './Topic';
+import { namesOf, Topic } from './AgendaItem';
 
 const parts = ['decide', 'review', 'discussed', 'preapproved'] as const;
 const topicsAtOnce = 30;

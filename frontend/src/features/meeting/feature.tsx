@@ -1,7 +1,7 @@
 import { IconGavel } from '@tabler/icons-react';
-import { Ways } from '@/ui/changes/Ways';
-import { below, type Feature, type ShownKind } from '@/ui/feature';
-import { recordScreens } from '@/ui/record/screens';
+import { Ways } from '@/entities/change/ChangeNav';
+import { below, type Feature, type ShownKind } from '@/records/feature';
+import { recordScreens } from '@/records/page/screens';
 import { Agenda } from './Agenda';
 
 const meetings: ShownKind = {

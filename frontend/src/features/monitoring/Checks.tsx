@@ -6,18 +6,18 @@ import type { Described } from '@/bridge/described';
 import { monitoringQueries } from '@/bridge/monitoring';
 import { dayText } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
-import { Ago } from '@/ui/Ago';
+import { Ago } from '@/ui/RelativeTime';
 import { AreaPage } from '@/ui/area';
 import shared from '@/ui/area.module.css';
-import type { SectionProps } from '@/ui/feature';
-import { mayCreate, useKind } from '@/ui/kinds';
-import { RecordLink } from '@/ui/links';
-import { Mark } from '@/ui/marks';
+import type { SectionProps } from '@/records/feature';
+import { mayCreate, useKind } from '@/records/kinds';
+import { RecordLink } from '@/records/links';
+import { Mark } from '@/ui/badges';
 import { Section } from '@/ui/page';
-import { MorePart, usePart } from '@/ui/Part';
+import { MorePart, usePart } from '@/ui/ShowMore';
 import { Empty, Loaded } from '@/ui/states';
-import { DayLine } from './DayLine';
-import { Ways } from './Ways';
+import { DayLine } from './ResponseTimeChart';
+import { Ways } from './MonitoringNav';
 
 /** All checks, those that fail first. */
 export function ChecksScreen() {

@@ -5,15 +5,15 @@ import type { Described } from '@/bridge/described';
 import { exactTime } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { AreaPage } from '@/ui/area';
-import type { SectionProps } from '@/ui/feature';
-import { FigureTable } from '@/ui/figures/FigureTable';
-import { RecordLink } from '@/ui/links';
+import type { SectionProps } from '@/records/feature';
+import { FigureTable } from '@/entities/reports/MetricTable';
+import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
-import { MorePart, usePart } from '@/ui/Part';
-import { NewButton } from '@/ui/record/NewButton';
-import { fieldNamed } from '@/ui/RecordPage';
+import { MorePart, usePart } from '@/ui/ShowMore';
+import { NewButton } from '@/records/page/NewButton';
+import { fieldNamed } from '@/records/page/RecordPage';
 import { Empty, Loaded } from '@/ui/states';
-import { Ways } from './Ways';
+import { Ways } from './MonitoringNav';
 
 export function OnCallScreen() {
   const words = useText().notifications;

@@ -6,8 +6,8 @@ import { connectionApi, connectionQueries } from '@/bridge/connections';
 import { exactTime } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
-import type { SectionProps } from '@/ui/feature';
-import { useKind } from '@/ui/kinds';
+import type { SectionProps } from '@/records/feature';
+import { useKind } from '@/records/kinds';
 import { Section } from '@/ui/page';
 
 /** The order in which a rota's members take turns. Moves are saved together, so that members are notified once. */

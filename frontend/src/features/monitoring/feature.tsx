@@ -1,9 +1,9 @@
 import { IconActivityHeartbeat, IconFilter, IconRadar, IconWebhook } from '@tabler/icons-react';
-import { below, type Feature, type ShownKind } from '@/ui/feature';
-import { recordScreens } from '@/ui/record/screens';
+import { below, type Feature, type ShownKind } from '@/records/feature';
+import { recordScreens } from '@/records/page/screens';
 import { ChecksScreen, Found } from './Checks';
-import { Connecting } from './Connecting';
-import { Ways } from './Ways';
+import { Connecting } from './SourceSetup';
+import { Ways } from './MonitoringNav';
 import { OnCallScreen } from './OnCall';
 import { covers, rotas } from './rotas';
 

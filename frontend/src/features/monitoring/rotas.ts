@@ -1,9 +1,9 @@
 import { IconPhoneCall, IconReplace } from '@tabler/icons-react';
 import { siteZone } from '@/lib/zone';
-import { below, type ShownKind } from '@/ui/feature';
+import { below, type ShownKind } from '@/records/feature';
 import { Shifts } from './OnCall';
 import { RotationOrder } from './RotationOrder';
-import { Ways } from './Ways';
+import { Ways } from './MonitoringNav';
 
 export const rotas: ShownKind = {
   kind: 'rota',

@@ -15,22 +15,22 @@ import { useMeta } from '@/state/queries';
 import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
 import { useTypeAhead } from '@/state/typeAhead';
-import { isAskedWith } from '@/ui/fields/asked';
-import { FieldInput } from '@/ui/fields/FieldInput';
-import { type FieldSpec, specOf } from '@/ui/fields/spec';
+import { isAskedWith } from '@/records/fields/fieldConditions';
+import { FieldInput } from '@/records/fields/FieldInput';
+import { type FieldSpec, specOf } from '@/records/fields/spec';
 import { pushLasting } from '@/state/undo';
 import { attachFile } from '@/state/uploads';
-import type { Incoming } from '@/ui/attachments/useIncoming';
-import { WaitingFiles } from '@/ui/attachments/WaitingFiles';
-import { fieldLeftOpen, useSubmission } from '@/ui/fields/useSubmission';
-import { KnownErrors } from '@/ui/KnownErrors';
-import { numberOf } from '@/ui/links';
-import { MarkdownEditor } from '@/ui/MarkdownEditor';
+import type { Incoming } from '@/records/attachments/useDroppedFiles';
+import { WaitingFiles } from '@/records/attachments/PendingFiles';
+import { fieldLeftOpen, useSubmission } from '@/records/fields/useSubmission';
+import { KnownErrors } from '@/entities/problem/KnownErrors';
+import { numberOf } from '@/records/links';
+import { MarkdownEditor } from '@/records/fields/MarkdownEditor';
 import { Page } from '@/ui/page';
 import { Loaded } from '@/ui/states';
-import { CallerField } from './CallerField';
+import { CallerField } from './RequesterField';
 import classes from './newticket.module.css';
-import { Similar } from './Similar';
+import { Similar } from './SimilarRecords';
 
 interface Draft {
   /** the new ticket's id: made once, so that creating it again after an error makes no second one */

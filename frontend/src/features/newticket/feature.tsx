@@ -1,5 +1,5 @@
 import { wordOf } from '@/lib/search';
-import type { Feature, ScreenProps } from '@/ui/feature';
+import type { Feature, ScreenProps } from '@/records/feature';
 import { NewTicketScreen } from './NewTicketScreen';
 
 export const newTicket: Feature = { screens: [{ path: '/tickets/new', show: NewTicket }] };

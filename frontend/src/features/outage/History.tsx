@@ -1,11 +1,11 @@
 import type { Described } from '@/bridge/described';
 import { exactTime, minutesText } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
-import { FigureTable } from '@/ui/figures/FigureTable';
-import { RecordLink } from '@/ui/links';
+import { FigureTable } from '@/entities/reports/MetricTable';
+import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
-import { MorePart, usePart } from '@/ui/Part';
-import { ExtentMark } from './ExtentMark';
+import { MorePart, usePart } from '@/ui/ShowMore';
+import { ExtentMark } from './ExtentBadge';
 
 export function Availability({ services }: { services: readonly Described<'ServiceStatus'>[] }) {
   const t = useText();

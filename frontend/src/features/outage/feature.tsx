@@ -1,6 +1,6 @@
 import { IconHeartRateMonitor } from '@tabler/icons-react';
-import { below, type Feature, type ShownKind } from '@/ui/feature';
-import { recordScreens } from '@/ui/record/screens';
+import { below, type Feature, type ShownKind } from '@/records/feature';
+import { recordScreens } from '@/records/page/screens';
 import { StatusScreen } from './StatusScreen';
 
 const times = ['start', 'expected_back', 'next_update', 'end'];

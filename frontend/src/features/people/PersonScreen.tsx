@@ -9,18 +9,18 @@ import { asList } from '@/state/changes';
 import type { RecordEdits } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
 import { choicesOf, useMay, useMeta } from '@/state/queries';
-import { CreateForm } from '@/ui/CreateForm';
-import { LongText } from '@/ui/fields/LongText';
-import { Holdings } from '@/ui/handing/Holdings';
-import { newOf, useKind } from '@/ui/kinds';
-import { RecordLink } from '@/ui/links';
+import { CreateForm } from '@/records/form/CreateForm';
+import { LongText } from '@/records/fields/LongText';
+import { Holdings } from '@/entities/handover/AssignedAssets';
+import { newOf, useKind } from '@/records/kinds';
+import { RecordLink } from '@/records/links';
 import { Page } from '@/ui/page';
-import { PendingDot } from '@/ui/Pending';
-import { fieldNamed, RecordPage } from '@/ui/RecordPage';
+import { PendingDot } from '@/ui/PendingDot';
+import { fieldNamed, RecordPage } from '@/records/page/RecordPage';
 import { Loaded } from '@/ui/states';
 import type { PeopleKind } from './peopleKinds';
 import classes from './people.module.css';
-import { TheirTickets } from './TheirTickets';
+import { TheirTickets } from './RelatedTickets';
 
 const elsewhere = ['title', 'description', 'roles', 'number', 'source', 'notice_wishes'];
 /** What the program fills in, and people only ever empty. */

@@ -1,9 +1,9 @@
 import { IconBuilding, IconUser, IconUsers, type Icon } from '@tabler/icons-react';
 import type { Words } from '@/lib/i18n';
 import { wordOf } from '@/lib/search';
-import type { Feature, RowProps, ScreenProps, ShownKind } from '@/ui/feature';
-import { Initials } from '@/ui/marks';
-import { ListOf } from '@/ui/record/screens';
+import type { Feature, RowProps, ScreenProps, ShownKind } from '@/records/feature';
+import { Initials } from '@/ui/badges';
+import { ListOf } from '@/records/page/screens';
 import { kindIn, type PeopleKind } from './peopleKinds';
 import { PeopleTabs } from './PeopleTabs';
 import { NewPersonScreen, PersonScreen } from './PersonScreen';

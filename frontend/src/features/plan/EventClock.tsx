@@ -4,9 +4,9 @@ import type { EventView } from '@/bridge/continuity';
 import { clockTime, minutesText } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
-import { Figures } from '@/ui/figures/Figures';
-import { Mark } from '@/ui/marks';
-import { isOpen } from './Chart';
+import { Figures } from '@/entities/reports/MetricSummary';
+import { Mark } from '@/ui/badges';
+import { isOpen } from './GanttChart';
 import { objectiveFigure } from './Objectives';
 import classes from './plan.module.css';
 

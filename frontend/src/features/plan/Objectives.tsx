@@ -3,10 +3,10 @@ import type { Described } from '@/bridge/described';
 import type { Catalogue } from '@/lib/i18n';
 import { minutesText } from '@/lib/time';
 import { useText } from '@/state/language';
-import type { Figure } from '@/ui/figures/Figures';
-import { FigureTable } from '@/ui/figures/FigureTable';
-import { RecordLink } from '@/ui/links';
-import { Mark } from '@/ui/marks';
+import type { Figure } from '@/entities/reports/MetricSummary';
+import { FigureTable } from '@/entities/reports/MetricTable';
+import { RecordLink } from '@/records/links';
+import { Mark } from '@/ui/badges';
 import { Section } from '@/ui/page';
 
 const against = (t: Catalogue, actual: number, objective: number): string =>

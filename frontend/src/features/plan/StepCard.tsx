@@ -19,12 +19,12 @@ import { useDraftText } from '@/state/drafts';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { toastError } from '@/state/toasts';
-import { Reached } from '@/ui/continuity/Reached';
-import { RefInput } from '@/ui/fields/RefInput';
-import { Html } from '@/ui/Html';
-import { Mark } from '@/ui/marks';
-import { isRepeated } from '@/ui/useSteps';
-import { isOpen } from './Chart';
+import { Reached } from '@/entities/continuity/ContactLine';
+import { RefInput } from '@/records/fields/RefInput';
+import { Html } from '@/records/Html';
+import { Mark } from '@/ui/badges';
+import { isRepeated } from '@/records/workflow/useTransitions';
+import { isOpen } from './GanttChart';
 import classes from './plan.module.css';
 
 interface StepCardProps {

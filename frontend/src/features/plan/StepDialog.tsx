@@ -12,13 +12,13 @@ import { useText } from '@/state/language';
 import { useMeta } from '@/state/queries';
 import { describeError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
-import { FieldInput } from '@/ui/fields/FieldInput';
-import { useTitles } from '@/ui/fields/RefInput';
-import { emptyValue, specOf } from '@/ui/fields/spec';
-import { fieldLeftOpen, useSubmission } from '@/ui/fields/useSubmission';
-import { useKind } from '@/ui/kinds';
-import { Mark } from '@/ui/marks';
-import { isEmpty } from '@/ui/record/groupFields';
+import { FieldInput } from '@/records/fields/FieldInput';
+import { useTitles } from '@/records/fields/RefInput';
+import { emptyValue, specOf } from '@/records/fields/spec';
+import { fieldLeftOpen, useSubmission } from '@/records/fields/useSubmission';
+import { useKind } from '@/records/kinds';
+import { Mark } from '@/ui/badges';
+import { isEmpty } from '@/records/page/groupFields';
 import { useStepDraft } from './useStepDraft';
 
 interface StepProps {

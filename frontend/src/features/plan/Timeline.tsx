@@ -4,9 +4,9 @@ import { clockTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import shared from '@/ui/area.module.css';
-import { numberOf, RecordLink } from '@/ui/links';
+import { numberOf, RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
-import { MorePart, usePart } from '@/ui/Part';
+import { MorePart, usePart } from '@/ui/ShowMore';
 
 /** What everybody did, on whichever laptop, the newest first. */
 export function Timeline({ id, event }: { id: string; event: EventView }) {

@@ -1,9 +1,9 @@
 import { IconRoute, IconStairs, IconUrgent } from '@tabler/icons-react';
-import { Ways } from '@/ui/continuity/Ways';
-import { below, type Feature, type ShownKind } from '@/ui/feature';
-import { recordScreens } from '@/ui/record/screens';
-import { EventCourse } from './EventCourse';
-import { PlanCourse } from './PlanCourse';
+import { Ways } from '@/entities/continuity/ContinuityNav';
+import { below, type Feature, type ShownKind } from '@/records/feature';
+import { recordScreens } from '@/records/page/screens';
+import { EventCourse } from './EventProgress';
+import { PlanCourse } from './PlanOverview';
 
 const plans: ShownKind = {
   kind: 'plan',

@@ -4,7 +4,7 @@ import { newId } from '@/lib/ids';
 import type { Before } from '@/state/changes';
 import { changesOf } from '@/state/changes';
 import { useDraft } from '@/state/drafts';
-import { fieldNamed } from '@/ui/RecordPage';
+import { fieldNamed } from '@/records/page/RecordPage';
 
 interface Draft {
   /** of a new step, so that a second try makes no second one */

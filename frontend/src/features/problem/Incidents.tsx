@@ -12,10 +12,10 @@ import { recentlyOpened } from '@/state/recent';
 import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
-import type { SectionProps } from '@/ui/feature';
-import { usePathOf } from '@/ui/kinds';
-import { numberOf } from '@/ui/links';
-import { MarkdownEditor } from '@/ui/MarkdownEditor';
+import type { SectionProps } from '@/records/feature';
+import { usePathOf } from '@/records/kinds';
+import { numberOf } from '@/records/links';
+import { MarkdownEditor } from '@/records/fields/MarkdownEditor';
 import classes from './problem.module.css';
 
 /** What can be done for all open incidents of a problem at once. The incidents themselves stand among its links. */

@@ -1,6 +1,6 @@
 import { IconZoomExclamation } from '@tabler/icons-react';
-import { below, type Feature, type ShownKind } from '@/ui/feature';
-import { recordScreens } from '@/ui/record/screens';
+import { below, type Feature, type ShownKind } from '@/records/feature';
+import { recordScreens } from '@/records/page/screens';
 import { BesideProblems, CandidatesScreen } from './Candidates';
 import { Incidents } from './Incidents';
 

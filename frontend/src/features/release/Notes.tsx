@@ -5,7 +5,7 @@ import { api } from '@/bridge/api';
 import { changesOf } from '@/state/changes';
 import { useLanguage, useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
-import type { SectionProps } from '@/ui/feature';
+import type { SectionProps } from '@/records/feature';
 
 /** Offers to write the notes of a release from what it contains, as long as there are none. */
 export function Notes({ record, edits }: SectionProps) {

@@ -1,7 +1,7 @@
 import { IconPackages } from '@tabler/icons-react';
-import { Ways } from '@/ui/changes/Ways';
-import { below, type Feature, type ShownKind } from '@/ui/feature';
-import { recordScreens } from '@/ui/record/screens';
+import { Ways } from '@/entities/change/ChangeNav';
+import { below, type Feature, type ShownKind } from '@/records/feature';
+import { recordScreens } from '@/records/page/screens';
 import { Notes } from './Notes';
 
 const releases: ShownKind = {

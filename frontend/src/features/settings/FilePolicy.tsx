@@ -9,7 +9,7 @@ import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { Section } from '@/ui/page';
 import { Loaded } from '@/ui/states';
-import { WholeNumberInput } from '@/ui/fields/NumberInputs';
+import { WholeNumberInput } from '@/ui/inputs/NumberInputs';
 import classes from './files.module.css';
 
 const kept = (value: string): Keep => (value === 'recent' || value === 'demand' ? value : 'all');

@@ -6,7 +6,7 @@ import type { Described } from '@/bridge/described';
 import { siteZone } from '@/lib/zone';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
-import { FigureTable } from '@/ui/figures/FigureTable';
+import { FigureTable } from '@/entities/reports/MetricTable';
 import { Section } from '@/ui/page';
 
 const ways = ['window', 'system', 'mail'] as const;

@@ -9,7 +9,7 @@ import { useText } from '@/state/language';
 import { usePrefs, useSavePrefs } from '@/state/prefs';
 import { activeShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
-import { Mark } from '@/ui/marks';
+import { Mark } from '@/ui/badges';
 import { Page, Section } from '@/ui/page';
 import { ErrorState } from '@/ui/states';
 import { Diagnostics } from './Diagnostics';

@@ -1,5 +1,5 @@
 import { IconSettings } from '@tabler/icons-react';
-import type { Feature } from '@/ui/feature';
+import type { Feature } from '@/records/feature';
 import { SettingsScreen } from './SettingsScreen';
 
 export const settings: Feature = {

@@ -4,7 +4,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import { problem, program, show } from '@test/world';
 import { FirstRun } from './FirstRun';
 import { Unlock } from './Unlock';
-import { WriteDown } from './WriteDown';
+import { WriteDown } from './RecoverySecrets';
 
 const setup = { ready: false, version: '1', dataFolder: '/data' };
 

@@ -1,7 +1,7 @@
 import { IconArrowsShuffle, IconCircleCheck, IconHelpCircle, IconRecycle } from '@tabler/icons-react';
 import type { Scanned } from '@/bridge/contract.stock';
 import { useText } from '@/state/language';
-import { Mark } from '@/ui/marks';
+import { Mark } from '@/ui/badges';
 import classes from './stock.module.css';
 
 const marks = {

@@ -9,8 +9,8 @@ import { useText } from '@/state/language';
 import { useMeta } from '@/state/queries';
 import { toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
-import { FieldInput } from '@/ui/fields/FieldInput';
-import { specOf } from '@/ui/fields/spec';
+import { FieldInput } from '@/records/fields/FieldInput';
+import { specOf } from '@/records/fields/spec';
 import classes from './stock.module.css';
 
 /** Writes down a device whose label nobody knew, where it was found. */

@@ -13,15 +13,15 @@ import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { Page } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
-import { toastDone, useUndo } from '@/ui/useUndo';
+import { toastDone, useUndo } from '@/records/useUndo';
 import { Camera } from './Camera';
-import { Device, LineRow } from './LineRow';
+import { Device, LineRow } from './DiscrepancyRow';
 import { LastScan } from './LastScan';
 import { NewDevice } from './NewDevice';
-import { SaveStocktake } from './SaveStocktake';
-import { Seen } from './Seen';
+import { SaveStocktake } from './ExportStocktake';
+import { Seen } from './ConfirmedAssets';
 import classes from './stock.module.css';
-import { fixOf, type Line, linesOf, lostBecause, type Outcome } from './toPutRight';
+import { fixOf, type Line, linesOf, lostBecause, type Outcome } from './discrepancies';
 
 /** Goes through a place: each scan is sorted at once, and what is not as it should be is put right with one key. */
 export function StocktakeScreen({ id }: { id: string }) {

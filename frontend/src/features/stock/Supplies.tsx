@@ -8,14 +8,14 @@ import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { bookSupply } from '@/state/supplies';
 import { Dialog } from '@/ui/Dialog';
-import type { SectionProps } from '@/ui/feature';
-import { RefInput } from '@/ui/fields/RefInput';
-import { RecordLink } from '@/ui/links';
-import { Mark } from '@/ui/marks';
+import type { SectionProps } from '@/records/feature';
+import { RefInput } from '@/records/fields/RefInput';
+import { RecordLink } from '@/records/links';
+import { Mark } from '@/ui/badges';
 import { Section } from '@/ui/page';
-import { PendingDot } from '@/ui/Pending';
+import { PendingDot } from '@/ui/PendingDot';
 import { Empty, Loaded } from '@/ui/states';
-import { WholeNumberInput } from '@/ui/fields/NumberInputs';
+import { WholeNumberInput } from '@/ui/inputs/NumberInputs';
 import classes from './stock.module.css';
 
 /** A supply of which pieces are to be booked: 1 puts them in, -1 takes them out. */

@@ -1,8 +1,8 @@
 import { IconBarcode, IconBuildingWarehouse, IconPackage, IconSignature } from '@tabler/icons-react';
-import { below, type Feature, type ShownKind } from '@/ui/feature';
-import { BillingHistory } from '@/ui/figures/BillingHistory';
-import { recordScreens } from '@/ui/record/screens';
-import { BeginScreen } from './BeginScreen';
+import { below, type Feature, type ShownKind } from '@/records/feature';
+import { BillingHistory } from '@/entities/reports/BillingHistory';
+import { recordScreens } from '@/records/page/screens';
+import { BeginScreen } from './NewStocktakeScreen';
 import { StockScreen } from './StockScreen';
 import { StocktakeScreen } from './StocktakeScreen';
 import { InStock } from './Supplies';

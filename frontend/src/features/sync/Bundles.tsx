@@ -8,12 +8,12 @@ import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
-import { Ago } from '@/ui/Ago';
+import { Ago } from '@/ui/RelativeTime';
 import { Section } from '@/ui/page';
 import { nameOf } from './bundleText';
-import { ReadBundle } from './ReadBundle';
+import { ReadBundle } from './ImportBundle';
 import classes from './sync.module.css';
-import { WriteBundle } from './WriteBundle';
+import { WriteBundle } from './ExportBundle';
 
 /** Work that goes by hand, where no network reaches. */
 export function Bundles({ own }: { own: string }) {

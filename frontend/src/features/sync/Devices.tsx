@@ -9,14 +9,14 @@ import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { useMay } from '@/state/queries';
 import { toastError } from '@/state/toasts';
-import { Ago } from '@/ui/Ago';
+import { Ago } from '@/ui/RelativeTime';
 import { Dialog } from '@/ui/Dialog';
-import { Mark } from '@/ui/marks';
-import { MorePart, usePart } from '@/ui/Part';
+import { Mark } from '@/ui/badges';
+import { MorePart, usePart } from '@/ui/ShowMore';
 import { Empty, Loaded } from '@/ui/states';
-import { ShutOut } from './ShutOut';
+import { ShutOut } from './RevokeDevice';
 import { MemberAddress, Sites } from './Sites';
-import { TakeBack } from './TakeBack';
+import { TakeBack } from './RejoinNode';
 import classes from './sync.module.css';
 
 /** Devices at a time, and from how many on they are searched. */

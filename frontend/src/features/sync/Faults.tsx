@@ -6,7 +6,7 @@ import { type Remedy, remedyOf } from '@/lib/i18n/areas/faults';
 import { createStore, useStore } from '@/lib/store';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
-import classes from './care.module.css';
+import classes from './clusterHealth.module.css';
 
 interface FaultsProps {
   checks: readonly Check[];

@@ -7,11 +7,11 @@ import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
-import { Ago } from '@/ui/Ago';
+import { Ago } from '@/ui/RelativeTime';
 import { ConfirmButton } from '@/ui/ConfirmButton';
-import { RefInput } from '@/ui/fields/RefInput';
+import { RefInput } from '@/records/fields/RefInput';
 import { Empty, Loaded } from '@/ui/states';
-import { WholeNumberInput } from '@/ui/fields/NumberInputs';
+import { WholeNumberInput } from '@/ui/inputs/NumberInputs';
 import classes from './sync.module.css';
 
 const hoursAtFirst = 24;

@@ -8,13 +8,13 @@ import { keys } from '@/bridge/keys';
 import { remedyOf } from '@/lib/i18n/areas/faults';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
-import { Ago } from '@/ui/Ago';
-import { Mark } from '@/ui/marks';
+import { Ago } from '@/ui/RelativeTime';
+import { Mark } from '@/ui/badges';
 import { Section } from '@/ui/page';
-import { MorePart, usePart } from '@/ui/Part';
+import { MorePart, usePart } from '@/ui/ShowMore';
 import { Empty } from '@/ui/states';
 import { Bundles } from './Bundles';
-import { Care } from './Care';
+import { Care } from './ClusterHealth';
 import { byNearness, PeerMap } from './PeerMap';
 import classes from './sync.module.css';
 

@@ -1,7 +1,7 @@
 import { IconCircleCheck, IconDeviceLaptop, IconPlugConnectedX, IconServer } from '@tabler/icons-react';
 import type { Peer, SyncStatus } from '@/bridge/contract';
 import { useText } from '@/state/language';
-import { Ago } from '@/ui/Ago';
+import { Ago } from '@/ui/RelativeTime';
 import classes from './peerMap.module.css';
 
 /** Peers beyond this many are in the table only. */

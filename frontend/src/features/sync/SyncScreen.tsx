@@ -8,13 +8,13 @@ import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { Page } from '@/ui/page';
 import { Loaded } from '@/ui/states';
-import { Arriving } from './Arriving';
-import { Decisions } from './Decisions';
+import { Arriving } from './InitialSync';
+import { Decisions } from './Conflicts';
 import { Devices, Members } from './Devices';
 import { Invites } from './Invites';
 import { Overview } from './Overview';
 import classes from './sync.module.css';
-import { WaitingList } from './WaitingList';
+import { WaitingList } from './PendingEdits';
 
 const tabs = ['overview', 'waiting', 'decisions', 'devices', 'members', 'invites'] as const;
 export type SyncTab = (typeof tabs)[number];

@@ -2,8 +2,8 @@ import { IconCloudNetwork, IconDeviceLaptop, IconMailOpened, IconServer2 } from 
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { wordOf } from '@/lib/search';
-import type { Feature, ScreenProps } from '@/ui/feature';
-import { PlaceCount } from '@/ui/PlaceCount';
+import type { Feature, ScreenProps } from '@/records/feature';
+import { PlaceCount } from '@/ui/NavCount';
 import { readSyncTab, SyncScreen } from './SyncScreen';
 
 export const sync: Feature = {

@@ -1,6 +1,6 @@
 import { IconArrowsExchange, IconChecklist } from '@tabler/icons-react';
-import { below, type Feature, type ShownKind } from '@/ui/feature';
-import { recordScreens } from '@/ui/record/screens';
+import { below, type Feature, type ShownKind } from '@/records/feature';
+import { recordScreens } from '@/records/page/screens';
 
 /** Tasks are written where they belong, on the pages of other records, so their list stands among the others. */
 const tasks: ShownKind = {

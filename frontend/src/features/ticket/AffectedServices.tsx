@@ -7,9 +7,9 @@ import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { toast } from '@/state/toasts';
-import { useAllKinds } from '@/ui/kinds';
-import { RecordLink } from '@/ui/links';
-import { useLinking } from '@/ui/record/Links';
+import { useAllKinds } from '@/records/kinds';
+import { RecordLink } from '@/records/links';
+import { useLinking } from '@/records/page/Links';
 import classes from './ticket.module.css';
 
 const affects = 'affects';

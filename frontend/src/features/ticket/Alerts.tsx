@@ -6,8 +6,8 @@ import { clockTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import shared from '@/ui/area.module.css';
-import { RecordLink } from '@/ui/links';
-import { Mark } from '@/ui/marks';
+import { RecordLink } from '@/records/links';
+import { Mark } from '@/ui/badges';
 import { Section } from '@/ui/page';
 
 /** The alerts behind an incident. */

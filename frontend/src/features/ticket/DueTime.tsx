@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { Ticket } from '@/bridge/contract';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
-import { ReasonedForm } from '@/ui/fields/ReasonedForm';
+import { ReasonedForm } from '@/records/fields/OverrideForm';
 
 /** The way to set when a ticket is due by hand, and back to what its service level says. */
 export function DueTime({ ticket, edits }: { ticket: Ticket; edits: RecordEdits }) {

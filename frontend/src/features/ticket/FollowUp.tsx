@@ -10,7 +10,7 @@ import { useText } from '@/state/language';
 import { useMay } from '@/state/queries';
 import { useShortcuts } from '@/state/shortcuts';
 import { toastError } from '@/state/toasts';
-import { usePathOf } from '@/ui/kinds';
+import { usePathOf } from '@/records/kinds';
 
 /** What a follow-up has from the ticket before it: what it is about and whom it concerns, not how it was dealt with. */
 const carried = [

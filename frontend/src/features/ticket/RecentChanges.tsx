@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
-import { Causes } from '@/ui/record/Causes';
+import { Causes } from '@/records/page/Causes';
 
 const shownMax = 5;
 

@@ -1,5 +1,5 @@
 import { wordOf } from '@/lib/search';
-import type { Feature, ScreenProps } from '@/ui/feature';
+import type { Feature, ScreenProps } from '@/records/feature';
 import { type TicketFocus, TicketScreen } from './TicketScreen';
 
 export const ticket: Feature = { screens: [{ path: '/tickets/$id', show: OneTicket }] };

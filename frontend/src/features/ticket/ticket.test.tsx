@@ -4,8 +4,8 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { Entry, FieldState, HistoryRow, KindDetail, Ticket } from '@/bridge/contract';
 import { handleKey } from '@/state/shortcuts';
 import { ana, field, meta, mia, problem, program, show, ticket } from '@test/world';
-import { spentShare } from './Clocks';
-import { weave } from '@/ui/conversation/Conversation';
+import { spentShare } from './SlaTimers';
+import { weave } from '@/records/conversation/Conversation';
 import { TicketScreen } from './TicketScreen';
 
 const entry = (part: Partial<Entry>): Entry => ({

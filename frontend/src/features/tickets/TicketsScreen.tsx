@@ -2,10 +2,10 @@ import { useNavigate } from '@tanstack/react-router';
 import type { RecordRow, TicketKind } from '@/bridge/contract';
 import type { Catalogue, Language } from '@/lib/i18n';
 import type { RecordQuery } from '@/lib/recordQuery';
-import { HandoverNotes } from '@/ui/HandoverNotes';
-import { namedColumns, type RecordColumn } from '@/ui/records/columns';
-import type { Listing, ListWords } from '@/ui/records/listing';
-import { RecordsScreen } from '@/ui/records/RecordsScreen';
+import { HandoverNotes } from '@/entities/ticket/ShiftNotes';
+import { namedColumns, type RecordColumn } from '@/records/list/columns';
+import type { Listing, ListWords } from '@/records/list/listDefinition';
+import { RecordsScreen } from '@/records/list/RecordsScreen';
 
 interface TicketsScreenProps {
   query: RecordQuery;

@@ -1,7 +1,7 @@
 import { IconBookmark, IconInbox, IconShoppingBag, IconTicket } from '@tabler/icons-react';
 import { readTicketQuery, ticketParams } from '@/lib/ticketQuery';
 import { useLanguage } from '@/state/language';
-import type { Feature, ScreenProps } from '@/ui/feature';
+import type { Feature, ScreenProps } from '@/records/feature';
 import { TicketsScreen } from './TicketsScreen';
 
 const ticketsWords = { en: 'Tickets', de: 'Tickets' };

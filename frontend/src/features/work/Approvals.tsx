@@ -3,10 +3,10 @@ import { useState } from 'react';
 import type { AskedOf } from '@/bridge/contract.requests';
 import { queries } from '@/bridge/queries';
 import { useLanguage, useText } from '@/state/language';
-import { Ago } from '@/ui/Ago';
-import { briefWords } from '@/ui/approval/brief';
-import { Vote } from '@/ui/approval/Vote';
-import { RecordLink } from '@/ui/links';
+import { Ago } from '@/ui/RelativeTime';
+import { briefWords } from '@/records/approval/changeSummary';
+import { Vote } from '@/records/approval/Vote';
+import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import classes from './work.module.css';
 

@@ -5,7 +5,7 @@ import { dayMeant } from '@/lib/dateOnly';
 import { relativeDay } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
-import { RecordLink } from '@/ui/links';
+import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import classes from './work.module.css';
 

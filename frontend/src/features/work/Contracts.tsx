@@ -8,7 +8,7 @@ import { siteZone } from '@/lib/zone';
 import { showRecord } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
-import { RecordLink } from '@/ui/links';
+import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import classes from './work.module.css';
 

@@ -2,8 +2,8 @@ import { IconAt } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
-import { Ago } from '@/ui/Ago';
-import { numberOf, RecordLink } from '@/ui/links';
+import { Ago } from '@/ui/RelativeTime';
+import { numberOf, RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import classes from './work.module.css';
 

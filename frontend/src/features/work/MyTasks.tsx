@@ -7,11 +7,11 @@ import type { StandingView } from '@/lib/recordQuery';
 import { parseInstant } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useText } from '@/state/language';
-import { Ago } from '@/ui/Ago';
-import { RecordLink } from '@/ui/links';
+import { Ago } from '@/ui/RelativeTime';
+import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
-import { PendingDot } from '@/ui/Pending';
-import { tick } from '@/ui/record/Tasks';
+import { PendingDot } from '@/ui/PendingDot';
+import { tick } from '@/records/page/Tasks';
 import classes from './work.module.css';
 
 const shownMax = 12;

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { dateOrTime } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
-import { numberOf, RecordLink } from '@/ui/links';
+import { numberOf, RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import classes from './work.module.css';
 

@@ -1,8 +1,8 @@
 import { IconBriefcase } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
-import type { Feature } from '@/ui/feature';
-import { PlaceCount } from '@/ui/PlaceCount';
+import type { Feature } from '@/records/feature';
+import { PlaceCount } from '@/ui/NavCount';
 import { WorkScreen } from './WorkScreen';
 
 export const work: Feature = {

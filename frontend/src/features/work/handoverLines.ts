@@ -1,7 +1,7 @@
 import type { AttentionTicket, ShiftAttention } from '@/bridge/contract.together';
 import type { Catalogue } from '@/lib/i18n';
 import { exactTime } from '@/lib/time';
-import { numberOf } from '@/ui/links';
+import { numberOf } from '@/records/links';
 
 /** A line of Markdown for each ticket, with dates, since the note may be read on another day. Numbers become links there. */
 export function handoverLines(t: Catalogue, language: string, shift: ShiftAttention, now: Date): string {

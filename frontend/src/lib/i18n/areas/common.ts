@@ -1,7 +1,7 @@
 import { anzahl, area, count } from '../area';
 import { faults } from './faults';
-import { germanSentence, germanWord } from './sentences';
-import { englishWord } from './starterWords';
+import { germanSentence, germanWord } from './serverMessages';
+import { englishWord } from './starterTerms';
 
 export const common = area(
   {

@@ -1,6 +1,6 @@
 import { anzahl, area, count } from '../area';
 import { germanImportReason } from './importReasons';
-import { germanSentence } from './sentences';
+import { germanSentence } from './serverMessages';
 
 export const exchange = area(
   {

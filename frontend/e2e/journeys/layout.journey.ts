@@ -1,0 +1,33 @@
+import { violations } from '../support/accessibility';
+import { outOfReach, walk } from '../support/navigation';
+import { expect, journey } from '../support/world';
+
+/** A window of 1280 at 200 %, the smallest laptop, and the largest screen. */
+const sizes = [
+  { width: 640, height: 400 },
+  { width: 2560, height: 1440 },
+  { width: 1024, height: 768 },
+];
+
+// German has the longer words.
+journey(
+  'every screen of the sample organisation fits every window, and violates nothing of WCAG',
+  async ({ world }) => {
+    journey.setTimeout(600_000);
+    const site = await world.site('A', { tickets: 200 });
+    await site.page.close();
+    const { page } = await world.open(site.device, { locale: 'de-DE' });
+    const found: string[] = [];
+    const walked: string[] = [];
+    for await (const screen of walk(page)) {
+      walked.push(screen);
+      for (const size of sizes) {
+        await page.setViewportSize(size);
+        found.push(...(await outOfReach(page)).map((what) => `${screen} at ${String(size.width)}: ${what}`));
+      }
+      found.push(...(await violations(page, walked.length === 1)).map((line) => `${screen}: ${line}`));
+    }
+    expect(walked).toEqual(expect.arrayContaining(['/tickets/ID', '/changes/schedule', '/figures/portfolio']));
+    expect(found).toEqual([]);
+  },
+);

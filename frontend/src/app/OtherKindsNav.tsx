@@ -1,0 +1,49 @@
+import { UnstyledButton } from '@mantine/core';
+import { IconChevronDown, IconChevronRight, IconFolders } from '@tabler/icons-react';
+import { useRouterState } from '@tanstack/react-router';
+import { useState } from 'react';
+import { readStored, writeStored } from '@/lib/storage';
+import { useText } from '@/state/language';
+import { useAllKinds } from '@/records/kinds';
+import classes from './frame.module.css';
+import { PlaceLink } from './NavItem';
+
+const storedPlace = 'sidebar-others';
+
+/** The kinds without a place of their own, under one heading, so that the sidebar stays short. */
+export function OtherPlaces({ folded }: { folded: boolean }) {
+  const t = useText();
+  const kinds = useAllKinds().filter((kind) => kind.plain || kind.amongOthers === true);
+  const path = useRouterState({ select: (state) => state.location.pathname });
+  const among = kinds.some((kind) => path === kind.list.to || path.startsWith(`${kind.list.to}/`));
+  const [chosen, setChosen] = useState(() => readStored(storedPlace) === 'open');
+  if (kinds.length === 0) return null;
+  const open = chosen || among;
+  const Arrow = open ? IconChevronDown : IconChevronRight;
+  return (
+    <>
+      <UnstyledButton
+        className={classes.place ?? ''}
+        aria-expanded={open}
+        onClick={() => {
+          setChosen(!chosen);
+          writeStored(storedPlace, chosen ? null : 'open');
+        }}
+        {...(folded ? { 'aria-label': t.record.others, title: t.record.others } : {})}
+      >
+        <IconFolders size={18} stroke={1.5} aria-hidden />
+        {!folded && <span className="ellipsis">{t.record.others}</span>}
+        {!folded && <Arrow size={14} stroke={1.5} className={classes.arrow} aria-hidden />}
+      </UnstyledButton>
+      {open && (
+        <ul className={folded ? undefined : classes.within}>
+          {kinds.map((kind) => (
+            <li key={kind.kind}>
+              <PlaceLink place={{ ...kind.list, label: kind.many, icon: kind.icon }} folded={folded} />
+            </li>
+          ))}
+        </ul>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,92 @@
+import { Button, Group } from '@mantine/core';
+import { IconCircleX } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import { useNavigate } from '@tanstack/react-router';
+import { connectionQueries } from '@/bridge/connections';
+import type { Described } from '@/bridge/described';
+import { newId } from '@/lib/ids';
+import { exactTime } from '@/lib/time';
+import { readDraft, writeDraft } from '@/state/drafts';
+import { useLanguage, useText } from '@/state/language';
+import { Ago } from '@/ui/RelativeTime';
+import shared from '@/ui/area.module.css';
+import { mayCreate, useKind } from '@/records/kinds';
+import { RecordLink } from '@/records/links';
+import { Mark } from '@/ui/badges';
+import { Section } from '@/ui/page';
+import { MorePart, usePart } from '@/ui/ShowMore';
+
+/** The mails and calls of a connection, or about a record. */
+export function Traffic({ record }: { record: { id: string } }) {
+  const t = useText();
+  const language = useLanguage();
+  const words = t.connections;
+  const part = usePart(useQuery(connectionQueries.traffic(record.id)).data?.lines ?? [], 5);
+  if (part.all === 0) return null;
+  return (
+    <Section title={words.mails}>
+      <ul className={shared.lines}>
+        {part.shown.map((line) => (
+          <li key={line.record.id}>
+            <div className={shared.wide}>
+              {line.record.kind === 'mail' ? (
+                <RecordLink record={line.record}>{words.from(line.who || '?')}</RecordLink>
+              ) : line.who === '' ? (
+                'Webhook'
+              ) : (
+                words.to(line.who)
+              )}
+              {line.about !== undefined && line.about.id !== record.id && (
+                <>
+                  {' '}
+                  · <RecordLink record={line.about} />
+                </>
+              )}
+              <div className="muted">
+                {[
+                  t.errors.said('', line.answer ?? ''),
+                  line.nextTry !== undefined && words.nextTry(exactTime(new Date(line.nextTry), language)),
+                ]
+                  .filter(Boolean)
+                  .join(' · ')}
+              </div>
+            </div>
+            {line.bad ? (
+              <Mark tone="bad" icon={IconCircleX} label={t.common.word(line.outcome)} />
+            ) : (
+              <span>{t.common.word(line.outcome)}</span>
+            )}
+            <span className="muted">
+              <Ago at={line.at} />
+            </span>
+          </li>
+        ))}
+      </ul>
+      <MorePart part={part} />
+    </Section>
+  );
+}
+
+export function Invitation({ line: { record, start, end } }: { line: Described<'TrafficLine'> }) {
+  const t = useText();
+  const language = useLanguage();
+  const navigate = useNavigate();
+  const change = useKind('change');
+  if (start === undefined) return null;
+  const plan = () => {
+    // A change that is half typed is not written over.
+    if (readDraft('new-change') == null)
+      writeDraft('new-change', { id: newId(), values: { title: record.title, start, end }, names: {} });
+    void navigate({ to: change.form?.to ?? '' });
+  };
+  return (
+    <Group gap="sm">
+      {t.connections.invitation(exactTime(new Date(start), language))}
+      {mayCreate(change) && (
+        <Button size="compact-sm" variant="default" onClick={plan}>
+          {t.connections.asChange}
+        </Button>
+      )}
+    </Group>
+  );
+}

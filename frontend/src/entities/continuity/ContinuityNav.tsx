@@ -1,0 +1,23 @@
+import { useText } from '@/state/language';
+import { AreaPage, type AreaPageProps, AreaWays } from '@/ui/area';
+
+const ways = [
+  ['overview', '/continuity'],
+  ['status', '/continuity/status'],
+  ['plans', '/continuity/plans'],
+  ['events', '/continuity/events'],
+  ['majors', '/continuity/majors'],
+  ['analyses', '/continuity/analyses'],
+  ['contacts', '/continuity/contacts'],
+  ['pack', '/continuity/pack'],
+  ['cutOff', '/continuity/cut-off'],
+] as const;
+
+export function Ways() {
+  const t = useText();
+  return (
+    <AreaWays label={t.continuity.title} ways={ways.map(([name, to]) => ({ to, label: t.continuity.ways[name] }))} />
+  );
+}
+
+export const ContinuityPage = (props: AreaPageProps) => <AreaPage {...props} ways={<Ways />} />;

@@ -1,0 +1,66 @@
+import { Button } from '@mantine/core';
+import { IconClock } from '@tabler/icons-react';
+import { continuityApi } from '@/bridge/continuity';
+import type { Described } from '@/bridge/described';
+import { clockTime, dayText, minutesText } from '@/lib/time';
+import { useNow } from '@/state/clock';
+import { useLanguage, useText } from '@/state/language';
+import { mayCreate, useKind } from '@/records/kinds';
+import { numberOf, RecordLink } from '@/records/links';
+import { Mark } from '@/ui/badges';
+import classes from '@/ui/area.module.css';
+import { useOpening } from './useCreateAndOpen';
+
+type OpenMajor = Described<'OpenMajor'>;
+
+/** What a major incident waits for, if anything. */
+export function MajorDue({ of: { updateDue, reviewDue } }: { of: OpenMajor }) {
+  const t = useText();
+  const language = useLanguage();
+  const now = useNow();
+  const due = new Date(updateDue ?? reviewDue ?? now);
+  const over = minutesPast(due, now);
+  const tone = over >= 0 ? 'bad' : 'idle';
+  if (reviewDue !== undefined)
+    return <Mark tone={tone} icon={IconClock} label={t.majors.reviewDue(dayText(due, language))} />;
+  if (updateDue === undefined) return null;
+  return (
+    <Mark
+      tone={tone}
+      icon={IconClock}
+      label={over >= 0 ? t.majors.overdue(minutesText(over)) : t.majors.updateDue(clockTime(due, now, language))}
+    />
+  );
+}
+
+/** Rounded, because the screen's own clock is up to 20 seconds behind. */
+export const minutesPast = (due: Date, now: Date): number => Math.round((now.getTime() - due.getTime()) / 60_000);
+
+export function MajorLines({ majors }: { majors: readonly OpenMajor[] }) {
+  const t = useText();
+  return majors.map((one) => (
+    <li key={one.major.id}>
+      <span className="num muted">{numberOf(one.major)}</span>
+      <RecordLink record={one.major} className={classes.wide ?? ''} />
+      {one.reviewDue === undefined && <span className="muted">{t.common.word(one.major.statusLabel ?? '')}</span>}
+      <MajorDue of={one} />
+    </li>
+  ));
+}
+
+export function ProposeButton({ incident }: { incident: string }) {
+  const t = useText();
+  const propose = useOpening(() => continuityApi.proposeMajor(incident));
+  if (!mayCreate(useKind('major_incident'))) return null;
+  return (
+    <Button
+      size="compact-sm"
+      variant="default"
+      onClick={() => {
+        propose();
+      }}
+    >
+      {t.majors.propose}
+    </Button>
+  );
+}

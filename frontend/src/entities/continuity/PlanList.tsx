@@ -1,0 +1,69 @@
+import { Group } from '@mantine/core';
+import { IconAlertTriangle } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import { continuityQueries } from '@/bridge/continuity';
+import type { Described } from '@/bridge/described';
+import { dayText, minutesText } from '@/lib/time';
+import { useNow } from '@/state/clock';
+import { useLanguage, useText } from '@/state/language';
+import { RecordLink } from '@/records/links';
+import { Mark } from '@/ui/badges';
+import { Empty, Loaded } from '@/ui/states';
+import classes from '@/ui/area.module.css';
+import { StartButtons } from './StartButtons';
+
+/** The plans that can be started, with how far each can be trusted. */
+export function PlanList({ here = false, major }: { /** only those for this site */ here?: boolean; major?: string }) {
+  const t = useText();
+  const query = useQuery(continuityQueries.readiness());
+  const plans = (query.data?.plans ?? []).filter((one) => one.here || !here);
+  return (
+    <Loaded query={query} lines={2}>
+      {() =>
+        plans.length === 0 ? (
+          <Empty compact title={t.continuity.noPlans} hint={t.continuity.noPlansHint} />
+        ) : (
+          <ul className={classes.lines}>
+            {plans.map((one) => (
+              <li key={one.plan.id}>
+                <div className={classes.wide}>
+                  <RecordLink record={one.plan} />
+                  <Trust one={one} />
+                </div>
+                {one.steps > 0 && <StartButtons plan={one.plan.id} major={major} />}
+              </li>
+            ))}
+          </ul>
+        )
+      }
+    </Loaded>
+  );
+}
+
+function Trust({ one }: { one: Described<'PlanReadiness'> }) {
+  const t = useText();
+  const language = useLanguage();
+  const now = useNow();
+  const due =
+    one.due !== undefined && one.exercised !== undefined && t.continuity.due(dayText(new Date(one.due), language));
+  const overdue = one.due !== undefined && new Date(one.due) < now;
+  const facts = [
+    t.common.word(one.plan.statusLabel ?? ''),
+    one.site?.title,
+    t.continuity.takes(minutesText(one.recovery)),
+    one.exercised !== undefined && t.continuity.exercised(dayText(new Date(one.exercised), language)),
+    !overdue && due,
+  ];
+  const doubts = [
+    one.exercised === undefined && t.continuity.never,
+    overdue && due,
+    one.rto > 0 && one.recovery > one.rto && t.continuity.over(minutesText(one.recovery - one.rto)),
+    one.findings > 0 && t.continuity.findings(one.findings),
+  ].filter(Boolean);
+  return (
+    <Group gap="0 12px">
+      <span className="muted">{facts.filter(Boolean).join(' · ')}</span>
+      {doubts.length > 0 && <Mark tone="risk" icon={IconAlertTriangle} label={doubts.join(' · ')} wrap />}
+    </Group>
+  );
+}

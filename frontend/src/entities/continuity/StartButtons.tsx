@@ -1,0 +1,52 @@
+import { Button, Group, Kbd } from '@mantine/core';
+import type { Occasion } from '@/bridge/continuity';
+import { continuityApi } from '@/bridge/continuity';
+import { useText } from '@/state/language';
+import { useShortcuts } from '@/state/shortcuts';
+import { useKind } from '@/records/kinds';
+import { useOpening } from './useCreateAndOpen';
+
+const occasions = [
+  { occasion: 'exercise', key: 'x' },
+  { occasion: 'real', key: '!' },
+] as const;
+
+interface StartProps {
+  plan: string;
+  /** the major incident that it is for, which is no exercise */
+  major?: string | undefined;
+  keyboard?: boolean;
+}
+
+/** Starts a plan without a question: an event that was a mistake is called off. */
+export function StartButtons({ plan, major, keyboard = false }: StartProps) {
+  const t = useText();
+  const start = useOpening((occasion: Occasion) => continuityApi.start(plan, { occasion, major }));
+  const may = useKind('continuity_event').detail?.may.create === true;
+  const offered = occasions
+    .filter(({ occasion }) => may && (major === undefined || occasion === 'real'))
+    .map(({ occasion, key }) => ({
+      occasion,
+      keys: key,
+      label: t.continuity.start[occasion],
+      group: 'ticket' as const,
+      run: () => {
+        start(occasion);
+      },
+    }));
+  useShortcuts(keyboard ? offered : []);
+  return (
+    <Group gap="xs">
+      {offered.map((one) => (
+        <Button
+          key={one.occasion}
+          variant={one.occasion === 'real' ? 'filled' : 'default'}
+          rightSection={keyboard && <Kbd aria-hidden>{one.keys}</Kbd>}
+          onClick={one.run}
+        >
+          {one.label}
+        </Button>
+      ))}
+    </Group>
+  );
+}

@@ -1,0 +1,69 @@
+import { Checkbox } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import { queries } from '@/bridge/queries';
+import { useText } from '@/state/language';
+import { RecordLink } from '@/records/links';
+import { Section } from '@/ui/page';
+import { Empty } from '@/ui/states';
+import classes from './handover.module.css';
+import { HandOverButton } from './HandoverButton';
+import { Receipts } from './Receipts';
+
+/** What a person has in their hands, to be ticked off when they leave and taken back in one step. */
+export function Holdings({ person }: { person: { id: string; title: string } }) {
+  const t = useText();
+  const [ticked, setTicked] = useState<readonly string[]>([]);
+  const request = {
+    view: 'all',
+    filter: [`user:${person.id}`, 'status:in_use', 'status:in_repair', 'status:ordered', 'status:in_stock'],
+    sort: 'title',
+    fields: ['class', 'asset_tag'],
+  };
+  const { data } = useQuery(queries.recordPage(['asset'], request, 0, 200));
+  if (data === undefined) return null;
+  const devices = data.rows.filter((row) => ticked.includes(row.id));
+  return (
+    <>
+      <Section
+        title={t.stock.holds}
+        hint={data.total === 0 ? undefined : t.stock.holdsHint}
+        action={
+          data.total === 0 ? undefined : (
+            <HandOverButton
+              direction="back"
+              devices={devices}
+              person={person}
+              label={t.stock.takeAllBack}
+              disabled={devices.length === 0}
+            />
+          )
+        }
+      >
+        {data.rows.length === 0 ? (
+          <Empty compact title={t.stock.holdsNothing} />
+        ) : (
+          <ul className={classes.lines} aria-label={t.stock.holds}>
+            {data.rows.map((row) => (
+              <li key={row.id}>
+                <Checkbox
+                  size="sm"
+                  aria-label={row.title}
+                  checked={ticked.includes(row.id)}
+                  onChange={(event) => {
+                    const on = event.currentTarget.checked;
+                    setTicked((before) => (on ? [...before, row.id] : before.filter((id) => id !== row.id)));
+                  }}
+                />
+                <RecordLink record={row} className={classes.what ?? ''} />
+                <span className="muted">{t.common.word(row.words['class'] ?? '')}</span>
+                <span className="muted num">{row.words['asset_tag']}</span>
+              </li>
+            ))}
+          </ul>
+        )}
+      </Section>
+      <Receipts filter={`person:${person.id}`} />
+    </>
+  );
+}

@@ -1,0 +1,115 @@
+import { Button, Group, TextInput } from '@mantine/core';
+import { useQueryClient } from '@tanstack/react-query';
+import { useRef, useState } from 'react';
+import { api } from '@/bridge/api';
+import { newId } from '@/lib/ids';
+import { storedDay } from '@/lib/dateOnly';
+import { useText } from '@/state/language';
+import { toast, toastError } from '@/state/toasts';
+import { attachFile } from '@/state/uploads';
+import { DateInput } from '@/ui/inputs/DateInput';
+import { RefInput } from '@/records/fields/RefInput';
+import { type Pad, SignaturePad } from '@/ui/inputs/SignaturePad';
+import classes from './handover.module.css';
+import { useReceiptPaper } from './useReceiptPdf';
+
+export interface Handed {
+  direction: 'out' | 'back';
+  devices: readonly { id: string; title: string }[];
+  /** who has them, or gets them; null: still to be chosen */
+  person: { id: string; title: string } | null;
+}
+
+/** Says who gets which devices or gives them back, and has it signed. */
+export function HandOverForm({ direction, devices, person, close }: Handed & { close: () => void }) {
+  const t = useText();
+  const client = useQueryClient();
+  const savePaper = useReceiptPaper();
+  const pad = useRef<Pad>(null);
+  const [id] = useState(newId);
+  const [who, setWho] = useState(person);
+  const [until, setUntil] = useState('');
+  const [location, setLocation] = useState('');
+  const [busy, setBusy] = useState(false);
+  const out = direction === 'out';
+
+  const hand = async () => {
+    if (who === null) return;
+    setBusy(true);
+    try {
+      const receipt = await api.handOver({
+        id,
+        direction,
+        person: who.id,
+        devices: devices.map((device) => device.id),
+        ...(until === '' ? {} : { until: storedDay(until) }),
+        ...(location.trim() === '' ? {} : { location: location.trim() }),
+      });
+      const drawn = await pad.current?.picture();
+      if (drawn !== undefined) {
+        const file = new File([drawn], `${t.stock.signedAs} ${who.title}.png`, { type: 'image/png' });
+        await attachFile(client, id, file, file.name, { signer: who.title, signed: receipt.title });
+      }
+      await client.invalidateQueries();
+      toast({
+        tone: 'good',
+        sentence: `${out ? t.stock.handedOut : t.stock.takenBack}: ${receipt.title}`,
+        action: { label: t.stock.sheet, run: () => void savePaper(receipt) },
+      });
+      close();
+    } catch (error) {
+      toastError(error);
+      setBusy(false);
+    }
+  };
+
+  return (
+    <form
+      className={classes.form}
+      onSubmit={(event) => {
+        event.preventDefault();
+        void hand();
+      }}
+    >
+      {devices.length > 1 && (
+        <ul className={classes.names}>
+          {devices.map((device) => (
+            <li key={device.id}>{device.title}</li>
+          ))}
+        </ul>
+      )}
+      <RefInput
+        label={out ? t.stock.to : t.stock.from}
+        target="person"
+        required
+        value={who?.id ?? null}
+        display={who?.title ?? ''}
+        onChange={(chosen, title) => {
+          setWho(chosen === null ? null : { id: chosen, title: title ?? '' });
+        }}
+      />
+      {out ? (
+        <DateInput label={t.stock.until} description={t.stock.untilHint} value={until} onChange={setUntil} />
+      ) : (
+        <TextInput
+          label={t.stock.whereTo}
+          value={location}
+          maxLength={200}
+          onChange={(event) => {
+            setLocation(event.currentTarget.value);
+          }}
+        />
+      )}
+      <SignaturePad ref={pad} label={t.stock.signHere} />
+      <span className="faint">{t.stock.signHint}</span>
+      <Group justify="space-between">
+        <Button variant="default" onClick={() => pad.current?.clear()}>
+          {t.stock.clear}
+        </Button>
+        <Button type="submit" loading={busy} disabled={who === null}>
+          {out ? t.stock.handOut.replace(/\s?…$/, '') : t.stock.takeBack.replace(/\s?…$/, '')}
+        </Button>
+      </Group>
+    </form>
+  );
+}

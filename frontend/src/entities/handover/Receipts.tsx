@@ -1,0 +1,38 @@
+import { Button } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
+import { queries } from '@/bridge/queries';
+import { useText } from '@/state/language';
+import { Ago } from '@/ui/RelativeTime';
+import { RecordLink } from '@/records/links';
+import { Section } from '@/ui/page';
+import classes from './handover.module.css';
+import { useReceiptPaper } from './useReceiptPdf';
+
+const shownMax = 8;
+
+/** What was handed out and given back, the newest first, each with its sheet; nothing where there is none. */
+export function Receipts({ filter }: { filter: string }) {
+  const t = useText();
+  const savePaper = useReceiptPaper();
+  const request = { filter: [filter], sort: '-createdAt', fields: ['direction', 'person'] };
+  const { data } = useQuery(queries.recordPage(['receipt'], request, 0, shownMax));
+  if (data === undefined || data.rows.length === 0) return null;
+  return (
+    <Section title={t.stock.receipts}>
+      <ul className={classes.lines} aria-label={t.stock.receipts}>
+        {data.rows.map((row) => (
+          <li key={row.id}>
+            <span className={classes.what}>
+              {t.common.word(row.words['direction'] ?? '')}: {row.words['person']}
+            </span>
+            <RecordLink record={row} className="muted ellipsis" />
+            <Ago at={row.createdAt} className="muted" />
+            <Button variant="subtle" size="compact-xs" onClick={() => void savePaper(row)}>
+              {t.stock.sheet}
+            </Button>
+          </li>
+        ))}
+      </ul>
+    </Section>
+  );
+}

@@ -1,0 +1,48 @@
+import { Button, Stack } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
+import { figureQueries } from '@/bridge/figures';
+import { fieldLabel } from '@/lib/i18n';
+import { namedDay } from '@/lib/time';
+import { useLanguage, useText } from '@/state/language';
+import type { SectionProps } from '@/records/feature';
+import { Section } from '@/ui/page';
+import { FigureTable } from './MetricTable';
+
+/** The prices or shares of a record over time, with the way to turn the newest change into a correction. */
+export function BillingHistory({ record, edits }: SectionProps) {
+  const t = useText();
+  const words = t.figures.billing;
+  const language = useLanguage();
+  const inputs = useQuery(figureQueries.billingHistory(record.id, language)).data?.inputs ?? [];
+  const dated = inputs.filter(({ versions }) => versions.some(({ from }) => from !== ''));
+  if (dated.length === 0) return null;
+  return (
+    <Section title={words.title}>
+      {dated.map(({ field, versions }) => {
+        const date = record.fields.find(({ name }) => name === field);
+        const label = fieldLabel(t, field, field);
+        const previous = versions.at(-2);
+        const correct = () =>
+          edits.save('edit', [{ op: 'set', field, value: previous?.value ?? null, seen: date?.seen ?? [] }]);
+        return (
+          <Stack key={field} gap="xs">
+            <FigureTable
+              label={label}
+              columns={[{ label }, { label: t.figures.value }]}
+              rows={versions.map(({ from, text }) => ({
+                key: from,
+                cells: [from === '' ? words.beginning : namedDay(from, language), text],
+              }))}
+            />
+            <p className="muted">{words.hint(label)}</p>
+            {previous !== undefined && date?.readOnly !== true && (
+              <Button size="compact-sm" variant="default" w="fit-content" onClick={() => void correct()}>
+                {words.correct}
+              </Button>
+            )}
+          </Stack>
+        );
+      })}
+    </Section>
+  );
+}

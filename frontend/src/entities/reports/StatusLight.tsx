@@ -1,0 +1,14 @@
+import { IconAlertTriangle, IconCheck, IconCircleX, IconMinus } from '@tabler/icons-react';
+import { Mark } from '@/ui/badges';
+
+const lights = {
+  green: { tone: 'good', icon: IconCheck },
+  amber: { tone: 'risk', icon: IconAlertTriangle },
+  red: { tone: 'bad', icon: IconCircleX },
+  none: { tone: 'idle', icon: IconMinus },
+} as const;
+
+/** Whether something holds: by colour, sign and word. */
+export function Light({ is, label }: { is: keyof typeof lights; label: string }) {
+  return <Mark {...lights[is]} label={label} />;
+}

@@ -1,0 +1,54 @@
+import { Button } from '@mantine/core';
+import { useMutation, useQuery } from '@tanstack/react-query';
+import { useNavigate } from '@tanstack/react-router';
+import { api } from '@/bridge/api';
+import type { Value } from '@/bridge/contract';
+import type { Described } from '@/bridge/described';
+import { figureQueries } from '@/bridge/figures';
+import { useLanguage, useText } from '@/state/language';
+import { toastError } from '@/state/toasts';
+import shared from '@/ui/area.module.css';
+import { mayCreate, useKind, usePathOf } from '@/records/kinds';
+import classes from './reports.module.css';
+
+/** Records that the program suggests, each with its reason. */
+export function Proposed({ kind, route }: { kind: string; route: Parameters<typeof figureQueries.proposals>[0] }) {
+  const t = useText();
+  const language = useLanguage();
+  const navigate = useNavigate();
+  const pathOf = usePathOf();
+  const may = mayCreate(useKind(kind));
+  const proposals = useQuery(figureQueries.proposals(route, language)).data?.proposals ?? [];
+  const taking = useMutation({
+    mutationFn: ({ id, fields }: Described<'Proposal'>) =>
+      api.create(kind, { id, fields: fields as Record<string, Value> }),
+    onSuccess: (made) => navigate({ to: pathOf(made) }),
+    onError: toastError,
+  });
+  if (proposals.length === 0 || !may) return null;
+  return (
+    <details className={classes.proposed} open>
+      <summary>{t.figures.proposals(proposals.length)}</summary>
+      <ul className={shared.lines}>
+        {proposals.map((one) => (
+          <li key={one.id}>
+            <div className={shared.wide}>
+              {one.title}
+              <div className="muted">{one.reason}</div>
+            </div>
+            <Button
+              size="compact-sm"
+              variant="default"
+              aria-label={`${t.figures.takeUp}: ${one.title}`}
+              onClick={() => {
+                taking.mutate(one);
+              }}
+            >
+              {t.figures.takeUp}
+            </Button>
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}

@@ -1,0 +1,64 @@
+import { useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
+import type { ReactNode } from 'react';
+import type { Row } from '@/bridge/contract';
+import { queries } from '@/bridge/queries';
+import type { TicketFilters } from '@/lib/ticketQuery';
+import { useText } from '@/state/language';
+import { rememberNeighbours } from '@/state/listMemory';
+import { Section } from '@/ui/page';
+import { Empty, Loaded } from '@/ui/states';
+import { TicketLines } from './TicketLines';
+
+const shownMax = 8;
+
+interface TicketsOfProps {
+  title: string;
+  nothing: string;
+  view: 'open' | 'all';
+  filter: TicketFilters;
+  /** what else can be done here */
+  beside?: ReactNode;
+  /** tickets that belong here by a link, which the filter does not find */
+  linked?: readonly Row[];
+}
+
+/** The newest tickets of a filter, and the way to all of them. */
+export function TicketsOf({ title, nothing, view, filter, beside, linked = [] }: TicketsOfProps) {
+  const t = useText();
+  const request = { view, sort: '-changedAt', ...filter };
+  const tickets = useQuery(queries.ticketPage(request, 0, shownMax));
+  const total = tickets.data?.total ?? 0;
+  return (
+    <Section
+      title={title}
+      hint={total + linked.length === 0 ? undefined : total + linked.length}
+      action={
+        <>
+          {total > shownMax && (
+            <Link to="/tickets" search={{ ...(view === 'all' ? { view } : {}), ...filter }}>
+              {t.tickets.work.seeAll(total)}
+            </Link>
+          )}{' '}
+          {beside}
+        </>
+      }
+    >
+      <Loaded query={tickets} lines={3}>
+        {({ rows }) =>
+          rows.length + linked.length === 0 ? (
+            <Empty compact title={nothing} />
+          ) : (
+            <TicketLines
+              rows={[...rows, ...linked]}
+              label={title}
+              onOpen={() => {
+                rememberNeighbours({ ids: rows.map((row) => row.id), first: 0, total, request });
+              }}
+            />
+          )
+        }
+      </Loaded>
+    </Section>
+  );
+}

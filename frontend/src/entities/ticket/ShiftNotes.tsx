@@ -1,0 +1,43 @@
+import { Button } from '@mantine/core';
+import { IconArrowsExchange } from '@tabler/icons-react';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { queries } from '@/bridge/queries';
+import { saveEdit } from '@/state/edits';
+import { useText } from '@/state/language';
+import { useMyself } from '@/state/queries';
+import { toast } from '@/state/toasts';
+import { Ago } from '@/ui/RelativeTime';
+import classes from './ShiftNotes.module.css';
+import { Html } from '@/records/Html';
+import { PendingDot } from '@/ui/PendingDot';
+
+/** What the last shift left, on top of everything until somebody has taken over; nothing where there is nothing. */
+export function HandoverNotes() {
+  const t = useText();
+  const client = useQueryClient();
+  const me = useMyself();
+  const notes = useQuery(queries.handovers()).data?.notes ?? [];
+  const take = async (id: string) => {
+    if (me === null) return;
+    await client.fetchQuery(queries.detail(id)); // so that undoing knows how it was
+    const step = { op: 'transition', to: 'taken', from: 'waiting', with: { assignee: me.id } } as const;
+    if (await saveEdit(client, id, 'transition', [step])) toast({ tone: 'good', sentence: t.handover.taken });
+  };
+  return notes.map((note) => (
+    <section key={note.id} className={classes.note} aria-label={t.handover.from(note.by?.title ?? '')}>
+      <div className={classes.head}>
+        <IconArrowsExchange size={18} stroke={1.5} aria-hidden />
+        <b>{t.handover.from(note.by?.title ?? '')}</b>
+        {note.team !== undefined && <span className="muted">{note.team.title}</span>}
+        <span className="muted">
+          <Ago at={note.at} />
+        </span>
+        {note.pending && <PendingDot />}
+        <Button size="compact-sm" className={classes.take ?? ''} onClick={() => void take(note.id)}>
+          {t.handover.take}
+        </Button>
+      </div>
+      <Html html={note.html} />
+    </section>
+  ));
+}

@@ -1,0 +1,26 @@
+import type { SectionProps } from '@/records/feature';
+import { HandOverButton } from '@/entities/handover/HandoverButton';
+import { Receipts } from '@/entities/handover/Receipts';
+import classes from './asset.module.css';
+import { MarkedLabels } from './Labels';
+import { MergeButton } from './MergeButton';
+
+/** Gives a device to somebody, takes it back, and prints its label; below, what was signed for it. */
+export function Hands({ record }: SectionProps) {
+  const field = (name: string) => record.fields.find((one) => one.name === name);
+  const user = field('user');
+  const holder = typeof user?.value === 'string' ? { id: user.value, title: user.display ?? '' } : null;
+  const devices = [{ id: record.id, title: record.title }];
+  return (
+    <>
+      <div className={classes.actions}>
+        <HandOverButton direction={holder === null ? 'out' : 'back'} devices={devices} person={holder} />
+        {record.duplicateOf.map((other) => (
+          <MergeButton key={other.id} asset={record} into={other} />
+        ))}
+        <MarkedLabels meant={{ records: [record.id] }} count={1} />
+      </div>
+      <Receipts filter={`devices:${record.id}`} />
+    </>
+  );
+}

@@ -1,0 +1,50 @@
+import { useQuery } from '@tanstack/react-query';
+import { queries } from '@/bridge/queries';
+import { fieldLabel } from '@/lib/i18n';
+import { amountText } from '@/lib/money';
+import { useLanguage, useText } from '@/state/language';
+import type { SectionProps } from '@/records/feature';
+import { type Figure, Figures } from '@/entities/reports/MetricSummary';
+import { FigureTable } from '@/entities/reports/MetricTable';
+import { Section } from '@/ui/page';
+
+/** What an asset is still worth, and what each fiscal year writes off. Without a price it is nobody's question. */
+export function Worth({ record }: SectionProps) {
+  const t = useText();
+  const language = useLanguage();
+  const { data } = useQuery(queries.assetValue(record.id));
+  if (data === undefined || data.price === 0) return null;
+  const c = t.contracts;
+  const amount = (cents: number) => amountText(cents, language, data.currency);
+  if (data.lacking.length > 0)
+    return (
+      <Section title={c.worth}>
+        <p className="muted">{c.worthLacks(data.lacking.map((name) => fieldLabel(t, name, name)).join(', '))}</p>
+      </Section>
+    );
+  const figures: Figure[] = [
+    { label: data.left === undefined ? c.worthOf : c.worthLeft, value: amount(data.value) },
+    { label: c.price, value: amount(data.price), hint: c.writtenOver(data.months) },
+  ];
+  if (data.soldFor !== undefined) figures.push({ label: c.soldFor, value: amount(data.soldFor) });
+  if (data.gain !== undefined && data.gain !== 0)
+    figures.push({ label: data.gain > 0 ? c.gain : c.loss, value: amount(Math.abs(data.gain)), bad: data.gain < 0 });
+  return (
+    <Section title={c.worth}>
+      <Figures figures={figures} />
+      <FigureTable
+        label={c.worth}
+        columns={[
+          { label: c.year },
+          { label: c.before, figure: true },
+          { label: c.writtenOff, figure: true },
+          { label: c.after, figure: true },
+        ]}
+        rows={data.years.map((year) => ({
+          key: year.first,
+          cells: [year.year, amount(year.before), amount(year.writtenOff), amount(year.after)],
+        }))}
+      />
+    </Section>
+  );
+}

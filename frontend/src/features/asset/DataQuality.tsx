@@ -1,0 +1,105 @@
+import { Button } from '@mantine/core';
+import { IconCircleCheck } from '@tabler/icons-react';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
+import type { Change } from '@/bridge/contract';
+import type { Untidy } from '@/bridge/contract.stock';
+import { queries } from '@/bridge/queries';
+import { dayText } from '@/lib/time';
+import { dayMeant } from '@/lib/dateOnly';
+import { changeMany } from '@/state/bulk';
+import { useLanguage, useText } from '@/state/language';
+import { toast, toastError } from '@/state/toasts';
+import { HandOverButton } from '@/entities/handover/HandoverButton';
+import { RecordLink } from '@/records/links';
+import { Page, Section } from '@/ui/page';
+import { Empty, Loaded } from '@/ui/states';
+import { toastDone, useUndo } from '@/records/useUndo';
+import classes from './asset.module.css';
+import { MergeButton } from './MergeButton';
+
+/** The way from the list of assets to those that something is wrong with, where there are any. */
+export function ToTidy() {
+  const t = useText();
+  const { data } = useQuery(queries.untidy());
+  if (data === undefined || data.total === 0) return null;
+  return (
+    <Link to="/assets/tidy" className="muted">
+      {t.stock.tidyCount(data.total)}
+    </Link>
+  );
+}
+
+const kinds = ['duplicate', 'retired', 'left', 'warranty'] as const;
+
+/** What is wrong with assets, each with what puts it right. */
+export function TidyScreen() {
+  const t = useText();
+  const query = useQuery(queries.untidy());
+  return (
+    <Page title={t.stock.tidy} count={query.data?.total} narrow>
+      <Loaded query={query}>
+        {({ found }) =>
+          found.length === 0 ? (
+            <Empty icon={IconCircleCheck} title={t.stock.tidied} />
+          ) : (
+            kinds.map((kind) => {
+              const here = found.filter((one) => one.what === kind);
+              return here.length === 0 ? null : (
+                <Section key={kind} title={t.stock.untidy[kind]} hint={here.length}>
+                  <ul className={classes.untidy} aria-label={t.stock.untidy[kind]}>
+                    {here.map((one) => (
+                      <li key={one.asset.id}>
+                        <span className={classes.what}>
+                          <RecordLink record={one.asset} /> <span className="muted num">{one.asset.tag}</span>
+                        </span>
+                        {one.other !== null && <RecordLink record={one.other} className="muted" />}
+                        <Dates one={one} />
+                        <Fix one={one} />
+                      </li>
+                    ))}
+                  </ul>
+                </Section>
+              );
+            })
+          )
+        }
+      </Loaded>
+    </Page>
+  );
+}
+
+function Dates({ one: { bought, warranty } }: { one: Untidy }) {
+  const t = useText();
+  const language = useLanguage();
+  if (bought === undefined || warranty === undefined) return null;
+  const day = (at: string) => dayText(dayMeant(new Date(at)), language);
+  return <span className="muted">{t.stock.misdated(day(bought), day(warranty))}</span>;
+}
+
+const fixes: Record<'retired' | 'warranty', Change[]> = {
+  retired: [{ op: 'transition', to: 'in_stock', from: '', with: {} }],
+  warranty: [{ op: 'set', field: 'warranty_until', value: null, seen: [] }],
+};
+
+function Fix({ one: { what, asset, other } }: { one: Untidy }) {
+  const t = useText();
+  const client = useQueryClient();
+  const undo = useUndo();
+  if (what === 'duplicate') return other === null ? null : <MergeButton asset={asset} into={other} />;
+  if (what === 'left') return <HandOverButton direction="back" devices={[asset]} person={other} />;
+  const fix = async () => {
+    try {
+      const { reasons } = await changeMany(client, { records: [asset.id] }, { action: 'edit', changes: fixes[what] });
+      for (const { code, sentence } of reasons) toast({ tone: 'bad', sentence, code });
+      if (reasons.length === 0) toastDone(t, `${t.stock.done}: ${asset.title}`, undo);
+    } catch (error) {
+      toastError(error);
+    }
+  };
+  return (
+    <Button variant="default" size="compact-sm" onClick={() => void fix()}>
+      {what === 'retired' ? t.stock.backInStock : t.stock.noWarranty}
+    </Button>
+  );
+}

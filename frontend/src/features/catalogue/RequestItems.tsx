@@ -1,0 +1,237 @@
+import { Button, Checkbox, Group, Kbd, Radio, Stack, Textarea, TextInput } from '@mantine/core';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { Link, useNavigate } from '@tanstack/react-router';
+import { type SubmitEvent, useState } from 'react';
+import { api } from '@/bridge/api';
+import type { FormQuestion, RequestForm } from '@/bridge/contract.requests';
+import { keys } from '@/bridge/keys';
+import { queries } from '@/bridge/queries';
+import { newId } from '@/lib/ids';
+import { useDraft } from '@/state/drafts';
+import { useText } from '@/state/language';
+import { useMeta, useMyself } from '@/state/queries';
+import { useShortcuts } from '@/state/shortcuts';
+import { toast, toastError } from '@/state/toasts';
+import { FieldInput } from '@/records/fields/FieldInput';
+import { specOf } from '@/records/fields/spec';
+import { useSubmission } from '@/records/fields/useSubmission';
+import { Page } from '@/ui/page';
+import { Empty, Loaded } from '@/ui/states';
+import classes from './catalogue.module.css';
+
+/** What can be asked for with a service, each a way to its form. */
+export function RequestThis({ service }: { service: string }) {
+  const t = useText();
+  const forms = useQuery(queries.forms(service)).data;
+  if (forms === undefined) return null;
+  return (
+    <section className={classes.offers} aria-label={t.requests.ask}>
+      <strong>{t.requests.ask}</strong>
+      {forms.map((form) => (
+        <Link key={form.key} to="/catalogue/$id/request/$form" params={{ id: service, form: form.key }}>
+          {form.label}
+        </Link>
+      ))}
+      {forms.length === 0 && (
+        <Link to="/tickets/new" search={{ kind: 'request', service }}>
+          {t.requests.write}
+        </Link>
+      )}
+    </section>
+  );
+}
+
+/** The form with which something is asked for. */
+export function RequestScreen({ service, form }: { service: string; form: string }) {
+  const t = useText();
+  return (
+    <Loaded query={useQuery(queries.forms(service))} screen>
+      {(forms) => {
+        const chosen = forms.find((one) => one.key === form);
+        return chosen === undefined ? (
+          <Page title={t.requests.ask}>
+            <Empty title={t.requests.gone} hint={t.requests.goneHint} />
+          </Page>
+        ) : (
+          <Filling service={service} form={chosen} />
+        );
+      }}
+    </Loaded>
+  );
+}
+
+interface Draft {
+  id: string;
+  answers: Record<string, string>;
+  caller: { id: string; title: string } | null;
+}
+
+function isDraft(value: unknown): value is Draft {
+  return typeof value === 'object' && value !== null && 'id' in value && 'answers' in value && 'caller' in value;
+}
+
+function Filling({ service, form }: { service: string; form: RequestForm }) {
+  const t = useText();
+  const me = useMyself();
+  const meta = useMeta();
+  const client = useQueryClient();
+  const navigate = useNavigate();
+  const [draft, setDraft, drop] = useDraft<Draft>(
+    `ask-${service}-${form.key}`,
+    { id: '', answers: {}, caller: null },
+    isDraft,
+  );
+  const [tried, setTried] = useState(false);
+  const [busy, setBusy] = useState(false);
+  const check = useQuery(queries.formCheck(form.key, draft.answers)).data;
+  const caller = draft.caller ?? me;
+  const approvers = check?.approvers ?? form.approvers;
+  const back = () => void navigate({ to: '/catalogue/$id', params: { id: service } });
+  useShortcuts([{ keys: 'Escape', label: t.shortcuts.back, group: 'everywhere', run: back }]);
+  const keep = (part: Partial<Draft>) => {
+    setDraft({ ...draft, id: draft.id || newId(), ...part });
+  };
+  const submit = async () => {
+    setTried(true);
+    if (busy) return;
+    setBusy(true);
+    try {
+      const { wrong } = await api.checkForm(form.key, draft.answers);
+      const first = form.questions.find((one) => wrong[one.key] !== undefined);
+      if (first !== undefined) {
+        document.querySelector<HTMLElement>(`[data-question="${first.key}"] :is(input, textarea)`)?.focus();
+      } else {
+        const made = await api.requestForm(form.key, {
+          id: draft.id || newId(),
+          service,
+          caller: caller?.id ?? '',
+          answers: draft.answers,
+        });
+        drop();
+        void client.invalidateQueries({ queryKey: keys.tickets });
+        toast({ tone: 'good', sentence: t.requests.sent(made.title) });
+        await navigate({ to: '/tickets/$id', params: { id: made.id } });
+      }
+    } catch (error) {
+      toastError(error);
+    }
+    setBusy(false);
+  };
+  const { send, onKey } = useSubmission(submit);
+  const asked = form.questions.filter((one) => check?.asked.includes(one.key) === true);
+  return (
+    <Page title={form.label} narrow>
+      {/* Ctrl Enter works from every input inside. */}
+      {/* eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions */}
+      <form
+        className={classes.request}
+        noValidate
+        onKeyDown={onKey}
+        onSubmit={(event: SubmitEvent<HTMLFormElement>) => {
+          event.preventDefault();
+          send();
+        }}
+      >
+        {form.description !== undefined && <p className="muted">{form.description}</p>}
+        <FieldInput
+          spec={{ ...specOf(t, meta, 'request', { name: 'caller', label: '', type: 'ref' }), label: t.requests.caller }}
+          value={caller?.id ?? null}
+          display={caller?.title}
+          onChange={(id, title) => {
+            keep({ caller: typeof id === 'string' ? { id, title: title ?? '' } : null });
+          }}
+        />
+        {asked.map((question) => {
+          const wrong = check?.wrong[question.key];
+          const complaints = { ...t.requests.wrong, out_of_bounds: t.requests.bounds(question.min ?? 0, question.max) };
+          return (
+            <div key={question.key} data-question={question.key}>
+              <Question
+                question={question}
+                answer={draft.answers[question.key] ?? ''}
+                onAnswer={(answer) => {
+                  keep({ answers: { ...draft.answers, [question.key]: answer } });
+                }}
+                error={wrong !== undefined && (tried || wrong !== 'missing') ? complaints[wrong] : undefined}
+              />
+            </div>
+          );
+        })}
+        <div className={classes.cost} role="status">
+          <span>
+            {t.requests.cost}: <strong>{check?.price === '' ? t.requests.free : check?.price}</strong>
+          </span>
+          {approvers.length > 0 && (
+            <span className="muted">{t.requests.decides(approvers.map((one) => t.common.word(one)).join(', '))}</span>
+          )}
+        </div>
+        <Group gap={8}>
+          <Button type="submit" loading={busy}>
+            {t.requests.send}
+          </Button>
+          <Kbd>{t.ticket.sendKey}</Kbd>
+          <Button variant="subtle" color="gray" onClick={back}>
+            {t.common.back}
+          </Button>
+        </Group>
+      </form>
+    </Page>
+  );
+}
+
+interface QuestionProps {
+  question: FormQuestion;
+  answer: string;
+  onAnswer: (answer: string) => void;
+  error: string | undefined;
+}
+
+/** The label of a short answer may be longer than it. */
+const short = { input: { width: 180 } };
+
+const priced = (label: string, price: string | undefined) =>
+  price === undefined || price === '' ? label : `${label} (${price})`;
+
+function Question({ question, answer, onAnswer, error }: QuestionProps) {
+  const common = {
+    label: priced(question.label, question.price),
+    description: question.hint,
+    withAsterisk: question.required,
+    error,
+  };
+  const typed = (event: { currentTarget: { value: string } }) => {
+    onAnswer(event.currentTarget.value);
+  };
+  switch (question.type) {
+    case 'choice':
+      return (
+        <Radio.Group {...common} value={answer} onChange={onAnswer}>
+          <Stack gap={6} mt={6}>
+            {(question.choices ?? []).map((one) => (
+              <Radio key={one.key} value={one.key} label={priced(one.label, one.price)} />
+            ))}
+          </Stack>
+        </Radio.Group>
+      );
+    case 'flag':
+      return (
+        <Checkbox
+          label={common.label}
+          description={common.description}
+          error={error}
+          checked={answer === 'yes'}
+          onChange={(event) => {
+            onAnswer(event.currentTarget.checked ? 'yes' : '');
+          }}
+        />
+      );
+    case 'long':
+      return <Textarea {...common} autosize minRows={3} maxRows={16} value={answer} onChange={typed} />;
+    case 'date':
+      return <TextInput {...common} type="date" styles={short} value={answer} onChange={typed} />;
+    case 'number':
+      return <TextInput {...common} inputMode="numeric" styles={short} value={answer} onChange={typed} />;
+    case 'text':
+      return <TextInput {...common} value={answer} onChange={typed} />;
+  }
+}

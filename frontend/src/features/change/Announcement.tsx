@@ -1,0 +1,97 @@
+import { Button, CopyButton, Group, Stack, Textarea } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
+import { IconSpeakerphone } from '@tabler/icons-react';
+import { useMutation, useQuery } from '@tanstack/react-query';
+import { api } from '@/bridge/api';
+import type { ChangeNotice } from '@/bridge/contract';
+import { queries } from '@/bridge/queries';
+import { siteZone } from '@/lib/zone';
+import { useDraftText } from '@/state/drafts';
+import { useLanguage, useText } from '@/state/language';
+import { toastError } from '@/state/toasts';
+import { Dialog } from '@/ui/Dialog';
+import type { SectionProps } from '@/records/feature';
+import { useKind } from '@/records/kinds';
+
+/** Offers to tell those whom a change affects, before, during and after it. */
+export function Notice({ record }: SectionProps) {
+  const t = useText();
+  const language = useLanguage();
+  const may = useKind(record.kind).detail?.may.edit === true;
+  const [opened, { open, close }] = useDisclosure();
+  const { data } = useQuery({ ...queries.changeNotice(record.id, { language, zone: siteZone() }), enabled: may });
+  if (data === undefined || data.when === '') return null;
+  return (
+    <div>
+      <Button
+        size="compact-sm"
+        variant={data.sent ? 'subtle' : 'default'}
+        leftSection={<IconSpeakerphone size={14} stroke={1.5} aria-hidden />}
+        onClick={open}
+      >
+        {data.sent ? t.changes.told : t.changes.notice[data.when]}
+      </Button>
+      <Dialog opened={opened} onClose={close} size="lg" title={t.changes.notice[data.when]}>
+        <NoticeForm key={data.when} id={record.id} notice={data} done={close} />
+      </Dialog>
+    </div>
+  );
+}
+
+const namedMax = 12;
+
+function NoticeForm({ id, notice, done }: { id: string; notice: ChangeNotice; done: () => void }) {
+  const t = useText();
+  const draft = useDraftText(`${id}/notice-${notice.when}`, notice.text);
+  const sending = useMutation({
+    mutationFn: () => api.sendNotice(id, draft.text),
+    onSuccess: () => {
+      draft.drop();
+      done();
+    },
+    onError: toastError,
+  });
+  const names = notice.people.slice(0, namedMax + 1).map((one, i) => (i < namedMax ? one.title : '…'));
+  return (
+    <Stack>
+      <Textarea
+        label={t.changes.noticeText}
+        autosize
+        minRows={6}
+        value={draft.text}
+        onChange={(event) => {
+          draft.set(event.currentTarget.value);
+        }}
+      />
+      <span className="muted">
+        {names.length === 0 ? t.changes.noticeNobody : t.changes.noticeGoes(notice.people.length, names.join(', '))}
+      </span>
+      <Group gap="xs">
+        <Button
+          disabled={draft.text.trim() === ''}
+          loading={sending.isPending}
+          onClick={() => {
+            sending.mutate();
+          }}
+        >
+          {t.changes.sendNotice}
+        </Button>
+        <Copy label={t.changes.copyText} value={draft.text} />
+        {notice.addresses.length > 0 && <Copy label={t.changes.copyAddresses} value={notice.addresses.join('; ')} />}
+      </Group>
+    </Stack>
+  );
+}
+
+function Copy({ label, value }: { label: string; value: string }) {
+  const t = useText();
+  return (
+    <CopyButton value={value}>
+      {({ copied, copy }) => (
+        <Button variant="default" onClick={copy}>
+          {copied ? t.changes.copied : label}
+        </Button>
+      )}
+    </CopyButton>
+  );
+}

@@ -1,0 +1,29 @@
+import { useQuery } from '@tanstack/react-query';
+import { queries } from '@/bridge/queries';
+import { dateOrTime } from '@/lib/time';
+import { useLanguage, useText } from '@/state/language';
+import type { SectionProps } from '@/records/feature';
+import { Section } from '@/ui/page';
+import { Causes } from '@/records/page/Causes';
+
+/** What followed a change: the incidents that it caused or may have, and by when it is reviewed. */
+export function Aftermath({ record }: SectionProps) {
+  const t = useText();
+  const language = useLanguage();
+  const { data } = useQuery(queries.aftermath(record.id));
+  if (data === undefined) return null;
+  return (
+    <>
+      {data.reviewBy !== undefined && (
+        <strong>{t.changes.reviewBy(dateOrTime(new Date(data.reviewBy), language))}</strong>
+      )}
+      {data.caused > 0 && <div>{t.changes.caused(data.caused)}</div>}
+      {data.suspects.length > 0 && (
+        <Section title={t.changes.suspects} hint={t.changes.suspectsHint}>
+          <Causes id={record.id} as="causes" proposed={data.suspects} />
+          {data.more > 0 && <span className="muted">{t.changes.moreSuspects(data.more)}</span>}
+        </Section>
+      )}
+    </>
+  );
+}

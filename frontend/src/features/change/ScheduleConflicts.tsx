@@ -1,0 +1,51 @@
+import { Button } from '@mantine/core';
+import { IconAlertTriangle } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import { queries } from '@/bridge/queries';
+import { dateOrTime } from '@/lib/time';
+import { changesOf } from '@/state/changes';
+import { useLanguage, useText } from '@/state/language';
+import type { SectionProps } from '@/records/feature';
+import { ClashLine } from './ConflictLine';
+import classes from './change.module.css';
+
+/** What a planned change gets in the way of, and the next time at which it would not. */
+export function Clashes({ record, edits }: SectionProps) {
+  const t = useText();
+  const language = useLanguage();
+  const { data } = useQuery(queries.clashes(record.id));
+  if (data === undefined || data.clashes.length === 0) return null;
+  const { clashes, free } = data;
+  const field = (name: string) => record.fields.find((one) => one.name === name);
+  const [start, end] = [field('start'), field('end')];
+  const move = async () => {
+    if (free === null || start === undefined || end === undefined) return;
+    const length = Date.parse(String(end.value)) - Date.parse(String(start.value));
+    const until = new Date(Date.parse(free) + length).toISOString();
+    await edits.save('edit', [...changesOf(start, start, free), ...changesOf(end, end, until)]);
+  };
+  return (
+    <section className={classes.clashes} aria-label={t.changes.clashes}>
+      <h2>
+        <IconAlertTriangle size={16} stroke={1.5} /> {t.changes.clashes}
+      </h2>
+      <ul>
+        {clashes.map((clash, i) => (
+          <li key={i}>
+            <ClashLine clash={clash} />
+          </li>
+        ))}
+      </ul>
+      {free !== null && (
+        <p>
+          {t.changes.free(dateOrTime(new Date(free), language))}{' '}
+          {start?.readOnly !== true && (
+            <Button size="compact-xs" variant="light" onClick={() => void move()}>
+              {t.changes.moveThere}
+            </Button>
+          )}
+        </p>
+      )}
+    </section>
+  );
+}

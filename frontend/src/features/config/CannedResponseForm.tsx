@@ -1,0 +1,186 @@
+import { Button, Checkbox, Select, Textarea } from '@mantine/core';
+import { useRef, useState } from 'react';
+import type { KindDetail } from '@/bridge/contract';
+import { fieldLabel } from '@/lib/i18n';
+import { useLanguage, useText } from '@/state/language';
+import { useAllKinds } from '@/records/kinds';
+import classes from './editors.module.css';
+import { Entry } from './CommitInput';
+import { type ChangeValue, type Group, groupOf, listOf, textOf, textsOf, withValue } from './formValue';
+
+/** What the program fills in when the text is used. */
+const placeholders = ['caller', 'number', 'title', 'service', 'me'] as const;
+
+/** The fields that a record needs to get into a state, by whichever step, and those that the text fills in already. */
+export function fieldsWith(kind: KindDetail | undefined, status: string, filled: Group): string[] {
+  const steps = (kind?.states ?? []).flatMap((state) => state.steps.filter((step) => step.to === status));
+  return [...new Set([...steps.flatMap((step) => step.required), ...Object.keys(filled)])];
+}
+
+/** A text that people send often, with what else changes when it is sent. */
+export function ReplyForm({ value, change }: { value: Group; change: ChangeValue }) {
+  const t = useText();
+  const language = useLanguage();
+  const kinds = useAllKinds().filter((one) => one.detail?.traits.includes('discussed') === true);
+  const kind = textOf(value, 'kind');
+  // A text for every kind goes by the life cycle of those that most people talk on.
+  const detail = kinds.find((one) => one.kind === (kind === '' ? 'incident' : kind))?.detail;
+  const status = textOf(value, 'status');
+  const fields = groupOf(value, 'fields');
+  const set = (name: string, next: unknown) => {
+    change((now) => withValue(now, name, next));
+  };
+  return (
+    <>
+      <div className={classes.pair}>
+        <Entry
+          label={t.editors.replyName}
+          visible
+          value={textOf(value, 'label')}
+          commit={(text) => (text === '' ? false : void set('label', text))}
+        />
+        <Select
+          size="xs"
+          label={t.levels.kind}
+          allowDeselect={false}
+          value={kind}
+          data={[
+            { value: '', label: t.editors.everyKind },
+            ...kinds.map((one) => ({ value: one.kind, label: one.many[language] })),
+          ]}
+          onChange={(next) => {
+            set('kind', next ?? '');
+          }}
+        />
+      </div>
+      <Text value={textOf(value, 'text')} commit={(text) => void set('text', text)} />
+      <Checkbox
+        size="xs"
+        label={t.editors.note}
+        checked={value['note'] === true}
+        onChange={(event) => {
+          set('note', event.currentTarget.checked);
+        }}
+      />
+      <section className={classes.section} aria-label={t.editors.changesToo}>
+        <h3 className={classes.title}>{t.editors.changesToo}</h3>
+        <div className={classes.pair}>
+          <Select
+            size="xs"
+            label={t.tickets.status}
+            allowDeselect={false}
+            value={status}
+            data={[
+              { value: '', label: t.editors.staysAsItIs },
+              ...(detail?.states ?? []).map((state) => ({ value: state.key, label: t.common.word(state.label) })),
+            ]}
+            onChange={(next) => {
+              set('status', next ?? '');
+            }}
+          />
+          <Entry
+            label={t.fields.tags}
+            visible
+            value={textsOf(value, 'tags').join(', ')}
+            commit={(text) => void set('tags', listOf(text))}
+          />
+          {fieldsWith(detail, status, fields).map((name) => (
+            <FieldValue
+              key={name}
+              name={name}
+              kind={detail}
+              value={textOf(fields, name)}
+              commit={(text) => {
+                change((now) => {
+                  const next = withValue(groupOf(now, 'fields'), name, text);
+                  const rest = Object.fromEntries(Object.entries(now).filter(([key]) => key !== 'fields'));
+                  return Object.keys(next).length === 0 ? rest : { ...now, fields: next };
+                });
+              }}
+            />
+          ))}
+        </div>
+      </section>
+    </>
+  );
+}
+
+interface FieldValueProps {
+  name: string;
+  kind: KindDetail | undefined;
+  value: string;
+  commit: (text: string) => void;
+}
+
+function FieldValue({ name, kind, value, commit }: FieldValueProps) {
+  const t = useText();
+  const field = kind?.fields.find((one) => one.name === name || one.name === `own_${name}`);
+  const label = fieldLabel(t, name, field?.label ?? name);
+  const choices = field?.choices ?? [];
+  if (choices.length === 0) return <Entry label={label} visible value={value} commit={(text) => void commit(text)} />;
+  return (
+    <Select
+      size="xs"
+      label={label}
+      clearable
+      value={value === '' ? null : value}
+      data={choices.map((choice) => ({ value: choice.key, label: t.common.word(choice.label) }))}
+      onChange={(next) => {
+        commit(next ?? '');
+      }}
+    />
+  );
+}
+
+/** The text itself. It goes into the file once its field is left; what is filled in later stands in it by name. */
+function Text({ value, commit }: { value: string; commit: (text: string) => void }) {
+  const t = useText();
+  const field = useRef<HTMLTextAreaElement>(null);
+  const [typed, setTyped] = useState<string | null>(null);
+  const text = typed ?? value;
+  const insert = (name: string) => {
+    const at = field.current?.selectionStart ?? text.length;
+    const next = `${text.slice(0, at)}{${name}}${text.slice(field.current?.selectionEnd ?? at)}`;
+    setTyped(next);
+    field.current?.focus();
+  };
+  return (
+    <section className={classes.section} aria-label={t.editors.text}>
+      <Textarea
+        ref={field}
+        size="xs"
+        label={t.editors.text}
+        autosize
+        minRows={6}
+        maxRows={16}
+        value={text}
+        onChange={(event) => {
+          setTyped(event.currentTarget.value);
+        }}
+        onBlur={() => {
+          if (typed !== null && typed !== value) commit(typed.includes('\n') ? `${typed.trimEnd()}\n` : typed);
+          setTyped(null);
+        }}
+      />
+      <div className={classes.placeholders}>
+        <span className={classes.hint}>{t.editors.fillsIn}</span>
+        {placeholders.map((name) => (
+          <Button
+            key={name}
+            size="compact-xs"
+            variant="default"
+            // The text keeps the focus, and what is typed in it.
+            onMouseDown={(event) => {
+              event.preventDefault();
+            }}
+            onClick={() => {
+              insert(name);
+            }}
+          >
+            {t.editors.placeholder[name]}
+          </Button>
+        ))}
+      </div>
+    </section>
+  );
+}

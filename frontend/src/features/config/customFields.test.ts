@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest';
+import { choicesCalled, freshField, withType } from './customFields';
+
+it('keeps the key of a choice that gets another name, and gives new ones a key of their own', () => {
+  const field = {
+    choices: [
+      { key: 'red', label: 'Red', means: 'stop' },
+      { key: 'green', label: 'Green' },
+    ],
+  };
+  expect(choicesCalled(field, ['Crimson', 'Green'])).toEqual([
+    { key: 'red', label: 'Crimson', means: 'stop' },
+    { key: 'green', label: 'Green' },
+  ]);
+  expect(choicesCalled(field, ['Green', 'Blau', 'Red'])).toEqual([
+    { key: 'green', label: 'Green' },
+    { key: 'blau', label: 'Blau' },
+    { key: 'red', label: 'Red', means: 'stop' },
+  ]);
+});
+
+it('makes keys that the configuration takes, whatever a field is called', () => {
+  expect(freshField('Größe (m²)', ['size'])).toEqual({ key: 'grosse_m', label: 'Größe (m²)', type: 'text' });
+  expect(freshField('5G', [])).toMatchObject({ key: 'field_5g' });
+  expect(freshField('a'.repeat(80), [])['key']).toHaveLength(36);
+});
+
+it('forgets what only the former type has', () => {
+  const field = { key: 'a', label: 'A', type: 'number', unit: 'GB', unique: true, required: true };
+  expect(withType(field, 'text')).toEqual({ key: 'a', label: 'A', type: 'text', unique: true, required: true });
+  expect(withType(field, 'date')).toEqual({ key: 'a', label: 'A', type: 'date', required: true });
+});

@@ -1,0 +1,123 @@
+import { Button, Group, Stack } from '@mantine/core';
+import { IconCheck, IconCircleX, IconClock, IconPlayerPause } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import { connectionQueries } from '@/bridge/connections';
+import type { Described } from '@/bridge/described';
+import { useText } from '@/state/language';
+import { Ago } from '@/ui/RelativeTime';
+import shared from '@/ui/area.module.css';
+import type { SectionProps } from '@/records/feature';
+import { Mark } from '@/ui/badges';
+import { Section } from '@/ui/page';
+import { fieldNamed } from '@/records/page/RecordPage';
+import { mayCreate, useKind } from '@/records/kinds';
+
+export function useConnection(id: string) {
+  return useQuery(connectionQueries.all()).data?.connections.find(({ connection }) => connection.id === id);
+}
+
+const marks = {
+  works: { tone: 'good', icon: IconCheck },
+  fails: { tone: 'bad', icon: IconCircleX },
+  untried: { tone: 'idle', icon: IconClock },
+} as const;
+
+export function Jobs({ of }: { of: Described<'ConnectionView'> }) {
+  const t = useText();
+  const words = t.connections;
+  if (of.paused) return <Mark tone="idle" icon={IconPlayerPause} label={t.fields.paused} />;
+  if (of.jobs.length === 0) return <span>{of.connection.kind === 'portal' ? words.served : words.noServer}</span>;
+  return (
+    <Stack gap={4}>
+      {of.jobs.map(({ direction, tried, trouble, answer, since }) => {
+        const state = trouble !== undefined ? 'fails' : tried ? 'works' : 'untried';
+        return (
+          <div key={direction}>
+            <Group gap="sm">
+              <Mark {...marks[state]} label={`${words.directions[direction]}: ${words[state]}`} />
+              {since !== undefined && <Ago at={since} />}
+            </Group>
+            {trouble !== undefined && <div>{t.errors.said('', trouble)}</div>}
+            <div className="muted">{answer}</div>
+          </div>
+        );
+      })}
+      {of.waiting > 0 && <span>{words.waiting(of.waiting)}</span>}
+    </Stack>
+  );
+}
+
+export function Standing({ record, edits }: SectionProps) {
+  const t = useText();
+  const connection = useConnection(record.id);
+  const kind = useKind(record.kind);
+  if (connection === undefined) return null;
+  // Any edit has the leader begin anew.
+  const tryNow = () =>
+    void edits.save('edit', [
+      { op: 'set', field: 'paused', value: false, seen: fieldNamed(record, 'paused')?.seen ?? [] },
+    ]);
+  return (
+    <Section
+      title={t.connections.standing}
+      action={
+        connection.jobs.length > 0 &&
+        mayCreate(kind) && (
+          <Button size="compact-sm" variant="default" onClick={tryNow}>
+            {t.connections.now}
+          </Button>
+        )
+      }
+    >
+      <Jobs of={connection} />
+      {record.kind === 'portal' && <p className="muted">{t.connections.portalHint}</p>}
+    </Section>
+  );
+}
+
+/** What a directory changed among the people, or would. */
+export function Run({ record, edits }: SectionProps) {
+  const t = useText();
+  const words = t.connections;
+  const run = useConnection(record.id)?.run;
+  const applies = fieldNamed(record, 'applies');
+  if (run === undefined || applies === undefined) return null;
+  return (
+    <Section title={run.applied ? words.applied : words.dry} hint={words.read(run.read)}>
+      <ul className={shared.lines}>
+        {(['new', 'changed', 'leavers'] as const).map((what) => {
+          const { count, names = [] } = run[what];
+          return (
+            <li key={what}>
+              <b className={shared.name}>
+                {words.run[what]}: {count}
+              </b>
+              <span className={shared.wide}>
+                {names.join(', ')}
+                {count > names.length && ' …'}
+              </span>
+            </li>
+          );
+        })}
+      </ul>
+      {run.conflicts !== undefined && (
+        <div role="alert">
+          <b>{words.conflicts(run.conflicts.count)}</b>
+          <ul>
+            {(run.conflicts.names ?? []).map((conflict) => (
+              <li key={conflict}>{conflict}</li>
+            ))}
+          </ul>
+          <p className="muted">{words.conflictsHint}</p>
+        </div>
+      )}
+      {applies.value !== true && applies.readOnly !== true && (
+        <Button
+          onClick={() => void edits.save('edit', [{ op: 'set', field: 'applies', value: true, seen: applies.seen }])}
+        >
+          {words.apply}
+        </Button>
+      )}
+    </Section>
+  );
+}

@@ -1,0 +1,67 @@
+import { IconAlertTriangle } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import { continuityQueries } from '@/bridge/continuity';
+import type { Described } from '@/bridge/described';
+import { minutesText } from '@/lib/time';
+import { useText } from '@/state/language';
+import shared from '@/ui/area.module.css';
+import type { SectionProps } from '@/records/feature';
+import { FigureTable } from '@/entities/reports/MetricTable';
+import { RecordLink } from '@/records/links';
+import { Section } from '@/ui/page';
+import { MorePart, usePart } from '@/ui/ShowMore';
+import { HarmGrid } from './ImpactGrid';
+
+/** What an outage does over time, what its subject needs, and where the promises do not fit. */
+export function Analysis({ record, edits }: SectionProps) {
+  const t = useText();
+  const { needs = [], contradictions = [] } = useQuery(continuityQueries.analysis(record.id)).data ?? {};
+  const part = usePart(needs, 15);
+  return (
+    <div>
+      <HarmGrid record={record} edits={edits} />
+      <Contradictions found={contradictions} />
+      <Section title={t.continuity.needs}>
+        {needs.length === 0 ? (
+          <span className="muted">{t.continuity.needsNothing}</span>
+        ) : (
+          <FigureTable
+            label={t.continuity.needs}
+            columns={[{ label: t.common.name }, { label: 'RTO', figure: true }, { label: 'RPO', figure: true }]}
+            rows={part.shown.map(({ record: needed, rto, rpo }) => ({
+              key: needed.id,
+              cells: [
+                <RecordLink key="needed" record={needed} />,
+                rto === 0 ? '–' : minutesText(rto),
+                rpo === undefined ? '–' : minutesText(rpo),
+              ],
+            }))}
+          />
+        )}
+        <MorePart part={part} />
+      </Section>
+    </div>
+  );
+}
+
+export function Contradictions({ found }: { found: readonly Described<'Contradiction'>[] }) {
+  const t = useText();
+  const part = usePart(found, 10);
+  if (found.length === 0) return null;
+  return (
+    <Section title={t.continuity.contradictions} hint={found.length}>
+      <ul className={shared.lines}>
+        {part.shown.map(({ kind, analysis, on, wanted, promised }) => (
+          <li key={[kind, analysis.id, on?.id].join()}>
+            <IconAlertTriangle size={16} stroke={1.5} color="var(--hf-risk)" aria-hidden />
+            <span className={shared.wide}>
+              <RecordLink record={analysis} />{' '}
+              {t.continuity.contradiction[kind](minutesText(wanted), minutesText(promised), on?.title ?? '')}
+            </span>
+          </li>
+        ))}
+      </ul>
+      <MorePart part={part} />
+    </Section>
+  );
+}

@@ -1,0 +1,132 @@
+import { Button, Group } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
+import { useState } from 'react';
+import { continuityFiles, continuityQueries } from '@/bridge/continuity';
+import type { SyncStatus } from '@/bridge/contract';
+import { queries } from '@/bridge/queries';
+import { clockTime } from '@/lib/time';
+import { useNow } from '@/state/clock';
+import { useLanguage, useText } from '@/state/language';
+import shared from '@/ui/area.module.css';
+import { PlanList } from '@/entities/continuity/PlanList';
+import { ContinuityPage } from '@/entities/continuity/ContinuityNav';
+import { CreateForm } from '@/records/form/CreateForm';
+import { Dialog } from '@/ui/Dialog';
+import { useKind } from '@/records/kinds';
+import { Section } from '@/ui/page';
+import { savePaper } from '@/records/pdf/savePdf';
+import { Loaded } from '@/ui/states';
+
+/** How a site goes on that reaches no node. */
+export function CutOffScreen() {
+  const t = useText();
+  const query = useQuery(queries.sync());
+  return (
+    <ContinuityPage title={t.continuity.ways.cutOff}>
+      <Loaded query={query}>{(status) => <Standing status={status} />}</Loaded>
+      <Section title={t.cutOff.plans}>
+        <PlanList here />
+      </Section>
+      <PaperNumbers />
+    </ContinuityPage>
+  );
+}
+
+function Standing({ status }: { status: SyncStatus }) {
+  const t = useText();
+  const language = useLanguage();
+  const now = useNow();
+  const time = (at: string) => clockTime(new Date(at), now, language);
+  const peers = (connected: boolean) =>
+    (status.peers ?? [])
+      .filter((peer) => peer.connected === connected)
+      .map(({ name, person, lastExchange }) =>
+        [person?.title, name, !connected && typeof lastExchange === 'string' && t.cutOff.lastHeard(time(lastExchange))]
+          .filter(Boolean)
+          .join(', '),
+      )
+      .join(' · ') || t.plans.nobody;
+  const apart = status.state === 'cut_off' || status.state === 'paused';
+  const since =
+    typeof status.since === 'string' ? t.frame.outage.since(time(status.since)) : t.frame.outage.sinceUnknown;
+  const facts = [
+    [t.cutOff.from, peers(false)],
+    [t.cutOff.here, peers(true)],
+    [
+      t.cutOff.waits,
+      <Link key="waiting" to="/sync">
+        {status.waiting.toLocaleString(language)}
+      </Link>,
+    ],
+    [t.cutOff.undecided, t.cutOff.undecidedAre],
+  ] as const;
+  const usual = status.state === 'waiting' ? t.errors.said(status.state, status.sentence) : t.cutOff.inTouch;
+  return (
+    <Section title={t.cutOff.standing} hint={apart ? since : usual}>
+      <ul className={shared.lines}>
+        {facts.map(([name, value]) => (
+          <li key={name}>
+            <span className={`muted ${shared.name ?? ''}`}>{name}</span>
+            <span className={shared.wide}>{value}</span>
+          </li>
+        ))}
+      </ul>
+      {status.state === 'cut_off' && (
+        <p>
+          {t.cutOff.lost}:{' '}
+          <Link to="/manual/$name" params={{ name: 'recover' }}>
+            {t.cutOff.recover}
+          </Link>
+        </p>
+      )}
+    </Section>
+  );
+}
+
+function PaperNumbers() {
+  const t = useText();
+  const language = useLanguage();
+  const keeper = useQuery(continuityQueries.numberKeeper()).data;
+  const [entering, setEntering] = useState(false);
+  const close = () => {
+    setEntering(false);
+  };
+  const asked = (useKind('incident').detail?.asked ?? []).filter((name) => name !== 'caller');
+  const required = [...new Set(['paper_number', 'title', 'caller_name', ...asked])];
+  return (
+    <Section title={t.cutOff.numbers} hint={t.cutOff.numbersHint}>
+      {keeper !== undefined && (
+        <p>{keeper.you ? t.cutOff.you : t.cutOff.keeper((keeper.person ?? keeper.device).title)}</p>
+      )}
+      <Group gap="xs" mt="xs">
+        <Button
+          variant="default"
+          onClick={() => void savePaper(t, t.cutOff.numbers, continuityFiles.numbers(language))}
+        >
+          {t.cutOff.print}
+        </Button>
+        <Button
+          variant="default"
+          onClick={() => {
+            setEntering(true);
+          }}
+        >
+          {t.cutOff.enter}
+        </Button>
+      </Group>
+      <Dialog opened={entering} onClose={close} title={t.cutOff.enter} size="lg">
+        <CreateForm
+          kind="incident"
+          draftKey="paper-slip"
+          fields={[...new Set([...required, 'description'])]}
+          required={required}
+          initial={{ channel: 'walk_in' }}
+          submitLabel={t.record.create}
+          onCreated={close}
+          onBack={close}
+        />
+      </Dialog>
+    </Section>
+  );
+}

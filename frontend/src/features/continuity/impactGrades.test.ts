@@ -1,0 +1,12 @@
+import { expect, it } from 'vitest';
+import { gradeAt, grades, regraded } from './impactGrades';
+
+it('gives a horizon the grade that was chosen, and never lets harm shrink with time', () => {
+  const horizons = [15, 60, 240];
+  for (const minutes of horizons)
+    for (const grade of grades) {
+      const onsets = regraded({ serious: 60, unbearable: 240 }, horizons, minutes, grade);
+      expect(gradeAt(onsets, minutes)).toBe(grade);
+      expect(onsets.serious).toBeLessThanOrEqual(onsets.unbearable);
+    }
+});

@@ -1,0 +1,74 @@
+import { IconAlertTriangle } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import { queries } from '@/bridge/queries';
+import { namedDay } from '@/lib/time';
+import { useLanguage, useText } from '@/state/language';
+import type { SectionProps } from '@/records/feature';
+import { Figures } from '@/entities/reports/MetricSummary';
+import { RecordLink } from '@/records/links';
+import { Mark } from '@/ui/badges';
+import { Section } from '@/ui/page';
+import classes from './contract.module.css';
+
+/** How what is owned of a program stands against what is used, and who uses it. */
+export function Position({ record }: SectionProps) {
+  const t = useText();
+  const language = useLanguage();
+  const { data } = useQuery(queries.licencePosition(record.id));
+  if (data === undefined) return null;
+  const count = (n: number) => n.toLocaleString(language);
+  return (
+    <Section title={t.contracts.position} hint={data.program}>
+      <Figures
+        figures={[
+          { label: t.contracts.owned, value: count(data.owned) },
+          { label: t.contracts.used, value: count(data.used) },
+          data.short > 0
+            ? { label: t.contracts.short, value: count(data.short), bad: true }
+            : { label: t.contracts.spare, value: count(data.spare) },
+        ]}
+      />
+      {data.uses.length === 0 ? (
+        <p className="muted">{t.contracts.notUsed}</p>
+      ) : (
+        <ul className={classes.lines} aria-label={t.contracts.who}>
+          {data.uses.map((use) => (
+            <li key={`${use.device?.id ?? ''}${use.person?.id ?? ''}`}>
+              <span className="ellipsis">
+                {use.device === null ? <span className="faint">–</span> : <RecordLink record={use.device} />}
+              </span>
+              <span className="ellipsis">
+                {use.person?.title ?? <span className="faint">{t.contracts.nobody}</span>}
+              </span>
+              <span className="muted num">{[use.version, use.edition].filter(Boolean).join(' ')}</span>
+              {use.lacking > 0 ? (
+                <Mark tone="bad" icon={IconAlertTriangle} label={t.contracts.noSeat(use.lacking)} />
+              ) : (
+                <span className="muted">{data.metric === 'core' ? t.contracts.seats(use.seats) : ''}</span>
+              )}
+            </li>
+          ))}
+        </ul>
+      )}
+      {data.parts.length > 1 && (
+        <>
+          <h3 className={classes.sub}>{t.contracts.parts}</h3>
+          <ul className={classes.lines} aria-label={t.contracts.parts}>
+            {data.parts.map((part) => (
+              <li key={part.licence.id}>
+                <span className="num muted">{part.licence.number ?? ''}</span>
+                <RecordLink record={part.licence} className="ellipsis" />
+                <span className="muted">
+                  {part.counts
+                    ? part.validUntil !== undefined && t.contracts.until(namedDay(part.validUntil, language))
+                    : t.contracts.over}
+                </span>
+                <span className="num">{t.contracts.seats(part.seats)}</span>
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+    </Section>
+  );
+}

@@ -1,0 +1,114 @@
+import { Select } from '@mantine/core';
+import { IconCalendarOff } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import { api } from '@/bridge/api';
+import type { Ending, Endings } from '@/bridge/contract.contracts';
+import { queries } from '@/bridge/queries';
+import { amountText } from '@/lib/money';
+import { namedDay } from '@/lib/time';
+import { siteZone } from '@/lib/zone';
+import { useLanguage, useText } from '@/state/language';
+import type { ScreenProps } from '@/records/feature';
+import { Figures } from '@/entities/reports/MetricSummary';
+import { type FigureRow, FigureTable } from '@/entities/reports/MetricTable';
+import { SaveFigures } from '@/entities/reports/ExportReport';
+import { RecordLink } from '@/records/links';
+import { PersonName } from '@/ui/badges';
+import { Page } from '@/ui/page';
+import { Empty, Loaded } from '@/ui/states';
+import classes from './contract.module.css';
+import { Ways } from './ContractNav';
+
+const spans = ['30', '90', '180', '365'];
+const usual = '90';
+
+/** All that ends soon and costs something, in one list for whoever decides. */
+export function EndingsScreen({ search, setSearch }: ScreenProps) {
+  const t = useText();
+  const asked = search['days'];
+  const days = spans.find((span) => span === asked) ?? usual;
+  const query = useQuery(queries.endings(Number(days)));
+  const c = t.contracts;
+  const headings = [c.what, c.number, c.name, c.lastDay, c.noticeUntil, c.owner, c.cost];
+  const words = [`Contract=${c.sort.contract}`, `Licence=${c.sort.licence}`];
+  return (
+    <Page
+      title={c.endsSoon}
+      ways={<Ways />}
+      count={query.data?.endings.length}
+      actions={
+        <div className={classes.tools}>
+          <Select
+            aria-label={c.within}
+            size="xs"
+            w={130}
+            allowDeselect={false}
+            value={days}
+            data={spans.map((span) => ({ value: span, label: c.dayCount(Number(span)) }))}
+            onChange={(next) => {
+              setSearch({ days: next ?? usual });
+            }}
+          />
+          <SaveFigures
+            title={c.endsSoon}
+            address={(format) => api.endingsAddress({ days, format, zone: siteZone(), headings, words })}
+          />
+        </div>
+      }
+    >
+      <Loaded query={query}>
+        {(list) =>
+          list.endings.length === 0 ? (
+            <Empty icon={IconCalendarOff} title={c.noEndings} hint={c.noEndingsHint} />
+          ) : (
+            <List list={list} />
+          )
+        }
+      </Loaded>
+    </Page>
+  );
+}
+
+function List({ list }: { list: Endings }) {
+  const t = useText();
+  const language = useLanguage();
+  const c = t.contracts;
+  const row = (one: Ending): FigureRow => ({
+    key: `${one.what} ${one.record.id}`,
+    cells: [
+      one.class === undefined || one.what === 'warranty' ? c.sort[one.what] : t.common.word(one.class),
+      <RecordLink key="name" record={one.record} />,
+      namedDay(one.on, language),
+      one.noticeUntil === undefined ? '' : namedDay(one.noticeUntil, language),
+      c.daysLeft(one.daysLeft),
+      one.owner === null ? '' : <PersonName key="owner" name={one.owner.title ?? ''} />,
+      amountText(one.cost, language, list.currency),
+    ],
+  });
+  return (
+    <>
+      <p className={`muted ${classes.hint ?? ''}`}>
+        {c.endingsHint(list.days)}. {c.costHint}
+      </p>
+      <Figures
+        figures={list.sums.map((sum) => ({
+          label: `${c.sorts[sum.what]} (${sum.count.toLocaleString(language)})`,
+          value: amountText(sum.cost, language, list.currency),
+        }))}
+      />
+      <FigureTable
+        label={c.endsSoon}
+        columns={[
+          { label: c.what },
+          { label: c.name },
+          { label: c.lastDay },
+          { label: c.noticeUntil },
+          { label: c.decideBy },
+          { label: c.owner },
+          { label: c.cost, figure: true },
+        ]}
+        rows={list.endings.map(row)}
+      />
+    </>
+  );
+}

@@ -1,0 +1,63 @@
+import { Button } from '@mantine/core';
+import { useNavigate } from '@tanstack/react-router';
+import { useState } from 'react';
+import type { Values } from '@/bridge/contract';
+import { useLanguage, useText } from '@/state/language';
+import { CreateForm } from '@/records/form/CreateForm';
+import { Dialog } from '@/ui/Dialog';
+import { mayCreate, newOf, useKind, usePathOf } from '@/records/kinds';
+
+interface AddingProps {
+  of: string;
+  /** what it is added to; what is typed is kept under that */
+  to: string;
+  initial: Values;
+  fields: readonly string[];
+  required?: readonly string[];
+  hint?: string;
+  /** its page opens afterwards */
+  opens?: boolean;
+}
+
+/** A button and its form, for a record that belongs to what is on the screen. */
+export function Adding({ of, to, opens = false, required = ['title'], ...form }: AddingProps) {
+  const t = useText();
+  const language = useLanguage();
+  const kind = useKind(of);
+  const navigate = useNavigate();
+  const pathOf = usePathOf();
+  const [opened, setOpened] = useState(false);
+  const close = () => {
+    setOpened(false);
+  };
+  if (!mayCreate(kind)) return null;
+  return (
+    <>
+      <Button
+        size="compact-sm"
+        variant="default"
+        onClick={() => {
+          setOpened(true);
+        }}
+      >
+        {newOf(t, language, kind)}
+      </Button>
+      {opened && (
+        <Dialog opened onClose={close} title={newOf(t, language, kind)} size="lg">
+          <CreateForm
+            {...form}
+            kind={of}
+            draftKey={`new-${of}-${to}`}
+            required={required}
+            submitLabel={t.record.create}
+            onBack={close}
+            onCreated={(made) => {
+              close();
+              if (opens) void navigate({ to: pathOf(made) });
+            }}
+          />
+        </Dialog>
+      )}
+    </>
+  );
+}

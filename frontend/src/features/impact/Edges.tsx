@@ -1,0 +1,62 @@
+import { useText } from '@/state/language';
+import type { Gathered } from './nodeGroups';
+import type { Plan } from './layout';
+
+const colourOf = (circle: boolean) => (circle ? 'var(--hf-risk)' : 'var(--hf-lineStrong)');
+const headOf = (circle: boolean) => (circle ? 'impact-circle' : 'impact-arrow');
+
+/** The relations of the picture. Each reads along its arrow: "server hosts machine". */
+export function Arrows({ lines, plan }: { lines: Gathered['lines']; plan: Plan }) {
+  const t = useText();
+  const meanings: Record<string, string> = t.links.meanings;
+  return (
+    <>
+      <defs>
+        {[false, true].map((circle) => (
+          <marker
+            key={headOf(circle)}
+            id={headOf(circle)}
+            markerUnits="userSpaceOnUse"
+            markerWidth={8}
+            markerHeight={8}
+            refX={8}
+            refY={4}
+          >
+            <path d="M 0 0 L 8 4 L 0 8 Z" fill={colourOf(circle)} />
+          </marker>
+        ))}
+      </defs>
+      {lines.map((line, i) => (
+        <path
+          key={`${line.from}>${line.to}`}
+          d={plan.paths[i]}
+          fill="none"
+          stroke={colourOf(line.circle)}
+          strokeWidth={1.25}
+          markerEnd={`url(#${headOf(line.circle)})`}
+          {...(line.loose ? { strokeDasharray: '4 4' } : {})}
+        />
+      ))}
+      <g
+        fontSize={10.5}
+        textAnchor="middle"
+        stroke="var(--hf-canvas)"
+        strokeWidth={4}
+        strokeLinejoin="round"
+        paintOrder="stroke"
+      >
+        {lines.map((line, i) => (
+          <text
+            key={`${line.from}>${line.to}`}
+            {...plan.labels[i]}
+            dy={-6}
+            fill={line.circle ? 'var(--hf-risk)' : 'var(--hf-muted)'}
+          >
+            {meanings[line.as] ?? t.common.word(line.label)}
+            {line.circle && ` (${t.impact.circle})`}
+          </text>
+        ))}
+      </g>
+    </>
+  );
+}

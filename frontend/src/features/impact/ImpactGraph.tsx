@@ -1,0 +1,207 @@
+import { type Ref, useMemo } from 'react';
+import type { Impact, ImpactNode } from '@/bridge/contract';
+import { fitted } from '@/lib/textWidth';
+import { useLanguage, useText } from '@/state/language';
+import { toneOfWork } from '@/records/dependencies/OpenWorkBadge';
+import { useKind } from '@/records/kinds';
+import { numberOf, RecordLink } from '@/records/links';
+import { Picture } from '@/records/RecordIcon';
+import { fontText } from '@/ui/tokens';
+import { Arrows } from './Edges';
+import { gathered, type Shown } from './nodeGroups';
+import classes from './impact.module.css';
+import { laidOut, turn } from './layout';
+
+/** What can be read at once. */
+const boxesMax = 60;
+const sizes = { boxWidth: 208, gap: 104, between: 12 };
+const [boxHeight, lineHeight, edgeRoom] = [48, 18, 48];
+/** How wide the texts in a box may be; bold letters take more than is reckoned. */
+const [nameMax, wordsMax, workMax] = [176, 170, 184];
+/** How small it may become to fit beside the sidebar; beyond that it scrolls. */
+const smallest = 0.85;
+
+const heightOf = ({ nodes: [node], hidden }: Shown) =>
+  boxHeight + (node.workCount > 0 ? lineHeight : 0) + (hidden > 0 ? lineHeight : 0);
+
+interface ImpactPictureProps {
+  graph: Impact;
+  label: string;
+  /** crowds of alike records that are shown one by one */
+  opened: ReadonlySet<string>;
+  open: (crowd: string) => void;
+  drawing: Ref<SVGSVGElement>;
+}
+
+/** The graph as a drawing. Its colours stand in it by name, so that it can be saved in those of paper. */
+export function ImpactPicture({ graph, label, opened, open, drawing }: ImpactPictureProps) {
+  const { boxes, lines, plan } = useMemo(() => {
+    const { boxes, lines } = gathered(graph, boxesMax, opened);
+    const firm = new Map(boxes.map((box) => [box.id, !box.nodes[0].loose]));
+    const plan = laidOut(
+      boxes.map((box) => ({ id: box.id, height: heightOf(box) })),
+      lines.map((line) => ({
+        from: line.from,
+        to: line.to,
+        free: line.circle || (line.loose && firm.get(line.to) === true),
+      })),
+      sizes,
+    );
+    return { boxes, lines, plan };
+  }, [graph, opened]);
+  const width = plan.width + edgeRoom;
+  return (
+    <svg
+      ref={drawing}
+      xmlns="http://www.w3.org/2000/svg"
+      role="group"
+      aria-label={label}
+      className={classes.picture}
+      width={width}
+      style={{ minWidth: width * smallest }}
+      viewBox={`${String(-turn - 2)} -2 ${String(width)} ${String(plan.height + 4)}`}
+      fontFamily={fontText}
+      fontSize={13}
+    >
+      <Arrows lines={lines} plan={plan} />
+      {boxes.map((box) => {
+        const place = plan.places.get(box.id);
+        return (
+          <g
+            key={box.id}
+            transform={`translate(${String(place?.x ?? 0)} ${String(place?.y ?? 0)})`}
+            opacity={box.nodes[0].loose ? 0.85 : 1}
+          >
+            {box.nodes.length > 1 ? (
+              <Crowd
+                box={box}
+                open={() => {
+                  open(box.id);
+                }}
+              />
+            ) : (
+              <One box={box} />
+            )}
+          </g>
+        );
+      })}
+    </svg>
+  );
+}
+
+function Frame({ node, height }: { node: ImpactNode; height: number }) {
+  const stroke =
+    node.workCount > 0
+      ? `var(--hf-${toneOfWork(node)})`
+      : node.steps === 0
+        ? 'var(--hf-accent)'
+        : 'var(--hf-lineStrong)';
+  return (
+    <rect
+      width={sizes.boxWidth}
+      height={height}
+      rx={6}
+      fill={node.steps === 0 ? 'var(--hf-accentSoft)' : 'var(--hf-raised)'}
+      stroke={stroke}
+      strokeWidth={node.steps === 0 || node.workCount > 0 ? 1.75 : 1}
+      {...(node.loose ? { strokeDasharray: '4 4' } : {})}
+    />
+  );
+}
+
+/** What people call the sort of a record: the class of an asset, else its kind. */
+export function useSort(): (node: ImpactNode) => string {
+  const t = useText();
+  const language = useLanguage();
+  const assets = useKind('asset');
+  const services = useKind('service');
+  const labels = assets.detail?.fields.find((field) => field.name === 'class')?.choices ?? [];
+  return ({ record, class: key }) => {
+    const found = labels.find((choice) => choice.key === key);
+    if (found !== undefined) return t.common.word(found.label);
+    return (record.kind === 'service' ? services : assets).one[language];
+  };
+}
+
+function Sort({ node }: { node: ImpactNode }) {
+  const { icon, kind } = node.record;
+  return <Picture name={icon} kind={kind} x={10} y={26} size={14} color="var(--hf-muted)" stroke={1.75} />;
+}
+
+function One({ box }: { box: Shown }) {
+  const t = useText();
+  const sort = useSort();
+  const [node] = box.nodes;
+  const [first] = node.work;
+  const words = [sort(node), numberOf(node.record)].filter((word) => word !== '').join(' · ');
+  const shown = fitted(words, wordsMax, 12) === words ? words : sort(node);
+  const more = node.workCount > 1 ? ` + ${String(node.workCount - 1)}` : '';
+  return (
+    <>
+      <RecordLink record={node.record} className={classes.box ?? ''}>
+        <title>{[node.record.title, words, node.loose ? t.impact.loose : ''].filter(Boolean).join('\n')}</title>
+        <Frame node={node} height={heightOf(box)} />
+        <text x={10} y={18} fill="var(--hf-text)" fontWeight={600}>
+          {fitted(node.record.title, nameMax)}
+        </text>
+        <Sort node={node} />
+        <text x={30} y={37} fill="var(--hf-muted)" fontSize={12}>
+          {fitted(shown, wordsMax, 12)}
+        </text>
+      </RecordLink>
+      {first !== undefined && (
+        <RecordLink record={first} className={classes.box ?? ''}>
+          <title>{`${t.impact.openWork(node.workCount)}\n${node.work.map((one) => `${numberOf(one)} ${one.title}`).join('\n')}`}</title>
+          <rect
+            x={4}
+            y={boxHeight - 3}
+            width={sizes.boxWidth - 8}
+            height={lineHeight}
+            rx={4}
+            fill={`var(--hf-${toneOfWork(node)}Soft)`}
+          />
+          <text x={10} y={boxHeight + 10} fill={`var(--hf-${toneOfWork(node)})`} fontSize={12}>
+            {fitted(`${numberOf(first)}${more} ${first.title}`, workMax, 12)}
+          </text>
+        </RecordLink>
+      )}
+      {box.hidden > 0 && (
+        <text x={10} y={heightOf(box) - 8} fill="var(--hf-muted)" fontSize={12}>
+          {t.impact.more(box.hidden)}
+        </text>
+      )}
+    </>
+  );
+}
+
+/** Several of one sort that hang on the same. A press shows each. */
+function Crowd({ box, open }: { box: Shown; open: () => void }) {
+  const t = useText();
+  const sort = useSort();
+  const [node] = box.nodes;
+  const names = box.nodes.map((one) => one.record.title);
+  return (
+    <g
+      role="button"
+      tabIndex={0}
+      className={classes.box}
+      aria-label={t.impact.spread(box.nodes.length)}
+      onClick={open}
+      onKeyDown={(event) => {
+        if (event.key !== 'Enter' && event.key !== ' ') return;
+        event.preventDefault();
+        open();
+      }}
+    >
+      <title>{t.impact.spread(box.nodes.length)}</title>
+      <Frame node={node} height={heightOf(box)} />
+      <text x={10} y={18} fill="var(--hf-text)" fontWeight={600}>
+        {fitted(t.impact.gathered(box.nodes.length, sort(node)), nameMax)}
+      </text>
+      <Sort node={node} />
+      <text x={30} y={37} fill="var(--hf-muted)" fontSize={12}>
+        {fitted(names.join(', '), wordsMax, 12)}
+      </text>
+    </g>
+  );
+}

@@ -1,0 +1,27 @@
+import type { RecordDetail } from '@/bridge/contract';
+import { useRecordEdits } from '@/state/edits';
+import { useText } from '@/state/language';
+import { Section } from '@/ui/page';
+import { StateButtons } from '@/records/workflow/StateButtons';
+import classes from './jobs.module.css';
+
+/** Ends the job itself: what follows from its state, with what each step asks for. */
+export function Finish({ record }: { record: RecordDetail }) {
+  const t = useText();
+  const edits = useRecordEdits(record.id);
+  const status = record.fields.find((field) => field.rule === 'state');
+  if (status === undefined || record.next.length === 0) return null;
+  return (
+    <Section title={t.fields.status}>
+      <div className={classes.finish}>
+        <StateButtons
+          record={record}
+          field={status}
+          next={record.next}
+          edits={edits}
+          label={(_to, name) => t.common.word(name)}
+        />
+      </div>
+    </Section>
+  );
+}

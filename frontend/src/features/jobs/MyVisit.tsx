@@ -1,0 +1,151 @@
+import { ActionIcon, Autocomplete, Button } from '@mantine/core';
+import { IconPlus, IconX } from '@tabler/icons-react';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { type FormEvent, useState } from 'react';
+import type { FieldState, RecordDetail } from '@/bridge/contract';
+import type { Supply } from '@/bridge/contract.stock';
+import type { Visit } from '@/bridge/contract.visits';
+import { queries } from '@/bridge/queries';
+import { formatNumber, parseNumber } from '@/lib/numbers';
+import { asList } from '@/state/changes';
+import { useRecordEdits } from '@/state/edits';
+import { useLanguage, useText } from '@/state/language';
+import { bookSupply } from '@/state/supplies';
+import { LongText } from '@/records/fields/LongText';
+import { ParsedInput } from '@/ui/inputs/ParsedInput';
+import { Section } from '@/ui/page';
+import classes from './jobs.module.css';
+
+/** What this person did on the visit, and the parts that it took. */
+export function OwnVisit({ visit }: { visit: Visit | null }) {
+  const t = useText();
+  const { data } = useQuery({ ...queries.detail(visit?.id ?? ''), enabled: visit !== null });
+  if (visit === null)
+    return (
+      <Section title={t.visits.parts}>
+        <p className="faint">{t.visits.beginFirst}</p>
+      </Section>
+    );
+  return data === undefined ? null : <Written record={data} />;
+}
+
+function Written({ record }: { record: RecordDetail }) {
+  const t = useText();
+  const edits = useRecordEdits(record.id);
+  const named = (name: string) => record.fields.find((field) => field.name === name);
+  const [done, parts] = [named('work_done'), named('parts')];
+  return (
+    <>
+      {done !== undefined && (
+        <LongText
+          recordId={record.id}
+          field={done}
+          edits={edits}
+          html={record.html['work_done']}
+          placeholder={t.visits.writeDone}
+        />
+      )}
+      {parts !== undefined && (
+        <Parts visit={record.id} field={parts} taken={asList(named('from_stock')?.value ?? null)} save={edits.save} />
+      )}
+    </>
+  );
+}
+
+/** A supply as it is chosen: two stores may have the same. */
+const nameIn = ({ title, store }: Supply): string => (store === '' ? title : `${title} · ${store}`);
+
+interface PartsProps {
+  visit: string;
+  field: FieldState;
+  /** the supplies that some parts were taken from */
+  taken: readonly string[];
+  save: ReturnType<typeof useRecordEdits>['save'];
+}
+
+/** Quantities of parts are counted in thousandths, since cable and the like come by the metre. */
+const quantityDecimals = 3;
+const onePiece = 10 ** quantityDecimals;
+
+function parseQuantity(typed: string, language: string): number | null {
+  const quantity = parseNumber(typed, language, quantityDecimals);
+  return quantity !== null && quantity > 0 && quantity < 1e9 * onePiece ? quantity : null;
+}
+
+function Parts({ visit, field, taken, save }: PartsProps) {
+  const t = useText();
+  const client = useQueryClient();
+  const supplies = useQuery(queries.supplies()).data ?? [];
+  /** Takes a part out of the store, or puts it back. */
+  const book = (supply: Supply, amount: number) => bookSupply(client, t, supply, { amount, for: visit });
+  const [amount, setAmount] = useState<number | null>(onePiece);
+  const language = useLanguage();
+  const [name, setName] = useState('');
+  const add = (event: FormEvent) => {
+    event.preventDefault();
+    const part = name.trim();
+    if (part === '' || amount === null) return;
+    const count = amount / onePiece;
+    const supply = supplies.find((one) => nameIn(one) === part) ?? supplies.find((one) => one.title === part);
+    const added =
+      supply !== undefined && Number.isInteger(count)
+        ? book(supply, -count)
+        : save('edit', [{ op: 'add', field: field.name, value: `${String(count)} × ${part}` }]);
+    void added.then((saved) => {
+      if (!saved) return;
+      setAmount(onePiece);
+      setName('');
+    });
+  };
+  const parts = asList(field.value);
+  const remove = (part: string) => {
+    const [count = '', ...name] = part.split(' × ');
+    const supply = supplies.find((one) => taken.includes(one.id) && one.title === name.join(' × '));
+    return supply !== undefined && Number.isInteger(Number(count))
+      ? book(supply, Number(count))
+      : save('edit', [{ op: 'remove', field: field.name, value: part, seen: field.seen }]);
+  };
+  return (
+    <Section title={t.visits.parts}>
+      {parts.length > 0 && (
+        <ul className={classes.times} aria-label={t.visits.parts}>
+          {parts.map((part) => (
+            <li key={part} className={classes.line}>
+              <span className={classes.who}>{part}</span>
+              <ActionIcon size={44} aria-label={t.visits.removePart(part)} onClick={() => void remove(part)}>
+                <IconX size={18} stroke={1.5} />
+              </ActionIcon>
+            </li>
+          ))}
+        </ul>
+      )}
+      <form className={classes.part} onSubmit={add}>
+        <ParsedInput
+          input={{ size: 'md', label: t.visits.amount, inputMode: 'decimal' }}
+          value={amount}
+          onChange={setAmount}
+          parse={(typed) => parseQuantity(typed, language)}
+          format={(value) => formatNumber(value, language, quantityDecimals)}
+          refusal={t.common.notQuantity}
+        />
+        <Autocomplete
+          size="md"
+          label={t.visits.part}
+          data={[...new Set(supplies.map(nameIn))]}
+          value={name}
+          autoComplete="off"
+          onChange={setName}
+        />
+        <Button
+          type="submit"
+          size="md"
+          variant="default"
+          disabled={name.trim() === ''}
+          leftSection={<IconPlus size={18} stroke={1.5} aria-hidden />}
+        >
+          {t.visits.addPart}
+        </Button>
+      </form>
+    </Section>
+  );
+}

@@ -1,0 +1,90 @@
+import { ActionIcon, Alert } from '@mantine/core';
+import { IconAlertTriangle, IconPencil } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import type { JobVisits, Visit } from '@/bridge/contract.visits';
+import { queries } from '@/bridge/queries';
+import { clockTime, parseInstant } from '@/lib/time';
+import { useNow } from '@/state/clock';
+import { useRecordEdits } from '@/state/edits';
+import { useLanguage, useText } from '@/state/language';
+import { Property } from '@/records/fields/Property';
+import { Section } from '@/ui/page';
+import { PendingDot } from '@/ui/PendingDot';
+import { minutesText } from '@/records/visits/steps';
+import classes from './jobs.module.css';
+
+/** Who was there when, added up; a touch on the pencil corrects it by hand. */
+export function Times({ visits }: { visits: JobVisits }) {
+  const t = useText();
+  const sums = [[t.visits.travel, visits.travel] as const, [t.visits.work, visits.work] as const].flatMap(
+    ([name, minutes]) => (minutes === 0 ? [] : [`${name} ${minutesText(minutes)}`]),
+  );
+  return (
+    <Section title={t.visits.times} hint={sums.join(' · ')}>
+      {visits.visits.length === 0 ? (
+        <p className="faint">{t.visits.noTimes}</p>
+      ) : (
+        <ul className={classes.times} aria-label={t.visits.times}>
+          {visits.visits.map((one) => (
+            <Line key={one.id} visit={one} />
+          ))}
+        </ul>
+      )}
+    </Section>
+  );
+}
+
+function Line({ visit }: { visit: Visit }) {
+  const t = useText();
+  const language = useLanguage();
+  const now = useNow();
+  const [open, setOpen] = useState(false);
+  const said = (at: string | null) => {
+    const instant = parseInstant(at);
+    return instant === null ? '–' : clockTime(instant, now, language);
+  };
+  const who = visit.technician?.title ?? '';
+  return (
+    <li>
+      <div className={classes.line}>
+        <span className={classes.who}>
+          <b>{who}</b>
+          {visit.pending && <PendingDot />}
+        </span>
+        <span className="num">
+          {[visit.setOff, visit.arrived, visit.left]
+            .filter((at, i) => i > 0 || at !== null)
+            .map(said)
+            .join(' → ')}
+        </span>
+        <ActionIcon
+          size={44}
+          aria-label={t.visits.correct(who)}
+          aria-expanded={open}
+          onClick={() => {
+            setOpen(!open);
+          }}
+        >
+          <IconPencil size={18} stroke={1.5} />
+        </ActionIcon>
+      </div>
+      {visit.misordered === true && (
+        <Alert variant="light" color="yellow" icon={<IconAlertTriangle size={18} stroke={1.5} />}>
+          {t.visits.misordered}
+        </Alert>
+      )}
+      {open && <Correction id={visit.id} />}
+    </li>
+  );
+}
+
+const corrected = ['set_off_at', 'arrived_at', 'left_at', 'technician'];
+
+function Correction({ id }: { id: string }) {
+  const { data } = useQuery(queries.detail(id));
+  const edits = useRecordEdits(id);
+  return data?.fields
+    .filter((field) => corrected.includes(field.name))
+    .map((field) => <Property key={field.name} recordId={id} kind={data.kind} field={field} edits={edits} />);
+}

@@ -1,0 +1,87 @@
+import { Stack } from '@mantine/core';
+import { IconAlertTriangle } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import { continuityQueries } from '@/bridge/continuity';
+import { api } from '@/bridge/api';
+import { useText } from '@/state/language';
+import { toastError } from '@/state/toasts';
+import shared from '@/ui/area.module.css';
+import { MajorDue } from '@/entities/continuity/MajorIncidentLines';
+import { PlanList } from '@/entities/continuity/PlanList';
+import type { SectionProps } from '@/records/feature';
+import { RefInput } from '@/records/fields/RefInput';
+import { numberOf, RecordLink } from '@/records/links';
+import { Mark } from '@/ui/badges';
+import { Section } from '@/ui/page';
+import { MorePart, usePart } from '@/ui/ShowMore';
+import { fieldNamed } from '@/records/page/RecordPage';
+import { StateButtons } from '@/records/workflow/StateButtons';
+import { Told, UpdateForm } from './Updates';
+
+const isOpen = ({ statusPhase }: { statusPhase?: string | undefined }): boolean =>
+  statusPhase === 'open' || statusPhase === 'paused';
+
+/** What those who lead a major incident have to do next, and with what. */
+export function Command({ record, edits }: SectionProps) {
+  const t = useText();
+  const { data } = useQuery(continuityQueries.major(record.id));
+  const part = usePart(data?.reports ?? [], 10);
+  const status = fieldNamed(record, 'status');
+  if (data === undefined || status === undefined) return null;
+  const active = status.value === 'active';
+  const over = status.value === 'resolved' || status.value === 'reviewed';
+  return (
+    <div>
+      <Stack gap="xs" mb="lg" align="start">
+        <StateButtons
+          record={record}
+          field={status}
+          next={record.next}
+          edits={edits}
+          label={(_, name) => t.common.word(name)}
+        />
+        <MajorDue of={data} />
+        {!active && data.public && <Mark tone="risk" icon={IconAlertTriangle} label={t.majors.stillPublic} wrap />}
+        {over && <span className="muted">{t.majors.actions}</span>}
+        {data.others.filter(isOpen).map((other) => (
+          <div key={other.id}>
+            {t.majors.also} <RecordLink record={other}>{numberOf(other)}</RecordLink>
+          </div>
+        ))}
+      </Stack>
+      {(active || data.public || status.value === 'resolved') && (
+        <UpdateForm id={record.id} tickets={data.reports.filter(isOpen).length} announced={data.public} />
+      )}
+      <Section title={t.majors.reports} hint={t.majors.resolveThere}>
+        <ul className={shared.lines}>
+          {part.shown.map((one) => (
+            <li key={one.id}>
+              <span className="num muted">{numberOf(one)}</span>
+              <RecordLink record={one} className={shared.wide ?? ''} />
+              <span className="muted">{t.common.word(one.statusLabel ?? '')}</span>
+            </li>
+          ))}
+        </ul>
+        <MorePart part={part} />
+        <RefInput
+          key={part.all}
+          label={t.majors.addReport}
+          placeholder={t.links.find}
+          target="incident"
+          except={data.incident.id}
+          value={null}
+          display=""
+          onChange={(to) => {
+            if (to !== null) api.link(data.incident.id, { as: 'has_part', to }).catch(toastError);
+          }}
+        />
+      </Section>
+      <Told updates={data.updates} />
+      {active && (
+        <Section title={t.majors.plans}>
+          <PlanList here major={record.id} />
+        </Section>
+      )}
+    </div>
+  );
+}

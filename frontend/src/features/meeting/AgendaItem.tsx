@@ -1,0 +1,91 @@
+import { TextInput } from '@mantine/core';
+import { useMutation } from '@tanstack/react-query';
+import { api } from '@/bridge/api';
+import type { AgendaItem, Ref } from '@/bridge/contract';
+import { dateOrTime } from '@/lib/time';
+import { useDraftText } from '@/state/drafts';
+import { useLanguage, useText } from '@/state/language';
+import { toastError } from '@/state/toasts';
+import { briefWords } from '@/records/approval/changeSummary';
+import { Vote } from '@/records/approval/Vote';
+import { numberOf, RecordLink } from '@/records/links';
+import classes from './meeting.module.css';
+
+export const namesOf = (people: readonly Ref[]): string => [...new Set(people.map((one) => one.title))].join(', ');
+
+/** A change on an agenda, with what is said and decided of it. */
+export function Topic({ item, meeting, inSession }: { item: AgendaItem; meeting: string; inSession: boolean }) {
+  const t = useText();
+  const language = useLanguage();
+  const { change, approval, speakFor } = item;
+  const waiting = approval?.open === true && approval.outcome === 'waiting';
+  const silent = (approval?.groups ?? [])
+    .filter((group) => group.outcome === 'waiting')
+    .flatMap((group) => group.people)
+    .filter((voter) => voter.vote === undefined)
+    .map((voter) => voter.person);
+  const spokenFor = speakFor.filter((member) => silent.some((one) => one.id === member.id));
+  const facts = [
+    briefWords(t, language, item),
+    item.reviewBy !== undefined && t.changes.reviewBy(dateOrTime(new Date(item.reviewBy), language)),
+    waiting && t.meetings.waitsFor(namesOf(silent)),
+    approval !== undefined && approval.outcome !== 'waiting' && t.requests.outcome[approval.outcome],
+  ];
+  return (
+    <li>
+      <div>
+        <span className="num muted">{numberOf(change)}</span> <RecordLink record={change} />
+      </div>
+      <div className="muted">{facts.filter(Boolean).join(' · ')}</div>
+      {item.minutes.map((minute, i) => (
+        <div key={i} className={classes.minute}>
+          {minute}
+        </div>
+      ))}
+      {inSession && <Minute meeting={meeting} about={change} />}
+      {inSession && waiting && (approval.may || spokenFor.length > 0) && (
+        <div className={classes.answer}>
+          <Vote id={change.id} about={change.title} approval={approval} meeting={meeting} />
+          {spokenFor.length > 0 && <span className="muted">{t.meetings.speakFor(namesOf(spokenFor))}</span>}
+        </div>
+      )}
+      {inSession && waiting && !approval.may && spokenFor.length === 0 && (
+        <div className="muted">{t.meetings.notYours}</div>
+      )}
+    </li>
+  );
+}
+
+function Minute({ meeting, about }: { meeting: string; about: AgendaItem['change'] }) {
+  const t = useText();
+  const draft = useDraftText(`${meeting}/minute-${about.id}`, '');
+  const adding = useMutation({
+    mutationFn: () => api.addMinute(meeting, { change: about.id, text: draft.text.trim() }),
+    onSuccess: () => {
+      draft.set('');
+    },
+    onError: toastError,
+  });
+  const add = () => {
+    if (draft.text.trim() !== '' && !adding.isPending) adding.mutate();
+  };
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        add();
+      }}
+    >
+      <TextInput
+        size="xs"
+        aria-label={t.meetings.minuteOf(about.title)}
+        placeholder={t.meetings.minute}
+        value={draft.text}
+        onBlur={add}
+        onChange={(event) => {
+          draft.set(event.currentTarget.value);
+        }}
+      />
+    </form>
+  );
+}

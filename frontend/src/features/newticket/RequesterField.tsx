@@ -1,0 +1,66 @@
+import type { Value, Values } from '@/bridge/contract';
+import { newId } from '@/lib/ids';
+import type { Newcomer } from '@/state/newcomers';
+import { useText } from '@/state/language';
+import { useMay } from '@/state/queries';
+import { FieldInput } from '@/records/fields/FieldInput';
+import type { FieldSpec } from '@/records/fields/spec';
+
+/** Who called: somebody in People, somebody who is added with the ticket, or a name as it was written. */
+export interface CallerChoice {
+  caller: Value;
+  caller_name: Value;
+  display: string;
+  newcomer: Newcomer | null;
+}
+
+interface CallerFieldProps {
+  spec: FieldSpec;
+  values: Values;
+  display: string | undefined;
+  newcomer: Newcomer | null;
+  error: string | undefined;
+  onChange: (choice: CallerChoice) => void;
+}
+
+/** What the field holds while the caller is a name as it was written. */
+const asWritten = 'as written';
+
+export function CallerField({ spec, values, display, newcomer, error, onChange }: CallerFieldProps) {
+  const t = useText();
+  const mayAdd = useMay('person.edit');
+  const name = typeof values['caller_name'] === 'string' ? values['caller_name'] : '';
+  const choose = (part: Partial<CallerChoice>) => {
+    onChange({ caller: null, caller_name: null, display: '', newcomer: null, ...part });
+  };
+  const add = (typed: string) => {
+    const id = newId();
+    choose({ caller: id, display: typed, newcomer: { id, name: typed } });
+  };
+  const hint = newcomer !== null ? t.picker.newPerson : name !== '' ? t.picker.notInPeople : undefined;
+  return (
+    <FieldInput
+      spec={spec}
+      value={name === '' ? (values['caller'] ?? null) : asWritten}
+      display={name === '' ? display : name}
+      error={error}
+      description={hint}
+      onChange={(caller, called) => {
+        choose({ caller, display: called ?? '' });
+      }}
+      onLeftOpen={(typed) => {
+        choose({ display: typed });
+      }}
+      beyond={
+        mayAdd
+          ? { label: t.picker.addPerson, take: add }
+          : {
+              label: t.picker.asWritten,
+              take: (typed) => {
+                choose({ caller_name: typed, display: typed });
+              },
+            }
+      }
+    />
+  );
+}

@@ -1,0 +1,15 @@
+import { IconAlertTriangle, IconCheck, IconCircleX, IconTool } from '@tabler/icons-react';
+import { useText } from '@/state/language';
+import { Mark } from '@/ui/badges';
+
+const looks = {
+  works: { tone: 'good', icon: IconCheck },
+  impaired: { tone: 'risk', icon: IconAlertTriangle },
+  maintenance: { tone: 'busy', icon: IconTool },
+  down: { tone: 'bad', icon: IconCircleX },
+} as const;
+
+export function ExtentMark({ extent }: { extent: keyof typeof looks }) {
+  const t = useText();
+  return <Mark {...looks[extent]} label={t.serviceStatus.extents[extent]} />;
+}

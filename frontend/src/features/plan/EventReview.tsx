@@ -1,0 +1,85 @@
+import { Button } from '@mantine/core';
+import { useMutation, useQuery } from '@tanstack/react-query';
+import { api } from '@/bridge/api';
+import type { CourseStep, EventView } from '@/bridge/continuity';
+import { continuityFiles } from '@/bridge/continuity';
+import { queries } from '@/bridge/queries';
+import { newId } from '@/lib/ids';
+import { minutesText } from '@/lib/time';
+import { useLanguage, useText } from '@/state/language';
+import { toastError } from '@/state/toasts';
+import shared from '@/ui/area.module.css';
+import { numberOf, RecordLink } from '@/records/links';
+import { Section } from '@/ui/page';
+import { savePaper } from '@/records/pdf/savePdf';
+
+/** What was late in an event that is over, and the way from there to doing it better. */
+export function Afterwards({ id, event }: { id: string; event: EventView }) {
+  const t = useText();
+  const language = useLanguage();
+  const late = event.steps.filter((step) => step.late > 0);
+  const name = event.records
+    .slice(0, 1)
+    .map((one) => `${numberOf(one)} ${one.title}`)
+    .join();
+  return (
+    <Section
+      title={t.plans.wasLate}
+      action={
+        <Button size="compact-sm" onClick={() => void savePaper(t, name, continuityFiles.report(id, language))}>
+          {t.plans.report}
+        </Button>
+      }
+    >
+      {late.length === 0 && <span className="muted">{t.plans.noneLate}</span>}
+      <ul className={shared.lines}>
+        {late.map((step) => (
+          <LateStep key={step.key} id={id} event={event} step={step} />
+        ))}
+      </ul>
+    </Section>
+  );
+}
+
+function LateStep({ id, event, step }: { id: string; event: EventView; step: CourseStep }) {
+  const t = useText();
+  const title = t.plans.improvement(step.title);
+  const made = useQuery(queries.tasks(id)).data?.tasks.find((task) => task.title === title);
+  const why = [
+    t.plans.lateBy(minutesText(step.late)),
+    step.begin > step.ready && t.plans.layWaiting(minutesText(step.begin - step.ready)),
+    ...event.timeline.filter((line) => line.step === step.number).map((line) => line.text),
+  ]
+    .filter(Boolean)
+    .join(' · ');
+  const improving = useMutation({
+    mutationFn: () =>
+      api.create('task', {
+        id: newId(),
+        fields: { title, description: why, task_for: id, assignee: step.people[0]?.id ?? null },
+      }),
+    onError: toastError,
+  });
+  return (
+    <li>
+      <div className={shared.wide}>
+        {step.title}
+        <div className="muted">{why}</div>
+      </div>
+      {made === undefined ? (
+        <Button
+          size="compact-sm"
+          variant="default"
+          disabled={improving.isPending || improving.isSuccess}
+          onClick={() => {
+            improving.mutate();
+          }}
+        >
+          {t.plans.improve}
+        </Button>
+      ) : (
+        <RecordLink record={made}>{numberOf(made)}</RecordLink>
+      )}
+    </li>
+  );
+}

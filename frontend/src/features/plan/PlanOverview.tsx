@@ -1,0 +1,116 @@
+import { Button, Group } from '@mantine/core';
+import { IconAlertTriangle } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import { continuityQueries } from '@/bridge/continuity';
+import { minutesText } from '@/lib/time';
+import { useText } from '@/state/language';
+import { useShortcuts } from '@/state/shortcuts';
+import shared from '@/ui/area.module.css';
+import { StartButtons } from '@/entities/continuity/StartButtons';
+import type { SectionProps } from '@/records/feature';
+import { Figures } from '@/entities/reports/MetricSummary';
+import { useKind } from '@/records/kinds';
+import { RecordLink } from '@/records/links';
+import { Mark } from '@/ui/badges';
+import { Section } from '@/ui/page';
+import { Chart } from './GanttChart';
+import { objectiveFigure, ServicesBack } from './Objectives';
+import { StepDialog } from './StepDialog';
+
+/** A plan as it would run, what is wrong with it, and the way to start it. */
+export function PlanCourse({ record }: SectionProps) {
+  const t = useText();
+  const { data } = useQuery(continuityQueries.plan(record.id));
+  const may = useKind('plan_step').detail?.may.create === true;
+  const [editing, setEditing] = useState<{ step?: string } | null>(null);
+  const add = () => {
+    setEditing({});
+  };
+  useShortcuts(may ? [{ keys: 'a', label: t.plans.addStep, group: 'ticket', run: add }] : []);
+  if (data === undefined) return null;
+  const unseen = data.own.filter(({ id }) => !data.steps.some((step) => step.own === id));
+  return (
+    <div>
+      {data.steps.length > 0 && (
+        <Group justify="space-between" align="start" mb="xs">
+          <Figures figures={[{ label: t.plans.back, value: minutesText(data.recovery) }, objectiveFigure(t, data)]} />
+          <StartButtons plan={record.id} keyboard />
+        </Group>
+      )}
+      <Section
+        title={t.plans.steps}
+        action={
+          may && (
+            <Button size="compact-sm" variant="default" onClick={add}>
+              {t.plans.addStep}
+            </Button>
+          )
+        }
+      >
+        <ul className={shared.lines}>
+          {data.findings.map(({ sentence, blocks, about }, i) => (
+            <li key={i}>
+              <span className={shared.wide}>
+                <Mark
+                  tone={blocks ? 'bad' : 'risk'}
+                  icon={IconAlertTriangle}
+                  label={t.errors.said('', sentence)}
+                  wrap
+                />
+              </span>
+              {about !== undefined &&
+                (data.own.some(({ id }) => id === about.id) ? (
+                  <Button
+                    size="compact-sm"
+                    variant="subtle"
+                    onClick={() => {
+                      setEditing({ step: about.id });
+                    }}
+                  >
+                    {t.plans.putRight}
+                  </Button>
+                ) : (
+                  <RecordLink record={about}>{t.plans.putRight}</RecordLink>
+                ))}
+            </li>
+          ))}
+        </ul>
+        <Chart
+          course={data}
+          onChoose={(step) => {
+            setEditing({ step: step.own });
+          }}
+          below={({ contested, key }) =>
+            contested && (
+              <RecordLink record={{ id: key.replace(/.*\//, ''), kind: 'plan_step', title: t.plans.contested }} />
+            )
+          }
+        />
+        {unseen.map(({ id, title }) => (
+          <Button
+            key={id}
+            size="compact-sm"
+            variant="subtle"
+            onClick={() => {
+              setEditing({ step: id });
+            }}
+          >
+            {title}
+          </Button>
+        ))}
+      </Section>
+      <ServicesBack services={data.services} />
+      {editing !== null && (
+        <StepDialog
+          plan={record.id}
+          step={editing.step}
+          own={data.own}
+          close={() => {
+            setEditing(null);
+          }}
+        />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,120 @@
+import { Link } from '@tanstack/react-router';
+import type { CSSProperties, KeyboardEvent } from 'react';
+import type { Described } from '@/bridge/described';
+import type { Question } from '@/bridge/figures';
+import { useText } from '@/state/language';
+import { FigureTable } from '@/entities/reports/MetricTable';
+import { MorePart, usePart } from '@/ui/ShowMore';
+import classes from './reports.module.css';
+import { explore } from './ReportsNav';
+
+export interface ChartProps {
+  report: Described<'Report'>;
+  question: Question;
+  table?: boolean;
+  /** it has the width of the screen */
+  wide?: boolean;
+}
+
+/** A chart is one stop of the Tab key; arrows go from bar to bar. */
+function step(event: KeyboardEvent<HTMLElement>) {
+  const own = event.currentTarget.parentElement;
+  const { previousElementSibling: before, nextElementSibling: after } = own ?? {};
+  const next = { ArrowLeft: before, ArrowUp: before, ArrowRight: after, ArrowDown: after }[event.key];
+  if (next === undefined) return;
+  event.preventDefault();
+  next?.querySelector('a')?.focus();
+}
+
+/** Bars from zero. Each is a link to its records, and says its own name and value. */
+export function Chart({ report, question, table = false, wide = false }: ChartProps) {
+  const t = useText();
+  const part = usePart(report.rows, wide ? 20 : 6);
+  const rows = report.ordered ? report.rows : part.shown;
+  const more =
+    !report.ordered &&
+    (wide ? (
+      <MorePart part={part} />
+    ) : (
+      part.all > rows.length && (
+        <Link to={explore} search={question} className={classes.more}>
+          {t.figures.more(part.all - rows.length)}
+        </Link>
+      )
+    ));
+  if (report.count === 0 && report.rows.every(({ count }) => count === 0))
+    return <p className="muted">{t.figures.nothing}</p>;
+  if (rows.length === 0) return null;
+  if (table)
+    return (
+      <>
+        <FigureTable
+          label={`${report.label}, ${report.by}`}
+          columns={[
+            { label: report.by },
+            { label: t.figures.value, figure: true },
+            { label: t.figures.count, figure: true },
+          ]}
+          rows={rows.map(({ key, label, text, count }) => ({
+            key,
+            cells: [
+              <Link key={key} to={explore} search={{ ...question, row: key }}>
+                {t.common.word(label)}
+              </Link>,
+              text,
+              count,
+            ],
+          }))}
+        />
+        {more}
+      </>
+    );
+  const top = Math.max(report.rowUnit === 'percent' ? 100 : 0, ...rows.map(({ value }) => value ?? 0)) || 1;
+  const short = (label: string) => (report.ordered ? label.replace(/^\d{4}-(?=W|\d\d-)/, '') : t.common.word(label));
+  const longest = (texts: string[]) => Math.max(...texts.map(({ length }) => length)) + 1;
+  // Columns have room for so many letters. Where not all words fit, the extremes come first; the others are shown on pointing.
+  const ranked = [...rows.keys()]
+    .filter((i) => rows[i]?.value !== null)
+    .sort((a, b) => (rows[b]?.value ?? 0) - (rows[a]?.value ?? 0));
+  const said = (texts: string[]) => {
+    const apart = report.ordered ? Math.ceil((longest(texts) * rows.length) / (wide ? 130 : 40)) : 1;
+    const shown: number[] = [];
+    for (const i of [...ranked.slice(0, 1), ...ranked.slice(-1), ...ranked, ...rows.keys()])
+      if (shown.every((other) => Math.abs(other - i) >= apart)) shown.push(i);
+    return (i: number) => (shown.includes(i) ? '' : (classes.unsaid ?? ''));
+  };
+  const texts = rows.map(({ text }) =>
+    report.ordered && report.unit === 'money' ? text.replace(/[.,]\d\d(\D*)$/, '') : text,
+  );
+  const [labelSaid, valueSaid] = [said(rows.map(({ label }) => short(label))), said(texts)];
+  return (
+    <>
+      <ul
+        className={report.ordered ? classes.columns : classes.bars}
+        aria-label={report.by}
+        style={{ '--text': `${String(longest(texts))}ch` } as CSSProperties}
+      >
+        {rows.map(({ key, label, value, text }, i) => (
+          <li key={key}>
+            <Link
+              to={explore}
+              search={{ ...question, row: key }}
+              tabIndex={i === 0 ? 0 : -1}
+              onKeyDown={step}
+              aria-label={`${t.common.word(label)}: ${text}`}
+              title={`${t.common.word(label)}: ${text}`}
+              className={key === question.row ? classes.chosen : undefined}
+            >
+              <span className={report.ordered ? `muted ${labelSaid(i)}` : 'ellipsis'}>{short(label)}</span>
+              <span className={classes.track}>
+                <span className={classes.bar} style={{ '--share': Math.max(value ?? 0, 0) / top } as CSSProperties} />
+                <span className={`num ${valueSaid(i)}`}>{texts[i]}</span>
+              </span>
+            </Link>
+          </li>
+        ))}
+      </ul>
+      {more}
+    </>
+  );
+}

@@ -1,0 +1,155 @@
+import { ActionIcon, Button, Group, MultiSelect, TextInput } from '@mantine/core';
+import { IconArrowLeft, IconArrowRight, IconX } from '@tabler/icons-react';
+import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { useState } from 'react';
+import type { Described } from '@/bridge/described';
+import { figureApi } from '@/bridge/figures';
+import { newId } from '@/lib/ids';
+import { useText } from '@/state/language';
+import { choicesOf, useMeta } from '@/state/queries';
+import { toast, toastError } from '@/state/toasts';
+import { FigureChooser } from './Selectors';
+import classes from './reports.module.css';
+import { Tile } from './Tile';
+
+/** Changes a dashboard's tiles, name and roles. */
+export function Arranging({ of, onDone }: { of: Described<'Dashboard'>; onDone: (key: string) => void }) {
+  const t = useText();
+  const words = t.figures;
+  const meta = useMeta();
+  const client = useQueryClient();
+  const [label, setLabel] = useState(of.label);
+  const [roles, setRoles] = useState(of.roles);
+  const [places, setPlaces] = useState(() => of.tiles.map((tile) => ({ id: newId(), tile })));
+  const [next, setNext] = useState<Described<'Tile'>>({ figure: 'created', by: 'time' });
+  const [dragged, setDragged] = useState('');
+  const saving = useMutation({
+    mutationFn: (key: string) =>
+      figureApi.saveDashboard({ ...of, key, label, roles, tiles: places.map(({ tile }) => tile) }),
+    onSuccess: async ({ published }, key) => {
+      await client.invalidateQueries();
+      toast({ tone: 'good', sentence: published ? words.published : words.drafted });
+      onDone(key);
+    },
+    onError: toastError,
+  });
+  const without = (id: string) => places.filter((one) => one.id !== id);
+  const move = (id: string, to: number) => {
+    setPlaces(without(id).toSpliced(Math.max(to, 0), 0, ...places.filter((one) => one.id === id)));
+  };
+  const unready = label.trim() === '' || saving.isPending;
+  return (
+    <>
+      <Group align="end" gap="sm">
+        <TextInput
+          label={t.fields.title}
+          value={t.common.word(label)}
+          onChange={(event) => {
+            setLabel(event.currentTarget.value);
+          }}
+        />
+        <MultiSelect
+          miw={220}
+          label={words.forRoles}
+          value={roles}
+          onChange={setRoles}
+          data={choicesOf(meta, 'person', 'roles').map((role) => ({
+            value: role.key,
+            label: t.common.word(role.label),
+          }))}
+        />
+        <Button
+          disabled={unready}
+          onClick={() => {
+            saving.mutate(of.key);
+          }}
+        >
+          {t.common.save}
+        </Button>
+        <Button
+          variant="default"
+          disabled={unready || label === of.label}
+          onClick={() => {
+            saving.mutate(`own-${newId().slice(-8)}`);
+          }}
+        >
+          {words.saveNew}
+        </Button>
+        <Button
+          variant="subtle"
+          color="gray"
+          onClick={() => {
+            onDone(of.key);
+          }}
+        >
+          {t.common.cancel}
+        </Button>
+      </Group>
+      <Group align="end" gap="sm" mt="sm">
+        <FigureChooser value={next} onChange={setNext} />
+        <Button
+          variant="default"
+          onClick={() => {
+            setPlaces([{ id: newId(), tile: next }, ...places]);
+          }}
+        >
+          {words.addTile}
+        </Button>
+        <span className="muted">{words.arrangeHint}</span>
+      </Group>
+      <div className={classes.tiles}>
+        {places.map(({ id, tile }, i) => (
+          // Its buttons do the same by keyboard.
+          // eslint-disable-next-line jsx-a11y/no-static-element-interactions
+          <div
+            key={id}
+            className={classes.arranged}
+            draggable
+            onDragStart={(event) => {
+              event.dataTransfer.setData('text/plain', '');
+              setDragged(id);
+            }}
+            onDragOver={(event) => {
+              event.preventDefault();
+            }}
+            onDrop={(event) => {
+              event.preventDefault();
+              move(dragged, i);
+            }}
+          >
+            <Group gap={4} justify="end">
+              <ActionIcon
+                variant="subtle"
+                aria-label={words.forward}
+                onClick={() => {
+                  move(id, i - 1);
+                }}
+              >
+                <IconArrowLeft size={16} aria-hidden />
+              </ActionIcon>
+              <ActionIcon
+                variant="subtle"
+                aria-label={words.backward}
+                onClick={() => {
+                  move(id, i + 1);
+                }}
+              >
+                <IconArrowRight size={16} aria-hidden />
+              </ActionIcon>
+              <ActionIcon
+                variant="subtle"
+                aria-label={words.remove}
+                onClick={() => {
+                  setPlaces(without(id));
+                }}
+              >
+                <IconX size={16} aria-hidden />
+              </ActionIcon>
+            </Group>
+            <Tile question={{ ...tile, period: of.period }} />
+          </div>
+        ))}
+      </div>
+    </>
+  );
+}

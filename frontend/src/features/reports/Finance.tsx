@@ -1,0 +1,118 @@
+import { useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
+import { figureQueries } from '@/bridge/figures';
+import { amountText } from '@/lib/money';
+import { useLanguage, useText } from '@/state/language';
+import { AreaPage } from '@/ui/area';
+import type { SectionProps } from '@/records/feature';
+import { FigureTable } from '@/entities/reports/MetricTable';
+import { Light } from '@/entities/reports/StatusLight';
+import { RecordLink } from '@/records/links';
+import { Section } from '@/ui/page';
+import { NewButton } from '@/records/page/NewButton';
+import { Loaded } from '@/ui/states';
+import classes from './reports.module.css';
+import { Tile } from './Tile';
+import { explore, Ways } from './ReportsNav';
+import { ListButton } from '@/records/page/ListButton';
+
+const amounts = ['amount', 'due', 'actual', 'paid', 'forecast'] as const;
+
+export function MoneyScreen() {
+  const t = useText();
+  return (
+    <AreaPage
+      title={t.figures.money}
+      ways={<Ways />}
+      actions={
+        <>
+          <ListButton of="exchange_rate" />
+          <ListButton of="expense" />
+          <ListButton of="budget" />
+          <NewButton of="budget" first />
+        </>
+      }
+    >
+      <Budgets />
+      <Section title={t.common.word('Last 12 months')}>
+        <div className={classes.tiles}>
+          <Tile question={{ figure: 'cost', by: 'time', period: '12m' }} />
+          <Tile question={{ figure: 'cost', by: 'service', period: '12m' }} />
+          <Tile question={{ figure: 'charge', by: 'customer', period: '12m' }} />
+        </div>
+      </Section>
+    </AreaPage>
+  );
+}
+
+/** All budgets against what was spent, or one. */
+export function Budgets({ record }: Partial<SectionProps>) {
+  const t = useText();
+  const language = useLanguage();
+  const words = t.figures;
+  const query = useQuery(figureQueries.budgets(language));
+  return (
+    <Section title="Budgets" hint={query.data?.currency}>
+      <Loaded query={query}>
+        {({ budgets, notes = [] }) =>
+          budgets.length === 0 ? (
+            <p className="muted">{words.noBudgets}</p>
+          ) : (
+            <>
+              <FigureTable
+                label={words.spending.forecast}
+                columns={[
+                  { label: t.fields.title },
+                  ...amounts.map((one) => ({ label: words.spending[one], figure: true as const })),
+                  { label: t.fields.status },
+                ]}
+                rows={budgets
+                  .filter(({ budget }) => (record?.id ?? budget.id) === budget.id)
+                  .map((line) => ({
+                    key: line.budget.id,
+                    cells: [
+                      <div key="title">
+                        <RecordLink record={line.budget} />
+                        <div className={classes.small}>
+                          {line.service?.title} · {line.period}
+                        </div>
+                      </div>,
+                      ...amounts.map((one) =>
+                        one !== 'actual' ? (
+                          amountText(line[one], language)
+                        ) : (
+                          <Link
+                            key={one}
+                            to={explore}
+                            search={{
+                              figure: 'cost',
+                              by: 'category',
+                              from: line.from,
+                              to: line.to,
+                              where: `service=${line.service?.id ?? ''}`,
+                            }}
+                          >
+                            {amountText(line.actual, language)}
+                          </Link>
+                        ),
+                      ),
+                      line.forecast > line.amount ? (
+                        <Light
+                          key="status"
+                          is="red"
+                          label={words.over(amountText(line.forecast - line.amount, language))}
+                        />
+                      ) : (
+                        <Light key="status" is="green" label={words.within} />
+                      ),
+                    ],
+                  }))}
+              />
+              <p className="muted">{notes.join(' ')}</p>
+            </>
+          )
+        }
+      </Loaded>
+    </Section>
+  );
+}

@@ -1,0 +1,221 @@
+import { Button, Group } from '@mantine/core';
+import { useMutation, useQuery } from '@tanstack/react-query';
+import { useNavigate } from '@tanstack/react-router';
+import { useState } from 'react';
+import { api } from '@/bridge/api';
+import type { Described } from '@/bridge/described';
+import type { Question } from '@/bridge/figures';
+import { figureQueries } from '@/bridge/figures';
+import { newId } from '@/lib/ids';
+import { wordOf, wordsOf } from '@/lib/search';
+import { exactTime } from '@/lib/time';
+import { useLanguage, useText } from '@/state/language';
+import { toastError } from '@/state/toasts';
+import { AreaPage } from '@/ui/area';
+import type { ScreenProps } from '@/records/feature';
+import { FigureTable } from '@/entities/reports/MetricTable';
+import { mayCreate, useKind, usePathOf } from '@/records/kinds';
+import { numberOf, RecordLink } from '@/records/links';
+import { Section } from '@/ui/page';
+import { Loaded } from '@/ui/states';
+import { FigureChooser, FileButtons, PeriodChooser, scopeIn, scopes, TableSwitch } from './Selectors';
+import { withSupportedOptions } from './options';
+import { Shown } from './Tile';
+import { Ways } from './ReportsNav';
+import classes from './reports.module.css';
+
+const pageSize = 50;
+
+/** One figure with its definition and the records behind it. */
+export function ExploreScreen({ search, setSearch }: ScreenProps) {
+  const t = useText();
+  const language = useLanguage();
+  const words = t.figures;
+  const [table, setTable] = useState(false);
+  const word = (name: string) => wordOf(search[name]);
+  const chosen = {
+    figure: word('figure') || 'created',
+    by: word('figure') === '' ? 'time' : word('by'),
+    period: word('period') || '30d',
+    from: word('from'),
+    to: word('to'),
+    statistic: word('statistic'),
+    where: wordsOf(search['where']),
+    row: word('row'),
+  };
+  const metrics = useQuery(figureQueries.all(language));
+  const metric = metrics.data?.figures.find(({ name }) => name === chosen.figure);
+  const question = withSupportedOptions(chosen, metric);
+  const offset = Number(word('offset')) || 0;
+  const query = useQuery({
+    ...figureQueries.report(question, language, { explain: true, offset, limit: pageSize }),
+    enabled: !metrics.isPending,
+  });
+  const set = (change: object) => {
+    setSearch({ ...chosen, row: '', ...change });
+  };
+  const title = query.data?.label ?? '';
+  const row = query.data?.rows.find(({ key }) => key === question.row);
+  const count = (row ?? query.data)?.count ?? 0;
+  return (
+    <AreaPage
+      title={words.explore}
+      ways={<Ways />}
+      actions={
+        <>
+          <TableSwitch value={table} onChange={setTable} />
+          <FileButtons question={question} title={title} />
+          <Keep question={question} title={title} />
+        </>
+      }
+    >
+      <Group align="end" gap="sm" mb="sm">
+        <FigureChooser value={question} onChange={set} />
+        {metric?.periodic !== false && <PeriodChooser value={question} onChange={set} />}
+        {question.where.map((filter, i) => (
+          <Button
+            key={filter}
+            variant="light"
+            aria-label={words.without(query.data?.where[i] ?? filter)}
+            onClick={() => {
+              set({ where: question.where.toSpliced(i, 1) });
+            }}
+          >
+            {query.data?.where[i] ?? filter} ×
+          </Button>
+        ))}
+      </Group>
+      <Loaded query={query}>
+        {(report) => (
+          <div>
+            <Shown report={report} question={question} table={table} note={report.period} wide />
+            <p className={`muted ${classes.definition ?? ''}`}>{report.definition}</p>
+            <Section
+              title={words.records}
+              hint={[row && t.common.word(row.label), count.toLocaleString(language)].filter(Boolean).join(': ')}
+              action={
+                row !== undefined && (
+                  <Group gap="xs">
+                    {!report.ordered && (
+                      <Button
+                        size="compact-sm"
+                        variant="default"
+                        onClick={() => {
+                          set({ where: [...question.where, `${question.by}=${row.key}`], by: 'time' });
+                        }}
+                      >
+                        {words.onlyRow}
+                      </Button>
+                    )}
+                    <Button
+                      size="compact-sm"
+                      variant="default"
+                      onClick={() => {
+                        set({});
+                      }}
+                    >
+                      {words.allRows}
+                    </Button>
+                  </Group>
+                )
+              }
+            >
+              <Records report={report} />
+              {count > pageSize && (
+                <Group gap="xs" mt="sm">
+                  <Button
+                    variant="default"
+                    disabled={offset === 0}
+                    onClick={() => {
+                      set({ row: question.row, offset: String(offset - pageSize) });
+                    }}
+                  >
+                    {words.earlier}
+                  </Button>
+                  <Button
+                    variant="default"
+                    disabled={offset + pageSize >= count}
+                    onClick={() => {
+                      set({ row: question.row, offset: String(offset + pageSize) });
+                    }}
+                  >
+                    {words.later}
+                  </Button>
+                </Group>
+              )}
+            </Section>
+          </div>
+        )}
+      </Loaded>
+    </AreaPage>
+  );
+}
+
+function Records({ report: { records = [], period } }: { report: Described<'Report'> }) {
+  const t = useText();
+  const language = useLanguage();
+  if (records.length === 0) return null;
+  return (
+    <FigureTable
+      label={period}
+      columns={[
+        { label: t.fields.number },
+        { label: t.fields.title },
+        { label: t.fields.status },
+        { label: t.figures.when },
+        { label: t.figures.value, figure: true },
+      ]}
+      rows={records.map(({ record, at, text }, i) => ({
+        key: String(i),
+        cells: [
+          numberOf(record),
+          <RecordLink key={i} record={record} />,
+          t.common.word(record.statusLabel ?? ''),
+          exactTime(new Date(at), language),
+          text || '1',
+        ],
+      }))}
+    />
+  );
+}
+
+function Keep({
+  question: { figure, by, period, from, where, statistic },
+  title,
+}: {
+  question: Required<Question>;
+  title: string;
+}) {
+  const t = useText();
+  const language = useLanguage();
+  const navigate = useNavigate();
+  const pathOf = usePathOf();
+  const fields = {
+    title,
+    figure,
+    language,
+    figure_by: by || null,
+    figure_period: period,
+    statistic: statistic || null,
+    figure_where: where.filter((one) => scopes.every((kind) => scopeIn([one], kind) === undefined)),
+    ...Object.fromEntries(scopes.map((kind) => [kind, scopeIn(where, kind) ?? null])),
+  };
+  const keeping = useMutation({
+    mutationFn: () => api.create('report', { id: newId(), fields }),
+    onSuccess: (made) => navigate({ to: pathOf(made) }),
+    onError: toastError,
+  });
+  // A report has a period that moves on, not fixed days.
+  if (!mayCreate(useKind('report')) || from !== '') return null;
+  return (
+    <Button
+      variant="default"
+      disabled={title === '' || keeping.isPending}
+      onClick={() => {
+        keeping.mutate();
+      }}
+    >
+      {t.figures.keep}
+    </Button>
+  );
+}

@@ -1,0 +1,163 @@
+import { Button, Kbd, NativeSelect, TextInput } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
+import type { Question } from '@/bridge/figures';
+import { figureQueries, reportFile } from '@/bridge/figures';
+import { queries } from '@/bridge/queries';
+import { dayOf } from '@/lib/days';
+import { useLanguage, useText } from '@/state/language';
+import { useShortcuts } from '@/state/shortcuts';
+import { FieldInput } from '@/records/fields/FieldInput';
+import { savePaper } from '@/records/pdf/savePdf';
+import classes from './reports.module.css';
+import { withSupportedOptions } from './options';
+
+interface ChooserProps<T> {
+  value: T;
+  onChange: (value: T) => void;
+}
+
+export function PeriodChooser({
+  value: { period = '', from = '', to = '' },
+  onChange,
+}: ChooserProps<Pick<Question, 'period' | 'from' | 'to'>>) {
+  const t = useText();
+  const language = useLanguage();
+  const periods = useQuery(figureQueries.all(language)).data?.periods ?? [];
+  const own = from + to !== '';
+  return (
+    <>
+      <NativeSelect
+        label={t.figures.period}
+        value={own ? '' : period}
+        data={[...periods.map(({ key, label }) => ({ value: key, label })), { value: '', label: t.figures.ownPeriod }]}
+        onChange={({ currentTarget: { value } }) => {
+          onChange({
+            period: value || 'all',
+            from: value === '' ? `${dayOf(new Date()).slice(0, 4)}-01-01` : '',
+            to: '',
+          });
+        }}
+      />
+      {own &&
+        (['from', 'to'] as const).map((end) => (
+          <TextInput
+            key={end}
+            type="date"
+            label={t.figures[end]}
+            defaultValue={{ from, to }[end]}
+            onChange={({ currentTarget: { value } }) => {
+              if (value >= '1970') onChange({ period: 'all', from, to, [end]: value });
+            }}
+          />
+        ))}
+    </>
+  );
+}
+
+export function FigureChooser({ value: { figure, by = '' }, onChange }: ChooserProps<Pick<Question, 'figure' | 'by'>>) {
+  const t = useText();
+  const language = useLanguage();
+  const figures = useQuery(figureQueries.all(language)).data?.figures ?? [];
+  const groups = (of: string) => [
+    { value: '', label: t.figures.ungrouped },
+    ...Object.entries(t.figures.steps).map(([value, label]) => ({ value, label })),
+    ...(figures.find(({ name }) => name === of)?.fields ?? []).map(({ key, label }) => ({ value: key, label })),
+  ];
+  return (
+    <>
+      <NativeSelect
+        label={t.fields.figure}
+        value={figure}
+        data={figures.map(({ name, label }) => ({ value: name, label }))}
+        onChange={({ currentTarget: { value } }) => {
+          onChange({ figure: value, by: groups(value).some((one) => one.value === by) ? by : 'time' });
+        }}
+      />
+      <NativeSelect
+        label={t.fields.figure_by}
+        value={by}
+        data={groups(figure)}
+        onChange={({ currentTarget: { value } }) => {
+          onChange({ figure, by: value });
+        }}
+      />
+    </>
+  );
+}
+
+export const scopes = ['service', 'team', 'customer'] as const;
+
+export const scopeIn = (where: readonly string[], kind: string): string | undefined =>
+  where.find((one) => new RegExp(`^${kind}=[0-9a-f-]{36}$`).test(one))?.slice(kind.length + 1);
+
+export function ScopeChooser({
+  kind,
+  value: where,
+  onChange,
+}: ChooserProps<string[]> & { kind: (typeof scopes)[number] }) {
+  const t = useText();
+  const id = scopeIn(where, kind);
+  const title = useQuery({ ...queries.plain(id ?? ''), enabled: id !== undefined }).data?.title;
+  return (
+    <div className={classes.filter}>
+      <FieldInput
+        key={title}
+        spec={{
+          name: kind,
+          label: t.fields[kind],
+          type: 'ref',
+          rule: 'register',
+          choices: [],
+          target: kind,
+          required: false,
+        }}
+        value={id ?? null}
+        display={title}
+        onChange={(next) => {
+          onChange([
+            ...where.filter((one) => !one.startsWith(`${kind}=`)),
+            ...(typeof next === 'string' && next !== '' ? [`${kind}=${next}`] : []),
+          ]);
+        }}
+      />
+    </div>
+  );
+}
+
+export function TableSwitch({ value, onChange }: ChooserProps<boolean>) {
+  const t = useText();
+  const run = () => {
+    onChange(!value);
+  };
+  useShortcuts([{ keys: 't', label: t.figures.table, group: 'list', run }]);
+  return (
+    <Button
+      variant={value ? 'light' : 'default'}
+      aria-pressed={value}
+      onClick={run}
+      rightSection={<Kbd aria-hidden>t</Kbd>}
+    >
+      {t.figures.table}
+    </Button>
+  );
+}
+
+export function FileButtons({ question, title }: { question: Question; title: string }) {
+  const t = useText();
+  const language = useLanguage();
+  const metric = useQuery(figureQueries.all(language)).data?.figures.find(({ name }) => name === question.figure);
+  const asked = withSupportedOptions(question, metric);
+  return (
+    <Button.Group aria-label={title}>
+      {(['pdf', 'xlsx', 'csv'] as const).map((format) => (
+        <Button
+          key={format}
+          variant="default"
+          onClick={() => void savePaper(t, title, reportFile(asked, { language, format, title }), format)}
+        >
+          {format.toUpperCase()}
+        </Button>
+      ))}
+    </Button.Group>
+  );
+}

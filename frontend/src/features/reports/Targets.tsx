@@ -1,0 +1,180 @@
+import { Button, Group } from '@mantine/core';
+import { useMutation, useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
+import type { Described } from '@/bridge/described';
+import type { Question } from '@/bridge/figures';
+import { figureApi, figureQueries } from '@/bridge/figures';
+import { useLanguage, useText } from '@/state/language';
+import { toastError } from '@/state/toasts';
+import { AreaPage } from '@/ui/area';
+import shared from '@/ui/area.module.css';
+import type { SectionProps } from '@/records/feature';
+import { Light } from '@/entities/reports/StatusLight';
+import { useKind } from '@/records/kinds';
+import { RecordLink } from '@/records/links';
+import { Section } from '@/ui/page';
+import { NewButton } from '@/records/page/NewButton';
+import { fieldNamed } from '@/records/page/RecordPage';
+import { Empty, Loaded } from '@/ui/states';
+import { FileButtons, scopeIn, scopes } from './Selectors';
+import classes from './reports.module.css';
+import { Tile } from './Tile';
+import { explore, Ways } from './ReportsNav';
+import { ListButton } from '@/records/page/ListButton';
+
+type Gauge = Described<'Gauge'>;
+
+const questionOf = ({ figure, by, period, where, statistic }: Gauge): Question => ({
+  figure,
+  by: by || 'time',
+  period,
+  where,
+  statistic,
+});
+
+function Verdict({ of: { reached, mistake } }: { of: Gauge }) {
+  const words = useText().figures;
+  if (mistake !== undefined) return <span role="alert">{mistake}</span>;
+  if (reached === undefined) return <Light is="none" label={words.unknown} />;
+  return <Light is={reached ? 'green' : 'red'} label={reached ? words.reached : words.missed} />;
+}
+
+function TargetLines({ targets }: { targets: readonly Gauge[] }) {
+  const t = useText();
+  return (
+    <ul className={shared.lines}>
+      {targets.map((one) => (
+        <li key={one.record.id}>
+          <div className={shared.wide}>
+            <RecordLink record={one.record} />
+            <div className="muted">
+              {[one.report?.label, ...(one.report?.where ?? []), one.report?.period].join(' · ')}
+            </div>
+          </div>
+          <span className="muted">
+            {t.fields.target}: {one.target || '–'}
+          </span>
+          {one.report !== undefined && (
+            <Link to={explore} search={questionOf(one)}>
+              {one.report.text}
+            </Link>
+          )}
+          <Verdict of={one} />
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+export function TargetsScreen() {
+  const t = useText();
+  const language = useLanguage();
+  const kind = useKind('service_target');
+  const query = useQuery(figureQueries.targets(language));
+  return (
+    <AreaPage
+      title={kind.many[language]}
+      ways={<Ways />}
+      actions={
+        <>
+          <ListButton of="measurement" />
+          <NewButton of={kind.kind} first />
+        </>
+      }
+    >
+      <Loaded query={query}>
+        {({ targets }) =>
+          targets.length === 0 ? (
+            <Empty icon={kind.icon} title={t.figures.noTargets} hint={t.figures.noTargetsHint} />
+          ) : (
+            <TargetLines targets={targets} />
+          )
+        }
+      </Loaded>
+    </AreaPage>
+  );
+}
+
+/** The figure that a target, an improvement or a report asks for. */
+export function Measured({ record }: SectionProps) {
+  const t = useText();
+  const language = useLanguage();
+  const gauge = useQuery(figureQueries.gauge(record.id, language)).data;
+  const status = fieldNamed(record, 'status')?.value;
+  const as = status === 'proposed' ? 'baseline' : 'measured_result';
+  const measuring = useMutation({ mutationFn: () => figureApi.measure(record.id, as, language), onError: toastError });
+  if (gauge === undefined) return null;
+  const report = record.kind === 'report';
+  return (
+    <Section title={t.fields.figure} hint={gauge.report?.period}>
+      <div>
+        {gauge.figure === '' ? (
+          <p>{report ? t.figures.serviceHint : t.figures.noFigure}</p>
+        ) : (
+          <Tile question={questionOf(gauge)} />
+        )}
+      </div>
+      <Group mt="sm">
+        {gauge.target !== '' && (
+          <>
+            {t.fields.target}: {gauge.target} <Verdict of={gauge} />
+          </>
+        )}
+        {report && (
+          <FileButtons
+            question={{
+              ...questionOf(gauge),
+              figure: gauge.figure || 'service',
+              by: gauge.figure === '' ? '' : gauge.by,
+            }}
+            title={record.title}
+          />
+        )}
+        {gauge.report !== undefined && (status === 'proposed' || status === 'under_way') && (
+          <Button
+            variant="default"
+            onClick={() => {
+              measuring.mutate();
+            }}
+          >
+            {t.figures.measure[as]}
+          </Button>
+        )}
+      </Group>
+    </Section>
+  );
+}
+
+/** What is agreed with a customer, or is to be talked of in a review, and how it stands. */
+export function Agreed({ record }: SectionProps) {
+  const t = useText();
+  const language = useLanguage();
+  const [target, review] = [useKind('service_target'), useKind('service_review')];
+  const where = scopes.flatMap((kind) => {
+    const id = record.kind === kind ? record.id : fieldNamed(record, kind)?.value;
+    return typeof id === 'string' && id !== '' ? [`${kind}=${id}`] : [];
+  });
+  const targets = (useQuery(figureQueries.targets(language)).data?.targets ?? []).filter((one) =>
+    where.every((filter) => one.where.includes(filter)),
+  );
+  const customer = scopeIn(where, 'customer');
+  return (
+    <Section title={t.figures.title} hint={t.common.word('Last 90 days')}>
+      <div className={classes.tiles}>
+        <Tile question={{ figure: 'sla', by: 'clock', period: '90d', where }} />
+        <Tile question={{ figure: 'satisfaction', by: 'mark', period: '90d', where }} />
+      </div>
+      <TargetLines targets={targets} />
+      <Group mt="sm">
+        {t.figures.lastMonth}{' '}
+        <FileButtons question={{ figure: 'service', period: 'last_month', where }} title={t.figures.serviceReport} />
+        <NewButton of={target.kind} />
+        {customer !== undefined && (
+          <Link to={review.list.to} search={{ view: 'all', filter: `customer:${customer}` }}>
+            {review.many[language]}
+          </Link>
+        )}
+      </Group>
+    </Section>
+  );
+}

@@ -1,0 +1,25 @@
+import type { CountedAssets } from '@/bridge/contract.stock';
+import { useText } from '@/state/language';
+import { Device } from './DiscrepancyRow';
+import classes from './stock.module.css';
+
+/** What was seen where it belongs: nothing to do, so it is folded. */
+export function Seen({ found }: { found: CountedAssets }) {
+  const t = useText();
+  if (found.total === 0) return null;
+  return (
+    <details className={classes.group}>
+      <summary>
+        {t.stock.found} <span className="muted num">{found.total}</span>
+      </summary>
+      <ul className={classes.lines} aria-label={t.stock.found}>
+        {found.assets.map((asset) => (
+          <li key={asset.id}>
+            <Device asset={asset} />
+          </li>
+        ))}
+      </ul>
+      {found.total > found.assets.length && <p className="faint">{t.stock.more(found.total - found.assets.length)}</p>}
+    </details>
+  );
+}

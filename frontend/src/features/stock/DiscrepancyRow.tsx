@@ -1,0 +1,80 @@
+import { ActionIcon, Button, Kbd } from '@mantine/core';
+import { IconX } from '@tabler/icons-react';
+import { useEffect, useRef } from 'react';
+import type { CountedAsset } from '@/bridge/contract.stock';
+import { useText } from '@/state/language';
+import { RecordLink } from '@/records/links';
+import { PendingDot } from '@/ui/PendingDot';
+import classes from './stock.module.css';
+import type { Line } from './discrepancies';
+
+interface LineProps {
+  line: Line;
+  /** the key puts this one right */
+  chosen: boolean;
+  putRight: () => void;
+  /** a code that was read wrongly, or a device that is lost */
+  remove: () => void;
+}
+
+/** Something that is not as it is written down, with what puts it right. */
+export function LineRow({ line, chosen, putRight, remove }: LineProps) {
+  const t = useText();
+  const row = useRef<HTMLLIElement>(null);
+  useEffect(() => {
+    if (chosen) row.current?.scrollIntoView({ block: 'nearest' });
+  }, [chosen]);
+  const fixes = {
+    elsewhere: t.stock.isHere,
+    retired: t.stock.backInStock,
+    missing: t.stock.isThere,
+    unknown: t.stock.add,
+  };
+  return (
+    <li ref={row} data-chosen={chosen}>
+      {line.outcome === 'unknown' ? (
+        <span className={classes.what}>
+          <b className="num">{line.code.code}</b>
+          <span className="muted">{t.stock.seenBy(line.code.by)}</span>
+        </span>
+      ) : (
+        <Device asset={line.asset} />
+      )}
+      {chosen && <Kbd size="xs">F2</Kbd>}
+      {line.outcome === 'missing' && (
+        <Button
+          size="sm"
+          variant="subtle"
+          color="gray"
+          aria-label={t.stock.lostTitle(line.asset.title)}
+          onClick={remove}
+        >
+          {t.stock.lost}
+        </Button>
+      )}
+      <Button size="sm" variant="default" onClick={putRight}>
+        {fixes[line.outcome]}
+      </Button>
+      {line.outcome === 'unknown' && (
+        <ActionIcon size={36} aria-label={t.stock.misread(line.code.code)} onClick={remove}>
+          <IconX size={18} stroke={1.5} />
+        </ActionIcon>
+      )}
+    </li>
+  );
+}
+
+/** A device with what tells it from others of its name. */
+export function Device({ asset }: { asset: CountedAsset }) {
+  const t = useText();
+  const place = asset.location === '' ? t.stock.belongsNowhere : asset.location;
+  const seen = asset.by.length === 0 ? '' : t.stock.seenBy(asset.by.join(', '));
+  return (
+    <span className={classes.what}>
+      <span>
+        <RecordLink record={asset} /> {asset.pending && <PendingDot />}
+      </span>
+      <span className="muted">{[asset.tag, place, asset.user, seen].filter((part) => part !== '').join(' · ')}</span>
+    </span>
+  );
+}

@@ -1,0 +1,67 @@
+import { Autocomplete, Button } from '@mantine/core';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { useNavigate } from '@tanstack/react-router';
+import { useState } from 'react';
+import { api } from '@/bridge/api';
+import { queries } from '@/bridge/queries';
+import { newId } from '@/lib/ids';
+import { showRecord } from '@/state/edits';
+import { useText } from '@/state/language';
+import { toastError } from '@/state/toasts';
+import { Page } from '@/ui/page';
+import { placesOf } from './locations';
+import classes from './stock.module.css';
+
+/** Chooses the place whose stock is taken. */
+export function BeginScreen() {
+  const t = useText();
+  const client = useQueryClient();
+  const navigate = useNavigate();
+  const [id] = useState(newId);
+  const [place, setPlace] = useState('');
+  const { data } = useQuery(queries.recordPage(['asset'], {}, 0, 1));
+  const places = placesOf(data?.facets['location'] ?? []);
+  const begin = async () => {
+    try {
+      const made = await api.create('stocktake', { id, fields: { location: place.trim() } });
+      showRecord(client, made);
+      await navigate({ to: `/stocktakes/${made.id}`, replace: true });
+    } catch (error) {
+      toastError(error);
+    }
+  };
+  return (
+    <Page title={t.stock.take} narrow>
+      <p className="muted">{t.stock.takeHint}</p>
+      <form
+        className={classes.form}
+        onSubmit={(event) => {
+          event.preventDefault();
+          void begin();
+        }}
+      >
+        <Autocomplete
+          size="md"
+          label={t.stock.where}
+          description={t.stock.whereHint}
+          data={places.map(({ name }) => name)}
+          renderOption={({ option }) => (
+            <>
+              {option.value}
+              <span className="muted">
+                {t.stock.devicesThere(places.find(({ name }) => name === option.value)?.devices ?? 0)}
+              </span>
+            </>
+          )}
+          maxLength={200}
+          value={place}
+          onChange={setPlace}
+          autoFocus
+        />
+        <Button size="md" type="submit" disabled={place.trim() === ''}>
+          {t.stock.begin}
+        </Button>
+      </form>
+    </Page>
+  );
+}

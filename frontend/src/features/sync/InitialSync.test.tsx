@@ -1,0 +1,21 @@
+import { screen } from '@testing-library/react';
+import { describe, expect, it } from 'vitest';
+import { show } from '@test/world';
+import { Arriving } from './InitialSync';
+
+describe('a first sync', () => {
+  it.each([
+    [{ records: 0, of: 100_502, perSecond: 0, secondsLeft: 0 }, '0 of 100,502 records here'],
+    [
+      { records: 63_400, of: 100_502, perSecond: 21_000, secondsLeft: 2 },
+      '63,400 of 100,502 records here · 21,000 a second, 2 s left',
+    ],
+    [
+      { records: 100_502, of: 100_502, perSecond: 21_000, secondsLeft: 0 },
+      'All records are here. Their history is still arriving.',
+    ],
+  ])('with %j says "%s"', async (arrival, words) => {
+    await show(<Arriving of={arrival} />);
+    expect(screen.getByText(words)).toBeVisible();
+  });
+});

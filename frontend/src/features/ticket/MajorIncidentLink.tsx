@@ -1,0 +1,41 @@
+import { Group } from '@mantine/core';
+import { IconUrgent } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import { continuityApi, continuityQueries } from '@/bridge/continuity';
+import { useText } from '@/state/language';
+import { useShortcuts } from '@/state/shortcuts';
+import { ProposeButton } from '@/entities/continuity/MajorIncidentLines';
+import { useOpening } from '@/entities/continuity/useCreateAndOpen';
+import { numberOf, RecordLink } from '@/records/links';
+import { Mark } from '@/ui/badges';
+
+/** Leads from an incident to its major incident, or says why it may be one. The palette proposes any. */
+export function Major({ id }: { id: string }) {
+  const t = useText();
+  const { major, reasons = [] } = useQuery(continuityQueries.ticketMajor(id)).data ?? {};
+  const propose = useOpening(() => continuityApi.proposeMajor(id));
+  useShortcuts([{ keys: '', label: t.majors.propose, group: 'ticket', run: propose }]);
+  if (major === undefined ? reasons.length === 0 : major.status === 'rejected') return null;
+  return (
+    <Group gap="xs">
+      {major === undefined ? (
+        <>
+          <Mark
+            tone="risk"
+            icon={IconUrgent}
+            label={`${t.majors.maybe}: ${reasons.map((one) => t.majors.reasons[one]).join(', ')}`}
+            wrap
+          />
+          <ProposeButton incident={id} />
+        </>
+      ) : (
+        <>
+          <Mark tone="bad" icon={IconUrgent} label={t.majors.one} />
+          <RecordLink record={major}>
+            {numberOf(major)} · {t.common.word(major.statusLabel ?? '')}
+          </RecordLink>
+        </>
+      )}
+    </Group>
+  );
+}

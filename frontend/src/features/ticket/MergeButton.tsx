@@ -1,0 +1,122 @@
+import { ActionIcon, Alert, Button, Tooltip } from '@mantine/core';
+import { IconArrowMerge } from '@tabler/icons-react';
+import { useQueryClient } from '@tanstack/react-query';
+import { useState } from 'react';
+import type { Ticket } from '@/bridge/contract';
+import { changeMany } from '@/state/bulk';
+import { useText } from '@/state/language';
+import { useMay } from '@/state/queries';
+import { useShortcuts } from '@/state/shortcuts';
+import { toast, toastError } from '@/state/toasts';
+import { Dialog } from '@/ui/Dialog';
+import { numberOf, RecordLink } from '@/records/links';
+import { StatusMark } from '@/ui/badges';
+import { MergeForm } from '@/records/page/MergeForm';
+import { isElsewhere } from './redirect';
+import classes from './ticket.module.css';
+
+/** The button that has a ticket go on in another one. */
+export function MergeButton({ ticket }: { ticket: Ticket }) {
+  const t = useText();
+  const [open, setOpen] = useState(false);
+  const offered = useMay('ticket.edit') && !ticket.archived && !isElsewhere(ticket);
+  const show = () => {
+    setOpen(true);
+  };
+  const close = () => {
+    setOpen(false);
+  };
+  useShortcuts(offered ? [{ keys: '', label: t.merging.open, group: 'ticket', run: show }] : []);
+  if (!offered) return null;
+  return (
+    <>
+      <Tooltip label={t.merging.open}>
+        <ActionIcon aria-label={t.merging.open} onClick={show}>
+          <IconArrowMerge size={18} stroke={1.5} />
+        </ActionIcon>
+      </Tooltip>
+      <Dialog opened={open} onClose={close} title={t.merging.title(1, numberOf(ticket))}>
+        <MergeForm ids={[ticket.id]} close={close} />
+      </Dialog>
+    </>
+  );
+}
+
+/** Takes a merge back: weeks later too, as nothing was copied. */
+function UndoMerge({ ticket }: { ticket: Parameters<typeof numberOf>[0] & { id: string } }) {
+  const t = useText();
+  const client = useQueryClient();
+  const [busy, setBusy] = useState(false);
+  const may = useMay('ticket.edit');
+  const undo = async () => {
+    setBusy(true);
+    try {
+      await changeMany(
+        client,
+        { records: [ticket.id] },
+        { action: 'unmerge', changes: [{ op: 'set', field: 'merged_into', value: null, seen: [] }] },
+      );
+      toast({ tone: 'good', sentence: t.merging.undone(numberOf(ticket)) });
+    } catch (error) {
+      toastError(error);
+    }
+    setBusy(false);
+  };
+  if (!may) return null;
+  return (
+    <Button variant="subtle" size="compact-xs" loading={busy} onClick={() => void undo()}>
+      {t.merging.undo}
+    </Button>
+  );
+}
+
+/** The ticket that one goes on in, or those that go on in it. */
+export function Merged({ ticket }: { ticket: Ticket }) {
+  const t = useText();
+  const { mergedInto: into, merged } = ticket;
+  return (
+    <>
+      {into !== undefined && (
+        <Alert
+          variant="light"
+          icon={<IconArrowMerge size={18} stroke={1.5} aria-hidden />}
+          title={
+            <span className={classes.merged}>
+              {t.merging.merged} <RecordLink record={into}>{`${numberOf(into)} ${into.title}`.trim()}</RecordLink>
+              {into.status !== undefined && (
+                <StatusMark
+                  status={into.status}
+                  label={into.statusLabel ?? into.status}
+                  phase={into.statusPhase ?? ''}
+                />
+              )}
+            </span>
+          }
+        >
+          {t.merging.mergedHint} <UndoMerge ticket={ticket} />
+        </Alert>
+      )}
+      {(merged ?? []).length > 0 && (
+        <section aria-label={t.merging.here}>
+          <h2 className={classes.groupTitle}>{t.merging.here}</h2>
+          <ul className={classes.mergedList}>
+            {(merged ?? []).map((one) => {
+              const waiting = [one.caller, ...(one.watchers ?? [])].filter((name) => name !== undefined && name !== '');
+              return (
+                <li key={one.id}>
+                  <span>
+                    <RecordLink record={one}>{`${numberOf(one)} ${one.title}`.trim()}</RecordLink>{' '}
+                    {waiting.length > 0 && (
+                      <span className="muted">{t.merging.waits([...new Set(waiting)].join(', '))}</span>
+                    )}
+                  </span>
+                  <UndoMerge ticket={one} />
+                </li>
+              );
+            })}
+          </ul>
+        </section>
+      )}
+    </>
+  );
+}

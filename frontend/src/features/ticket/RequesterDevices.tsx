@@ -1,0 +1,56 @@
+import { ActionIcon, Tooltip } from '@mantine/core';
+import { IconLink, IconLinkOff } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import type { Ticket } from '@/bridge/contract';
+import { queries } from '@/bridge/queries';
+import { useText } from '@/state/language';
+import { useKind } from '@/records/kinds';
+import { RecordLink } from '@/records/links';
+import { useLinking } from '@/records/page/Links';
+import classes from './ticket.module.css';
+
+const shownMax = 6;
+const relatesTo = 'relates_to';
+
+/** What the caller has in use, each with a click that says that the ticket is about it. */
+export function CallersDevices({ ticket, may }: { ticket: Ticket; /** this person may change links */ may: boolean }) {
+  const t = useText();
+  const { detail } = useKind('asset');
+  const caller = ticket.fields.find((field) => field.name === 'caller')?.value;
+  const known = detail !== undefined && typeof caller === 'string' && caller !== '';
+  const request = { view: 'open', sort: 'title', filter: [`user:${String(caller)}`], fields: ['class', 'asset_tag'] };
+  const { data } = useQuery({ ...queries.recordPage(['asset'], request, 0, shownMax), enabled: known });
+  const links = useQuery(queries.links(ticket.id)).data?.links ?? [];
+  const link = useLinking(ticket.id);
+  if (!known || data === undefined || data.rows.length === 0) return null;
+  return (
+    <section className={classes.group} aria-label={t.assets.ofCaller}>
+      <div className={classes.groupTitle}>{t.assets.ofCaller}</div>
+      <ul className={classes.devices}>
+        {data.rows.map((device) => {
+          const held = links.find((one) => one.record.id === device.id);
+          const label = held === undefined ? t.assets.isAbout(device.title) : t.links.remove(device.title);
+          return (
+            <li key={device.id}>
+              <RecordLink record={device} className="ellipsis" />
+              <span className="faint ellipsis">
+                {[t.common.word(device.words['class'] ?? ''), device.words['asset_tag']].filter(Boolean).join(' · ')}
+              </span>
+              {may && (
+                <Tooltip label={label}>
+                  <ActionIcon
+                    size={22}
+                    aria-label={label}
+                    onClick={() => void link({ as: held?.as ?? relatesTo, to: device.id }, held !== undefined)}
+                  >
+                    {held === undefined ? <IconLink size={14} stroke={1.5} /> : <IconLinkOff size={14} stroke={1.5} />}
+                  </ActionIcon>
+                </Tooltip>
+              )}
+            </li>
+          );
+        })}
+      </ul>
+    </section>
+  );
+}

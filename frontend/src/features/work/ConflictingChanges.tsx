@@ -1,0 +1,26 @@
+import { useQuery } from '@tanstack/react-query';
+import { queries } from '@/bridge/queries';
+import { useText } from '@/state/language';
+import { numberOf, RecordLink } from '@/records/links';
+import { Section } from '@/ui/page';
+import classes from './work.module.css';
+
+/** The changes of this person that get in the way of others, which nobody may have known when both were planned. */
+export function Clashing() {
+  const t = useText();
+  const changes = useQuery(queries.clashing()).data ?? [];
+  if (changes.length === 0) return null;
+  return (
+    <Section title={t.changes.clashing} hint={t.changes.clashingHint}>
+      <ul className={classes.lines} aria-label={t.changes.clashing}>
+        {changes.map(({ change, clashes }) => (
+          <li key={change.id} className={classes.approval}>
+            <span className="num muted">{numberOf(change)}</span>
+            <RecordLink record={change} className={classes.decisionTitle ?? ''} />
+            <span className="muted">{t.changes.inTheWay(clashes.length)}</span>
+          </li>
+        ))}
+      </ul>
+    </Section>
+  );
+}

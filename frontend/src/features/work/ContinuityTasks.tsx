@@ -1,0 +1,38 @@
+import { useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
+import { continuityQueries } from '@/bridge/continuity';
+import { dayText } from '@/lib/time';
+import { useLanguage, useText } from '@/state/language';
+import { ConfirmContact } from '@/entities/continuity/ConfirmContact';
+import shared from '@/ui/area.module.css';
+import { MajorLines } from '@/entities/continuity/MajorIncidentLines';
+import { RecordLink } from '@/records/links';
+import { Section } from '@/ui/page';
+
+/** What continuity asks of this person: major incidents to decide on or to follow up, exercises, their number, this device's pack. */
+export function Preparedness() {
+  const t = useText();
+  const language = useLanguage();
+  const { majors = [], exercises = [], confirm, pack } = useQuery(continuityQueries.now()).data ?? {};
+  const own = majors.filter((one) => one.yours || one.major.status === 'candidate');
+  if (own.length + exercises.length === 0 && confirm === undefined && pack === undefined) return null;
+  return (
+    <Section title={t.continuity.title}>
+      {confirm !== undefined && <ConfirmContact own={confirm} />}
+      <ul className={shared.lines}>
+        <MajorLines majors={own} />
+        {exercises.map(({ plan, due }) => (
+          <li key={plan.id}>
+            <RecordLink record={plan} className={shared.wide ?? ''} />
+            <span className="muted">{t.continuity.due(dayText(new Date(due), language))}</span>
+          </li>
+        ))}
+        {pack !== undefined && (
+          <li>
+            <Link to="/continuity/pack">{t.errors.said('', pack)}</Link>
+          </li>
+        )}
+      </ul>
+    </Section>
+  );
+}

@@ -1,0 +1,34 @@
+import { useQuery } from '@tanstack/react-query';
+import { figureQueries } from '@/bridge/figures';
+import { dateOrTime } from '@/lib/time';
+import { useLanguage, useText } from '@/state/language';
+import shared from '@/ui/area.module.css';
+import { RecordLink } from '@/records/links';
+import { Section } from '@/ui/page';
+import { MorePart, usePart } from '@/ui/ShowMore';
+
+/** What this person has to review, read or answer. */
+export function Due() {
+  const t = useText();
+  const language = useLanguage();
+  const part = usePart(useQuery(figureQueries.due()).data?.due ?? [], 8);
+  if (part.all === 0) return null;
+  return (
+    <Section title={t.figures.due}>
+      <ul className={shared.lines}>
+        {part.shown.map(({ record, what, on }) => (
+          <li key={record.id + what}>
+            <div className={shared.wide}>
+              <RecordLink record={record} />
+            </div>
+            <span className="muted">
+              {t.common.word(what)}
+              {on !== undefined && ` · ${dateOrTime(new Date(on), language)}`}
+            </span>
+          </li>
+        ))}
+      </ul>
+      <MorePart part={part} />
+    </Section>
+  );
+}

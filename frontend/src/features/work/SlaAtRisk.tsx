@@ -1,0 +1,30 @@
+import { useQuery } from '@tanstack/react-query';
+import { queries } from '@/bridge/queries';
+import { useText } from '@/state/language';
+import { Ago } from '@/ui/RelativeTime';
+import { RecordLink } from '@/records/links';
+import { Section } from '@/ui/page';
+import classes from './work.module.css';
+
+const shownMax = 8;
+
+/** Tickets whose clocks have come to a step of their service level, or over the end, next due first. */
+export function RunningOut() {
+  const t = useText();
+  const notices = useQuery(queries.clockNotices()).data ?? [];
+  if (notices.length === 0) return null;
+  return (
+    <Section title={t.levels.runningOut} hint={t.levels.runningOutHint}>
+      <ul className={classes.lines} aria-label={t.levels.runningOut}>
+        {notices.slice(0, shownMax).map(({ id, record, party, label, step, due }) => (
+          <li key={id} className={classes.approval}>
+            <span className="num muted">{record.number ?? ''}</span>
+            <RecordLink record={record} className={classes.decisionTitle ?? ''} />
+            <span className={classes.risk}>{t.levels.step(party ?? t.common.word(label), step ?? '')}</span>
+            <Ago at={due} className="muted" />
+          </li>
+        ))}
+      </ul>
+    </Section>
+  );
+}

@@ -1,0 +1,36 @@
+import { useQuery } from '@tanstack/react-query';
+import { queries } from '@/bridge/queries';
+import { useText } from '@/state/language';
+import { allOf, rememberNeighbours } from '@/state/listMemory';
+import { useMyself } from '@/state/queries';
+import { Section } from '@/ui/page';
+import { TicketLines } from '@/entities/ticket/TicketLines';
+
+const shownMax = 12;
+
+/** The tickets that this person watches and on which something happened last; nothing where there are none. */
+export function Watched() {
+  const t = useText();
+  const me = useMyself()?.id ?? '';
+  const request = {
+    view: 'all',
+    filter: [`watchers:${me}`, 'phase:open', 'phase:paused', 'phase:resolved'],
+    sort: '-changedAt',
+  };
+  const { data } = useQuery({
+    ...queries.recordPage(['incident', 'request'], request, 0, shownMax),
+    enabled: me !== '',
+  });
+  if (data === undefined || data.rows.length === 0) return null;
+  return (
+    <Section title={t.ticket.watched} hint={t.ticket.watchedHint}>
+      <TicketLines
+        rows={data.rows}
+        label={t.ticket.watched}
+        onOpen={() => {
+          rememberNeighbours(allOf(data.rows.map((row) => row.id)));
+        }}
+      />
+    </Section>
+  );
+}

@@ -1,0 +1,96 @@
+import { Alert, Stack } from '@mantine/core';
+import { IconAlertTriangle, IconCheck, IconClock, IconX } from '@tabler/icons-react';
+import type { ReactNode } from 'react';
+import type { Approval, Voter } from '@/bridge/contract.requests';
+import { useText } from '@/state/language';
+import { Ago } from '@/ui/RelativeTime';
+import { Mark } from '@/ui/badges';
+import { PendingDot } from '@/ui/PendingDot';
+import classes from './approval.module.css';
+import { Reassign } from './Reassign';
+import { Vote } from './Vote';
+
+const looks = {
+  waiting: ['busy', IconClock],
+  approved: ['good', IconCheck],
+  refused: ['bad', IconX],
+} as const;
+
+/** Who has to agree to what a record asks for, who has, and until when; with the way to decide for whoever is asked. */
+export function ApprovalCard({ id, approval }: { id: string; approval: Approval }) {
+  const t = useText();
+  const [tone, icon] = looks[approval.outcome];
+  return (
+    <section className={classes.card} aria-label={t.requests.title}>
+      <div className={classes.head}>
+        <strong>{t.requests.title}</strong>
+        <Mark tone={tone} icon={icon} label={t.requests.outcome[approval.outcome]} />
+        {approval.open && approval.until !== undefined && (
+          <span className="muted" title={t.requests.untilHint}>
+            {t.requests.until} <Ago at={approval.until} />
+          </span>
+        )}
+        {approval.late > 0 && <span className="muted">{t.requests.late(approval.late)}</span>}
+      </div>
+      {approval.noApprover === true && (
+        <Alert
+          color="yellow"
+          variant="light"
+          icon={<IconAlertTriangle aria-hidden />}
+          title={t.requests.noApprover}
+          styles={{ title: { color: 'var(--mantine-color-text)' } }}
+        >
+          <Stack gap="xs" align="flex-start">
+            {t.requests.noApproverHint}
+            {approval.assignable === true && <Reassign id={id} />}
+          </Stack>
+        </Alert>
+      )}
+      {approval.groups.map((group, i) => (
+        <div key={i}>
+          <div className="muted">
+            {t.common.word(group.label)} · {t.requests.agreed(group.yes, group.needed, group.people.length)}
+            {group.advisory === true && ` · ${t.requests.advice}`}
+          </div>
+          <ul className={classes.people}>
+            {group.people.map((voter) => (
+              <Answer key={voter.person.id} voter={voter}>
+                {group.outcome === 'waiting' && approval.reassignable?.includes(voter.person.id) === true && (
+                  <Reassign id={id} approver={voter.person} />
+                )}
+              </Answer>
+            ))}
+          </ul>
+        </div>
+      ))}
+      {approval.may && (
+        <>
+          {approval.for !== undefined && <span>{t.requests.youFor(approval.for.title)}</span>}
+          {approval.escalated === true && <span>{t.requests.escalated}</span>}
+          <Vote id={id} approval={approval} keyboard />
+        </>
+      )}
+    </section>
+  );
+}
+
+function Answer({ voter, children }: { voter: Voter; children: ReactNode }) {
+  const t = useText();
+  return (
+    <li>
+      <span>{voter.person.title}</span>{' '}
+      <span className="muted">
+        {voter.vote === undefined ? t.requests.open : t.requests.vote[voter.vote]}
+        {voter.by !== undefined && ` ${t.requests.inPlace(voter.by.title)}`}
+      </span>{' '}
+      {voter.at !== undefined && (
+        <span className="muted">
+          · <Ago at={voter.at} />
+        </span>
+      )}
+      {voter.pending === true && <PendingDot />}
+      {voter.reason !== undefined && voter.reason !== '' && <span> “{voter.reason}”</span>}
+      {children}
+    </li>
+  );
+}

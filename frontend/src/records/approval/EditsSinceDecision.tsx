@@ -1,0 +1,16 @@
+import { Alert } from '@mantine/core';
+import { IconGavel } from '@tabler/icons-react';
+import type { Difference } from '@/bridge/contract';
+import { useText } from '@/state/language';
+import { Differences } from '../fields/FieldDiff';
+
+/** What is different from what was decided on last. */
+export function SinceDecided({ changed }: { changed: readonly Difference[] }) {
+  const t = useText();
+  if (changed.length === 0) return null;
+  return (
+    <Alert role="note" title={t.ticket.sinceDecided} icon={<IconGavel size={18} stroke={1.5} />} variant="light">
+      <Differences changed={changed} />
+    </Alert>
+  );
+}

@@ -1,0 +1,205 @@
+import { Button, Kbd, SegmentedControl, Textarea } from '@mantine/core';
+import { useQueryClient } from '@tanstack/react-query';
+import { type KeyboardEvent, type ReactNode, useEffect, useState } from 'react';
+import type { Change, RecordView } from '@/bridge/contract';
+import { newId } from '@/lib/ids';
+import { useDraft } from '@/state/drafts';
+import { showRecord } from '@/state/edits';
+import { useText } from '@/state/language';
+import { toastError } from '@/state/toasts';
+import { pushLasting } from '@/state/undo';
+import { useCaretAtEnd } from '@/ui/useCaretAtEnd';
+import { type Mention, mentioning, useMentions } from './mentions';
+import { Company } from './Presence';
+import { useReadyReplies } from './CannedResponses';
+import classes from './conversation.module.css';
+import { ComposerFiles } from './ComposerFiles';
+import { type DraftFile, useDraftFiles } from './useDraftFiles';
+
+export type ComposerKind = 'reply' | 'note';
+
+interface Draft {
+  /** made once for each text, so that sending again after an error says it once */
+  item: string;
+  text: string;
+  /** what is changed with it, as a ready reply brought it along */
+  along?: { changes: Change[]; says: string[] };
+  mentions?: Mention[];
+  files?: DraftFile[];
+}
+
+/** A reply or note as it is stored. Without a list of files, the text decides which ones go with a reply. */
+export interface NewEntry {
+  text: string;
+  item: string;
+  files?: string[];
+}
+
+function isDraft(value: unknown): value is Draft {
+  return (
+    typeof value === 'object' && value !== null && 'item' in value && 'text' in value && typeof value.text === 'string'
+  );
+}
+
+const nothing: Draft = { item: '', text: '' };
+
+interface ComposerProps {
+  id: string;
+  kind: ComposerKind;
+  /** without it there is one kind to write */
+  onKind?: (kind: ComposerKind) => void;
+  /** stores what was written; the item makes the same text the same entry */
+  say: (kind: ComposerKind, entry: NewEntry, along: readonly Change[]) => Promise<RecordView>;
+  /** the record can have attachments */
+  takesFiles: boolean;
+  /** rises when a shortcut asks to write */
+  focusSignal: number;
+  /** offers what fits the text, with a way to add to it */
+  help?: (text: string, add: (more: string) => void) => ReactNode;
+}
+
+/** Offers come below the field, often past the window's edge: they are scrolled to while somebody writes there. */
+function keepInView(offers: HTMLDivElement): () => void {
+  const growth = new ResizeObserver(() => {
+    if (offers.parentElement?.querySelector('textarea') === document.activeElement)
+      offers.scrollIntoView({ block: 'nearest' });
+  });
+  growth.observe(offers);
+  return () => {
+    growth.disconnect();
+  };
+}
+
+/** Where a reply or a note is written. Each keeps its own draft. */
+export function Composer({ id, kind, onKind, say, takesFiles, focusSignal, help }: ComposerProps) {
+  const t = useText();
+  const client = useQueryClient();
+  const [draft, setDraft, dropDraft] = useDraft<Draft>(`${id}/${kind}`, nothing, isDraft);
+  const [busy, setBusy] = useState(false);
+  const [additions, setAdditions] = useState(0);
+  const box = useCaretAtEnd();
+  useEffect(() => {
+    if (focusSignal + additions > 0) box.current?.focus();
+  }, [box, focusSignal, additions]);
+  const reply = kind === 'reply';
+  const files = useDraftFiles({ id, reply, box, draft, setDraft });
+  const sendable = draft.text.trim() !== '' && files.ready;
+  const send = async () => {
+    if (!sendable || busy) return;
+    setBusy(true);
+    try {
+      const said = await say(
+        kind,
+        { text: draft.text, item: draft.item, files: files.included.map(({ item }) => item) },
+        [...(draft.along?.changes ?? []), ...mentioning(draft.text, draft.mentions ?? [])],
+      );
+      showRecord(client, said);
+      pushLasting(kind, said);
+      dropDraft();
+    } catch (error) {
+      toastError(error);
+    }
+    setBusy(false);
+  };
+  const ready = useReadyReplies(id, !reply, draft.text, (text, { changes, says }) => {
+    const { along: _along, ...kept } = draft;
+    setDraft({
+      ...kept,
+      item: draft.item || newId(),
+      text,
+      ...(changes.length === 0 ? {} : { along: { changes, says } }),
+    });
+  });
+  const people = useMentions(draft.text, (text, mention) => {
+    setDraft({ ...draft, item: draft.item || newId(), text, mentions: [...(draft.mentions ?? []), mention] });
+  });
+  const add = (more: string) => {
+    setDraft({ ...draft, item: draft.item || newId(), text: `${draft.text.trimEnd()}\n\n${more}`.trimStart() });
+    setAdditions(additions + 1);
+  };
+  const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>) => {
+    if (ready.onKey(event) || people.onKey(event)) return;
+    if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
+      event.preventDefault();
+      void send();
+    } else if (event.key === 'Escape') {
+      event.preventDefault();
+      event.currentTarget.blur();
+    }
+  };
+  return (
+    <section className={classes.composer} data-kind={kind} aria-label={reply ? t.ticket.reply : t.ticket.note}>
+      <div className={classes.composerBar}>
+        {onKind !== undefined && (
+          <SegmentedControl
+            size="xs"
+            value={kind}
+            onChange={(next) => {
+              onKind(next === 'note' ? 'note' : 'reply');
+            }}
+            aria-label={`${t.ticket.reply} / ${t.ticket.note}`}
+            data={[
+              { value: 'reply', label: t.ticket.reply },
+              { value: 'note', label: t.ticket.note },
+            ]}
+          />
+        )}
+        <span className={classes.composerHint}>{reply ? t.ticket.replyHint : t.ticket.noteHint}</span>
+      </div>
+      <Textarea
+        ref={box}
+        aria-label={reply ? t.ticket.replyPlaceholder : t.ticket.notePlaceholder}
+        placeholder={reply ? t.ticket.replyPlaceholder : t.ticket.notePlaceholder}
+        value={draft.text}
+        autosize
+        minRows={3}
+        maxRows={16}
+        onKeyDown={onKeyDown}
+        onDrop={(event) => {
+          event.currentTarget.focus(); // so that dropped files join this draft
+        }}
+        onChange={(e) => {
+          setDraft(
+            e.currentTarget.value === '' && (draft.files ?? []).length === 0
+              ? nothing
+              : { ...draft, item: draft.item || newId(), text: e.currentTarget.value },
+          );
+        }}
+      />
+      {takesFiles && <ComposerFiles reply={reply} files={files} />}
+      <Company id={id} text={draft.text} />
+      {ready.list}
+      {people.list}
+      {draft.along !== undefined && (
+        <div className={classes.composerBar}>
+          <span className={classes.composerHint}>
+            {t.ticket.changesAlong(draft.along.says.map(t.common.word).join(' · '))}
+          </span>
+          <Button
+            variant="subtle"
+            size="compact-xs"
+            onClick={() => {
+              const { along: _along, ...kept } = draft;
+              setDraft(kept);
+            }}
+          >
+            {t.ticket.onlyText}
+          </Button>
+        </div>
+      )}
+      <div className={classes.composerBar}>
+        <Button onClick={() => void send()} loading={busy} disabled={!sendable}>
+          {reply ? t.ticket.send : t.ticket.addNote}
+        </Button>
+        <Kbd>{t.ticket.sendKey}</Kbd>
+        <span className={classes.composerHint}>
+          {t.common.markdownHint} · {t.ticket.readyHint} · {t.mentions.hint}
+        </span>
+        {draft.text !== '' && <span className={classes.composerHint}>{t.common.draftKept}</span>}
+      </div>
+      <div ref={keepInView} className={classes.help}>
+        {help?.(draft.text, add)}
+      </div>
+    </section>
+  );
+}

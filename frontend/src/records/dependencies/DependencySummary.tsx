@@ -1,0 +1,92 @@
+import { IconSitemap } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
+import type { Impact, ImpactNode } from '@/bridge/contract';
+import { queries } from '@/bridge/queries';
+import { useText } from '@/state/language';
+import { RecordLink } from '../links';
+import { Section } from '@/ui/page';
+import { Picture } from '../RecordIcon';
+import classes from './dependencies.module.css';
+import { WorkMark } from './OpenWorkBadge';
+
+const shownMax = 8;
+
+/** What something runs on, and what and who is hit when it fails: the nearest of them, and the way to the whole picture. */
+export function Around({ id }: { id: string }) {
+  const t = useText();
+  const needs = useQuery(queries.impact(id, { direction: 'needs', depth: 20, limit: shownMax * 4 })).data;
+  const breaks = useQuery(queries.impact(id, { direction: 'breaks', depth: 20, limit: 200 })).data;
+  if (needs === undefined || breaks === undefined) return null;
+  if (needs.total === 0 && breaks.total === 0 && breaks.peopleCount === 0) return null;
+  return (
+    <Section
+      title={t.impact.around}
+      action={
+        <Link to="/impact/$id" params={{ id }} className={classes.whole}>
+          <IconSitemap size={15} stroke={1.5} aria-hidden /> {t.impact.whole}
+        </Link>
+      }
+    >
+      <div className={classes.sides}>
+        <Side title={t.impact.needs} graph={needs} none={t.impact.nothingNeeded} />
+        <Side title={t.impact.breaks} graph={breaks} none={t.impact.nothingBreaks} />
+        {breaks.peopleCount > 0 && (
+          <div role="group" aria-label={t.impact.people}>
+            <h3>
+              {t.impact.people} <span className="muted num">{breaks.peopleCount}</span>
+            </h3>
+            <ul>
+              {breaks.people.slice(0, shownMax).map((person) => (
+                <li key={person.id}>
+                  <RecordLink record={person} className="ellipsis" />
+                </li>
+              ))}
+              {breaks.peopleCount > shownMax && (
+                <li className="faint">{t.impact.more(breaks.peopleCount - shownMax)}</li>
+              )}
+            </ul>
+          </div>
+        )}
+      </div>
+    </Section>
+  );
+}
+
+/** Services first: they are what people notice. */
+const byNotice = (a: ImpactNode, b: ImpactNode) =>
+  Number(b.record.kind === 'service') - Number(a.record.kind === 'service') || a.steps - b.steps;
+
+function Side({ title, graph, none }: { title: string; graph: Impact; none: string }) {
+  const t = useText();
+  const reached = graph.nodes.filter((node) => node.steps > 0);
+  const shown = (graph.direction === 'breaks' ? reached.sort(byNotice) : reached).slice(0, shownMax);
+  return (
+    <div role="group" aria-label={title}>
+      <h3>
+        {title} {graph.total > 0 && <span className="muted num">{graph.total}</span>}
+      </h3>
+      {shown.length === 0 ? (
+        <p className="faint">{none}</p>
+      ) : (
+        <ul>
+          {shown.map((node) => (
+            <Line key={node.record.id} node={node} />
+          ))}
+          {graph.total > shown.length && <li className="faint">{t.impact.more(graph.total - shown.length)}</li>}
+        </ul>
+      )}
+    </div>
+  );
+}
+
+function Line({ node }: { node: ImpactNode }) {
+  const { record, workCount } = node;
+  return (
+    <li>
+      <Picture name={record.icon} kind={record.kind} size={15} />
+      <RecordLink record={record} className="ellipsis" />
+      {workCount > 0 && <WorkMark node={node} />}
+    </li>
+  );
+}

@@ -1,0 +1,63 @@
+import { screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, expect, it, vi } from 'vitest';
+import type { FieldState, HistoryRow } from '@/bridge/contract';
+import { useRecordEdits } from '@/state/edits';
+import { ana, program, show } from '@test/world';
+import { LongText } from './fields/LongText';
+import { EditLine } from './page/History';
+
+const row = (part: Partial<HistoryRow>): HistoryRow => ({
+  edit: 'e1',
+  commit: '7',
+  at: '2026-03-10T11:30:00Z',
+  by: ana,
+  device: { id: 'd1', name: 'laptop' },
+  action: 'reply',
+  field: 'replies',
+  label: 'Replies',
+  from: null,
+  to: null,
+  result: 'applied',
+  ...part,
+});
+
+afterEach(() => {
+  vi.unstubAllGlobals();
+});
+
+it('says in a history that something was removed and why, never as if the reason had been written there', async () => {
+  await show(
+    <ul>
+      <EditLine rows={[row({ action: 'redact', to: 'It held a password.' })]} />
+      <EditLine rows={[row({ to: '[removed]', toDisplay: '[removed]' })]} />
+    </ul>,
+    { language: 'de' },
+  );
+  const [removal, reply] = screen.getAllByRole('listitem');
+  expect(removal).toHaveTextContent('hat endgültig entfernt: Antwort');
+  expect(removal).toHaveTextContent('WarumIt held a password.');
+  expect(reply).toHaveTextContent('Endgültig entfernt');
+  expect(reply).not.toHaveTextContent('[removed]');
+});
+
+it('begins a text that was removed for good anew', async () => {
+  program({ 'GET /me': { person: ana, site: 'LYO', may: {} } });
+  const field: FieldState = {
+    name: 'description',
+    label: 'Description',
+    type: 'markdown',
+    rule: 'text',
+    value: '[removed]',
+    seen: ['e1'],
+    pending: false,
+    conflicts: [],
+  };
+  function Text() {
+    return <LongText recordId="r1" field={field} edits={useRecordEdits('r1')} placeholder="Add a description" />;
+  }
+  await show(<Text />);
+  expect(screen.getByText('Removed for good')).toBeVisible();
+  await userEvent.click(screen.getByRole('button', { name: 'Edit: Description' }));
+  expect(screen.getByRole('textbox', { name: 'Description' })).toHaveValue('');
+});

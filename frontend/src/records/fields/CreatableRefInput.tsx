@@ -1,0 +1,40 @@
+import { useCallbackRef } from '@mantine/hooks';
+import { useQueryClient } from '@tanstack/react-query';
+import { useState } from 'react';
+import { api } from '@/bridge/api';
+import { keys } from '@/bridge/keys';
+import { newId } from '@/lib/ids';
+import { useText } from '@/state/language';
+import { toast, toastError } from '@/state/toasts';
+import { mayCreate, useKind } from '../kinds';
+import type { PickerProps } from '@/ui/inputs/Picker';
+import { RefInput } from './RefInput';
+
+/** A record that needs nothing but a name, found by it or added under it. */
+export function AddingInput({ target, ...field }: PickerProps & { target: 'supplier' | 'plan_role' }) {
+  const t = useText();
+  const client = useQueryClient();
+  const kind = useKind(target);
+  const [adding, setAdding] = useState(false);
+  // The form may have been typed in by the time that the record is there.
+  const choose = useCallbackRef(field.onChange);
+  const add = async (title: string) => {
+    setAdding(true);
+    try {
+      const { id } = await api.create(target, { id: newId(), action: 'create', fields: { title } });
+      void client.invalidateQueries({ queryKey: keys.listOf(target) });
+      toast({ tone: 'good', sentence: t.newTicket.created(title) });
+      choose(id, title);
+    } catch (error) {
+      toastError(error);
+    }
+    setAdding(false);
+  };
+  const label = target === 'supplier' ? t.assets.addSupplier : t.plans.makeRole;
+  const beyond = { label, take: (title: string) => void add(title), deliberate: true };
+  return (
+    <div data-settling={adding || undefined}>
+      <RefInput {...field} target={target} beyond={mayCreate(kind) ? beyond : undefined} />
+    </div>
+  );
+}

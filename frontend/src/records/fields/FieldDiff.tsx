@@ -1,0 +1,39 @@
+import type { Difference } from '@/bridge/contract';
+import { fieldLabel } from '@/lib/i18n';
+import { dayText, exactTime } from '@/lib/time';
+import { diffWords } from '@/lib/wordDiff';
+import { dayMeant } from '@/lib/dateOnly';
+import { useLanguage, useText } from '@/state/language';
+import classes from './property.module.css';
+import merge from './textMerge.module.css';
+
+/** What a decision had not seen: each field as it was then, with what came and went since. */
+export function Differences({ changed }: { changed: readonly Difference[] }) {
+  const t = useText();
+  const language = useLanguage();
+  const read = (value: string, day = false) => {
+    if (day && value !== '') return dayText(dayMeant(new Date(value)), language);
+    if (/^\d{4}-\d\d-\d\dT[\d:]+Z$/.test(value)) return exactTime(new Date(value), language);
+    return value === 'true' ? t.common.yes : value === 'false' ? t.common.no : t.common.word(value);
+  };
+  return changed.map((one, i) => (
+    <div key={i} className={classes.held}>
+      <div className={classes.heldMeta}>{fieldLabel(t, one.field, one.label)}</div>
+      <div className={classes.parkedText}>
+        {diffWords(read(one.then, one.day), read(one.now, one.day)).map((piece, n) =>
+          piece.op === '+' ? (
+            <ins key={n} className={merge.added}>
+              {piece.text}
+            </ins>
+          ) : piece.op === '-' ? (
+            <del key={n} className={merge.removed}>
+              {piece.text}
+            </del>
+          ) : (
+            <span key={n}>{piece.text}</span>
+          ),
+        )}
+      </div>
+    </div>
+  ));
+}

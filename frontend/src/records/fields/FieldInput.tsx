@@ -1,0 +1,200 @@
+import { Switch, TagsInput, Textarea, TextInput } from '@mantine/core';
+import { type ReactNode, useState } from 'react';
+import type { Value } from '@/bridge/contract';
+import { rateField } from '@/lib/numbers';
+import { asList } from '@/state/changes';
+import { useText } from '@/state/language';
+import { InstantInput } from './DateTimeInput';
+import { ManyPicker, type ManyPickerProps } from '@/ui/inputs/MultiPicker';
+import { AmountInput, MinutesInput, RateInput, WholeNumberInput } from '@/ui/inputs/NumberInputs';
+import { type Beyond, Picker, wordsOf } from '@/ui/inputs/Picker';
+import { fitting, withChosen } from '@/ui/inputs/pickerOptions';
+import { RefInput, RefsInput } from './RefInput';
+import type { FieldSpec } from './spec';
+import { AddingInput } from './CreatableRefInput';
+
+interface FieldInputProps {
+  spec: FieldSpec;
+  value: Value;
+  onChange: (value: Value, display?: string) => void;
+  /** what a reference's record is called; without a value, words that were left without a choice */
+  display?: string | undefined;
+  /** words that nothing of the list was chosen for */
+  onLeftOpen?: ((typed: string) => void) | undefined;
+  /** what the words themselves can become */
+  beyond?: Beyond | undefined;
+  hideLabel?: boolean;
+  autoFocus?: boolean;
+  error?: string | undefined;
+  description?: ReactNode;
+  minRows?: number;
+}
+
+const text = (value: Value): string => (typeof value === 'string' ? value : '');
+const number = (value: Value): number | null => (typeof value === 'number' ? value : null);
+
+/** The input that a field's type and rule ask for, always with its label. */
+export function FieldInput(props: FieldInputProps) {
+  const { spec, value, onChange } = props;
+  if (spec.rule === 'set') return <SetInput {...props} />;
+  if (spec.name === rateField)
+    return <RateInput {...labelled(props)} value={text(value) || null} onChange={onChange} />;
+  switch (spec.type) {
+    case 'choice':
+      return <ChoiceInput {...props} />;
+    case 'ref': {
+      const field = {
+        ...pickerProps(props),
+        value: text(value) === '' ? null : text(value),
+        display: props.display ?? '',
+        open: props.autoFocus ?? false,
+      };
+      return spec.target === 'supplier' || spec.target === 'plan_role' ? (
+        <AddingInput {...field} target={spec.target} />
+      ) : (
+        <RefInput {...field} target={spec.target} />
+      );
+    }
+    case 'markdown':
+      return (
+        <Textarea
+          {...labelled(props)}
+          value={text(value)}
+          onChange={(e) => {
+            onChange(e.currentTarget.value);
+          }}
+          autosize
+          minRows={props.minRows ?? 4}
+          maxRows={24}
+        />
+      );
+    case 'integer':
+      return spec.name.endsWith('_minutes') ? (
+        <MinutesInput {...labelled(props)} value={number(value)} onChange={onChange} />
+      ) : (
+        <WholeNumberInput {...labelled(props)} value={number(value)} onChange={onChange} />
+      );
+    case 'money':
+      return <AmountInput {...labelled(props)} value={number(value)} onChange={onChange} />;
+    case 'instant':
+      return (
+        <InstantInput
+          label={spec.label}
+          day={labelled(props)}
+          alone={spec.day ?? false}
+          value={value}
+          onChange={onChange}
+        />
+      );
+    case 'flag':
+      return (
+        <Switch
+          label={spec.label}
+          checked={value === true}
+          onChange={(e) => {
+            onChange(e.currentTarget.checked);
+          }}
+          autoFocus={props.autoFocus ?? false}
+        />
+      );
+    default:
+      return (
+        <TextInput
+          {...labelled(props)}
+          value={text(value)}
+          onChange={(e) => {
+            onChange(e.currentTarget.value);
+          }}
+          autoComplete="off"
+        />
+      );
+  }
+}
+
+function labelled({ spec, hideLabel = false, autoFocus = false, error, description }: FieldInputProps) {
+  return {
+    ...(hideLabel ? { 'aria-label': spec.label } : { label: spec.label, withAsterisk: spec.required }),
+    ...(error === undefined ? {} : { error }),
+    ...(description === undefined ? {} : { description }),
+    autoFocus,
+    'aria-required': spec.required,
+    'data-field': spec.name,
+  };
+}
+
+function ChoiceInput(props: FieldInputProps) {
+  const t = useText();
+  const [typed, setTyped] = useState<string | null>(null);
+  const value = text(props.value) === '' ? null : text(props.value);
+  const options = props.spec.choices.map((one) => ({ value: one.key, label: one.label }));
+  const display = options.find((one) => one.value === value)?.label ?? value ?? props.display ?? '';
+  return (
+    <Picker
+      {...pickerProps(props)}
+      value={value}
+      display={display}
+      placeholder={t.common.choose}
+      clearable={!props.spec.required}
+      open={props.autoFocus ?? false}
+      typed={typed}
+      onTyped={setTyped}
+      options={fitting(options, wordsOf(value, display, typed))}
+    />
+  );
+}
+
+function pickerProps({ spec, hideLabel = false, error, description, onChange, onLeftOpen, beyond }: FieldInputProps) {
+  return {
+    label: spec.label,
+    hideLabel,
+    required: spec.required,
+    error,
+    description,
+    onChange,
+    onLeftOpen,
+    beyond,
+    name: spec.name,
+  };
+}
+
+function SetInput(props: FieldInputProps) {
+  const { spec, value, onChange, hideLabel = false, error, description, autoFocus = false } = props;
+  const field = {
+    label: spec.label,
+    hideLabel,
+    required: spec.required,
+    error,
+    description,
+    name: spec.name,
+    value: asList(value),
+    onChange,
+    autoFocus,
+  };
+  if (spec.type === 'ref') return <RefsInput {...field} target={spec.target} />;
+  if (spec.choices.length > 0) return <ChoicesInput {...field} choices={spec.choices} />;
+  return (
+    <TagsInput
+      {...labelled(props)}
+      value={asList(value)}
+      onChange={onChange}
+      splitChars={[',', ' ']}
+      acceptValueOnBlur
+    />
+  );
+}
+
+function ChoicesInput({ choices, ...field }: ManyPickerProps & { choices: FieldSpec['choices'] }) {
+  const [typed, setTyped] = useState('');
+  const options = choices.map((one) => ({ value: one.key, label: one.label }));
+  return (
+    <ManyPicker
+      {...field}
+      typed={typed}
+      onTyped={setTyped}
+      options={withChosen(
+        fitting(options, typed),
+        options.filter((one) => field.value.includes(one.value)),
+      )}
+    />
+  );
+}

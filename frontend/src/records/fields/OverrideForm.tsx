@@ -1,0 +1,74 @@
+import { Button, Group } from '@mantine/core';
+import { type SubmitEvent, useState } from 'react';
+import type { FieldState, RecordView, Value } from '@/bridge/contract';
+import type { RecordEdits } from '@/state/edits';
+import { useText } from '@/state/language';
+import { useMeta } from '@/state/queries';
+import { Dialog } from '@/ui/Dialog';
+import { FieldInput } from './FieldInput';
+import { specOf } from './spec';
+
+interface ReasonedFormProps {
+  title: string;
+  /** what the change is called in the history */
+  action: string;
+  record: RecordView;
+  edits: RecordEdits;
+  shown: FieldState;
+  reason: FieldState;
+  close: () => void;
+}
+
+/** Sets a field that follows from others to something else, with the reason that this needs. */
+export function ReasonedForm({ title, action, record, edits, shown, reason, close }: ReasonedFormProps) {
+  const t = useText();
+  const meta = useMeta();
+  const [chosen, setChosen] = useState<Value>(shown.value);
+  const [why, setWhy] = useState<Value>(reason.value);
+  const [tried, setTried] = useState(false);
+  const [busy, setBusy] = useState(false);
+  const specs = [shown, reason].map((field) => ({ ...specOf(t, meta, record.kind, field), required: true }));
+  const values = [chosen, why];
+  const isBlank = (value: Value | undefined) => typeof value !== 'string' || value.trim() === '';
+  const submit = async () => {
+    setTried(true);
+    if (values.some(isBlank) || busy) return;
+    setBusy(true);
+    const stored = await edits.save(action, [
+      { op: 'set', field: shown.name, value: chosen, seen: shown.seen },
+      { op: 'set', field: reason.name, value: why, seen: reason.seen },
+    ]);
+    setBusy(false);
+    if (stored) close();
+  };
+  return (
+    <Dialog opened onClose={close} title={title}>
+      <form
+        onSubmit={(event: SubmitEvent<HTMLFormElement>) => {
+          event.preventDefault();
+          void submit();
+        }}
+        noValidate
+        style={{ display: 'grid', gap: 12 }}
+      >
+        {specs.map((spec, i) => (
+          <FieldInput
+            key={spec.name}
+            spec={spec}
+            value={values[i] ?? null}
+            onChange={i === 0 ? setChosen : setWhy}
+            error={tried && isBlank(values[i]) ? t.newTicket.missing(spec.label) : undefined}
+          />
+        ))}
+        <Group gap={8}>
+          <Button type="submit" loading={busy}>
+            {title}
+          </Button>
+          <Button variant="subtle" color="gray" onClick={close}>
+            {t.common.back}
+          </Button>
+        </Group>
+      </form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,117 @@
+import { Button, CopyButton, Group } from '@mantine/core';
+import { IconHandStop } from '@tabler/icons-react';
+import type { Parked } from '@/bridge/contract';
+import { actionLabel, fieldLabel } from '@/lib/i18n';
+import { isTicket, useParkedActions, waysOf } from '@/state/parked';
+import { useText } from '@/state/language';
+import { Ago } from '@/ui/RelativeTime';
+import { RecordLink } from '../links';
+import { Differences } from './FieldDiff';
+import { ProposedValues } from './ProposedValues';
+import classes from './property.module.css';
+
+const steps = ['again', 'look', 'dismiss'] as const;
+
+/** A change that could not be applied: why, by whom, what it would change, and all that was typed. */
+export function ParkedCard({
+  parked,
+  dismiss,
+  useText: takeText,
+  here = false,
+}: {
+  parked: Parked;
+  dismiss: () => void;
+  /** puts the typed text where it can be changed and sent */
+  useText?: ((text: string) => void) | undefined;
+  /** it is shown on its own record */
+  here?: boolean;
+}) {
+  const t = useText();
+  const { again, keepNote, busy } = useParkedActions(parked);
+  const ways = waysOf(parked.reason.code);
+  const linked = !here && parked.record.kind !== '';
+  // On its own record there is nothing more to open.
+  const first = ways.first === 'look' && !linked ? 'dismiss' : ways.first;
+  const step = (way: typeof first) => {
+    const look = { size: 'compact-xs', variant: way === first ? 'filled' : 'default' } as const;
+    if (way === 'dismiss')
+      return (
+        <Button {...look} key={way} onClick={dismiss}>
+          {t.ticket.dismiss}
+        </Button>
+      );
+    if (way === 'look')
+      return (
+        linked && (
+          <Button {...look} key={way} renderRoot={(props) => <RecordLink record={parked.record} {...props} />}>
+            {t.waiting.change}
+          </Button>
+        )
+      );
+    return (
+      ways.again !== null && (
+        <Button {...look} key={way} onClick={again} loading={busy}>
+          {t.waiting[ways.again]}
+        </Button>
+      )
+    );
+  };
+  const title = t.ticket.parkedTitle(actionLabel(t, parked.action));
+  const typed = parked.texts.map((one) => one.text).join('\n\n');
+  const proposed = parked.proposed ?? [];
+  const otherTexts = parked.texts.filter((one) => !proposed.some(({ field }) => field === one.field));
+  return (
+    <div className={classes.card} role="group" aria-label={title}>
+      <div className={classes.cardTitle}>
+        <IconHandStop size={16} stroke={1.5} aria-hidden />
+        <span>{title}</span>
+      </div>
+      <div>{t.errors.said(parked.reason.code, parked.reason.sentence)}</div>
+      <Differences changed={parked.changed ?? []} />
+      <ProposedValues values={proposed} />
+      {otherTexts.map((one, i) => (
+        <div key={i} className={classes.held}>
+          <div className={classes.heldMeta}>{fieldLabel(t, one.field, one.label)}</div>
+          <div className={classes.parkedText}>{one.text}</div>
+        </div>
+      ))}
+      {parked.kept && typed !== '' && <div>{t.waiting.keptAlready}</div>}
+      <div className={classes.heldMeta}>
+        {t.ticket.by(parked.by?.title ?? t.common.unknownPerson)} · <Ago at={parked.at} /> ·{' '}
+        {t.ticket.on(parked.device)}
+      </div>
+      <Group gap={6}>
+        {[first, ...steps.filter((way) => way !== first)].map(step)}
+        {takeText !== undefined && typed !== '' && (
+          <Button
+            size="compact-xs"
+            variant="default"
+            onClick={() => {
+              takeText(typed);
+            }}
+          >
+            {t.ticket.useText}
+          </Button>
+        )}
+        {takeText === undefined &&
+          typed !== '' &&
+          !parked.kept &&
+          isTicket(parked) &&
+          parked.reason.code !== 'device_compromised' && (
+            <Button size="compact-xs" variant="default" onClick={keepNote} disabled={busy}>
+              {t.waiting.keepNote}
+            </Button>
+          )}
+        {typed !== '' && (
+          <CopyButton value={typed}>
+            {({ copied, copy }) => (
+              <Button size="compact-xs" variant="subtle" onClick={copy}>
+                {copied ? t.common.copied : t.common.copy}
+              </Button>
+            )}
+          </CopyButton>
+        )}
+      </Group>
+    </div>
+  );
+}

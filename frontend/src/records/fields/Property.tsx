@@ -1,0 +1,206 @@
+import { Button, Group } from '@mantine/core';
+import { type KeyboardEvent, type ReactNode, type Ref, useEffect, useRef } from 'react';
+import type { FieldRule, FieldState } from '@/bridge/contract';
+import { useLanguage, useText } from '@/state/language';
+import type { RecordEdits } from '@/state/edits';
+import { useMeta } from '@/state/queries';
+import { toastError } from '@/state/toasts';
+import { PendingDot } from '@/ui/PendingDot';
+import { FieldConflict } from './ConflictCard';
+import { FieldInput } from './FieldInput';
+import classes from './property.module.css';
+import { RefInput } from './RefInput';
+import { type FieldSpec, presumed, specOf, valueText } from './spec';
+import { type FieldEdit, useFieldEdit } from './useFieldEdit';
+import { halfTyped } from './useSubmission';
+import { PropertyValue } from './PropertyValue';
+
+interface PropertyProps {
+  recordId: string;
+  kind: string;
+  field: FieldState;
+  edits: RecordEdits;
+  /** in place of the plain value */
+  show?: ReactNode;
+  /** beside the value */
+  extra?: ReactNode;
+  /** leads to what the value names */
+  leads?: ReactNode;
+  /** makes a record called so and gives its id, for a reference to something that is not there yet */
+  addNew?: ((name: string) => Promise<string>) | undefined;
+  /** rises when a shortcut asks for the editor */
+  openSignal?: number;
+}
+
+/** What follows from other things that people do is not typed. */
+const reckoned: readonly FieldRule[] = ['number', 'list', 'state', 'counter'];
+
+/** One field of a record: label, value, and its editor in place. */
+export function Property({ recordId, kind, edits, show, extra, leads, addNew, openSignal = 0, ...of }: PropertyProps) {
+  const t = useText();
+  const language = useLanguage();
+  const meta = useMeta();
+  const field = presumed(kind, of.field);
+  const spec = specOf(t, meta, kind, field);
+  const edit = useFieldEdit(recordId, field, edits);
+  const fixed = field.readOnly === true || reckoned.includes(spec.rule) || spec.type === 'entry';
+  const words = valueText(t, language, field, spec.choices);
+  const begin = edit.begin;
+  const asked = useRef(openSignal);
+  useEffect(() => {
+    if (openSignal === asked.current) return;
+    asked.current = openSignal;
+    begin();
+  }, [openSignal, begin]);
+
+  return (
+    <div className={classes.row} data-field={field.name}>
+      <div className={classes.label}>{spec.label}</div>
+      {edit.editing !== null ? (
+        <PropertyEditor spec={spec} edit={edit} addNew={addNew} />
+      ) : (
+        <div className={classes.beside}>
+          <PropertyValue label={spec.label} fixed={fixed} edit={begin} hasDraft={edit.hasDraft}>
+            {show ?? <ValueText spec={spec} field={field} words={words} />}
+            {field.pending && <PendingDot />}
+            {extra}
+          </PropertyValue>
+          {leads}
+        </div>
+      )}
+      {field.conflicts.length > 0 && (
+        <div className={classes.below}>
+          <FieldConflict
+            field={field}
+            label={spec.label}
+            display={words}
+            settle={(value, display) => void edits.settle(field, value, display)}
+          />
+        </div>
+      )}
+    </div>
+  );
+}
+
+function ValueText({ spec, field, words }: { spec: FieldSpec; field: FieldState; words: string }) {
+  const t = useText();
+  if (words === '') return <span className={classes.unset}>{t.common.noValue}</span>;
+  if (spec.rule === 'set' && spec.type !== 'ref' && Array.isArray(field.value)) {
+    return (
+      <span className={classes.chips}>
+        {field.value.map((one) => (
+          <span key={one} className={classes.chip}>
+            {spec.choices.find((c) => c.key === one)?.label ?? one}
+          </span>
+        ))}
+      </span>
+    );
+  }
+  return <span className={classes.text}>{words}</span>;
+}
+
+function PropertyEditor({ spec, edit, addNew }: { spec: FieldSpec; edit: FieldEdit; addNew: PropertyProps['addNew'] }) {
+  const t = useText();
+  const { editing } = edit;
+  if (editing === null) return null;
+  if (spec.rule !== 'set' && spec.type === 'ref') {
+    const add = (name: string) => {
+      addNew?.(name).then((id) => edit.commit(id, name), toastError);
+    };
+    return (
+      <RefInput
+        label={spec.label}
+        hideLabel
+        target={spec.target}
+        open
+        value={typeof editing.value === 'string' && editing.value !== '' ? editing.value : null}
+        display={editing.display ?? ''}
+        onChange={(id, display) => void edit.commit(id, display)}
+        onClose={edit.leave}
+        {...(addNew === undefined ? {} : { beyond: { label: t.picker.addPerson, take: add } })}
+      />
+    );
+  }
+  if (spec.rule !== 'set' && (spec.type === 'choice' || spec.type === 'flag')) {
+    return (
+      <EscapeBox leave={edit.leave}>
+        <FieldInput
+          spec={spec}
+          hideLabel
+          autoFocus
+          value={editing.value}
+          onChange={(value, display) => void edit.commit(value, display)}
+        />
+      </EscapeBox>
+    );
+  }
+  return <TypedEditor spec={spec} edit={edit} />;
+}
+
+function TypedEditor({ spec, edit }: { spec: FieldSpec; edit: FieldEdit }) {
+  const t = useText();
+  const box = useRef<HTMLDivElement>(null);
+  const long = spec.type === 'markdown' || spec.rule === 'set';
+  const commit = () => {
+    const unfinished = box.current === null ? null : halfTyped(box.current);
+    if (unfinished === null) void edit.commit();
+    else unfinished.focus();
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key === 'Enter' && (event.ctrlKey || event.metaKey || !long)) {
+      event.preventDefault();
+      commit();
+    }
+  };
+  return (
+    <EscapeBox leave={edit.leave} onKeyDown={onKeyDown} ref={box}>
+      <FieldInput
+        spec={spec}
+        hideLabel
+        autoFocus
+        value={edit.editing?.value ?? null}
+        onChange={edit.change}
+        display={edit.editing?.display}
+      />
+      <Group gap={6}>
+        <Button size="compact-xs" onClick={commit}>
+          {t.common.save}
+        </Button>
+        <Button size="compact-xs" variant="subtle" color="gray" onClick={edit.discard}>
+          {t.common.cancel}
+        </Button>
+        <span className={classes.hint}>{long ? t.common.saveHintLong : t.common.saveHint}</span>
+      </Group>
+    </EscapeBox>
+  );
+}
+
+function EscapeBox({
+  leave,
+  onKeyDown,
+  children,
+  ref,
+}: {
+  ref?: Ref<HTMLDivElement>;
+  leave: () => void;
+  onKeyDown?: (event: KeyboardEvent) => void;
+  children: ReactNode;
+}) {
+  return (
+    // The keys come from the input inside.
+    // eslint-disable-next-line jsx-a11y/no-static-element-interactions
+    <div
+      ref={ref}
+      className={classes.editor}
+      onKeyDown={(event) => {
+        onKeyDown?.(event);
+        if (event.key !== 'Escape') return;
+        event.preventDefault();
+        event.stopPropagation();
+        leave();
+      }}
+    >
+      {children}
+    </div>
+  );
+}

@@ -1,0 +1,115 @@
+import { useDebouncedValue } from '@mantine/hooks';
+import { useQueries, useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import { type ListKind, listPaths } from '@/bridge/api';
+import type { Hit } from '@/bridge/contract';
+import { queries } from '@/bridge/queries';
+import { useStore } from '@/lib/store';
+import { useText } from '@/state/language';
+import { recentlyOpened } from '@/state/recent';
+import { numberOf } from '../links';
+import { asOptions, offeredOf } from './refOptions';
+import { ManyPicker, type ManyPickerProps } from '@/ui/inputs/MultiPicker';
+import { Picker, type PickerProps, wordsOf } from '@/ui/inputs/Picker';
+import { byName, type Option, withChosen } from '@/ui/inputs/pickerOptions';
+
+const offeredMax = 30;
+
+function isListKind(kind: string): kind is ListKind {
+  return kind in listPaths;
+}
+
+/** The kind of record that is meant, or several among which a search finds it. */
+type Target = string | readonly string[];
+
+interface Offered {
+  options: Option[];
+  /** whether they belong to all that is typed */
+  settled: boolean;
+}
+
+const named = (record: Pick<Hit, 'id' | 'title' | 'number' | 'provisional'>): Option => ({
+  value: record.id,
+  label: `${numberOf(record)} ${record.title}`.trim(),
+});
+
+/** Records whose name or number fits what is typed. */
+function useOptions(target: Target, typed: string): Offered {
+  const t = useText();
+  const [q] = useDebouncedValue(typed.trim(), 60);
+  const kind = typeof target === 'string' ? target : '';
+  const several = typeof target === 'string' ? [] : target;
+  const listed = useQuery({
+    ...queries.list(isListKind(kind) ? kind : 'person', {
+      q,
+      sort: 'title',
+      limit: offeredMax,
+      ...offeredOf(kind, q),
+    }),
+    enabled: isListKind(kind),
+  });
+  const others = useQuery({
+    ...queries.anyList(kind, { q, sort: '-changedAt', limit: offeredMax }),
+    enabled: kind !== '' && !isListKind(kind),
+  });
+  const found = useQuery({ ...queries.search(q, '', offeredMax), enabled: kind === '' && q !== '' });
+  const recent = useStore(recentlyOpened);
+  const { isFetching, isPlaceholderData } = isListKind(kind) ? listed : kind === '' ? found : others;
+  // Without words nothing is searched, and the last answer stays as a placeholder for ever.
+  const settled = q === typed.trim() && ((kind === '' && q === '') || (!isFetching && !isPlaceholderData));
+  if (isListKind(kind))
+    return { options: byName(asOptions(listed.data?.rows ?? [], t.people.offeredInactive), q), settled };
+  // By name alone, so that one who is typed in full is not offered as a new one.
+  if (kind === 'supplier')
+    return { options: (others.data?.records ?? []).map(({ id, title }) => ({ value: id, label: title })), settled };
+  if (kind !== '') return { options: byName((others.data?.records ?? []).map(named), q), settled };
+  const fits = (one: { kind: string }) => several.length === 0 || several.includes(one.kind);
+  const options =
+    q === ''
+      ? recent.filter(fits).map((one) => named({ ...one, provisional: '' }))
+      : (found.data?.hits ?? []).filter(fits).map(named);
+  return { options, settled };
+}
+
+interface RefInputProps extends PickerProps {
+  target: Target;
+  /** a record that is not offered */
+  except?: string;
+}
+
+/** A record, found by its name. */
+export function RefInput({ target, except, ...field }: RefInputProps) {
+  const [typed, setTyped] = useState<string | null>(null);
+  const { options, settled } = useOptions(target, wordsOf(field.value, field.display, typed));
+  return (
+    <Picker
+      {...field}
+      typed={typed}
+      onTyped={setTyped}
+      options={options.filter((one) => one.value !== except)}
+      settled={settled}
+    />
+  );
+}
+
+/** What the records with these ids are called. */
+export function useTitles(ids: readonly string[]): Map<string, string> {
+  const found = useQueries({ queries: ids.map((id) => queries.plain(id)) });
+  return new Map(ids.map((id, i) => [id, found[i]?.data?.title ?? '…']));
+}
+
+interface RefsInputProps extends ManyPickerProps {
+  /** the kind of record that is referred to */
+  target: string;
+}
+
+/** Several records, each found by its name. */
+export function RefsInput({ target, ...field }: RefsInputProps) {
+  const [typed, setTyped] = useState('');
+  const titles = useTitles(field.value);
+  const { options, settled } = useOptions(target, typed);
+  const chosen = field.value.map((id) => ({ value: id, label: titles.get(id) ?? id }));
+  return (
+    <ManyPicker {...field} typed={typed} onTyped={setTyped} options={withChosen(options, chosen)} settled={settled} />
+  );
+}

@@ -1,0 +1,19 @@
+import type { Piece } from '@/lib/wordDiff';
+import classes from './textMerge.module.css';
+
+/** A text with what was added and what was taken out marked. */
+export function Pieces({ pieces }: { pieces: readonly Piece[] }) {
+  return pieces.map((piece, i) =>
+    piece.op === '+' ? (
+      <ins key={i} className={classes.added}>
+        {piece.text}
+      </ins>
+    ) : piece.op === '-' ? (
+      <del key={i} className={classes.removed}>
+        {piece.text}
+      </del>
+    ) : (
+      <span key={i}>{piece.text}</span>
+    ),
+  );
+}

@@ -1,0 +1,82 @@
+import { Button, Select } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import { queries } from '@/bridge/queries';
+import { exactTime, parseInstant } from '@/lib/time';
+import { type Version, versionsOf } from './textVersions';
+import { diffWords } from '@/lib/wordDiff';
+import { useLanguage, useText } from '@/state/language';
+import { Dialog } from '@/ui/Dialog';
+import { Pieces } from './TextDiff';
+import classes from './textMerge.module.css';
+
+/** Leads to the versions of a text beside each other, once there are two. */
+export function Versions({ id, field, label }: { id: string; field: string; label: string }) {
+  const t = useText();
+  const [opened, setOpened] = useState(false);
+  const { data } = useQuery(queries.history(id));
+  const versions = versionsOf(data?.changes ?? [], field);
+  if (versions.length < 2) return null;
+  return (
+    <div>
+      <Button
+        variant="subtle"
+        color="gray"
+        size="compact-sm"
+        onClick={() => {
+          setOpened(true);
+        }}
+      >
+        {t.knowledgeCare.compare(versions.length)}
+      </Button>
+      <Dialog
+        opened={opened}
+        onClose={() => {
+          setOpened(false);
+        }}
+        title={t.knowledgeCare.versionsOf(label)}
+        size="xl"
+      >
+        <Comparison versions={versions} />
+      </Dialog>
+    </div>
+  );
+}
+
+function Comparison({ versions }: { versions: readonly Version[] }) {
+  const t = useText();
+  const language = useLanguage();
+  const [sides, setSides] = useState<[number, number]>([1, 0]);
+  const data = versions.map(({ at, by }, i) => {
+    const when = parseInstant(at);
+    return { value: String(i), label: `${when === null ? at : exactTime(when, language)} · ${by}` };
+  });
+  const [older, newer] = sides.map((i) => versions[i]?.text ?? '') as [string, string];
+  const pieces = diffWords(older, newer);
+  const choose = (side: 0 | 1) => (value: string | null) => {
+    if (value !== null) setSides(side === 0 ? [Number(value), sides[1]] : [sides[0], Number(value)]);
+  };
+  return (
+    <div className={classes.columns}>
+      {([0, 1] as const).map((side) => (
+        <section
+          key={side}
+          className={classes.column}
+          aria-label={side === 0 ? t.knowledgeCare.older : t.knowledgeCare.newer}
+        >
+          <Select
+            size="xs"
+            aria-label={side === 0 ? t.knowledgeCare.older : t.knowledgeCare.newer}
+            data={data}
+            value={String(sides[side])}
+            allowDeselect={false}
+            onChange={choose(side)}
+          />
+          <div className={classes.version}>
+            <Pieces pieces={pieces.filter((piece) => piece.op !== (side === 0 ? '+' : '-'))} />
+          </div>
+        </section>
+      ))}
+    </div>
+  );
+}

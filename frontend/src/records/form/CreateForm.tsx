@@ -1,0 +1,257 @@
+import { Button, Group, Kbd, Select } from '@mantine/core';
+import { useQueryClient } from '@tanstack/react-query';
+import { type SubmitEvent, useState } from 'react';
+import { api } from '@/bridge/api';
+import type { Kind, RecordView, Value, Values } from '@/bridge/contract';
+import { keys } from '@/bridge/keys';
+import { newId } from '@/lib/ids';
+import { useDraft } from '@/state/drafts';
+import { useText } from '@/state/language';
+import { useMeta } from '@/state/queries';
+import { useShortcuts } from '@/state/shortcuts';
+import { toast, toastError } from '@/state/toasts';
+import { pushLasting } from '@/state/undo';
+import classes from './CreateForm.module.css';
+import { isAskedWith } from '../fields/fieldConditions';
+import { FieldInput } from '../fields/FieldInput';
+import { type FieldSpec, specOf } from '../fields/spec';
+import { fieldLeftOpen, useSubmission } from '../fields/useSubmission';
+import { useKind } from '../kinds';
+import { MarkdownEditor } from '../fields/MarkdownEditor';
+
+interface Draft {
+  id: string;
+  values: Values;
+  names: Record<string, string>;
+  /** the key of the one that filled it in advance */
+  template?: string;
+}
+
+function isDraft(value: unknown): value is Draft {
+  return typeof value === 'object' && value !== null && 'id' in value && 'values' in value && 'names' in value;
+}
+
+const empty: Draft = { id: '', values: {}, names: {} };
+
+interface CreateFormProps {
+  kind: Kind;
+  /** the fields that are asked for, in this order */
+  fields: readonly string[];
+  /** those that are asked for on wish */
+  more?: readonly string[];
+  required: readonly string[];
+  /** what is said of a required field that is empty; without it, its name */
+  missing?: string;
+  submitLabel: string;
+  hint?: string;
+  /** what fields hold before anything is typed */
+  initial?: Values;
+  /** what the records are called that these values refer to */
+  names?: Readonly<Record<string, string>>;
+  /** what fields are proposed to hold, from what others do; a field that somebody filled in otherwise keeps that */
+  proposed?: (values: Values) => Values;
+  /** fields that the next one belongs with, such as a figure and its unit: both stay on one row */
+  paired?: readonly string[];
+  /** text and preview beside each other */
+  wideText?: boolean;
+  /** under which what is typed is kept, where the kind has another form too */
+  draftKey?: string;
+  onCreated: (record: RecordView) => void;
+  onBack: () => void;
+}
+
+const isBlank = (value: Value | undefined): boolean =>
+  value === undefined || value === null || value === '' || (Array.isArray(value) && value.length === 0);
+
+/** A new record of a kind. What is typed survives leaving; creating again after an error makes no second record. */
+export function CreateForm({
+  kind,
+  fields,
+  more = [],
+  required,
+  missing,
+  submitLabel,
+  hint,
+  initial,
+  names = {},
+  proposed,
+  paired = [],
+  wideText = false,
+  draftKey = `new-${kind}`,
+  onCreated,
+  onBack,
+}: CreateFormProps) {
+  const t = useText();
+  const meta = useMeta();
+  const client = useQueryClient();
+  const [draft, setDraft, drop, restored] = useDraft<Draft>(draftKey, empty, isDraft);
+  const [tried, setTried] = useState(false);
+  const [busy, setBusy] = useState(false);
+  const [unfolded, setUnfolded] = useState(false);
+  useShortcuts([{ keys: 'Escape', label: t.shortcuts.back, group: 'everywhere', run: onBack }]);
+  const defined = meta?.kinds.find((one) => one.name === kind)?.fields ?? [];
+  const shown = [...fields, ...more.filter((name) => unfolded || !isBlank(draft.values[name]))];
+  const specs = shown.flatMap((name) => {
+    const field = defined.find((one) => one.name === name);
+    return field === undefined || !isAskedWith(field.shownWhen, { ...initial, ...draft.values })
+      ? []
+      : [specOf(t, meta, kind, { ...field, required: required.includes(name) })];
+  });
+  const templates = useKind(kind).detail?.templates ?? [];
+  const tasks = templates.find((one) => one.key === draft.template)?.tasks ?? [];
+  const fillIn = (key: string | null) => {
+    const chosen = templates.find((one) => one.key === key);
+    setDraft({
+      ...draft,
+      id: draft.id || newId(),
+      values: { ...draft.values, ...chosen?.fields },
+      template: key ?? '',
+    });
+  };
+  /** What other fields follow with when one has changed. */
+  const following = (changed: string, values: Values): Values => {
+    const before = proposed?.(draft.values) ?? {};
+    const moved = Object.entries(proposed?.(values) ?? {}).filter(([name, value]) => value !== before[name]);
+    return Object.fromEntries(
+      moved.filter(([name]) => name !== changed && (isBlank(values[name]) || values[name] === before[name])),
+    );
+  };
+  const set = (spec: FieldSpec, value: Value, display?: string) => {
+    const values = { ...draft.values, [spec.name]: value };
+    setDraft({
+      ...draft,
+      id: draft.id || newId(),
+      values: { ...values, ...following(spec.name, values) },
+      names: display === undefined ? draft.names : { ...draft.names, [spec.name]: display },
+    });
+  };
+  const submit = async () => {
+    setTried(true);
+    // A switch that is off says no.
+    const off = specs.filter((spec) => spec.required && spec.type === 'flag').map(({ name }) => [name, false] as const);
+    const values: Values = { ...Object.fromEntries(off), ...initial, ...draft.values };
+    if (busy || specs.some((spec) => spec.required && isBlank(values[spec.name]))) return;
+    const unfinished = fieldLeftOpen();
+    if (unfinished !== null) {
+      unfinished.focus();
+      return;
+    }
+    setBusy(true);
+    try {
+      const given = Object.fromEntries(Object.entries(values).filter(([, value]) => !isBlank(value)));
+      const template = (draft.template ?? '') === '' ? {} : { template: draft.template ?? '' };
+      const record = await api.create(kind, { id: draft.id || newId(), action: 'create', fields: given, ...template });
+      pushLasting('create', record);
+      drop();
+      setTried(false);
+      void client.invalidateQueries({ queryKey: keys.listOf(kind) });
+      toast({ tone: 'good', sentence: t.newTicket.created(record.title) });
+      onCreated(record);
+    } catch (error) {
+      toastError(error);
+    }
+    setBusy(false);
+  };
+  const { send, onKey } = useSubmission(submit);
+  return (
+    // Ctrl Enter works from every input inside.
+    // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
+    <form
+      className={classes.form}
+      noValidate
+      onKeyDown={onKey}
+      onSubmit={(event: SubmitEvent<HTMLFormElement>) => {
+        event.preventDefault();
+        send();
+      }}
+    >
+      {restored && draft.id !== '' && (
+        <div className={classes.restored}>
+          {t.newTicket.restored}{' '}
+          <Button variant="subtle" size="compact-xs" onClick={drop}>
+            {t.newTicket.startOver}
+          </Button>
+        </div>
+      )}
+      {templates.length > 0 && (
+        <Select
+          className={classes.wide ?? ''}
+          aria-label={t.newTicket.template}
+          placeholder={t.newTicket.template}
+          clearable
+          value={draft.template === '' ? null : (draft.template ?? null)}
+          onChange={fillIn}
+          data={templates.map((one) => ({ value: one.key, label: t.common.word(one.label) }))}
+          w={240}
+        />
+      )}
+      {tasks.length > 0 && <p className={`muted ${classes.wide ?? ''}`}>{t.tasks.comeWith(tasks)}</p>}
+      {specs.map((spec, i) => {
+        const value = { ...initial, ...draft.values }[spec.name] ?? (spec.rule === 'set' ? [] : null);
+        if (spec.type === 'markdown') {
+          return (
+            <div key={spec.name} className={classes.wide}>
+              <MarkdownEditor
+                label={spec.label}
+                showLabel
+                sideBySide={wideText}
+                minRows={wideText ? 16 : 5}
+                value={typeof value === 'string' ? value : ''}
+                onChange={(text) => {
+                  set(spec, text);
+                }}
+              />
+            </div>
+          );
+        }
+        return (
+          <div
+            key={spec.name}
+            className={spec.name === 'title' ? classes.wide : paired.includes(spec.name) ? classes.paired : undefined}
+          >
+            <FieldInput
+              spec={spec}
+              value={value}
+              display={draft.names[spec.name] ?? (draft.values[spec.name] === undefined ? names[spec.name] : undefined)}
+              autoFocus={i === 0}
+              onChange={(next, display) => {
+                set(spec, next, display);
+              }}
+              onLeftOpen={(typed) => {
+                set(spec, null, typed);
+              }}
+              error={
+                tried && spec.required && isBlank(value) ? (missing ?? t.newTicket.missing(spec.label)) : undefined
+              }
+            />
+          </div>
+        );
+      })}
+      {more.length > 0 && (
+        <div className={classes.wide}>
+          <Button
+            variant="subtle"
+            color="gray"
+            size="compact-sm"
+            aria-expanded={unfolded}
+            onClick={() => {
+              setUnfolded(!unfolded);
+            }}
+          >
+            {unfolded ? t.ticket.fewer : t.ticket.more}
+          </Button>
+        </div>
+      )}
+      <Group gap={8} className={classes.wide ?? ''}>
+        <Button type="submit" size="sm" loading={busy}>
+          {submitLabel}
+        </Button>
+        <Kbd>{t.ticket.sendKey}</Kbd>
+        <Button variant="subtle" color="gray" size="sm" onClick={onBack}>
+          {t.common.back}
+        </Button>
+        {hint !== undefined && <span className="faint">{hint}</span>}
+      </Group>
+    </form>
+  );
+}

@@ -1,0 +1,209 @@
+import { Button, TextInput } from '@mantine/core';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { type SubmitEvent, useEffect, useState } from 'react';
+import type { Change, KindDetail } from '@/bridge/contract';
+import { type Meant, togetherMax } from '@/bridge/contract.together';
+import { queries } from '@/bridge/queries';
+import { changeMany } from '@/state/bulk';
+import { useText } from '@/state/language';
+import { useMyself } from '@/state/queries';
+import { toast, toastError } from '@/state/toasts';
+import { Dialog } from '@/ui/Dialog';
+import { RefInput } from '@/records/fields/RefInput';
+import { useKind } from '@/records/kinds';
+import { MergeForm } from '@/records/page/MergeForm';
+import { ProblemForm } from '@/records/page/ProblemForm';
+import { toastDone, useUndo } from '@/records/useUndo';
+import { BulkChange } from './BulkEdit';
+import { BulkMacro } from './BulkMacro';
+import { BulkReply } from './BulkReply';
+import type { ListWords } from './listDefinition';
+import classes from './records.module.css';
+
+export type BulkDialog = 'assign' | 'tag' | 'change' | 'reply' | 'macro' | 'merge' | 'problem' | null;
+
+interface BulkProps {
+  ids: readonly string[];
+  /** every record of the list is meant, not only the ids */
+  all: boolean;
+  selectAll: () => void;
+  /** all records of the list that the ids are from */
+  whole: Extract<Meant, { list: unknown }>;
+  total: number;
+  kind: KindDetail | undefined;
+  dialog: BulkDialog;
+  setDialog: (dialog: BulkDialog) => void;
+  clear: () => void;
+  /** whether a selection is on the screen; the dialogs work on the active row too */
+  bar: boolean;
+  /** the field that says who works on a record; without it nobody can be assigned */
+  whose: string | undefined;
+  tagged: boolean;
+  words: ListWords;
+}
+
+/** What can be done with the selected rows, or with all of the list, at once. */
+export function BulkBar(props: BulkProps) {
+  const { ids, all, selectAll, whole, total, kind, setDialog, clear, bar, whose, tagged, words } = props;
+  const t = useText();
+  const me = useMyself();
+  const client = useQueryClient();
+  const undo = useUndo();
+  const macros = useQuery(queries.macros(whole.list.kind)).data ?? [];
+  const [busy, setBusy] = useState(false);
+  const meant: Meant = all ? whole : { records: ids };
+  const size = all ? total : ids.length;
+  const tooMany = size > togetherMax;
+  const dialog = tooMany ? null : props.dialog;
+  // A dialog that a key asked for meanwhile must not open once the list is narrower.
+  useEffect(() => {
+    if (tooMany && props.dialog !== null) setDialog(null);
+  }, [tooMany, props.dialog, setDialog]);
+  const ofTickets = !all && kind?.fields.some((field) => field.name === 'merged_into') === true;
+  const mergeable = ofTickets && ids.length > 1;
+  const mayMakeProblems = useKind('problem').detail?.may.create === true;
+  const { marked: More } = useKind(kind?.name ?? '');
+
+  const run = async (action: string, changes: readonly Change[], along?: { reply: string } | { macro: string }) => {
+    setDialog(null);
+    setBusy(true);
+    try {
+      const { changed, refused } = await changeMany(client, meant, {
+        action,
+        ...(along ?? { changes }),
+      });
+      if (changed > 0) toastDone(t, words.bulkDone(changed), undo);
+      if (refused > 0) toast({ tone: 'bad', sentence: words.bulkFailed(refused) });
+    } catch (error) {
+      toastError(error);
+    } finally {
+      setBusy(false);
+    }
+  };
+  const assign = (person: string) => void run('assign', [{ op: 'set', field: whose ?? '', value: person, seen: [] }]);
+  const opens = (next: BulkDialog, label: string) => (
+    <Button
+      variant="default"
+      size="compact-sm"
+      disabled={busy || tooMany}
+      onClick={() => {
+        setDialog(next);
+      }}
+    >
+      {label}…
+    </Button>
+  );
+  const shut = () => {
+    setDialog(null);
+  };
+
+  return (
+    <>
+      {bar && (
+        <div className={classes.bulk} role="toolbar" aria-label={t.common.actions}>
+          <strong className="num">{t.common.selected(size)}</strong>
+          {tooMany && <span role="alert">{t.records.bulkTooMany(togetherMax)}</span>}
+          {!all && total > ids.length && (
+            <Button variant="subtle" size="compact-sm" onClick={selectAll}>
+              {t.records.bulkAll(total)}
+            </Button>
+          )}
+          {me !== null && whose !== undefined && (
+            <Button
+              variant="default"
+              size="compact-sm"
+              disabled={busy || tooMany}
+              onClick={() => {
+                assign(me.id);
+              }}
+            >
+              {t.tickets.bulkTake}
+            </Button>
+          )}
+          {whose !== undefined && opens('assign', t.tickets.bulkAssign)}
+          {tagged && opens('tag', t.tickets.bulkTag)}
+          {kind !== undefined && opens('change', t.records.bulkChange)}
+          {kind?.traits.includes('discussed') === true && opens('reply', t.records.bulkReply)}
+          {macros.length > 0 && opens('macro', t.macros.many)}
+          {More !== undefined && <More meant={meant} count={size} />}
+          {mergeable && opens('merge', t.merging.many)}
+          {ofTickets && mayMakeProblems && opens('problem', t.problems.behind)}
+          <Button variant="subtle" color="gray" size="compact-sm" onClick={clear}>
+            {t.common.clear}
+          </Button>
+        </div>
+      )}
+      <Dialog
+        opened={dialog === 'assign'}
+        onClose={shut}
+        title={words.bulkPreview(size, t.tickets.bulkAssign)}
+        size="sm"
+      >
+        <RefInput
+          label={whose === 'owner' ? t.fields.owner : t.tickets.assignee}
+          target="person"
+          value={null}
+          display=""
+          open
+          onChange={(id) => {
+            if (id !== null) assign(id);
+          }}
+        />
+      </Dialog>
+      <Dialog opened={dialog === 'tag'} onClose={shut} title={words.bulkPreview(size, t.tickets.bulkTag)} size="sm">
+        <TagForm
+          submit={(word) => {
+            void run('tag', [{ op: 'add', field: 'tags', value: word }]);
+          }}
+        />
+      </Dialog>
+      <Dialog opened={dialog === 'reply'} onClose={shut} title={words.bulkPreview(size, t.records.bulkReply)}>
+        <BulkReply id={ids[0] ?? ''} meant={meant} words={words} submit={(reply) => void run('reply', [], { reply })} />
+      </Dialog>
+      <Dialog opened={dialog === 'macro'} onClose={shut} title={words.bulkPreview(size, t.macros.many)}>
+        <BulkMacro macros={macros} meant={meant} words={words} submit={(macro) => void run('macro', [], { macro })} />
+      </Dialog>
+      <Dialog opened={dialog === 'merge'} onClose={shut} title={t.merging.title(ids.length, '')}>
+        <MergeForm
+          ids={ids}
+          close={(merged) => {
+            shut();
+            if (merged) clear();
+          }}
+        />
+      </Dialog>
+      <Dialog opened={dialog === 'problem'} onClose={shut} title={words.bulkPreview(size, t.problems.behind)}>
+        <ProblemForm ids={ids} close={shut} />
+      </Dialog>
+      {kind !== undefined && (
+        <Dialog opened={dialog === 'change'} onClose={shut} title={words.bulkPreview(size, t.records.bulkChange)}>
+          <BulkChange kind={kind} meant={meant} words={words} submit={(action, changes) => void run(action, changes)} />
+        </Dialog>
+      )}
+    </>
+  );
+}
+
+function TagForm({ submit }: { submit: (word: string) => void }) {
+  const t = useText();
+  const [word, setWord] = useState('');
+  const send = (event: SubmitEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    if (word.trim() !== '') submit(word.trim());
+  };
+  return (
+    <form onSubmit={send}>
+      <TextInput
+        label={t.tickets.tagName}
+        value={word}
+        onChange={(e) => {
+          setWord(e.currentTarget.value);
+        }}
+        data-autofocus
+      />
+      <Button type="submit" mt="sm" disabled={word.trim() === ''}>
+        {t.common.add}
+      </Button>
+    </form>
+  );
+}

@@ -1,0 +1,58 @@
+import { Button, Group } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
+import { useEffect, useRef, useState } from 'react';
+import { api } from '@/bridge/api';
+import type { Macro, Meant } from '@/bridge/contract.together';
+import { useText } from '@/state/language';
+import { MacroList } from '@/records/macros/MacroList';
+import { Preview } from './BulkEdit';
+import type { ListWords } from './listDefinition';
+
+interface BulkMacroProps {
+  macros: readonly Macro[];
+  meant: Meant;
+  words: ListWords;
+  submit: (macro: string) => void;
+}
+
+/** Uses a macro on many records: a digit chooses it, then it says how many take it and why others do not, and Enter does it. */
+export function BulkMacro({ macros, meant, words, submit }: BulkMacroProps) {
+  const t = useText();
+  const [chosen, setChosen] = useState('');
+  const go = useRef<HTMLButtonElement>(null);
+  const plan = useQuery({
+    queryKey: ['bulk', meant, 'macro', chosen],
+    queryFn: () => api.changeMany({ ...meant, action: 'macro', macro: chosen, dry: true }),
+    enabled: chosen !== '',
+    gcTime: 0,
+  });
+  const fits = plan.data !== undefined && plan.data.changed > 0;
+  useEffect(() => {
+    if (fits) go.current?.focus();
+  }, [fits, chosen]);
+  return (
+    <div style={{ display: 'grid', gap: 12 }}>
+      <MacroList
+        macros={macros}
+        chosen={chosen}
+        busy={false}
+        choose={(macro) => {
+          setChosen(macro.key);
+        }}
+      />
+      {plan.data !== undefined && <Preview plan={plan.data} words={words} />}
+      <Group gap={8}>
+        <Button
+          ref={go}
+          disabled={!fits}
+          loading={plan.isFetching}
+          onClick={() => {
+            submit(chosen);
+          }}
+        >
+          {t.macros.go}
+        </Button>
+      </Group>
+    </div>
+  );
+}

@@ -1,0 +1,62 @@
+import { Button, Group, Select } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
+import { type SubmitEvent, useState } from 'react';
+import { api } from '@/bridge/api';
+import type { Meant } from '@/bridge/contract.together';
+import { queries } from '@/bridge/queries';
+import { useText } from '@/state/language';
+import { Preview } from './BulkEdit';
+import type { ListWords } from './listDefinition';
+
+interface BulkReplyProps {
+  /** one of the records, for which the texts are shown */
+  id: string;
+  meant: Meant;
+  words: ListWords;
+  submit: (reply: string) => void;
+}
+
+/** Sends a ready text to many records, with what it changes: says beforehand how it reads, how many take it, and why others do not. */
+export function BulkReply({ id, meant, words, submit }: BulkReplyProps) {
+  const t = useText();
+  const [key, setKey] = useState<string | null>(null);
+  const { data } = useQuery({ ...queries.readyReplies(id), enabled: id !== '' });
+  const replies = data?.replies ?? [];
+  const reply = replies.find((one) => one.key === key);
+  const plan = useQuery({
+    queryKey: ['bulk', meant, 'reply', key],
+    queryFn: () => api.changeMany({ ...meant, action: 'reply', reply: key ?? '', dry: true }),
+    enabled: key !== null,
+    gcTime: 0,
+  });
+  const send = (event: SubmitEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    if (key !== null && plan.data !== undefined && plan.data.changed > 0) submit(key);
+  };
+  if (data !== undefined && replies.length === 0) return <p>{t.records.bulkReplyNone}</p>;
+  return (
+    <form onSubmit={send} style={{ display: 'grid', gap: 12 }}>
+      <Select
+        label={t.ticket.readyReplies}
+        data={replies.map((one) => ({ value: one.key, label: t.common.word(one.label) }))}
+        value={key}
+        onChange={setKey}
+        searchable
+        data-autofocus
+      />
+      {reply !== undefined && (
+        <div>
+          <p className="muted">{t.records.bulkReplyLike}</p>
+          <blockquote style={{ whiteSpace: 'pre-wrap', margin: 0 }}>{reply.text}</blockquote>
+          {reply.says.length > 0 && <p>{reply.says.map(t.common.word).join(' · ')}</p>}
+        </div>
+      )}
+      {plan.data !== undefined && <Preview plan={plan.data} words={words} />}
+      <Group gap={8}>
+        <Button type="submit" disabled={key === null || plan.data?.changed === 0} loading={plan.isFetching}>
+          {t.records.bulkSend}
+        </Button>
+      </Group>
+    </form>
+  );
+}

@@ -1,0 +1,73 @@
+import { Button, Menu } from '@mantine/core';
+import { IconTableExport } from '@tabler/icons-react';
+import { api } from '@/bridge/api';
+import { saveAnswers } from '@/bridge/window';
+import { siteZone } from '@/lib/zone';
+import { useLanguage, useText } from '@/state/language';
+import { toast, toastError } from '@/state/toasts';
+import { useAllKinds } from '../kinds';
+import { readerOf } from '../pdf/readerLocale';
+import type { RecordColumn } from './columns';
+
+interface SaveTableProps {
+  title: string;
+  kinds: readonly string[];
+  /** what the program is asked for the list */
+  request: Record<string, string | string[]>;
+  columns: readonly RecordColumn[];
+}
+
+const formats = ['xlsx', 'csv', 'pdf'] as const;
+
+/** Saves the whole list, as it is filtered and with the columns that are shown, for a spreadsheet. */
+export function SaveTable({ title, kinds, request, columns }: SaveTableProps) {
+  const t = useText();
+  const language = useLanguage();
+  const known = useAllKinds().filter((kind) => kinds.includes(kind.kind));
+  const save = (format: (typeof formats)[number]) => {
+    // Without a number nothing in the rows tells an import what they are; a workbook says it on its sheet.
+    const named = format !== 'csv' || columns.some((column) => column.id === 'number' || column.id === 'kind');
+    const written = named ? columns : [...columns, { id: 'kind', label: t.tickets.kind }];
+    const readers = known.map((kind) => readerOf(t, language, kind.detail, kind.one[language]));
+    const address = api.tableAddress({
+      ...request,
+      title,
+      language,
+      zone: siteZone(),
+      words: [...new Set(readers.flatMap((reader) => reader.words))],
+      kind: kinds,
+      format,
+      columns: written.map((column) => column.id),
+      headings: written.map((column) => column.label),
+    });
+    const name = `${title}.${format}`;
+    saveAnswers({ title: t.records.saveTable, name, kind: t.records.tableFormats[format], extensions: [format] }, [
+      address,
+    ])
+      .then((where) => {
+        if (where !== null) toast({ tone: 'good', sentence: t.exchange.exported(where) });
+      })
+      .catch(toastError);
+  };
+  return (
+    <Menu position="bottom-end">
+      <Menu.Target>
+        <Button variant="subtle" color="gray" leftSection={<IconTableExport size={16} stroke={1.5} aria-hidden />}>
+          {t.records.saveTable}
+        </Button>
+      </Menu.Target>
+      <Menu.Dropdown>
+        {formats.map((format) => (
+          <Menu.Item
+            key={format}
+            onClick={() => {
+              save(format);
+            }}
+          >
+            {t.records.tableFormats[format]}
+          </Menu.Item>
+        ))}
+      </Menu.Dropdown>
+    </Menu>
+  );
+}

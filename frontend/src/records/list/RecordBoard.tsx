@@ -1,0 +1,305 @@
+import { useQueries, useQuery } from '@tanstack/react-query';
+import { useNavigate } from '@tanstack/react-router';
+import { type KeyboardEvent, type MouseEvent, type RefObject, useEffect, useRef, useState } from 'react';
+import type { Board, RecordDetail, Row } from '@/bridge/contract';
+import { openTab } from '@/bridge/window';
+import { queries } from '@/bridge/queries';
+import { type RecordQuery, recordRequest, withFilter } from '@/lib/recordQuery';
+import { useLanguage, useText } from '@/state/language';
+import { rememberNeighbours } from '@/state/listMemory';
+import { useKind, usePathOf } from '@/records/kinds';
+import { numberOf, openedBy } from '@/records/links';
+import { Initials, PriorityMark, StatusMark } from '@/ui/badges';
+import { PendingDot } from '@/ui/PendingDot';
+import { ErrorState, LoadingLines } from '@/ui/states';
+import classes from './board.module.css';
+import { Due } from './columns';
+import { readMoved, useMoves, type Way, wayTo } from './boardMoves';
+import { NoRecords } from './NoRecords';
+import { RecordsFrame, type ShownRecords } from './RecordsFrame';
+import { columnFields } from './LayoutSwitch';
+
+type Column = Board['columns'][number];
+
+const firstCards = 20;
+const moreCards = 50;
+/** how near to its end a column is when the next cards are read */
+const aheadPoints = 400;
+
+/** A card that somebody has taken up, to put it down in another column. */
+interface Held {
+  row: Row;
+  /** where it may go is known once this is here */
+  record: RecordDetail | null;
+}
+
+/** Records in columns by one of their fields; a card is moved by mouse or keys. */
+export function RecordBoard(props: ShownRecords) {
+  const { listing, kind, words, query, title } = props;
+  const t = useText();
+  const searchBox = useRef<HTMLInputElement>(null);
+  const by = query.by ?? columnFields(kind)[0] ?? 'status';
+  const { group: _group, ...request } = recordRequest(query);
+  const board = useQuery(queries.board(listing.kinds, { ...request, by, limit: firstCards }));
+  const head = useQuery(queries.recordPage(listing.kinds, { ...request, fields: ['-'] }, 0, 1));
+  const moves = useMoves(by);
+  const [held, setHeld] = useState<Held | null>(null);
+  const [focused, setFocused] = useState<string | null>(null);
+  const frame = useRef<HTMLDivElement>(null);
+  const columns = board.data?.columns ?? [];
+
+  const take = async (row: Row) => {
+    setHeld({ row, record: null });
+    const record = await readMoved(row.id);
+    setHeld((now) => (now?.row.id === row.id ? (record === null ? null : { row, record }) : now));
+    return record;
+  };
+  const put = async (row: Row, column: Column) => {
+    const record = held?.row.id === row.id && held.record !== null ? held.record : await readMoved(row.id);
+    setHeld(null);
+    setFocused(row.id);
+    if (record !== null) await moves.put(record, column);
+  };
+  /** Puts a card into the next column to one side that it may go to. */
+  const shift = async (row: Row, from: number, side: 1 | -1) => {
+    const record = await readMoved(row.id);
+    if (record === null) return;
+    const beside = side === 1 ? columns.slice(from + 1) : columns.slice(0, from).reverse();
+    const to = beside.find((column) => wayTo(t, record, by, column.key).allowed) ?? beside[0];
+    setHeld(null);
+    setFocused(row.id);
+    if (to !== undefined) await moves.put(record, to);
+  };
+  const cards = () =>
+    [...(frame.current?.querySelectorAll<HTMLElement>('[data-column]') ?? [])].map((column) => [
+      ...column.querySelectorAll<HTMLElement>('[data-card]'),
+    ]);
+  const onKeyDown = (event: KeyboardEvent) => {
+    const card = (event.target as Element).closest<HTMLElement>('[data-card]');
+    const all = cards();
+    const x = all.findIndex((column) => card !== null && column.includes(card));
+    const y = card === null ? -1 : (all[x]?.indexOf(card) ?? -1);
+    const row = card === null ? undefined : rowsOf.current.get(card.dataset['card'] ?? '');
+    if (row === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
+    const side = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
+    if (side !== 0 && (event.shiftKey || held !== null)) void shift(row, x, side);
+    else if (side !== 0) {
+      for (let next = x + side; next >= 0 && next < all.length; next += side) {
+        const column = all[next] ?? [];
+        if (column.length === 0) continue;
+        column[Math.min(y, column.length - 1)]?.focus();
+        break;
+      }
+    } else if (event.key === 'ArrowDown' || event.key === 'j') all[x]?.[y + 1]?.focus();
+    else if (event.key === 'ArrowUp' || event.key === 'k') all[x]?.[y - 1]?.focus();
+    else if (event.key === ' ') void take(row);
+    else if (event.key === 'Escape' && held !== null) setHeld(null);
+    else return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  const rowsOf = useRef(new Map<string, Row>());
+  useEffect(() => {
+    if (focused === null) return;
+    frame.current?.querySelector<HTMLElement>(`[data-card="${focused}"]`)?.focus();
+  }, [focused, board.data]);
+
+  return (
+    <RecordsFrame
+      {...props}
+      total={head.data?.total}
+      facets={head.data?.facets ?? {}}
+      leftOut={board.data?.leftOut ?? []}
+      searchBox={searchBox}
+    >
+      <p className="srOnly" id="board-hint">
+        {t.records.boardHint}
+      </p>
+      {board.data === undefined &&
+        (board.error === null ? (
+          <LoadingLines count={10} />
+        ) : (
+          <ErrorState error={board.error} retry={() => void board.refetch()} />
+        ))}
+      {head.data?.total === 0 && <NoRecords {...props} />}
+      {/* Keys come from the cards, which are links. */}
+      {/* eslint-disable-next-line jsx-a11y/no-static-element-interactions */}
+      <div
+        ref={frame}
+        data-empty={head.data?.total === 0}
+        className={classes.board}
+        aria-describedby="board-hint"
+        onKeyDown={onKeyDown}
+      >
+        {columns.map((column) => (
+          <BoardColumn
+            key={column.key}
+            column={column}
+            by={by}
+            query={query}
+            kinds={listing.kinds}
+            label={`${title}: ${t.common.word(column.label)}, ${words.resultCount(column.count)}`}
+            rows={rowsOf}
+            way={held?.record === undefined || held.record === null ? null : wayTo(t, held.record, by, column.key)}
+            home={held !== null && column.records.some((row) => row.id === held.row.id)}
+            held={held?.row.id}
+            take={(row) => void take(row)}
+            letGo={() => {
+              setHeld(null);
+            }}
+            drop={() => {
+              if (held !== null) void put(held.row, column);
+            }}
+          />
+        ))}
+      </div>
+      {moves.form}
+    </RecordsFrame>
+  );
+}
+
+interface ColumnProps {
+  column: Column;
+  by: string;
+  query: RecordQuery;
+  kinds: readonly string[];
+  label: string;
+  /** where the board finds the record of a card */
+  rows: RefObject<Map<string, Row>>;
+  /** for the card that is held */
+  way: Way | null;
+  home: boolean;
+  held: string | undefined;
+  take: (row: Row) => void;
+  letGo: () => void;
+  drop: () => void;
+}
+
+/** One value with its cards: the first ones at once, more as it is scrolled. */
+function BoardColumn({ column, by, query, kinds, label, rows, way, home, held, take, letGo, drop }: ColumnProps) {
+  const t = useText();
+  const language = useLanguage();
+  const navigate = useNavigate();
+  const pathOf = usePathOf();
+  const staffed = useKind(kinds[0] ?? '').detail?.traits.includes('staffed') === true;
+  const [pages, setPages] = useState(0);
+  const { group: _group, ...request } = recordRequest(withFilter(query, by, [column.key]));
+  const more = useQueries({
+    queries: Array.from({ length: pages }, (_, page) =>
+      queries.recordPage(kinds, { ...request, fields: ['-'] }, firstCards + page * moreCards, moreCards),
+    ),
+  });
+  const cards = new Map(
+    [...column.records, ...more.flatMap((page) => page.data?.rows ?? [])].map((row) => [row.id, row]),
+  );
+  useEffect(() => {
+    for (const row of cards.values()) rows.current.set(row.id, row);
+  });
+  const open = (row: Row) => {
+    rememberNeighbours({ ids: [...cards.keys()], first: 0, total: column.count, request, kinds });
+    void navigate({ to: pathOf(row) });
+  };
+  const press = (row: Row) => (event: MouseEvent) => {
+    const where = openedBy(event);
+    if (where === 'here') open(row);
+    else if (where === 'tab') openTab(pathOf(row));
+  };
+  const standing = held === undefined || home ? undefined : way === null ? undefined : way.allowed ? 'open' : 'shut';
+  return (
+    // Cards are dropped here; keys move them too.
+    // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
+    <section
+      className={classes.column}
+      aria-label={label}
+      data-column={column.key}
+      data-way={standing}
+      onDragOver={(event) => {
+        if (held === undefined || home) return;
+        event.preventDefault();
+        event.dataTransfer.dropEffect = way?.allowed === false ? 'none' : 'move';
+      }}
+      onDrop={(event) => {
+        event.preventDefault();
+        if (!home) drop();
+      }}
+    >
+      <header className={classes.columnHead}>
+        {column.phase !== undefined && column.phase !== '' ? (
+          <StatusMark status={column.key} label={column.label} phase={column.phase} />
+        ) : (
+          <strong className="ellipsis">{t.common.word(column.label)}</strong>
+        )}
+        <span className="muted num">{column.count.toLocaleString(language)}</span>
+      </header>
+      {standing === 'shut' && way?.allowed === false && <p className={classes.why}>{way.why}</p>}
+      <ul
+        className={classes.cards}
+        onScroll={(event) => {
+          const { scrollTop, clientHeight, scrollHeight } = event.currentTarget;
+          const waits = more.some((page) => page.isPending);
+          if (!waits && cards.size < column.count && scrollTop + clientHeight > scrollHeight - aheadPoints)
+            setPages(pages + 1);
+        }}
+      >
+        {[...cards.values()].map((row) => (
+          <li key={row.id}>
+            <a
+              href={pathOf(row)}
+              className={classes.card}
+              data-row-link
+              data-card={row.id}
+              data-held={held === row.id}
+              draggable
+              onClick={press(row)}
+              onDragStart={(event) => {
+                event.dataTransfer.setData('text/plain', `${numberOf(row)} ${row.title}`);
+                event.dataTransfer.effectAllowed = 'move';
+                take(row);
+              }}
+              onDragEnd={letGo}
+            >
+              <CardFace row={row} staffed={staffed} />
+            </a>
+          </li>
+        ))}
+        {column.count === 0 && <li className="faint">{t.records.boardEmpty}</li>}
+      </ul>
+    </section>
+  );
+}
+
+interface CardFaceProps {
+  row: Row;
+  /** somebody works on records of the kind, so that it is worth saying when nobody does */
+  staffed: boolean;
+}
+
+function CardFace({ row, staffed }: CardFaceProps) {
+  const t = useText();
+  const person = row.assignee ?? row.user ?? row.owner;
+  return (
+    <>
+      <span className={classes.cardHead}>
+        {row.priority !== null && row.priority !== '' && (
+          <PriorityMark priority={row.priority} label={row.priorityLabel ?? row.priority} bare />
+        )}
+        <span className="muted num">{numberOf(row)}</span>
+        {row.pending && <PendingDot />}
+      </span>
+      <span className={classes.cardTitle} dir="auto">
+        {row.title === '' ? t.ticket.noTitle : row.title}
+      </span>
+      <span className={classes.cardFoot}>
+        {person === null ? (
+          staffed && <span className="faint">{t.tickets.unassignedCell}</span>
+        ) : (
+          <span className={classes.cardPerson}>
+            <Initials name={person.title} size={18} />
+            <span className="ellipsis">{person.title}</span>
+          </span>
+        )}
+        {row.due !== null && <Due at={row.due} />}
+      </span>
+    </>
+  );
+}

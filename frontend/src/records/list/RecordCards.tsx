@@ -1,0 +1,115 @@
+import { useQueries, useQuery } from '@tanstack/react-query';
+import { useNavigate } from '@tanstack/react-router';
+import { type ComponentType, type KeyboardEvent, type MouseEvent, useRef, useState } from 'react';
+import type { Row } from '@/bridge/contract';
+import { queries } from '@/bridge/queries';
+import { openTab } from '@/bridge/window';
+import { recordRequest } from '@/lib/recordQuery';
+import { rememberNeighbours } from '@/state/listMemory';
+import { pageRows } from '@/state/pages';
+import type { RowProps } from '@/records/feature';
+import { usePathOf } from '@/records/kinds';
+import { openedBy } from '@/records/links';
+import { ErrorState, LoadingLines } from '@/ui/states';
+import classes from './cards.module.css';
+import { NoRecords } from './NoRecords';
+import { RecordsFrame, type ShownRecords } from './RecordsFrame';
+import { SaveTable } from './ExportButton';
+import { useColumns } from './useColumns';
+
+/** how near to the end somebody is when the next cards are read */
+const aheadPoints = 600;
+
+/** Records as cards, such as what people can ask for; arrow keys move between them. */
+export function RecordCards({ card: Card, ...props }: ShownRecords & { card: ComponentType<RowProps> }) {
+  const { title, listing, query } = props;
+  const navigate = useNavigate();
+  const pathOf = usePathOf();
+  const searchBox = useRef<HTMLInputElement>(null);
+  const list = useRef<HTMLUListElement>(null);
+  const [pages, setPages] = useState(0);
+  const { seen } = useColumns(props);
+  const { group: _group, ...request } = recordRequest(query);
+  const { kinds } = listing;
+  const pageOf = (page: number) => queries.recordPage(kinds, { ...request, fields: ['-'] }, page * pageRows, pageRows);
+  const first = useQuery(pageOf(0));
+  const more = useQueries({ queries: Array.from({ length: pages }, (_, page) => pageOf(page + 1)) });
+  const total = first.data?.total;
+  const rows = [first, ...more].flatMap((page) => page.data?.rows ?? []);
+
+  const press = (row: Row) => (event: MouseEvent) => {
+    const where = openedBy(event);
+    if (where === 'tab') openTab(pathOf(row));
+    if (where !== 'here') return;
+    rememberNeighbours({ ids: rows.map((one) => one.id), first: 0, total: total ?? 0, request, kinds });
+    void navigate({ to: pathOf(row) });
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    const cards = [...(list.current?.querySelectorAll<HTMLElement>('[data-row-link]') ?? [])];
+    const at = cards.indexOf(document.activeElement as HTMLElement);
+    const top = cards[0]?.offsetTop;
+    const inRow = Math.max(1, cards.filter((card) => card.offsetTop === top).length);
+    const steps: Record<string, number> = {
+      ArrowRight: 1,
+      ArrowLeft: -1,
+      ArrowDown: inRow,
+      ArrowUp: -inRow,
+      j: 1,
+      k: -1,
+    };
+    const next = cards[at + (steps[event.key] ?? 0)];
+    if (at < 0 || steps[event.key] === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
+    event.preventDefault();
+    event.stopPropagation();
+    next?.focus();
+  };
+
+  return (
+    <RecordsFrame
+      {...props}
+      total={total}
+      facets={first.data?.facets ?? {}}
+      leftOut={first.data?.leftOut ?? []}
+      searchBox={searchBox}
+      actions={rows.length > 0 && <SaveTable title={title} kinds={kinds} request={request} columns={seen} />}
+    >
+      {total === undefined &&
+        (first.error === null ? (
+          <LoadingLines count={10} />
+        ) : (
+          <ErrorState error={first.error} retry={() => void first.refetch()} />
+        ))}
+      {total === 0 && <NoRecords {...props} />}
+      {rows.length > 0 && (
+        // Keys come from the cards, which are links.
+        // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
+        <ul
+          ref={list}
+          className={classes.cards}
+          aria-label={title}
+          onKeyDown={onKeyDown}
+          onScroll={({ currentTarget: { scrollTop, clientHeight, scrollHeight } }) => {
+            const waits = more.some((page) => page.isPending);
+            if (!waits && rows.length < (total ?? 0) && scrollTop + clientHeight > scrollHeight - aheadPoints)
+              setPages(pages + 1);
+          }}
+        >
+          {rows.map((row) => (
+            <li key={row.id}>
+              <a
+                href={pathOf(row)}
+                className={classes.card}
+                aria-label={row.title}
+                data-row-link
+                onClick={press(row)}
+                onAuxClick={press(row)}
+              >
+                <Card row={row} />
+              </a>
+            </li>
+          ))}
+        </ul>
+      )}
+    </RecordsFrame>
+  );
+}

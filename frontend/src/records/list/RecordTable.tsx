@@ -1,0 +1,339 @@
+import { Button, Checkbox, Popover } from '@mantine/core';
+import { IconColumns3 } from '@tabler/icons-react';
+import { useNavigate } from '@tanstack/react-router';
+import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
+import type { Facet, RecordRow, Row } from '@/bridge/contract';
+import type { Catalogue, Language } from '@/lib/i18n';
+import { nextSort, recordParams, recordRequest } from '@/lib/recordQuery';
+import { formatSearch } from '@/lib/search';
+import { useLanguage, useText } from '@/state/language';
+import { type Neighbours, placeIn, rememberNeighbours, rememberPlace } from '@/state/listMemory';
+import { usePagedRecords } from '@/state/pages';
+import { usePrefs } from '@/state/prefs';
+import { useShortcuts } from '@/state/shortcuts';
+import { usePathOf } from '@/records/kinds';
+import { ErrorState, LoadingLines } from '@/ui/states';
+import { rowHeight } from '@/ui/tokens';
+import { shownFrom, useRows } from '@/ui/useVirtualRows';
+import { BulkBar, type BulkDialog } from './BulkBar';
+import type { RecordColumn } from './columns';
+import { filterName } from './FilterBar';
+import classes from './records.module.css';
+import { NoRecords } from './NoRecords';
+import { RecordsFrame, type ShownRecords } from './RecordsFrame';
+import { rowId, Rows } from './Rows';
+import { SaveTable } from './ExportButton';
+import { useColumns } from './useColumns';
+import { useListPlace } from './useListState';
+
+const headRow = 31;
+
+/** The tickets around a row that are here already, without a gap. */
+function nearIn(rowAt: (index: number) => Row | undefined, index: number): Pick<Neighbours, 'ids' | 'first'> {
+  let first = index;
+  while (rowAt(first - 1) !== undefined) first -= 1;
+  const ids: string[] = [];
+  for (let row = rowAt(first); row !== undefined; row = rowAt(first + ids.length)) ids.push(row.id);
+  return { ids, first };
+}
+
+/** Records in rows: sorted, chosen, and moved through by keyboard. */
+export function RecordTable(props: ShownRecords) {
+  const { title, listing, kind, words, start, query, onQuery } = props;
+  const t = useText();
+  const language = useLanguage();
+  const navigate = useNavigate();
+  const pathOf = usePathOf();
+  const { kinds } = listing;
+  const list = `${listing.address}${formatSearch(recordParams(query))}`;
+  const size = rowHeight[usePrefs().density];
+  const scroller = useRef<HTMLDivElement>(null);
+  const searchBox = useRef<HTMLInputElement>(null);
+  const [shown, setShown] = useState(() => shownFrom(placeIn(list).scroll, size));
+  const [dialog, setDialog] = useState<BulkDialog>(null);
+  const [wholeOf, setWholeOf] = useState('');
+  const { columns, seen, ids, fields, choose } = useColumns(props);
+  const request = recordRequest(query);
+  const { sort: _sort, group: _group, ...chosenBy } = request;
+  const pages = usePagedRecords(kinds, { ...request, fields }, shown.first, shown.last);
+  const { rowAt, groups } = pages;
+  const grouped = query.group === undefined ? '' : filterName(t, kind, query.group);
+  const drawn = useMemo(
+    () => (grouped === '' ? seen : [groupColumn(t, language, grouped, groups), ...seen]),
+    [t, language, seen, grouped, groups],
+  );
+  const total = pages.total ?? 0;
+  const place = useListPlace(list, rowAt);
+  const rows = useRows({ scroller, count: total, size, head: headRow, shown, setShown });
+  const there = total > 0;
+  useEffect(() => {
+    scroller.current?.scrollTo({ top: placeIn(list).scroll });
+    // Whoever types or chooses a filter goes on with it.
+    if (document.activeElement === document.body) scroller.current?.focus({ preventScroll: true });
+  }, [list, there]);
+
+  const cursor = Math.max(0, Math.min(place.cursor, total - 1));
+  const active = rowAt(cursor);
+  const move = (to: number) => {
+    const index = Math.max(0, Math.min(total - 1, to));
+    place.point(index);
+    rows.reveal(index);
+    scroller.current?.focus({ preventScroll: true });
+  };
+  const open = (row: RecordRow | undefined, index: number, focus?: string) => {
+    if (row === undefined) return;
+    place.point(index);
+    rememberNeighbours({ ...nearIn(rowAt, index), total, request, kinds });
+    void navigate({ to: pathOf(row), search: focus === undefined ? {} : { focus } });
+  };
+  const all = place.selected.size > 0 && wholeOf === list;
+  const clear = () => {
+    setWholeOf('');
+    place.clear();
+  };
+  const whose = ['assignee', 'owner'].find((field) => pages.facets[field] !== undefined);
+  const chosen = place.selected.size > 0 ? [...place.selected] : active === undefined ? [] : [active.id];
+  const group = 'list';
+  useShortcuts([
+    {
+      keys: 'j',
+      label: t.shortcuts.next,
+      group,
+      run: () => {
+        move(cursor + 1);
+      },
+    },
+    {
+      keys: 'k',
+      label: t.shortcuts.previous,
+      group,
+      run: () => {
+        move(cursor - 1);
+      },
+    },
+    {
+      keys: 'x',
+      label: t.shortcuts.select,
+      group,
+      run: () => {
+        if (active !== undefined) place.select(active, cursor, false);
+      },
+    },
+    {
+      keys: 'Enter',
+      label: t.shortcuts.openRow,
+      group,
+      run: () => {
+        open(active, cursor);
+      },
+    },
+    {
+      keys: 'e',
+      label: t.shortcuts.editRow,
+      group,
+      run: () => {
+        open(active, cursor, 'title');
+      },
+    },
+    {
+      keys: 'a',
+      label: t.shortcuts.assign,
+      group,
+      run: () => {
+        if (chosen.length > 0 && whose !== undefined) setDialog('assign');
+      },
+    },
+    {
+      keys: 'm',
+      label: t.macros.open,
+      group,
+      run: () => {
+        if (chosen.length > 0) setDialog('macro');
+      },
+    },
+    {
+      keys: 's',
+      label: t.shortcuts.status,
+      group,
+      run: () => {
+        open(active, cursor, 'status');
+      },
+    },
+    { keys: 'Escape', label: t.common.clear, group, run: clear },
+  ]);
+
+  const onKeyDown = (event: KeyboardEvent) => {
+    const page = Math.max(1, Math.floor((scroller.current?.clientHeight ?? 400) / size) - 2);
+    const steps: Record<string, number> = {
+      ArrowDown: cursor + 1,
+      ArrowUp: cursor - 1,
+      PageDown: cursor + page,
+      PageUp: cursor - page,
+      Home: 0,
+      End: total - 1,
+    };
+    const to = steps[event.key];
+    if (to !== undefined) {
+      event.preventDefault();
+      move(to);
+    } else if (event.key === ' ' && active !== undefined && event.target === scroller.current) {
+      event.preventDefault();
+      place.select(active, cursor, event.shiftKey);
+    }
+  };
+
+  return (
+    <RecordsFrame
+      {...props}
+      total={pages.total}
+      facets={pages.facets}
+      leftOut={pages.leftOut}
+      columns={ids}
+      searchBox={searchBox}
+      actions={
+        <>
+          {there && <SaveTable title={title} kinds={kinds} request={request} columns={seen} />}
+          <ColumnChooser columns={columns} seen={seen} onChange={choose} />
+        </>
+      }
+    >
+      <BulkBar
+        ids={chosen}
+        all={all}
+        selectAll={() => {
+          setWholeOf(list);
+        }}
+        whole={{ list: { ...chosenBy, kind: kinds } }}
+        total={total}
+        kind={kind}
+        dialog={dialog}
+        setDialog={setDialog}
+        clear={clear}
+        bar={place.selected.size > 0}
+        whose={whose}
+        tagged={pages.facets['tags'] !== undefined}
+        words={words}
+      />
+      <span className="srOnly" role="status">
+        {pages.total === undefined ? '' : words.resultCount(total)}
+      </span>
+      {pages.total === undefined &&
+        (pages.error === null ? <LoadingLines count={10} /> : <ErrorState error={pages.error} retry={pages.refetch} />)}
+      {pages.total === 0 && <NoRecords {...props} />}
+      {there && (
+        // A grid takes the focus and the arrow keys for its rows, as the ARIA practices describe it.
+
+        <div
+          ref={scroller}
+          className={classes.scroller}
+          role="grid"
+          tabIndex={0}
+          aria-label={title}
+          aria-rowcount={total + 1}
+          aria-multiselectable
+          aria-activedescendant={rowId(cursor)}
+          onKeyDown={onKeyDown}
+          onScroll={(e) => {
+            rememberPlace(list, { scroll: e.currentTarget.scrollTop });
+            rows.onScroll();
+          }}
+        >
+          <Rows
+            drawn={rows}
+            first={pages.first}
+            rowAt={rowAt}
+            columns={drawn}
+            sort={query.sort}
+            onSort={(column) => {
+              onQuery({ ...query, sort: nextSort(query.sort, column, start.sort) });
+            }}
+            cursor={cursor}
+            selected={place.selected}
+            all={all}
+            onSelect={(row, index, range) => {
+              setWholeOf('');
+              place.select(row, index, range);
+            }}
+            onSelectAll={(some) => {
+              setWholeOf('');
+              place.selectAll(some);
+            }}
+            onOpen={open}
+          />
+        </div>
+      )}
+    </RecordsFrame>
+  );
+}
+
+/** Says of each row which group it stands in, and at the first one how many there are. */
+function groupColumn(t: Catalogue, language: Language, label: string, groups: readonly Facet[]): RecordColumn {
+  const firsts = new Map<number, Facet>();
+  let before = 0;
+  for (const group of groups) {
+    firsts.set(before, group);
+    before += group.count;
+  }
+  const starts = [...firsts.keys()];
+  const heads = groups.map((group) => `${t.common.word(group.label)} ${group.count.toLocaleString(language)}`);
+  const longest = heads.reduce((one, other) => (other.length > one.length ? other : one), '');
+  return {
+    id: 'group',
+    label,
+    reads: () => longest,
+    room: 12,
+    unsorted: true,
+    cell: (_row, index) => (
+      <GroupCell group={firsts.get(starts.findLast((start) => start <= index) ?? 0)} first={firsts.has(index)} />
+    ),
+  };
+}
+
+function GroupCell({ group, first }: { group: Facet | undefined; first: boolean }) {
+  const t = useText();
+  const language = useLanguage();
+  if (group === undefined) return null;
+  const name = t.common.word(group.label);
+  if (!first) return <span className="faint">{name}</span>;
+  return (
+    <strong>
+      {name} <span className="muted">{group.count.toLocaleString(language)}</span>
+    </strong>
+  );
+}
+
+interface ColumnChooserProps {
+  columns: readonly RecordColumn[];
+  seen: readonly RecordColumn[];
+  onChange: (column: string, visible: boolean) => void;
+}
+
+function ColumnChooser({ columns, seen, onChange }: ColumnChooserProps) {
+  const t = useText();
+  return (
+    <Popover position="bottom-end" trapFocus returnFocus>
+      <Popover.Target>
+        <Button variant="subtle" color="gray" leftSection={<IconColumns3 size={16} stroke={1.5} aria-hidden />}>
+          {t.common.columns}
+        </Button>
+      </Popover.Target>
+      <Popover.Dropdown p={10}>
+        <div role="group" aria-label={t.common.columns} className={classes.chooser}>
+          {columns
+            .filter((column) => column.always !== true)
+            .map((column) => (
+              <Checkbox
+                key={column.id}
+                size="xs"
+                label={column.label}
+                checked={seen.includes(column)}
+                onChange={(e) => {
+                  onChange(column.id, e.currentTarget.checked);
+                }}
+              />
+            ))}
+        </div>
+      </Popover.Dropdown>
+    </Popover>
+  );
+}

@@ -1,0 +1,120 @@
+import { Button } from '@mantine/core';
+import { IconPlus } from '@tabler/icons-react';
+import type { ReactNode, RefObject } from 'react';
+import type { Facet, KindDetail } from '@/bridge/contract';
+import type { RecordQuery, Start } from '@/lib/recordQuery';
+import { useLanguage, useText } from '@/state/language';
+import type { SavedView } from '@/state/savedViews';
+import { useShortcuts } from '@/state/shortcuts';
+import { Page } from '@/ui/page';
+import { FilterBar, filterName } from './FilterBar';
+import type { Listing, ListWords } from './listDefinition';
+import classes from './records.module.css';
+import { Shapes } from './LayoutSwitch';
+import { Views } from './Views';
+
+/** What is shown, whichever way it is drawn. */
+export interface ShownRecords {
+  title: string;
+  listing: Listing;
+  /** what the list opens with */
+  start: Start;
+  /** all that the program says of the kind; undefined until it is known */
+  kind: KindDetail | undefined;
+  words: ListWords;
+  query: RecordQuery;
+  onQuery: (query: RecordQuery) => void;
+  /** goes to a saved view */
+  onView: (query: RecordQuery) => void;
+  create?: () => void;
+  views: readonly SavedView[];
+  view: SavedView | undefined;
+  /** fields that the query names and that do not exist any more */
+  gone: readonly string[];
+}
+
+interface FrameProps extends ShownRecords {
+  total: number | undefined;
+  facets: Record<string, Facet[]>;
+  /** filters that mean nothing any more */
+  leftOut: readonly string[];
+  columns?: readonly string[];
+  actions?: ReactNode;
+  searchBox: RefObject<HTMLInputElement | null>;
+  children: ReactNode;
+}
+
+/** Head and filters above records. */
+export function RecordsFrame(props: FrameProps) {
+  const { title, listing, kind, words, query, onQuery, create, total, facets, searchBox } = props;
+  const t = useText();
+  const language = useLanguage();
+  useShortcuts([
+    {
+      keys: '/',
+      label: t.shortcuts.search,
+      group: 'list',
+      run: () => {
+        searchBox.current?.focus();
+      },
+    },
+  ]);
+  const nameOf = (filter: string) => {
+    const [field = '', ...value] = filter.split(':');
+    return `${filterName(t, kind, field)}${value.length === 0 ? '' : ` ${value.join(':')}`}`;
+  };
+  const { beside: Beside, head: Head } = listing;
+  const Above = listing.above?.[query.view ?? ''];
+  const leftOut = [...new Set([...props.gone, ...props.leftOut])].map(nameOf);
+  return (
+    <Page
+      title={title}
+      bare
+      count={total?.toLocaleString(language)}
+      tools={
+        <Views
+          kinds={listing.kinds}
+          kind={kind}
+          start={props.start}
+          query={query}
+          onQuery={onQuery}
+          onView={props.onView}
+          views={props.views}
+          shown={props.view}
+          columns={props.columns ?? query.columns ?? []}
+        />
+      }
+      actions={
+        <>
+          {Beside !== undefined && <Beside />}
+          <Shapes kind={kind} cards={listing.card !== undefined} query={query} onQuery={onQuery} />
+          {props.actions}
+          {create !== undefined && (
+            <Button leftSection={<IconPlus size={14} stroke={1.5} aria-hidden />} variant="default" onClick={create}>
+              {words.newOne}
+            </Button>
+          )}
+        </>
+      }
+    >
+      {Head !== undefined && <Head />}
+      <FilterBar
+        query={query}
+        facets={facets}
+        kind={kind}
+        onChange={onQuery}
+        searchBox={searchBox}
+        mixed={listing.kinds.length > 1}
+        byState={listing.byState === true}
+        standing={listing.filters}
+      />
+      {leftOut.length > 0 && (
+        <div className={classes.leftOut} role="status">
+          {t.records.leftOut(leftOut.join(', '))}
+        </div>
+      )}
+      {Above !== undefined && <Above />}
+      {props.children}
+    </Page>
+  );
+}

@@ -1,0 +1,65 @@
+import { Button, Popover } from '@mantine/core';
+import { IconChevronDown } from '@tabler/icons-react';
+import { useState } from 'react';
+import { useText } from '@/state/language';
+import { RefInput, useTitles } from '@/records/fields/RefInput';
+
+interface RefFilterProps {
+  label: string;
+  /** the kind of record that is referred to */
+  target: string;
+  chosen: readonly string[];
+  onChange: (ids: string[]) => void;
+  /** opens by itself, when the filter was just added */
+  open?: boolean;
+}
+
+/** A filter for one record of many, such as a caller: found by name, not picked from a list. */
+export function RefFilter({ label, target, chosen, onChange, open = false }: RefFilterProps) {
+  const t = useText();
+  const [opened, setOpened] = useState(open);
+  const titles = useTitles(chosen);
+  const names = chosen.map((id) => titles.get(id) ?? id).join(', ');
+  return (
+    <Popover position="bottom-start" opened={opened} onChange={setOpened} trapFocus returnFocus>
+      <Popover.Target>
+        <Button
+          variant={chosen.length > 0 ? 'light' : 'default'}
+          size="compact-sm"
+          rightSection={<IconChevronDown size={14} stroke={1.5} aria-hidden />}
+          maw={260}
+          onClick={() => {
+            setOpened(!opened);
+          }}
+        >
+          {names === '' ? label : `${label}: ${names}`}
+        </Button>
+      </Popover.Target>
+      <Popover.Dropdown p={8} w={280}>
+        <RefInput
+          label={label}
+          target={target}
+          value={chosen[0] ?? null}
+          display={names}
+          onChange={(id) => {
+            onChange(id === null ? [] : [id]);
+            setOpened(false);
+          }}
+        />
+        {chosen.length > 0 && (
+          <Button
+            variant="subtle"
+            size="compact-xs"
+            mt={6}
+            onClick={() => {
+              onChange([]);
+              setOpened(false);
+            }}
+          >
+            {t.common.clear}
+          </Button>
+        )}
+      </Popover.Dropdown>
+    </Popover>
+  );
+}

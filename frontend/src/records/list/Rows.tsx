@@ -1,0 +1,236 @@
+import { Checkbox } from '@mantine/core';
+import { IconArrowDown, IconArrowUp } from '@tabler/icons-react';
+import { memo, type MouseEvent, type RefObject, useEffect, useMemo, useRef } from 'react';
+import type { RecordRow } from '@/bridge/contract';
+import { openTab } from '@/bridge/window';
+import { useText } from '@/state/language';
+import { usePathOf } from '@/records/kinds';
+import { openedBy } from '@/records/links';
+import type { DrawnRows, PlacedRow } from '@/ui/useVirtualRows';
+import { gridOf, type RecordColumn } from './columns';
+import classes from './records.module.css';
+
+interface RowsProps {
+  drawn: DrawnRows;
+  /** the rows that the list begins with: its columns have room for what stands there */
+  first: readonly RecordRow[];
+  rowAt: (index: number) => RecordRow | undefined;
+  /** those to be seen: the same list as long as they are the same */
+  columns: readonly RecordColumn[];
+  sort: string;
+  onSort: (column: string) => void;
+  cursor: number;
+  selected: ReadonlySet<string>;
+  /** every record of the list is meant, also those that are not here */
+  all: boolean;
+  onSelect: (row: RecordRow, index: number, range: boolean) => void;
+  onSelectAll: (rows: readonly RecordRow[]) => void;
+  onOpen: (row: RecordRow, index: number) => void;
+}
+
+export const rowId = (index: number): string => `row-${String(index)}`;
+
+/** The head and the visible rows of the list. */
+export function Rows(props: RowsProps) {
+  const {
+    drawn: { items, height },
+    rowAt,
+    columns,
+    cursor,
+    selected,
+    all,
+  } = props;
+  const t = useText();
+  const loaded = useLoaded(rowAt, items[0]?.index ?? 0, items.at(-1)?.index ?? -1);
+  const { first, sort } = props;
+  const { template, minWidth } = useMemo(() => gridOf(columns, first, sort), [columns, first, sort]);
+  const allChosen = all || (loaded.length > 0 && loaded.every((row) => selected.has(row.id)));
+  const acts = useRef<RowActs>(props);
+  useEffect(() => {
+    acts.current = props;
+  });
+
+  return (
+    <>
+      <div className={classes.head} role="row" style={{ gridTemplateColumns: template, minWidth }} aria-rowindex={1}>
+        <div role="columnheader" className={classes.check}>
+          <Checkbox
+            size="xs"
+            tabIndex={-1}
+            aria-label={t.tickets.selectAll}
+            checked={allChosen}
+            onChange={() => {
+              props.onSelectAll(allChosen ? [] : loaded);
+            }}
+          />
+        </div>
+        {columns.map((column) => (
+          <HeadCell key={column.id} column={column} sort={props.sort} onSort={props.onSort} />
+        ))}
+      </div>
+      <div className={classes.rows} role="rowgroup" style={{ height, minWidth }}>
+        {items.map((item) => {
+          const row = rowAt(item.index);
+          const at = { ...item, template, minWidth };
+          if (row === undefined) return <WaitingRow key={item.index} {...at} />;
+          return (
+            <ListedRow
+              key={item.index}
+              {...at}
+              row={row}
+              columns={columns}
+              cursor={item.index === cursor}
+              selected={all || selected.has(row.id)}
+              acts={acts}
+            />
+          );
+        })}
+      </div>
+    </>
+  );
+}
+
+/** The rows that are here already, the same list as long as they are the same. */
+function useLoaded(rowAt: RowsProps['rowAt'], first: number, last: number): RecordRow[] {
+  return useMemo(() => {
+    const rows: RecordRow[] = [];
+    for (let i = first; i <= last; i++) {
+      const row = rowAt(i);
+      if (row !== undefined) rows.push(row);
+    }
+    return rows;
+  }, [rowAt, first, last]);
+}
+
+type RowActs = Pick<RowsProps, 'onSelect' | 'onOpen'>;
+
+/** A middle click opens a tab, so it must not begin to scroll; a range is chosen with Shift, and no text. */
+function keepPlace(event: MouseEvent): void {
+  if (event.button === 1 || event.shiftKey) event.preventDefault();
+}
+
+interface RowPlace extends PlacedRow {
+  template: string;
+  minWidth: number;
+}
+
+const placed = ({ template, minWidth, size, start }: RowPlace) => ({
+  gridTemplateColumns: template,
+  minWidth,
+  height: size,
+  transform: `translateY(${String(start)}px)`,
+});
+
+function WaitingRow(place: RowPlace) {
+  return (
+    <div className={classes.row} style={placed(place)} role="row" aria-rowindex={place.index + 2} aria-busy>
+      <div role="gridcell" />
+      <div role="gridcell" className={classes.cell}>
+        <div className={classes.skeleton} />
+      </div>
+    </div>
+  );
+}
+
+interface ListedRowProps extends RowPlace {
+  row: RecordRow;
+  columns: readonly RecordColumn[];
+  cursor: boolean;
+  selected: boolean;
+  /** what the list does now; kept in a ref so that moving the cursor draws two rows and not all */
+  acts: RefObject<RowActs>;
+}
+
+const ListedRow = memo(function ListedRow(props: ListedRowProps) {
+  const { row: data, columns, index, cursor, selected, acts } = props;
+  const t = useText();
+  const pathOf = usePathOf();
+  const press = (event: MouseEvent) => {
+    if (event.shiftKey && (event.target as Element).closest('a, button, input, label') === null) {
+      acts.current.onSelect(data, index, true);
+      return;
+    }
+    const where = openedBy(event);
+    if (where === 'here') acts.current.onOpen(data, index);
+    else if (where === 'tab') openTab(pathOf(data));
+  };
+  return (
+    // Keys come to the grid, which names the active row.
+    // eslint-disable-next-line jsx-a11y/click-events-have-key-events
+    <div
+      id={rowId(index)}
+      className={classes.row}
+      style={placed(props)}
+      role="row"
+      tabIndex={-1}
+      aria-rowindex={index + 2}
+      aria-selected={selected}
+      data-cursor={cursor}
+      onClick={press}
+      onAuxClick={press}
+      onMouseDown={keepPlace}
+    >
+      <div role="gridcell" className={classes.check}>
+        <input
+          type="checkbox"
+          className={classes.tick}
+          tabIndex={-1}
+          aria-label={t.tickets.selectRow(data.title)}
+          checked={selected}
+          onChange={(e) => {
+            acts.current.onSelect(data, index, (e.nativeEvent as unknown as { shiftKey?: boolean }).shiftKey === true);
+          }}
+        />
+      </div>
+      {columns.map((column) => (
+        <div key={column.id} role="gridcell" className={classes.cell}>
+          {column.cell(data, index)}
+        </div>
+      ))}
+    </div>
+  );
+});
+
+function HeadCell({
+  column: { id, label, unsorted = false },
+  sort,
+  onSort,
+}: {
+  column: RecordColumn;
+  sort: string;
+  onSort: (column: string) => void;
+}) {
+  const t = useText();
+  const active = sort === id || sort === `-${id}`;
+  const down = sort.startsWith('-');
+  const Arrow = down ? IconArrowDown : IconArrowUp;
+  if (unsorted)
+    return (
+      <div role="columnheader" className={classes.headCell}>
+        <span className={classes.sort}>
+          <span className="ellipsis">{label}</span>
+        </span>
+      </div>
+    );
+  return (
+    <div
+      role="columnheader"
+      className={classes.headCell}
+      aria-sort={active ? (down ? 'descending' : 'ascending') : 'none'}
+    >
+      <button
+        type="button"
+        className={classes.sort}
+        tabIndex={-1}
+        onClick={() => {
+          onSort(id);
+        }}
+        aria-label={t.common.sortBy(label)}
+        title={t.common.sortBy(label)}
+      >
+        <span className="ellipsis">{label}</span>
+        {active && <Arrow size={13} stroke={2} aria-label={down ? t.common.sortedDown : t.common.sortedUp} />}
+      </button>
+    </div>
+  );
+}

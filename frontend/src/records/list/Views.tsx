@@ -1,0 +1,273 @@
+import { Button, Checkbox, Group, Menu, SegmentedControl, Stack, TextInput } from '@mantine/core';
+import { IconCheck, IconChevronDown, IconPencil, IconTrash } from '@tabler/icons-react';
+import { type SubmitEvent, useState } from 'react';
+import {
+  isPlain,
+  isSame,
+  noView,
+  type RecordQuery,
+  type Start,
+  type StandingView,
+  standingViews,
+  untouched,
+} from '@/lib/recordQuery';
+import type { KindDetail } from '@/bridge/contract';
+import type { Catalogue } from '@/lib/i18n';
+import { useText } from '@/state/language';
+import { useMay } from '@/state/queries';
+import { type Audience, type SavedView, useViewEdits } from '@/state/savedViews';
+import { toast } from '@/state/toasts';
+import { Dialog } from '@/ui/Dialog';
+import { RefInput } from '@/records/fields/RefInput';
+
+/** What a view is called that every list has. */
+function viewName(t: Catalogue, kind: KindDetail | undefined, view: StandingView): string {
+  // What has no states is never done.
+  if (view === 'open' && kind?.states.length === 0) return t.tickets.all;
+  const others: Partial<Record<StandingView, string>> = { team: t.tickets.myTeam, overdue: t.tickets.late };
+  return others[view] ?? t.tickets[view];
+}
+
+/** The views that mean something for a kind: nobody is assigned to a place, and nothing about a person is overdue. */
+function standingOf(kind: KindDetail | undefined, start: Start): readonly StandingView[] {
+  if (kind === undefined) return standingViews;
+  const staged = kind.states.length > 0;
+  const staffed = ['assignee', 'owner'].some((field) => kind.filters.includes(field));
+  const means: Partial<Record<StandingView, boolean>> = {
+    open: staged || start.view === 'open',
+    all: staged || start.view === 'all',
+    mine: staffed,
+    unassigned: staffed,
+    team: kind.filters.includes('team'),
+    overdue: kind.dates.includes('due'),
+  };
+  return standingViews.filter((view) => means[view] !== false);
+}
+
+interface ViewsProps {
+  kinds: readonly string[];
+  kind: KindDetail | undefined;
+  /** what the list opens with */
+  start: Start;
+  query: RecordQuery;
+  onQuery: (query: RecordQuery) => void;
+  /** goes to another view, and leaves what was changed in this one */
+  onView: (query: RecordQuery) => void;
+  views: readonly SavedView[];
+  /** the saved view that is shown, changed or not */
+  shown: SavedView | undefined;
+  /** the columns that are seen: a view keeps them */
+  columns: readonly string[];
+}
+
+/** The views of a list: those that it always has, and saved ones. What was changed in one can be saved. */
+export function Views({ kinds, kind, start, query, onQuery, onView, views, shown, columns }: ViewsProps) {
+  const t = useText();
+  const edits = useViewEdits();
+  const maySave = useMay('ticket.edit') || shown?.for === 'person';
+  const [dialog, setDialog] = useState<'new' | 'edit' | null>(null);
+  const name = shown?.title ?? viewName(t, kind, query.view);
+  const changed = shown !== undefined && !isSame(query, shown.query);
+  const groups = [
+    { label: t.records.view.mine, members: views.filter((view) => view.for === 'person') },
+    ...[...new Set(views.filter((view) => view.for === 'team').map((view) => view.teamName))].map((team) => ({
+      label: t.records.view.team(team),
+      members: views.filter((view) => view.for === 'team' && view.teamName === team),
+    })),
+    { label: t.records.view.site, members: views.filter((view) => view.for === 'site') },
+  ].filter(({ members }) => members.length > 0);
+  const save = async (view: SavedView) => {
+    const now = { ...view, query: { ...query, ...(view.query.columns === undefined ? {} : { columns }) } };
+    if (await edits.change(view.id, now)) {
+      toast({ tone: 'good', sentence: t.records.view.saved(view.title) });
+      onView({ ...untouched(query, start), saved: view.id });
+    }
+  };
+  const remove = async (view: SavedView) => {
+    if (await edits.remove(view.id)) onView(untouched(query, start));
+  };
+  return (
+    <>
+      <Menu position="bottom-start">
+        <Menu.Target>
+          <Button
+            variant="subtle"
+            color="gray"
+            size="compact-sm"
+            rightSection={<IconChevronDown size={14} stroke={1.5} aria-hidden />}
+            aria-label={`${t.tickets.viewLabel}: ${name}`}
+          >
+            {changed ? `${name} · ${t.records.view.changed}` : name}
+          </Button>
+        </Menu.Target>
+        <Menu.Dropdown mah="70vh" style={{ overflow: 'auto' }}>
+          {standingOf(kind, start).map((view) => (
+            <Menu.Item
+              key={view}
+              onClick={() => {
+                if (shown === undefined) onQuery({ ...query, view });
+                else onView({ ...untouched(query, start), view, saved: noView });
+              }}
+            >
+              {viewName(t, kind, view)}
+            </Menu.Item>
+          ))}
+          {groups.map(({ label, members }) => (
+            <div key={label} role="group" aria-label={label}>
+              <Menu.Label>{label}</Menu.Label>
+              {members.map((view) => (
+                <Menu.Item
+                  key={view.id}
+                  {...(view.id === shown?.id ? { rightSection: <IconCheck size={14} stroke={1.5} aria-hidden /> } : {})}
+                  onClick={() => {
+                    onView({ ...untouched(query, start), saved: view.id });
+                  }}
+                >
+                  {view.title}
+                </Menu.Item>
+              ))}
+            </div>
+          ))}
+          <Menu.Divider />
+          <Menu.Item
+            onClick={() => {
+              setDialog('new');
+            }}
+          >
+            {shown === undefined ? t.records.view.saveView : t.records.view.saveAs}
+          </Menu.Item>
+          {shown !== undefined && maySave && (
+            <>
+              <Menu.Item
+                leftSection={<IconPencil size={14} stroke={1.5} aria-hidden />}
+                onClick={() => {
+                  setDialog('edit');
+                }}
+              >
+                {t.records.view.edit}
+              </Menu.Item>
+              <Menu.Item
+                leftSection={<IconTrash size={14} stroke={1.5} aria-hidden />}
+                onClick={() => void remove(shown)}
+              >
+                {t.records.view.remove}
+              </Menu.Item>
+            </>
+          )}
+        </Menu.Dropdown>
+      </Menu>
+      {changed && maySave && (
+        <Button size="compact-sm" variant="light" onClick={() => void save(shown)}>
+          {t.records.view.save}
+        </Button>
+      )}
+      {(changed || (shown === undefined && !isPlain(query, start))) && (
+        <Button
+          size="compact-sm"
+          variant="subtle"
+          onClick={() => {
+            setDialog('new');
+          }}
+        >
+          {changed ? t.records.view.saveAs : t.records.view.saveView}
+        </Button>
+      )}
+      <Dialog
+        opened={dialog !== null}
+        onClose={() => {
+          setDialog(null);
+        }}
+        title={t.records.view.title}
+        size="sm"
+      >
+        <ViewForm
+          view={dialog === 'edit' ? shown : undefined}
+          submit={async (said) => {
+            const view = { ...said, kinds, query: { ...query, columns } };
+            const stored =
+              dialog === 'edit' && shown !== undefined
+                ? (await edits.change(shown.id, { ...view, query: shown.query })) && shown.id
+                : await edits.create(view);
+            if (stored === null || stored === false) return;
+            setDialog(null);
+            toast({ tone: 'good', sentence: t.records.view.saved(said.title) });
+            if (dialog === 'new') onView({ ...untouched(query, start), saved: stored });
+          }}
+        />
+      </Dialog>
+    </>
+  );
+}
+
+type Said = Pick<SavedView, 'title' | 'for' | 'team' | 'usual'>;
+
+function ViewForm({ view, submit }: { view: SavedView | undefined; submit: (said: Said) => Promise<void> }) {
+  const t = useText();
+  const mayShare = useMay('ticket.edit');
+  const [title, setTitle] = useState(view?.title ?? '');
+  const [whom, setWhom] = useState<Audience>(view?.for ?? 'person');
+  const [team, setTeam] = useState<string | null>(view?.team ?? null);
+  const [teamName, setTeamName] = useState(view?.teamName ?? '');
+  const [usual, setUsual] = useState(view?.usual ?? false);
+  const [busy, setBusy] = useState(false);
+  const whole = title.trim() !== '' && (whom !== 'team' || team !== null);
+  const send = async (event: SubmitEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    if (!whole || busy) return;
+    setBusy(true);
+    await submit({ title: title.trim(), for: whom, team, usual });
+    setBusy(false);
+  };
+  return (
+    <form onSubmit={(event) => void send(event)}>
+      <Stack gap={12}>
+        <TextInput
+          label={t.records.view.name}
+          value={title}
+          onChange={(e) => {
+            setTitle(e.currentTarget.value);
+          }}
+          data-autofocus
+        />
+        {mayShare && (
+          <SegmentedControl
+            aria-label={t.records.view.for}
+            value={whom}
+            onChange={(value) => {
+              setWhom(value);
+            }}
+            data={[
+              { value: 'person', label: t.records.view.person },
+              { value: 'team', label: t.records.view.aTeam },
+              { value: 'site', label: t.records.view.aSite },
+            ]}
+          />
+        )}
+        {whom === 'team' && (
+          <RefInput
+            label={t.tickets.team}
+            target="team"
+            value={team}
+            display={teamName}
+            onChange={(id, name) => {
+              setTeam(id);
+              setTeamName(name ?? '');
+            }}
+          />
+        )}
+        <Checkbox
+          label={t.records.view.usual}
+          checked={usual}
+          onChange={(e) => {
+            setUsual(e.currentTarget.checked);
+          }}
+        />
+        <Group>
+          <Button type="submit" loading={busy} disabled={!whole}>
+            {t.common.save}
+          </Button>
+        </Group>
+      </Stack>
+    </form>
+  );
+}

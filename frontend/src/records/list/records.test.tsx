@@ -1,0 +1,165 @@
+import { screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { program, show } from '@test/world';
+import { textsIn } from '@/lib/i18n';
+import { readRecordQuery, type RecordQuery, type Start } from '@/lib/recordQuery';
+import { gridOf } from './columns';
+import { figureTyped, figureWords } from './NumberRangeFilter';
+import { RecordsScreen } from './RecordsScreen';
+
+const kind = {
+  name: 'licence',
+  label: 'Licence',
+  title: 'title',
+  fields: [
+    { name: 'title', label: 'Title', type: 'text', rule: 'register', required: true, readOnly: false },
+    { name: 'stage', label: 'Stage', type: 'choice', rule: 'state', required: false, readOnly: false },
+    { name: 'seats', label: 'Seats', type: 'integer', rule: 'register', required: false, readOnly: false },
+    { name: 'terms', label: 'Terms', type: 'markdown', rule: 'text', required: false, readOnly: false },
+  ],
+  states: [
+    { key: 'live', label: 'Live', phase: 'open', initial: true, steps: [] },
+    { key: 'retired', label: 'Retired', phase: 'closed', initial: false, steps: [] },
+  ],
+  filters: ['vendor', 'stage'],
+  dates: [],
+  figures: ['seats'],
+  sorts: ['title', 'changedAt', 'createdAt'],
+  count: 1,
+  may: { create: true, edit: true },
+};
+const row = {
+  id: 'l1',
+  kind: 'licence',
+  number: null,
+  provisional: '',
+  title: 'Drawing program',
+  site: 'LYO',
+  priority: null,
+  assignee: null,
+  team: null,
+  service: null,
+  owner: null,
+  tags: [],
+  createdAt: '2026-03-10T11:00:00Z',
+  changedAt: '2026-03-10T12:00:00Z',
+  due: null,
+  pending: false,
+  conflicts: 0,
+  parked: 0,
+  values: { seats: 25 },
+  words: { seats: '25' },
+};
+const counts = { vendor: [{ key: 'acme', label: 'Acme', count: 1 }], mark: [] };
+
+beforeEach(() => {
+  vi.spyOn(HTMLElement.prototype, 'clientHeight', 'get').mockReturnValue(600);
+  HTMLElement.prototype.scrollTo = () => undefined;
+});
+afterEach(() => {
+  vi.unstubAllGlobals();
+  vi.restoreAllMocks();
+  localStorage.clear();
+});
+
+it('lists a kind that only the program knows, with its columns and filters', async () => {
+  program({
+    'GET /kinds': { kinds: [kind] },
+    'GET /prefs': { density: 'comfortable' },
+    'GET /records': { records: [row], total: 1, offset: 0, next: null, counts, revision: '1' },
+  });
+  const asked: RecordQuery[] = [];
+  await show(
+    <RecordsScreen
+      title="Licences"
+      listing={{ kinds: ['licence'], address: '/records/licence' }}
+      query={readRecordQuery({})}
+      onQuery={(query) => asked.push(query)}
+    />,
+  );
+  const grid = await screen.findByRole('grid', { name: 'Licences' });
+  expect(await within(grid).findByText('Drawing program')).toBeVisible();
+
+  await userEvent.click(screen.getByRole('button', { name: 'Columns' }));
+  expect(screen.queryByRole('checkbox', { name: 'Terms' })).toBeNull();
+  await userEvent.click(await screen.findByRole('checkbox', { name: 'Seats' }));
+  expect(await within(grid).findByText('25')).toBeVisible();
+  await userEvent.keyboard('{Escape}');
+
+  await userEvent.click(screen.getByRole('button', { name: 'Filter' }));
+  await userEvent.click(await screen.findByRole('menuitem', { name: 'vendor' }));
+  await userEvent.click(await screen.findByRole('checkbox', { name: 'Acme' }));
+  expect(asked.at(-1)?.filters).toEqual({ vendor: ['acme'] });
+});
+
+it('draws records as cards where their kind has some, narrowed to one state at once and to a span of numbers', async () => {
+  program({
+    'GET /kinds': { kinds: [kind] },
+    'GET /prefs': { density: 'comfortable' },
+    'GET /records': {
+      records: [row],
+      total: 1,
+      offset: 0,
+      next: null,
+      counts: { ...counts, stage: [] },
+      revision: '1',
+    },
+  });
+  const start: Start = { view: 'all', sort: 'title', as: 'cards' };
+  const asked: RecordQuery[] = [];
+  await show(
+    <RecordsScreen
+      title="Licences"
+      listing={{
+        kinds: ['licence'],
+        address: '/records/licence',
+        start,
+        byState: true,
+        card: ({ row: { title } }) => <b>{title}</b>,
+      }}
+      query={readRecordQuery({}, {}, start)}
+      onQuery={(query) => asked.push(query)}
+    />,
+  );
+  const cards = await screen.findByRole('list', { name: 'Licences' });
+  expect(within(cards).getByRole('link', { name: 'Drawing program' })).toHaveAttribute('href', '/licences/l1');
+  expect(screen.getByRole('button', { name: 'Save as table' })).toBeVisible();
+
+  await userEvent.click(screen.getByRole('button', { name: 'Shown as: Cards' }));
+  await userEvent.click(await screen.findByRole('menuitemradio', { name: 'List' }));
+  expect(asked.at(-1)).toEqual({ view: 'all', sort: 'title', q: '', filters: {} });
+
+  await userEvent.click(screen.getByRole('radio', { name: 'Retired' }));
+  expect(asked.at(-1)?.filters).toEqual({ stage: ['retired'] });
+
+  await userEvent.click(screen.getByRole('button', { name: 'Filter' }));
+  await userEvent.click(await screen.findByRole('menuitem', { name: 'Seats' }));
+  await userEvent.type(await screen.findByRole('textbox', { name: 'From' }), '5');
+  expect(asked.at(-1)?.filters).toEqual({ seats: ['5..'] });
+});
+
+it('says spans of numbers in words, and takes no others', () => {
+  const t = textsIn('de');
+  expect(
+    ['12..12', '1500..', '..2,5', '1..2', '-'].map((span) => figureWords(t, 'de', span.replace(',', '.'))),
+  ).toEqual(['12', 'ab 1.500', 'bis 2,5', '1 – 2', 'Ohne Zahl']);
+  const typed = ['12,50', ' -3 ', '', 'ten', '1.5.2', '1.800'];
+  expect(typed.map((one) => figureTyped(one, 'de'))).toEqual(['12.5', '-3', '', null, null, '1800']);
+});
+
+it('gives a column room for its words and its head, and the rest to the title', () => {
+  const columns = [
+    { id: 'number', label: 'Number', reads: () => 'INC-LYO-00006', cell: () => null },
+    { id: 'title', label: 'Title', reads: () => 'VPN', cell: () => null },
+    { id: 'known', label: 'Bekannter Fehler', reads: () => 'Ja', cell: () => null },
+    { id: 'team', label: 'Team', reads: () => 'Network and Security', cell: () => null },
+  ];
+  const widths = gridOf(columns, [row]).template.match(/\d+px|1fr/g);
+  expect(widths).toEqual(['36px', '129px', '129px', '150px', '1fr', '119px', '119px', '88px', '157px']);
+});
+
+it('never narrows a date, whose digits are all as wide as the widest', () => {
+  const columns = [{ id: 'changedAt', label: 'Changed', reads: () => 'Dec 31, 2025', cell: () => null }];
+  expect(gridOf(columns, [row]).template).toBe('36px minmax(113px, 113px)');
+});

@@ -1,0 +1,78 @@
+import { ActionIcon, Tooltip } from '@mantine/core';
+import { IconBolt } from '@tabler/icons-react';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { useState } from 'react';
+import type { Macro } from '@/bridge/contract.together';
+import { queries } from '@/bridge/queries';
+import { changeMany } from '@/state/bulk';
+import { useText } from '@/state/language';
+import { useShortcuts } from '@/state/shortcuts';
+import { toast, toastError } from '@/state/toasts';
+import { Dialog } from '@/ui/Dialog';
+import { toastDone, useUndo } from '@/records/useUndo';
+import { MacroList } from './MacroList';
+
+/** Several changes and a text on one record: the button opens the list, and a digit does it. */
+export function MacroButton({ record }: { record: { id: string; kind: string; archived: boolean } }) {
+  const t = useText();
+  const client = useQueryClient();
+  const undo = useUndo();
+  const macros = useQuery(queries.macros([record.kind])).data ?? [];
+  const [open, setOpen] = useState(false);
+  const [busy, setBusy] = useState(false);
+  const offered = macros.length > 0 && !record.archived;
+  const run = async (macro: Macro) => {
+    const label = t.common.word(macro.label);
+    setBusy(true);
+    try {
+      const done = await changeMany(client, { records: [record.id] }, { action: 'macro', macro: macro.key });
+      const [refused] = done.reasons;
+      if (refused !== undefined)
+        toast({ tone: 'bad', sentence: t.macros.refused(label, t.errors.said(refused.code, refused.sentence)) });
+      else if (done.changed === 0) toast({ tone: 'idle', sentence: t.macros.same(label) });
+      else toastDone(t, t.macros.did(label), undo);
+    } catch (error) {
+      toastError(error);
+    }
+    setBusy(false);
+    setOpen(false);
+  };
+  const show = () => {
+    setOpen(true);
+  };
+  useShortcuts(
+    offered
+      ? [
+          { keys: 'm', label: t.macros.open, group: 'ticket', run: show },
+          ...macros.map((macro) => ({
+            keys: '',
+            label: `${t.macros.many}: ${t.common.word(macro.label)}`,
+            group: 'ticket' as const,
+            run: () => void run(macro),
+          })),
+        ]
+      : [],
+  );
+  if (!offered) return null;
+  return (
+    <>
+      <Tooltip label={`${t.macros.open} (M)`}>
+        <ActionIcon aria-label={t.macros.open} onClick={show}>
+          <IconBolt size={18} stroke={1.5} />
+        </ActionIcon>
+      </Tooltip>
+      <Dialog
+        opened={open}
+        onClose={() => {
+          setOpen(false);
+        }}
+        title={t.macros.open}
+      >
+        <p className="muted" style={{ marginTop: 0 }}>
+          {t.macros.hint}
+        </p>
+        <MacroList macros={macros} busy={busy} choose={(macro) => void run(macro)} />
+      </Dialog>
+    </>
+  );
+}

@@ -1,0 +1,244 @@
+import { ActionIcon, Button, Group, Select } from '@mantine/core';
+import { IconPlus, IconX } from '@tabler/icons-react';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { type SubmitEvent, useState } from 'react';
+import { api } from '@/bridge/api';
+import type { LinkedRecord, RecordLinks, RecordView } from '@/bridge/contract';
+import { keys } from '@/bridge/keys';
+import { queries } from '@/bridge/queries';
+import { groupRuns } from '@/lib/groups';
+import type { Catalogue } from '@/lib/i18n';
+import { useText } from '@/state/language';
+import { useShortcuts } from '@/state/shortcuts';
+import { toast, toastError } from '@/state/toasts';
+import { RefInput } from '../fields/RefInput';
+import { fieldLeftOpen, useSubmission } from '../fields/useSubmission';
+import { useAllKinds, useKind } from '../kinds';
+import { numberOf, RecordLink } from '../links';
+import { StatusMark } from '@/ui/badges';
+import { Picture } from '../RecordIcon';
+import classes from './Links.module.css';
+
+const linked = 'linked';
+
+function meaningLabel(t: Catalogue, meaning: { as: string; label: string }): string {
+  return (t.links.meanings as Record<string, string>)[meaning.as] ?? meaning.label;
+}
+
+interface Act {
+  as: string;
+  to: string;
+}
+
+/** Makes or takes back links of a record, and shows what came of it on both sides. */
+export function useLinking(id: string) {
+  const client = useQueryClient();
+  return async (act: Act, away = false): Promise<boolean> => {
+    try {
+      const now = await (away ? api.unlink(id, act) : api.link(id, act));
+      client.setQueryData<RecordLinks>(keys.links(id), now);
+      for (const one of [id, act.to]) void client.invalidateQueries({ queryKey: keys.record(one) });
+      return true;
+    } catch (error) {
+      toastError(error);
+      return false;
+    }
+  };
+}
+
+/** What a record has to do with others, by meaning. */
+export function Links({ record, may }: { record: RecordView; /** this person may change them */ may: boolean }) {
+  const t = useText();
+  const kind = useKind(record.kind);
+  const { data } = useQuery(queries.links(record.id));
+  const [adding, setAdding] = useState(false);
+  const act = useLinking(record.id);
+  const changeable = may && !record.archived && kind.detail?.traits.includes(linked) === true;
+  useShortcuts(
+    changeable
+      ? [
+          {
+            keys: 'l',
+            label: t.links.add,
+            group: 'ticket',
+            run: () => {
+              setAdding(true);
+            },
+          },
+        ]
+      : [],
+  );
+  const all = data?.links ?? [];
+  if (data === undefined || (all.length === 0 && !changeable)) return null;
+  const remove = async (as: string, other: LinkedRecord) => {
+    if (!(await act({ as, to: other.id }, true))) return;
+    toast({
+      tone: 'idle',
+      sentence: t.links.removed(numberOf(other) || other.title),
+      action: { label: t.common.undo, run: () => void act({ as, to: other.id }) },
+    });
+  };
+  // The program may give those that the other side said behind its own.
+  const order = data.meanings.map((one) => one.as);
+  const byMeaning = groupRuns(
+    [...all].sort((a, b) => order.indexOf(a.as) - order.indexOf(b.as)),
+    (link) => link.as,
+  );
+  return (
+    <section className={classes.links} aria-label={t.links.title}>
+      <div className={classes.head}>
+        <h2>{t.links.title}</h2>
+        {changeable && !adding && (
+          <ActionIcon
+            size={24}
+            aria-label={t.links.add}
+            title={t.links.add}
+            onClick={() => {
+              setAdding(true);
+            }}
+          >
+            <IconPlus size={15} stroke={1.5} />
+          </ActionIcon>
+        )}
+      </div>
+      {all.length === 0 && !adding && <span className="faint">{t.links.none}</span>}
+      {byMeaning.map((group) => {
+        const [first] = group;
+        if (first === undefined) return null;
+        return (
+          <div key={first.as}>
+            <div className={classes.meaning}>{meaningLabel(t, first)}</div>
+            <ul aria-label={meaningLabel(t, first)}>
+              {group.map(({ as, record: other }) => (
+                <li key={other.id}>
+                  <Line other={other} />
+                  {changeable && (
+                    <ActionIcon
+                      size={22}
+                      className={classes.remove ?? ''}
+                      aria-label={t.links.remove(`${numberOf(other)} ${other.title}`.trim())}
+                      onClick={() => void remove(as, other)}
+                    >
+                      <IconX size={14} stroke={1.5} />
+                    </ActionIcon>
+                  )}
+                </li>
+              ))}
+            </ul>
+          </div>
+        );
+      })}
+      {adding && (
+        <LinkForm
+          record={record}
+          meanings={data.meanings}
+          link={act}
+          close={() => {
+            setAdding(false);
+          }}
+        />
+      )}
+    </section>
+  );
+}
+
+function Line({ other }: { other: LinkedRecord }) {
+  const t = useText();
+  if (other.title === '' && other.kind === '') return <span className="faint">{t.links.unknown}</span>;
+  return (
+    <RecordLink record={other} className={classes.line ?? ''}>
+      <span className={classes.first}>
+        <Picture name={other.icon} kind={other.kind} size={14} />
+        <span className="num">{numberOf(other)}</span>
+        {other.status !== undefined && other.status !== '' && (
+          <StatusMark status={other.status} label={other.statusLabel ?? other.status} phase={other.statusPhase ?? ''} />
+        )}
+      </span>
+      <span dir="auto" className={classes.title}>
+        {other.title}
+      </span>
+    </RecordLink>
+  );
+}
+
+interface LinkFormProps {
+  record: RecordView;
+  meanings: RecordLinks['meanings'];
+  link: (act: Act) => Promise<boolean>;
+  close: () => void;
+}
+
+function LinkForm({ record, meanings, link, close }: LinkFormProps) {
+  const t = useText();
+  const kinds = useAllKinds();
+  const [chosen, setChosen] = useState<string | null>(null);
+  const [other, setOther] = useState<{ id: string; name: string } | null>(null);
+  const found = useQuery({ ...queries.plain(other?.id ?? ''), enabled: other !== null });
+  const usual = meanings.find((one) => found.data !== undefined && one.usualWith?.includes(found.data.kind) === true);
+  const as = chosen ?? (usual ?? meanings[0])?.as ?? '';
+  const [tried, setTried] = useState(false);
+  const [busy, setBusy] = useState(false);
+  const submit = async () => {
+    setTried(true);
+    if (other === null || busy) {
+      fieldLeftOpen()?.focus();
+      return;
+    }
+    setBusy(true);
+    const done = await link({ as, to: other.id });
+    setBusy(false);
+    if (done) close();
+  };
+  const { send, onKey } = useSubmission(submit);
+  return (
+    // Escape and Ctrl Enter work from every input inside.
+    // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
+    <form
+      className={classes.form}
+      aria-label={t.links.add}
+      noValidate
+      onSubmit={(event: SubmitEvent<HTMLFormElement>) => {
+        event.preventDefault();
+        send();
+      }}
+      onKeyDown={(event) => {
+        if (onKey(event) || event.key !== 'Escape' || event.defaultPrevented) return;
+        event.stopPropagation();
+        close();
+      }}
+    >
+      <RefInput
+        label={t.links.record}
+        placeholder={t.links.find}
+        // Only what can be linked itself is offered.
+        target={kinds.flatMap((one) => (one.detail?.traits.includes(linked) === true ? [one.kind] : []))}
+        except={record.id}
+        open
+        required
+        value={other?.id ?? null}
+        display={other?.name ?? ''}
+        onChange={(id, name) => {
+          setOther(id === null ? null : { id, name });
+        }}
+        error={tried && other === null ? t.links.missing : undefined}
+      />
+      <Select
+        label={t.links.meaning}
+        data={meanings.map((one) => ({ value: one.as, label: meaningLabel(t, one) }))}
+        value={as}
+        onChange={(next) => {
+          if (next !== null) setChosen(next);
+        }}
+        allowDeselect={false}
+      />
+      <Group gap={8}>
+        <Button type="submit" size="compact-sm" loading={busy}>
+          {t.links.link}
+        </Button>
+        <Button variant="subtle" color="gray" size="compact-sm" onClick={close}>
+          {t.common.cancel}
+        </Button>
+      </Group>
+    </form>
+  );
+}

@@ -1,0 +1,17 @@
+import { Button } from '@mantine/core';
+import { Link } from '@tanstack/react-router';
+import { useLanguage, useText } from '@/state/language';
+import { mayCreate, newOf, useKind } from '@/records/kinds';
+
+/** Leads to the form of a kind, for whoever may make one. */
+export function NewButton({ of, first = false }: { of: string; first?: boolean }) {
+  const t = useText();
+  const language = useLanguage();
+  const kind = useKind(of);
+  if (kind.form === undefined || !mayCreate(kind)) return null;
+  return (
+    <Button component={Link} to={kind.form.to} variant={first ? 'filled' : 'default'}>
+      {newOf(t, language, kind)}
+    </Button>
+  );
+}

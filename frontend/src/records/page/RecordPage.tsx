@@ -1,0 +1,144 @@
+import { ActionIcon, Button } from '@mantine/core';
+import { IconArrowLeft } from '@tabler/icons-react';
+import { useNavigate } from '@tanstack/react-router';
+import { type ReactNode, useEffect } from 'react';
+import type { FieldState, RecordView } from '@/bridge/contract';
+import { nameWindow } from '@/bridge/window';
+import { defaultSort } from '@/lib/recordQuery';
+import { type RecordEdits, useRecordEdits } from '@/state/edits';
+import { useText } from '@/state/language';
+import { asLeft } from '@/state/listMemory';
+import { rememberOpened } from '@/state/recent';
+import { useShortcuts } from '@/state/shortcuts';
+import { Ago } from '@/ui/RelativeTime';
+import { Beside } from './RecordPager';
+import { Property } from '../fields/Property';
+import { TitleField } from '../fields/TitleField';
+import { History } from './History';
+import type { Address } from '../feature';
+import { useKind } from '../kinds';
+import { numberOf } from '../links';
+import { NeedsNewer } from '../UpdateRequired';
+import { MacroButton } from '../macros/MacroButton';
+import { PaperMenu } from '../pdf/PdfMenu';
+import { PendingDot } from '@/ui/PendingDot';
+import { Links } from './Links';
+import classes from './RecordPage.module.css';
+
+interface RecordPageProps {
+  record: RecordView;
+  /** where Escape and the arrow lead */
+  back: Address;
+  /** under the title */
+  lead?: ReactNode;
+  /** on the right, above the properties */
+  side?: ReactNode;
+  sideTitle: string;
+  /** fields listed on the right, in this order */
+  properties?: readonly string[];
+  /** the history stands below; otherwise the page has it among its own */
+  history?: boolean;
+  children: (edits: RecordEdits) => ReactNode;
+}
+
+export function fieldNamed(record: RecordView, name: string): FieldState | undefined {
+  return record.fields.find((field) => field.name === name);
+}
+
+/** A record as a page: its title and texts on the left, its properties on the right, its history below. */
+export function RecordPage({
+  record,
+  back,
+  lead,
+  side,
+  sideTitle,
+  properties = [],
+  history = true,
+  children,
+}: RecordPageProps) {
+  const t = useText();
+  const navigate = useNavigate();
+  const edits = useRecordEdits(record.id);
+  const number = numberOf(record);
+  const { detail } = useKind(record.kind);
+  const title = fieldNamed(record, detail?.title ?? 'title');
+  const may = detail?.may.edit !== false;
+  const left = asLeft(back.to);
+  const goBack = () => void navigate(left === undefined ? { to: back.to, search: back.search ?? {} } : { href: left });
+  useShortcuts([{ keys: 'Escape', label: t.shortcuts.back, group: 'everywhere', run: goBack }]);
+  useEffect(() => {
+    nameWindow(`${record.title} · Holdfast`);
+    rememberOpened({ id: record.id, kind: record.kind, title: record.title, number });
+  }, [record.id, record.kind, record.title, number]);
+  return (
+    <div className={classes.page}>
+      <div className={classes.top}>
+        <ActionIcon aria-label={t.common.back} onClick={goBack}>
+          <IconArrowLeft size={18} stroke={1.5} />
+        </ActionIcon>
+        <span className="num muted">{number}</span>
+        {record.pending > 0 && <PendingDot />}
+        {record.archived && <span className="muted">{t.common.archived}</span>}
+        <span className={classes.topRight}>
+          <span className="faint">
+            <Ago at={record.changedAt} />
+          </span>
+          {may && (
+            <Button
+              variant="subtle"
+              color="gray"
+              size="compact-sm"
+              onClick={() =>
+                void edits.save(
+                  record.archived ? 'restore' : 'archive',
+                  [{ op: record.archived ? 'restore' : 'archive' }],
+                  { final: true },
+                )
+              }
+            >
+              {record.archived ? t.common.restore : t.common.archive}
+            </Button>
+          )}
+          {may && <MacroButton record={record} />}
+          <PaperMenu record={record} />
+          <Beside record={record} words={t.record} usual={{ kinds: [record.kind], request: { sort: defaultSort } }} />
+        </span>
+      </div>
+      <div className={classes.columns}>
+        <div className={classes.scroll}>
+          <article className={classes.main}>
+            {title !== undefined && (
+              <div>
+                <TitleField recordId={record.id} field={title} edits={edits} />
+              </div>
+            )}
+            <NeedsNewer record={record} />
+            {lead}
+            {children(edits)}
+            {history && (
+              <section aria-label={t.ticket.history} className={classes.history}>
+                <h2>{t.ticket.history}</h2>
+                <History id={record.id} />
+              </section>
+            )}
+          </article>
+        </div>
+        <aside className={classes.side} aria-label={sideTitle}>
+          {side}
+          {properties.length > 0 && (
+            <div>
+              <h2 className={classes.sideTitle}>{sideTitle}</h2>
+              {properties.flatMap((name) => {
+                const field = fieldNamed(record, name);
+                return field === undefined
+                  ? []
+                  : [<Property key={name} recordId={record.id} kind={record.kind} field={field} edits={edits} />];
+              })}
+            </div>
+          )}
+          <Links record={record} may={may} />
+        </aside>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,49 @@
+import { ActionIcon } from '@mantine/core';
+import { IconChevronDown, IconChevronUp } from '@tabler/icons-react';
+import { useNavigate } from '@tanstack/react-router';
+import { type Neighbours, useNeighbours } from '@/state/listMemory';
+import { useShortcuts } from '@/state/shortcuts';
+import { usePathOf } from '../kinds';
+
+interface BesideProps {
+  record: { id: string; kind: string };
+  /** the list that it stands in when none has opened it */
+  usual: Pick<Neighbours, 'request' | 'kinds'>;
+  /** what its neighbours are called */
+  words: { previous: string; next: string };
+}
+
+/** Which of how many a record is in its list, with the ways to the previous and the next one. */
+export function Beside({ record, usual, words }: BesideProps) {
+  const navigate = useNavigate();
+  const pathOf = usePathOf();
+  const { before, after, place, total } = useNeighbours(record.id, usual);
+  const go = (id: string | undefined) => {
+    if (id !== undefined) void navigate({ to: pathOf({ kind: record.kind, id }) });
+  };
+  const previous = () => {
+    go(before);
+  };
+  const next = () => {
+    go(after);
+  };
+  useShortcuts([
+    { keys: 'j', label: words.next, group: 'ticket', run: next },
+    { keys: 'k', label: words.previous, group: 'ticket', run: previous },
+  ]);
+  return (
+    <>
+      {place >= 0 && (
+        <span className="muted num">
+          {place + 1} / {total}
+        </span>
+      )}
+      <ActionIcon aria-label={words.previous} disabled={before === undefined} onClick={previous}>
+        <IconChevronUp size={18} stroke={1.5} />
+      </ActionIcon>
+      <ActionIcon aria-label={words.next} disabled={after === undefined} onClick={next}>
+        <IconChevronDown size={18} stroke={1.5} />
+      </ActionIcon>
+    </>
+  );
+}

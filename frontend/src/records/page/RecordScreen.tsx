@@ -1,0 +1,239 @@
+import { Button, Tabs } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import { api } from '@/bridge/api';
+import type { Change, KindDetail, RecordDetail } from '@/bridge/contract';
+import { queries } from '@/bridge/queries';
+import { fieldLabel } from '@/lib/i18n';
+import { newId } from '@/lib/ids';
+import { writeDraft } from '@/state/drafts';
+import { useRecordEdits } from '@/state/edits';
+import { useText } from '@/state/language';
+import { useShortcuts } from '@/state/shortcuts';
+import { Ago } from '@/ui/RelativeTime';
+import { ApprovalCard } from '../approval/ApprovalCard';
+import { SinceDecided } from '../approval/EditsSinceDecision';
+import { Attachments } from '../attachments/Attachments';
+import { Composer, type ComposerKind, type NewEntry } from '../conversation/Composer';
+import { Conversation } from '../conversation/Conversation';
+import { useSeenMention } from '../conversation/mentions';
+import { LongText } from '../fields/LongText';
+import { ParkedCard } from '../fields/ParkedCard';
+import { History } from './History';
+import { Around } from '../dependencies/DependencySummary';
+import { type KnownKind, useKind } from '../kinds';
+import { RecordLink } from '../links';
+import { RecordPage } from './RecordPage';
+import { Loaded } from '@/ui/states';
+import { groupFields } from './groupFields';
+import classes from './record.module.css';
+import { OnSite } from '../visits/OnSite';
+import { Side } from './RecordSidebar';
+import { Tasks } from './Tasks';
+
+/** The page of a record of any kind, made of what the program says of the kind. */
+export function RecordScreen({ kind: name, id }: { kind: string; id: string }) {
+  const query = useQuery(queries.detail(id));
+  const kinds = useQuery(queries.kinds());
+  const kind = useKind(name);
+  return (
+    <Loaded query={kinds} screen>
+      {() => (
+        <Loaded query={query} screen>
+          {(record) =>
+            kind.detail === undefined ? null : <Shown key={id} record={record} kind={kind} detail={kind.detail} />
+          }
+        </Loaded>
+      )}
+    </Loaded>
+  );
+}
+
+/** What nobody may change here is shown as it is. */
+function asAllowed(record: RecordDetail, may: boolean): RecordDetail {
+  return may ? record : { ...record, fields: record.fields.map((field) => ({ ...field, readOnly: true })) };
+}
+
+function Shown({ record: read, kind, detail }: { record: RecordDetail; kind: KnownKind; detail: KindDetail }) {
+  const t = useText();
+  const may = detail.may.edit;
+  const apart = kind.apart ?? [];
+  const record = asAllowed(read, may);
+  const edits = useRecordEdits(record.id);
+  const [begun, setBegun] = useState<readonly string[]>([]);
+  const [writing, setWriting] = useState({ kind: 'note' as ComposerKind, round: 0, signal: 0 });
+  const [statusOpen, setStatusOpen] = useState(false);
+  const { texts, unwritten, people, facts, more } = groupFields(
+    record.fields.filter(({ name }) => !apart.includes(name)),
+    detail,
+    kind.shows,
+  );
+  const has = (name: string) => detail.fields.some((field) => field.name === name);
+  const discussed = has('notes');
+  // Only where somebody called there is somebody to reply to.
+  const answered = has('replies') && has('caller');
+  const write = (next: ComposerKind) => {
+    setWriting((now) => ({ ...now, kind: next, signal: now.signal + 1 }));
+  };
+  const keepInNote = (text: string) => {
+    writeDraft(`${record.id}/note`, { item: newId(), text });
+    setWriting((now) => ({ kind: 'note', round: now.round + 1, signal: now.signal + 1 }));
+  };
+  useSeenMention(record);
+  const say = (said: ComposerKind, { item, ...value }: NewEntry, along: readonly Change[]) =>
+    api.change(record.id, {
+      action: said,
+      changes: [{ op: 'append', field: said === 'reply' ? 'replies' : 'notes', item, value }, ...along],
+    });
+  const own = (keys: string, label: string, run: () => void) => ({ keys, label, group: 'ticket' as const, run });
+  useShortcuts([
+    ...(answered && may
+      ? [
+          own('r', t.shortcuts.reply, () => {
+            write('reply');
+          }),
+        ]
+      : []),
+    ...(discussed && may
+      ? [
+          own('n', t.shortcuts.note, () => {
+            write('note');
+          }),
+        ]
+      : []),
+    ...(record.next.length > 0
+      ? [
+          own('s', t.shortcuts.status, () => {
+            setStatusOpen(true);
+          }),
+        ]
+      : []),
+  ]);
+  const checklist = record.fields.some(({ name, value }) => name === 'status' && value === kind.checklistIn);
+  const sections = kind.sections ?? [];
+  const opened = unwritten.filter((field) => begun.includes(field.name));
+  const offered = unwritten.filter((field) => !begun.includes(field.name) && field.readOnly !== true);
+  return (
+    <RecordPage
+      record={record}
+      back={kind.list}
+      sideTitle={t.record.properties}
+      history={!discussed}
+      lead={<Opened record={record} />}
+      side={
+        <Side
+          record={record}
+          kind={detail}
+          edits={edits}
+          people={people}
+          facts={facts}
+          more={more}
+          statusOpen={statusOpen}
+          setStatusOpen={setStatusOpen}
+        />
+      }
+    >
+      {() => (
+        <>
+          {record.parked.map((parked) => (
+            <ParkedCard
+              key={parked.edit}
+              parked={parked}
+              dismiss={() => void edits.dismiss(parked.edit)}
+              useText={keepInNote}
+              here
+            />
+          ))}
+          <SinceDecided changed={record.sinceDecided ?? []} />
+          {(kind.foremost ?? []).map((Section, i) => (
+            <Section key={i} record={record} edits={edits} />
+          ))}
+          {checklist && <Tasks record={record} may={may} checklist />}
+          {record.approval !== undefined && <ApprovalCard id={record.id} approval={record.approval} />}
+          {[...texts, ...opened].map((field) => (
+            <LongText
+              key={field.name}
+              recordId={record.id}
+              field={field}
+              edits={edits}
+              html={record.html[field.name]}
+              placeholder={t.record.add(fieldLabel(t, field.name, field.label))}
+              openSignal={begun.includes(field.name) ? 1 : 0}
+            />
+          ))}
+          {offered.length > 0 && (
+            <div className={classes.offered}>
+              <span className="faint">{t.record.alsoAdd}</span>
+              {offered.map((field) => (
+                <Button
+                  key={field.name}
+                  variant="default"
+                  size="compact-xs"
+                  onClick={() => {
+                    setBegun([...begun, field.name]);
+                  }}
+                >
+                  {fieldLabel(t, field.name, field.label)}
+                </Button>
+              ))}
+            </div>
+          )}
+          {detail.traits.includes('related') && <Around id={record.id} />}
+          {sections.map((Section, i) => (
+            <Section key={i} record={record} edits={edits} />
+          ))}
+          {detail.traits.includes('discussed') && record.kind !== 'task' && !checklist && (
+            <Tasks record={record} may={may} />
+          )}
+          {record.kind === 'task' && <OnSite record={record} />}
+          {has('attachments') && <Attachments id={record.id} />}
+          {discussed && (
+            <>
+              <Tabs defaultValue="conversation">
+                <Tabs.List mb="sm">
+                  <Tabs.Tab value="conversation">{t.ticket.conversation}</Tabs.Tab>
+                  <Tabs.Tab value="history">{t.ticket.history}</Tabs.Tab>
+                </Tabs.List>
+                <Tabs.Panel value="conversation">
+                  <Conversation id={record.id} entries={record.conversation} answered={answered} />
+                </Tabs.Panel>
+                <Tabs.Panel value="history">
+                  <History id={record.id} />
+                </Tabs.Panel>
+              </Tabs>
+              {may && (
+                <Composer
+                  key={`${writing.kind}-${String(writing.round)}`}
+                  id={record.id}
+                  kind={writing.kind}
+                  {...(answered ? { onKind: write } : {})}
+                  say={say}
+                  takesFiles={has('attachments')}
+                  focusSignal={writing.signal}
+                />
+              )}
+            </>
+          )}
+        </>
+      )}
+    </RecordPage>
+  );
+}
+
+/** Who wrote it down and when, and what it may be a duplicate of. */
+function Opened({ record }: { record: RecordDetail }) {
+  const t = useText();
+  const brought = record.fields.some((field) => field.name === 'source' && field.value !== null);
+  const openedBy = record.createdBy?.title ?? (brought ? '' : t.common.system);
+  return (
+    <div className={classes.opened}>
+      <span>{openedBy === '' ? t.ticket.createdElsewhere : t.ticket.createdBy(openedBy)}</span>
+      <Ago at={record.createdAt} />
+      {record.duplicateOf.map((one) => (
+        <span key={one.id}>
+          {t.ticket.duplicate} <RecordLink record={one}>{one.number ?? one.title}</RecordLink>
+        </span>
+      ))}
+    </div>
+  );
+}

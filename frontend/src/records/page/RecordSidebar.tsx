@@ -1,0 +1,180 @@
+import { ActionIcon, Button } from '@mantine/core';
+import { IconArrowUpRight } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import { type ReactNode, useState } from 'react';
+import type { FieldState, KindDetail, RecordDetail } from '@/bridge/contract';
+import { queries } from '@/bridge/queries';
+import { fieldLabel } from '@/lib/i18n';
+import type { RecordEdits } from '@/state/edits';
+import { useText } from '@/state/language';
+import { useMay } from '@/state/queries';
+import { FieldConflict } from '../fields/ConflictCard';
+import { Property } from '../fields/Property';
+import { RefShow } from '../fields/RefValue';
+import { RecordLink } from '../links';
+import { PendingDot } from '@/ui/PendingDot';
+import { Priority } from '../workflow/Priority';
+import { StatusControl } from '../workflow/StatusControl';
+import { isEmpty } from './groupFields';
+import classes from './record.module.css';
+
+interface SideProps {
+  record: RecordDetail;
+  kind: KindDetail;
+  edits: RecordEdits;
+  people: readonly FieldState[];
+  facts: readonly FieldState[];
+  /** shown when somebody asks for them */
+  more: readonly FieldState[];
+  statusOpen: boolean;
+  setStatusOpen: (open: boolean) => void;
+}
+
+/** The right side of a record: its state with the ways on, its priority, who has to do with it, and its other fields. */
+export function Side({ record, kind, edits, people, facts, more, statusOpen, setStatusOpen }: SideProps) {
+  const t = useText();
+  const [unfolded, setUnfolded] = useState(false);
+  const mayOverride = useMay(`${kind.name}.override`);
+  const state = record.fields.find((field) => field.rule === 'state');
+  const phase = kind.states.find((one) => one.key === state?.value)?.phase ?? '';
+  const property = (field: FieldState) => (
+    <AnyProperty key={field.name} record={record} kind={kind} field={field} edits={edits} />
+  );
+  return (
+    <>
+      {state !== undefined && !isEmpty(state) && (
+        <State record={record} field={state} phase={phase} edits={edits} open={statusOpen} setOpen={setStatusOpen} />
+      )}
+      {record.priority !== undefined && (
+        <Priority
+          record={record}
+          priority={record.priority}
+          may={mayOverride && kind.may.edit && phase !== 'closed'}
+          edits={edits}
+        />
+      )}
+      {people.length > 0 && <Group title={t.ticket.people}>{people.map(property)}</Group>}
+      {facts.length + more.length > 0 && (
+        <Group title={t.record.facts}>
+          {facts.map(property)}
+          {unfolded && more.map(property)}
+          {more.length > 0 && (
+            <Button
+              variant="subtle"
+              color="gray"
+              size="compact-xs"
+              mt={4}
+              ml={-8}
+              aria-expanded={unfolded}
+              onClick={() => {
+                setUnfolded(!unfolded);
+              }}
+            >
+              {unfolded ? t.ticket.fewer : t.ticket.more}
+            </Button>
+          )}
+        </Group>
+      )}
+    </>
+  );
+}
+
+function Group({ title, children }: { title: string; children: ReactNode }) {
+  return (
+    <section aria-label={title}>
+      <h2 className={classes.groupTitle}>{title}</h2>
+      {children}
+    </section>
+  );
+}
+
+interface StateProps {
+  record: RecordDetail;
+  field: FieldState;
+  phase: string;
+  edits: RecordEdits;
+  open: boolean;
+  setOpen: (open: boolean) => void;
+}
+
+function State({ record, field, phase, edits, open, setOpen }: StateProps) {
+  const t = useText();
+  const key = String(field.value);
+  const label = field.display === undefined || field.display === '' ? key : field.display;
+  return (
+    <div>
+      <div className={classes.state}>
+        <StatusControl
+          record={record}
+          status={{ key, label, phase }}
+          next={record.next}
+          edits={edits}
+          open={open}
+          setOpen={setOpen}
+        />
+        {field.pending && <PendingDot />}
+      </div>
+      <FieldConflict
+        field={field}
+        label={fieldLabel(t, field.name, field.label)}
+        display={t.common.word(label)}
+        settle={(value, display) => void edits.settle(field, value, display)}
+      />
+    </div>
+  );
+}
+
+/** Leads to what a field names. Where that may be of any kind, the record itself says which. */
+function LinkTo({ id, kind, ...rest }: { id: string; kind: string; children?: ReactNode }) {
+  const { data } = useQuery({ ...queries.plain(id), enabled: kind === '' });
+  return <RecordLink record={{ id, kind: kind === '' ? (data?.kind ?? '') : kind, title: '' }} {...rest} />;
+}
+
+interface AnyPropertyProps {
+  record: RecordDetail;
+  kind: KindDetail;
+  field: FieldState;
+  edits: RecordEdits;
+}
+
+function AnyProperty({ record, kind, field, edits }: AnyPropertyProps) {
+  const t = useText();
+  const target = kind.fields.find((one) => one.name === field.name)?.target ?? '';
+  const refers = field.type === 'ref' && !isEmpty(field);
+  const person = target === 'person';
+  return (
+    <Property
+      recordId={record.id}
+      kind={record.kind}
+      field={field}
+      edits={edits}
+      {...(refers ? { show: <RefShow field={field} person={person} /> } : {})}
+      {...(field.names === undefined || field.names === null
+        ? {}
+        : {
+            leads: (
+              <ActionIcon
+                size={22}
+                aria-label={`${t.common.open}: ${field.names.title ?? ''}`}
+                renderRoot={(props) => <LinkTo id={field.names?.id ?? ''} kind={field.names?.kind ?? ''} {...props} />}
+              >
+                <IconArrowUpRight size={14} stroke={1.5} />
+              </ActionIcon>
+            ),
+          })}
+      {...(refers && !person && typeof field.value === 'string'
+        ? {
+            leads: (
+              <ActionIcon
+                size={22}
+                aria-label={`${t.common.open}: ${field.display ?? ''}`}
+                renderRoot={(props) => <LinkTo id={String(field.value)} kind={target} {...props} />}
+              >
+                <IconArrowUpRight size={14} stroke={1.5} />
+              </ActionIcon>
+            ),
+          }
+        : {})}
+    />
+  );
+}

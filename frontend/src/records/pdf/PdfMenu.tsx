@@ -1,0 +1,49 @@
+import { ActionIcon, Menu, Tooltip } from '@mantine/core';
+import { IconPrinter } from '@tabler/icons-react';
+import { api } from '@/bridge/api';
+import type { RecordView } from '@/bridge/contract';
+import { useLanguage, useText } from '@/state/language';
+import { useShortcuts } from '@/state/shortcuts';
+import { useKind } from '../kinds';
+import { numberOf } from '../links';
+import { readerOf } from './readerLocale';
+import { savePaper } from './savePdf';
+
+/** A record on paper: as a PDF to hand over, with internal notes for colleagues, or from the printer. */
+export function PaperMenu({ record }: { record: RecordView }) {
+  const t = useText();
+  const language = useLanguage();
+  const { detail, one } = useKind(record.kind);
+  const save = (notes: boolean) => {
+    const reader = readerOf(t, language, detail, one[language]);
+    void savePaper(t, `${numberOf(record)} ${record.title}`, api.paperAddress(record.id, { ...reader, notes }));
+  };
+  const print = () => {
+    window.print();
+  };
+  const discussed = detail?.traits.includes('discussed') === true;
+  const ways = [
+    { label: t.papers.save, run: () => save(false) },
+    ...(discussed ? [{ label: t.papers.withNotes, run: () => save(true) }] : []),
+    { label: t.shortcuts.print, run: print },
+  ];
+  useShortcuts(ways.map(({ label, run }) => ({ keys: '', label, group: 'ticket', run })));
+  return (
+    <Menu position="bottom-end">
+      <Menu.Target>
+        <Tooltip label={t.papers.title}>
+          <ActionIcon aria-label={t.papers.title}>
+            <IconPrinter size={18} stroke={1.5} />
+          </ActionIcon>
+        </Tooltip>
+      </Menu.Target>
+      <Menu.Dropdown>
+        {ways.map(({ label, run }) => (
+          <Menu.Item key={label} onClick={run}>
+            {label}
+          </Menu.Item>
+        ))}
+      </Menu.Dropdown>
+    </Menu>
+  );
+}

@@ -1,0 +1,44 @@
+import { Button } from '@mantine/core';
+import { IconRoute } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
+import type { RecordView } from '@/bridge/contract';
+import { queries } from '@/bridge/queries';
+import { useText } from '@/state/language';
+import { useShortcuts } from '@/state/shortcuts';
+import { Section } from '@/ui/page';
+import { minutesText, nextStep } from './steps';
+import { useVisitStep } from './useVisit';
+
+/** Who was there for a record and for how long, with the next step of this person's visit by one key. Nothing is shown before somebody went there. */
+export function OnSite({ record }: { record: RecordView }) {
+  const t = useText();
+  const { data } = useQuery(queries.visits(record.id));
+  const mine = data?.job.visit ?? null;
+  const take = useVisitStep(record, mine);
+  useShortcuts([{ keys: 'v', label: t.visits.step, group: 'ticket', run: () => void take(nextStep(mine)) }]);
+  if (data === undefined || data.visits.length === 0) return null;
+  const sums = [
+    [t.visits.travel, minutesText(data.travel)],
+    [t.visits.work, minutesText(data.work)],
+  ].flatMap(([name = '', sum = '']) => (sum === '' ? [] : [`${name} ${sum}`]));
+  return (
+    <Section
+      title={t.visits.onSiteTitle}
+      hint={[...new Set(data.visits.map((one) => one.technician?.title ?? ''))].filter(Boolean).join(', ')}
+      action={
+        <Button
+          component={Link}
+          to={`/jobs/${record.id}`}
+          variant="default"
+          size="compact-sm"
+          leftSection={<IconRoute size={14} stroke={1.5} aria-hidden />}
+        >
+          {t.visits.openJob}
+        </Button>
+      }
+    >
+      <p className="muted">{[...sums, ...data.parts].join(' · ')}</p>
+    </Section>
+  );
+}

@@ -1,0 +1,43 @@
+import type { Freed, Values } from '@/bridge/contract';
+import { useText } from '@/state/language';
+import { isAskedWith } from '../fields/fieldConditions';
+import classes from './LinkedIncidentsNotice.module.css';
+import { numberOf } from '../links';
+
+/** What becomes of a problem's open incidents once it is fixed, before it is: whose callers will read the resolution, and which ones somebody goes on with. */
+export function FreedIncidents({ freed, values }: { freed: Freed; values: Values }) {
+  const t = useText();
+  if (!isAskedWith(freed.when, values)) return null;
+  return (
+    <div className={classes.freed}>
+      {freed.solved.length > 0 && (
+        <section>
+          <p className="muted">{t.problems.solvedWithIt}</p>
+          <ul>
+            {freed.solved.map(({ incident, caller }) => (
+              <li key={incident.id}>
+                <span className="num muted">{numberOf(incident)}</span>
+                <span className="ellipsis">{incident.title}</span>
+                <span>{caller}</span>
+              </li>
+            ))}
+          </ul>
+        </section>
+      )}
+      {freed.open.length > 0 && (
+        <section>
+          <p className="muted">{t.problems.staysOpen}</p>
+          <ul>
+            {freed.open.map((incident) => (
+              <li key={incident.id}>
+                <span className="num muted">{numberOf(incident)}</span>
+                <span className="ellipsis">{incident.title}</span>
+                <span className="faint">{t.common.word(incident.statusLabel ?? '')}</span>
+              </li>
+            ))}
+          </ul>
+        </section>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,93 @@
+import { Button } from '@mantine/core';
+import { useState } from 'react';
+import type { FieldState, NextStatus, RecordView } from '@/bridge/contract';
+import { fieldLabel } from '@/lib/i18n';
+import type { RecordEdits } from '@/state/edits';
+import { useText } from '@/state/language';
+import { ConfirmButton } from '@/ui/ConfirmButton';
+import { FieldConflict } from '../fields/ConflictCard';
+import { StatusMark } from '@/ui/badges';
+import { PendingDot } from '@/ui/PendingDot';
+import classes from './StateButtons.module.css';
+import { asksFirst, TransitionForm } from './TransitionForm';
+import { isRepeated, useSteps } from './useTransitions';
+
+/** The state that takes something out of use; it is asked about, and never the main way on. */
+const retired = 'retired';
+
+interface StateButtonsProps {
+  record: RecordView;
+  field: FieldState;
+  /** the ways on from the state */
+  next: readonly NextStatus[];
+  edits: RecordEdits;
+  /** what the button to a state says */
+  label: (to: string, name: string) => string;
+}
+
+/** The state of a service or an article, with a button for each state that it may be moved to. */
+export function StateButtons({ record, field, next, edits, label }: StateButtonsProps) {
+  const t = useText();
+  const [chosen, setChosen] = useState<NextStatus | null>(null);
+  const steps = useSteps(record.id);
+  const now = typeof field.value === 'string' ? field.value : '';
+  const shown = field.display !== undefined && field.display !== '' ? field.display : now;
+  const move = (step: NextStatus) => {
+    if (asksFirst(step)) setChosen(step);
+    else steps.take(() => edits.save('transition', [{ op: 'transition', to: step.to, from: now, with: {} }]));
+  };
+  return (
+    <div className={classes.states}>
+      <div className={classes.line}>
+        <StatusMark status={now} label={shown} phase="" filled />
+        {field.pending && <PendingDot />}
+      </div>
+      <div className={classes.line}>
+        {next.map((step, i) =>
+          step.to === retired && step.allowed ? (
+            <ConfirmButton
+              key={step.to}
+              size="compact-sm"
+              label={label(step.to, step.label)}
+              sentence={t.common.retireAsk}
+              disabled={steps.busy}
+              onConfirm={() => {
+                move(step);
+              }}
+            />
+          ) : (
+            <Button
+              key={step.to}
+              size="compact-sm"
+              variant={i === 0 && step.to !== retired ? 'filled' : 'default'}
+              disabled={!step.allowed || steps.busy}
+              title={step.allowed ? undefined : t.errors.said('', step.reason ?? '')}
+              onClick={(click) => {
+                if (!isRepeated(click)) move(step);
+              }}
+            >
+              {label(step.to, step.label)}
+            </Button>
+          ),
+        )}
+      </div>
+      {chosen !== null && (
+        <TransitionForm
+          record={record}
+          from={now}
+          next={chosen}
+          edits={edits}
+          close={() => {
+            setChosen(null);
+          }}
+        />
+      )}
+      <FieldConflict
+        field={field}
+        label={fieldLabel(t, field.name, field.label)}
+        display={t.common.word(shown)}
+        settle={(value, display) => void edits.settle(field, value, display)}
+      />
+    </div>
+  );
+}

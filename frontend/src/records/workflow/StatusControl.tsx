@@ -1,0 +1,101 @@
+import { Button, Menu } from '@mantine/core';
+import { IconChevronDown } from '@tabler/icons-react';
+import { useState } from 'react';
+import type { NextStatus, RecordView } from '@/bridge/contract';
+import type { RecordEdits } from '@/state/edits';
+import { useText } from '@/state/language';
+import { useShortcuts } from '@/state/shortcuts';
+import { StatusMark } from '@/ui/badges';
+import { asksFirst, TransitionForm } from './TransitionForm';
+import { isRepeated, useSteps } from './useTransitions';
+import classes from './status.module.css';
+
+interface StatusControlProps {
+  record: RecordView;
+  status: { key: string; label: string; phase: string };
+  /** the ways on from it */
+  next: readonly NextStatus[];
+  edits: RecordEdits;
+  open: boolean;
+  setOpen: (open: boolean) => void;
+}
+
+/** The status with the ways on from it: only those that the workflow allows, each asking for what it needs. */
+export function StatusControl({ record, status, next: ways, edits, open, setOpen }: StatusControlProps) {
+  const t = useText();
+  const [chosen, setChosen] = useState<NextStatus | null>(null);
+  const steps = useSteps(record.id);
+  const move = (next: NextStatus) => {
+    if (asksFirst(next)) setChosen(next);
+    else
+      steps.take(() =>
+        edits.save('transition', [{ op: 'transition', to: next.to, from: status.key, with: {} }], {
+          display: t.common.word(next.label),
+        }),
+      );
+  };
+  const usable = steps.busy ? [] : ways.filter((next) => next.allowed);
+  const end = usable.find((next) => next.phase === 'resolved');
+  useShortcuts(
+    usable.map((next) => ({
+      keys: next === end ? 'd' : '',
+      label: `${t.fields.status}: ${t.common.word(next.label)}`,
+      group: 'ticket',
+      run: () => {
+        move(next);
+      },
+    })),
+  );
+  return (
+    <>
+      <Menu opened={open} onChange={setOpen} width="target" position="bottom-start">
+        <Menu.Target>
+          <Button
+            variant="default"
+            fullWidth
+            justify="space-between"
+            size="sm"
+            rightSection={<IconChevronDown size={16} stroke={1.5} aria-hidden />}
+            aria-label={`${t.ticket.changeStatus}: ${t.common.word(status.label)}`}
+          >
+            <StatusMark status={status.key} label={status.label} phase={status.phase} />
+          </Button>
+        </Menu.Target>
+        <Menu.Dropdown>
+          {ways.map((next) => (
+            <Menu.Item
+              key={next.to}
+              disabled={!next.allowed || steps.busy}
+              onClick={(click) => {
+                if (!isRepeated(click)) move(next);
+              }}
+            >
+              {t.common.word(next.label)}
+              {next.allowed && (next.through ?? []).length > 0 && (
+                <div className={classes.reason}>
+                  {t.ticket.through((next.through ?? []).map(t.common.word).join(', '))}
+                </div>
+              )}
+              {!next.allowed && (
+                <div className={classes.reason}>
+                  {next.reason === undefined ? t.ticket.notAllowed : t.errors.said('', next.reason)}
+                </div>
+              )}
+            </Menu.Item>
+          ))}
+        </Menu.Dropdown>
+      </Menu>
+      {chosen !== null && (
+        <TransitionForm
+          record={record}
+          from={status.key}
+          next={chosen}
+          edits={edits}
+          close={() => {
+            setChosen(null);
+          }}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,122 @@
+import { Alert, Button, Group } from '@mantine/core';
+import { type SubmitEvent, useRef, useState } from 'react';
+import type { FormField, NextStatus, RecordView, Values } from '@/bridge/contract';
+import { isTicketKind } from '@/bridge/ticketKinds';
+import { useDraft } from '@/state/drafts';
+import type { RecordEdits } from '@/state/edits';
+import { useText } from '@/state/language';
+import { useMeta } from '@/state/queries';
+import { Dialog } from '@/ui/Dialog';
+import { FieldInput } from '../fields/FieldInput';
+import { specOf } from '../fields/spec';
+import { fieldLeftOpen, useSubmission } from '../fields/useSubmission';
+import { FreedIncidents } from './LinkedIncidentsNotice';
+
+function isValues(value: unknown): value is Values {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+/** What the record says already, else what such a step is mostly filled with. A switch that is off says no. */
+function initialOf(record: RecordView, asked: readonly FormField[]): Values {
+  return Object.fromEntries(
+    asked.map(({ name, type, default: usual = type === 'flag' ? false : null }) => {
+      const said = record.fields.find((field) => field.name === name)?.value ?? null;
+      return [name, said === null || said === '' ? usual : said];
+    }),
+  );
+}
+
+/** Whether a step is asked about before it is taken: it needs fields, or would leave tasks undone. */
+export const asksFirst = (next: NextStatus): boolean => (next.required ?? []).length > 0 || (next.tasks ?? 0) > 0;
+
+interface TransitionFormProps {
+  record: RecordView;
+  /** the state that its author sees */
+  from: string;
+  next: NextStatus;
+  edits: RecordEdits;
+  close: () => void;
+}
+
+/** Asks for what a step to another state requires, and makes it. What is typed survives closing. */
+export function TransitionForm({ record, from, next, edits, close }: TransitionFormProps) {
+  const t = useText();
+  const meta = useMeta();
+  const asked = next.required.map((field) => specOf(t, meta, record.kind, { ...field, required: true }));
+  const specs = [...asked, ...(next.offered ?? []).map((field) => specOf(t, meta, record.kind, field))];
+  const [values, setValues, dropDraft] = useDraft<Values>(
+    `${record.id}/to-${next.to}`,
+    initialOf(record, [...next.required, ...(next.offered ?? [])]),
+    isValues,
+  );
+  const [tried, setTried] = useState(false);
+  const [busy, setBusy] = useState(false);
+  // A second click comes before the first one has drawn anything, or while the form is going.
+  const taken = useRef(false);
+  const missing = asked.filter(({ name }) => String(values[name] ?? '') === '');
+  const submit = async () => {
+    setTried(true);
+    if (missing.length > 0 || taken.current) return;
+    const unfinished = fieldLeftOpen();
+    if (unfinished !== null) {
+      unfinished.focus();
+      return;
+    }
+    taken.current = true;
+    setBusy(true);
+    const given = Object.fromEntries(Object.entries(values).filter(([, value]) => (value ?? '') !== ''));
+    const stored = await edits.save('transition', [{ op: 'transition', to: next.to, from, with: given }]);
+    setBusy(false);
+    if (!stored) {
+      taken.current = false;
+      return;
+    }
+    dropDraft();
+    close();
+  };
+  const onSubmit = (event: SubmitEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    send();
+  };
+  const { send, onKey } = useSubmission(submit);
+  return (
+    <Dialog opened onClose={close} title={t.ticket.transitionTitle(t.common.word(next.label))}>
+      {/* Ctrl Enter works from every input inside. */}
+      {/* eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions */}
+      <form onSubmit={onSubmit} onKeyDown={onKey} noValidate style={{ display: 'grid', gap: 12 }}>
+        {(next.tasks ?? 0) > 0 && (
+          <Alert variant="light" color="yellow" title={t.tasks.stillOpen(next.tasks ?? 0)}>
+            {t.tasks.stillOpenHint}
+          </Alert>
+        )}
+        {specs.map((spec) => (
+          <FieldInput
+            key={spec.name}
+            spec={spec}
+            value={values[spec.name] ?? null}
+            onChange={(value) => {
+              setValues({ ...values, [spec.name]: value });
+            }}
+            onLeftOpen={() => {
+              setValues({ ...values, [spec.name]: null });
+            }}
+            error={tried && missing.includes(spec) ? t.newTicket.missing(spec.label) : undefined}
+            minRows={3}
+          />
+        ))}
+        {isTicketKind(record.kind) && specs.some(({ name }) => name === 'hold_reason') && (
+          <p className="muted">{t.ticket.holdEnds}</p>
+        )}
+        {next.frees !== undefined && <FreedIncidents freed={next.frees} values={values} />}
+        <Group gap={8}>
+          <Button type="submit" loading={busy}>
+            {t.ticket.transitionGo(t.common.word(next.label))}
+          </Button>
+          <Button variant="subtle" color="gray" onClick={close}>
+            {t.common.back}
+          </Button>
+        </Group>
+      </form>
+    </Dialog>
+  );
+}

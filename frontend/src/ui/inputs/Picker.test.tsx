@@ -1,0 +1,161 @@
+import { screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { useState } from 'react';
+import { describe, expect, it, vi } from 'vitest';
+import { show } from '@test/world';
+import { type Beyond, Picker, wordsOf } from './Picker';
+import { byName, fitting, meantBy, meantRather } from './pickerOptions';
+
+const channels = ['Phone', 'Web form', 'Person at the desk', 'E-mail'].map((label) => ({
+  value: label.toLowerCase(),
+  label,
+}));
+
+function Channel({
+  onChange,
+  onLeftOpen,
+  beyond,
+  settled = true,
+}: {
+  onChange: (value: string | null) => void;
+  onLeftOpen?: (typed: string) => void;
+  beyond?: Beyond;
+  settled?: boolean;
+}) {
+  const [typed, setTyped] = useState<string | null>(null);
+  const [value, setValue] = useState<string | null>(null);
+  const choose = (next: string | null) => {
+    setValue(next);
+    onChange(next);
+  };
+  return (
+    <Picker
+      label="Channel"
+      value={value}
+      display=""
+      typed={typed}
+      onTyped={setTyped}
+      options={settled ? fitting(channels, wordsOf(value, '', typed)) : []}
+      settled={settled}
+      onChange={choose}
+      onLeftOpen={onLeftOpen}
+      beyond={beyond}
+    />
+  );
+}
+
+const field = () => screen.getByRole('combobox', { name: 'Channel' });
+
+describe('what typed words mean beyond doubt', () => {
+  const named = (...labels: string[]) => labels.map((label) => ({ value: label, label }));
+  const weiss = named('Jörg Weiß', 'Add “…” to People');
+
+  it.each(['jörg weiß', 'Jorg Weiss', 'joerg weiss'])('is found in %s', (typed) => {
+    expect(meantBy(typed, weiss)?.value).toBe('Jörg Weiß');
+  });
+
+  it('is the one spelled so where two differ by an accent alone', () => {
+    expect(meantBy('Muller', named('Müller', 'Muller'))?.value).toBe('Muller');
+    expect(meantBy('mueller', named('Müller', 'Muller'))?.value).toBe('Müller');
+    expect(meantBy('mülle', named('Müller', 'Muller'))).toBeUndefined();
+  });
+
+  it('is rather the only one with such words in its name than somebody new', () => {
+    expect(meantRather('weiss jo', named('Jörg Weiß'))?.value).toBe('Jörg Weiß');
+    expect(meantRather('Hugo', [{ value: 'h', label: 'Hugo Marchand (inactive)', left: true }])).toBeUndefined();
+    expect(meantRather('Jonas Wober', named('Jonas Weber'))).toBeUndefined();
+    expect(meantRather('Jonas', named('Jonas Weber', 'Jonas Weiß'))).toBeUndefined();
+  });
+});
+
+describe('a field that chooses from a list', () => {
+  it('takes the first match on Enter', async () => {
+    const chosen = vi.fn();
+    await show(<Channel onChange={chosen} />);
+    await userEvent.type(field(), 'p');
+    expect(screen.getAllByRole('option').map((one) => one.textContent)).toEqual(['Phone', 'Person at the desk']);
+    await userEvent.keyboard('{Enter}');
+    expect(chosen).toHaveBeenCalledExactlyOnceWith('phone');
+    expect(field()).toHaveValue('Phone');
+  });
+
+  it('takes the first choice after the arrow that opens the list, and the next after two', async () => {
+    const chosen = vi.fn();
+    await show(<Channel onChange={chosen} />);
+    await userEvent.tab();
+    await userEvent.keyboard('{ArrowDown}{Enter}');
+    expect(chosen).toHaveBeenLastCalledWith('phone');
+    await userEvent.keyboard('{ArrowDown}{ArrowDown}{Enter}');
+    expect(chosen).toHaveBeenLastCalledWith('web form');
+  });
+
+  it('takes on Tab what is meant beyond doubt, and leaves all else as it was typed', async () => {
+    const [chosen, open] = [vi.fn(), vi.fn()];
+    await show(<Channel onChange={chosen} onLeftOpen={open} />);
+    await userEvent.type(field(), 'P');
+    await userEvent.tab();
+    expect(field()).toHaveValue('P');
+    expect(open).toHaveBeenCalledExactlyOnceWith('P');
+    expect(screen.getByText('Choose what “P” means, or empty the field.')).toBeVisible();
+    await userEvent.type(field(), 'ho');
+    await userEvent.tab();
+    expect(chosen).toHaveBeenCalledExactlyOnceWith('phone');
+    expect(field()).toHaveValue('Phone');
+  });
+
+  it('offers to do something with words that are not in the list', async () => {
+    const take = vi.fn();
+    await show(<Channel onChange={vi.fn()} beyond={{ label: (typed) => `Add ${typed}`, take }} />);
+    await userEvent.type(field(), 'phone');
+    expect(screen.queryByRole('option', { name: 'Add phone' })).toBeNull();
+    await userEvent.clear(field());
+    await userEvent.type(field(), 'Carrier pigeon');
+    expect(screen.getByRole('option', { name: 'Add Carrier pigeon' })).toBeVisible();
+    await userEvent.tab();
+    expect(take).toHaveBeenCalledExactlyOnceWith('Carrier pigeon');
+  });
+
+  it('takes on Tab the only one with the words in its name rather than something new', async () => {
+    const [take, chosen] = [vi.fn(), vi.fn()];
+    await show(<Channel onChange={chosen} beyond={{ label: (typed) => `Add ${typed}`, take }} />);
+    await userEvent.type(field(), 'person at');
+    expect(screen.getByRole('option', { name: 'Add person at' })).toBeVisible();
+    await userEvent.tab();
+    expect(field()).toHaveValue('Person at the desk');
+    expect(chosen).toHaveBeenCalledExactlyOnceWith('person at the desk');
+    expect(take).not.toHaveBeenCalled();
+  });
+
+  it('waits with Enter until the matches belong to what was typed', async () => {
+    const chosen = vi.fn();
+    function Late() {
+      const [settled, setSettled] = useState(false);
+      return (
+        <>
+          <Channel onChange={chosen} settled={settled} />
+          <button
+            type="button"
+            onMouseDown={(event) => {
+              event.preventDefault();
+            }}
+            onClick={() => {
+              setSettled(true);
+            }}
+          >
+            arrive
+          </button>
+        </>
+      );
+    }
+    await show(<Late />);
+    await userEvent.type(field(), 'mail{Enter}');
+    expect(chosen).not.toHaveBeenCalled();
+    await userEvent.click(screen.getByRole('button', { name: 'arrive' }));
+    expect(chosen).toHaveBeenCalledExactlyOnceWith('e-mail');
+  });
+});
+
+it('what is called so comes before what only speaks of it', () => {
+  const found = ['Backup and restore', 'File storage'].map((label) => ({ value: label, label }));
+  expect(byName(found, 'file st').map(({ label }) => label)).toEqual(['File storage', 'Backup and restore']);
+});
