@@ -14,6 +14,10 @@ const storage = ['localStorage', 'sessionStorage'].map((name) => ({
   message: 'Use src/lib/storage, which survives a full or forbidden storage.',
 }));
 
+/** The folders of src from the lowest layer to the highest. A layer imports only from those before it. */
+const layers = ['lib', 'bridge', 'state', 'ui', 'records', 'entities', 'features', 'app'];
+const above = (name) => layers.slice(layers.indexOf(name) + 1);
+
 /** Refuses imports of the named layers, with the reason. */
 function layer(files, forbidden, reason, extra = []) {
   return {
@@ -85,14 +89,17 @@ export default tseslint.config(
       ],
     },
   },
-  layer(['src/lib/**'], ['bridge', 'state', 'ui', 'features', 'app'], 'lib is pure and knows nothing of the program.'),
-  layer(
-    ['src/bridge/**'],
-    ['state', 'ui', 'features', 'app'],
-    'bridge is the door to the program; it knows no screens.',
-  ),
-  layer(['src/state/**'], ['ui', 'features', 'app'], 'state knows no screens.'),
-  layer(['src/ui/**'], ['features', 'app'], 'ui is shared by features and knows none of them.'),
+  layer(['src/lib/**'], above('lib'), 'lib is pure and knows nothing of the program.'),
+  layer(['src/bridge/**'], above('bridge'), 'bridge is the API client; it knows no screens.'),
+  layer(['src/state/**'], above('state'), 'state knows no screens.'),
+  layer(['src/ui/**'], ['bridge', ...above('ui')], 'ui is the design system; it knows neither the API nor records.', [
+    {
+      regex: '(^@|\\.\\.)/state/(?!(clock|language|shortcuts|toasts|typeAhead)$)',
+      message: 'ui may only use state that never calls the API.',
+    },
+  ]),
+  layer(['src/records/**'], above('records'), 'records serves every kind; it imports no entity or feature.'),
+  layer(['src/entities/**'], above('entities'), 'Entities are embedded by features and import none of them.'),
   layer(
     ['src/features/*/*.{ts,tsx}'],
     ['features', 'app'],

@@ -8,7 +8,7 @@ import { browserFeed, windowFeed } from '@/bridge/events';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { refetchOnChange } from '@/bridge/refetch';
-import { colourFrame, inWindow, reportRendered } from '@/bridge/window';
+import { nameWindow, colourFrame, inWindow, reportRendered } from '@/bridge/window';
 import { FirstRun } from '@/features/setup/FirstRun';
 import { Unlock } from '@/features/setup/Unlock';
 import { WriteDown } from '@/features/setup/RecoverySecrets';
@@ -21,6 +21,7 @@ import { LanguageContext } from '@/state/language';
 import { languageOf, rememberPrefs, usePrefs } from '@/state/prefs';
 import { fetchOpened } from '@/state/recent';
 import { KindsContext } from '@/records/kinds';
+import { WindowTitleContext } from '@/ui/page';
 import { ErrorState } from '@/ui/states';
 import { cssVariables, themeWith } from '@/ui/theme';
 import { shownKinds } from './features';
@@ -164,7 +165,9 @@ function Gate({ router }: { router: ReturnType<typeof newRouter> }) {
     );
   return (
     <KindsContext value={shownKinds}>
-      <RouterProvider key={zone} router={router} />
+      <WindowTitleContext value={nameWindow}>
+        <RouterProvider key={zone} router={router} />
+      </WindowTitleContext>
     </KindsContext>
   );
 }

@@ -1,6 +1,10 @@
-import { useEffect, type ReactNode } from 'react';
-import { nameWindow } from '@/bridge/window';
+import { createContext, use, useEffect, type ReactNode } from 'react';
 import classes from './page.module.css';
+
+/** Sets the window title. The application provides a function that also reaches the native window. */
+export const WindowTitleContext = createContext((title: string) => {
+  document.title = title;
+});
 
 interface PageProps {
   title: string;
@@ -20,9 +24,10 @@ interface PageProps {
 
 /** One screen: a head with its name, figures and actions, and what it shows. */
 export function Page({ title, count, tools, actions, ways, bare = false, narrow = false, children }: PageProps) {
+  const setWindowTitle = use(WindowTitleContext);
   useEffect(() => {
-    nameWindow(`${title} · Holdfast`);
-  }, [title]);
+    setWindowTitle(`${title} · Holdfast`);
+  }, [setWindowTitle, title]);
   return (
     <div className={classes.page}>
       <header className={classes.head}>
