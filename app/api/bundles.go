@@ -62,7 +62,7 @@ type BundleJob struct {
 // BundleWritten says what was written.
 type BundleWritten struct {
 	Bundle      string        `json:"bundle"`
-	Parts       []int64       `json:"parts" doc:"the size of each part in bytes"`
+	Parts       []int64       `json:"parts" nullable:"true" doc:"the size of each part in bytes"`
 	Readers     int           `json:"readers" doc:"how many other devices can read some of it"`
 	Spaces      []BundleSpace `json:"spaces"`
 	Files       int           `json:"files"`

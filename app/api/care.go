@@ -21,7 +21,7 @@ type Care struct {
 	Backup      *Backup    `json:"backup,omitempty" doc:"the newest proven backup of this device"`
 	BackupFile  string     `json:"backupFile" doc:"where the next backup may go"`
 	Node        bool       `json:"node" doc:"this device takes part in agreeing, so its backup is the cluster's"`
-	Checks      []Check    `json:"checks"`
+	Checks      []Check    `json:"checks" nullable:"true"`
 }
 
 // Recovery is one beginning anew of a cluster.

@@ -27,7 +27,7 @@ type EventView struct {
 	Open     int            `json:"open" doc:"how many steps are neither done nor left out"`
 	DataLost *int           `json:"dataLost,omitempty" doc:"minutes from the last restorable copy to the start"`
 	Free     []Ref          `json:"free" doc:"who holds one of its roles and has nothing in hand"`
-	Timeline []TimelineLine `json:"timeline" doc:"oldest first"`
+	Timeline []TimelineLine `json:"timeline" nullable:"true" doc:"oldest first"`
 }
 
 // TimelineLine is something that somebody did in an event.

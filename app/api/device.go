@@ -33,7 +33,7 @@ type Status struct {
 	SyncStatus
 	Records map[string]int `json:"records" doc:"records by kind"`
 	Backup  *Backup        `json:"backup,omitempty" doc:"the newest proven backup of this device"`
-	Checks  []Check        `json:"checks"`
+	Checks  []Check        `json:"checks" nullable:"true"`
 }
 
 // Check is one finding of the doctor.

@@ -55,7 +55,7 @@ type RequestForms struct {
 // FormState is a form with the answers so far.
 type FormState struct {
 	Asked []string          `json:"asked" doc:"the questions that are asked with these answers"`
-	Wrong map[string]string `json:"wrong" doc:"by question: missing, no_choice, no_number, out_of_bounds, no_date or too_long"`
+	Wrong map[string]string `json:"wrong" valueEnum:"missing,no_choice,no_number,out_of_bounds,no_date,too_long" doc:"by question: missing, no_choice, no_number, out_of_bounds, no_date or too_long"`
 	Price string            `json:"price" doc:"what it comes to, or nothing"`
 
 	Approvers []string `json:"approvers" doc:"who has to agree with these answers, as the form names them"`

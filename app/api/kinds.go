@@ -18,7 +18,7 @@ type KindDetail struct {
 	Asked   []string      `json:"asked" doc:"fields that a new record needs"`
 	Filters []string      `json:"filters" doc:"what its lists can be filtered by"`
 	Sorts   []string      `json:"sorts" doc:"what its lists can be sorted by"`
-	Dates   []string      `json:"dates" doc:"what its lists can be cut into spans of time by"`
+	Dates   []string      `json:"dates" nullable:"true" doc:"what its lists can be cut into spans of time by"`
 	Figures []string      `json:"figures" doc:"numbers and amounts that its lists can be cut into spans by"`
 	Count   int           `json:"count" doc:"how many records of it are here"`
 	May     KindRights    `json:"may"`
@@ -174,8 +174,8 @@ type KindView struct {
 type FieldMeta struct {
 	Name     string   `json:"name"`
 	Label    string   `json:"label"`
-	Type     string   `json:"type"`
-	Rule     string   `json:"rule"`
+	Type     string   `json:"type" enum:"text,markdown,choice,ref,instant,integer,flag,money,entry,link"`
+	Rule     string   `json:"rule" enum:"register,text,set,list,counter,state,number,unique"`
 	Target   string   `json:"target,omitempty"`
 	Required bool     `json:"required"`
 	ReadOnly bool     `json:"readOnly"`
@@ -190,7 +190,7 @@ type FieldMeta struct {
 // ShownWhen says that a field has one of some values.
 type ShownWhen struct {
 	Field  string   `json:"field"`
-	Values []string `json:"values"`
+	Values []string `json:"values" nullable:"true"`
 }
 
 // Meta is what a client needs to know to show and edit records.

@@ -20,7 +20,7 @@ import (
 
 // ChangeNotice is what those whom a change affects could be told now.
 type ChangeNotice struct {
-	When      string   `json:"when" doc:"before, during or after; empty: there is nothing to tell yet"`
+	When      string   `json:"when" enum:",before,during,after" doc:"before, during or after; empty: there is nothing to tell yet"`
 	Text      string   `json:"text"`
 	People    []Ref    `json:"people" doc:"who uses or owns what it touches, or what hangs on that, and who watches it"`
 	Addresses []string `json:"addresses" doc:"their e-mail addresses"`

@@ -31,7 +31,7 @@ type Proposal struct {
 	ID     string         `json:"id"`
 	Title  string         `json:"title"`
 	Reason string         `json:"reason"`
-	Fields map[string]any `json:"fields"`
+	Fields map[string]any `json:"fields" fieldValue:"true"`
 }
 
 // What is a trend, within trendPeriod.

@@ -47,7 +47,7 @@ type ChangeWish struct {
 	From     string         `json:"from,omitempty"`
 	With     map[string]any `json:"with,omitempty" doc:"transition: the fields that belong to the step"`
 	Sight    string         `json:"sight,omitempty" doc:"transition: the record's sight, as it was shown to the author; a decision on something that changed since is refused"`
-	Expected *string        `json:"expected,omitempty" doc:"claim: the value that the author saw"`
+	Expected *string        `json:"expected,omitempty" nullable:"true" doc:"claim: the value that the author saw"`
 	Edit     string         `json:"edit,omitempty" doc:"settle: the parked edit"`
 }
 

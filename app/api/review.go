@@ -24,8 +24,8 @@ type ConflictView struct {
 	Record Ref      `json:"record"`
 	Field  string   `json:"field"`
 	Label  string   `json:"label"`
-	Type   string   `json:"type"`
-	Rule   string   `json:"rule"`
+	Type   string   `json:"type" enum:"text,markdown,choice,ref,instant,integer,flag,money,entry,link"`
+	Rule   string   `json:"rule" enum:"register,text,set,list,counter,state,number,unique"`
 	Shown  Held     `json:"shown"`
 	Others []Held   `json:"others"`
 	Seen   []string `json:"seen" doc:"hand it back with the change that settles the conflict"`

@@ -123,7 +123,7 @@ type Invite struct {
 	QRPNG     string     `json:"qrPng,omitempty" doc:"the same as a PNG picture, base64"`
 	Role      string     `json:"role"`
 	Expires   time.Time  `json:"expires"`
-	Addresses []string   `json:"addresses"`
+	Addresses []string   `json:"addresses" nullable:"true"`
 	Used      *time.Time `json:"used"`
 }
 

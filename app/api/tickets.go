@@ -22,10 +22,10 @@ import (
 type FormField struct {
 	Name     string   `json:"name"`
 	Label    string   `json:"label"`
-	Type     string   `json:"type"`
+	Type     string   `json:"type" enum:"text,markdown,choice,ref,instant,integer,flag,money,entry,link"`
 	Required bool     `json:"required"`
 	Choices  []Choice `json:"choices,omitempty"`
-	Default  any      `json:"default,omitempty"`
+	Default  any      `json:"default,omitempty" fieldValue:"true"`
 	// ShownWhen: one of these must hold for the field to be asked for.
 	ShownWhen []ShownWhen `json:"shownWhen,omitempty" doc:"it is asked for only when one of these holds"`
 }
@@ -142,7 +142,7 @@ type FormTemplate struct {
 	File   string         `json:"-"`
 	Key    string         `json:"key"`
 	Label  string         `json:"label"`
-	Fields map[string]any `json:"fields"`
+	Fields map[string]any `json:"fields" fieldValue:"true"`
 	Tasks  []string       `json:"tasks,omitempty" doc:"what has to be done for a record that is made by it"`
 }
 

@@ -13,7 +13,7 @@ type Ref struct {
 // Held is one of several values of a field that people set without seeing each other.
 type Held struct {
 	Edit    string    `json:"edit"`
-	Value   any       `json:"value"`
+	Value   any       `json:"value" fieldValue:"true"`
 	Display string    `json:"display"`
 	By      *Ref      `json:"by"`
 	At      time.Time `json:"at"`
@@ -25,9 +25,9 @@ type Held struct {
 type FieldView struct {
 	Name      string     `json:"name"`
 	Label     string     `json:"label"`
-	Type      string     `json:"type"`
-	Rule      string     `json:"rule"`
-	Value     any        `json:"value"`
+	Type      string     `json:"type" enum:"text,markdown,choice,ref,instant,integer,flag,money,entry,link"`
+	Rule      string     `json:"rule" enum:"register,text,set,list,counter,state,number,unique"`
+	Value     any        `json:"value" fieldValue:"true"`
 	Display   string     `json:"display,omitempty"`
 	Seen      []string   `json:"seen" doc:"hand it back with a change: it says what its author saw"`
 	Pending   bool       `json:"pending"`
@@ -74,7 +74,7 @@ type ChangeView struct {
 	FromDisplay string    `json:"fromDisplay,omitempty"`
 	ToDisplay   string    `json:"toDisplay,omitempty"`
 	Day         bool      `json:"day,omitempty" doc:"the values are dates without a time"`
-	Result      *string   `json:"result"`
+	Result      *string   `json:"result" enum:"applied,merged,conflict,parked,poison"`
 }
 
 // NamedID is an id with its name.

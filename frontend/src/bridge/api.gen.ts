@@ -4278,7 +4278,7 @@ export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
         AccessReview: {
-            lines: components["schemas"]["ReviewLine"][] | null;
+            lines: components["schemas"]["ReviewLine"][];
         };
         AddressWish: {
             /** @description host:port */
@@ -4301,7 +4301,7 @@ export interface components {
              */
             reviewBy?: string;
             /** @description the first 20 incidents on what it touched, from its start until three days after its end */
-            suspects: components["schemas"]["LinkedView"][] | null;
+            suspects: components["schemas"]["LinkedView"][];
         };
         Agenda: {
             /** @description you are among those present */
@@ -4310,9 +4310,9 @@ export interface components {
             chairing: boolean;
             inSession: boolean;
             /** @description the first to begin first */
-            items: components["schemas"]["AgendaItem"][] | null;
+            items: components["schemas"]["AgendaItem"][];
             /** @description who has let the chair note their answers */
-            present: components["schemas"]["Ref"][] | null;
+            present: components["schemas"]["Ref"][];
         };
         AgendaItem: {
             approval?: components["schemas"]["ApprovalView"];
@@ -4324,7 +4324,7 @@ export interface components {
             clashes: number;
             emergency: boolean;
             /** @description what was noted of it in this meeting */
-            minutes: string[] | null;
+            minutes: string[];
             /** @enum {string} */
             part: "decide" | "review" | "preapproved" | "discussed";
             /**
@@ -4334,7 +4334,7 @@ export interface components {
             reviewBy?: string;
             risk: string;
             /** @description whose answer yours is as well */
-            speakFor: components["schemas"]["Ref"][] | null;
+            speakFor: components["schemas"]["Ref"][];
             /** Format: date-time */
             start: string | null;
         };
@@ -4343,7 +4343,7 @@ export interface components {
             calendar: string;
             /** @description the service level that it is part of */
             level: string;
-            priorities: string[] | null;
+            priorities: string[];
             /** @description such as 4 hours */
             within: string;
         };
@@ -4374,9 +4374,9 @@ export interface components {
             yearly: number | null;
         };
         Analysis: {
-            contradictions: components["schemas"]["Contradiction"][] | null;
+            contradictions: components["schemas"]["Contradiction"][];
             /** @description all that it cannot work without, the nearest first */
-            needs: components["schemas"]["Need"][] | null;
+            needs: components["schemas"]["Need"][];
         };
         AnswerPartsInputBody: {
             /** @description tells what would happen, and changes nothing */
@@ -4402,7 +4402,7 @@ export interface components {
             needed: number;
             /** @enum {string} */
             outcome: "waiting" | "approved" | "refused";
-            people: components["schemas"]["Voter"][] | null;
+            people: components["schemas"]["Voter"][];
             /** Format: int64 */
             yes: number;
         };
@@ -4413,7 +4413,7 @@ export interface components {
             escalated?: boolean;
             /** @description in whose place you would decide */
             for?: components["schemas"]["Ref"];
-            groups: components["schemas"]["ApprovalGroup"][] | null;
+            groups: components["schemas"]["ApprovalGroup"][];
             /**
              * Format: int64
              * @description votes given after it was decided; they are kept and count for nothing
@@ -4428,7 +4428,7 @@ export interface components {
             /** @enum {string} */
             outcome: "waiting" | "approved" | "refused";
             /** @description the ids of the approvers whose pending approval you may reassign */
-            reassignable?: string[] | null;
+            reassignable?: string[];
             /** @description goes back with a vote, so that it holds for what was shown */
             round: string;
             /**
@@ -4465,8 +4465,8 @@ export interface components {
             /** Format: date-time */
             createdAt: string;
             createdBy: components["schemas"]["Ref"] | null;
-            duplicateOf: components["schemas"]["Ref"][] | null;
-            fields: components["schemas"]["FieldView"][] | null;
+            duplicateOf: components["schemas"]["Ref"][];
+            fields: components["schemas"]["FieldView"][];
             /**
              * Format: int64
              * @description tickets that were done with it
@@ -4477,7 +4477,7 @@ export interface components {
             kind: string;
             /** @description it holds what only a newer Holdfast shows; that is kept, and shared unchanged */
             newer?: boolean;
-            next: components["schemas"]["Step"][] | null;
+            next: components["schemas"]["Step"][];
             number: string | null;
             /**
              * Format: int64
@@ -4486,7 +4486,7 @@ export interface components {
             pending: number;
             provisional: string;
             /** @description what readers said of it, the earliest first */
-            remarks: components["schemas"]["RemarkView"][] | null;
+            remarks: components["schemas"]["RemarkView"][];
             /** @description somebody has to see whether it is still right */
             reviewDue: boolean;
             /** @description what a decision on this record judges, as it is shown here: hand it back with the step */
@@ -4502,7 +4502,7 @@ export interface components {
             record: components["schemas"]["Ref"];
         };
         AskedOfYou: {
-            records: components["schemas"]["AskedOf"][] | null;
+            records: components["schemas"]["AskedOf"][];
         };
         AttachInputBody: {
             /** @description type and subtype; application/octet-stream when left out */
@@ -4547,7 +4547,7 @@ export interface components {
             state: "here" | "coming" | "waiting" | "elsewhere";
         };
         Attachments: {
-            attachments: components["schemas"]["Attachment"][] | null;
+            attachments: components["schemas"]["Attachment"][];
         };
         AttendInputBody: {
             present: boolean;
@@ -4563,7 +4563,7 @@ export interface components {
              * @description tickets beyond these that are overdue already
              */
             moreOverdue: number;
-            tickets: components["schemas"]["AttentionView"][] | null;
+            tickets: components["schemas"]["AttentionView"][];
         };
         AttentionView: {
             /**
@@ -4592,12 +4592,12 @@ export interface components {
             mistake?: string;
             /** Format: int64 */
             population: number;
-            records: components["schemas"]["LinkedView"][] | null;
+            records: components["schemas"]["LinkedView"][];
         };
         AuditView: {
-            findings: components["schemas"]["LinkedView"][] | null;
+            findings: components["schemas"]["LinkedView"][];
             /** @description none without a seed */
-            samples: components["schemas"]["AuditSample"][] | null;
+            samples: components["schemas"]["AuditSample"][];
         };
         Backup: {
             /** Format: date-time */
@@ -4636,13 +4636,13 @@ export interface components {
             incidents: string[] | null;
         };
         BillingHistory: {
-            inputs: components["schemas"]["BillingInput"][] | null;
+            inputs: components["schemas"]["BillingInput"][];
         };
         BillingInput: {
             /** @description the field that holds the effective date of the newest values */
             field: string;
             /** @description the oldest first */
-            versions: components["schemas"]["BillingVersion"][] | null;
+            versions: components["schemas"]["BillingVersion"][];
         };
         BillingVersion: {
             /** @description such as 2026-07-01; empty: from the beginning */
@@ -4655,9 +4655,9 @@ export interface components {
             value?: string;
         };
         Board: {
-            columns: components["schemas"]["BoardColumn"][] | null;
+            columns: components["schemas"]["BoardColumn"][];
             /** @description filters that mean nothing any more */
-            leftOut?: string[] | null;
+            leftOut?: string[];
         };
         BoardColumn: {
             /** Format: int64 */
@@ -4667,7 +4667,7 @@ export interface components {
             /** @description of a state: open, paused, resolved or closed */
             phase?: string;
             /** @description the first ones; the others are had from the list by a filter */
-            records: components["schemas"]["Row"][] | null;
+            records: components["schemas"]["Row"][];
         };
         BookInputBody: {
             /**
@@ -4724,10 +4724,10 @@ export interface components {
         };
         BudgetList: {
             /** @description the newest months first */
-            budgets: components["schemas"]["BudgetLine"][] | null;
+            budgets: components["schemas"]["BudgetLine"][];
             currency: string;
             /** @description what is left out */
-            notes?: string[] | null;
+            notes?: string[];
         };
         BundleChunkInputBody: {
             /** @description at most 256 KiB, base64 */
@@ -4764,21 +4764,21 @@ export interface components {
             /** Format: int64 */
             files: number;
             /** @description parts that wait for others */
-            here: number[] | null;
+            here: number[];
             /** Format: date-time */
             made: string;
-            missing: number[] | null;
+            missing: number[];
             /** Format: int64 */
             newFiles: number;
             /** Format: int64 */
             parts: number;
             person?: components["schemas"]["Ref"];
             /** @description parts that were read */
-            read: number[] | null;
+            read: number[];
             site?: string;
             /** @description what is in the parts that were read now */
-            spaces: components["schemas"]["BundleSpace"][] | null;
-            taken: components["schemas"]["BundleTaken"][] | null;
+            spaces: components["schemas"]["BundleSpace"][];
+            taken: components["schemas"]["BundleTaken"][];
             trouble?: components["schemas"]["Trouble"];
             /** @enum {string} */
             trust?: "trusted" | "expired" | "revoked";
@@ -4797,8 +4797,8 @@ export interface components {
             written?: components["schemas"]["BundleWritten"];
         };
         BundleRead: {
-            bundles: components["schemas"]["BundleInfo"][] | null;
-            files: components["schemas"]["BundleFileRead"][] | null;
+            bundles: components["schemas"]["BundleInfo"][];
+            files: components["schemas"]["BundleFileRead"][];
         };
         BundleReading: {
             /** @description ids of files that were handed in */
@@ -4855,7 +4855,7 @@ export interface components {
             space: string;
             whole: boolean;
             /** @description why something was left */
-            why: components["schemas"]["Trouble"][] | null;
+            why: components["schemas"]["Trouble"][];
         };
         BundleWish: {
             /**
@@ -4889,10 +4889,10 @@ export interface components {
              * @description how many other devices can read some of it
              */
             readers: number;
-            spaces: components["schemas"]["BundleSpace"][] | null;
+            spaces: components["schemas"]["BundleSpace"][];
         };
         BundlesWaiting: {
-            bundles: components["schemas"]["BundleInfo"][] | null;
+            bundles: components["schemas"]["BundleInfo"][];
         };
         BytesInputBody: {
             /** @description at most 256 KiB, base64 */
@@ -4901,9 +4901,9 @@ export interface components {
             offset: number;
         };
         Calendar: {
-            days: components["schemas"]["CalendarDay"][] | null;
+            days: components["schemas"]["CalendarDay"][];
             /** @description filters that mean nothing any more */
-            leftOut?: string[] | null;
+            leftOut?: string[];
             /** @description the time zone of the days */
             zone: string;
         };
@@ -4913,7 +4913,7 @@ export interface components {
             /** @example 2026-12-01 */
             day: string;
             /** @description the first ones of the day; the others are had from the list by a filter */
-            records: components["schemas"]["CalendarEntry"][] | null;
+            records: components["schemas"]["CalendarEntry"][];
         };
         CalendarEntry: {
             assignee: components["schemas"]["Ref"] | null;
@@ -4941,37 +4941,37 @@ export interface components {
             priorityLabel?: string;
             provisional: string;
             /** @description a person's roles, as people call them */
-            roles?: string[] | null;
+            roles?: string[];
             service: components["schemas"]["Ref"] | null;
             site: string;
             status?: string;
             statusLabel?: string;
             statusPhase?: string;
-            tags: string[] | null;
+            tags: string[];
             team: components["schemas"]["Ref"] | null;
             title: string;
             /** @description who has the thing */
             user?: components["schemas"]["Ref"];
         };
         CallTree: {
-            contacts: components["schemas"]["RoleContact"][] | null;
+            contacts: components["schemas"]["RoleContact"][];
             own?: components["schemas"]["Reach"];
         };
         Candidate: {
             /** Format: date-time */
             from: string;
             /** @description oldest first */
-            incidents: components["schemas"]["LinkedView"][] | null;
+            incidents: components["schemas"]["LinkedView"][];
             /** @description why they are shown, in one sentence */
             reason: string;
             service: components["schemas"]["Ref"] | null;
             /** Format: date-time */
             to: string;
             /** @description what all their titles say */
-            words: string[] | null;
+            words: string[];
         };
         CandidateList: {
-            candidates: components["schemas"]["Candidate"][] | null;
+            candidates: components["schemas"]["Candidate"][];
         };
         Care: {
             /** @description the newest proven backup of this device */
@@ -4986,7 +4986,7 @@ export interface components {
             /** @description this device takes part in agreeing, so its backup is the cluster's */
             node: boolean;
             /** @description when the cluster was begun anew, oldest first */
-            recoveries: components["schemas"]["Recovery"][] | null;
+            recoveries: components["schemas"]["Recovery"][];
             /**
              * Format: date-time
              * @description when the recovery key was made; null when there is none
@@ -5006,9 +5006,9 @@ export interface components {
         };
         ChangeEvent: {
             config: boolean;
-            ids: string[] | null;
-            kinds: string[] | null;
-            present?: string[] | null;
+            ids: string[];
+            kinds: string[];
+            present?: string[];
             revision: string;
             sync: boolean;
         };
@@ -5019,7 +5019,7 @@ export interface components {
         ChangeManyInputBody: {
             action?: string;
             /** @description as for one record; fields that a transition requires are filled only where empty */
-            changes?: components["schemas"]["ChangeWish"][] | null;
+            changes?: components["schemas"]["ChangeWish"][];
             /** @description tells what would happen, and changes nothing */
             dry?: boolean;
             /** @description all records of a list, also of pages that nobody has seen */
@@ -5027,20 +5027,23 @@ export interface components {
             /** @description the key of a macro whose changes and texts each gets */
             macro?: string;
             /** @description ids; or else all records of a list */
-            records?: string[] | null;
+            records?: string[];
             /** @description the key of a ready text that each gets with its own names filled in, and with what the text changes */
             reply?: string;
         };
         ChangeNotice: {
             /** @description their e-mail addresses */
-            addresses: string[] | null;
+            addresses: string[];
             /** @description who uses or owns what it touches, or what hangs on that, and who watches it */
-            people: components["schemas"]["Ref"][] | null;
+            people: components["schemas"]["Ref"][];
             /** @description they were told since its state or its times last changed */
             sent: boolean;
             text: string;
-            /** @description before, during or after; empty: there is nothing to tell yet */
-            when: string;
+            /**
+             * @description before, during or after; empty: there is nothing to tell yet
+             * @enum {string}
+             */
+            when: "" | "before" | "during" | "after";
         };
         ChangeView: {
             action: string;
@@ -5056,7 +5059,8 @@ export interface components {
             from: unknown;
             fromDisplay?: string;
             label?: string;
-            result: string | null;
+            /** @enum {string|null} */
+            result: "applied" | "merged" | "conflict" | "parked" | "poison" | null;
             to: unknown;
             toDisplay?: string;
         };
@@ -5068,7 +5072,7 @@ export interface components {
             /** @description settle: the parked edit */
             edit?: string;
             /** @description claim: the value that the author saw */
-            expected?: string;
+            expected?: string | null;
             /** @description left out for a transition: the field that follows the life cycle */
             field?: string;
             from?: string;
@@ -5076,7 +5080,7 @@ export interface components {
             /** @enum {string} */
             op: "set" | "text" | "add" | "remove" | "append" | "count" | "transition" | "claim" | "archive" | "restore" | "settle";
             /** @description the field's seen, as it was shown to the author */
-            seen?: string[] | null;
+            seen?: string[];
             /** @description transition: the record's sight, as it was shown to the author; a decision on something that changed since is refused */
             sight?: string;
             to?: string;
@@ -5099,15 +5103,15 @@ export interface components {
             sentence: string;
         };
         CheckBoard: {
-            checks: components["schemas"]["CheckView"][] | null;
+            checks: components["schemas"]["CheckView"][];
         };
         CheckView: {
             check: components["schemas"]["Ref"];
-            sites: components["schemas"]["SiteLook"][] | null;
+            sites: components["schemas"]["SiteLook"][];
             target: string;
         };
         Checkup: {
-            checks: components["schemas"]["Check"][] | null;
+            checks: components["schemas"]["Check"][];
         };
         Choice: {
             hint?: string;
@@ -5124,7 +5128,7 @@ export interface components {
         };
         ClashList: {
             /** @description the longest first */
-            clashes: components["schemas"]["ClashView"][] | null;
+            clashes: components["schemas"]["ClashView"][];
             /**
              * Format: date-time
              * @description the next time without a clash; null: now, never within 60 days, or it has no dates
@@ -5157,10 +5161,10 @@ export interface components {
         };
         ClashingChange: {
             change: components["schemas"]["LinkedView"];
-            clashes: components["schemas"]["ClashView"][] | null;
+            clashes: components["schemas"]["ClashView"][];
         };
         ClashingChanges: {
-            changes: components["schemas"]["ClashingChange"][] | null;
+            changes: components["schemas"]["ClashingChange"][];
         };
         Clock: {
             /** Format: date-time */
@@ -5192,7 +5196,7 @@ export interface components {
             step?: string;
         };
         ClockNotices: {
-            notices: components["schemas"]["ClockNotice"][] | null;
+            notices: components["schemas"]["ClockNotice"][];
         };
         ClockStatus: {
             sentence?: string;
@@ -5207,7 +5211,7 @@ export interface components {
             published: boolean;
         };
         ConfigDiff: {
-            files: components["schemas"]["ConfigFileDiff"][] | null;
+            files: components["schemas"]["ConfigFileDiff"][];
         };
         ConfigDiffLine: {
             /** Format: int64 */
@@ -5221,8 +5225,8 @@ export interface components {
         ConfigEdited: {
             commit: string;
             /** @description what is passed over, such as names of a newer version */
-            notices: components["schemas"]["ConfigProblem"][] | null;
-            problems: components["schemas"]["ConfigProblem"][] | null;
+            notices: components["schemas"]["ConfigProblem"][];
+            problems: components["schemas"]["ConfigProblem"][];
         };
         ConfigEffectsInputBody: {
             /** @description looks at every record, however long that takes; otherwise at the newest 5,000 */
@@ -5238,7 +5242,7 @@ export interface components {
             text: string;
         };
         ConfigFileDiff: {
-            lines: components["schemas"]["ConfigDiffLine"][] | null;
+            lines: components["schemas"]["ConfigDiffLine"][];
             path: string;
             /** @enum {string} */
             status: "added" | "removed" | "changed";
@@ -5252,8 +5256,8 @@ export interface components {
         };
         ConfigForm: {
             /** @description of a calendar: when it is open next; of a recurring record: when it is made next */
-            opens: components["schemas"]["OpenSpan"][] | null;
-            problems: components["schemas"]["ConfigProblem"][] | null;
+            opens: components["schemas"]["OpenSpan"][];
+            problems: components["schemas"]["ConfigProblem"][];
             /** @description the file; what the form did not change stands as it stood, comments included */
             text: string;
             /** @description what the file says; empty while it cannot be read */
@@ -5272,7 +5276,7 @@ export interface components {
             };
         };
         ConfigLog: {
-            commits: components["schemas"]["ConfigCommit"][] | null;
+            commits: components["schemas"]["ConfigCommit"][];
         };
         ConfigPlace: {
             means: string;
@@ -5303,14 +5307,14 @@ export interface components {
             by?: string;
             commit: string;
             draft: components["schemas"]["DraftStatus"];
-            files: components["schemas"]["ConfigFileInfo"][] | null;
+            files: components["schemas"]["ConfigFileInfo"][];
             /** @description what is passed over, such as names of a newer version */
-            notices: components["schemas"]["ConfigProblem"][] | null;
-            problems: components["schemas"]["ConfigProblem"][] | null;
+            notices: components["schemas"]["ConfigProblem"][];
+            problems: components["schemas"]["ConfigProblem"][];
             /** Format: date-time */
             publishedAt: string | null;
             /** @description what else could be configured, in files that the draft does not have */
-            unused: components["schemas"]["ConfigPlace"][] | null;
+            unused: components["schemas"]["ConfigPlace"][];
         };
         ConfirmInputBody: {
             phone: string;
@@ -5319,16 +5323,18 @@ export interface components {
             field: string;
             label: string;
             mine: boolean;
-            others: components["schemas"]["Held"][] | null;
+            others: components["schemas"]["Held"][];
             record: components["schemas"]["Ref"];
-            rule: string;
+            /** @enum {string} */
+            rule: "register" | "text" | "set" | "list" | "counter" | "state" | "number" | "unique";
             /** @description hand it back with the change that settles the conflict */
-            seen: string[] | null;
+            seen: string[];
             shown: components["schemas"]["Held"];
-            type: string;
+            /** @enum {string} */
+            type: "text" | "markdown" | "choice" | "ref" | "instant" | "integer" | "flag" | "money" | "entry" | "link";
         };
         ConnectionBoard: {
-            connections: components["schemas"]["ConnectionView"][] | null;
+            connections: components["schemas"]["ConnectionView"][];
         };
         ConnectionJob: {
             /** @description the other side's own words */
@@ -5347,7 +5353,7 @@ export interface components {
         ConnectionView: {
             connection: components["schemas"]["LinkedView"];
             hasSecret: boolean;
-            jobs: components["schemas"]["ConnectionJob"][] | null;
+            jobs: components["schemas"]["ConnectionJob"][];
             paused: boolean;
             /** @description of a directory: the last one */
             run?: components["schemas"]["DirectoryRun"];
@@ -5378,12 +5384,12 @@ export interface components {
             wanted: number;
         };
         ControlList: {
-            controls: components["schemas"]["ControlView"][] | null;
+            controls: components["schemas"]["ControlView"][];
         };
         ControlView: {
             aim: string;
             /** @description of one control: all, the oldest first */
-            evidence?: components["schemas"]["LinkedView"][] | null;
+            evidence?: components["schemas"]["LinkedView"][];
             /** Format: date-time */
             lastHeld?: string;
             level: string;
@@ -5393,10 +5399,10 @@ export interface components {
              */
             light: "none" | "green" | "amber" | "red";
             owner: string;
-            proofs: components["schemas"]["Proof"][] | null;
+            proofs: components["schemas"]["Proof"][];
             record: components["schemas"]["LinkedView"];
             /** @description of one control: in words */
-            serves?: string[] | null;
+            serves?: string[];
         };
         ConversationEntry: {
             /** Format: date-time */
@@ -5404,7 +5410,7 @@ export interface components {
             by: components["schemas"]["Ref"] | null;
             device?: string;
             /** @description the attached files that belong to it */
-            files?: components["schemas"]["EntryFile"][] | null;
+            files?: components["schemas"]["EntryFile"][];
             /** @description sanitised */
             html: string;
             item: string;
@@ -5423,7 +5429,7 @@ export interface components {
         };
         CountedAsset: {
             /** @description who saw it */
-            by: string[] | null;
+            by: string[];
             /** @description of an asset: the name of its class's picture, such as laptop */
             icon?: string;
             id: string;
@@ -5442,18 +5448,18 @@ export interface components {
             user: string;
         };
         CountedAssets: {
-            assets: components["schemas"]["CountedAsset"][] | null;
+            assets: components["schemas"]["CountedAsset"][];
             /** Format: int64 */
             total: number;
         };
         CourseStep: {
             /** @description numbers of steps */
-            after: number[] | null;
+            after: number[];
             /** @description of a decision */
-            answers: string[] | null;
+            answers: string[];
             /** Format: int64 */
             begin: number;
-            contacts: components["schemas"]["RoleContact"][] | null;
+            contacts: components["schemas"]["RoleContact"][];
             /** @description two people changed its record without seeing each other */
             contested: boolean;
             /** Format: int64 */
@@ -5461,7 +5467,7 @@ export interface components {
             /** @description the included plan that it comes from */
             from: string;
             /** @description several where people decided apart */
-            given: string[] | null;
+            given: string[];
             /** @description how it is done, sanitised */
             html: string;
             key: string;
@@ -5479,11 +5485,11 @@ export interface components {
             /** Format: int64 */
             number: number;
             /** @description the answers with which it is needed */
-            onlyIf: string[] | null;
+            onlyIf: string[];
             /** @description the plan's own step that it is, or that includes it */
             own: string;
             /** @description all who began or did it, or else whose it is */
-            people: components["schemas"]["Ref"][] | null;
+            people: components["schemas"]["Ref"][];
             /** Format: int64 */
             ready: number;
             role?: components["schemas"]["RoleContact"];
@@ -5501,9 +5507,9 @@ export interface components {
             toDeputy: boolean;
         };
         CoveredEntry: {
-            controls: components["schemas"]["ControlView"][] | null;
+            controls: components["schemas"]["ControlView"][];
             indicator: string;
-            kinds: string[] | null;
+            kinds: string[];
             /**
              * @description the worst of its controls and its indicator
              * @enum {string}
@@ -5536,7 +5542,7 @@ export interface components {
             tiles: components["schemas"]["Tile"][] | null;
         };
         DashboardList: {
-            dashboards: components["schemas"]["Dashboard"][] | null;
+            dashboards: components["schemas"]["Dashboard"][];
         };
         DashboardSaved: {
             /** @description false: it is in this device's draft, because that has other changes or this person may not publish */
@@ -5544,9 +5550,9 @@ export interface components {
         };
         DayOfJobs: {
             /** @description open ones that are not for today, next due first */
-            others: components["schemas"]["JobView"][] | null;
+            others: components["schemas"]["JobView"][];
             /** @description in the order of time and place */
-            today: components["schemas"]["JobView"][] | null;
+            today: components["schemas"]["JobView"][];
         };
         Device: {
             /**
@@ -5572,7 +5578,7 @@ export interface components {
             shutOut?: string;
             site?: string;
             /** @description further sites whose data it receives */
-            sites: string[] | null;
+            sites: string[];
             /** @description of its program, as a node last met it; 0.1 tells none */
             version?: string;
             /** @description its data is removed at the next contact */
@@ -5599,7 +5605,7 @@ export interface components {
             site: string;
         };
         Devices: {
-            devices: components["schemas"]["Device"][] | null;
+            devices: components["schemas"]["Device"][];
         };
         Diagnostics: {
             /** @description versions, counts, codes and the log; no names, addresses, paths or texts of records */
@@ -5660,7 +5666,7 @@ export interface components {
             waiting: boolean;
         };
         Drafts: {
-            drafts: components["schemas"]["Draft"][] | null;
+            drafts: components["schemas"]["Draft"][];
         };
         DryRun: {
             /**
@@ -5670,7 +5676,7 @@ export interface components {
             before: string;
             mayRemove: boolean;
             /** @description the oldest 100, which one run takes */
-            records: components["schemas"]["LinkedView"][] | null;
+            records: components["schemas"]["LinkedView"][];
             /**
              * Format: int64
              * @description with files, in those
@@ -5686,7 +5692,7 @@ export interface components {
         };
         DueList: {
             /** @description the earliest first */
-            due: components["schemas"]["DueRecord"][] | null;
+            due: components["schemas"]["DueRecord"][];
         };
         DueRecord: {
             /** Format: date-time */
@@ -5702,7 +5708,7 @@ export interface components {
         };
         DueReviews: {
             /** @description the first that is due first */
-            reviews: components["schemas"]["DueReview"][] | null;
+            reviews: components["schemas"]["DueReview"][];
         };
         EditConfigInputBody: {
             /** @description the commit that the author saw; empty where they saw no such file */
@@ -5716,10 +5722,10 @@ export interface components {
         Emergencies: {
             /** @description you hold a role, and have to confirm your number */
             confirm?: components["schemas"]["Reach"];
-            events: components["schemas"]["RunningEvent"][] | null;
+            events: components["schemas"]["RunningEvent"][];
             /** @description of your plans, within 30 days */
-            exercises: components["schemas"]["DueExercise"][] | null;
-            majors: components["schemas"]["OpenMajor"][] | null;
+            exercises: components["schemas"]["DueExercise"][];
+            majors: components["schemas"]["OpenMajor"][];
             /** @description why the emergency pack of this device is not current */
             pack?: string;
         };
@@ -5751,8 +5757,8 @@ export interface components {
             currency: string;
             /** Format: int64 */
             days: number;
-            endings: components["schemas"]["Ending"][] | null;
-            sums: components["schemas"]["EndingSum"][] | null;
+            endings: components["schemas"]["Ending"][];
+            sums: components["schemas"]["EndingSum"][];
         };
         EndingSum: {
             /** Format: int64 */
@@ -5776,7 +5782,7 @@ export interface components {
             /** Format: date-time */
             ended?: string;
             /** @description who holds one of its roles and has nothing in hand */
-            free: components["schemas"]["Ref"][] | null;
+            free: components["schemas"]["Ref"][];
             /**
              * Format: int64
              * @description how many steps are neither done nor left out
@@ -5785,7 +5791,7 @@ export interface components {
             /** @description it is no exercise */
             real: boolean;
             /** @description several where people started it while they were cut off from each other */
-            records: components["schemas"]["LinkedView"][] | null;
+            records: components["schemas"]["LinkedView"][];
             /**
              * Format: int64
              * @description when the last service is back
@@ -5796,14 +5802,14 @@ export interface components {
              * @description 0: there is no objective
              */
             rto: number;
-            services: components["schemas"]["ServiceBack"][] | null;
+            services: components["schemas"]["ServiceBack"][];
             /**
              * Format: date-time
              * @description of the outage
              */
             start: string;
             /** @description each behind those that it waits for */
-            steps: components["schemas"]["CourseStep"][] | null;
+            steps: components["schemas"]["CourseStep"][];
             /** @description oldest first */
             timeline: components["schemas"]["TimelineLine"][] | null;
         };
@@ -5831,7 +5837,7 @@ export interface components {
             code: string;
             /** @description what happened and what to do, for people */
             detail: string;
-            errors?: components["schemas"]["FailureDetail"][] | null;
+            errors?: components["schemas"]["FailureDetail"][];
             /** @description the operation that failed, for engineers */
             op?: string;
             /** Format: int64 */
@@ -5868,7 +5874,7 @@ export interface components {
         FieldMeta: {
             /** @description lists can be filtered by it, but it is not among what a record is known by first */
             aside?: boolean;
-            choices?: components["schemas"]["Choice"][] | null;
+            choices?: components["schemas"]["Choice"][];
             /** @description of an instant: it is a date without a time, the same in every zone */
             day?: boolean;
             label: string;
@@ -5877,17 +5883,25 @@ export interface components {
             own?: boolean;
             readOnly: boolean;
             required: boolean;
-            rule: string;
+            /** @enum {string} */
+            rule: "register" | "text" | "set" | "list" | "counter" | "state" | "number" | "unique";
             /** @description it is asked for only when one of these holds */
-            shownWhen?: components["schemas"]["ShownWhen"][] | null;
+            shownWhen?: components["schemas"]["ShownWhen"][];
             target?: string;
-            type: string;
+            /** @enum {string} */
+            type: "text" | "markdown" | "choice" | "ref" | "instant" | "integer" | "flag" | "money" | "entry" | "link";
         };
+        /** @description The value of a field. A reference is an id, an instant is RFC 3339 text, a link or an entry is an object, a set is a list, and an empty field is null. */
+        FieldValue: string | number | boolean | null | {
+            [key: string]: unknown;
+        } | (string | number | boolean | null | {
+            [key: string]: unknown;
+        })[];
         FieldView: {
             /** Format: date-time */
             at?: string;
             by?: components["schemas"]["Ref"];
-            conflicts: components["schemas"]["Held"][] | null;
+            conflicts: components["schemas"]["Held"][];
             /** @description of an instant: it is a date without a time, the same in every zone */
             day?: boolean;
             display?: string;
@@ -5897,20 +5911,22 @@ export interface components {
             names?: components["schemas"]["Ref"];
             pending: boolean;
             readOnly?: boolean;
-            rule: string;
+            /** @enum {string} */
+            rule: "register" | "text" | "set" | "list" | "counter" | "state" | "number" | "unique";
             /** @description hand it back with a change: it says what its author saw */
-            seen: string[] | null;
-            type: string;
-            value: unknown;
+            seen: string[];
+            /** @enum {string} */
+            type: "text" | "markdown" | "choice" | "ref" | "instant" | "integer" | "flag" | "money" | "entry" | "link";
+            value: components["schemas"]["FieldValue"];
         };
         FigureList: {
-            figures: components["schemas"]["FigureView"][] | null;
-            periods: components["schemas"]["Choice"][] | null;
+            figures: components["schemas"]["FigureView"][];
+            periods: components["schemas"]["Choice"][];
         };
         FigureView: {
             definition: string;
             /** @description to group and filter by */
-            fields: components["schemas"]["Choice"][] | null;
+            fields: components["schemas"]["Choice"][];
             label: string;
             name: string;
             /** @description it takes a period */
@@ -6012,7 +6028,7 @@ export interface components {
             text: string;
         };
         FittingArticles: {
-            articles: components["schemas"]["FittingArticle"][] | null;
+            articles: components["schemas"]["FittingArticle"][];
         };
         FormChoice: {
             key: string;
@@ -6020,17 +6036,18 @@ export interface components {
             price?: string;
         };
         FormField: {
-            choices?: components["schemas"]["Choice"][] | null;
-            default?: unknown;
+            choices?: components["schemas"]["Choice"][];
+            default?: components["schemas"]["FieldValue"];
             label: string;
             name: string;
             required: boolean;
             /** @description it is asked for only when one of these holds */
-            shownWhen?: components["schemas"]["ShownWhen"][] | null;
-            type: string;
+            shownWhen?: components["schemas"]["ShownWhen"][];
+            /** @enum {string} */
+            type: "text" | "markdown" | "choice" | "ref" | "instant" | "integer" | "flag" | "money" | "entry" | "link";
         };
         FormQuestion: {
-            choices?: components["schemas"]["FormChoice"][] | null;
+            choices?: components["schemas"]["FormChoice"][];
             hint?: string;
             key: string;
             label: string;
@@ -6051,40 +6068,40 @@ export interface components {
         };
         FormState: {
             /** @description who has to agree with these answers, as the form names them */
-            approvers: string[] | null;
+            approvers: string[];
             /** @description the questions that are asked with these answers */
-            asked: string[] | null;
+            asked: string[];
             /** @description what it comes to, or nothing */
             price: string;
             /** @description by question: missing, no_choice, no_number, out_of_bounds, no_date or too_long */
             wrong: {
-                [key: string]: string;
+                [key: string]: "missing" | "no_choice" | "no_number" | "out_of_bounds" | "no_date" | "too_long";
             };
         };
         FormTemplate: {
             fields: {
-                [key: string]: unknown;
+                [key: string]: components["schemas"]["FieldValue"];
             };
             key: string;
             label: string;
             /** @description what has to be done for a record that is made by it */
-            tasks?: string[] | null;
+            tasks?: string[];
         };
         FrameworkCoverage: {
-            entries: components["schemas"]["CoveredEntry"][] | null;
+            entries: components["schemas"]["CoveredEntry"][];
             /** @description all that there are */
-            frameworks: components["schemas"]["Choice"][] | null;
+            frameworks: components["schemas"]["Choice"][];
             label: string;
             /** @description they add up to the entries */
-            tiers: components["schemas"]["FacetCount"][] | null;
+            tiers: components["schemas"]["FacetCount"][];
         };
         Freed: {
             /** @description being worked on: they stay as they are */
-            open: components["schemas"]["LinkedView"][] | null;
+            open: components["schemas"]["LinkedView"][];
             /** @description on hold for it: they are resolved, and their callers read the resolution */
-            solved: components["schemas"]["WorkaroundGoes"][] | null;
+            solved: components["schemas"]["WorkaroundGoes"][];
             /** @description only when one of these holds for what the step is filled with */
-            when: components["schemas"]["ShownWhen"][] | null;
+            when: components["schemas"]["ShownWhen"][];
         };
         FromRunbookInputBody: {
             /** @description of a runbook, such as runbooks/site-cut-off.md or holdfast/lost-node.md */
@@ -6096,7 +6113,7 @@ export interface components {
         };
         Gate: {
             /** @description field and its label */
-            missing: components["schemas"]["NamedID"][] | null;
+            missing: components["schemas"]["NamedID"][];
             ready: boolean;
         };
         Gauge: {
@@ -6111,10 +6128,10 @@ export interface components {
             report?: components["schemas"]["Report"];
             statistic: string;
             target: string;
-            where: string[] | null;
+            where: string[];
         };
         GaugeList: {
-            targets: components["schemas"]["Gauge"][] | null;
+            targets: components["schemas"]["Gauge"][];
         };
         GiveUpInputBody: {
             edits: string[] | null;
@@ -6140,9 +6157,9 @@ export interface components {
             until?: string;
         };
         HandoverList: {
-            notes: components["schemas"]["HandoverView"][] | null;
+            notes: components["schemas"]["HandoverView"][];
             /** @description the teams of whoever works here, for a new note */
-            teams: components["schemas"]["Ref"][] | null;
+            teams: components["schemas"]["Ref"][];
         };
         HandoverView: {
             /** Format: date-time */
@@ -6156,8 +6173,8 @@ export interface components {
         };
         HeatMap: {
             /** @description all 25, in rows from the most likely */
-            cells: components["schemas"]["Exposure"][] | null;
-            risks: components["schemas"]["RatedRisk"][] | null;
+            cells: components["schemas"]["Exposure"][];
+            risks: components["schemas"]["RatedRisk"][];
         };
         Held: {
             /** Format: date-time */
@@ -6168,10 +6185,10 @@ export interface components {
             device: string;
             display: string;
             edit: string;
-            value: unknown;
+            value: components["schemas"]["FieldValue"];
         };
         History: {
-            changes: components["schemas"]["ChangeView"][] | null;
+            changes: components["schemas"]["ChangeView"][];
         };
         Holiday: {
             /** @description the first day, such as 2026-12-24 */
@@ -6185,7 +6202,7 @@ export interface components {
             yearly: boolean;
         };
         Holidays: {
-            days: components["schemas"]["Holiday"][] | null;
+            days: components["schemas"]["Holiday"][];
             /**
              * Format: int64
              * @description the last year for which endless rules, such as the first Monday in May, were expanded
@@ -6223,7 +6240,7 @@ export interface components {
              */
             steps: number;
             /** @description open tickets, problems, changes and the like about it, at most five: incidents, problems, then the newest */
-            work: components["schemas"]["LinkedView"][] | null;
+            work: components["schemas"]["LinkedView"][];
             /** Format: int64 */
             workCount: number;
         };
@@ -6235,15 +6252,15 @@ export interface components {
             /** @enum {string} */
             direction: "breaks" | "needs";
             /** @description between the nodes that are given */
-            edges: components["schemas"]["ImpactEdge"][] | null;
+            edges: components["schemas"]["ImpactEdge"][];
             /** @description there is more beyond the depth */
             further: boolean;
             /** @description the same by their kind */
-            kinds: components["schemas"]["FacetCount"][] | null;
+            kinds: components["schemas"]["FacetCount"][];
             /** @description where it begins, then what was reached: what breaks or is needed before what only loses something, the nearest first */
-            nodes: components["schemas"]["ImpactNode"][] | null;
+            nodes: components["schemas"]["ImpactNode"][];
             /** @description who uses what breaks, or called about it: the first ones */
-            people: components["schemas"]["Ref"][] | null;
+            people: components["schemas"]["Ref"][];
             /** Format: int64 */
             peopleCount: number;
             /** @description the one that was asked about */
@@ -6256,7 +6273,7 @@ export interface components {
         };
         Import: {
             /** @description csv: the columns of the file */
-            columns?: string[] | null;
+            columns?: string[];
             /** Format: int64 */
             done: number;
             id: string;
@@ -6288,7 +6305,7 @@ export interface components {
             /** @description what it goes into; nothing when left out */
             field?: string;
             name: string;
-            samples: string[] | null;
+            samples: string[];
         };
         ImportDifference: {
             /** @description the field holds a date: both instants are midnight at the site and begin with that date */
@@ -6328,9 +6345,9 @@ export interface components {
             /** Format: int64 */
             differenceCount?: number;
             /** @description what the file says otherwise of records that are here, the first ones */
-            differences?: components["schemas"]["ImportDifference"][] | null;
+            differences?: components["schemas"]["ImportDifference"][];
             /** @description the first ones */
-            errors: components["schemas"]["ImportError"][] | null;
+            errors: components["schemas"]["ImportError"][];
             /**
              * Format: int64
              * @description how many lines could not be read
@@ -6339,25 +6356,25 @@ export interface components {
             /** @description records in which the source says otherwise than people here, by field: what people changed stays */
             kept: {
                 [key: string]: number;
-            };
+            } | null;
             /** @description new records that lack what a person would be asked for, by field */
             lacking: {
                 [key: string]: number;
-            };
+            } | null;
             /** @description new records of which the file says more than their kind has a place for, by kind and what that is */
             leftOut: {
                 [key: string]: {
                     [key: string]: number;
                 };
-            };
+            } | null;
             /** @description names that stand for records that are here already, the first ones */
-            matches?: components["schemas"]["ImportMatch"][] | null;
+            matches?: components["schemas"]["ImportMatch"][];
             /** @description why records are skipped */
             reasons: {
                 [key: string]: number;
             };
             /** @description titles of the first records */
-            samples: string[] | null;
+            samples: string[];
             /** Format: int64 */
             skip: number;
             /**
@@ -6366,28 +6383,28 @@ export interface components {
              */
             steps: number;
             /** @description cells that are not imported although their rows are, by cause and column */
-            warnings?: components["schemas"]["ImportWarning"][] | null;
+            warnings?: components["schemas"]["ImportWarning"][];
         };
         ImportQuestion: {
             /** @enum {string} */
             about: "encoding" | "separator" | "sheet" | "dates" | "zone" | "commas" | "inactive" | "kind" | "edited";
             /** @description what is assumed; left out: nothing can be imported before it is answered */
             answer?: string;
-            choices: components["schemas"]["ImportAnswer"][] | null;
+            choices: components["schemas"]["ImportAnswer"][];
         };
         ImportTable: {
-            columns: components["schemas"]["ImportColumn"][] | null;
+            columns: components["schemas"]["ImportColumn"][];
             /** @description what a column can go into */
-            fields: components["schemas"]["Choice"][] | null;
+            fields: components["schemas"]["Choice"][];
             /** @description the column that names a row */
             key?: string;
             kind: string;
             /** @description what the file leaves open */
-            questions: components["schemas"]["ImportQuestion"][] | null;
+            questions: components["schemas"]["ImportQuestion"][];
             /** @description that wrote the table, where its headings say so */
             tool?: string;
             /** @description words in fields that take one of several */
-            words: components["schemas"]["ImportWord"][] | null;
+            words: components["schemas"]["ImportWord"][];
         };
         ImportWarning: {
             /** @enum {string} */
@@ -6432,7 +6449,7 @@ export interface components {
         };
         IncidentAlerts: {
             /** @description at most 20: firing ones first, then the gravest */
-            alerts: components["schemas"]["AlertView"][] | null;
+            alerts: components["schemas"]["AlertView"][];
             /** Format: int64 */
             cleared: number;
             /** Format: int64 */
@@ -6472,7 +6489,7 @@ export interface components {
             site?: string;
         };
         Invites: {
-            invites: components["schemas"]["Invite"][] | null;
+            invites: components["schemas"]["Invite"][];
         };
         JobView: {
             /** @description the record that a task belongs to */
@@ -6505,11 +6522,11 @@ export interface components {
             visit: components["schemas"]["VisitView"] | null;
         };
         JobVisits: {
-            devices: components["schemas"]["DeviceAtJob"][] | null;
+            devices: components["schemas"]["DeviceAtJob"][];
             job: components["schemas"]["JobView"];
             /** @description of all visits, added up */
-            parts: string[] | null;
-            signatures: components["schemas"]["Signature"][] | null;
+            parts: string[];
+            signatures: components["schemas"]["Signature"][];
             /** @description what somebody signs who signs now: hand it back with the signature */
             statement: string;
             /**
@@ -6518,7 +6535,7 @@ export interface components {
              */
             travel: number;
             /** @description in the order in which they began, those for the record's tasks among them */
-            visits: components["schemas"]["VisitView"][] | null;
+            visits: components["schemas"]["VisitView"][];
             /**
              * Format: int64
              * @description minutes of all visits
@@ -6538,7 +6555,7 @@ export interface components {
         };
         KindDetail: {
             /** @description fields that a new record needs */
-            asked: string[] | null;
+            asked: string[];
             /**
              * Format: int64
              * @description how many records of it are here
@@ -6546,11 +6563,11 @@ export interface components {
             count: number;
             /** @description what its lists can be cut into spans of time by */
             dates: string[] | null;
-            fields: components["schemas"]["FieldMeta"][] | null;
+            fields: components["schemas"]["FieldMeta"][];
             /** @description numbers and amounts that its lists can be cut into spans by */
-            figures: string[] | null;
+            figures: string[];
             /** @description what its lists can be filtered by */
-            filters: string[] | null;
+            filters: string[];
             label: string;
             /** @description what people call several */
             many: string;
@@ -6559,16 +6576,16 @@ export interface components {
             prefix?: string;
             shared: boolean;
             /** @description what its lists can be sorted by */
-            sorts: string[] | null;
+            sorts: string[];
             /** @description empty for a kind without a life cycle */
-            states: components["schemas"]["StateDetail"][] | null;
-            templates: components["schemas"]["FormTemplate"][] | null;
+            states: components["schemas"]["StateDetail"][];
+            templates: components["schemas"]["FormTemplate"][];
             title: string;
             /** @description the groups of fields and rules that the kind is composed of, such as staged and discussed */
-            traits: string[] | null;
+            traits: string[];
         };
         KindList: {
-            kinds: components["schemas"]["KindDetail"][] | null;
+            kinds: components["schemas"]["KindDetail"][];
         };
         KindRights: {
             create: boolean;
@@ -6577,7 +6594,7 @@ export interface components {
             import: boolean;
         };
         KindView: {
-            fields: components["schemas"]["FieldMeta"][] | null;
+            fields: components["schemas"]["FieldMeta"][];
             label: string;
             /** @description what people call several */
             many: string;
@@ -6600,7 +6617,7 @@ export interface components {
             workaround: string;
         };
         KnownErrorList: {
-            errors: components["schemas"]["KnownError"][] | null;
+            errors: components["schemas"]["KnownError"][];
         };
         LevelEffect: {
             /** Format: date-time */
@@ -6618,7 +6635,7 @@ export interface components {
              */
             earlier: number;
             /** @description the first of them, by when they would be due */
-            examples: components["schemas"]["LevelEffect"][] | null;
+            examples: components["schemas"]["LevelEffect"][];
             /**
              * Format: int64
              * @description due later, or no longer
@@ -6656,7 +6673,7 @@ export interface components {
             metric: "device" | "person" | "core";
             /** Format: int64 */
             owned: number;
-            parts: components["schemas"]["LicencePart"][] | null;
+            parts: components["schemas"]["LicencePart"][];
             program: string;
             /**
              * Format: int64
@@ -6668,11 +6685,11 @@ export interface components {
             /** Format: int64 */
             used: number;
             /** @description those that lack seats first, at most 500 */
-            uses: components["schemas"]["LicenceUse"][] | null;
+            uses: components["schemas"]["LicenceUse"][];
         };
         LicencePositions: {
             /** @description without parts and uses */
-            positions: components["schemas"]["LicencePosition"][] | null;
+            positions: components["schemas"]["LicencePosition"][];
         };
         LicenceUse: {
             device: components["schemas"]["Ref"] | null;
@@ -6697,15 +6714,15 @@ export interface components {
             to: string;
         };
         LinkList: {
-            links: components["schemas"]["LinkView"][] | null;
+            links: components["schemas"]["LinkView"][];
             /** @description what can be chosen for a new one */
-            meanings: components["schemas"]["LinkMeaning"][] | null;
+            meanings: components["schemas"]["LinkMeaning"][];
         };
         LinkMeaning: {
             as: string;
             label: string;
             /** @description kinds whose records are mostly linked with this one so */
-            usualWith?: string[] | null;
+            usualWith?: string[];
         };
         LinkView: {
             /** @description the key of a meaning, seen from the record that was asked about */
@@ -6741,17 +6758,17 @@ export interface components {
              */
             digit?: number;
             key: string;
-            kinds: string[] | null;
+            kinds: string[];
             label: string;
             /** @description what colleagues are told */
             note?: string;
             /** @description what whoever asked is told; words in braces are filled in for each record */
             reply?: string;
             /** @description what it changes, in words */
-            says: string[] | null;
+            says: string[];
         };
         Macros: {
-            macros: components["schemas"]["Macro"][] | null;
+            macros: components["schemas"]["Macro"][];
         };
         MadeOn: {
             edit: string;
@@ -6762,10 +6779,10 @@ export interface components {
             /** @description where somebody has proposed it, or the incident that it is part of */
             major?: components["schemas"]["LinkedView"];
             /** @description the rules that propose it */
-            reasons: ("priority" | "service" | "parts")[] | null;
+            reasons: ("priority" | "service" | "parts")[];
         };
         MajorCandidates: {
-            candidates: components["schemas"]["MajorCandidate"][] | null;
+            candidates: components["schemas"]["MajorCandidate"][];
         };
         MajorUpdate: {
             /** Format: date-time */
@@ -6784,22 +6801,22 @@ export interface components {
             incident: components["schemas"]["LinkedView"];
             major: components["schemas"]["LinkedView"];
             /** @description proposals for the same incident that were made on devices which were cut off */
-            others: components["schemas"]["LinkedView"][] | null;
+            others: components["schemas"]["LinkedView"][];
             /** @description the status page shows an outage for it that is not over */
             public: boolean;
             /** @description the incident and its parts */
-            reports: components["schemas"]["LinkedView"][] | null;
+            reports: components["schemas"]["LinkedView"][];
             /** Format: date-time */
             reviewDue?: string;
             /** Format: date-time */
             updateDue?: string;
             /** @description oldest first, with those of the others */
-            updates: components["schemas"]["MajorUpdate"][] | null;
+            updates: components["schemas"]["MajorUpdate"][];
             /** @description you lead it, or tell people of it while it is active */
             yours: boolean;
         };
         Manual: {
-            pages: components["schemas"]["ManualPage"][] | null;
+            pages: components["schemas"]["ManualPage"][];
         };
         ManualPage: {
             /** @description not in lists */
@@ -6815,11 +6832,11 @@ export interface components {
             /** Format: int64 */
             changed: number;
             /** @description the edits that were made, for taking them back */
-            edits: components["schemas"]["MadeOn"][] | null;
+            edits: components["schemas"]["MadeOn"][];
             /** @description what happens to each field of the records that change */
-            fields: components["schemas"]["FieldEffect"][] | null;
+            fields: components["schemas"]["FieldEffect"][];
             /** @description why records were left as they are, the most frequent reason first */
-            reasons: components["schemas"]["Refusal"][] | null;
+            reasons: components["schemas"]["Refusal"][];
             /** Format: int64 */
             refused: number;
             /**
@@ -6829,7 +6846,7 @@ export interface components {
             same: number;
         };
         ManyChoice: {
-            filter?: string[] | null;
+            filter?: string[];
             kind: string[] | null;
             q?: string;
             view?: string;
@@ -6859,7 +6876,7 @@ export interface components {
             voter: boolean;
         };
         Members: {
-            members: components["schemas"]["Member"][] | null;
+            members: components["schemas"]["Member"][];
             /** @description why this node takes no part in agreeing, and what to do about it */
             outside?: string;
             /** @description this device takes no part in agreeing: it tells of the nodes what it has seen of them itself */
@@ -6869,7 +6886,7 @@ export interface components {
             warning?: string;
         };
         MentionList: {
-            mentions: components["schemas"]["MentionView"][] | null;
+            mentions: components["schemas"]["MentionView"][];
         };
         MentionView: {
             /** Format: date-time */
@@ -6899,11 +6916,11 @@ export interface components {
             statusPhase?: string;
             title: string;
             /** @description by their names */
-            watchers?: string[] | null;
+            watchers?: string[];
         };
         Meta: {
-            kinds: components["schemas"]["KindView"][] | null;
-            sites: components["schemas"]["SiteName"][] | null;
+            kinds: components["schemas"]["KindView"][];
+            sites: components["schemas"]["SiteName"][];
         };
         MinuteInputBody: {
             /** Format: uuid */
@@ -6970,7 +6987,7 @@ export interface components {
             text: string;
         };
         Newest: {
-            changes: components["schemas"]["NewestChange"][] | null;
+            changes: components["schemas"]["NewestChange"][];
         };
         NewestChange: {
             action: string;
@@ -6987,7 +7004,8 @@ export interface components {
             fromDisplay?: string;
             label?: string;
             record: components["schemas"]["Ref"];
-            result: string | null;
+            /** @enum {string|null} */
+            result: "applied" | "merged" | "conflict" | "parked" | "poison" | null;
             to: unknown;
             toDisplay?: string;
         };
@@ -7011,7 +7029,7 @@ export interface components {
             /** @description where their mail goes; empty: nowhere */
             email: string;
             /** @description of the last day, newest first, one for each record; without clocks, which /clock-notices has */
-            news: components["schemas"]["Notification"][] | null;
+            news: components["schemas"]["Notification"][];
             /** @description their quiet hours last */
             quiet: boolean;
             wishes: components["schemas"]["Wishes"];
@@ -7027,10 +7045,10 @@ export interface components {
         };
         OnCall: {
             /** @description in which no rota has anybody */
-            gaps: components["schemas"]["ShiftView"][] | null;
+            gaps: components["schemas"]["ShiftView"][];
             /** @description in which several have */
-            overlaps: components["schemas"]["ShiftView"][] | null;
-            rotas: components["schemas"]["RotaView"][] | null;
+            overlaps: components["schemas"]["ShiftView"][];
+            rotas: components["schemas"]["RotaView"][];
         };
         OpenMajor: {
             major: components["schemas"]["LinkedView"];
@@ -7048,7 +7066,7 @@ export interface components {
             to: string;
         };
         Opened: {
-            records: components["schemas"]["Ref"][] | null;
+            records: components["schemas"]["Ref"][];
         };
         OpenedInputBody: {
             id: string;
@@ -7068,12 +7086,12 @@ export interface components {
             nextUpdate?: string;
             outage: components["schemas"]["Ref"];
             /** @description with all that need them */
-            services: components["schemas"]["Ref"][] | null;
+            services: components["schemas"]["Ref"][];
             /** Format: date-time */
             start: string;
         };
         OwnStep: {
-            answers: string[] | null;
+            answers: string[];
             id: string;
             title: string;
         };
@@ -7100,7 +7118,7 @@ export interface components {
         };
         Page: {
             facets: {
-                [key: string]: components["schemas"]["FacetCount"][] | null;
+                [key: string]: components["schemas"]["FacetCount"][];
             };
             /** @description the cursor of the next page, or null */
             next: string | null;
@@ -7110,7 +7128,7 @@ export interface components {
              */
             offset: number;
             revision: string;
-            rows: components["schemas"]["Row"][] | null;
+            rows: components["schemas"]["Row"][];
             /** Format: int64 */
             total: number;
         };
@@ -7120,20 +7138,20 @@ export interface components {
             at: string;
             by: components["schemas"]["Ref"] | null;
             /** @description what its author had not seen */
-            changed?: components["schemas"]["DifferenceView"][] | null;
+            changed?: components["schemas"]["DifferenceView"][];
             device: string;
             edit: string;
             /** @description what was typed stands on the record as a note already */
             kept: boolean;
             mine: boolean;
             /** @description every field that the edit would change */
-            proposed?: components["schemas"]["ProposedValue"][] | null;
+            proposed?: components["schemas"]["ProposedValue"][];
             reason: components["schemas"]["ReasonView"];
             record: components["schemas"]["Ref"];
-            texts: components["schemas"]["TypedText"][] | null;
+            texts: components["schemas"]["TypedText"][];
         };
         PartList: {
-            parts: components["schemas"]["PartView"][] | null;
+            parts: components["schemas"]["PartView"][];
         };
         PartView: {
             caller?: string;
@@ -7187,7 +7205,7 @@ export interface components {
             /** @description the first future time that was left out because there are more than 1,000 */
             omitted?: components["schemas"]["PeriodTime"];
             /** @description up to two years ahead */
-            times: components["schemas"]["PeriodTime"][] | null;
+            times: components["schemas"]["PeriodTime"][];
             zone: string;
         };
         PeriodTimesInputBody: {
@@ -7198,9 +7216,9 @@ export interface components {
         PersonalData: {
             mayRemove: boolean;
             /** @description what was looked for */
-            names: string[] | null;
+            names: string[];
             /** @description at most 2,000, first those that can be removed */
-            places: components["schemas"]["PersonalPlace"][] | null;
+            places: components["schemas"]["PersonalPlace"][];
             /** Format: int64 */
             total: number;
             /**
@@ -7229,7 +7247,7 @@ export interface components {
             name: string;
         };
         Places: {
-            places: components["schemas"]["Place"][] | null;
+            places: components["schemas"]["Place"][];
         };
         PlanFinding: {
             about?: components["schemas"]["Ref"];
@@ -7284,9 +7302,9 @@ export interface components {
             steps: number;
         };
         PlanView: {
-            findings: components["schemas"]["PlanFinding"][] | null;
+            findings: components["schemas"]["PlanFinding"][];
             /** @description its own steps, as they were written */
-            own: components["schemas"]["OwnStep"][] | null;
+            own: components["schemas"]["OwnStep"][];
             /**
              * Format: int64
              * @description when the last service is back
@@ -7297,9 +7315,9 @@ export interface components {
              * @description 0: there is no objective
              */
             rto: number;
-            services: components["schemas"]["ServiceBack"][] | null;
+            services: components["schemas"]["ServiceBack"][];
             /** @description each behind those that it waits for */
-            steps: components["schemas"]["CourseStep"][] | null;
+            steps: components["schemas"]["CourseStep"][];
         };
         PolicyReadInputBody: {
             /** @description the id of the one that was read */
@@ -7324,15 +7342,15 @@ export interface components {
             /** @description by you */
             read: boolean;
             /** @description first those who still have to */
-            readers: components["schemas"]["PolicyReader"][] | null;
+            readers: components["schemas"]["PolicyReader"][];
             /** @description the draft differs from it */
             unpublished: boolean;
             /** @description the newest first */
-            versions: components["schemas"]["PolicyVersion"][] | null;
+            versions: components["schemas"]["PolicyVersion"][];
         };
         Portfolio: {
-            stages: components["schemas"]["PortfolioStage"][] | null;
-            teams: components["schemas"]["TeamLoad"][] | null;
+            stages: components["schemas"]["PortfolioStage"][];
+            teams: components["schemas"]["TeamLoad"][];
         };
         PortfolioService: {
             /** @description of the last 12 months */
@@ -7349,7 +7367,7 @@ export interface components {
         PortfolioStage: {
             label: string;
             /** @description the most valuable first */
-            services: components["schemas"]["PortfolioService"][] | null;
+            services: components["schemas"]["PortfolioService"][];
         };
         PresenceInputBody: {
             /**
@@ -7359,7 +7377,7 @@ export interface components {
             says: "open" | "writes" | "left";
         };
         PresentPeople: {
-            people: components["schemas"]["PresentPerson"][] | null;
+            people: components["schemas"]["PresentPerson"][];
         };
         PresentPerson: {
             id: string;
@@ -7384,7 +7402,7 @@ export interface components {
             /** @enum {string} */
             light: "none" | "green" | "amber" | "red";
             /** @description the first 20 that fail, then those without data, or the evidence that counts */
-            records?: components["schemas"]["LinkedView"][] | null;
+            records?: components["schemas"]["LinkedView"][];
             text: string;
             /**
              * Format: int64
@@ -7394,18 +7412,18 @@ export interface components {
         };
         Proposal: {
             fields: {
-                [key: string]: unknown;
+                [key: string]: components["schemas"]["FieldValue"];
             };
             id: string;
             reason: string;
             title: string;
         };
         Proposals: {
-            proposals: components["schemas"]["Proposal"][] | null;
+            proposals: components["schemas"]["Proposal"][];
         };
         ProposedValue: {
             /** @description in words; a set has one for each member */
-            current: string[] | null;
+            current: string[];
             /** @description the values are dates without a time */
             day?: boolean;
             /**
@@ -7415,7 +7433,7 @@ export interface components {
             effect: "replace" | "add" | "erase";
             field: string;
             label: string;
-            proposed: string[] | null;
+            proposed: string[];
             /** @description left out for the edit's own record */
             record?: components["schemas"]["Ref"];
             type: string;
@@ -7423,8 +7441,8 @@ export interface components {
         Publication: {
             commit: string;
             /** @description files that two people changed in the same lines */
-            conflicts?: string[] | null;
-            problems?: components["schemas"]["ConfigProblem"][] | null;
+            conflicts?: string[];
+            problems?: components["schemas"]["ConfigProblem"][];
             /** @enum {string} */
             state: "published" | "waiting" | "merged" | "conflict" | "refused" | "nothing";
         };
@@ -7433,7 +7451,7 @@ export interface components {
         };
         RatedRisk: {
             /** @description of one risk. The first is the risk itself: doing nothing */
-            alternatives?: components["schemas"]["Alternative"][] | null;
+            alternatives?: components["schemas"]["Alternative"][];
             before: components["schemas"]["Exposure"];
             currency?: string;
             /** @description under those of its controls that hold */
@@ -7457,29 +7475,29 @@ export interface components {
             stale: boolean;
         };
         Readiness: {
-            contradictions: components["schemas"]["Contradiction"][] | null;
+            contradictions: components["schemas"]["Contradiction"][];
             /** @description those that apply here first */
-            plans: components["schemas"]["PlanReadiness"][] | null;
+            plans: components["schemas"]["PlanReadiness"][];
             /**
              * Format: int64
              * @description how many people have to confirm their number
              */
             staleContacts: number;
             /** @description services with an objective that no event ever brought back, the most urgent first */
-            unproven: components["schemas"]["Unproven"][] | null;
+            unproven: components["schemas"]["Unproven"][];
         };
         ReadyReplies: {
-            replies: components["schemas"]["ReadyReply"][] | null;
+            replies: components["schemas"]["ReadyReply"][];
         };
         ReadyReply: {
             /** @description what is changed along with it; left to whoever sends it */
-            changes: components["schemas"]["ChangeWish"][] | null;
+            changes: components["schemas"]["ChangeWish"][];
             key: string;
             label: string;
             /** @description for colleagues alone */
             note?: boolean;
             /** @description these changes in words */
-            says: string[] | null;
+            says: string[];
             /** @description with the record's caller, number, title and service filled in */
             text: string;
         };
@@ -7494,7 +7512,7 @@ export interface components {
             to: string;
         };
         RecentChanges: {
-            changes: components["schemas"]["LinkedView"][] | null;
+            changes: components["schemas"]["LinkedView"][];
         };
         RecordDetail: {
             /** @description who has to agree, and how it stands */
@@ -7503,12 +7521,12 @@ export interface components {
             /** Format: date-time */
             changedAt: string;
             /** @description replies and notes, oldest first */
-            conversation: components["schemas"]["ConversationEntry"][] | null;
+            conversation: components["schemas"]["ConversationEntry"][];
             /** Format: date-time */
             createdAt: string;
             createdBy: components["schemas"]["Ref"] | null;
-            duplicateOf: components["schemas"]["Ref"][] | null;
-            fields: components["schemas"]["FieldView"][] | null;
+            duplicateOf: components["schemas"]["Ref"][];
+            fields: components["schemas"]["FieldView"][];
             /** @description by field: texts in Markdown, rendered and sanitised */
             html: {
                 [key: string]: string;
@@ -7518,10 +7536,10 @@ export interface components {
             /** @description it holds what only a newer Holdfast shows; that is kept, and shared unchanged */
             newer?: boolean;
             /** @description empty for a kind without a life cycle */
-            next: components["schemas"]["Step"][] | null;
+            next: components["schemas"]["Step"][];
             number: string | null;
             /** @description changes to it that could not be applied */
-            parked: components["schemas"]["Parked"][] | null;
+            parked: components["schemas"]["Parked"][];
             /**
              * Format: int64
              * @description changes to this record that are not yet agreed
@@ -7533,7 +7551,7 @@ export interface components {
             /** @description what a decision on this record judges, as it is shown here: hand it back with the step */
             sight?: string;
             /** @description what changed after the last decision on it */
-            sinceDecided?: components["schemas"]["DifferenceView"][] | null;
+            sinceDecided?: components["schemas"]["DifferenceView"][];
             site: string;
             space: string;
             title: string;
@@ -7541,12 +7559,12 @@ export interface components {
         RecordList: {
             /** @description by field: how many records have each value */
             counts: {
-                [key: string]: components["schemas"]["FacetCount"][] | null;
+                [key: string]: components["schemas"]["FacetCount"][];
             };
             /** @description of a grouped list: its groups in order, each with how many records it has */
-            groups?: components["schemas"]["FacetCount"][] | null;
+            groups?: components["schemas"]["FacetCount"][];
             /** @description filters that mean nothing any more */
-            leftOut?: string[] | null;
+            leftOut?: string[];
             /** @description the cursor of the next page, or null */
             next: string | null;
             /**
@@ -7554,7 +7572,7 @@ export interface components {
              * @description records of the list before these
              */
             offset: number;
-            records: components["schemas"]["RecordRow"][] | null;
+            records: components["schemas"]["RecordRow"][];
             revision: string;
             /** Format: int64 */
             total: number;
@@ -7587,13 +7605,13 @@ export interface components {
             priorityLabel?: string;
             provisional: string;
             /** @description a person's roles, as people call them */
-            roles?: string[] | null;
+            roles?: string[];
             service: components["schemas"]["Ref"] | null;
             site: string;
             status?: string;
             statusLabel?: string;
             statusPhase?: string;
-            tags: string[] | null;
+            tags: string[];
             team: components["schemas"]["Ref"] | null;
             title: string;
             /** @description who has the thing */
@@ -7614,8 +7632,8 @@ export interface components {
             /** Format: date-time */
             createdAt: string;
             createdBy: components["schemas"]["Ref"] | null;
-            duplicateOf: components["schemas"]["Ref"][] | null;
-            fields: components["schemas"]["FieldView"][] | null;
+            duplicateOf: components["schemas"]["Ref"][];
+            fields: components["schemas"]["FieldView"][];
             id: string;
             kind: string;
             /** @description it holds what only a newer Holdfast shows; that is kept, and shared unchanged */
@@ -7655,18 +7673,18 @@ export interface components {
             /** Format: int64 */
             count: number;
             /** @description the first of them */
-            records: components["schemas"]["Ref"][] | null;
+            records: components["schemas"]["Ref"][];
             sentence: string;
         };
         RefusedEdit: {
             edit: string;
             reason: components["schemas"]["ReasonView"];
             /** @description the ids of the records that it changes */
-            records: string[] | null;
+            records: string[];
         };
         Rehearsal: {
             /** @description the newest of them */
-            examples: components["schemas"]["Rehearsed"][] | null;
+            examples: components["schemas"]["Rehearsed"][];
             /**
              * Format: int64
              * @description records that were not looked at; see all
@@ -7719,11 +7737,11 @@ export interface components {
             text: string;
         };
         ReminderList: {
-            reminders: components["schemas"]["ReminderView"][] | null;
+            reminders: components["schemas"]["ReminderView"][];
         };
         ReminderView: {
             /** @description the contracts that renewed each other, the first one first, this one among them */
-            chain: components["schemas"]["LinkedView"][] | null;
+            chain: components["schemas"]["LinkedView"][];
             contract: components["schemas"]["Ref"];
             currency: string;
             /**
@@ -7781,11 +7799,11 @@ export interface components {
             html: string;
         };
         Renumbered: {
-            records: components["schemas"]["Renumbering"][] | null;
+            records: components["schemas"]["Renumbering"][];
         };
         Renumbering: {
             /** @description the numbers that it had; it is still found by them */
-            former: string[] | null;
+            former: string[];
             record: components["schemas"]["Ref"];
         };
         Report: {
@@ -7811,17 +7829,17 @@ export interface components {
             label: string;
             name: string;
             /** @description what is left out */
-            notes?: string[] | null;
+            notes?: string[];
             /** @description the rows are steps of time or marks */
             ordered: boolean;
             /** @description in words */
             period: string;
-            records?: components["schemas"]["ReportRecord"][] | null;
+            records?: components["schemas"]["ReportRecord"][];
             /** @description by mark, rows count the answers */
             rowUnit: string;
-            rows: components["schemas"]["ReportRow"][] | null;
+            rows: components["schemas"]["ReportRow"][];
             /** @description of a survey: how often each mark was given, the lowest first */
-            spread?: number[] | null;
+            spread?: number[];
             /** @description median, mean, p90 */
             statistics?: {
                 [key: string]: number;
@@ -7838,7 +7856,7 @@ export interface components {
             /** @enum {string} */
             unit: "count" | "minutes" | "milliseconds" | "percent" | "score" | "money";
             /** @description in words */
-            where: string[] | null;
+            where: string[];
             /** @description the time zone in which the days of the period begin and end */
             zone: string;
         };
@@ -7860,14 +7878,14 @@ export interface components {
         };
         RequestForm: {
             /** @description who has to agree, as the form names them */
-            approvers: string[] | null;
+            approvers: string[];
             description?: string;
             key: string;
             label: string;
-            questions: components["schemas"]["FormQuestion"][] | null;
+            questions: components["schemas"]["FormQuestion"][];
         };
         RequestForms: {
-            forms: components["schemas"]["RequestForm"][] | null;
+            forms: components["schemas"]["RequestForm"][];
         };
         RequestInputBody: {
             answers: {
@@ -7887,8 +7905,8 @@ export interface components {
             edit: string;
         };
         Review: {
-            conflicts: components["schemas"]["ConflictView"][] | null;
-            parked: components["schemas"]["Parked"][] | null;
+            conflicts: components["schemas"]["ConflictView"][];
+            parked: components["schemas"]["Parked"][];
             /** Format: int64 */
             total: number;
         };
@@ -7937,7 +7955,7 @@ export interface components {
              */
             answer: number | null;
             /** @description from the most harmless to the gravest */
-            answers: string[] | null;
+            answers: string[];
             key: string;
             label: string;
             /** @description what earlier changes say to it */
@@ -7953,7 +7971,7 @@ export interface components {
              * @description what they could come to
              */
             most: number;
-            questions: components["schemas"]["RiskQuestion"][] | null;
+            questions: components["schemas"]["RiskQuestion"][];
             /** @description low, moderate, high or very_high; empty while nobody knows */
             risk: string;
             /**
@@ -7981,16 +7999,16 @@ export interface components {
         };
         RotaView: {
             /** @description who would be called now, one after the other */
-            chain: components["schemas"]["Ref"][] | null;
+            chain: components["schemas"]["Ref"][];
             /**
              * Format: date-time
              * @description the hand-over from which the last edit applies, while that lies ahead
              */
             changesAt?: string;
             /** @description the active ones in their order, as last edited */
-            members: components["schemas"]["Ref"][] | null;
+            members: components["schemas"]["Ref"][];
             rota: components["schemas"]["LinkedView"];
-            shifts: components["schemas"]["ShiftView"][] | null;
+            shifts: components["schemas"]["ShiftView"][];
             /** @description the one that counts: UTC where the rota's own is unknown */
             zone: string;
         };
@@ -8034,13 +8052,13 @@ export interface components {
             priorityLabel?: string;
             provisional: string;
             /** @description a person's roles, as people call them */
-            roles?: string[] | null;
+            roles?: string[];
             service: components["schemas"]["Ref"] | null;
             site: string;
             status?: string;
             statusLabel?: string;
             statusPhase?: string;
-            tags: string[] | null;
+            tags: string[];
             team: components["schemas"]["Ref"] | null;
             title: string;
             /** @description who has the thing */
@@ -8052,7 +8070,7 @@ export interface components {
             title: string;
         };
         Runbooks: {
-            runbooks: components["schemas"]["Runbook"][] | null;
+            runbooks: components["schemas"]["Runbook"][];
         };
         RunningEvent: {
             event: components["schemas"]["LinkedView"];
@@ -8060,11 +8078,11 @@ export interface components {
             /** Format: date-time */
             start: string;
             /** @description the titles of the steps that you have in hand */
-            yours: string[] | null;
+            yours: string[];
         };
         SayInputBody: {
             /** @description the attached files that belong to it, by item; if left out, a reply takes your files that it names */
-            files?: string[] | null;
+            files?: string[];
             /** @description made by the caller, so that a retry says it once */
             item?: string;
             text: string;
@@ -8088,11 +8106,11 @@ export interface components {
         };
         Schedule: {
             /** @description of the calendar office */
-            holidays: components["schemas"]["ScheduleHoliday"][] | null;
+            holidays: components["schemas"]["ScheduleHoliday"][];
             /** @description times for maintenance, and blackouts */
-            periods: components["schemas"]["SchedulePeriod"][] | null;
+            periods: components["schemas"]["SchedulePeriod"][];
             /** @description by name; a change about several things is in several rows */
-            rows: components["schemas"]["ScheduleRow"][] | null;
+            rows: components["schemas"]["ScheduleRow"][];
         };
         ScheduleHoliday: {
             /** @description such as 2026-12-25 */
@@ -8102,15 +8120,15 @@ export interface components {
         SchedulePeriod: {
             blackout: boolean;
             label: string;
-            spans: components["schemas"]["OpenSpan"][] | null;
+            spans: components["schemas"]["OpenSpan"][];
         };
         ScheduleRow: {
             /** @description null: those about none */
             about: components["schemas"]["Ref"] | null;
             /** @description the first to begin first */
-            changes: components["schemas"]["ScheduledChange"][] | null;
+            changes: components["schemas"]["ScheduledChange"][];
             /** @description the places of the periods that hold for any of these changes */
-            periods: number[] | null;
+            periods: number[];
         };
         ScheduledChange: {
             /**
@@ -8148,9 +8166,9 @@ export interface components {
             awaited: number;
             /** Format: int64 */
             broken: number;
-            contacts: components["schemas"]["Contact"][] | null;
+            contacts: components["schemas"]["Contact"][];
             /** @description those that run or will, then the others */
-            contracts: components["schemas"]["LinkedView"][] | null;
+            contracts: components["schemas"]["LinkedView"][];
             currency: string;
             /**
              * Format: int64
@@ -8185,7 +8203,7 @@ export interface components {
             /** Format: int64 */
             openTickets: number;
             /** @description what was agreed with the team that stands for it */
-            targets: components["schemas"]["AgreedTarget"][] | null;
+            targets: components["schemas"]["AgreedTarget"][];
             /**
              * Format: int64
              * @description that the team had
@@ -8201,7 +8219,7 @@ export interface components {
             /** Format: date-time */
             changedAt: string;
             /** @description other numbers that it is known by: in the tool that it comes from, or before it moved */
-            formerly?: string[] | null;
+            formerly?: string[];
             id: string;
             kind: string;
             number: string | null;
@@ -8214,7 +8232,7 @@ export interface components {
             title: string;
         };
         SearchResult: {
-            hits: components["schemas"]["SearchHit"][] | null;
+            hits: components["schemas"]["SearchHit"][];
             took: string;
         };
         Secrets: {
@@ -8269,8 +8287,8 @@ export interface components {
             /** Format: date-time */
             createdAt: string;
             createdBy: components["schemas"]["Ref"] | null;
-            duplicateOf: components["schemas"]["Ref"][] | null;
-            fields: components["schemas"]["FieldView"][] | null;
+            duplicateOf: components["schemas"]["Ref"][];
+            fields: components["schemas"]["FieldView"][];
             gate: components["schemas"]["Gate"];
             /** @description rendered fields, sanitised */
             html: {
@@ -8280,7 +8298,7 @@ export interface components {
             kind: string;
             /** @description it holds what only a newer Holdfast shows; that is kept, and shared unchanged */
             newer?: boolean;
-            next: components["schemas"]["Step"][] | null;
+            next: components["schemas"]["Step"][];
             number: string | null;
             /**
              * Format: int64
@@ -8319,7 +8337,7 @@ export interface components {
             /** @description this device's person is inactive, so its edits go to review */
             inactive?: boolean;
             /** @description the edits made after the mark that the leader parked for review */
-            refused?: components["schemas"]["RefusedEdit"][] | null;
+            refused?: components["schemas"]["RefusedEdit"][];
             /** @description how sharing stands */
             sentence: string;
             /**
@@ -8388,7 +8406,7 @@ export interface components {
              */
             certificate?: string;
             /** @description the last 24: milliseconds of the slowest look, -1 where one failed, 0 where none is known */
-            hours: number[] | null;
+            hours: number[];
             /**
              * @description stale: nothing was heard for two hours
              * @enum {string}
@@ -8418,7 +8436,7 @@ export interface components {
             /** Format: int64 */
             count: number;
             /** @description the first 20 */
-            names?: string[] | null;
+            names?: string[];
         };
         SourceToken: {
             /** @description to post to, on the gateway of any node */
@@ -8444,19 +8462,19 @@ export interface components {
             occasion: "exercise" | "real";
         };
         StarterNews: {
-            files: string[] | null;
+            files: string[];
         };
         StateDetail: {
             initial: boolean;
             key: string;
             label: string;
             phase: string;
-            steps: components["schemas"]["StateStep"][] | null;
+            steps: components["schemas"]["StateStep"][];
         };
         StateStep: {
             label: string;
             /** @description fields that a record needs for it */
-            required: string[] | null;
+            required: string[];
             to: string;
         };
         Status: {
@@ -8480,8 +8498,8 @@ export interface components {
             /** @description the site was begun anew without this node, which decides nothing any more */
             leftBehind?: boolean;
             /** @description what happened to this device's data that its person should know at once */
-            notices?: components["schemas"]["Check"][] | null;
-            peers: components["schemas"]["Peer"][] | null;
+            notices?: components["schemas"]["Check"][];
+            peers: components["schemas"]["Peer"][];
             /** @description records by kind */
             records: {
                 [key: string]: number;
@@ -8491,7 +8509,7 @@ export interface components {
             shutOut?: boolean;
             /** Format: date-time */
             since: string | null;
-            spaces: components["schemas"]["SpaceStatus"][] | null;
+            spaces: components["schemas"]["SpaceStatus"][];
             /** @enum {string} */
             state: "up_to_date" | "sharing" | "waiting" | "cut_off" | "paused";
             /**
@@ -8503,17 +8521,17 @@ export interface components {
         StatusBoard: {
             /** Format: date-time */
             at: string;
-            coming: components["schemas"]["OutageView"][] | null;
-            current: components["schemas"]["OutageView"][] | null;
+            coming: components["schemas"]["OutageView"][];
+            current: components["schemas"]["OutageView"][];
             /**
              * Format: int64
              * @description how far availability and the past go back
              */
             days: number;
             /** @description the newest first */
-            past: components["schemas"]["OutageView"][] | null;
+            past: components["schemas"]["OutageView"][];
             /** @description live ones and all that an outage concerns; what does not work first */
-            services: components["schemas"]["ServiceStatus"][] | null;
+            services: components["schemas"]["ServiceStatus"][];
             /** @description to read out or to paste */
             text: string;
             /** @description the time zone of the times in the text */
@@ -8530,18 +8548,18 @@ export interface components {
             frees?: components["schemas"]["Freed"];
             label: string;
             /** @description fields that may be filled with the step */
-            offered?: components["schemas"]["FormField"][] | null;
+            offered?: components["schemas"]["FormField"][];
             /** @description the phase of the state that it leads to */
             phase?: string;
             reason?: string;
-            required: components["schemas"]["FormField"][] | null;
+            required: components["schemas"]["FormField"][];
             /**
              * Format: int64
              * @description of the record that are still to be done, where the step ends the work: ask before it is taken
              */
             tasks?: number;
             /** @description the states between, by their labels, where it takes more than one step */
-            through?: string[] | null;
+            through?: string[];
             to: string;
         };
         Stocktake: {
@@ -8562,14 +8580,14 @@ export interface components {
             /** @description seen, although they are retired or disposed of */
             retired: components["schemas"]["CountedAssets"];
             /** @description of this week at this place, the first to begin first */
-            rounds: components["schemas"]["RoundView"][] | null;
-            unknown: components["schemas"]["UnknownCode"][] | null;
+            rounds: components["schemas"]["RoundView"][];
+            unknown: components["schemas"]["UnknownCode"][];
         };
         StocktakeList: {
-            stocktakes: components["schemas"]["ListedStocktake"][] | null;
+            stocktakes: components["schemas"]["ListedStocktake"][];
         };
         SupplyList: {
-            supplies: components["schemas"]["SupplyView"][] | null;
+            supplies: components["schemas"]["SupplyView"][];
         };
         SupplyView: {
             /** @description of an asset: the name of its class's picture, such as laptop */
@@ -8620,14 +8638,14 @@ export interface components {
             /** @description the site was begun anew without this node, which decides nothing any more */
             leftBehind?: boolean;
             /** @description what happened to this device's data that its person should know at once */
-            notices?: components["schemas"]["Check"][] | null;
-            peers: components["schemas"]["Peer"][] | null;
+            notices?: components["schemas"]["Check"][];
+            peers: components["schemas"]["Peer"][];
             sentence: string;
             /** @description an administrator shut this device out: nobody shares with it any more */
             shutOut?: boolean;
             /** Format: date-time */
             since: string | null;
-            spaces: components["schemas"]["SpaceStatus"][] | null;
+            spaces: components["schemas"]["SpaceStatus"][];
             /** @enum {string} */
             state: "up_to_date" | "sharing" | "waiting" | "cut_off" | "paused";
             /**
@@ -8644,11 +8662,11 @@ export interface components {
             expectedAssignee: string | null;
         };
         TaskList: {
-            tasks: components["schemas"]["TaskView"][] | null;
+            tasks: components["schemas"]["TaskView"][];
         };
         TaskView: {
             /** @description the titles of the tasks that have to be done before it and are not */
-            after: string[] | null;
+            after: string[];
             assignee: components["schemas"]["Ref"] | null;
             /** @description the record may not go on without it; see the life cycle of its kind */
             compulsory: boolean;
@@ -8687,7 +8705,7 @@ export interface components {
         };
         TermsView: {
             /** @description the contracts that renewed each other, the first one first, this one among them */
-            chain: components["schemas"]["LinkedView"][] | null;
+            chain: components["schemas"]["LinkedView"][];
             currency: string;
             /**
              * Format: int64
@@ -8712,8 +8730,8 @@ export interface components {
             yearly: number;
         };
         TicketForm: {
-            fields: components["schemas"]["FormField"][] | null;
-            templates: components["schemas"]["FormTemplate"][] | null;
+            fields: components["schemas"]["FormField"][];
+            templates: components["schemas"]["FormTemplate"][];
         };
         TicketView: {
             /** @description who has to agree, and how it stands */
@@ -8721,17 +8739,17 @@ export interface components {
             archived: boolean;
             /** Format: date-time */
             changedAt: string;
-            clocks: components["schemas"]["Clock"][] | null;
-            conversation: components["schemas"]["ConversationEntry"][] | null;
+            clocks: components["schemas"]["Clock"][];
+            conversation: components["schemas"]["ConversationEntry"][];
             /** Format: date-time */
             createdAt: string;
             createdBy: components["schemas"]["Ref"] | null;
-            duplicateOf: components["schemas"]["Ref"][] | null;
-            fields: components["schemas"]["FieldView"][] | null;
+            duplicateOf: components["schemas"]["Ref"][];
+            fields: components["schemas"]["FieldView"][];
             id: string;
             kind: string;
             /** @description the tickets that stand in this one */
-            merged?: components["schemas"]["MergedTicket"][] | null;
+            merged?: components["schemas"]["MergedTicket"][];
             /** @description the ticket that this one stands in, being the same matter */
             mergedInto?: components["schemas"]["LinkedView"];
             /** @description the site that the ticket came from */
@@ -8740,9 +8758,9 @@ export interface components {
             movedTo?: components["schemas"]["Whereabouts"];
             /** @description it holds what only a newer Holdfast shows; that is kept, and shared unchanged */
             newer?: boolean;
-            next: components["schemas"]["Step"][] | null;
+            next: components["schemas"]["Step"][];
             number: string | null;
-            parked: components["schemas"]["Parked"][] | null;
+            parked: components["schemas"]["Parked"][];
             /**
              * Format: int64
              * @description changes to this record that are not yet agreed
@@ -8753,7 +8771,7 @@ export interface components {
             /** @description what a decision on this record judges, as it is shown here: hand it back with the step */
             sight?: string;
             /** @description what was changed since somebody approved or rejected it */
-            sinceDecided?: components["schemas"]["DifferenceView"][] | null;
+            sinceDecided?: components["schemas"]["DifferenceView"][];
             site: string;
             space: string;
             status: components["schemas"]["StatusView"];
@@ -8762,7 +8780,7 @@ export interface components {
         Tile: {
             by?: string;
             figure: string;
-            where?: string[] | null;
+            where?: string[];
         };
         TimelineLine: {
             answer: string;
@@ -8798,7 +8816,7 @@ export interface components {
         };
         Traffic: {
             /** @description the last 20 each way */
-            lines: components["schemas"]["TrafficLine"][] | null;
+            lines: components["schemas"]["TrafficLine"][];
         };
         TrafficLine: {
             about?: components["schemas"]["Ref"];
@@ -8871,7 +8889,7 @@ export interface components {
         };
         UntidyList: {
             /** @description the first of them */
-            found: components["schemas"]["Untidy"][] | null;
+            found: components["schemas"]["Untidy"][];
             /** Format: int64 */
             total: number;
         };
@@ -8904,14 +8922,14 @@ export interface components {
         };
         ValueList: {
             /** @description the most valuable first, at most 500; the table that can be saved has all */
-            assets: components["schemas"]["ValueLine"][] | null;
+            assets: components["schemas"]["ValueLine"][];
             /**
              * Format: int64
              * @description the calendar year in which it begins, by which it is asked for
              */
             begins: number;
             /** @description those of the highest value first */
-            classes: components["schemas"]["ValueSum"][] | null;
+            classes: components["schemas"]["ValueSum"][];
             currency: string;
             first: string;
             last: string;
@@ -8941,7 +8959,7 @@ export interface components {
              */
             gain?: number;
             /** @description fields without which nothing can be reckoned; empty: all are there */
-            lacking: string[] | null;
+            lacking: string[];
             /** @description when it was sold or disposed of */
             left?: string;
             /**
@@ -8958,7 +8976,7 @@ export interface components {
              * @description today, or when it left
              */
             value: number;
-            years: components["schemas"]["BookYear"][] | null;
+            years: components["schemas"]["BookYear"][];
         };
         VersionInputBody: {
             commit: string;
@@ -8975,7 +8993,7 @@ export interface components {
             /** @description one of the times is before one that it follows */
             misordered?: boolean;
             /** @description such as 2 × Toner 26X */
-            parts: string[] | null;
+            parts: string[];
             /** @description something of it waits to be shared */
             pending: boolean;
             /** Format: date-time */
@@ -9014,7 +9032,7 @@ export interface components {
             vote?: "yes" | "no";
         };
         Waiting: {
-            edits: components["schemas"]["WaitingEdit"][] | null;
+            edits: components["schemas"]["WaitingEdit"][];
             /** Format: int64 */
             total: number;
         };
@@ -9023,7 +9041,7 @@ export interface components {
             /** Format: date-time */
             changedAt: string;
             /** @description those that nobody has answered */
-            remarks: components["schemas"]["RemarkView"][] | null;
+            remarks: components["schemas"]["RemarkView"][];
             /**
              * Format: date-time
              * @description since when its review is due
@@ -9031,7 +9049,7 @@ export interface components {
             reviewOn?: string;
         };
         WaitingArticles: {
-            articles: components["schemas"]["WaitingArticle"][] | null;
+            articles: components["schemas"]["WaitingArticle"][];
         };
         WaitingEdit: {
             action: string;
@@ -9043,12 +9061,12 @@ export interface components {
             device: string;
             edit: string;
             /** @description records that it changes and that nobody who is heard of here makes: it waits for them, and what its device did afterwards waits behind it. See give-up-changes */
-            lacks: string[] | null;
+            lacks: string[];
             /** @description made by a newer Holdfast; it is kept, and takes effect after an update */
             newer: boolean;
             record: components["schemas"]["Ref"];
             /** @description what was typed */
-            texts: components["schemas"]["TypedText"][] | null;
+            texts: components["schemas"]["TypedText"][];
         };
         Whereabouts: {
             code: string;
@@ -9073,7 +9091,7 @@ export interface components {
         };
         WorkaroundInputBody: {
             /** @description ids: only their callers are told; those of all open incidents when left out */
-            incidents?: string[] | null;
+            incidents?: string[];
             /** @description what to say; the problem's workaround when left out */
             text?: string;
         };
@@ -9081,7 +9099,7 @@ export interface components {
             /** @description the workaround as they read it, sanitised; empty while nobody has written it down */
             html: string;
             /** @description those who have not been told yet */
-            to: components["schemas"]["WorkaroundGoes"][] | null;
+            to: components["schemas"]["WorkaroundGoes"][];
             /**
              * Format: int64
              * @description how many have been told the very same
@@ -9228,23 +9246,23 @@ export interface operations {
             query?: {
                 /** @description tickets: open, all, mine, team, overdue, unassigned, pending, conflicts */
                 view?: string;
-                kind?: string[] | null;
-                status?: string[] | null;
-                stage?: string[] | null;
-                priority?: string[] | null;
-                team?: string[] | null;
-                assignee?: string[] | null;
-                caller?: string[] | null;
-                owner?: string[] | null;
-                site?: string[] | null;
-                category?: string[] | null;
-                tag?: string[] | null;
-                service?: string[] | null;
-                role?: string[] | null;
+                kind?: string[];
+                status?: string[];
+                stage?: string[];
+                priority?: string[];
+                team?: string[];
+                assignee?: string[];
+                caller?: string[];
+                owner?: string[];
+                site?: string[];
+                category?: string[];
+                tag?: string[];
+                service?: string[];
+                role?: string[];
                 /** @description people: yes, no, or - where nobody said */
-                active?: string[] | null;
-                mark?: string[] | null;
-                phase?: string[] | null;
+                active?: string[];
+                mark?: string[];
+                phase?: string[];
                 /** @description only what a search for this finds */
                 q?: string;
                 /** @description the id of an import: only what it brought, or found here already, as long as the program runs */
@@ -9413,10 +9431,10 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description ids of assets; all of a list when left out */
-                record?: string[] | null;
+                record?: string[];
                 view?: string;
                 /** @description as for a list of records */
-                filter?: string[] | null;
+                filter?: string[];
                 q?: string;
                 /** @description the maker's number of the sheet */
                 sheet?: "L4731" | "L7159" | "L7160" | "3475";
@@ -9427,7 +9445,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
             };
             header?: never;
             path?: never;
@@ -9525,9 +9543,9 @@ export interface operations {
             query?: {
                 format?: "csv" | "xlsx";
                 /** @description what stands above the columns, in their order; the program's own words when left out */
-                headings?: string[] | null;
+                headings?: string[];
                 /** @description what stands in place of the program's own words, such as Contract=Vertrag */
-                words?: string[] | null;
+                words?: string[];
             };
             header?: never;
             path?: never;
@@ -9664,7 +9682,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
             };
             header?: never;
             path: {
@@ -9702,7 +9720,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
             };
             header?: never;
             path: {
@@ -9736,11 +9754,11 @@ export interface operations {
         parameters: {
             query: {
                 /** @description several only where they share a list, as incident and request do */
-                kind: string[] | null;
+                kind: string[];
                 /** @description open, all, mine, team, overdue, unassigned, pending, conflicts */
                 view?: string;
                 /** @description field:value, where the value is its key or what people call it; me is whoever works here, - is nothing. Of a date a span: due:2026-12-01..2026-12-31, due:..today, createdAt:today-7..today. import:ID for what an import brought, as long as the program runs. Several of one field: any of them; several fields: all of them */
-                filter?: string[] | null;
+                filter?: string[];
                 /** @description leaves out filters that mean nothing any more, instead of refusing them */
                 loose?: boolean;
                 /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
@@ -9787,7 +9805,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
                 /** @description the day at whose end they are looked at */
                 on?: string;
             };
@@ -10110,11 +10128,11 @@ export interface operations {
         parameters: {
             query: {
                 /** @description several only where they share a list, as incident and request do */
-                kind: string[] | null;
+                kind: string[];
                 /** @description open, all, mine, team, overdue, unassigned, pending, conflicts */
                 view?: string;
                 /** @description field:value, where the value is its key or what people call it; me is whoever works here, - is nothing. Of a date a span: due:2026-12-01..2026-12-31, due:..today, createdAt:today-7..today. import:ID for what an import brought, as long as the program runs. Several of one field: any of them; several fields: all of them */
-                filter?: string[] | null;
+                filter?: string[];
                 /** @description leaves out filters that mean nothing any more, instead of refusing them */
                 loose?: boolean;
                 /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
@@ -10383,7 +10401,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
             };
             header?: never;
             path: {
@@ -11340,7 +11358,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
             };
             header?: never;
             path: {
@@ -11471,7 +11489,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
             };
             header?: never;
             path?: never;
@@ -11569,7 +11587,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
                 /** @description a site's code; all when left out */
                 site?: string;
                 /** @description an emergency role's id; all when left out */
@@ -11609,7 +11627,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
                 /** @description a site's code; all when left out */
                 site?: string;
                 /** @description an emergency role's id; all when left out */
@@ -11678,7 +11696,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
                 days?: number;
             };
             header?: never;
@@ -11715,7 +11733,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
                 days?: number;
             };
             header?: never;
@@ -11752,7 +11770,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
             };
             header?: never;
             path?: never;
@@ -11922,7 +11940,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
                 /** @description the id of a record: only those that it names */
                 of?: string;
             };
@@ -11960,7 +11978,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
             };
             header?: never;
             path: {
@@ -11998,7 +12016,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
             };
             header?: never;
             path: {
@@ -12281,9 +12299,9 @@ export interface operations {
             query?: {
                 format?: "csv" | "xlsx";
                 /** @description what stands above the columns, in their order; the program's own words when left out */
-                headings?: string[] | null;
+                headings?: string[];
                 /** @description what stands in place of the program's own words, such as Contract=Vertrag */
-                words?: string[] | null;
+                words?: string[];
             };
             header?: never;
             path?: never;
@@ -12772,7 +12790,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
             };
             header?: never;
             path?: never;
@@ -12808,7 +12826,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
             };
             header?: never;
             path: {
@@ -12973,7 +12991,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the kinds of the records that are meant */
-                kind?: string[] | null;
+                kind?: string[];
             };
             header?: never;
             path?: never;
@@ -13545,7 +13563,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
             };
             header?: never;
             path?: never;
@@ -13675,23 +13693,23 @@ export interface operations {
             query?: {
                 /** @description tickets: open, all, mine, team, overdue, unassigned, pending, conflicts */
                 view?: string;
-                kind?: string[] | null;
-                status?: string[] | null;
-                stage?: string[] | null;
-                priority?: string[] | null;
-                team?: string[] | null;
-                assignee?: string[] | null;
-                caller?: string[] | null;
-                owner?: string[] | null;
-                site?: string[] | null;
-                category?: string[] | null;
-                tag?: string[] | null;
-                service?: string[] | null;
-                role?: string[] | null;
+                kind?: string[];
+                status?: string[];
+                stage?: string[];
+                priority?: string[];
+                team?: string[];
+                assignee?: string[];
+                caller?: string[];
+                owner?: string[];
+                site?: string[];
+                category?: string[];
+                tag?: string[];
+                service?: string[];
+                role?: string[];
                 /** @description people: yes, no, or - where nobody said */
-                active?: string[] | null;
-                mark?: string[] | null;
-                phase?: string[] | null;
+                active?: string[];
+                mark?: string[];
+                phase?: string[];
                 /** @description only what a search for this finds */
                 q?: string;
                 /** @description the id of an import: only what it brought, or found here already, as long as the program runs */
@@ -13769,11 +13787,11 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
                 /** @description the id of their record, where they have one */
                 person?: string;
                 /** @description further spellings, former names, numbers */
-                also?: string[] | null;
+                also?: string[];
             };
             header?: never;
             path?: never;
@@ -13809,11 +13827,11 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
                 /** @description the id of their record, where they have one */
                 person?: string;
                 /** @description further spellings, former names, numbers */
-                also?: string[] | null;
+                also?: string[];
             };
             header?: never;
             path?: never;
@@ -14103,7 +14121,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
             };
             header?: never;
             path?: never;
@@ -14422,11 +14440,11 @@ export interface operations {
         parameters: {
             query: {
                 /** @description several only where they share a list, as incident and request do */
-                kind: string[] | null;
+                kind: string[];
                 /** @description open, all, mine, team, overdue, unassigned, pending, conflicts */
                 view?: string;
                 /** @description field:value, where the value is its key or what people call it; me is whoever works here, - is nothing. Of a date a span: due:2026-12-01..2026-12-31, due:..today, createdAt:today-7..today. import:ID for what an import brought, as long as the program runs. Several of one field: any of them; several fields: all of them */
-                filter?: string[] | null;
+                filter?: string[];
                 /** @description leaves out filters that mean nothing any more, instead of refusing them */
                 loose?: boolean;
                 /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
@@ -14434,7 +14452,7 @@ export interface operations {
                 /** @description only what a search for this finds */
                 q?: string;
                 /** @description whose values are given; - for none. All when this is left out */
-                fields?: string[] | null;
+                fields?: string[];
                 /** @description a field with one value: records with the same one stand together, and are sorted among themselves */
                 group?: string;
                 /** @description a field, with - before it for descending */
@@ -14541,11 +14559,11 @@ export interface operations {
         parameters: {
             query: {
                 /** @description several only where they share a list, as incident and request do */
-                kind: string[] | null;
+                kind: string[];
                 /** @description open, all, mine, team, overdue, unassigned, pending, conflicts */
                 view?: string;
                 /** @description field:value, where the value is its key or what people call it; me is whoever works here, - is nothing. Of a date a span: due:2026-12-01..2026-12-31, due:..today, createdAt:today-7..today. import:ID for what an import brought, as long as the program runs. Several of one field: any of them; several fields: all of them */
-                filter?: string[] | null;
+                filter?: string[];
                 /** @description leaves out filters that mean nothing any more, instead of refusing them */
                 loose?: boolean;
                 /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
@@ -14558,13 +14576,13 @@ export interface operations {
                 /** @description pdf: of the dates, and of what the document says itself */
                 language?: "en" | "de";
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
                 /** @description a field, with - before it for descending */
                 sort?: string;
                 /** @description fields in the order of the table; also createdAt, changedAt, due, kind and site. Everything that a table can hold when this is left out */
-                columns?: string[] | null;
+                columns?: string[];
                 /** @description what stands above the columns, in their order; what the program calls them when left out */
-                headings?: string[] | null;
+                headings?: string[];
             };
             header?: never;
             path?: never;
@@ -14902,7 +14920,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
             };
             header?: never;
             path: {
@@ -14975,7 +14993,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
             };
             header?: never;
             path: {
@@ -15044,7 +15062,7 @@ export interface operations {
                 /** @description how many steps away */
                 depth?: number;
                 /** @description only records of these kinds, such as service; the edges are left out then */
-                kind?: string[] | null;
+                kind?: string[];
                 /** @description how many records are given; all are counted */
                 limit?: number;
             };
@@ -15185,7 +15203,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
                 /** @description with internal notes, for colleagues */
                 notes?: boolean;
             };
@@ -15295,7 +15313,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
                 /** @description with internal notes, for colleagues */
                 notes?: boolean;
             };
@@ -15464,9 +15482,9 @@ export interface operations {
             query?: {
                 format?: "csv" | "xlsx";
                 /** @description what stands above the columns, in their order; the program's own words when left out */
-                headings?: string[] | null;
+                headings?: string[];
                 /** @description what stands in place of the program's own words, such as Contract=Vertrag */
-                words?: string[] | null;
+                words?: string[];
             };
             header?: never;
             path: {
@@ -15597,7 +15615,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
                 /** @description with internal notes, for colleagues */
                 notes?: boolean;
             };
@@ -15738,7 +15756,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
             };
             header?: never;
             path?: never;
@@ -15774,7 +15792,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
                 /** @description such as 30d or last_month, see /reports; left out: all */
                 period?: string;
                 /** @description included: 2026-03-01, today-7, or RFC 3339 */
@@ -15784,7 +15802,7 @@ export interface operations {
                 /** @description a field, or day, week, month, quarter, year, or time for whichever fits */
                 by?: string;
                 /** @description FIELD=VALUE. Several of one field: any of them */
-                where?: string[] | null;
+                where?: string[];
                 /** @description of times; left out: median */
                 statistic?: "median" | "mean" | "p90";
                 /** @description adds the definition and the records */
@@ -15833,7 +15851,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
                 /** @description such as 30d or last_month, see /reports; left out: all */
                 period?: string;
                 /** @description included: 2026-03-01, today-7, or RFC 3339 */
@@ -15843,7 +15861,7 @@ export interface operations {
                 /** @description a field, or day, week, month, quarter, year, or time for whichever fits */
                 by?: string;
                 /** @description FIELD=VALUE. Several of one field: any of them */
-                where?: string[] | null;
+                where?: string[];
                 /** @description of times; left out: median */
                 statistic?: "median" | "mean" | "p90";
             };
@@ -15884,7 +15902,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
             };
             header?: never;
             path: {
@@ -15922,7 +15940,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
             };
             header?: never;
             path: {
@@ -15964,7 +15982,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
             };
             header?: never;
             path?: never;
@@ -16000,7 +16018,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
             };
             header?: never;
             path?: never;
@@ -16036,7 +16054,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
             };
             header?: never;
             path: {
@@ -16103,7 +16121,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
                 /** @description of the runbook's file, such as runbooks/restore.md */
                 path: string;
             };
@@ -16138,7 +16156,7 @@ export interface operations {
             query?: {
                 q?: string;
                 /** @description all but alerts when left out */
-                kind?: string[] | null;
+                kind?: string[];
                 limit?: number;
             };
             header?: never;
@@ -16172,23 +16190,23 @@ export interface operations {
             query?: {
                 /** @description tickets: open, all, mine, team, overdue, unassigned, pending, conflicts */
                 view?: string;
-                kind?: string[] | null;
-                status?: string[] | null;
-                stage?: string[] | null;
-                priority?: string[] | null;
-                team?: string[] | null;
-                assignee?: string[] | null;
-                caller?: string[] | null;
-                owner?: string[] | null;
-                site?: string[] | null;
-                category?: string[] | null;
-                tag?: string[] | null;
-                service?: string[] | null;
-                role?: string[] | null;
+                kind?: string[];
+                status?: string[];
+                stage?: string[];
+                priority?: string[];
+                team?: string[];
+                assignee?: string[];
+                caller?: string[];
+                owner?: string[];
+                site?: string[];
+                category?: string[];
+                tag?: string[];
+                service?: string[];
+                role?: string[];
                 /** @description people: yes, no, or - where nobody said */
-                active?: string[] | null;
-                mark?: string[] | null;
-                phase?: string[] | null;
+                active?: string[];
+                mark?: string[];
+                phase?: string[];
                 /** @description only what a search for this finds */
                 q?: string;
                 /** @description the id of an import: only what it brought, or found here already, as long as the program runs */
@@ -16455,23 +16473,23 @@ export interface operations {
             query?: {
                 /** @description tickets: open, all, mine, team, overdue, unassigned, pending, conflicts */
                 view?: string;
-                kind?: string[] | null;
-                status?: string[] | null;
-                stage?: string[] | null;
-                priority?: string[] | null;
-                team?: string[] | null;
-                assignee?: string[] | null;
-                caller?: string[] | null;
-                owner?: string[] | null;
-                site?: string[] | null;
-                category?: string[] | null;
-                tag?: string[] | null;
-                service?: string[] | null;
-                role?: string[] | null;
+                kind?: string[];
+                status?: string[];
+                stage?: string[];
+                priority?: string[];
+                team?: string[];
+                assignee?: string[];
+                caller?: string[];
+                owner?: string[];
+                site?: string[];
+                category?: string[];
+                tag?: string[];
+                service?: string[];
+                role?: string[];
                 /** @description people: yes, no, or - where nobody said */
-                active?: string[] | null;
-                mark?: string[] | null;
-                phase?: string[] | null;
+                active?: string[];
+                mark?: string[];
+                phase?: string[];
                 /** @description only what a search for this finds */
                 q?: string;
                 /** @description the id of an import: only what it brought, or found here already, as long as the program runs */
@@ -17458,7 +17476,7 @@ export interface operations {
                 /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
                 zone?: string;
                 /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
-                words?: string[] | null;
+                words?: string[];
             };
             header?: never;
             path?: never;
@@ -17526,23 +17544,23 @@ export interface operations {
             query?: {
                 /** @description tickets: open, all, mine, team, overdue, unassigned, pending, conflicts */
                 view?: string;
-                kind?: string[] | null;
-                status?: string[] | null;
-                stage?: string[] | null;
-                priority?: string[] | null;
-                team?: string[] | null;
-                assignee?: string[] | null;
-                caller?: string[] | null;
-                owner?: string[] | null;
-                site?: string[] | null;
-                category?: string[] | null;
-                tag?: string[] | null;
-                service?: string[] | null;
-                role?: string[] | null;
+                kind?: string[];
+                status?: string[];
+                stage?: string[];
+                priority?: string[];
+                team?: string[];
+                assignee?: string[];
+                caller?: string[];
+                owner?: string[];
+                site?: string[];
+                category?: string[];
+                tag?: string[];
+                service?: string[];
+                role?: string[];
                 /** @description people: yes, no, or - where nobody said */
-                active?: string[] | null;
-                mark?: string[] | null;
-                phase?: string[] | null;
+                active?: string[];
+                mark?: string[];
+                phase?: string[];
                 /** @description only what a search for this finds */
                 q?: string;
                 /** @description the id of an import: only what it brought, or found here already, as long as the program runs */
@@ -17617,23 +17635,23 @@ export interface operations {
             query?: {
                 /** @description tickets: open, all, mine, team, overdue, unassigned, pending, conflicts */
                 view?: string;
-                kind?: string[] | null;
-                status?: string[] | null;
-                stage?: string[] | null;
-                priority?: string[] | null;
-                team?: string[] | null;
-                assignee?: string[] | null;
-                caller?: string[] | null;
-                owner?: string[] | null;
-                site?: string[] | null;
-                category?: string[] | null;
-                tag?: string[] | null;
-                service?: string[] | null;
-                role?: string[] | null;
+                kind?: string[];
+                status?: string[];
+                stage?: string[];
+                priority?: string[];
+                team?: string[];
+                assignee?: string[];
+                caller?: string[];
+                owner?: string[];
+                site?: string[];
+                category?: string[];
+                tag?: string[];
+                service?: string[];
+                role?: string[];
                 /** @description people: yes, no, or - where nobody said */
-                active?: string[] | null;
-                mark?: string[] | null;
-                phase?: string[] | null;
+                active?: string[];
+                mark?: string[];
+                phase?: string[];
                 /** @description only what a search for this finds */
                 q?: string;
                 /** @description the id of an import: only what it brought, or found here already, as long as the program runs */
