@@ -121,7 +121,7 @@ export default tseslint.config(
     rules: { 'no-restricted-globals': ['error', ...outside], 'no-restricted-properties': 'off' },
   },
   {
-    files: ['**/*.test.{ts,tsx}', 'test/**', 'e2e/**'],
+    files: ['**/*.test.{ts,tsx}', 'test/**', 'e2e/**', 'dev/**'],
     languageOptions: { globals: { ...globals.node } },
     rules: { 'no-restricted-globals': 'off', 'no-restricted-properties': 'off', 'react-hooks/rules-of-hooks': 'off' },
   },

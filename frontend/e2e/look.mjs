@@ -1,8 +1,9 @@
 import { mkdir } from 'node:fs/promises';
 import { chromium } from 'playwright-core';
 
-// Takes pictures of screens, for people to look at: node e2e/look.mjs <base address> <folder> <path>[,<path>…] [light|dark] [1280x800] [en|de]
-// A path may have what the mock server is to pretend before it (parked:/sync), and keys and clicks behind it (/sync#click:Devices).
+// Takes screenshots of the interface that `npm run dev` serves:
+//   node e2e/look.mjs <base address> <folder> <path>[,<path>…] [light|dark] [1280x800] [en|de]
+// Steps may follow a path, each after a #: a key (Enter), a button (click:Devices) or typed text (text:printer).
 const [base, folder, paths, scheme = 'light', size = '1280x800', language = 'en'] = process.argv.slice(2);
 const [width, height] = size.split('x').map(Number);
 await mkdir(folder, { recursive: true });
@@ -26,21 +27,19 @@ page.on('console', (message) => {
 });
 page.on('pageerror', (error) => process.stdout.write(`page error: ${error.message}\n`));
 for (const entry of paths.split(',')) {
-  const [place, ...keys] = entry.split('#');
-  const [, pretended, path] = /^(?:(\w+):)?(.*)$/.exec(place);
-  if (pretended !== undefined) await fetch(`${base}/api/v1/mock/${pretended}`, { method: 'POST' });
+  const [path, ...steps] = entry.split('#');
   await page.goto(base + path);
   await page.waitForLoadState('load');
   await page.waitForFunction(() => document.querySelector('h1') !== null);
   await page.waitForTimeout(400);
-  for (const key of keys) {
-    if (key.startsWith('click:'))
+  for (const step of steps) {
+    if (step.startsWith('click:'))
       await page
-        .getByRole('button', { name: key.slice(6) })
+        .getByRole('button', { name: step.slice(6) })
         .first()
         .click();
-    else if (key.startsWith('text:')) await page.keyboard.type(key.slice(5));
-    else await page.keyboard.press(key);
+    else if (step.startsWith('text:')) await page.keyboard.type(step.slice(5));
+    else await page.keyboard.press(step);
     await page.waitForTimeout(250);
   }
   const name = `${
