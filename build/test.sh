@@ -107,7 +107,7 @@ plodding="$plodding|AnySpoiltLine|FuzzLoad|InEveryOrder|SeveralPublicationsThatW
 plodding="$plodding|EncryptedFolderSaysNothing|PassphraseWrong|PublicationsThatMeet|ListThatHoldfastWrote|EveryConflictIsShown|StraightFromTheLog"
 plodding="$plodding|APersonIsFound|EveryIndicatorTurns"
 # Packages whose own tests do one thing after the other. What they do at once with others, the program's tests show.
-orderly='/(backend/exchange|backend/transcript|sync/sim)$'
+orderly='/(backend/exchange|backend/format/textextract|sync/sim)$'
 
 # With their small heaps, tests and compiler would spend a sixth of their time collecting garbage. The stage vet looks at all of it.
 go_test() { TMPDIR=$(quick_folder) GOGC=300 go test -vet=off -count=1 -timeout 24m "$@"; }

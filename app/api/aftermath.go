@@ -9,15 +9,15 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/change"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
-	"holdfast/backend/impact"
-	"holdfast/backend/link"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/impact"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/ticket"
 )
 
 // Aftermath is what followed a change.

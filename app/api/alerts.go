@@ -6,11 +6,11 @@ import (
 	"net/http"
 	"time"
 
-	"holdfast/backend/alert"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/monitoring/alert"
+	"holdfast/backend/itsm/ticket"
 
 	"github.com/danielgtaylor/huma/v2"
 )

@@ -6,8 +6,8 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/bia"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/continuity/bia"
 )
 
 // Analysis is what follows from an impact analysis and the impact graph.

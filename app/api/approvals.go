@@ -9,17 +9,17 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/approval"
-	"holdfast/backend/change"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/link"
-	"holdfast/backend/policy"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/service/approval"
 )
 
 // ApprovalView is how it stands with a record that people decide on.

@@ -15,10 +15,10 @@ import (
 	"github.com/danielgtaylor/huma/v2/adapters/humago"
 
 	"holdfast/app/prefs"
-	"holdfast/backend/attachment"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/enclosure"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/entryfile"
+	"holdfast/backend/engine/record"
 )
 
 // Files are the attached files of this device.
@@ -169,7 +169,7 @@ func (v *Services) attachments(state *record.State) Attachments {
 	for _, edit := range v.Store.PendingOf(state.ID) {
 		tentative[edit.ID] = true
 	}
-	view, entries := Attachments{Attachments: []Attachment{}}, enclosure.Of(state)
+	view, entries := Attachments{Attachments: []Attachment{}}, entryfile.Of(state)
 	for _, f := range attachment.Of(state) {
 		standing := v.Files.Standing(f.Blob)
 		view.Attachments = append(view.Attachments, Attachment{

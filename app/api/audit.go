@@ -10,7 +10,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/audit"
+	"holdfast/backend/engine/audit"
 )
 
 // Audit gives what an auditor verifies without any device of the cluster.

@@ -11,13 +11,13 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 	"github.com/google/uuid"
 
-	"holdfast/backend/approval"
-	"holdfast/backend/attachment"
-	"holdfast/backend/audit"
-	"holdfast/backend/governance"
-	"holdfast/backend/record"
-	"holdfast/backend/task"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/audit"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/governance"
+	"holdfast/backend/service/approval"
+	"holdfast/backend/service/task"
 )
 
 // binding gathers the sheets of a dossier. What fails on the way is told at the end.

@@ -5,13 +5,13 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/backend/figure"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/service/metrics"
 )
 
 // availabilityNotes names the services of a report whose availability covers only the end of the period, grouped by their first day.
-func (k *reckoning) availabilityNotes(facts *figure.Facts) (notes []string) {
-	if k.q.Of != figure.Up || k.report.From.IsZero() {
+func (k *reckoning) availabilityNotes(facts *metrics.Facts) (notes []string) {
+	if k.q.Of != metrics.Up || k.report.From.IsZero() {
 		return nil
 	}
 	names, seen := map[int64][]string{}, map[record.ID]bool{}
@@ -22,7 +22,7 @@ func (k *reckoning) availabilityNotes(facts *figure.Facts) (notes []string) {
 		seen[trace.ID] = true
 	}
 	for _, since := range slices.Sorted(maps.Keys(names)) {
-		covered := k.reader.period(figure.Period{From: time.Unix(since, 0), To: k.q.To})
+		covered := k.reader.period(metrics.Period{From: time.Unix(since, 0), To: k.q.To})
 		slices.Sort(names[since])
 		notes = append(notes, k.reader.sayf("Covers only %s for %s: there is no earlier data.", covered, enumerated(names[since])))
 	}

@@ -10,12 +10,12 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/contract"
-	"holdfast/backend/figure"
-	"holdfast/backend/finance"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/relation"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/catalog/customer"
+	"holdfast/backend/itsm/contract"
+	"holdfast/backend/itsm/finance"
+	"holdfast/backend/service/metrics"
 )
 
 // BillingHistory lists the effective-dated prices and shares of a record.
@@ -78,17 +78,17 @@ func (r *reading) versionText(kind string, input finance.Input, v finance.Versio
 			parts = append(parts, joinFilled(" ", amount, cmp.Or(v.Text(finance.FieldCurrency), books.Currency)))
 		case contract.FieldPeriod, finance.FieldSplit:
 			parts = append(parts, reader.say(r.label(kind, field, v.Text(field))))
-		case finance.FieldLinkedServices, relation.FieldServices:
+		case finance.FieldLinkedServices, customer.FieldServices:
 			var names []string
 			for _, id := range v.Refs(field) {
 				names = append(names, r.ref(id).name())
 			}
 			parts = append(parts, joinFilled(", ", names...))
-		case people.FieldMembers:
+		case identity.FieldMembers:
 			parts = append(parts, reader.fact("Members", strconv.Itoa(len(v.Texts(field)))))
-		case relation.FieldContacts:
+		case customer.FieldContacts:
 			parts = append(parts, reader.fact("Contacts", strconv.Itoa(len(v.Texts(field)))))
-		case relation.FieldGroups:
+		case customer.FieldGroups:
 			parts = append(parts, joinFilled(", ", v.Texts(field)...))
 		}
 	}
@@ -99,7 +99,7 @@ func (r *reading) versionText(kind string, input finance.Input, v finance.Versio
 }
 
 // archivedAmong returns the archived records that the facts mark with a happening. No list holds them, but past months depend on them.
-func (r *reading) archivedAmong(kept *figure.Facts, marked figure.Happening) (states []*record.State) {
+func (r *reading) archivedAmong(kept *metrics.Facts, marked metrics.Happening) (states []*record.State) {
 	for i := range kept.Packed {
 		if f := &kept.Packed[i]; f.Tells&(1<<marked) != 0 && r.shelf.One(f.ID) != nil {
 			states = append(states, r.shelf.One(f.ID))

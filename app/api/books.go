@@ -9,9 +9,9 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/core/clock"
-	"holdfast/backend/exchange/tabular"
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/format/tabular"
+	"holdfast/backend/service/sla"
 )
 
 // Books say how the organisation reckons the value of what it owns.

@@ -7,9 +7,9 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/figure"
-	"holdfast/backend/finance"
-	"holdfast/backend/sla"
+	"holdfast/backend/itsm/finance"
+	"holdfast/backend/service/metrics"
+	"holdfast/backend/service/sla"
 )
 
 // BudgetList holds budgets against what was spent.
@@ -47,13 +47,13 @@ func (r *reading) budgetList(ctx context.Context, in *budgetsInput, reader speec
 	}
 	slices.SortStableFunc(budgets, func(a, b finance.Budget) int { return a.From.DaysUntil(b.From) })
 	last := slices.MinFunc(budgets, func(a, b finance.Budget) int { return a.End().DaysUntil(b.End()) })
-	if err := r.Tally.With(ctx, func(kept *figure.Facts) { r.archived = r.archivedAmong(kept, figure.InputArchived) }); err != nil {
+	if err := r.Tally.With(ctx, func(kept *metrics.Facts) { r.archived = r.archivedAmong(kept, metrics.InputArchived) }); err != nil {
 		return list, err
 	}
 	var ledger []finance.Entry
 	ledger, list.Notes = r.ledger(budgets[len(budgets)-1].From, last.End(), reader)
 	for _, b := range budgets {
-		period := reader.period(figure.Period{From: b.From.Midnight(reader.zone), To: b.End().Midnight(reader.zone)})
+		period := reader.period(metrics.Period{From: b.From.Midnight(reader.zone), To: b.End().Midnight(reader.zone)})
 		list.Budgets = append(list.Budgets, BudgetLine{*r.ref(b.ID), r.ref(b.Service), b.From.String(), b.End().String(), period, b.On(sla.DateOf(on), ledger)})
 	}
 	return list, nil

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"holdfast/backend/query"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/store"
 )
 
 // Care is what makes a cluster recoverable, and what about this device and its cluster needs a person.

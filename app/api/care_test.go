@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/backend/store"
+	"holdfast/backend/engine/store"
 )
 
 // bad gives the names of the checks that failed.

@@ -4,16 +4,16 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/backend/asset"
-	"holdfast/backend/catalog"
-	"holdfast/backend/change"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
-	"holdfast/backend/impact"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/impact"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/change"
 )
 
 // nearSteps is how far apart two assets may be in their relations for changes to them to get in each other's way.

@@ -4,9 +4,9 @@ import (
 	"sync"
 	"time"
 
-	"holdfast/backend/change"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/change"
 )
 
 // ChangeBrief is what somebody has to know of a change who decides on it in a list.

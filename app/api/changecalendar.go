@@ -11,10 +11,10 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/change"
-	"holdfast/backend/icalendar"
-	"holdfast/backend/query"
-	"holdfast/backend/sla"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/format/icalendar"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/service/sla"
 )
 
 // ChangeCalendarPath is where the calendar of changes is read, below Base.

@@ -7,13 +7,13 @@ import (
 	"sync"
 	"time"
 
-	"holdfast/backend/figure"
-	"holdfast/backend/finance"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/relation"
-	"holdfast/backend/sla"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/catalog/customer"
+	"holdfast/backend/itsm/finance"
+	"holdfast/backend/service/metrics"
+	"holdfast/backend/service/sla"
 )
 
 // bill is a service in a month.
@@ -23,7 +23,7 @@ type bill struct {
 }
 
 // charges splits each month's cost of each service among the customers that it had in that month.
-func (k *reckoning) charges(q *figure.Question, kept *figure.Facts) (facts []figure.Fact) {
+func (k *reckoning) charges(q *metrics.Question, kept *metrics.Facts) (facts []metrics.Fact) {
 	bills := map[bill]finance.Entry{}
 	for _, e := range k.entries(q) {
 		of := bill{keyOfRecord(e.Service), finance.FirstOfMonth(e.Day)}
@@ -45,9 +45,9 @@ func (k *reckoning) charges(q *figure.Question, kept *figure.Facts) (facts []fig
 			parts, customers = []int64{sum.Cost}, []record.ID{{}}
 		}
 		for i, cents := range parts {
-			fact := figure.Fact{ID: cmp.Or(sum.Service, sum.Of.ID)}
-			fact.Keys[figure.Service], fact.Keys[figure.Caller] = of.service, keyOfRecord(customers[i])
-			fact.Note(figure.Charged, sum.Day.Midnight(k.reader.zone), cents)
+			fact := metrics.Fact{ID: cmp.Or(sum.Service, sum.Of.ID)}
+			fact.Keys[metrics.Service], fact.Keys[metrics.Caller] = of.service, keyOfRecord(customers[i])
+			fact.Note(metrics.Charged, sum.Day.Midnight(k.reader.zone), cents)
 			facts = append(facts, fact)
 		}
 	}
@@ -66,18 +66,18 @@ type shares struct {
 
 // billingMonth is the customers of one month, by name, and their people.
 type billingMonth struct {
-	customers []relation.Membership
+	customers []customer.Membership
 	people    func() (customerOf map[string]string, heads map[string]int64)
 }
 
-func (k *reckoning) shares(kept *figure.Facts) *shares {
-	s := &shares{reckoning: k, customers: k.withArchived(relation.Customer), months: map[sla.Date]*billingMonth{}}
+func (k *reckoning) shares(kept *metrics.Facts) *shares {
+	s := &shares{reckoning: k, customers: k.withArchived(customer.Customer), months: map[sla.Date]*billingMonth{}}
 	s.timelines = map[record.ID]finance.Timeline{}
 	for _, customer := range s.customers {
 		s.timelines[customer.ID] = k.shelf.Timeline(customer, finance.CustomerShare, k.now)
 	}
 	s.persons = sync.OnceValue(func() []*record.State {
-		return append(k.shelf.All(people.Person, nil), k.archivedAmong(kept, figure.PersonArchived)...)
+		return append(k.shelf.All(identity.Person, nil), k.archivedAmong(kept, metrics.PersonArchived)...)
 	})
 	s.tickets = sync.OnceValue(func() map[bill]map[string]int64 { return s.countTickets(kept) })
 	return s
@@ -100,17 +100,17 @@ func (s *shares) in(month sla.Date) *billingMonth {
 	}
 	// People count as they were at the end of the month. A share that was backdated later counts those known when it was entered.
 	asOf := month.AddMonths(1).Midnight(s.reader.zone).Add(-time.Millisecond)
-	var members []relation.Membership
-	for _, customer := range s.customers {
-		if v, applies := s.timelines[customer.ID].InMonth(month); applies {
-			members = append(members, relation.Membership{
-				ID: customer.ID, Name: customer.Text(trait.FieldTitle), Services: v.Refs(relation.FieldServices),
-				Groups: v.Texts(relation.FieldGroups), People: append(v.Refs(people.FieldMembers), v.Refs(relation.FieldContacts)...),
+	var members []customer.Membership
+	for _, payer := range s.customers {
+		if v, applies := s.timelines[payer.ID].InMonth(month); applies {
+			members = append(members, customer.Membership{
+				ID: payer.ID, Name: payer.Text(trait.FieldTitle), Services: v.Refs(customer.FieldServices),
+				Groups: v.Texts(customer.FieldGroups), People: append(v.Refs(identity.FieldMembers), v.Refs(customer.FieldContacts)...),
 			})
 			asOf = slices.MaxFunc([]time.Time{asOf, v.Entered}, time.Time.Compare)
 		}
 	}
-	byName := func(a, b relation.Membership) int { return cmp.Compare(a.Name, b.Name) }
+	byName := func(a, b customer.Membership) int { return cmp.Compare(a.Name, b.Name) }
 	s.months[month] = &billingMonth{
 		customers: slices.SortedStableFunc(slices.Values(members), byName),
 		people:    sync.OnceValues(func() (map[string]string, map[string]int64) { return s.peopleOf(members, asOf) }),
@@ -118,18 +118,18 @@ func (s *shares) in(month sla.Date) *billingMonth {
 	return s.months[month]
 }
 
-func (s *shares) peopleOf(customers []relation.Membership, asOf time.Time) (customerOf map[string]string, heads map[string]int64) {
-	var persons []relation.Affiliation
+func (s *shares) peopleOf(customers []customer.Membership, asOf time.Time) (customerOf map[string]string, heads map[string]int64) {
+	var persons []customer.Affiliation
 	absent := map[string]bool{}
-	if slices.ContainsFunc(customers, func(one relation.Membership) bool { return len(one.Groups) > 0 }) {
+	if slices.ContainsFunc(customers, func(one customer.Membership) bool { return len(one.Groups) > 0 }) {
 		for _, person := range s.persons() {
 			if person.Archived && !person.Origin(record.FieldArchived).When().Time().After(asOf) {
 				continue
 			}
 			absent[person.ID.String()] = person.Created.When().Time().After(asOf)
-			persons = append(persons, relation.Affiliation{
-				ID: person.ID, Department: s.textAsOf(person, people.FieldDepartment, asOf),
-				Email: s.textAsOf(person, people.FieldEmail, asOf),
+			persons = append(persons, customer.Affiliation{
+				ID: person.ID, Department: s.textAsOf(person, identity.FieldDepartment, asOf),
+				Email: s.textAsOf(person, identity.FieldEmail, asOf),
 			})
 		}
 	}
@@ -139,9 +139,9 @@ func (s *shares) peopleOf(customers []relation.Membership, asOf time.Time) (cust
 			delete(absent, named.String())
 		}
 	}
-	customerOf, heads = relation.Assign(customers, persons), map[string]int64{}
+	customerOf, heads = customer.Assign(customers, persons), map[string]int64{}
 	for person, customer := range customerOf {
-		heads[customer] += figure.Whether(!absent[person])
+		heads[customer] += metrics.Whether(!absent[person])
 	}
 	return customerOf, heads
 }
@@ -161,17 +161,17 @@ func (s *shares) textAsOf(state *record.State, field string, asOf time.Time) str
 	return state.Text(field)
 }
 
-func (s *shares) countTickets(kept *figure.Facts) map[bill]map[string]int64 {
+func (s *shares) countTickets(kept *metrics.Facts) map[bill]map[string]int64 {
 	counts := map[bill]map[string]int64{}
 	for i := range kept.Packed {
 		f := &kept.Packed[i]
-		for created := range kept.Points(f, figure.Created) {
-			of := bill{kept.Key(f, figure.Service), finance.FirstOfMonth(sla.DateOf(time.UnixMilli(created.At).In(s.reader.zone)))}
+		for created := range kept.Points(f, metrics.Created) {
+			of := bill{kept.Key(f, metrics.Service), finance.FirstOfMonth(sla.DateOf(time.UnixMilli(created.At).In(s.reader.zone)))}
 			customerOf, _ := s.in(of.month).people()
 			if counts[of] == nil {
 				counts[of] = map[string]int64{}
 			}
-			counts[of][customerOf[kept.Key(f, figure.Caller)]]++
+			counts[of][customerOf[kept.Key(f, metrics.Caller)]]++
 		}
 	}
 	return counts

@@ -9,8 +9,8 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/check"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/monitoring/check"
 )
 
 // CheckBoard are all checks, those that fail first.

@@ -13,9 +13,9 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/people"
-	"holdfast/backend/plan"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/continuity/plan"
 )
 
 // RoleContact is an emergency role, and how those who hold it are reached.
@@ -87,8 +87,8 @@ func (r *reading) reach(id record.ID) *Reach {
 		return nil
 	}
 	return &Reach{
-		Person: *r.ref(id), Phone: cmp.Or(person.Shown(people.FieldEmergencyPhone).AsText(), person.Shown(people.FieldPhone).AsText()),
-		Confirmed: person.Time(people.FieldConfirmedAt), Stale: people.ContactStale(person, r.now),
+		Person: *r.ref(id), Phone: cmp.Or(person.Shown(identity.FieldEmergencyPhone).AsText(), person.Shown(identity.FieldPhone).AsText()),
+		Confirmed: person.Time(identity.FieldConfirmedAt), Stale: identity.ContactStale(person, r.now),
 	}
 }
 
@@ -96,12 +96,12 @@ func (r *reading) confirmContact(ctx context.Context, in *confirmInput) (RecordV
 	if !strings.ContainsFunc(in.Body.Phone, unicode.IsDigit) {
 		return RecordView{}, fault.New(fault.Invalid, "api.confirmContact", "Give the number at which you are reached when the office is not.")
 	}
-	me, err := r.find(ctx, people.Person, r.Actor.Person.String())
+	me, err := r.find(ctx, identity.Person, r.Actor.Person.String())
 	if err != nil {
 		return RecordView{}, err
 	}
 	return r.made(r.Desk.Change(ctx, r.Actor, desk.Intent{Record: me.ID, Mutations: []record.Mutation{
-		me.Setting(people.FieldEmergencyPhone, record.Text(strings.TrimSpace(in.Body.Phone))),
-		me.Setting(people.FieldConfirmedAt, record.Instant(clock.At(r.now))),
+		me.Setting(identity.FieldEmergencyPhone, record.Text(strings.TrimSpace(in.Body.Phone))),
+		me.Setting(identity.FieldConfirmedAt, record.Instant(clock.At(r.now))),
 	}}))
 }

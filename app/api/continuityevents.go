@@ -9,12 +9,12 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/attachment"
-	"holdfast/backend/link"
-	"holdfast/backend/major"
-	"holdfast/backend/plan"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/continuity/major"
+	"holdfast/backend/itsm/continuity/plan"
 )
 
 // EventView is how a continuity event stands, or how it went.

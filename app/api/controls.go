@@ -9,9 +9,9 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/desk"
-	"holdfast/backend/governance"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/governance"
 )
 
 // ControlView says whether a control holds.

@@ -10,8 +10,8 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/governance"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/governance"
 )
 
 // FrameworkCoverage says what serves each entry of a framework.

@@ -11,15 +11,15 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/figure"
-	"holdfast/backend/people"
-	"holdfast/backend/policy"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/service/metrics"
 )
 
 // DashboardList are those for the roles of this person; for whoever publishes configuration, all.
 type DashboardList struct {
-	Dashboards []figure.Dashboard `json:"dashboards"`
+	Dashboards []metrics.Dashboard `json:"dashboards"`
 }
 
 // DashboardSaved says how far a change has come.
@@ -29,7 +29,7 @@ type DashboardSaved struct {
 
 type dashboardInput struct {
 	Key  string `path:"key" pattern:"^[a-z0-9][a-z0-9_-]{0,60}$"`
-	Body figure.Dashboard
+	Body metrics.Dashboard
 }
 
 const dashboardFolder = "dashboards/"
@@ -43,26 +43,26 @@ func (s *server) registerDashboards(api huma.API) {
 func (r *reading) dashboards(ctx context.Context, _ *none) (DashboardList, error) {
 	status, unread := r.Config.Status(ctx)
 	may, err := r.Desk.May(r.Actor.Person, []string{policy.ConfigPublish})
-	all, own := figure.UsualDashboards(), slices.Clone(r.Config.Words().Dashboards())
+	all, own := metrics.UsualDashboards(), slices.Clone(r.Config.Words().Dashboards())
 	for _, info := range status.Files {
 		if name, is := strings.CutPrefix(info.Path, dashboardFolder); is {
-			drafted := figure.Dashboard{Key: strings.TrimSuffix(name, ".yaml")}
+			drafted := metrics.Dashboard{Key: strings.TrimSuffix(name, ".yaml")}
 			if file, err := r.Config.File(ctx, info.Path, ""); err == nil && yaml.Unmarshal([]byte(file.Text), &drafted) == nil && drafted.Check() == nil {
 				own = append(own, drafted)
 			}
 		}
 	}
 	for _, one := range own {
-		if at := slices.IndexFunc(all, func(d figure.Dashboard) bool { return d.Key == one.Key }); at >= 0 {
+		if at := slices.IndexFunc(all, func(d metrics.Dashboard) bool { return d.Key == one.Key }); at >= 0 {
 			all[at] = one
 		} else {
 			all = append(all, one)
 		}
 	}
-	held, list := cmp.Or(r.shelf.One(r.Actor.Person), &record.State{}).Texts(people.FieldRoles), DashboardList{[]figure.Dashboard{}}
+	held, list := cmp.Or(r.shelf.One(r.Actor.Person), &record.State{}).Texts(identity.FieldRoles), DashboardList{[]metrics.Dashboard{}}
 	for _, one := range all {
 		if len(one.Roles) == 0 || may[policy.ConfigPublish] || slices.ContainsFunc(one.Roles, func(role string) bool { return slices.Contains(held, role) }) {
-			one.Roles, one.Tiles = append([]string{}, one.Roles...), append([]figure.Tile{}, one.Tiles...)
+			one.Roles, one.Tiles = append([]string{}, one.Roles...), append([]metrics.Tile{}, one.Tiles...)
 			list.Dashboards = append(list.Dashboards, one)
 		}
 	}

@@ -11,13 +11,13 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/asset"
 	"holdfast/backend/core/clock"
-	"holdfast/backend/depreciation"
-	"holdfast/backend/exchange/tabular"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/format/tabular"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/asset/depreciation"
+	"holdfast/backend/service/sla"
 )
 
 // BookYear is what a fiscal year does to the value of something. Amounts are in the smallest unit of the currency.

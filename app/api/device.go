@@ -10,7 +10,7 @@ import (
 
 	"holdfast/app/prefs"
 	"holdfast/backend/area"
-	"holdfast/backend/policy"
+	"holdfast/backend/engine/policy"
 )
 
 // Me is the person who works on this device.

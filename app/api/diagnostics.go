@@ -12,7 +12,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/app/logbook"
+	"holdfast/app/logfile"
 )
 
 // Diagnostics is a text for whoever helps from afar.
@@ -41,12 +41,12 @@ func Diagnose(version, data string, standing []string, failed error) Diagnostics
 		fmt.Sprintf("%s on %s, %d processors, %s", runtime.GOOS, runtime.GOARCH, runtime.NumCPU(), runtime.Version()),
 	}, standing)
 	if failed != nil {
-		lines = append(lines, "", "The data cannot be read: "+logbook.Cause(failed))
+		lines = append(lines, "", "The data cannot be read: "+logfile.Cause(failed))
 	}
-	if places := logbook.LastEnding(data, diagnosedPlaces); len(places) > 0 {
+	if places := logfile.LastEnding(data, diagnosedPlaces); len(places) > 0 {
 		lines = slices.Concat(lines, []string{"", "Where it last ended by a fault"}, places)
 	}
-	lines = append(lines, "", "Log", strings.Join(logbook.Last(data, diagnosedLines), ""))
+	lines = append(lines, "", "Log", strings.Join(logfile.Last(data, diagnosedLines), ""))
 	return Diagnostics{strings.Join(lines, "\n")}
 }
 

@@ -9,7 +9,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/paper"
+	"holdfast/backend/format/pdf"
 )
 
 const mediaHTML = "text/html"
@@ -23,7 +23,7 @@ type document interface {
 	Text(text string)
 	Note(text string)
 	Markdown(source string, breaks bool)
-	Table(table paper.Table)
+	Table(table pdf.Table)
 }
 
 // addressed is the input of an operation that has a Reader.
@@ -61,11 +61,11 @@ func downloadOf(media, name string, content []byte) *huma.StreamResponse {
 }
 
 // table gives an empty one with its headings in the reader's words.
-func (s speech) table(headings ...string) paper.Table {
+func (s speech) table(headings ...string) pdf.Table {
 	for i := range headings {
 		headings[i] = s.say(headings[i])
 	}
-	return paper.Table{Headings: headings}
+	return pdf.Table{Headings: headings}
 }
 
 // fact gives a value behind its name; nothing where there is none.

@@ -8,12 +8,12 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/major"
-	"holdfast/backend/plan"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/continuity/major"
+	"holdfast/backend/itsm/continuity/plan"
 )
 
 // Emergencies is what runs now, and what continuity asks of the person at this device.

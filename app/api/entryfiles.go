@@ -1,8 +1,8 @@
 package api
 
 import (
-	"holdfast/backend/attachment"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/record"
 )
 
 // EntryFile is an attached file that belongs to a reply or a note.

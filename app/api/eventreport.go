@@ -10,9 +10,9 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/paper"
-	"holdfast/backend/plan"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/pdf"
+	"holdfast/backend/itsm/continuity/plan"
 )
 
 type eventReportInput struct {
@@ -42,7 +42,7 @@ func (r *reading) eventReport(ctx context.Context, in *eventReportInput, reader 
 	if err != nil {
 		return nil, err
 	}
-	p := paper.New(letter)
+	p := pdf.New(letter)
 	p.Title(reader.say(occasion)+" "+r.numberOf(first), title)
 	outcomeOnPaper(p, event, &view, reader)
 	delaysOnPaper(p, &view, reader)
@@ -95,8 +95,8 @@ func (s speech) againstRTO(actual, rto int) string {
 	return s.against(actual, rto)
 }
 
-func outcomeOnPaper(p *paper.Paper, event *plan.Event, view *EventView, reader speech) {
-	facts := []paper.Field{{Name: reader.say("Start"), Value: reader.moment(view.Start)}, {Name: reader.say("End"), Value: reader.clock(&view.Ended, time.Time{})}}
+func outcomeOnPaper(p *pdf.Paper, event *plan.Event, view *EventView, reader speech) {
+	facts := []pdf.Field{{Name: reader.say("Start"), Value: reader.moment(view.Start)}, {Name: reader.say("End"), Value: reader.clock(&view.Ended, time.Time{})}}
 	switch {
 	case view.Ended.IsZero():
 		p.Text(reader.say("It still runs: what is not done yet is a forecast."))
@@ -106,12 +106,12 @@ func outcomeOnPaper(p *paper.Paper, event *plan.Event, view *EventView, reader s
 		return
 	}
 	facts = append(facts,
-		paper.Field{Name: reader.say("Back after"), Value: reader.minutes(view.Recovery)},
-		paper.Field{Name: reader.say("Objective"), Value: reader.againstRTO(view.Recovery, view.RTO)},
+		pdf.Field{Name: reader.say("Back after"), Value: reader.minutes(view.Recovery)},
+		pdf.Field{Name: reader.say("Objective"), Value: reader.againstRTO(view.Recovery, view.RTO)},
 	)
 	if view.DataLost != nil {
-		facts = append(facts, paper.Field{Name: reader.say("Data lost"), Value: reader.minutes(*view.DataLost)})
-		facts = append(facts, paper.Field{Name: reader.say("Last copy"), Value: reader.moment(event.LastCopy)})
+		facts = append(facts, pdf.Field{Name: reader.say("Data lost"), Value: reader.minutes(*view.DataLost)})
+		facts = append(facts, pdf.Field{Name: reader.say("Last copy"), Value: reader.moment(event.LastCopy)})
 	}
 	p.Fields(facts)
 	services := reader.table("Service", "Back after", "RTO", "RPO")
@@ -127,7 +127,7 @@ func outcomeOnPaper(p *paper.Paper, event *plan.Event, view *EventView, reader s
 	}
 }
 
-func delaysOnPaper(p *paper.Paper, view *EventView, reader speech) {
+func delaysOnPaper(p *pdf.Paper, view *EventView, reader speech) {
 	late := reader.table("Step", "Who", "Late by", "Lay waiting", "What was noted")
 	for _, step := range view.Steps {
 		if step.Late == 0 {
@@ -148,7 +148,7 @@ func delaysOnPaper(p *paper.Paper, view *EventView, reader speech) {
 	}
 }
 
-func stepsOnPaper(p *paper.Paper, view *EventView, reader speech) {
+func stepsOnPaper(p *pdf.Paper, view *EventView, reader speech) {
 	steps := reader.table("Step", "Who", "Status", "Planned", "Took", "Done after")
 	for _, step := range view.Steps {
 		standing := joinFilled(": ", reader.say(happenings[step.Standing]), strings.Join(step.Given, " / "))

@@ -9,16 +9,16 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/asset"
-	"holdfast/backend/contract"
 	"holdfast/backend/core/clock"
-	"holdfast/backend/exchange/tabular"
-	"holdfast/backend/licence"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/format/tabular"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/contract"
+	"holdfast/backend/itsm/contract/licence"
+	"holdfast/backend/service/sla"
 )
 
 // Ending is something that ends soon.

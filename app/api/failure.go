@@ -8,8 +8,8 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/workflow"
 )
 
 // CodeNotSetUp: the operation needs a site, and this device has none yet.

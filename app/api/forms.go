@@ -7,15 +7,15 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/approval"
-	"holdfast/backend/catalog"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/form"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/approval"
+	"holdfast/backend/service/form"
 )
 
 // RequestForm is what people fill in to ask for something that a service offers.

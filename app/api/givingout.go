@@ -8,9 +8,9 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/audit"
-	"holdfast/backend/governance"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/audit"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/governance"
 )
 
 // givenOut is the answer to somebody who asks what is kept of them: why and for how long, and then each place.

@@ -8,12 +8,12 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/knowledge"
-	"holdfast/backend/link"
-	"holdfast/backend/problem"
-	"holdfast/backend/record"
-	"holdfast/backend/search"
-	"holdfast/backend/ticket"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/search"
+	"holdfast/backend/itsm/knowledge"
+	"holdfast/backend/itsm/problem"
+	"holdfast/backend/itsm/ticket"
 )
 
 type fittingInput struct {

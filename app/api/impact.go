@@ -8,16 +8,16 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/asset"
-	"holdfast/backend/contract"
-	"holdfast/backend/impact"
-	"holdfast/backend/link"
-	"holdfast/backend/problem"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/impact"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/contract"
+	"holdfast/backend/itsm/problem"
+	"holdfast/backend/itsm/ticket"
 )
 
 // ImpactView is what hangs on a record, or what it needs, as a graph.

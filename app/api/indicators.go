@@ -6,14 +6,14 @@ import (
 	"slices"
 	"strconv"
 
-	"holdfast/backend/asset"
-	"holdfast/backend/continuity"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/governance"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/clusterrecovery"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/governance"
 )
 
 // Proof is one part of the evidence for a control.
@@ -195,13 +195,13 @@ func (g *Gauge) proof(reader speech) Proof {
 // backupProof goes by what nodes announce, which they do only of a backup that they have restored on trial.
 func (r *reading) backupProof(ctx context.Context, reader speech) Proof {
 	var last clock.Stamp
-	for _, cluster := range r.shelf.All(continuity.Cluster, nil) {
+	for _, cluster := range r.shelf.All(clusterrecovery.Cluster, nil) {
 		rows, err := r.Store.History(ctx, cluster.ID)
 		if err != nil {
 			return Proof{Light: governance.Red, Text: fault.SentenceOf(err)}
 		}
 		for _, row := range rows {
-			if row.Field == continuity.FieldCovered {
+			if row.Field == clusterrecovery.FieldCovered {
 				last = max(last, row.At)
 			}
 		}

@@ -4,8 +4,8 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/enclosure"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/entryfile"
+	"holdfast/backend/engine/record"
 )
 
 // valueOf reads a JSON value as a field's type takes it.
@@ -70,7 +70,7 @@ func entryOf(definition record.Definition, given any) (record.Value, error) {
 		case bool:
 			named[name] = record.Flag(part)
 		case []any:
-			if name == enclosure.ItemFiles {
+			if name == entryfile.ItemFiles {
 				texts := make([]string, len(part))
 				for i, one := range part {
 					texts[i], _ = one.(string) // anything else is refused as no id
@@ -79,7 +79,7 @@ func entryOf(definition record.Definition, given any) (record.Value, error) {
 				if err != nil {
 					return nil, err
 				}
-				named[name] = enclosure.List(files)
+				named[name] = entryfile.List(files)
 			}
 		}
 	}

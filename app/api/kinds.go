@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
 )
 
 // KindDetail is a kind of record with the way through its states, and what can be asked of its lists.

@@ -7,10 +7,10 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/asset"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/paper"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/format/pdf"
+	"holdfast/backend/itsm/asset"
 )
 
 // labelsMax bounds how many labels are printed at once.
@@ -53,13 +53,13 @@ func (s *server) assetLabels(ctx context.Context, in *labelsInput) (*huma.Stream
 			fault.Newf(fault.Invalid, op, "Labels are printed for 1 to %d devices at once; these are %d. Choose others.", labelsMax, len(ids)),
 		)
 	}
-	labels := make([]paper.Label, 0, len(ids))
+	labels := make([]pdf.Label, 0, len(ids))
 	for _, id := range ids {
 		labels = append(labels, v.labelOf(id))
 	}
-	slices.SortStableFunc(labels, func(a, b paper.Label) int { return cmp.Compare(a.Code, b.Code) })
+	slices.SortStableFunc(labels, func(a, b pdf.Label) int { return cmp.Compare(a.Code, b.Code) })
 	title := reader.say("Labels")
-	p, err := paper.Labels(paper.Letter{Title: title, German: reader.german, Printed: v.Now().In(reader.zone)}, sheet, in.First-1, labels)
+	p, err := pdf.Labels(pdf.Letter{Title: title, German: reader.german, Printed: v.Now().In(reader.zone)}, sheet, in.First-1, labels)
 	if err != nil {
 		return nil, problemOf(fault.Wrap(err, fault.Invalid, op, "One of these devices has an asset tag that no code can hold. Shorten it."))
 	}
@@ -67,13 +67,13 @@ func (s *server) assetLabels(ctx context.Context, in *labelsInput) (*huma.Stream
 }
 
 // sheetCalled gives one of paper.Sheets by its key.
-func sheetCalled(key string) paper.Sheet {
-	sheets := paper.Sheets()
-	return sheets[slices.IndexFunc(sheets, func(s paper.Sheet) bool { return s.Key == key })]
+func sheetCalled(key string) pdf.Sheet {
+	sheets := pdf.Sheets()
+	return sheets[slices.IndexFunc(sheets, func(s pdf.Sheet) bool { return s.Key == key })]
 }
 
 // labelOf gives what a scan finds a device by: its tag, else its number, its serial number, or what tells records apart.
-func (v *Services) labelOf(id record.ID) paper.Label {
+func (v *Services) labelOf(id record.ID) pdf.Label {
 	one := v.counted(id, nil)
 	serial := ""
 	if row, listed := v.Tables.Row(id); listed {
@@ -81,5 +81,5 @@ func (v *Services) labelOf(id record.ID) paper.Label {
 			serial = keys[0]
 		}
 	}
-	return paper.Label{Code: cmp.Or(one.Tag, one.Number, serial, one.ID), Name: one.Title}
+	return pdf.Label{Code: cmp.Or(one.Tag, one.Number, serial, one.ID), Name: one.Title}
 }

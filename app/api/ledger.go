@@ -8,17 +8,17 @@ import (
 	"strings"
 	"time"
 
-	"holdfast/backend/contract"
-	"holdfast/backend/figure"
-	"holdfast/backend/finance"
-	"holdfast/backend/licence"
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
-	"holdfast/backend/supply"
-	"holdfast/backend/task"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/visit"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/asset/supply"
+	"holdfast/backend/itsm/contract"
+	"holdfast/backend/itsm/contract/licence"
+	"holdfast/backend/itsm/finance"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/itsm/ticket/visit"
+	"holdfast/backend/service/metrics"
+	"holdfast/backend/service/sla"
+	"holdfast/backend/service/task"
 )
 
 // inSites reports whether a record is of the sites that figures are asked of.
@@ -27,7 +27,7 @@ func (r *reading) inSites(state *record.State) bool {
 }
 
 // within gives the records of a kind whose date lies in a period.
-func (r *reading) within(kind, date string, p figure.Period) (states []*record.State) {
+func (r *reading) within(kind, date string, p metrics.Period) (states []*record.State) {
 	table := r.Tables.For(kind)
 	for _, id := range table.Dated(date, nil) {
 		row, listed := table.Row(id)
@@ -64,7 +64,7 @@ func (r *reading) costModels(zone *time.Location) (all []finance.Budget) {
 // ledger gives all cost of the days [from, to), and says what it had to leave out.
 func (r *reading) ledger(from, to sla.Date, reader speech) (entries []finance.Entry, notes []string) {
 	zone := reader.zone
-	payments, unpriced := r.visitPayments(figure.Period{From: from.Midnight(zone), To: to.Midnight(zone)})
+	payments, unpriced := r.visitPayments(metrics.Period{From: from.Midnight(zone), To: to.Midnight(zone)})
 	for _, state := range r.withArchived(contract.Contract) {
 		if slices.Contains(finance.SignedStates(), state.Text(trait.FieldStatus)) {
 			payments = append(payments, r.priced(state, finance.Contracts, finance.ContractPrice).Payments(to, zone)...)
@@ -121,7 +121,7 @@ func (r *reading) partPrice(name string, day sla.Date) int64 {
 }
 
 // visitPayments gives the work, travel included, and the parts from stock of the visits that ended in a period, and the minutes that have no rate.
-func (r *reading) visitPayments(p figure.Period) (payments []finance.Payment, unpriced int64) {
+func (r *reading) visitPayments(p metrics.Period) (payments []finance.Payment, unpriced int64) {
 	budgets := r.costModels(p.To.Location())
 	for _, state := range r.within(visit.Visit, visit.FieldLeft, p) {
 		job := cmp.Or(r.shelf.One(state.Ref(visit.FieldFor)), state)

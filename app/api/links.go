@@ -7,12 +7,12 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/asset"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/link"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/asset"
 )
 
 // LinkView is another record and what it is to the one that was asked about.

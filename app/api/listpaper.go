@@ -8,9 +8,9 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/exchange/tabular"
-	"holdfast/backend/paper"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/format/pdf"
+	"holdfast/backend/format/tabular"
 )
 
 // paperRowsMax bounds a list on paper: a few hundred pages, which nobody reads either.
@@ -22,7 +22,7 @@ const landscapeColumns = 5
 // sheet gathers a table for a document.
 type sheet struct {
 	reader speech
-	table  paper.Table
+	table  pdf.Table
 }
 
 // Write takes the headings first, then row after row.
@@ -71,7 +71,7 @@ func (v *Services) listPaper(
 		return nil, problemOf(err)
 	}
 	letter.Landscape = len(columns) >= landscapeColumns
-	p := paper.New(letter)
+	p := pdf.New(letter)
 	p.Title("", title)
 	p.Table(gathered.table)
 	return printed(title, p)

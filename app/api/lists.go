@@ -11,16 +11,16 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/asset"
-	"holdfast/backend/catalog"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/people"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/search"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/search"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/ticket"
 )
 
 // listInput are the parameters of every list. Filters repeat their parameter for several keys.
@@ -55,7 +55,7 @@ type listInput struct {
 func (in *listInput) filters() map[string][]string {
 	all := map[string][]string{
 		"kind": in.Kind, "status": in.Status, "stage": in.Stage, "priority": in.Priority, "team": in.Team, "assignee": in.Assignee,
-		"owner": in.Owner, ticket.FieldCaller: in.Caller, "site": in.Site, "category": in.Category, "tags": in.Tag, "service": in.Service, "roles": in.Role, people.FieldActive: in.Active,
+		"owner": in.Owner, ticket.FieldCaller: in.Caller, "site": in.Site, "category": in.Category, "tags": in.Tag, "service": in.Service, "roles": in.Role, identity.FieldActive: in.Active,
 		query.FacetMark: in.Mark, query.FacetPhase: in.Phase,
 	}
 	for name, keys := range all {
@@ -148,10 +148,10 @@ var mayBeSomebody = regexp.MustCompile(`\pL{2}|\d{6}`)
 
 // ofPeople gives the records that name somebody who is called so, such as the tickets of a caller.
 func (v *Services) ofPeople(ctx context.Context, text string, kinds []string) ([]record.ID, error) {
-	if !mayBeSomebody.MatchString(text) || slices.Contains(kinds, people.Person) {
+	if !mayBeSomebody.MatchString(text) || slices.Contains(kinds, identity.Person) {
 		return nil, nil
 	}
-	called, err := v.Search.Search(ctx, search.Request{Text: text, Kinds: []string{people.Person}, Limit: namesakesMax + 1, Exact: true})
+	called, err := v.Search.Search(ctx, search.Request{Text: text, Kinds: []string{identity.Person}, Limit: namesakesMax + 1, Exact: true})
 	if err != nil || len(called) == 0 || len(called) > namesakesMax {
 		return nil, err
 	}
@@ -167,7 +167,7 @@ func (v *Services) ofPeople(ctx context.Context, text string, kinds []string) ([
 		}
 		table := v.Tables.For(name)
 		for _, field := range kind.Fields {
-			if field.Target == people.Person && slices.Contains(table.Facets(), field.Name) {
+			if field.Target == identity.Person && slices.Contains(table.Facets(), field.Name) {
 				theirs = append(theirs, table.Having(map[string][]string{field.Name: who, query.FacetKind: {name}})...)
 			}
 		}
@@ -235,12 +235,12 @@ func (v *Services) myTeams() []string {
 			mine = append(mine, team.String())
 		}
 	}
-	for _, id := range v.Tables.For(people.Team).Having(nil) {
+	for _, id := range v.Tables.For(identity.Team).Having(nil) {
 		team, err := v.Store.View(id)
 		if err != nil || team == nil || slices.Contains(mine, id.String()) {
 			continue
 		}
-		if slices.ContainsFunc(team.Fields[people.FieldMembers].Elements, func(one record.Element) bool { return one.Value.AsRef() == v.Actor.Person }) {
+		if slices.ContainsFunc(team.Fields[identity.FieldMembers].Elements, func(one record.Element) bool { return one.Value.AsRef() == v.Actor.Person }) {
 			mine = append(mine, id.String())
 		}
 	}
@@ -302,7 +302,7 @@ func (v *Services) row(table *query.Table, row *query.Row) Row {
 	if view.Status != "" {
 		view.StatusLabel = v.label(row.Kind, "status", view.Status)
 	}
-	view.Inactive = first(people.FieldActive) == query.No
+	view.Inactive = first(identity.FieldActive) == query.No
 	for _, role := range tagsOf(table.Values(row, "roles")) {
 		view.Roles = append(view.Roles, cmp.Or(v.label(row.Kind, "roles", role), role))
 	}

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"fmt"
 
-	"holdfast/backend/attachment"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/store"
 )
 
 // lostAttachments gives a finding for each attachment that was set aside as damaged and that no device has replaced.

@@ -8,9 +8,9 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/automation"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/service/automation"
 )
 
 // Macro is something that people do to records by one key.

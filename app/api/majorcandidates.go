@@ -6,16 +6,16 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/backend/catalog"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/link"
-	"holdfast/backend/major"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/continuity/major"
+	"holdfast/backend/itsm/ticket"
 )
 
 // MajorCandidate is an incident as far as it may be a major one.

@@ -9,10 +9,10 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/desk"
-	"holdfast/backend/major"
-	"holdfast/backend/outage"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/continuity/major"
+	"holdfast/backend/itsm/continuity/outage"
+	"holdfast/backend/itsm/ticket"
 )
 
 // OpenMajor is a major incident with what is due next.

@@ -7,7 +7,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/markdown"
+	"holdfast/backend/format/markdown"
 	"holdfast/build/docs"
 )
 

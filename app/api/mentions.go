@@ -9,8 +9,8 @@ import (
 
 	tokens "golang.org/x/net/html"
 
-	"holdfast/backend/query"
-	"holdfast/backend/search"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/search"
 )
 
 // numberWritten is a record's number as people write it into a text.

@@ -3,9 +3,9 @@ package api
 import (
 	"slices"
 
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/ticket"
 )
 
 // MergedTicket is a ticket that stands in another one, with whoever waits for its outcome.

@@ -9,10 +9,10 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/people"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/ticket"
 )
 
 // Place is a site that a ticket can be moved to.
@@ -56,7 +56,7 @@ func (s *server) places(context.Context, *none) (*body[Places], error) {
 
 // places gives the sites that this device is for; a node may send tickets to every site that the organisation knows.
 func (v *Services) places() ([]Place, error) {
-	device, err := v.Store.View(people.DeviceRecord(v.Device))
+	device, err := v.Store.View(identity.DeviceRecord(v.Device))
 	if err != nil {
 		return nil, err
 	}
@@ -64,8 +64,8 @@ func (v *Services) places() ([]Place, error) {
 	if err != nil {
 		return nil, err
 	}
-	codes := people.SitesOf(device)
-	if device != nil && device.Shown(people.FieldRole).AsText() == people.RoleNode {
+	codes := identity.SitesOf(device)
+	if device != nil && device.Shown(identity.FieldRole).AsText() == identity.RoleNode {
 		for code := range known {
 			if !slices.Contains(codes, code) {
 				codes = append(codes, code)
@@ -82,7 +82,7 @@ func (v *Services) places() ([]Place, error) {
 
 // siteNames gives the names of the organisation's sites by their codes.
 func (v *Services) siteNames() (map[string]string, error) {
-	page, err := v.Tables.For(people.Site).List(query.Request{Order: query.OrderTitle, Limit: 200})
+	page, err := v.Tables.For(identity.Site).List(query.Request{Order: query.OrderTitle, Limit: 200})
 	if err != nil {
 		return nil, err
 	}
@@ -92,8 +92,8 @@ func (v *Services) siteNames() (map[string]string, error) {
 		if err != nil {
 			return nil, err
 		}
-		if state != nil && state.Shown(people.FieldCode).AsText() != "" {
-			names[state.Shown(people.FieldCode).AsText()] = row.Title
+		if state != nil && state.Shown(identity.FieldCode).AsText() != "" {
+			names[state.Shown(identity.FieldCode).AsText()] = row.Title
 		}
 	}
 	return names, nil

@@ -8,14 +8,14 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/asset"
-	"holdfast/backend/catalog"
-	"holdfast/backend/change"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/change"
 )
 
 // ChangeNotice is what those whom a change affects could be told now.
@@ -57,7 +57,7 @@ func (s *server) draftNotice(ctx context.Context, in *noticeInput) (*body[Change
 	affected, err := v.affectedBy(state)
 	for _, person := range affected {
 		view.People = append(view.People, *v.ref(person.ID))
-		if address := person.Shown(people.FieldEmail).AsText(); address != "" {
+		if address := person.Shown(identity.FieldEmail).AsText(); address != "" {
 			view.Addresses = append(view.Addresses, address)
 		}
 	}
@@ -114,7 +114,7 @@ func (v *Services) affectedBy(state *record.State) ([]*record.State, error) {
 		if err != nil {
 			return nil, err
 		}
-		if person != nil && people.Works(person) {
+		if person != nil && identity.Works(person) {
 			affected = append(affected, person)
 		}
 	}

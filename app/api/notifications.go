@@ -10,19 +10,19 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/notice"
-	"holdfast/backend/people"
-	"holdfast/backend/query"
-	"holdfast/backend/rota"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/people/notification"
+	"holdfast/backend/itsm/people/rota"
 )
 
 // Notifications are what the person of this device is to hear of.
 type Notifications struct {
-	Wishes notice.Wishes  `json:"wishes"`
-	Quiet  bool           `json:"quiet" doc:"their quiet hours last"`
-	Email  string         `json:"email" doc:"where their mail goes; empty: nowhere"`
-	News   []Notification `json:"news" doc:"of the last day, newest first, one for each record; without clocks, which /clock-notices has"`
+	Wishes notification.Wishes `json:"wishes"`
+	Quiet  bool                `json:"quiet" doc:"their quiet hours last"`
+	Email  string              `json:"email" doc:"where their mail goes; empty: nowhere"`
+	News   []Notification      `json:"news" doc:"of the last day, newest first, one for each record; without clocks, which /clock-notices has"`
 }
 
 // Notification is the newest that one record has to tell.
@@ -43,15 +43,15 @@ func (s *server) registerNotifications(api huma.API) {
 
 func (r *reading) notifications(context.Context, *none) (Notifications, error) {
 	me := r.shelf.One(r.Actor.Person)
-	all := Notifications{Wishes: notice.WishesOf(me), Email: people.Address(me), News: []Notification{}}
-	all.Quiet = all.Wishes.Holds(notice.Reply, r.now)
+	all := Notifications{Wishes: notification.WishesOf(me), Email: identity.Address(me), News: []Notification{}}
+	all.Quiet = all.Wishes.Holds(notification.Reply, r.now)
 	for _, row := range r.touchingMe() {
 		state := r.shelf.One(row.ID)
 		if state == nil {
 			continue
 		}
-		for _, one := range slices.Backward(notice.On(state, r.Desk.PhaseOf(state))) {
-			if one.Person == r.Actor.Person && one.On == 0 && r.now.Sub(one.At.Time()) < newsTime && one.Occasion != notice.Clock && !notice.ForCaller(one.Occasion) {
+		for _, one := range slices.Backward(notification.On(state, r.Desk.PhaseOf(state))) {
+			if one.Person == r.Actor.Person && one.On == 0 && r.now.Sub(one.At.Time()) < newsTime && one.Occasion != notification.Clock && !notification.ForCaller(one.Occasion) {
 				by := r.Desk.NameOf(one.Author)
 				all.News = append(all.News, Notification{one.Key(), *r.ref(state.ID), one.Category(), by, one.At.Time()})
 				break
@@ -82,11 +82,11 @@ func (r *reading) touchingMe() (rows []query.Row) {
 	return rows[:min(len(rows), noticedMax)]
 }
 
-func (r *reading) setWishes(ctx context.Context, in *body[notice.Wishes]) (notice.Wishes, error) {
-	me, missing := r.find(ctx, people.Person, r.Actor.Person.String())
+func (r *reading) setWishes(ctx context.Context, in *body[notification.Wishes]) (notification.Wishes, error) {
+	me, missing := r.find(ctx, identity.Person, r.Actor.Person.String())
 	_, err := r.zoneCalled(in.Body.Zone)
 	if err = cmp.Or(missing, err); err == nil {
-		_, err = r.edited(ctx, me.ID, "edit", me.Setting(people.FieldWishes, in.Body.Value()))
+		_, err = r.edited(ctx, me.ID, "edit", me.Setting(identity.FieldWishes, in.Body.Value()))
 	}
 	return in.Body, err
 }

@@ -13,11 +13,11 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/icalendar"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/rota"
-	"holdfast/backend/sla"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/format/icalendar"
+	"holdfast/backend/itsm/people/rota"
+	"holdfast/backend/service/sla"
 )
 
 // OnCall says who is on call in the coming four weeks.
@@ -102,7 +102,7 @@ func (r *reading) setRotationOrder(ctx context.Context, in *rotationOrderInput) 
 		return RecordView{}, err
 	}
 	for i, id := range order {
-		if !slices.Contains(state.Refs(people.FieldMembers), id) || slices.Contains(order[:i], id) {
+		if !slices.Contains(state.Refs(identity.FieldMembers), id) || slices.Contains(order[:i], id) {
 			return RecordView{}, fault.New(fault.Invalid, "api.setRotationOrder", "The order can name only members of the rota, each of them once.")
 		}
 	}

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/backend/alert"
-	"holdfast/backend/outage"
-	"holdfast/backend/plan"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/continuity/outage"
+	"holdfast/backend/itsm/continuity/plan"
+	"holdfast/backend/itsm/monitoring/alert"
 )
 
 // knownOutage is an outage with the services that it names and what is said of it.

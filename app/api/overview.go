@@ -12,7 +12,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/sla"
+	"holdfast/backend/service/sla"
 )
 
 // Board shows records in columns by one of their fields.

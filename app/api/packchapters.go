@@ -7,20 +7,20 @@ import (
 	"strconv"
 	"strings"
 
-	"holdfast/app/pack"
-	"holdfast/backend/asset"
-	"holdfast/backend/link"
-	"holdfast/backend/paper"
-	"holdfast/backend/plan"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/app/emergencypack"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/pdf"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/continuity/plan"
 )
 
 // packing is an emergency pack that is being put together.
 type packing struct {
 	*reading
-	order    pack.Order
+	order    emergencypack.Order
 	reader   speech
 	runbooks []Runbook
 	chapters []chapter
@@ -61,7 +61,7 @@ func (p *packing) layOut(ctx context.Context, documents ...document) error {
 	return p.shelf.Err()
 }
 
-func (p *packing) addTable(title string, table paper.Table) {
+func (p *packing) addTable(title string, table pdf.Table) {
 	if len(table.Rows) > 0 {
 		p.chapters = append(p.chapters, chapter{title: p.reader.say(title), write: func(d document) { d.Table(table) }})
 	}

@@ -9,16 +9,16 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/app/pack"
+	"holdfast/app/emergencypack"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/paper"
-	"holdfast/backend/plan"
-	"holdfast/backend/webpage"
+	"holdfast/backend/format/htmldoc"
+	"holdfast/backend/format/pdf"
+	"holdfast/backend/itsm/continuity/plan"
 )
 
 // PackOrder is what goes into this device's emergency pack, and how that stands.
 type PackOrder struct {
-	pack.Order
+	emergencypack.Order
 	Encrypted  bool      `json:"encrypted,omitempty"`
 	Passphrase string    `json:"passphrase,omitempty" writeOnly:"true" doc:"at least 12 characters; left out, it stays as it is. It is not kept"`
 	Written    time.Time `json:"written,omitzero" readOnly:"true" doc:"into the folder"`
@@ -50,7 +50,7 @@ func (r *reading) orderPack(ctx context.Context, in *body[PackOrder]) (PackOrder
 	return r.packStanding(), err
 }
 
-func (r *reading) checkOrder(ctx context.Context, order pack.Order) error {
+func (r *reading) checkOrder(ctx context.Context, order emergencypack.Order) error {
 	site, err := r.siteCalled(order.Site)
 	if err == nil && site == nil && order.Site != "" {
 		return fault.Newf(fault.Invalid, "api.checkOrder", "No site has the code %q.", order.Site)
@@ -69,8 +69,8 @@ type packInput struct {
 }
 
 func (r *reading) packPaper(ctx context.Context, in *packInput, reader speech) (*huma.StreamResponse, error) {
-	files, err := r.packFiles(ctx, pack.Kept{Order: pack.Order{Site: in.Site, Role: in.Role}}, reader)
-	return downloadOf(mediaPDF, pack.PaperName, files.Paper), err
+	files, err := r.packFiles(ctx, emergencypack.Kept{Order: emergencypack.Order{Site: in.Site, Role: in.Role}}, reader)
+	return downloadOf(mediaPDF, emergencypack.PaperName, files.Paper), err
 }
 
 func (r *reading) packPage(ctx context.Context, in *packInput, reader speech) (*huma.StreamResponse, error) {
@@ -80,36 +80,36 @@ func (r *reading) packPage(ctx context.Context, in *packInput, reader speech) (*
 	}
 	kept.Site, kept.Role = in.Site, in.Role
 	files, err := r.packFiles(ctx, kept, reader)
-	return downloadOf(mediaHTML, pack.PageName, files.Page), err
+	return downloadOf(mediaHTML, emergencypack.PageName, files.Page), err
 }
 
 // EmergencyPack makes the files of an order from what this device holds now.
-func (v *Services) EmergencyPack(ctx context.Context, kept pack.Kept) (pack.Files, error) {
+func (v *Services) EmergencyPack(ctx context.Context, kept emergencypack.Kept) (emergencypack.Files, error) {
 	reader, err := (&Reader{Language: kept.Language, Zone: kept.Zone}).speech(v)
 	if err != nil {
-		return pack.Files{}, err
+		return emergencypack.Files{}, err
 	}
 	return v.reading().packFiles(ctx, kept, reader)
 }
 
-func (r *reading) packFiles(ctx context.Context, kept pack.Kept, reader speech) (pack.Files, error) {
+func (r *reading) packFiles(ctx context.Context, kept emergencypack.Kept, reader speech) (emergencypack.Files, error) {
 	letter, err := r.letter(reader.say("Emergency pack"), kept.Site, reader)
 	if err := cmp.Or(err, r.checkOrder(ctx, kept.Order)); err != nil {
-		return pack.Files{}, err
+		return emergencypack.Files{}, err
 	}
 	letter.Large = true
-	sheets, page := paper.New(letter), webpage.New(letter)
+	sheets, page := pdf.New(letter), htmldoc.New(letter)
 	if err := (&packing{reading: r, order: kept.Order, reader: reader}).layOut(ctx, sheets, page); err != nil {
-		return pack.Files{}, err
+		return emergencypack.Files{}, err
 	}
 	var pdf, html bytes.Buffer
 	if err := sheets.Write(&pdf); err != nil {
-		return pack.Files{}, err
+		return emergencypack.Files{}, err
 	}
 	if kept.Lock != nil {
 		err = page.WriteLocked(&html, kept.Lock, pdf.Bytes())
-		return pack.Files{Page: html.Bytes()}, err
+		return emergencypack.Files{Page: html.Bytes()}, err
 	}
 	err = page.Write(&html)
-	return pack.Files{Paper: pdf.Bytes(), Page: html.Bytes()}, err
+	return emergencypack.Files{Paper: pdf.Bytes(), Page: html.Bytes()}, err
 }

@@ -3,8 +3,8 @@ package api
 import (
 	"context"
 
-	"holdfast/backend/catalog"
-	"holdfast/backend/knowledge"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/knowledge"
 )
 
 // render gives Markdown as safe HTML.

@@ -7,10 +7,10 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/paper"
-	"holdfast/backend/people"
-	"holdfast/backend/plan"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/format/pdf"
+	"holdfast/backend/itsm/continuity/plan"
 )
 
 // NumberKeeper is the desktop at which numbers on paper are given out, among those of this site that reach each other.
@@ -26,19 +26,19 @@ func (s *server) registerPaperNumbers(api huma.API) {
 }
 
 func (r *reading) numberKeeper(context.Context, *none) (NumberKeeper, error) {
-	own := people.DeviceRecord(r.Device)
+	own := identity.DeviceRecord(r.Device)
 	desktops := []record.ID{own}
 	for _, peer := range r.Sync.Status().Peers {
 		id, _ := parseID(peer.Device) // any other names no record
 		device := r.shelf.One(id)
-		if peer.Connected && device != nil && device.Shown(people.FieldSite).AsText() == r.Actor.Site && len(device.Shown(people.FieldPerson)) > 0 {
+		if peer.Connected && device != nil && device.Shown(identity.FieldSite).AsText() == r.Actor.Site && len(device.Shown(identity.FieldPerson)) > 0 {
 			desktops = append(desktops, id)
 		}
 	}
 	elected := plan.NumberKeeper(desktops)
 	keeper := NumberKeeper{Device: *r.ref(elected), You: elected == own}
 	if device := r.shelf.One(elected); device != nil {
-		keeper.Person = r.ref(device.Shown(people.FieldPerson).AsRef())
+		keeper.Person = r.ref(device.Shown(identity.FieldPerson).AsRef())
 	}
 	return keeper, nil
 }
@@ -51,14 +51,14 @@ func (r *reading) paperNumbers(_ context.Context, _ *Reader, reader speech) (*hu
 		return nil, err
 	}
 	sheet := sheetCalled("L7160")
-	var labels []paper.Label
+	var labels []pdf.Label
 	for _, number := range plan.PaperNumbers(r.Actor.Site, lot, pages*sheet.Down) {
 		for _, name := range []string{"For the caller", "For the slip", "For the device"} {
-			labels = append(labels, paper.Label{Code: number, Name: reader.say(name)})
+			labels = append(labels, pdf.Label{Code: number, Name: reader.say(name)})
 		}
 	}
-	letter := paper.Letter{Title: reader.say("Labels"), German: reader.german, Printed: r.now.In(reader.zone)}
-	p, err := paper.Labels(letter, sheet, 0, labels)
+	letter := pdf.Letter{Title: reader.say("Labels"), German: reader.german, Printed: r.now.In(reader.zone)}
+	p, err := pdf.Labels(letter, sheet, 0, labels)
 	if err != nil {
 		return nil, err
 	}

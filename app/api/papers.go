@@ -10,15 +10,15 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/attachment"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/enclosure"
-	"holdfast/backend/paper"
-	"holdfast/backend/people"
-	"holdfast/backend/plan"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/entryfile"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/pdf"
+	"holdfast/backend/itsm/continuity/plan"
+	"holdfast/backend/itsm/ticket"
 )
 
 const mediaPDF = "application/pdf"
@@ -42,7 +42,7 @@ func (s *server) registerPapers(api huma.API) {
 }
 
 // printed answers with a document. It is laid out before the answer begins, so that what is wrong can still be said.
-func printed(name string, p *paper.Paper) (*huma.StreamResponse, error) {
+func printed(name string, p *pdf.Paper) (*huma.StreamResponse, error) {
 	var file bytes.Buffer
 	if err := p.Write(&file); err != nil {
 		return nil, problemOf(fault.Wrap(err, fault.Internal, "api.printed", "The document could not be laid out. Print it from the screen instead."))
@@ -51,8 +51,8 @@ func printed(name string, p *paper.Paper) (*huma.StreamResponse, error) {
 }
 
 // letter gives what stands on a document about something of a site.
-func (v *Services) letter(title, site string, reader speech) (paper.Letter, error) {
-	letter := paper.Letter{Title: title, German: reader.german, Printed: v.Now().In(reader.zone)}
+func (v *Services) letter(title, site string, reader speech) (pdf.Letter, error) {
+	letter := pdf.Letter{Title: title, German: reader.german, Printed: v.Now().In(reader.zone)}
 	if letter.Organisation, letter.Address = v.Config.Words().Letterhead(); letter.Organisation != "" && len(letter.Address) > 0 {
 		return letter, nil
 	}
@@ -60,8 +60,8 @@ func (v *Services) letter(title, site string, reader speech) (paper.Letter, erro
 	if err != nil || state == nil {
 		return letter, err
 	}
-	letter.Organisation = cmp.Or(letter.Organisation, state.Shown(people.FieldTitle).AsText())
-	for line := range strings.Lines(state.Shown(people.FieldAddress).AsText()) {
+	letter.Organisation = cmp.Or(letter.Organisation, state.Shown(identity.FieldTitle).AsText())
+	for line := range strings.Lines(state.Shown(identity.FieldAddress).AsText()) {
 		if line = strings.TrimSpace(line); line != "" {
 			letter.Address = append(letter.Address, line)
 		}
@@ -70,7 +70,7 @@ func (v *Services) letter(title, site string, reader speech) (paper.Letter, erro
 }
 
 // paperFor finds a record and begins its document.
-func (s *server) paperFor(ctx context.Context, op string, in *paperInput) (*Services, *record.State, speech, *paper.Paper, error) {
+func (s *server) paperFor(ctx context.Context, op string, in *paperInput) (*Services, *record.State, speech, *pdf.Paper, error) {
 	v, state, err := s.state(ctx, op, in.ID)
 	if err != nil {
 		return nil, nil, speech{}, nil, err
@@ -84,7 +84,7 @@ func (s *server) paperFor(ctx context.Context, op string, in *paperInput) (*Serv
 	if err != nil {
 		return nil, nil, reader, nil, err
 	}
-	return v, state, reader, paper.New(letter), nil
+	return v, state, reader, pdf.New(letter), nil
 }
 
 func (v *Services) numberOf(state *record.State) string {
@@ -134,7 +134,7 @@ func (s *server) recordPaper(ctx context.Context, in *paperInput) (*huma.StreamR
 		if in.Notes {
 			files = append(files, attachment.Of(one)...)
 		} else {
-			files = append(files, enclosure.Of(one).WithoutNotes()...)
+			files = append(files, entryfile.Of(one).WithoutNotes()...)
 		}
 	}
 	if len(files) > 0 {
@@ -154,7 +154,7 @@ var inHouse = []string{
 }
 
 // onPaper gives the short facts of a record and its texts, as far as somebody who is handed it wants them.
-func (v *Services) onPaper(kind *record.Kind, view *RecordView, reader speech) (facts, texts []paper.Field) {
+func (v *Services) onPaper(kind *record.Kind, view *RecordView, reader speech) (facts, texts []pdf.Field) {
 	for _, field := range view.Fields {
 		definition, defined := kind.Field(field.Name)
 		value := v.shownTo(reader, definition, &field)
@@ -162,17 +162,17 @@ func (v *Services) onPaper(kind *record.Kind, view *RecordView, reader speech) (
 			definition.Type == record.TypeEntry || definition.Type == record.TypeLink {
 			continue
 		}
-		said := paper.Field{Name: reader.say(field.Label), Value: value}
+		said := pdf.Field{Name: reader.say(field.Label), Value: value}
 		if definition.Type == record.TypeMarkdown {
 			texts = append(texts, said)
 		} else {
 			facts = append(facts, said)
 		}
 	}
-	facts = append(facts, paper.Field{Name: reader.say("Created"), Value: reader.moment(view.CreatedAt)})
+	facts = append(facts, pdf.Field{Name: reader.say("Created"), Value: reader.moment(view.CreatedAt)})
 	if id, err := parseID(view.ID); err == nil {
 		if row, listed := v.Tables.Row(id); listed && row.Due != 0 {
-			facts = append(facts, paper.Field{Name: reader.say("Due"), Value: reader.moment(row.Due.Time())})
+			facts = append(facts, pdf.Field{Name: reader.say("Due"), Value: reader.moment(row.Due.Time())})
 		}
 	}
 	return facts, texts
@@ -203,7 +203,7 @@ func (v *Services) shownTo(reader speech, definition record.Definition, field *F
 	return field.Display
 }
 
-func (v *Services) tasksOnPaper(p *paper.Paper, state *record.State, reader speech) error {
+func (v *Services) tasksOnPaper(p *pdf.Paper, state *record.State, reader speech) error {
 	list, err := v.tasks(state.ID)
 	if err != nil || len(list.Tasks) == 0 {
 		return err
@@ -224,7 +224,7 @@ func (v *Services) tasksOnPaper(p *paper.Paper, state *record.State, reader spee
 // escaping keeps what somebody typed into one line from being taken for Markdown.
 var escaping = strings.NewReplacer(`\`, `\\`, "*", `\*`, "_", `\_`, "`", "\\`", "[", `\[`, "<", `\<`, "~", `\~`)
 
-func (v *Services) conversationOnPaper(p *paper.Paper, state *record.State, merged []*record.State, reader speech, notes bool) {
+func (v *Services) conversationOnPaper(p *pdf.Paper, state *record.State, merged []*record.State, reader speech, notes bool) {
 	said := append(v.conversation(state), v.saidOnMerged(merged)...)
 	slices.SortStableFunc(said, byTime)
 	begun := false
@@ -273,7 +273,7 @@ func (s *server) runbookPaper(ctx context.Context, in *runbookPaperInput) (*huma
 	if err != nil {
 		return nil, problemOf(err)
 	}
-	p := paper.New(letter)
+	p := pdf.New(letter)
 	p.Title(reader.say("Runbook"), runbooks[at].Title)
 	p.Markdown(runbooks[at].Text, false)
 	return printed(runbooks[at].Title, p)

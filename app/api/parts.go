@@ -7,7 +7,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/desk"
-	"holdfast/backend/ticket"
+	"holdfast/backend/itsm/ticket"
 )
 
 // PartView is a ticket that is part of another one, such as one of the reports of a major incident.

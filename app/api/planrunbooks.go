@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/markdown"
+	"holdfast/backend/format/markdown"
 	"holdfast/build/docs"
 )
 

@@ -11,10 +11,10 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/bia"
-	"holdfast/backend/plan"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/continuity/bia"
+	"holdfast/backend/itsm/continuity/plan"
 )
 
 // Course is the steps of a plan or of an event with their times, all in minutes from the start of the outage.

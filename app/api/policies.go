@@ -12,10 +12,10 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/governance"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/governance"
 )
 
 // PolicyView has the versions of a policy, and who has read the one in force.
@@ -59,11 +59,11 @@ func (r *reading) yetToRead(policy *record.State) (readers []record.ID) {
 	all, settled := policy.Refs(governance.FieldReaders), governance.Readings(policy)
 	for _, id := range policy.Refs(governance.FieldTeams) {
 		if team := r.shelf.One(id); team != nil {
-			all = slices.Concat(all, team.Refs(people.FieldMembers), r.Tables.For(people.Person).Having(map[string][]string{people.FieldTeam: {id.String()}}))
+			all = slices.Concat(all, team.Refs(identity.FieldMembers), r.Tables.For(identity.Person).Having(map[string][]string{identity.FieldTeam: {id.String()}}))
 		}
 	}
 	for _, id := range all {
-		if person := r.shelf.One(id); settled[id].IsZero() && person != nil && people.Works(person) {
+		if person := r.shelf.One(id); settled[id].IsZero() && person != nil && identity.Works(person) {
 			readers, settled[id] = append(readers, id), r.now
 		}
 	}

@@ -6,10 +6,10 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/catalog"
-	"holdfast/backend/people"
-	"holdfast/backend/query"
-	"holdfast/backend/ticket"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/ticket"
 )
 
 // Portfolio has all services by stage, and what they ask of their teams.
@@ -63,8 +63,8 @@ func (r *reading) portfolio(ctx context.Context, _ *Reader, reader speech) (Port
 		}
 		board.Stages = append(board.Stages, column)
 	}
-	for _, team := range r.shelf.All(people.Team, nil) {
-		load := TeamLoad{*r.ref(team.ID), team.Integer(people.FieldCapacity), efforts[catalog.StageLive+team.ID.String()], efforts[catalog.StagePipeline+team.ID.String()]}
+	for _, team := range r.shelf.All(identity.Team, nil) {
+		load := TeamLoad{*r.ref(team.ID), team.Integer(identity.FieldCapacity), efforts[catalog.StageLive+team.ID.String()], efforts[catalog.StagePipeline+team.ID.String()]}
 		if load.Capacity+load.Live+load.Pipeline > 0 {
 			board.Teams = append(board.Teams, load)
 		}

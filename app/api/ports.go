@@ -6,16 +6,16 @@ import (
 	"time"
 
 	"holdfast/app/drafts"
-	"holdfast/app/pack"
+	"holdfast/app/emergencypack"
+	"holdfast/app/metriccache"
 	"holdfast/app/prefs"
-	"holdfast/app/tally"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/markdown"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/search"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/search"
+	"holdfast/backend/engine/store"
+	"holdfast/backend/format/markdown"
 )
 
 // Program is the running program as the API sees it.
@@ -92,8 +92,8 @@ type Services struct {
 	Company  Company
 	// Seal encrypts the secret of a connection for the nodes.
 	Seal   func(of *record.State, secret string) (record.Value, error)
-	Tally  *tally.Tally
-	Pack   *pack.Keeper
+	Tally  *metriccache.Tally
+	Pack   *emergencypack.Keeper
 	Actor  desk.Actor
 	Device record.DeviceID
 	// Provisional gives a record's provisional number, "" for kinds without numbers.

@@ -7,7 +7,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/app/presence"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // Company tells other devices which records are open here. Nothing of it is stored.

@@ -10,15 +10,15 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/attachment"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/figure"
-	"holdfast/backend/governance"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/transcript"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/textextract"
+	"holdfast/backend/itsm/governance"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/metrics"
 )
 
 // PersonalData is where a person stands in the records and files of this device.
@@ -65,7 +65,7 @@ type seeking struct {
 	person   record.ID
 	names    governance.Names
 	found    PersonalData
-	files    transcript.Reader
+	files    textextract.Reader
 	searched map[record.Hash]searchedFile
 	attached map[record.Hash]int           // how often each file is, in all records
 	former   map[record.ID][]record.Change // changes that overwrote a text with the person
@@ -74,7 +74,7 @@ type seeking struct {
 func (r *reading) seek(ctx context.Context, in *personalInput, reader speech) (s *seeking, err error) {
 	person := &record.State{}
 	if id := cmp.Or(in.Person, r.onlyOneCalled(in.Also)); id != "" {
-		if person, err = r.find(ctx, people.Person, id); err != nil {
+		if person, err = r.find(ctx, identity.Person, id); err != nil {
 			return nil, err
 		}
 	}
@@ -103,7 +103,7 @@ func (r *reading) seek(ctx context.Context, in *personalInput, reader speech) (s
 func (r *reading) onlyOneCalled(names []string) string {
 	var ids []record.ID
 	for _, name := range names {
-		ids = append(ids, r.Tables.For(people.Person).Called(strings.TrimSpace(name))...)
+		ids = append(ids, r.Tables.For(identity.Person).Called(strings.TrimSpace(name))...)
 	}
 	if ids = slices.Compact(ids); len(ids) != 1 {
 		return ""
@@ -186,7 +186,7 @@ type searchedFile struct{ named, whole bool }
 func (s *seeking) search(ctx context.Context, file attachment.File) searchedFile {
 	searched, known := s.searched[file.Blob]
 	if !known {
-		content := s.contentOf(file, transcript.BytesMax)
+		content := s.contentOf(file, textextract.BytesMax)
 		words, whole := s.files.Words(ctx, content)
 		searched = searchedFile{named: s.names.In(words), whole: whole && content != nil}
 		s.searched[file.Blob] = searched
@@ -233,7 +233,7 @@ func (r *reading) personalData(ctx context.Context, in *personalInput, reader sp
 		return PersonalData{}, err
 	}
 	found := s.found
-	slices.SortStableFunc(found.Places, func(a, b PersonalPlace) int { return int(figure.Whether(b.Removable) - figure.Whether(a.Removable)) })
+	slices.SortStableFunc(found.Places, func(a, b PersonalPlace) int { return int(metrics.Whether(b.Removable) - metrics.Whether(a.Removable)) })
 	found.Total, found.Places = len(found.Places), found.Places[:min(len(found.Places), placesShown)]
 	found.MayRemove, err = r.mayRemove()
 	return found, err

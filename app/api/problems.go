@@ -13,11 +13,11 @@ import (
 
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
-	"holdfast/backend/link"
-	"holdfast/backend/problem"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/problem"
+	"holdfast/backend/itsm/ticket"
 )
 
 // Candidate is a group of incidents that are so alike that one problem is likely behind them.

@@ -11,14 +11,14 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 	"github.com/google/uuid"
 
-	"holdfast/backend/figure"
-	"holdfast/backend/link"
-	"holdfast/backend/problem"
-	"holdfast/backend/query"
-	"holdfast/backend/relation"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/catalog/customer"
+	"holdfast/backend/itsm/problem"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/metrics"
 )
 
 // Proposals are records that what has happened suggests. Nothing is saved.
@@ -74,20 +74,20 @@ func (r *reading) improvementProposals(ctx context.Context, _ *Reader, reader sp
 
 func improving(report *Report, baseline, target string, where ...string) map[string]any {
 	return map[string]any{
-		figure.FieldFigure: report.Name, figure.FieldPeriod: trendPeriod, figure.FieldWhere: append([]string{}, where...),
-		figure.FieldBaseline: baseline + " (" + report.Period + ")", figure.FieldTarget: target,
+		metrics.FieldFigure: report.Name, metrics.FieldPeriod: trendPeriod, metrics.FieldWhere: append([]string{}, where...),
+		metrics.FieldBaseline: baseline + " (" + report.Period + ")", metrics.FieldTarget: target,
 	}
 }
 
 func (p *proposing) missedTargets(ctx context.Context) {
-	for _, state := range p.shelf.All(figure.KindTarget, nil) {
+	for _, state := range p.shelf.All(metrics.KindTarget, nil) {
 		g := p.gauge(ctx, state, askedBy(state), p.speech)
 		if !g.missed() {
 			continue
 		}
-		fields := improving(g.Report, g.Report.Text, g.Target, state.Texts(figure.FieldWhere)...)
-		fields[figure.FieldPeriod], fields[figure.FieldStatistic] = g.Period, g.Statistic
-		for _, field := range []string{ticket.FieldService, relation.FieldCustomer, trait.FieldTeam} {
+		fields := improving(g.Report, g.Report.Text, g.Target, state.Texts(metrics.FieldWhere)...)
+		fields[metrics.FieldPeriod], fields[metrics.FieldStatistic] = g.Period, g.Statistic
+		for _, field := range []string{ticket.FieldService, customer.FieldCustomer, trait.FieldTeam} {
 			fields[field] = keyOfRecord(state.Ref(field))
 		}
 		p.add(g.Record.ID, p.sayf("Reach the target: %s", g.Record.Title), p.sayf("It is at %s, and should be at %s.", g.Report.Text, g.Target), fields)
@@ -97,7 +97,7 @@ func (p *proposing) missedTargets(ctx context.Context) {
 func (p *proposing) missedLevels(ctx context.Context) error {
 	levels, err := p.reckon(ctx, "sla", Asking{Period: trendPeriod, By: ticket.FieldService}, Tracing{}, p.speech)
 	for _, row := range levels.Rows {
-		if row.Key != figure.None && row.Count >= trendTickets && *row.Value < levelLeast {
+		if row.Key != metrics.None && row.Count >= trendTickets && *row.Value < levelLeast {
 			fields := improving(&levels, row.Text, strconv.Itoa(levelLeast)+" %")
 			fields[ticket.FieldService] = row.Key
 			p.add(row.Key, p.sayf("Keep the service levels: %s", row.Label), p.sayf("In 90 days, %s of %d clocks were kept.", row.Text, row.Count), fields)
@@ -109,7 +109,7 @@ func (p *proposing) missedLevels(ctx context.Context) error {
 func (p *proposing) slowCategories(ctx context.Context) error {
 	times, err := p.reckon(ctx, "resolution", Asking{Period: trendPeriod, By: ticket.FieldCategory}, Tracing{}, p.speech)
 	for _, row := range times.Rows {
-		if row.Key != figure.None && row.Count >= trendTickets && *row.Value > *times.Total*slowFactor {
+		if row.Key != metrics.None && row.Count >= trendTickets && *row.Value > *times.Total*slowFactor {
 			reason := p.sayf("Half of its tickets take more than %s; of all tickets, %s.", row.Text, times.Text)
 			p.add(row.Key, p.sayf("Resolve sooner: %s", row.Label), reason, improving(&times, row.Text, times.Text, "category="+row.Key))
 		}
@@ -120,7 +120,7 @@ func (p *proposing) slowCategories(ctx context.Context) error {
 func (p *proposing) sameCauses() {
 	for _, cause := range p.shelf.All(problem.Problem, map[string][]string{query.FacetPhase: {string(workflow.Open), string(workflow.Paused)}}) {
 		if count := len(p.shelf.LinkedAs(link.Causes, cause.ID)); count >= sameCause {
-			fields := map[string]any{figure.FieldFigure: "created", ticket.FieldService: keyOfRecord(cause.Ref(ticket.FieldService))}
+			fields := map[string]any{metrics.FieldFigure: "created", ticket.FieldService: keyOfRecord(cause.Ref(ticket.FieldService))}
 			reason := p.sayf("%d incidents have the same cause, %s.", count, cause.Text(trait.FieldNumber))
 			p.add(cause.ID.String(), p.sayf("Remove the cause: %s", cause.Text(trait.FieldTitle)), reason, fields)
 		}

@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strconv"
 
-	"holdfast/backend/approval"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/approval"
 )
 
 // ProposedValue is what a parked edit would do to one field.
@@ -107,7 +107,7 @@ func propose(proposals []*fieldProposal, kind *record.Kind, state *record.State,
 			sum += value.AsInteger()
 		}
 		p.proposed = []record.Value{record.Integer(sum)}
-	case len(m.Value) == 0 && kind.Name == people.Person && m.Field == people.FieldActive:
+	case len(m.Value) == 0 && kind.Name == identity.Person && m.Field == identity.FieldActive:
 		p.proposed = []record.Value{record.Flag(true)} // clearing the flag reactivates the person
 	case len(m.Value) == 0:
 		p.proposed = nil

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"testing"
 
-	"holdfast/backend/attachment"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/record"
 )
 
 func TestAProposalNamesFilesAndShowsWhatAnEmptyValueMeans(t *testing.T) {

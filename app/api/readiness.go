@@ -10,10 +10,10 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/bia"
-	"holdfast/backend/catalog"
-	"holdfast/backend/plan"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/continuity/bia"
+	"holdfast/backend/itsm/continuity/plan"
 )
 
 // Readiness is how well the organisation is prepared.

@@ -8,7 +8,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // reading is one look at many records that hang together, at one instant.

@@ -10,14 +10,14 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/asset"
-	"holdfast/backend/attachment"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/paper"
-	"holdfast/backend/record"
-	"holdfast/backend/supply"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/pdf"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/asset/supply"
 )
 
 type handOverInput struct {
@@ -137,11 +137,11 @@ func (s *server) receiptPaper(ctx context.Context, in *paperInput) (*huma.Stream
 	}
 	person := titleOf(v.ref(state.Shown(supply.FieldPerson).AsRef()))
 	p.Title(reader.say(what), person)
-	facts := []paper.Field{
+	facts := []pdf.Field{
 		{Name: reader.say("Date"), Value: reader.day(moment(state.Created))}, {Name: reader.say("By"), Value: titleOf(v.ref(state.Created.Author))},
 	}
 	if until := state.Shown(supply.FieldBackOn).AsInstant(); until != 0 {
-		facts = append(facts, paper.Field{Name: reader.say("Back on"), Value: reader.dateOnly(until.Time())})
+		facts = append(facts, pdf.Field{Name: reader.say("Back on"), Value: reader.dateOnly(until.Time())})
 	}
 	p.Fields(facts)
 	table, err := v.handed(state, reader)
@@ -161,8 +161,8 @@ func (s *server) receiptPaper(ctx context.Context, in *paperInput) (*huma.Stream
 }
 
 // handed lists the devices of a receipt.
-func (v *Services) handed(receipt *record.State, reader speech) (paper.Table, error) {
-	table := paper.Table{}
+func (v *Services) handed(receipt *record.State, reader speech) (pdf.Table, error) {
+	table := pdf.Table{}
 	for _, heading := range []string{"Name", "Model", "Asset tag", "Serial number"} {
 		table.Headings = append(table.Headings, reader.say(heading))
 	}

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/people"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/workflow"
 )
 
 // RecordRow is a record in a list with its values by field.
@@ -331,10 +331,10 @@ func (v *Services) addFilter(q *query.Request, kind *record.Kind, filter string,
 // keysOf gives the keys of a facet that a word means: the key itself, or all that people call so; of states also those of a phase, such as open.
 func (v *Services) keysOf(kind *record.Kind, facet, word string) ([]string, error) {
 	definition, _ := kind.Field(facet)
-	if word == "me" && definition.Target == people.Person {
+	if word == "me" && definition.Target == identity.Person {
 		return []string{v.Actor.Person.String()}, nil
 	}
-	if word == "me" && definition.Target == people.Team {
+	if word == "me" && definition.Target == identity.Team {
 		return v.myTeams(), nil
 	}
 	flag := definition.Type == record.TypeFlag && (word == query.Yes || word == query.No)

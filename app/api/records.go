@@ -9,12 +9,12 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/change"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/change"
 )
 
 // ByID names a record in a path.
@@ -143,8 +143,8 @@ func (s *server) createRecord(ctx context.Context, in *createInput) (*body[Recor
 			return nil, err
 		}
 	}
-	if kind.Name == people.Site && len(creation.Fields[people.FieldZone]) == 0 {
-		creation.Fields[people.FieldZone] = record.Text(v.ComputerZone.String())
+	if kind.Name == identity.Site && len(creation.Fields[identity.FieldZone]) == 0 {
+		creation.Fields[identity.FieldZone] = record.Text(v.ComputerZone.String())
 	}
 	creation.Tasks = v.Config.Words().Tasks(in.Kind, template)
 	state, err := v.Desk.Create(ctx, v.Actor, creation)

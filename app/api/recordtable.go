@@ -10,15 +10,15 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/attachment"
-	"holdfast/backend/catalog"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/exchange/tabular"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
-	"holdfast/backend/ticket"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/format/tabular"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/sla"
 )
 
 type exportRecordsInput struct {

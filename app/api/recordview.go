@@ -8,20 +8,20 @@ import (
 	"strings"
 	"time"
 
-	"holdfast/backend/alert"
-	"holdfast/backend/asset"
-	"holdfast/backend/attachment"
-	"holdfast/backend/automation"
-	"holdfast/backend/contract"
-	"holdfast/backend/governance"
-	"holdfast/backend/people"
-	"holdfast/backend/problem"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/rota"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/visit"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/contract"
+	"holdfast/backend/itsm/governance"
+	"holdfast/backend/itsm/monitoring/alert"
+	"holdfast/backend/itsm/people/rota"
+	"holdfast/backend/itsm/problem"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/itsm/ticket/visit"
+	"holdfast/backend/service/automation"
 )
 
 // ref names a record by id; nil for the zero id. A record that is not here (yet) is named by its id alone.
@@ -31,7 +31,7 @@ func (v *Services) ref(id record.ID) *Ref {
 	}
 	row, ok := v.naming(id)
 	if !ok && id == v.Actor.Person { // a database that was begun anew does not know them yet
-		return &Ref{ID: id.String(), Title: v.Desk.NameOf(id), Kind: people.Person}
+		return &Ref{ID: id.String(), Title: v.Desk.NameOf(id), Kind: identity.Person}
 	}
 	if !ok {
 		return &Ref{ID: id.String()}

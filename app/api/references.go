@@ -1,7 +1,7 @@
 package api
 
 import (
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // withRecordIDs replaces the names of records among the values of a template or canned response by their ids. A name that does not mean

@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // EditMark separates the edits that this device has made so far from later ones.

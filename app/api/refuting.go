@@ -5,17 +5,17 @@ import (
 	"context"
 	"slices"
 
-	"holdfast/backend/approval"
-	"holdfast/backend/asset"
-	"holdfast/backend/catalog"
-	"holdfast/backend/change"
-	"holdfast/backend/figure"
-	"holdfast/backend/governance"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
-	"holdfast/backend/supplier"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/contract/supplier"
+	"holdfast/backend/itsm/governance"
+	"holdfast/backend/service/approval"
+	"holdfast/backend/service/metrics"
+	"holdfast/backend/service/sla"
 )
 
 // inspectedFindings evaluates an indicator that no list filter can decide, record by record.
@@ -107,7 +107,7 @@ func (r *reading) verdict(ctx context.Context, indicator string, state *record.S
 		fails, hasData = g.missed() || g.Mistake != "", g.Reached != nil
 	case "controls_tested":
 		light := r.lastTest(state, reader).Light
-		live := cmp.Or(state.Text(governance.FieldIndicator), state.Text(governance.FieldEmptyList), state.Text(figure.FieldFigure)) != ""
+		live := cmp.Or(state.Text(governance.FieldIndicator), state.Text(governance.FieldEmptyList), state.Text(metrics.FieldFigure)) != ""
 		if light == governance.Unlit && live {
 			return governance.NotApplicable // it relies on live evidence and asks for no tests
 		}

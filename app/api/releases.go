@@ -6,10 +6,10 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/change"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
-	"holdfast/backend/release"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/change/release"
 )
 
 // NotesDraft is what people could be told of a release.

@@ -4,13 +4,13 @@ import (
 	"context"
 	"slices"
 
-	"holdfast/backend/attachment"
 	"holdfast/backend/desk"
-	"holdfast/backend/governance"
-	"holdfast/backend/people"
-	"holdfast/backend/policy"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
+	"holdfast/backend/itsm/governance"
 )
 
 // RemovedPlace names what is to go.
@@ -35,7 +35,7 @@ type Removals struct {
 
 // offered reports whether people are offered to remove a passage. The code of a site says nothing of a person, and much is found by it.
 func offered(kind string, p *governance.Passage) bool {
-	return desk.Removable(kind, p.Field) && p.Field.Name != people.FieldSite && p.Text() != ""
+	return desk.Removable(kind, p.Field) && p.Field.Name != identity.FieldSite && p.Text() != ""
 }
 
 func (r *reading) mayRemove() (bool, error) {

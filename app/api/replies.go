@@ -9,10 +9,10 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/automation"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/service/automation"
 )
 
 // ReadyReply is a text that people send often, with what it changes.

@@ -4,32 +4,32 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/backend/catalog"
-	"holdfast/backend/figure"
-	"holdfast/backend/finance"
-	"holdfast/backend/outage"
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/continuity/outage"
+	"holdfast/backend/itsm/finance"
+	"holdfast/backend/service/metrics"
+	"holdfast/backend/service/sla"
 )
 
 // factsFor gives those that are kept, or makes those that hang on the period and on many records.
-func (k *reckoning) factsFor(q *figure.Question, kept *figure.Facts) *figure.Facts {
+func (k *reckoning) factsFor(q *metrics.Question, kept *metrics.Facts) *metrics.Facts {
 	switch q.Of {
-	case figure.Up:
-		return figure.FactsOf(k.uptimes(q)...)
-	case figure.Spent:
-		return figure.FactsOf(k.costs(q)...)
-	case figure.Charged:
-		return figure.FactsOf(k.charges(q, kept)...)
+	case metrics.Up:
+		return metrics.FactsOf(k.uptimes(q)...)
+	case metrics.Spent:
+		return metrics.FactsOf(k.costs(q)...)
+	case metrics.Charged:
+		return metrics.FactsOf(k.charges(q, kept)...)
 	}
 	return kept
 }
 
 // uptimes says nothing of a service for the months before it was written down or first failed.
-func (k *reckoning) uptimes(q *figure.Question) (facts []figure.Fact) {
+func (k *reckoning) uptimes(q *metrics.Question) (facts []metrics.Fact) {
 	outages, parts := k.fillOutages(&StatusBoard{At: k.now}, q.From), q.Parts
 	if parts == nil {
-		parts = []figure.Part{{Period: q.Period}}
+		parts = []metrics.Part{{Period: q.Period}}
 	}
 	for _, service := range k.shelf.All(catalog.Service, nil) {
 		own, since := outages[service.ID], service.Created.When().Time()
@@ -39,14 +39,14 @@ func (k *reckoning) uptimes(q *figure.Question) (facts []figure.Fact) {
 		if len(own) == 0 && !k.isLive(service.ID) || !since.Before(q.To) {
 			continue
 		}
-		fact, hours := figure.FactOf(service), k.Config.Words().Calendar(service.Text(catalog.FieldHours))
-		fact.Keys[figure.Service] = service.ID.String()
+		fact, hours := metrics.FactOf(service), k.Config.Words().Calendar(service.Text(catalog.FieldHours))
+		fact.Keys[metrics.Service] = service.ID.String()
 		since = finance.FirstOfMonth(sla.DateOf(since.In(k.reader.zone))).Midnight(k.reader.zone)
 		k.recordedSince[service.ID] = since
 		for _, part := range parts {
 			from, to := slices.MaxFunc([]time.Time{part.From, since}, time.Time.Compare), slices.MinFunc([]time.Time{part.To, k.now}, time.Time.Compare)
 			if a := outage.AvailabilityIn(hours, from, to, own); a.Agreed >= time.Millisecond {
-				fact.Add(figure.Point{What: figure.Up, At: from.UnixMilli(), Value: (a.Agreed - a.Down).Milliseconds(), Weight: a.Agreed.Milliseconds()})
+				fact.Add(metrics.Point{What: metrics.Up, At: from.UnixMilli(), Value: (a.Agreed - a.Down).Milliseconds(), Weight: a.Agreed.Milliseconds()})
 			}
 		}
 		facts = append(facts, fact)
@@ -62,7 +62,7 @@ func keyOfRecord(id record.ID) string {
 }
 
 // entries gives the lines of the ledger whose day has begun within a period.
-func (k *reckoning) entries(q *figure.Question) []finance.Entry {
+func (k *reckoning) entries(q *metrics.Question) []finance.Entry {
 	after := func(at time.Time) sla.Date { return sla.DateOf(at.Add(-time.Millisecond).In(k.reader.zone)).Add(1) }
 	entries, notes := k.ledger(after(q.From), after(slices.MinFunc([]time.Time{q.To, k.now}, time.Time.Compare)), k.reader)
 	if q == &k.q {
@@ -71,11 +71,11 @@ func (k *reckoning) entries(q *figure.Question) []finance.Entry {
 	return entries
 }
 
-func (k *reckoning) costs(q *figure.Question) (facts []figure.Fact) {
+func (k *reckoning) costs(q *metrics.Question) (facts []metrics.Fact) {
 	for _, e := range k.entries(q) {
-		fact := figure.Fact{ID: e.Of.ID}
-		fact.Keys[figure.Service], fact.Keys[figure.Category], fact.Keys[figure.Site] = keyOfRecord(e.Service), e.Source, e.Of.Space.Site()
-		fact.Note(figure.Spent, e.Day.Midnight(k.reader.zone), e.Cost)
+		fact := metrics.Fact{ID: e.Of.ID}
+		fact.Keys[metrics.Service], fact.Keys[metrics.Category], fact.Keys[metrics.Site] = keyOfRecord(e.Service), e.Source, e.Of.Space.Site()
+		fact.Note(metrics.Spent, e.Day.Midnight(k.reader.zone), e.Cost)
 		facts = append(facts, fact)
 	}
 	return facts

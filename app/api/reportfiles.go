@@ -11,15 +11,15 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/attachment"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/exchange/tabular"
-	"holdfast/backend/figure"
-	"holdfast/backend/mail"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/relation"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/mail"
+	"holdfast/backend/format/tabular"
+	"holdfast/backend/itsm/catalog/customer"
+	"holdfast/backend/service/metrics"
 )
 
 // serviceReport stands in place of a figure's name for all that a service or a customer is told.
@@ -48,13 +48,13 @@ func (r *reading) reportFile(ctx context.Context, in *reportFileInput, reader sp
 // Issue gives the file of a saved report as of now. It has the sites of the device that scheduled it, so that a node tells nobody more than they hold.
 func (v *Services) Issue(ctx context.Context, report *record.State) (mail.File, error) {
 	r := v.reading()
-	if device := r.shelf.One(people.DeviceRecord(report.Origin(figure.FieldSchedule).Edit.Device)); device == nil || device.Text(people.FieldRole) != people.RoleNode {
-		r.sites = append(people.SitesOf(device), report.Space.Site())
+	if device := r.shelf.One(identity.DeviceRecord(report.Origin(metrics.FieldSchedule).Edit.Device)); device == nil || device.Text(identity.FieldRole) != identity.RoleNode {
+		r.sites = append(identity.SitesOf(device), report.Space.Site())
 	}
 	return r.writeReport(ctx, &reportFileInput{
-		Name: cmp.Or(report.Text(figure.FieldFigure), serviceReport), Format: cmp.Or(report.Text(figure.FieldFormat), "pdf"),
+		Name: cmp.Or(report.Text(metrics.FieldFigure), serviceReport), Format: cmp.Or(report.Text(metrics.FieldFormat), "pdf"),
 		Title: report.Text(trait.FieldTitle), Asking: askedBy(report),
-	}, speech{german: report.Text(people.FieldLanguage) == people.German, zone: v.ZoneOfSite(report.Space.Site())})
+	}, speech{german: report.Text(identity.FieldLanguage) == identity.German, zone: v.ZoneOfSite(report.Space.Site())})
 }
 
 func (r *reading) writeReport(ctx context.Context, in *reportFileInput, reader speech) (file mail.File, err error) {
@@ -86,15 +86,15 @@ func (r *reading) writeReport(ctx context.Context, in *reportFileInput, reader s
 
 // reportsFor returns the metrics of a file. The first one notes which parts of a service report its filters do not fit.
 func (r *reading) reportsFor(ctx context.Context, in *reportFileInput, reader speech) (reports []Report, err error) {
-	tiles := []figure.Tile{{Figure: in.Name, By: in.By}}
+	tiles := []metrics.Tile{{Figure: in.Name, By: in.By}}
 	if in.Name == serviceReport {
-		tiles = []figure.Tile{
+		tiles = []metrics.Tile{
 			{Figure: "sla", By: "clock"}, {Figure: "availability", By: "service"}, {Figure: "satisfaction", By: "mark"}, {Figure: "created", By: "category"},
-			{Figure: "resolved", By: figure.Time}, {Figure: "backlog", By: "age"}, {Figure: "resolution", By: "priority"}, {Figure: "change_success"},
+			{Figure: "resolved", By: metrics.Time}, {Figure: "backlog", By: "age"}, {Figure: "resolution", By: "priority"}, {Figure: "change_success"},
 			{Figure: "cost", By: "category"},
 		}
-		if slices.ContainsFunc(in.Where, func(one string) bool { return strings.HasPrefix(one, relation.FieldCustomer) }) {
-			tiles[len(tiles)-1] = figure.Tile{Figure: "charge", By: "service"}
+		if slices.ContainsFunc(in.Where, func(one string) bool { return strings.HasPrefix(one, customer.FieldCustomer) }) {
+			tiles[len(tiles)-1] = metrics.Tile{Figure: "charge", By: "service"}
 		}
 	}
 	for _, tile := range tiles {
@@ -104,13 +104,13 @@ func (r *reading) reportsFor(ctx context.Context, in *reportFileInput, reader sp
 			reports = append(reports, report)
 		} else if len(reports) == 0 || !fault.Is(err, fault.Invalid) {
 			return nil, err
-		} else if f, err := figure.Called(tile.Figure); err == nil {
+		} else if f, err := metrics.Called(tile.Figure); err == nil {
 			reports[0].Notes = append(reports[0].Notes,
 				reader.sayf("Left out: %s, to which these filters do not apply.", reader.say(f.Label)))
 		}
 	}
-	unapplied := func(f figure.Filter) bool {
-		return f.Dimension != figure.Service && f.Dimension != figure.Customer && (f.Dimension != figure.Site || len(r.sites) == 0)
+	unapplied := func(f metrics.Filter) bool {
+		return f.Dimension != metrics.Service && f.Dimension != metrics.Customer && (f.Dimension != metrics.Site || len(r.sites) == 0)
 	}
 	if in.Name == serviceReport && in.Format != "csv" && slices.ContainsFunc(reports[0].asked.Where, unapplied) {
 		reports[0].Notes = append(reports[0].Notes,
@@ -140,7 +140,7 @@ func (r *reading) reportCells(reports []Report, reader speech) (rows [][]tabular
 			if row.Key != "" {
 				unit = report.RowUnit
 			}
-			if books, _ := r.Config.Words().Books(); unit == figure.Money {
+			if books, _ := r.Config.Words().Books(); unit == metrics.Money {
 				unit = cmp.Or(books.Currency, unit)
 			}
 			count := tabular.Cell{Text: strconv.Itoa(row.Count), Number: true}

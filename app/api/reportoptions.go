@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/figure"
+	"holdfast/backend/service/metrics"
 )
 
 // checkReportOptions refuses options that would have no effect on a report, so that nobody takes its result for what they asked for.
@@ -21,7 +21,7 @@ func checkReportOptions(name string, asking Asking, tracing Tracing) error {
 	case name == serviceReport:
 		return nil
 	}
-	f, err := figure.Called(name)
+	f, err := metrics.Called(name)
 	switch {
 	case err != nil:
 		return err
@@ -34,8 +34,8 @@ func checkReportOptions(name string, asking Asking, tracing Tracing) error {
 }
 
 // checkRow refuses a row key that means nothing. A valid key may have no row just now, as when a team has resolved its last ticket.
-func (k *reckoning) checkRow(facts *figure.Facts, rows []figure.Row, key string) error {
-	if key == "" || slices.ContainsFunc(rows, func(row figure.Row) bool { return row.Key == key }) {
+func (k *reckoning) checkRow(facts *metrics.Facts, rows []metrics.Row, key string) error {
+	if key == "" || slices.ContainsFunc(rows, func(row metrics.Row) bool { return row.Key == key }) {
 		return nil
 	}
 	if k.q.By != nil {

@@ -6,8 +6,8 @@ import (
 	"io"
 	"strconv"
 
-	"holdfast/backend/figure"
-	"holdfast/backend/paper"
+	"holdfast/backend/format/pdf"
+	"holdfast/backend/service/metrics"
 )
 
 // barsMax bounds a chart among others, which has the largest or worst first.
@@ -18,9 +18,9 @@ func (r *reading) printReports(ctx context.Context, to io.Writer, title string, 
 	if err != nil {
 		return err
 	}
-	p := paper.New(letter)
+	p := pdf.New(letter)
 	p.Title(joinFilled(" · ", append([]string{reports[0].Period}, reports[0].selection(reader)...)...), title)
-	var tiles []paper.Tile
+	var tiles []pdf.Tile
 	for _, report := range reports {
 		tiles = append(tiles, report.tile(reader))
 	}
@@ -37,29 +37,29 @@ func (r *reading) printReports(ctx context.Context, to io.Writer, title string, 
 	return p.Write(to)
 }
 
-func (r *Report) tile(reader speech) paper.Tile {
-	tile := paper.Tile{Label: r.Label, Value: r.Text}
+func (r *Report) tile(reader speech) pdf.Tile {
+	tile := pdf.Tile{Label: r.Label, Value: r.Text}
 	if r.Before != nil && r.Before.Value != nil {
 		tile.Below = reader.fact("Before", r.Before.Text)
 	}
-	if r.asked.Of == figure.Rated || r.asked.Of == figure.Recommended {
+	if r.asked.Of == metrics.Rated || r.asked.Of == metrics.Recommended {
 		tile.Below = joinFilled(" · ", reader.fact("Answers", strconv.Itoa(r.Count)), tile.Below)
 	}
 	return tile
 }
 
-func (r *Report) print(p *paper.Paper, reader speech, alone bool) {
+func (r *Report) print(p *pdf.Paper, reader speech, alone bool) {
 	if r.Count+len(r.Notes) == 0 && !alone {
 		return
 	}
 	p.Heading(joinFilled(" · ", r.Label, r.By))
-	var bars []paper.ChartRow
+	var bars []pdf.ChartRow
 	for _, row := range r.Rows {
 		if alone || r.Ordered || len(bars) < barsMax {
-			bars = append(bars, paper.ChartRow{Label: row.Label, Text: row.Text, Value: *cmp.Or(row.Value, new(0.0))})
+			bars = append(bars, pdf.ChartRow{Label: row.Label, Text: row.Text, Value: *cmp.Or(row.Value, new(0.0))})
 		}
 	}
-	p.Chart(bars, map[string]float64{figure.Percent: 100}[r.RowUnit])
+	p.Chart(bars, map[string]float64{metrics.Percent: 100}[r.RowUnit])
 	if more := len(r.Rows) - len(bars); more > 0 {
 		p.Note(reader.fact("Further rows", strconv.Itoa(more)))
 	}

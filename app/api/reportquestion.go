@@ -8,14 +8,14 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/catalog"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/figure"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/relation"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/catalog/customer"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/metrics"
 )
 
 const opReport = "api.report"
@@ -25,7 +25,7 @@ func (k *reckoning) choosePeriod(asking Asking) (err error) {
 	if k.q.Ahead() {
 		asking = Asking{Period: "today"}
 	}
-	if k.q.Period, err = figure.PeriodCalled(cmp.Or(asking.Period, "all"), k.now.In(zone)); err != nil {
+	if k.q.Period, err = metrics.PeriodCalled(cmp.Or(asking.Period, "all"), k.now.In(zone)); err != nil {
 		return err
 	}
 	for end, word := range map[*time.Time]string{&k.q.From: asking.From, &k.q.To: asking.To} {
@@ -56,12 +56,12 @@ func boundIn(word string, now time.Time, zone *time.Location) (time.Time, error)
 	return at.Time().In(zone), nil
 }
 
-func (k *reckoning) chooseRows(kept *figure.Facts, by string) (err error) {
+func (k *reckoning) chooseRows(kept *metrics.Facts, by string) (err error) {
 	switch {
 	case by == "":
-	case figure.IsStep(by):
+	case metrics.IsStep(by):
 		if k.q.From.IsZero() {
-			k.q.From = figure.Beginning(k.factsFor(&k.q, kept), k.q.Of, k.q.To)
+			k.q.From = metrics.Beginning(k.factsFor(&k.q, kept), k.q.Of, k.q.To)
 		}
 		k.report.By, k.report.Ordered = k.reader.say("Period"), true
 		k.q.Parts, err = k.q.Period.Parts(by)
@@ -70,11 +70,11 @@ func (k *reckoning) chooseRows(kept *figure.Facts, by string) (err error) {
 		if err != nil {
 			return err
 		}
-		if d == figure.Customer && k.ofServices() {
+		if d == metrics.Customer && k.ofServices() {
 			return fault.New(fault.Invalid, opReport, "Customers share their services. Filter by one customer, and group by service.")
 		}
-		k.q.By, k.report.By, k.report.Ordered = &d, k.reader.say(d.Label()), d == figure.Mark
-		if d == figure.Customer {
+		k.q.By, k.report.By, k.report.Ordered = &d, k.reader.say(d.Label()), d == metrics.Mark
+		if d == metrics.Customer {
 			k.q.Customers = k.customerKeys()
 		}
 	}
@@ -83,11 +83,11 @@ func (k *reckoning) chooseRows(kept *figure.Facts, by string) (err error) {
 
 // ofServices reports whether the figure knows customers only by the services that they use.
 func (k *reckoning) ofServices() bool {
-	return slices.Contains([]figure.Happening{figure.Up, figure.Measured, figure.Changed}, k.q.Of)
+	return slices.Contains([]metrics.Happening{metrics.Up, metrics.Measured, metrics.Changed}, k.q.Of)
 }
 
-func (k *reckoning) chooseFilters(facts *figure.Facts, conditions []string) error {
-	wanted := map[figure.Dimension][]string{}
+func (k *reckoning) chooseFilters(facts *metrics.Facts, conditions []string) error {
+	wanted := map[metrics.Dimension][]string{}
 	for _, condition := range conditions {
 		at := strings.IndexAny(condition, "=:")
 		if at < 0 {
@@ -97,7 +97,7 @@ func (k *reckoning) chooseFilters(facts *figure.Facts, conditions []string) erro
 		if err != nil {
 			return err
 		}
-		keys, err := k.keysMeant(facts, d, cmp.Or(strings.TrimSpace(condition[at+1:]), figure.None))
+		keys, err := k.keysMeant(facts, d, cmp.Or(strings.TrimSpace(condition[at+1:]), metrics.None))
 		if err != nil {
 			return err
 		}
@@ -105,32 +105,32 @@ func (k *reckoning) chooseFilters(facts *figure.Facts, conditions []string) erro
 		k.report.Where = append(k.report.Where, k.filterLabel(d, keys))
 	}
 	for d, keys := range wanted {
-		if d == figure.Customer && k.ofServices() {
-			d, keys = figure.Service, k.servicesOf(keys)
-		} else if d == figure.Customer {
+		if d == metrics.Customer && k.ofServices() {
+			d, keys = metrics.Service, k.servicesOf(keys)
+		} else if d == metrics.Customer {
 			k.q.Customers = k.customerKeys()
 		}
-		k.q.Where = append(k.q.Where, figure.Filter{Dimension: d, Keys: keys})
+		k.q.Where = append(k.q.Where, metrics.Filter{Dimension: d, Keys: keys})
 	}
 	if len(k.sites) > 0 {
-		k.q.Where = append(k.q.Where, figure.Filter{Dimension: figure.Site, Keys: append([]string{figure.None}, k.sites...)})
+		k.q.Where = append(k.q.Where, metrics.Filter{Dimension: metrics.Site, Keys: append([]string{metrics.None}, k.sites...)})
 	}
 	return nil
 }
 
 // kindsNamed gives the kind of record that the keys of a dimension are ids of.
-var kindsNamed = map[figure.Dimension]string{
-	figure.Service: catalog.Service, figure.Team: people.Team, figure.Assignee: people.Person, figure.Caller: people.Person, figure.Customer: relation.Customer,
+var kindsNamed = map[metrics.Dimension]string{
+	metrics.Service: catalog.Service, metrics.Team: identity.Team, metrics.Assignee: identity.Person, metrics.Caller: identity.Person, metrics.Customer: customer.Customer,
 }
 
 // keysMeant takes a key or what people call it. A word that means nothing is refused: a slip of the keys must not look like a figure of 0.
-func (k *reckoning) keysMeant(facts *figure.Facts, d figure.Dimension, word string) (keys []string, err error) {
+func (k *reckoning) keysMeant(facts *metrics.Facts, d metrics.Dimension, word string) (keys []string, err error) {
 	switch kind := kindsNamed[d]; {
-	case word == figure.None || k.isHere(word):
+	case word == metrics.None || k.isHere(word):
 		return []string{word}, nil
-	case word == "me" && kind == people.Person:
+	case word == "me" && kind == identity.Person:
 		return []string{k.Actor.Person.String()}, nil
-	case word == "me" && kind == people.Team:
+	case word == "me" && kind == identity.Team:
 		return k.myTeams(), nil
 	case kind != "":
 		if keys = uuid.UUIDs(k.Tables.For(kind).Called(word)).Strings(); len(keys) > 0 {
@@ -143,7 +143,7 @@ func (k *reckoning) keysMeant(facts *figure.Facts, d figure.Dimension, word stri
 		}
 	}
 	known := slices.Concat(k.choices(ticket.Incident, d.Name()), k.choices(ticket.Request, d.Name()))
-	if slices.ContainsFunc(known, func(c Choice) bool { return c.Key == word }) || d == figure.Kind && ticket.Is(word) || d == figure.Clock && clockLabels[word] != "" {
+	if slices.ContainsFunc(known, func(c Choice) bool { return c.Key == word }) || d == metrics.Kind && ticket.Is(word) || d == metrics.Clock && clockLabels[word] != "" {
 		return []string{word}, nil
 	}
 	for _, key := range k.q.Keys(facts, d) {
@@ -164,9 +164,9 @@ func (k *reckoning) keysMeant(facts *figure.Facts, d figure.Dimension, word stri
 }
 
 func (r *reading) servicesOf(customers []string) (services []string) {
-	for _, customer := range r.shelf.All(relation.Customer, nil) {
-		if slices.Contains(customers, customer.ID.String()) {
-			services = append(services, uuid.UUIDs(customer.Refs(relation.FieldServices)).Strings()...)
+	for _, candidate := range r.shelf.All(customer.Customer, nil) {
+		if slices.Contains(customers, candidate.ID.String()) {
+			services = append(services, uuid.UUIDs(candidate.Refs(customer.FieldServices)).Strings()...)
 		}
 	}
 	return services
@@ -174,8 +174,8 @@ func (r *reading) servicesOf(customers []string) (services []string) {
 
 // customerKeys maps the caller of a fact to its customer. A charge names the customer itself, which may be archived by now.
 func (k *reckoning) customerKeys() map[string]string {
-	if k.q.Of == figure.Charged {
-		return relation.CustomersOf(k.withArchived(relation.Customer), nil)
+	if k.q.Of == metrics.Charged {
+		return customer.CustomersOf(k.withArchived(customer.Customer), nil)
 	}
 	return k.customersOf()
 }
@@ -183,12 +183,12 @@ func (k *reckoning) customerKeys() map[string]string {
 // customersOf gives each person's customer. People are read only where a customer goes by department or domain.
 func (r *reading) customersOf() map[string]string {
 	if r.customers == nil {
-		customers := r.shelf.All(relation.Customer, nil)
+		customers := r.shelf.All(customer.Customer, nil)
 		var persons []*record.State
-		if slices.ContainsFunc(customers, func(one *record.State) bool { return len(one.Texts(relation.FieldGroups)) > 0 }) {
-			persons = r.shelf.All(people.Person, nil)
+		if slices.ContainsFunc(customers, func(one *record.State) bool { return len(one.Texts(customer.FieldGroups)) > 0 }) {
+			persons = r.shelf.All(identity.Person, nil)
 		}
-		r.customers = relation.CustomersOf(customers, persons)
+		r.customers = customer.CustomersOf(customers, persons)
 	}
 	return r.customers
 }
@@ -196,10 +196,10 @@ func (r *reading) customersOf() map[string]string {
 // askedBy gives the question that a record asks of a figure.
 func askedBy(state *record.State) Asking {
 	asking := Asking{
-		Period: cmp.Or(state.Text(figure.FieldPeriod), state.Text(figure.FieldSchedule), "30d"), By: state.Text(figure.FieldBy),
-		Statistic: state.Text(figure.FieldStatistic), Where: state.Texts(figure.FieldWhere),
+		Period: cmp.Or(state.Text(metrics.FieldPeriod), state.Text(metrics.FieldSchedule), "30d"), By: state.Text(metrics.FieldBy),
+		Statistic: state.Text(metrics.FieldStatistic), Where: state.Texts(metrics.FieldWhere),
 	}
-	for _, d := range []figure.Dimension{figure.Service, figure.Customer, figure.Team} {
+	for _, d := range []metrics.Dimension{metrics.Service, metrics.Customer, metrics.Team} {
 		if id := state.Ref(d.Name()); id != (record.ID{}) {
 			asking.Where = append(asking.Where, d.Name()+"="+id.String())
 		}

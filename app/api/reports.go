@@ -10,8 +10,8 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/figure"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/service/metrics"
 )
 
 // Report is a figure with its rows.
@@ -40,7 +40,7 @@ type Report struct {
 	Definition string             `json:"definition,omitempty"`
 	Records    []ReportRecord     `json:"records,omitempty"`
 
-	asked *figure.Question
+	asked *metrics.Question
 }
 
 // ReportRow is the figure of those with one key.
@@ -118,7 +118,7 @@ func worded[I addressed, O any](answers func(*reading, context.Context, I, speec
 }
 
 func (r *reading) figures(_ context.Context, _ *Reader, reader speech) (list FigureList, err error) {
-	for _, f := range figure.All() {
+	for _, f := range metrics.All() {
 		view := FigureView{Name: f.Name, Label: reader.say(f.Label), Unit: f.Unit, Definition: reader.say(f.Definition)}
 		view.Timed, view.Periodic = f.Timed(), !f.Ahead()
 		for _, d := range f.Dimensions {
@@ -126,7 +126,7 @@ func (r *reading) figures(_ context.Context, _ *Reader, reader speech) (list Fig
 		}
 		list.Figures = append(list.Figures, view)
 	}
-	for _, period := range figure.Periods() {
+	for _, period := range metrics.Periods() {
 		list.Periods = append(list.Periods, Choice{Key: period.Key, Label: reader.say(period.Label)})
 	}
 	return list, nil
@@ -142,7 +142,7 @@ func (r *reading) report(ctx context.Context, in *reportInput, reader speech) (R
 // reckoning is one figure on its way from question to report.
 type reckoning struct {
 	*reading
-	q      figure.Question
+	q      metrics.Question
 	reader speech
 	report Report
 	// recordedSince is the instant from which each service has availability data.
@@ -152,24 +152,24 @@ type reckoning struct {
 
 // reckon is the one way to a figure, for screens, scripts, papers and targets.
 func (r *reading) reckon(ctx context.Context, name string, asking Asking, tracing Tracing, reader speech) (Report, error) {
-	f, err := figure.Called(name)
+	f, err := metrics.Called(name)
 	if err != nil {
 		return Report{}, err
 	}
-	k := &reckoning{reading: r, reader: reader, q: figure.Question{Figure: f, Now: r.now, Statistic: asking.Statistic}}
+	k := &reckoning{reading: r, reader: reader, q: metrics.Question{Figure: f, Now: r.now, Statistic: asking.Statistic}}
 	k.recordedSince = map[record.ID]time.Time{}
 	k.report = Report{Name: f.Name, Label: reader.say(f.Label), Unit: f.Unit, Better: f.Better, Where: []string{}, Rows: []ReportRow{}, asked: &k.q}
 	k.report.Zone = reader.zone.String()
 	if err := k.choosePeriod(asking); err != nil {
 		return Report{}, err
 	}
-	unread := r.Tally.With(ctx, func(kept *figure.Facts) { err = k.answer(kept, asking, tracing) })
+	unread := r.Tally.With(ctx, func(kept *metrics.Facts) { err = k.answer(kept, asking, tracing) })
 	return k.report, cmp.Or(unread, k.unread, err)
 }
 
-func (k *reckoning) answer(kept *figure.Facts, asking Asking, tracing Tracing) error {
-	if k.q.Unit == figure.Money {
-		k.archived = k.archivedAmong(kept, figure.InputArchived)
+func (k *reckoning) answer(kept *metrics.Facts, asking Asking, tracing Tracing) error {
+	if k.q.Unit == metrics.Money {
+		k.archived = k.archivedAmong(kept, metrics.InputArchived)
 	}
 	if err := k.chooseRows(kept, strings.ToLower(strings.TrimSpace(asking.By))); err != nil {
 		return err

@@ -8,23 +8,23 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/change"
-	"holdfast/backend/exchange/tabular"
-	"holdfast/backend/figure"
-	"holdfast/backend/paper"
-	"holdfast/backend/record"
-	"holdfast/backend/relation"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/pdf"
+	"holdfast/backend/format/tabular"
+	"holdfast/backend/itsm/catalog/customer"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/metrics"
 )
 
 // reportSection is a part of the service report that lists records.
 type reportSection struct {
 	heading string
-	table   paper.Table
+	table   pdf.Table
 }
 
-func (s reportSection) print(p *paper.Paper, reader speech) {
+func (s reportSection) print(p *pdf.Paper, reader speech) {
 	p.Heading(reader.say(s.heading))
 	if len(s.table.Rows) == 0 {
 		p.Text(reader.say("None in this period."))
@@ -50,15 +50,15 @@ func (s reportSection) cells(reader speech) [][]tabular.Cell {
 }
 
 // concerning gives what tells whether something about some services, for a customer or for nobody, belongs into a report. No customer reads of another.
-func (r *reading) concerning(q *figure.Question) func(customer record.ID, services ...record.ID) bool {
+func (r *reading) concerning(q *metrics.Question) func(customer record.ID, services ...record.ID) bool {
 	return func(customer record.ID, services ...record.ID) bool {
-		return !slices.ContainsFunc(q.Where, func(f figure.Filter) bool {
+		return !slices.ContainsFunc(q.Where, func(f metrics.Filter) bool {
 			switch {
-			case f.Dimension == figure.Customer && customer != (record.ID{}):
+			case f.Dimension == metrics.Customer && customer != (record.ID{}):
 				return !slices.Contains(f.Keys, customer.String())
-			case f.Dimension == figure.Customer:
+			case f.Dimension == metrics.Customer:
 				f.Keys = r.servicesOf(f.Keys)
-			case f.Dimension != figure.Service:
+			case f.Dimension != metrics.Service:
 				return false
 			}
 			return !slices.ContainsFunc(services, func(id record.ID) bool { return slices.Contains(f.Keys, id.String()) })
@@ -70,8 +70,8 @@ func (r *reading) concerning(q *figure.Question) func(customer record.ID, servic
 func (r *reading) happenings(ctx context.Context, of *Report, reader speech) []reportSection {
 	concerns, period := r.concerning(of.asked), of.asked.Period
 	targets := reader.table("Agreed", "Target", "Value", "Result")
-	for _, state := range r.shelf.All(figure.KindTarget, nil) {
-		if concerns(state.Ref(relation.FieldCustomer), state.Ref(ticket.FieldService)) {
+	for _, state := range r.shelf.All(metrics.KindTarget, nil) {
+		if concerns(state.Ref(customer.FieldCustomer), state.Ref(ticket.FieldService)) {
 			targets.Rows = append(targets.Rows, r.targetLine(ctx, state, period, reader))
 		}
 	}
@@ -91,17 +91,17 @@ func (r *reading) happenings(ctx context.Context, of *Report, reader speech) []r
 		}
 	}
 	improved := reader.table("Title", "Before", "Target", "Result")
-	for _, state := range r.within(figure.KindImprovement, trait.FieldClosedAt, period) {
-		if state.Text(trait.FieldStatus) == figure.Done && concerns(state.Ref(relation.FieldCustomer), state.Ref(ticket.FieldService)) {
+	for _, state := range r.within(metrics.KindImprovement, trait.FieldClosedAt, period) {
+		if state.Text(trait.FieldStatus) == metrics.Done && concerns(state.Ref(customer.FieldCustomer), state.Ref(ticket.FieldService)) {
 			improved.Rows = append(improved.Rows, []string{
-				state.Text(trait.FieldTitle), state.Text(figure.FieldBaseline), state.Text(figure.FieldTarget), state.Text(figure.FieldResult),
+				state.Text(trait.FieldTitle), state.Text(metrics.FieldBaseline), state.Text(metrics.FieldTarget), state.Text(metrics.FieldResult),
 			})
 		}
 	}
 	return []reportSection{{"Targets", targets}, {"Outages", outages}, {"Changes", changes}, {"Improvements", improved}}
 }
 
-func (r *reading) targetLine(ctx context.Context, target *record.State, period figure.Period, reader speech) []string {
+func (r *reading) targetLine(ctx context.Context, target *record.State, period metrics.Period, reader speech) []string {
 	asking := askedBy(target)
 	asking.From, asking.To = period.From.Format(time.RFC3339), period.To.Format(time.RFC3339)
 	g, verdict := r.gauge(ctx, target, asking, reader), "–"

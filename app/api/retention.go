@@ -10,14 +10,14 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/connection"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/governance"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
-	"holdfast/backend/visit"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/governance"
+	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/ticket/visit"
 )
 
 // DryRun says what a retention rule would remove now.
@@ -50,8 +50,8 @@ func (r *reading) endOf(state *record.State) time.Time {
 	switch {
 	case r.Desk.PhaseOf(state) == string(workflow.Closed):
 		return cmp.Or(state.Time(trait.FieldClosedAt), state.Time(trait.FieldResolvedAt), state.Origin(trait.FieldStatus).When().Time())
-	case state.Kind == people.Person && !people.Works(state):
-		return state.Origin(people.FieldActive).When().Time()
+	case state.Kind == identity.Person && !identity.Works(state):
+		return state.Origin(identity.FieldActive).When().Time()
 	case state.Kind == visit.Visit || state.Kind == connection.KindMail:
 		return state.Created.When().Time()
 	}

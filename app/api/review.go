@@ -7,16 +7,16 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/alert"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
-	"holdfast/backend/figure"
-	"holdfast/backend/people"
-	"holdfast/backend/policy"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/monitoring/alert"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/metrics"
 )
 
 // ConflictView is a field that holds more than one value.
@@ -194,7 +194,7 @@ type Newest struct {
 }
 
 // quiet are the kinds whose changes tell people nothing.
-var quiet = append(desk.Kinds().Having(trait.Clerical), desk.Repository, people.Device, people.Invite, alert.Kind, figure.KindMeasurement)
+var quiet = append(desk.Kinds().Having(trait.Clerical), desk.Repository, identity.Device, identity.Invite, alert.Kind, metrics.KindMeasurement)
 
 // newest looks into the histories of the records that changed last.
 func (s *server) newest(ctx context.Context, in *newestInput) (*body[Newest], error) {

@@ -8,16 +8,16 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/contract"
-	"holdfast/backend/figure"
-	"holdfast/backend/governance"
-	"holdfast/backend/outage"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/supplier"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/continuity/outage"
+	"holdfast/backend/itsm/contract"
+	"holdfast/backend/itsm/contract/supplier"
+	"holdfast/backend/itsm/governance"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/metrics"
 )
 
 // RatedRisk says how great a risk is.
@@ -123,7 +123,7 @@ func (r *reading) riskProposals(ctx context.Context, _ *Reader, reader speech) (
 
 func (p *proposing) repeatedOutages() {
 	outages := map[record.ID]int{}
-	for _, state := range p.within(outage.Kind, trait.FieldStart, figure.Period{From: p.now.AddDate(0, 0, -90), To: p.now.Add(time.Minute)}) {
+	for _, state := range p.within(outage.Kind, trait.FieldStart, metrics.Period{From: p.now.AddDate(0, 0, -90), To: p.now.Add(time.Minute)}) {
 		for _, service := range state.Refs(outage.FieldServices) {
 			if state.Text(outage.FieldExtent) != outage.Maintenance {
 				outages[service]++

@@ -8,12 +8,12 @@ import (
 	"strings"
 	"time"
 
-	"holdfast/backend/change"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/service/sla"
 )
 
 // Schedule shows which changes are done when.

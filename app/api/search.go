@@ -12,10 +12,10 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/alert"
-	"holdfast/backend/record"
-	"holdfast/backend/search"
-	"holdfast/backend/ticket"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/search"
+	"holdfast/backend/itsm/monitoring/alert"
+	"holdfast/backend/itsm/ticket"
 )
 
 // SearchHit is one record found.

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/backend/record"
-	"holdfast/backend/search"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/search"
 )
 
 func TestSnippetShowsWhatWasFound(t *testing.T) {

@@ -4,10 +4,10 @@ import (
 	"time"
 
 	"holdfast/backend/desk"
-	"holdfast/backend/paper"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
-	"holdfast/backend/webpage"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/htmldoc"
+	"holdfast/backend/format/pdf"
 )
 
 // As gives the services for somebody who has signed in to a node. On other devices the leader refuses what is written through them.
@@ -41,7 +41,7 @@ const statusDays = 30
 
 // StatusHTML gives the status page as a part of another one, and the titles of the outages that last.
 func (v *Services) StatusHTML(german bool, zone *time.Location) (html string, current []string, err error) {
-	r, page := v.reading(), webpage.New(paper.Letter{German: german})
+	r, page := v.reading(), htmldoc.New(pdf.Letter{German: german})
 	board := r.statusBoard(statusDays)
 	board.layOut(page, speech{german: german, zone: zone}, true)
 	for _, one := range board.Current {

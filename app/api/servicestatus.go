@@ -9,12 +9,12 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/catalog"
-	"holdfast/backend/impact"
-	"holdfast/backend/outage"
-	"holdfast/backend/plan"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/impact"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/continuity/outage"
+	"holdfast/backend/itsm/continuity/plan"
 )
 
 // StatusBoard is what works and what does not, as far as this device knows.

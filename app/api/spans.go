@@ -9,8 +9,8 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/query"
-	"holdfast/backend/sla"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/service/sla"
 )
 
 // spanOf reads a span of time as filters name it: "2026-12-01..2026-12-31", "today", "..today-1", "2026-12-01T14:00:00Z.." or "-" for

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/clock"
-	"holdfast/backend/query"
+	"holdfast/backend/engine/query"
 )
 
 func TestSpansOfTime(t *testing.T) {

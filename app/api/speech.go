@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"holdfast/backend/paper"
+	"holdfast/backend/format/pdf"
 )
 
 // Reader says for whom a document is written.
@@ -54,9 +54,9 @@ func (s speech) say(word string) string {
 // own gives a word as the reader asked for it, and nothing else: tables are read back by programs.
 func (s speech) own(word string) string { return cmp.Or(s.words[word], word) }
 
-func (s speech) moment(at time.Time) string { return paper.Moment(at.In(s.zone), s.german) }
+func (s speech) moment(at time.Time) string { return pdf.Moment(at.In(s.zone), s.german) }
 
-func (s speech) day(at time.Time) string { return paper.Day(at.In(s.zone), s.german) }
+func (s speech) day(at time.Time) string { return pdf.Day(at.In(s.zone), s.german) }
 
 // clock gives the time of a day, and its date where it is another day than the one given.
 func (s speech) clock(at *time.Time, day time.Time) string {

@@ -11,9 +11,9 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/outage"
-	"holdfast/backend/paper"
-	"holdfast/backend/webpage"
+	"holdfast/backend/format/htmldoc"
+	"holdfast/backend/format/pdf"
+	"holdfast/backend/itsm/continuity/outage"
 )
 
 // extents have a sign beside their word: a door has no colours.
@@ -103,7 +103,7 @@ func (r *reading) statusPage(_ context.Context, in *statusInput, reader speech) 
 	if err != nil {
 		return nil, err
 	}
-	page := webpage.New(letter)
+	page := htmldoc.New(letter)
 	r.statusBoard(in.Days).layOut(page, reader, true)
 	return download(mediaHTML, "status.html", func(_ context.Context, w io.Writer) error { return page.Write(w) }), nil
 }
@@ -114,7 +114,7 @@ func (r *reading) statusPaper(_ context.Context, _ *Reader, reader speech) (*hum
 		return nil, err
 	}
 	letter.Large = true
-	p := paper.New(letter)
+	p := pdf.New(letter)
 	r.statusBoard(1).layOut(p, reader, false)
 	return printed(letter.Title, p)
 }

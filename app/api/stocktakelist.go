@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/backend/record"
-	"holdfast/backend/stocktake"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/asset/stocktake"
 )
 
 // ListedStocktake stands for all rounds that are one stock-take.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/exchange/tabular"
+	"holdfast/backend/format/tabular"
 )
 
 type stocktakeFile struct {

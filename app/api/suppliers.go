@@ -9,18 +9,18 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/asset"
-	"holdfast/backend/contract"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/people"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
-	"holdfast/backend/supplier"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/contract"
+	"holdfast/backend/itsm/contract/supplier"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/sla"
 )
 
 // AgreedTarget is within which time a supplier or a team has agreed to be done with a ticket.
@@ -90,8 +90,8 @@ func (s *server) score(ctx context.Context, in *termsInput) (*body[ScoreView], e
 		}
 		if person != nil {
 			view.Contacts = append(view.Contacts, Contact{
-				Person: person.ID.String(), Name: person.Shown(people.FieldTitle).AsText(), Phone: person.Shown(people.FieldPhone).AsText(),
-				Email: person.Shown(people.FieldEmail).AsText(),
+				Person: person.ID.String(), Name: person.Shown(identity.FieldTitle).AsText(), Phone: person.Shown(identity.FieldPhone).AsText(),
+				Email: person.Shown(identity.FieldEmail).AsText(),
 			})
 		}
 	}

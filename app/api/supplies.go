@@ -12,10 +12,10 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
-	"holdfast/backend/supply"
-	"holdfast/backend/trait"
-	"holdfast/backend/visit"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/asset/supply"
+	"holdfast/backend/itsm/ticket/visit"
 )
 
 // SupplyView is something that a store keeps by the piece.

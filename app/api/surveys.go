@@ -6,7 +6,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/ticket"
+	"holdfast/backend/itsm/ticket"
 )
 
 // Survey is what a ticket's caller said of it.

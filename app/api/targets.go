@@ -10,8 +10,8 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/figure"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/service/metrics"
 )
 
 // Gauge is the figure that a record asks for, held against its target.
@@ -55,7 +55,7 @@ func (s *server) registerTargets(api huma.API) {
 // gauge does not fail for what a record asks wrongly, so that one target does not hide the others.
 func (r *reading) gauge(ctx context.Context, state *record.State, asking Asking, reader speech) Gauge {
 	g := Gauge{
-		Record: r.linked(state.ID), Figure: state.Text(figure.FieldFigure), Target: state.Text(figure.FieldTarget),
+		Record: r.linked(state.ID), Figure: state.Text(metrics.FieldFigure), Target: state.Text(metrics.FieldTarget),
 		Period: asking.Period, By: asking.By, Where: append([]string{}, asking.Where...), Statistic: asking.Statistic,
 	}
 	if g.Figure == "" {
@@ -79,7 +79,7 @@ func (r *reading) gauge(ctx context.Context, state *record.State, asking Asking,
 // countsNothing reports whether a count of tickets is zero only because no ticket was created in the period. That is no data, not a
 // reached target.
 func (r *reading) countsNothing(ctx context.Context, report *Report, asking Asking, reader speech) bool {
-	if report.Unit != figure.Count || *report.Total != 0 || report.Better != figure.Less {
+	if report.Unit != metrics.Count || *report.Total != 0 || report.Better != metrics.Less {
 		return false
 	}
 	created, err := r.reckon(ctx, "created", Asking{Period: asking.Period, From: asking.From, To: asking.To}, Tracing{}, reader)
@@ -90,10 +90,10 @@ func (g *Gauge) missed() bool { return g.Reached != nil && !*g.Reached }
 
 func (r *reading) targets(ctx context.Context, _ *Reader, reader speech) (GaugeList, error) {
 	list := GaugeList{Targets: []Gauge{}}
-	for _, state := range r.shelf.All(figure.KindTarget, nil) {
+	for _, state := range r.shelf.All(metrics.KindTarget, nil) {
 		list.Targets = append(list.Targets, r.gauge(ctx, state, askedBy(state), reader))
 	}
-	slices.SortStableFunc(list.Targets, func(a, b Gauge) int { return int(figure.Whether(b.missed()) - figure.Whether(a.missed())) })
+	slices.SortStableFunc(list.Targets, func(a, b Gauge) int { return int(metrics.Whether(b.missed()) - metrics.Whether(a.missed())) })
 	return list, nil
 }
 
@@ -106,11 +106,11 @@ func (r *reading) gaugeOf(ctx context.Context, in *readerInput, reader speech) (
 }
 
 func (r *reading) measure(ctx context.Context, in *measureInput, reader speech) (RecordView, error) {
-	state, err := r.find(ctx, figure.KindImprovement, in.ID)
+	state, err := r.find(ctx, metrics.KindImprovement, in.ID)
 	if err != nil {
 		return RecordView{}, err
 	}
-	report, err := r.reckon(ctx, state.Text(figure.FieldFigure), askedBy(state), Tracing{}, reader)
+	report, err := r.reckon(ctx, state.Text(metrics.FieldFigure), askedBy(state), Tracing{}, reader)
 	if err != nil || report.Total == nil {
 		return RecordView{}, cmp.Or[error](err, fault.New(fault.Invalid, "api.measure", "There is nothing to measure in this period. Choose a longer one."))
 	}

@@ -10,12 +10,12 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/desk"
-	"holdfast/backend/enclosure"
-	"holdfast/backend/markdown"
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/entryfile"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/markdown"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/sla"
 )
 
 // FormField is one field to fill in a form.
@@ -306,7 +306,7 @@ func (v *Services) formField(kind string, definition record.Definition, required
 
 // conversation puts replies and notes into one order of time.
 func (v *Services) conversation(state *record.State) []ConversationEntry {
-	entries, files := []ConversationEntry{}, enclosure.Of(state)
+	entries, files := []ConversationEntry{}, entryfile.Of(state)
 	tentative := map[record.EditID]bool{}
 	for _, edit := range v.Store.PendingOf(state.ID) {
 		tentative[edit.ID] = true

@@ -3,9 +3,9 @@ package api
 import (
 	"testing"
 
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/ticket"
 )
 
 func TestAPriorityWithoutImpactSaysWhereItCameFrom(t *testing.T) {

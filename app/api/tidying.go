@@ -11,17 +11,17 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/asset"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
-	"holdfast/backend/link"
-	"holdfast/backend/people"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/asset"
 )
 
 // Untidy is a device that something is wrong with.
@@ -120,7 +120,7 @@ func (v *Services) older(a, b record.ID) int {
 // leftBehind gives the devices of people who are no longer active, or archived.
 func (v *Services) leftBehind() []Untidy {
 	var found []Untidy
-	left := v.Tables.For(people.Person).Having(map[string][]string{people.FieldActive: {query.No}})
+	left := v.Tables.For(identity.Person).Having(map[string][]string{identity.FieldActive: {query.No}})
 	for _, key := range v.Tables.For(asset.Asset).Keys(asset.FieldUser) {
 		person, err := parseID(key)
 		if err != nil || v.isHere(key) {

@@ -9,7 +9,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // ManyChoice says which records of a list are meant; it takes what the list's own address takes.

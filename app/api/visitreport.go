@@ -9,13 +9,13 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/attachment"
-	"holdfast/backend/enclosure"
-	"holdfast/backend/paper"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/visit"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/entryfile"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/pdf"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/itsm/ticket/visit"
 )
 
 // photosMax bounds how many photos a report holds.
@@ -46,7 +46,7 @@ func (s *server) visitReport(ctx context.Context, in *paperInput) (*huma.StreamR
 	v.workOnPaper(p, state, &visits, reader)
 	if len(visits.Parts) > 0 {
 		p.Heading(reader.say("Parts used"))
-		table := paper.Table{Headings: []string{reader.say("Amount"), reader.say("Part")}}
+		table := pdf.Table{Headings: []string{reader.say("Amount"), reader.say("Part")}}
 		for _, text := range visits.Parts {
 			amount, name, _ := strings.Cut(text, " × ")
 			if reader.german {
@@ -70,11 +70,11 @@ func begun(one *VisitView) *time.Time {
 	return nil
 }
 
-func jobFacts(visits *JobVisits, reader speech, day time.Time) []paper.Field {
-	var facts []paper.Field
+func jobFacts(visits *JobVisits, reader speech, day time.Time) []pdf.Field {
+	var facts []pdf.Field
 	add := func(name, value string) {
 		if value != "" {
-			facts = append(facts, paper.Field{Name: reader.say(name), Value: value})
+			facts = append(facts, pdf.Field{Name: reader.say(name), Value: value})
 		}
 	}
 	job := &visits.Job
@@ -98,13 +98,13 @@ func jobFacts(visits *JobVisits, reader speech, day time.Time) []paper.Field {
 	return facts
 }
 
-func timesOnPaper(p *paper.Paper, visits *JobVisits, reader speech, day time.Time) {
+func timesOnPaper(p *pdf.Paper, visits *JobVisits, reader speech, day time.Time) {
 	p.Heading(reader.say("Time on site"))
 	if len(visits.Visits) == 0 {
 		p.Note(reader.say("Nobody was there yet."))
 		return
 	}
-	table := paper.Table{}
+	table := pdf.Table{}
 	for _, heading := range []string{"Technician", "Set off", "Arrived", "Left", "Travel", "Work"} {
 		table.Headings = append(table.Headings, reader.say(heading))
 	}
@@ -128,7 +128,7 @@ func titleOf(ref *Ref) string {
 }
 
 // workOnPaper says what was done: in the words of each technician, or else how the ticket was resolved.
-func (v *Services) workOnPaper(p *paper.Paper, state *record.State, visits *JobVisits, reader speech) {
+func (v *Services) workOnPaper(p *pdf.Paper, state *record.State, visits *JobVisits, reader speech) {
 	told := slices.DeleteFunc(slices.Clone(visits.Visits), func(one VisitView) bool { return strings.TrimSpace(one.Done) == "" })
 	resolution := state.Shown(ticket.FieldResolutionText).AsText()
 	if len(told) == 0 && resolution == "" {
@@ -147,15 +147,15 @@ func (v *Services) workOnPaper(p *paper.Paper, state *record.State, visits *JobV
 }
 
 // photosOnPaper shows the pictures that the technicians attached since they set off. What callers sent is theirs.
-func (v *Services) photosOnPaper(p *paper.Paper, state *record.State, visits *JobVisits, reader speech) {
+func (v *Services) photosOnPaper(p *pdf.Paper, state *record.State, visits *JobVisits, reader speech) {
 	taken := func(f attachment.File) bool {
 		return f.Signer == "" && attachment.Picture(f.Media) && slices.ContainsFunc(visits.Visits, func(one VisitView) bool {
 			at := begun(&one)
 			return at != nil && one.Technician != nil && one.Technician.ID == f.Origin.Author.String() && !moment(f.Origin).Before(at.Truncate(time.Minute))
 		})
 	}
-	var photos []paper.Picture
-	entries := enclosure.Of(state)
+	var photos []pdf.Picture
+	entries := entryfile.Of(state)
 	for _, file := range attachment.Of(state) {
 		if !entries.Internal(file.ID) && taken(file) && len(photos) < photosMax {
 			photos = append(photos, v.picture(&file, file.Name, reader))
@@ -168,18 +168,18 @@ func (v *Services) photosOnPaper(p *paper.Paper, state *record.State, visits *Jo
 }
 
 // picture reads an attached picture; one that is not here leaves its caption, which says so.
-func (v *Services) picture(file *attachment.File, caption string, reader speech) paper.Picture {
+func (v *Services) picture(file *attachment.File, caption string, reader speech) pdf.Picture {
 	content, err := v.Files.Open(file.Blob)
 	if err == nil {
 		defer content.Close()
 		if all, err := io.ReadAll(content); err == nil {
-			return paper.Picture{Content: all, Caption: caption}
+			return pdf.Picture{Content: all, Caption: caption}
 		}
 	}
-	return paper.Picture{Caption: caption + " (" + reader.say("not on this device") + ")"}
+	return pdf.Picture{Caption: caption + " (" + reader.say("not on this device") + ")"}
 }
 
-func (v *Services) signaturesOnPaper(p *paper.Paper, state *record.State, visits *JobVisits, reader speech) {
+func (v *Services) signaturesOnPaper(p *pdf.Paper, state *record.State, visits *JobVisits, reader speech) {
 	for i, signature := range visits.Signatures {
 		if i == 0 {
 			p.Heading(reader.say("Signature"))

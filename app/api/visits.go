@@ -9,17 +9,17 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/asset"
-	"holdfast/backend/attachment"
 	"holdfast/backend/core/clock"
-	"holdfast/backend/people"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/task"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/visit"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/itsm/ticket/visit"
+	"holdfast/backend/service/task"
 )
 
 // Contact is whoever is asked for at a job, and how to reach them.
@@ -255,17 +255,17 @@ func (v *Services) contact(about *record.State, site string) (*Contact, string, 
 		return nil, site, nil
 	}
 	contact := &Contact{
-		Person: who.String(), Name: person.Shown(people.FieldTitle).AsText(), Phone: person.Shown(people.FieldPhone).AsText(),
-		Email: person.Shown(people.FieldEmail).AsText(),
+		Person: who.String(), Name: person.Shown(identity.FieldTitle).AsText(), Phone: person.Shown(identity.FieldPhone).AsText(),
+		Email: person.Shown(identity.FieldEmail).AsText(),
 	}
-	return contact, cmp.Or(person.Shown(people.FieldSite).AsText(), site), nil
+	return contact, cmp.Or(person.Shown(identity.FieldSite).AsText(), site), nil
 }
 
 // siteCalled gives the record of a site by its code; nil where there is none here.
 func (v *Services) siteCalled(code string) (*record.State, error) {
-	for _, id := range v.Tables.For(people.Site).Having(nil) {
+	for _, id := range v.Tables.For(identity.Site).Having(nil) {
 		state, err := v.Store.View(id)
-		if err != nil || state != nil && state.Shown(people.FieldCode).AsText() == code {
+		if err != nil || state != nil && state.Shown(identity.FieldCode).AsText() == code {
 			return state, err
 		}
 	}
@@ -277,7 +277,7 @@ func (v *Services) addressOf(site string) (string, error) {
 	if state == nil {
 		return "", err
 	}
-	return state.Shown(people.FieldAddress).AsText(), nil
+	return state.Shown(identity.FieldAddress).AsText(), nil
 }
 
 // reportsFor gives the visits for a record, in the order in which they began.

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // WaitingEdit is a change that is not agreed yet.

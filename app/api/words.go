@@ -4,19 +4,19 @@ import (
 	"cmp"
 	"slices"
 
-	"holdfast/backend/automation"
-	"holdfast/backend/catalog"
-	"holdfast/backend/change"
-	"holdfast/backend/figure"
-	"holdfast/backend/form"
-	"holdfast/backend/governance"
-	"holdfast/backend/major"
-	"holdfast/backend/notice"
-	"holdfast/backend/query"
-	"holdfast/backend/sla"
-	"holdfast/backend/task"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/continuity/major"
+	"holdfast/backend/itsm/governance"
+	"holdfast/backend/itsm/people/notification"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/automation"
+	"holdfast/backend/service/form"
+	"holdfast/backend/service/metrics"
+	"holdfast/backend/service/sla"
+	"holdfast/backend/service/task"
 )
 
 // Words gives what the published configuration calls things. It is immutable.
@@ -36,12 +36,12 @@ type Words interface {
 	// Changes gives how risky changes are, who decides on them and when they are made. Nobody may change it.
 	Changes() *change.Rules
 	// Dashboards gives those of the configuration. Nobody may change them.
-	Dashboards() []figure.Dashboard
+	Dashboards() []metrics.Dashboard
 	Frameworks() ([]governance.Framework, error)
 	// Clockwork changes with whatever gives tickets other phases or clocks.
 	Clockwork() string
 	// Wording gives what mails say. Nobody may change it.
-	Wording() notice.Wording
+	Wording() notification.Wording
 	// Majors gives which incidents are proposed as major ones. Nobody may change it.
 	Majors() *major.Rules
 	// Calendar gives a calendar by its key; nil, which is always open, for any other.

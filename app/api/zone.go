@@ -8,9 +8,9 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/service/sla"
 )
 
 // Zone returns the time zone in which this device shows and reads times: that of its site. A site from an earlier release may have none;
@@ -71,7 +71,7 @@ func (v *Services) dayValueFrom(at time.Time) record.Value {
 
 // checkSiteZone refuses a site's time zone that no device could load.
 func checkSiteZone(kind, field string, value record.Value) error {
-	if kind != people.Site || field != people.FieldZone || len(value) == 0 {
+	if kind != identity.Site || field != identity.FieldZone || len(value) == 0 {
 		return nil
 	}
 	_, err := sla.ZoneNamed(value.AsText())

@@ -16,7 +16,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/bundle"
 )
 

@@ -17,8 +17,8 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 	"holdfast/sync/bundle"
 	"holdfast/sync/enrol"
 	"holdfast/sync/enrol/enroltest"

@@ -6,7 +6,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/bundle"
 	"holdfast/sync/generation"
 )

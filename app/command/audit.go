@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"holdfast/backend/audit"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/audit"
 )
 
 func (e *environment) auditCommand() *cobra.Command {

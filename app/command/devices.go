@@ -16,8 +16,8 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
 )
 
 func (e *environment) devicesCommand() *cobra.Command {
@@ -30,7 +30,7 @@ func (e *environment) devicesCommand() *cobra.Command {
 			if out != "" && wish.Why == "" {
 				return misuse{errors.New("--shut-out needs --why, so that others understand it later")}
 			}
-			if !slices.Contains([]string{people.Left, people.Compromised}, wish.As) {
+			if !slices.Contains([]string{identity.Left, identity.Compromised}, wish.As) {
 				return misuse{fmt.Errorf("--as is left, also for a device that is only mislaid, or compromised, not %s", wish.As)}
 			}
 			if (change == "") != (name == "" && len(sites) == 0) || change != "" && out != "" {
@@ -154,7 +154,7 @@ func (c *client) deviceID(ctx context.Context, named string, out bool) (string, 
 		device := &all.Devices[i]
 		switch {
 		case !strings.EqualFold(device.Name, strings.TrimSpace(named)):
-			if people.Alike(device.Name, named) {
+			if identity.Alike(device.Name, named) {
 				alike = " Did you mean " + device.Name + "?"
 			}
 		case out == (device.Revoked != ""):

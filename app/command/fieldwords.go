@@ -18,11 +18,11 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/finding"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
-	"holdfast/backend/ticket"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/sla"
 )
 
 func (e *environment) newCommand() *cobra.Command {
@@ -421,7 +421,7 @@ func valueFor(ctx context.Context, to *client, field *api.FieldMeta, word string
 // notHere says how to go on where a field names somebody or something that is not here.
 func notHere(field *api.FieldMeta, word string) error {
 	who, more := "nothing", ""
-	if field.Target == people.Person {
+	if field.Target == identity.Person {
 		who = "nobody"
 	}
 	if field.Name == ticket.FieldCaller {

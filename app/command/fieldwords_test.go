@@ -7,7 +7,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/workflow"
 )
 
 // A command that changes something has to take the record that is meant, or none.

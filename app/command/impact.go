@@ -13,7 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"holdfast/app/api"
-	"holdfast/backend/impact"
+	"holdfast/backend/engine/impact"
 )
 
 func (e *environment) impactCommand() *cobra.Command {

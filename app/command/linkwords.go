@@ -9,8 +9,8 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/link"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/record"
 )
 
 // linkWish is a link that somebody typed, such as links+=INC-LYO-00042, links+=explained_in:KB-00003 or links-=42.

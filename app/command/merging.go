@@ -9,7 +9,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/ticket"
+	"holdfast/backend/itsm/ticket"
 )
 
 func (e *environment) mergeCommand() *cobra.Command {

@@ -4,7 +4,7 @@ import (
 	"holdfast/app/desktop"
 	"holdfast/app/vault"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/store"
 )
 
 const inBrowser = "Starten Sie „holdfast serve“ und öffnen Sie die angezeigte Adresse in einem Browser."

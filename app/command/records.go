@@ -20,11 +20,11 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/exchange/tabular"
-	"holdfast/backend/markdown"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/format/markdown"
+	"holdfast/backend/format/tabular"
+	"holdfast/backend/itsm/ticket"
 )
 
 // shownRows is how many records a list prints for people who did not say how many; scripts get all.
@@ -150,7 +150,7 @@ func kindCalled(ctx context.Context, to *client, word string) (*api.KindDetail, 
 
 // several gives a kind's name in the plural.
 func several(kind string) string {
-	if kind == people.Person {
+	if kind == identity.Person {
 		return "people"
 	}
 	if stem, found := strings.CutSuffix(kind, "y"); found {

@@ -14,7 +14,7 @@ import (
 
 	"holdfast/app/browser"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/store"
 )
 
 const removeDataOp = "command.removeData"

@@ -18,9 +18,9 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/exchange/tabular"
-	"holdfast/backend/figure"
-	"holdfast/backend/sla"
+	"holdfast/backend/format/tabular"
+	"holdfast/backend/service/metrics"
+	"holdfast/backend/service/sla"
 )
 
 func (e *environment) reportCommand() *cobra.Command {
@@ -161,7 +161,7 @@ func reportLines(report *api.Report) [][]string {
 		if row.Value != nil {
 			value = strconv.FormatFloat(*row.Value, 'f', -1, 64)
 		}
-		if row.Key != figure.None {
+		if row.Key != metrics.None {
 			row.Key = tabular.GuardText(row.Key)
 		}
 		lines = append(lines, []string{row.Key, tabular.GuardText(row.Label), value})

@@ -18,7 +18,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/people"
+	"holdfast/backend/engine/identity"
 )
 
 func (e *environment) inviteCommand() *cobra.Command {
@@ -67,7 +67,7 @@ func (c *client) personID(ctx context.Context, named string) (string, error) {
 		for i := range page.Rows {
 			if strings.EqualFold(page.Rows[i].Title, named) {
 				found = append(found, page.Rows[i].ID)
-			} else if people.Alike(page.Rows[i].Title, named) {
+			} else if identity.Alike(page.Rows[i].Title, named) {
 				alike = append(alike, page.Rows[i].Title)
 			}
 		}

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // What the other side said of a record belongs to it too, and a yes is a yes.

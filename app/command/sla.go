@@ -12,9 +12,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"holdfast/backend/config"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/sla"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/service/sla"
 )
 
 // Units of a target on the command line.

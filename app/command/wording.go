@@ -9,7 +9,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/ticket"
+	"holdfast/backend/itsm/ticket"
 )
 
 // wording is how records are shown: states, priorities and categories stand in the words of the site, so the labels beside them stand in its language.

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"holdfast/app/api"
-	"holdfast/backend/sla"
+	"holdfast/backend/service/sla"
 )
 
 // zoneFlags adds the flags for a new site's time zone and office calendar.

@@ -15,17 +15,17 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
-	"holdfast/backend/asset"
-	"holdfast/backend/attachment"
-	"holdfast/backend/catalog"
-	"holdfast/backend/connection"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
-	"holdfast/backend/governance"
-	"holdfast/backend/people"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/governance"
+	"holdfast/backend/itsm/integration/connection"
 )
 
 // Config is what a Connector is made of.
@@ -45,7 +45,7 @@ type Connector struct {
 	desk *desk.Desk
 
 	mu     sync.Mutex
-	book   people.Book
+	book   identity.Book
 	bookOf query.Edition
 
 	receiving sync.Mutex // held while one incoming mail is stored
@@ -84,8 +84,8 @@ func (c *Connector) lead(ctx context.Context) {
 	defer resign()
 	for _, round := range []func(context.Context) error{
 		crew.muster, c.reseal, leavers.look, c.recordSchedules, c.callOut, news.follow, c.issueReports,
-		c.whenChanged(c.followAccess, governance.KindGrant, governance.KindCampaign, people.Person),
-		c.whenChanged(c.rerouteApprovals, people.Person, people.Team, catalog.Service, asset.Asset, governance.KindRight),
+		c.whenChanged(c.followAccess, governance.KindGrant, governance.KindCampaign, identity.Person),
+		c.whenChanged(c.rerouteApprovals, identity.Person, identity.Team, catalog.Service, asset.Asset, governance.KindRight),
 		c.whenChanged(c.noteControls, governance.KindControl, governance.KindEvidence),
 	} {
 		running.Go(func() { c.repeat(ctx, round) })
@@ -181,28 +181,28 @@ func (c *Connector) keep(ctx context.Context, all ...desk.Creation) error {
 }
 
 func (c *Connector) peopleRevision() query.Edition {
-	return c.Services.Tables.For(people.Person).Edition()
+	return c.Services.Tables.For(identity.Person).Edition()
 }
 
 // Book gives all people as they are agreed. Nobody may change it.
-func (c *Connector) Book() (people.Book, error) {
+func (c *Connector) Book() (identity.Book, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if now := c.peopleRevision(); now != c.bookOf {
 		shelf := c.desk.AgreedShelf()
-		all := shelf.All(people.Person, nil)
+		all := shelf.All(identity.Person, nil)
 		if shelf.Err() != nil {
 			return nil, shelf.Err()
 		}
-		c.book, c.bookOf = people.NewBook(all), now
+		c.book, c.bookOf = identity.NewBook(all), now
 	}
 	return c.book, nil
 }
 
 // SiteFor gives the code of the site whose tickets a connection makes: the one that it names, or the first of the organisation.
 func (c *Connector) SiteFor(shelf *desk.Shelf, of *record.State) string {
-	if site := cmp.Or(shelf.One(of.Ref(connection.FieldSite)), cmp.Or(shelf.All(people.Site, nil)...)); site != nil {
-		return cmp.Or(site.Text(people.FieldCode), c.Services.Actor.Site)
+	if site := cmp.Or(shelf.One(of.Ref(connection.FieldSite)), cmp.Or(shelf.All(identity.Site, nil)...)); site != nil {
+		return cmp.Or(site.Text(identity.FieldCode), c.Services.Actor.Site)
 	}
 	return c.Services.Actor.Site
 }

@@ -5,10 +5,10 @@ import (
 	"time"
 
 	"holdfast/app/remote"
-	"holdfast/backend/connection"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/integration/connection"
 )
 
 // waiting gives the job's deliveries whose time has come, oldest first. Changing the connection tries all at once.

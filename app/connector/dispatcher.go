@@ -9,15 +9,15 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/connection"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
-	"holdfast/backend/notice"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/people/notification"
+	"holdfast/backend/itsm/ticket"
 )
 
 // dispatcher reads the agreed log and notes a delivery for each mail and call that follows from it. Their ids follow from the edit, so reading twice does no harm.
@@ -136,16 +136,16 @@ func (n *news) hears(hook *record.State, name string) bool {
 	return len(wanted) == 0 && ticket.Is(name) || known && slices.ContainsFunc(wanted, func(word string) bool { return connection.Means(word, kind) })
 }
 
-func (n *news) mails(one *notice.Notice, about *record.State) bool {
+func (n *news) mails(one *notification.Notice, about *record.State) bool {
 	person := n.desk.Shelf().One(one.Person) // a new sender may be agreed a moment after their ticket
 	switch {
-	case people.Address(person) == "" || !notice.WishesOf(person).Wants(notice.ByMail, one.Category()):
+	case identity.Address(person) == "" || !notification.WishesOf(person).Wants(notification.ByMail, one.Category()):
 		return false
-	case one.Occasion == notice.Receipt:
+	case one.Occasion == notification.Receipt:
 		first := cmp.Or(n.shelf.Naming(connection.KindMail, connection.FieldAbout, about.ID)...)
 		return first == nil || first.Created.Edit != about.Created.Edit || !first.Shown(connection.FieldNoReceipt).AsFlag()
 	}
-	return !one.Mailed && one.Occasion != notice.Mention || n.desk.IsAgent(one.Person)
+	return !one.Mailed && one.Occasion != notification.Mention || n.desk.IsAgent(one.Person)
 }
 
 // mailboxFor gives the one by which a record's mail came, else its team's, its site's, or the oldest; nil: there is none.
@@ -167,7 +167,7 @@ func (n *news) mailboxFor(about *record.State, outlets []*record.State) *record.
 }
 
 func (n *news) deliver(by, about *record.State, id, to record.ID, tells string) {
-	if by == nil || n.shelf.One(id) != nil || notice.OccasionIn(tells) == notice.Survey && by.Shown(connection.FieldNoSurveys).AsFlag() {
+	if by == nil || n.shelf.One(id) != nil || notification.OccasionIn(tells) == notification.Survey && by.Shown(connection.FieldNoSurveys).AsFlag() {
 		return
 	}
 	draft, _, err := n.desk.DraftOf(desk.Actor{Site: n.Services.Actor.Site}, desk.Creation{

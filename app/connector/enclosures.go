@@ -12,15 +12,15 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/remote"
-	"holdfast/backend/attachment"
-	"holdfast/backend/connection"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/enclosure"
-	"holdfast/backend/mail"
-	"holdfast/backend/notice"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/entryfile"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/format/mail"
+	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/people/notification"
+	"holdfast/backend/itsm/ticket"
 )
 
 // missingFileWarning is how long a reply waits for its files before the assignee is told.
@@ -29,12 +29,12 @@ const missingFileWarning = time.Hour
 const missingFile = "A file of this reply has not reached the node yet. The mail goes out as soon as it has."
 
 // filesFor returns the files that go out with a notice. Only replies have any, and agents open them in Holdfast.
-func (p *postman) filesFor(shelf *desk.Shelf, n *notice.Notice, to *record.State) []attachment.File {
+func (p *postman) filesFor(shelf *desk.Shelf, n *notification.Notice, to *record.State) []attachment.File {
 	source := shelf.One(n.Source)
-	if n.Occasion != notice.Answer && (n.Occasion != notice.Reply || ticket.Is(source.Kind) && p.desk.IsAgent(to.ID)) {
+	if n.Occasion != notification.Answer && (n.Occasion != notification.Reply || ticket.Is(source.Kind) && p.desk.IsAgent(to.ID)) {
 		return nil
 	}
-	return enclosure.Of(source).Files(n.Item)
+	return entryfile.Of(source).Files(n.Item)
 }
 
 // withFilesPresent returns the tellings whose files are all on this node. The others wait without using up their retries, because
@@ -78,11 +78,11 @@ func (p *postman) awaitFiles(ctx context.Context, shelf *desk.Shelf, one *tellin
 func (e envelope) split() (parts []envelope) {
 	var size int64
 	for _, one := range e {
-		more := enclosure.Size(one.files)
-		mixes := len(parts) > 0 && one.Occasion == notice.Reply && slices.ContainsFunc(parts[len(parts)-1], func(other telling) bool {
-			return other.Occasion == notice.Reply && other.about == one.about && !slices.Equal(other.Audience, one.Audience)
+		more := entryfile.Size(one.files)
+		mixes := len(parts) > 0 && one.Occasion == notification.Reply && slices.ContainsFunc(parts[len(parts)-1], func(other telling) bool {
+			return other.Occasion == notification.Reply && other.about == one.about && !slices.Equal(other.Audience, one.Audience)
 		})
-		if size += more; len(parts) == 0 || size > enclosure.BytesMax || mixes {
+		if size += more; len(parts) == 0 || size > entryfile.BytesMax || mixes {
 			parts, size = append(parts, nil), more
 		}
 		parts[len(parts)-1] = append(parts[len(parts)-1], one)
@@ -94,7 +94,7 @@ func (e envelope) split() (parts []envelope) {
 func (p *postman) enclose(letter *mail.Letter, e envelope) error {
 	enclosed := map[record.ID]bool{}
 	for _, one := range e {
-		if enclosure.Size(one.files) > enclosure.BytesMax {
+		if entryfile.Size(one.files) > entryfile.BytesMax {
 			return &remote.Refusal{Answer: "its files are larger than 25 MiB", Final: true}
 		}
 		for _, file := range one.files {

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"holdfast/backend/core/limit"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
 )
 
 // governedEvery is how soon what hangs on the day or on figures is noticed. In every zone a day begins on such a quarter of an hour.

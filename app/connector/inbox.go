@@ -13,10 +13,10 @@ import (
 	"github.com/emersion/go-imap/v2"
 
 	"holdfast/app/remote"
-	"holdfast/backend/connection"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/integration/connection"
 )
 
 const (

@@ -10,11 +10,11 @@ import (
 	"time"
 
 	"holdfast/app/remote"
-	"holdfast/backend/connection"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/integration/connection"
 )
 
 // crew runs the jobs of all connections, and begins one anew when its connection or its secret changes.

@@ -9,22 +9,22 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/connection"
 	"holdfast/backend/desk"
-	"holdfast/backend/mail"
-	"holdfast/backend/markdown"
-	"holdfast/backend/notice"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/mail"
+	"holdfast/backend/format/markdown"
+	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/people/notification"
+	"holdfast/backend/itsm/ticket"
 )
 
 const referencesMax = 10
 
 func (c *Connector) letterTo(mailbox *record.State, to mail.Address, subject, text string) *mail.Letter {
 	return &mail.Letter{
-		From: mail.Address{Name: mailbox.Text(trait.FieldTitle), Email: mailbox.Text(people.FieldEmail)}, To: to, Subject: subject, Date: c.Services.Now(),
+		From: mail.Address{Name: mailbox.Text(trait.FieldTitle), Email: mailbox.Text(identity.FieldEmail)}, To: to, Subject: subject, Date: c.Services.Now(),
 		Text: markdown.Unescape(text), HTML: c.Services.Markdown.HTML(text), Submitted: mail.Generated,
 	}
 }
@@ -55,8 +55,8 @@ func (p *postman) heading(about *record.State) string {
 }
 
 func (p *postman) say(one *telling, occasion, text string) string {
-	return p.Services.Config.Words().Wording().Say(cmp.Or(one.to.Text(people.FieldLanguage), p.of.Text(people.FieldLanguage)), occasion, notice.Facts{
-		Name: one.to.Text(people.FieldTitle), Number: cmp.Or(one.about.Text(trait.FieldNumber), p.heading(one.about)), Title: one.about.Text(trait.FieldTitle),
+	return p.Services.Config.Words().Wording().Say(cmp.Or(one.to.Text(identity.FieldLanguage), p.of.Text(identity.FieldLanguage)), occasion, notification.Facts{
+		Name: one.to.Text(identity.FieldTitle), Number: cmp.Or(one.about.Text(trait.FieldNumber), p.heading(one.about)), Title: one.about.Text(trait.FieldTitle),
 		By: cmp.Or(p.desk.NameOf(one.Author), p.of.Text(trait.FieldTitle)), Text: text,
 	})
 }
@@ -64,7 +64,7 @@ func (p *postman) say(one *telling, occasion, text string) string {
 // letter is never nil. Its error is a *remote.Refusal: its files are too large, or cannot be read.
 func (p *postman) letter(shelf *desk.Shelf, e envelope) (*mail.Letter, error) {
 	first, abouts := &e[0], map[*record.State]bool{}
-	to := mail.Address{Name: first.to.Text(people.FieldTitle), Email: people.Address(first.to)}
+	to := mail.Address{Name: first.to.Text(identity.FieldTitle), Email: identity.Address(first.to)}
 	var parts, headed []string
 	for _, one := range e {
 		abouts[one.about] = true
@@ -72,7 +72,7 @@ func (p *postman) letter(shelf *desk.Shelf, e envelope) (*mail.Letter, error) {
 		headed = append(headed, "**"+p.heading(one.about)+"**", parts[len(parts)-1])
 	}
 	if len(abouts) > 1 {
-		digest := p.letterTo(p.of, to, p.say(first, notice.Digest, strconv.Itoa(len(abouts))), strings.Join(headed, "\n\n"))
+		digest := p.letterTo(p.of, to, p.say(first, notification.Digest, strconv.Itoa(len(abouts))), strings.Join(headed, "\n\n"))
 		digest.ID = mail.IDOf("", uuid.NewSHA1(first.delivery.ID, nil), digest.From.Email) // an answer to it belongs to none of them
 		return digest, nil
 	}
@@ -88,7 +88,7 @@ func (p *postman) letter(shelf *desk.Shelf, e envelope) (*mail.Letter, error) {
 // naming gives the telling whose delivery names the mail, and so says what an answer becomes: a note where any is internal, a mark after a survey.
 func (e envelope) naming() *telling {
 	decides := func(one telling) bool {
-		return one.Occasion == notice.Survey || one.Occasion != notice.Reply && !notice.ForCaller(one.Occasion)
+		return one.Occasion == notification.Survey || one.Occasion != notification.Reply && !notification.ForCaller(one.Occasion)
 	}
 	return &e[max(slices.IndexFunc(e, decides), 0)]
 }
@@ -96,10 +96,10 @@ func (e envelope) naming() *telling {
 func (e envelope) submitted() string {
 	submitted := mail.AutoReplied
 	for _, one := range e {
-		switch said := one.Occasion == notice.Answer || one.Occasion == notice.Reply; {
-		case one.Occasion == notice.Answer && one.Author != (record.ID{}):
+		switch said := one.Occasion == notification.Answer || one.Occasion == notification.Reply; {
+		case one.Occasion == notification.Answer && one.Author != (record.ID{}):
 			return ""
-		case one.Occasion != notice.Receipt && (!said || one.Author != (record.ID{}) || !ticket.Is(one.about.Kind)):
+		case one.Occasion != notification.Receipt && (!said || one.Author != (record.ID{}) || !ticket.Is(one.about.Kind)):
 			submitted = mail.Generated
 		}
 	}
@@ -109,13 +109,13 @@ func (e envelope) submitted() string {
 func (p *postman) footer(shelf *desk.Shelf, e envelope) string {
 	first := e.naming()
 	var lines []string
-	unanswered := []string{notice.Approval, notice.Survey, notice.CallOut} // each says itself what to do
+	unanswered := []string{notification.Approval, notification.Survey, notification.CallOut} // each says itself what to do
 	if ticket.Is(first.about.Kind) && slices.Contains(connection.Jobs(p.of), connection.In) && !slices.Contains(unanswered, first.Occasion) {
-		lines = append(lines, p.say(first, notice.Footer, ""))
+		lines = append(lines, p.say(first, notification.Footer, ""))
 	}
-	shown := first.Occasion == notice.Approval || ticket.Is(first.about.Kind) && desk.TakesPart(first.about, first.to.ID)
+	shown := first.Occasion == notification.Approval || ticket.Is(first.about.Kind) && desk.TakesPart(first.about, first.to.ID)
 	if portal := Portal(shelf); shown && portal != nil && connection.PortalAddress(portal) != "" {
-		lines = append(lines, p.say(first, notice.Link, "<"+connection.PortalAddress(portal)+"records/"+first.about.ID.String()+">"))
+		lines = append(lines, p.say(first, notification.Link, "<"+connection.PortalAddress(portal)+"records/"+first.about.ID.String()+">"))
 	}
 	return strings.Join(lines, "\n")
 }

@@ -5,12 +5,12 @@ import (
 	"context"
 	"strings"
 
-	"holdfast/backend/attachment"
-	"holdfast/backend/connection"
 	"holdfast/backend/desk"
-	"holdfast/backend/mail"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/format/mail"
+	"holdfast/backend/itsm/integration/connection"
 )
 
 func (j *job) takeMail(ctx context.Context, a desk.Arrival, raw []byte) (written []record.EditID, err error) {
@@ -50,7 +50,7 @@ func (j *job) takeMail(ctx context.Context, a desk.Arrival, raw []byte) (written
 
 func ownAddresses(shelf *desk.Shelf) (own []string) {
 	for _, mailbox := range shelf.All(connection.KindMailbox, nil) {
-		own = append(own, strings.ToLower(mailbox.Text(people.FieldEmail)))
+		own = append(own, strings.ToLower(mailbox.Text(identity.FieldEmail)))
 	}
 	return own
 }

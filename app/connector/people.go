@@ -7,13 +7,13 @@ import (
 	"time"
 
 	"holdfast/app/remote"
-	"holdfast/backend/connection"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
-	"holdfast/backend/people"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/ticket"
 )
 
 const (
@@ -48,14 +48,14 @@ func (j *job) takePeople(ctx context.Context) error {
 	defer directory.Close()
 	entries, err := directory.People(j.Services.Now())
 	shelf := j.desk.Shelf()
-	here := shelf.All(people.Person, nil)
+	here := shelf.All(identity.Person, nil)
 	if err := cmp.Or(err, shelf.Err()); err != nil {
 		return err
 	}
 	for _, entry := range entries {
-		entry.Texts[people.FieldSite] = shelf.SiteCalled(entry.Texts[people.FieldSite])
+		entry.Texts[identity.FieldSite] = shelf.SiteCalled(entry.Texts[identity.FieldSite])
 	}
-	run, updates, working := people.Compare(j.of.ID, entries, here)
+	run, updates, working := identity.Compare(j.of.ID, entries, here)
 	if !j.of.Shown(connection.FieldApplies).AsFlag() {
 		return j.works(ctx, run)
 	}
@@ -72,7 +72,7 @@ func (j *job) takePeople(ctx context.Context) error {
 	for batch := range slices.Chunk(updates, limit.BatchEdits) {
 		var all []desk.Creation
 		for _, one := range batch {
-			all = append(all, desk.Creation{ID: one.ID, Kind: people.Person, Action: desk.ActionDirectory, Fields: one.Fields})
+			all = append(all, desk.Creation{ID: one.ID, Kind: identity.Person, Action: desk.ActionDirectory, Fields: one.Fields})
 		}
 		if err := j.keep(ctx, all...); err != nil {
 			return err
@@ -89,9 +89,9 @@ func (j *job) takePeople(ctx context.Context) error {
 }
 
 // sparingLastAdministrator leaves out the one deactivation that the leader would refuse again in every run.
-func (j *job) sparingLastAdministrator(updates []people.Update) (rest []people.Update, spared bool, err error) {
+func (j *job) sparingLastAdministrator(updates []identity.Update) (rest []identity.Update, spared bool, err error) {
 	for i, update := range updates {
-		if !update.Fields[people.FieldActive].Equal(record.Flag(false)) {
+		if !update.Fields[identity.FieldActive].Equal(record.Flag(false)) {
 			continue
 		}
 		if last, err := j.desk.IsLastAdministrator(update.ID); last || err != nil {

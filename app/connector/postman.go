@@ -11,14 +11,14 @@ import (
 	"time"
 
 	"holdfast/app/remote"
-	"holdfast/backend/attachment"
-	"holdfast/backend/connection"
 	"holdfast/backend/desk"
-	"holdfast/backend/figure"
-	"holdfast/backend/mail"
-	"holdfast/backend/notice"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/format/mail"
+	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/people/notification"
+	"holdfast/backend/service/metrics"
 )
 
 const (
@@ -46,7 +46,7 @@ func newPostman(j *job) *postman {
 
 // telling is a delivery with the notice that it is for.
 type telling struct {
-	notice.Notice
+	notification.Notice
 	delivery, about, to *record.State
 	files               []attachment.File
 }
@@ -90,7 +90,7 @@ func (p *postman) work(ctx context.Context) error {
 
 // sortOut finds what each delivery is to tell. It is read now, so that nothing goes out that was taken back meanwhile.
 func (p *postman) sortOut(shelf *desk.Shelf) (tellings []telling, needless []*record.State) {
-	own, notices := ownAddresses(shelf), map[*record.State][]notice.Notice{}
+	own, notices := ownAddresses(shelf), map[*record.State][]notification.Notice{}
 	for _, delivery := range p.waiting(shelf) {
 		about, to := shelf.One(delivery.Ref(connection.FieldAbout)), shelf.One(delivery.Ref(connection.FieldRecipient))
 		if about == nil || to == nil {
@@ -99,12 +99,12 @@ func (p *postman) sortOut(shelf *desk.Shelf) (tellings []telling, needless []*re
 		if notices[about] == nil {
 			notices[about] = shelf.Notices(about)
 		}
-		at := slices.IndexFunc(notices[about], func(n notice.Notice) bool {
+		at := slices.IndexFunc(notices[about], func(n notification.Notice) bool {
 			return n.Person == to.ID && n.Key() == delivery.Text(connection.FieldTells)
 		})
-		if address := strings.ToLower(people.Address(to)); at < 0 || address == "" || slices.Contains(own, address) {
+		if address := strings.ToLower(identity.Address(to)); at < 0 || address == "" || slices.Contains(own, address) {
 			needless = append(needless, delivery)
-		} else if !notice.WishesOf(to).Holds(notices[about][at].Occasion, p.Services.Now()) {
+		} else if !notification.WishesOf(to).Holds(notices[about][at].Occasion, p.Services.Now()) {
 			tellings = append(tellings, telling{notices[about][at], delivery, about, to, p.filesFor(shelf, &notices[about][at], to)})
 		}
 	}
@@ -123,10 +123,10 @@ func (p *postman) fill(tellings []telling) (due []envelope) {
 	for key, e := range envelopes {
 		slices.SortStableFunc(e, byTime)
 		switch {
-		case slices.ContainsFunc(e, func(one telling) bool { return one.Occasion == notice.CallOut }):
+		case slices.ContainsFunc(e, func(one telling) bool { return one.Occasion == notification.CallOut }):
 			due = append(due, e)
 		case now.Sub(e[0].At.Time()).Abs() < gatherTime:
-		case slices.ContainsFunc(e, func(one telling) bool { return notice.ForCaller(one.Occasion) }), !p.desk.IsAgent(key[0]), e[0].about.Kind == figure.KindReport:
+		case slices.ContainsFunc(e, func(one telling) bool { return notification.ForCaller(one.Occasion) }), !p.desk.IsAgent(key[0]), e[0].about.Kind == metrics.KindReport:
 			due = append(due, e)
 		case p.lastMail[key].IsZero():
 			routine[key[0]] = append(routine[key[0]], e)
@@ -195,13 +195,13 @@ func (p *postman) refused(ctx context.Context, shelf *desk.Shelf, e envelope, re
 		return err
 	}
 	first := e[0]
-	bounce := mail.Bounce{Email: strings.ToLower(people.Address(first.to)), Status: refusal.Status, Diagnosis: p.answer(refusal).AsText()}
+	bounce := mail.Bounce{Email: strings.ToLower(identity.Address(first.to)), Status: refusal.Status, Diagnosis: p.answer(refusal).AsText()}
 	if bounce.Lasting() {
-		if err := p.keep(ctx, desk.Creation{ID: first.to.ID, Fields: map[string]record.Value{people.FieldBounced: record.Text(bounce.Email)}}); err != nil {
+		if err := p.keep(ctx, desk.Creation{ID: first.to.ID, Fields: map[string]record.Value{identity.FieldBounced: record.Text(bounce.Email)}}); err != nil {
 			return err
 		}
 	}
-	if !notice.ForCaller(first.Occasion) { // a warning that cannot be mailed would warn again
+	if !notification.ForCaller(first.Occasion) { // a warning that cannot be mailed would warn again
 		return nil
 	}
 	return p.agree(ctx, desk.Warning(shelf.One(first.Source), first.delivery.ID, desk.Undelivered(p.of, bounce)))

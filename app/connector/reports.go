@@ -8,19 +8,19 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/attachment"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/figure"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/service/metrics"
 )
 
 // issueReports makes each scheduled report once for the week or month that has ended, and says so on it. Its watchers get that by mail, with the file.
 func (c *Connector) issueReports(ctx context.Context) error {
 	shelf := c.desk.AgreedShelf()
-	for _, report := range shelf.All(figure.KindReport, nil) {
-		ended, unscheduled := figure.PeriodCalled(report.Text(figure.FieldSchedule), c.Services.Now().In(c.Services.ZoneOfSite(report.Space.Site())))
+	for _, report := range shelf.All(metrics.KindReport, nil) {
+		ended, unscheduled := metrics.PeriodCalled(report.Text(metrics.FieldSchedule), c.Services.Now().In(c.Services.ZoneOfSite(report.Space.Site())))
 		m := &desk.Message{ID: uuid.NewSHA1(report.ID, []byte(ended.To.Format(time.DateOnly))), Action: desk.ActionIssue}
 		issued := slices.ContainsFunc(report.Fields[trait.FieldReplies].Items, func(item record.Item) bool { return item.ID == m.ID })
 		refused := slices.ContainsFunc(report.Fields[trait.FieldNotes].Items, func(item record.Item) bool { return item.Edit == report.Changed.Edit })

@@ -11,11 +11,11 @@ import (
 	"filippo.io/age"
 
 	"holdfast/app/remote"
-	"holdfast/backend/connection"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/integration/connection"
 	"holdfast/sync/enrol"
 )
 
@@ -27,11 +27,11 @@ const (
 
 // nodes gives what encrypts to each node that is not shut out, and their ids.
 func (c *Connector) nodes() (recipients []age.Recipient, ids string) {
-	for _, device := range c.desk.AgreedShelf().All(people.Device, map[string][]string{people.FieldRole: {people.RoleNode}}) {
-		key, _ := hex.DecodeString(device.Text(people.FieldKey)) // a bad one is no recipient
+	for _, device := range c.desk.AgreedShelf().All(identity.Device, map[string][]string{identity.FieldRole: {identity.RoleNode}}) {
+		key, _ := hex.DecodeString(device.Text(identity.FieldKey)) // a bad one is no recipient
 		recipient, err := enrol.FileRecipient(key)
-		genuine := err == nil && people.DeviceRecord(record.DeviceOf(key)) == device.ID
-		if genuine && device.Text(people.FieldRole) == people.RoleNode && device.Text(people.FieldRevoked) == "" {
+		genuine := err == nil && identity.DeviceRecord(record.DeviceOf(key)) == device.ID
+		if genuine && device.Text(identity.FieldRole) == identity.RoleNode && device.Text(identity.FieldRevoked) == "" {
 			recipients, ids = append(recipients, recipient), ids+device.ID.String()
 		}
 	}

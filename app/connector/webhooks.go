@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"holdfast/app/remote"
-	"holdfast/backend/connection"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/integration/connection"
 )
 
 // happening is the body of a call. It holds nothing that people typed, so what is removed for good never waits in a delivery.

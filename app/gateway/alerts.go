@@ -8,8 +8,8 @@ import (
 	"net/http"
 	"strings"
 
-	"holdfast/backend/alert"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/itsm/monitoring/alert"
 )
 
 // TakeAlerts writes down what one source reports.

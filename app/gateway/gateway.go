@@ -21,9 +21,9 @@ import (
 	"golang.org/x/net/netutil"
 
 	"holdfast/app/api"
-	"holdfast/backend/alert"
-	"holdfast/backend/connection"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/monitoring/alert"
 )
 
 // Config says where to listen and for what.

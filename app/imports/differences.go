@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/backend/asset"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/service/sla"
 )
 
 // lettersMax is how much of a long text a plan shows.

@@ -17,12 +17,12 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
-	"holdfast/backend/config"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store/sealedfile"
 	"holdfast/backend/exchange"
-	"holdfast/backend/record"
-	"holdfast/backend/store/sealedfile"
 )
 
 // Store is what imports write to and exports read from.

@@ -10,12 +10,12 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"holdfast/app/api"
-	"holdfast/backend/asset"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
 	"holdfast/backend/exchange/inventory"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/itsm/asset"
 )
 
 // formInventory is what GLPI's agent tells of one device.
@@ -102,7 +102,7 @@ func (x *Imports) device(ctx context.Context, s *source, told *inventory.Invento
 		return err
 	}
 	for _, row := range rows {
-		if len(s.here.Match(people.Person, row[asset.FieldUser])) != 1 {
+		if len(s.here.Match(identity.Person, row[asset.FieldUser])) != 1 {
 			delete(row, asset.FieldUser) // accounts of the system are nobody
 		}
 		for field := range row {

@@ -12,11 +12,11 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store/sealedfile"
 	"holdfast/backend/exchange"
-	"holdfast/backend/exchange/tabular"
-	"holdfast/backend/record"
-	"holdfast/backend/store/sealedfile"
-	"holdfast/backend/ticket"
+	"holdfast/backend/format/tabular"
+	"holdfast/backend/itsm/ticket"
 )
 
 // source is a file being read, with the mapping that is in use.

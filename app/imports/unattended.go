@@ -8,12 +8,12 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
-	"holdfast/backend/asset"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange"
 	"holdfast/backend/exchange/inventory"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/itsm/asset"
 )
 
 // TakeInventories brings in inventories that nobody watches, and gives for each why it was not taken, or nil. fault.Invalid is the inventory's own fault; all

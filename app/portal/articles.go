@@ -3,11 +3,11 @@ package portal
 import (
 	"cmp"
 
-	"holdfast/backend/attachment"
-	"holdfast/backend/knowledge"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/search"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/search"
+	"holdfast/backend/itsm/knowledge"
 )
 
 // offered gives an article as it is agreed, if it is for the portal; otherwise nil.

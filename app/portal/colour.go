@@ -8,7 +8,7 @@ import (
 
 	"golang.org/x/image/colornames"
 
-	"holdfast/backend/connection"
+	"holdfast/backend/itsm/integration/connection"
 )
 
 // colour gives the house's as a style sheet, with black or white on it, whichever can be read.

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"holdfast/backend/connection"
+	"holdfast/backend/itsm/integration/connection"
 )
 
 const (

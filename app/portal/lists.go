@@ -12,12 +12,12 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
-	"holdfast/backend/people"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/ticket"
 )
 
 // line is a record in a list.
@@ -41,14 +41,14 @@ func (v *visit) lineOf(state *record.State) line {
 // colleagues gives the visitor and those who are in a team with them, as that is agreed.
 func (v *visit) colleagues() []record.ID {
 	shelf, ids := v.services.Desk.AgreedShelf(), []record.ID{v.me.ID}
-	for _, team := range shelf.All(people.Team, nil) {
-		members := team.Refs(people.FieldMembers)
-		if v.me.Ref(people.FieldTeam) != team.ID && !slices.Contains(members, v.me.ID) {
+	for _, team := range shelf.All(identity.Team, nil) {
+		members := team.Refs(identity.FieldMembers)
+		if v.me.Ref(identity.FieldTeam) != team.ID && !slices.Contains(members, v.me.ID) {
 			continue
 		}
 		ids = append(ids, members...)
-		for _, person := range shelf.Naming(people.Person, people.FieldTeam, team.ID) {
-			if person.Ref(people.FieldTeam) == team.ID {
+		for _, person := range shelf.Naming(identity.Person, identity.FieldTeam, team.ID) {
+			if person.Ref(identity.FieldTeam) == team.ID {
 				ids = append(ids, person.ID)
 			}
 		}
@@ -116,7 +116,7 @@ func (v *visit) tickets() error {
 }
 
 func (v *visit) status() error {
-	html, _, err := v.services.StatusHTML(v.Language == people.German, v.zone())
+	html, _, err := v.services.StatusHTML(v.Language == identity.German, v.zone())
 	if err != nil {
 		return err
 	}

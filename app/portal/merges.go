@@ -5,10 +5,10 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/ticket"
 )
 
 // survivorsMax bounds how many of a visitor's merged tickets are followed for the home page, newest first.

@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"holdfast/app/api"
-	"holdfast/backend/catalog"
-	"holdfast/backend/form"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/service/form"
 )
 
 // offer is a service with what can be ordered of it.

@@ -9,8 +9,8 @@ import (
 	"holdfast/frontend"
 
 	"holdfast/app/connector"
-	"holdfast/backend/connection"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/itsm/integration/connection"
 )
 
 // Config is what a portal is made of.

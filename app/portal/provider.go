@@ -14,10 +14,10 @@ import (
 	"golang.org/x/oauth2"
 
 	"holdfast/app/remote"
-	"holdfast/backend/connection"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/mail"
-	"holdfast/backend/people"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/format/mail"
+	"holdfast/backend/itsm/integration/connection"
 )
 
 // clockGrace is how far the node's clock may be ahead of the provider's.
@@ -115,7 +115,7 @@ func (v *visit) fromProvider() error {
 	case err != nil:
 		return err
 	case book[said.account] != nil, !stranger && said.Email != "" && fmt.Sprint(said.Verified) == "true":
-		return v.admit(mail.Address{Name: said.Name, Email: address}, people.FieldSignInID, said.account)
+		return v.admit(mail.Address{Name: said.Name, Email: address}, identity.FieldSignInID, said.account)
 	case stranger || v.mailbox() == nil:
 		return v.turnAway(unknownVisitor)
 	case !v.mayTry(address):

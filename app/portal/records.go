@@ -10,18 +10,18 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
-	"holdfast/backend/approval"
-	"holdfast/backend/attachment"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/enclosure"
-	"holdfast/backend/knowledge"
-	"holdfast/backend/markdown"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/entryfile"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/format/markdown"
+	"holdfast/backend/itsm/knowledge"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/approval"
 )
 
 // said is a text with its files.
@@ -99,14 +99,14 @@ func (v *visit) descriptionOf(state *record.State) said {
 	if written := state.Origin(trait.FieldDescription); written.Edit == origin.Edit && written.When() == origin.When() {
 		origin.Author = cmp.Or(written.Author, origin.Author)
 	}
-	return v.saidIn(state, origin, text, enclosure.Of(state).Files(state.ID))
+	return v.saidIn(state, origin, text, entryfile.Of(state).Files(state.ID))
 }
 
 func (v *visit) conversationOf(t thread) (all []said) {
 	if t.since == 0 {
 		all = append(all, v.descriptionOf(t.state))
 	}
-	replies, files := t.state.Fields[trait.FieldReplies].Items, enclosure.Of(t.state)
+	replies, files := t.state.Fields[trait.FieldReplies].Items, entryfile.Of(t.state)
 	unsaid := trait.TakenBack(replies)
 	for _, item := range replies {
 		if _, doesNotCount := unsaid[item.ID]; doesNotCount || item.When() < t.since || v.forOtherRequester(t, item) {

@@ -6,12 +6,12 @@ import (
 	"strings"
 
 	"holdfast/app/connector"
-	"holdfast/backend/connection"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/mail"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/format/mail"
+	"holdfast/backend/itsm/integration/connection"
 )
 
 const unknownVisitor = "The service desk does not know you, or no longer. Ask there."
@@ -49,7 +49,7 @@ func (v *visit) mailLink() error {
 		return v.turnAway("Type your whole e-mail address.")
 	case !v.mayTry(address):
 		return v.signInPage()
-	case person == nil && v.ofTheHouse(address), person != nil && people.Works(person):
+	case person == nil && v.ofTheHouse(address), person != nil && identity.Works(person):
 		return v.sendLink(address)
 	}
 	if err := v.node.SendNow(v.r.Context(), v.mailbox(), "", "", ""); err != nil {
@@ -83,7 +83,7 @@ func (v *visit) signInByLink() error {
 		return v.turnAway("This link was used, or has run out. Ask for a new one.")
 	}
 	if account, claimed := strings.CutPrefix(v.unseal(claimCookie), address+" "); claimed {
-		return v.admit(mail.Address{Email: address}, people.FieldSignInID, account)
+		return v.admit(mail.Address{Email: address}, identity.FieldSignInID, account)
 	}
 	if !v.mailsLinks() {
 		return v.turnAway("Open the link in the browser in which you began to sign in.")
@@ -107,8 +107,8 @@ func (v *visit) signInByDirectory() error {
 	if entry == nil {
 		return v.turnAway("The user name or the password is wrong.")
 	}
-	who := mail.Address{Name: entry.Texts[people.FieldTitle], Email: entry.Texts[people.FieldEmail]}
-	return v.admit(who, people.FieldDirectoryID, people.DirectoryID(v.directory().ID, entry.ID))
+	who := mail.Address{Name: entry.Texts[identity.FieldTitle], Email: entry.Texts[identity.FieldEmail]}
+	return v.admit(who, identity.FieldDirectoryID, identity.DirectoryID(v.directory().ID, entry.ID))
 }
 
 // admit begins the session of whoever has an account, which a field of their record keeps, or else has proved an address.
@@ -125,7 +125,7 @@ func (v *visit) admit(who mail.Address, field, account string) error {
 		}
 		person = v.services.Desk.Shelf().One(id)
 	}
-	if person == nil || !people.Works(person) || cmp.Or(person.Text(field), account) != account { // the address may have been somebody else's
+	if person == nil || !identity.Works(person) || cmp.Or(person.Text(field), account) != account { // the address may have been somebody else's
 		return v.turnAway(unknownVisitor)
 	}
 	if field != "" {

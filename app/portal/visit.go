@@ -17,15 +17,15 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/connector"
-	"holdfast/backend/connection"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/mail"
-	"holdfast/backend/paper"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/mail"
+	"holdfast/backend/format/pdf"
+	"holdfast/backend/itsm/integration/connection"
 )
 
 // visit is one request, and what the templates may ask of it.
@@ -61,7 +61,7 @@ func (p *portal) begin(w http.ResponseWriter, r *http.Request) (*visit, error) {
 		return nil, fault.New(fault.Unavailable, "portal", "No portal is open here. An administrator sets one up in Holdfast, under Connections.")
 	}
 	id, _ := uuid.Parse(v.unseal(sessionCookie)) // anything else is nobody
-	if person := cmp.Or(agreed.One(id), v.shelf.One(id)); person != nil && people.Works(person) {
+	if person := cmp.Or(agreed.One(id), v.shelf.One(id)); person != nil && identity.Works(person) {
 		v.me, v.services = person, v.services.As(id)
 	}
 	v.chooseLanguage()
@@ -72,8 +72,8 @@ func (v *visit) chooseLanguage() {
 	const year = 365 * 24 * time.Hour
 	chosen := v.r.URL.Query().Get("language")
 	v.Language = "en"
-	if strings.HasPrefix(cmp.Or(chosen, v.unseal(languageCookie), v.r.Header.Get("Accept-Language")), people.German) {
-		v.Language = people.German
+	if strings.HasPrefix(cmp.Or(chosen, v.unseal(languageCookie), v.r.Header.Get("Accept-Language")), identity.German) {
+		v.Language = identity.German
 	}
 	if chosen != "" {
 		v.seal(languageCookie, v.Language, year)
@@ -160,12 +160,12 @@ func (v *visit) Member() bool {
 	if v.me == nil {
 		return false
 	}
-	vouched := v.me.Text(people.FieldDirectoryID) != ""
-	return vouched || len(v.me.Texts(people.FieldRoles)) > 0 || v.ofTheHouse(v.me.Text(people.FieldEmail))
+	vouched := v.me.Text(identity.FieldDirectoryID) != ""
+	return vouched || len(v.me.Texts(identity.FieldRoles)) > 0 || v.ofTheHouse(v.me.Text(identity.FieldEmail))
 }
 
 // Name gives the visitor's; "" before they sign in.
-func (v *visit) Name() string { return cmp.Or(v.me, &record.State{}).Text(people.FieldTitle) }
+func (v *visit) Name() string { return cmp.Or(v.me, &record.State{}).Text(identity.FieldTitle) }
 
 // Owner tells the drafts of people apart who share a browser.
 func (v *visit) Owner() string { return cmp.Or(v.me, &record.State{}).ID.String() }
@@ -178,7 +178,7 @@ func (v *visit) Welcome() template.HTML { return v.Prose(v.house.Text(trait.Fiel
 
 // Say gives the portal's words in the visitor's language.
 func (v *visit) Say(words string) string {
-	if v.Language == people.German {
+	if v.Language == identity.German {
 		return cmp.Or(inGerman[words], words)
 	}
 	return words
@@ -200,5 +200,5 @@ func (v *visit) Once() string { return cmp.Or(v.Typed("once"), rand.Text()) }
 // When gives an instant at the visitor's site.
 func (v *visit) When(at clock.Stamp) string {
 	local := at.Time().In(v.zone())
-	return paper.Moment(local, v.Language == people.German) + " " + local.Location().String()
+	return pdf.Moment(local, v.Language == identity.German) + " " + local.Location().String()
 }

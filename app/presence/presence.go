@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // Word is what devices tell each other of a record. Numbers are only ever appended.

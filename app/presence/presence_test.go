@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"holdfast/app/presence"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // What two devices tell each other from opening a record to leaving it.

@@ -8,7 +8,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/prefs"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // openLater opens a program whose clock runs ahead by what has passed.

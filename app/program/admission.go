@@ -11,10 +11,10 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
-	"holdfast/backend/people"
-	"holdfast/backend/policy"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
 )
 
@@ -26,7 +26,7 @@ func (s *site) admitted(ctx context.Context, a enrol.Admission) error {
 	if a.Renewal {
 		return nil
 	}
-	facts := desk.DeviceFacts{Key: a.PublicKey, Name: a.Name, Role: string(a.Role), Site: a.Site(), Person: a.Person, Invite: people.InviteRecord(a.Invite)}
+	facts := desk.DeviceFacts{Key: a.PublicKey, Name: a.Name, Role: string(a.Role), Site: a.Site(), Person: a.Person, Invite: identity.InviteRecord(a.Invite)}
 	if len(a.Addresses) > 0 {
 		facts.Address = a.Addresses[0]
 	}
@@ -36,7 +36,7 @@ func (s *site) admitted(ctx context.Context, a enrol.Admission) error {
 	if s.desk.IsInactive(facts.Person) {
 		return inactiveInvitee("program.admitted")
 	}
-	edit, err := s.desk.Admit(ctx, facts, a.PersonName, s.tables.For(people.Person).Len() == 0)
+	edit, err := s.desk.Admit(ctx, facts, a.PersonName, s.tables.For(identity.Person).Len() == 0)
 	if fault.Is(err, fault.Conflict) {
 		return fault.Wrap(err, enrol.InviteUsed, "program.admitted", fault.SentenceOf(err))
 	}
@@ -61,7 +61,7 @@ func (s *site) invitedAs(ctx context.Context, invite record.ID, device record.De
 	const op = "program.admitted"
 	err := s.until(ctx, func() (bool, error) {
 		used, err := s.store.Committed(invite)
-		if err == nil && used != nil && used.Shown(people.FieldDevice).AsText() != device.String() {
+		if err == nil && used != nil && used.Shown(identity.FieldDevice).AsText() != device.String() {
 			err = fault.New(enrol.InviteUsed, op, "This invite was used by another device. Each invite admits one device; ask for a new one.")
 		}
 		return used != nil, err
@@ -86,20 +86,20 @@ func (s *site) claimPerson(_ context.Context, person record.ID, device record.De
 	if state == nil {
 		return true
 	}
-	known, err := s.store.View(people.DeviceRecord(device))
-	return err == nil && known != nil && known.Shown(people.FieldPerson).AsRef() == person
+	known, err := s.store.View(identity.DeviceRecord(device))
+	return err == nil && known != nil && known.Shown(identity.FieldPerson).AsRef() == person
 }
 
 // alike names the people here who have a name like this, but for one of them.
 func (s *site) alike(name string, but record.ID) []string {
 	var names []string
 	for offset, total := 0, 1; offset < total; {
-		page, err := s.tables.For(people.Person).List(query.Request{Order: query.OrderTitle, Offset: offset, Limit: limit.PageRowsMax})
+		page, err := s.tables.For(identity.Person).List(query.Request{Order: query.OrderTitle, Offset: offset, Limit: limit.PageRowsMax})
 		if err != nil || len(page.Rows) == 0 {
 			return names
 		}
 		for i := range page.Rows {
-			if row := &page.Rows[i]; row.ID != but && people.Alike(row.Title, name) {
+			if row := &page.Rows[i]; row.ID != but && identity.Alike(row.Title, name) {
 				names = append(names, row.Title)
 			}
 		}

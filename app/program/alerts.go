@@ -9,14 +9,14 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/gateway"
-	"holdfast/backend/alert"
-	"holdfast/backend/asset"
-	"holdfast/backend/catalog"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/monitoring/alert"
 )
 
 // intake takes one call at a time: each has to find the alerts of the one before.

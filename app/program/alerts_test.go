@@ -17,8 +17,9 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/gateway"
-	"holdfast/backend/alert"
-	"holdfast/backend/record"
+	"holdfast/backend/core/testinput"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/monitoring/alert"
 )
 
 func newSource(t testing.TB, p *Program) api.SourceToken {
@@ -37,7 +38,7 @@ func postAlert(p *Program, source api.SourceToken, body string) int {
 
 func sampleAlert(t *testing.T, name string) string {
 	t.Helper()
-	body, err := os.ReadFile("../../backend/alert/testdata/" + name + ".json")
+	body, err := os.ReadFile(testinput.Repository("backend/itsm/monitoring/alert/testdata/" + name + ".json"))
 	if err != nil {
 		t.Fatal(err)
 	}

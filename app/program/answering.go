@@ -12,11 +12,11 @@ import (
 
 	"holdfast/app/prefs"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/sync/discovery"
 	"holdfast/sync/enrol"
 	"holdfast/sync/generation"
-	"holdfast/sync/nearby"
 	"holdfast/sync/transport"
 )
 
@@ -88,11 +88,11 @@ func (r *recovery) nodesThatVote(ctx context.Context, former map[record.DeviceID
 	var desktops []otherNode
 	err = r.store.EachView(ctx, func(state *record.State) error {
 		device := record.DeviceID(state.ID)
-		if state.Kind != people.Device || len(state.Shown(people.FieldRevoked)) > 0 || former[device] {
+		if state.Kind != identity.Device || len(state.Shown(identity.FieldRevoked)) > 0 || former[device] {
 			return nil
 		}
-		node := state.Shown(people.FieldRole).AsText() == people.RoleNode
-		one := otherNode{device, state.Shown(people.FieldTitle).AsText(), state.Shown(people.FieldAddress).AsText()}
+		node := state.Shown(identity.FieldRole).AsText() == identity.RoleNode
+		one := otherNode{device, state.Shown(identity.FieldTitle).AsText(), state.Shown(identity.FieldAddress).AsText()}
 		switch {
 		case device == r.program.device.ID():
 			own = node
@@ -163,7 +163,7 @@ func (r *recovery) nearby(ctx context.Context) []string {
 	if err != nil {
 		return nil
 	}
-	interfaces, err := nearby.Interfaces(host)
+	interfaces, err := discovery.Interfaces(host)
 	if err != nil || len(interfaces) == 0 {
 		return nil
 	}
@@ -175,9 +175,9 @@ func (r *recovery) nearby(ctx context.Context) []string {
 	}
 	slices.Sort(sites)
 	found := make(chan string, othersAsked)
-	around, err := nearby.New(nearby.Config{
+	around, err := discovery.New(discovery.Config{
 		Authority: r.trust.Membership().Authority, Sites: slices.Compact(sites), Random: config.Random, Log: config.Log,
-		Interfaces: func() ([]nearby.Interface, error) { return interfaces, nil },
+		Interfaces: func() ([]discovery.Interface, error) { return interfaces, nil },
 		Found: func(address string) {
 			select {
 			case found <- address:

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"holdfast/app/api"
-	"holdfast/backend/exchange/tabular"
+	"holdfast/backend/format/tabular"
 )
 
 // brought has a table brought in as records of a kind, "" for whatever it shows, and gives the plan and what was done.

@@ -8,7 +8,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 func TestAChangeOutlivesItsApprover(t *testing.T) {

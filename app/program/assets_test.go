@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"holdfast/app/api"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 func assetFile(t *testing.T, name string) string {

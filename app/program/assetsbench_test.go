@@ -6,11 +6,11 @@ import (
 	"testing"
 
 	"holdfast/app/api"
-	"holdfast/backend/asset"
 	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/inventory"
-	"holdfast/backend/record"
-	"holdfast/backend/stocktake"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/asset/stocktake"
 )
 
 // drafted gives what makes count records of a kind, for fillWith.

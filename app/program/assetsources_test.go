@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"holdfast/app/api"
-	"holdfast/backend/asset"
+	"holdfast/backend/itsm/asset"
 )
 
 func changeRecord(t *testing.T, p *Program, id string, changes ...map[string]any) {

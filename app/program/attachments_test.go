@@ -19,8 +19,8 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/ticket"
 )
 
 // ask calls the API of a program and gives the answer.

@@ -5,11 +5,11 @@ import (
 	"context"
 	"io"
 
-	"holdfast/backend/audit"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/audit"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // History writes the agreed history of every space of this device, so that it can be verified without it. What is not agreed yet is left out.

@@ -5,13 +5,13 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/backend/change"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/change"
 )
 
 // closeInterval is how often a leader looks for what goes on by itself: it waits for hours or days, so a minute is soon enough.

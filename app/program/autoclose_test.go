@@ -10,9 +10,9 @@ import (
 	"holdfast/app/api"
 	hybrid "holdfast/backend/core/clock"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/ticket"
 )
 
 // calendar is a wall clock that moves only when it is told to.

@@ -4,9 +4,9 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/ticket"
 )
 
 const routing = `label: Signal troubles go to the network

@@ -16,7 +16,7 @@ import (
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/store"
 	"holdfast/sync/backup"
 	"holdfast/sync/enrol"
 )

@@ -6,7 +6,7 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 func stateWithID(p *Program, id string) *record.State {

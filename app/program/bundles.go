@@ -6,9 +6,9 @@ import (
 
 	"holdfast/app/bundles"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/people"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/bundle"
 	"holdfast/sync/session"
 )
@@ -27,7 +27,7 @@ func (s *site) startBundles(context.Context) error {
 		},
 		Before: s.sharing.syncer.NoteStandings,
 		Device: func(id record.DeviceID) string {
-			row, _ := s.tables.Row(people.DeviceRecord(id))
+			row, _ := s.tables.Row(identity.DeviceRecord(id))
 			return row.Title
 		},
 		Person: s.personRef, Log: c.Log,
@@ -42,7 +42,7 @@ func (s *site) startBundles(context.Context) error {
 // readers gives the keys of the devices that may read a space.
 func (s *site) readers(space record.Space) []ed25519.PublicKey {
 	var keys []ed25519.PublicKey
-	devices := s.tables.For(people.Device)
+	devices := s.tables.For(identity.Device)
 	for offset := 0; ; offset += limit.PageRowsMax {
 		page, err := devices.List(query.Request{Order: query.OrderTitle, Offset: offset, Limit: limit.PageRowsMax})
 		if err != nil || len(page.Rows) == 0 {
@@ -62,10 +62,10 @@ func (s *site) mayRead(device record.DeviceID, space record.Space) bool {
 	if s.roster.revoked(device) {
 		return false
 	}
-	state, err := s.store.Committed(people.DeviceRecord(device))
+	state, err := s.store.Committed(identity.DeviceRecord(device))
 	if err == nil && state != nil {
-		site := state.Shown(people.FieldSite).AsText()
-		if space == record.Organisation || state.Shown(people.FieldRole).AsText() == people.RoleNode || site != "" && space == record.SiteSpace(site) {
+		site := state.Shown(identity.FieldSite).AsText()
+		if space == record.Organisation || state.Shown(identity.FieldRole).AsText() == identity.RoleNode || site != "" && space == record.SiteSpace(site) {
 			return true
 		}
 	}

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/backend/continuity"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/clusterrecovery"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/generation"
 )
 
@@ -33,12 +33,12 @@ func (sh *sharing) Care(ctx context.Context) (api.Care, error) {
 			api.Recovery{Generation: generation.Name(statement.Generation), At: time.Unix(statement.Begun, 0).UTC(), Device: founder.Title},
 		)
 	}
-	cluster, err := s.store.Committed(continuity.ClusterID)
+	cluster, err := s.store.Committed(clusterrecovery.ClusterID)
 	if err != nil {
 		return care, err
 	}
-	if cluster != nil && len(cluster.Shown(continuity.FieldAuthority)) > 0 {
-		made := cluster.Fields[continuity.FieldAuthority].Values[0].When().Time()
+	if cluster != nil && len(cluster.Shown(clusterrecovery.FieldAuthority)) > 0 {
+		made := cluster.Fields[clusterrecovery.FieldAuthority].Values[0].When().Time()
 		care.RecoveryKey = &made
 	}
 	copies, err := sh.copies()
@@ -93,7 +93,7 @@ func (sh *sharing) seenNodes() (api.Members, error) {
 		return view, err
 	}
 	for _, state := range nodes {
-		id, address := record.DeviceID(state.ID).String(), state.Shown(people.FieldAddress).AsText()
+		id, address := record.DeviceID(state.ID).String(), state.Shown(identity.FieldAddress).AsText()
 		row, _ := sh.site.tables.Row(state.ID)
 		view.Members = append(
 			view.Members,

@@ -17,8 +17,8 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
-	"holdfast/backend/release"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/change/release"
 )
 
 // changeFor is a change of a service that has all that its approval asks for, planned for tomorrow.

@@ -11,15 +11,15 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/probe"
-	"holdfast/backend/alert"
-	"holdfast/backend/check"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
-	"holdfast/backend/figure"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/monitoring/alert"
+	"holdfast/backend/itsm/monitoring/check"
+	"holdfast/backend/itsm/monitoring/probe"
+	"holdfast/backend/service/metrics"
 )
 
 const (
@@ -91,7 +91,7 @@ func (sh *sharing) looksFor(site string, shelf *desk.Shelf) bool {
 		if peer.Role != Node || !peer.Connected || bytes.Compare(peer.Device[:], own[:]) > 0 || sh.site.out(peer.Device) {
 			continue
 		}
-		if cmp.Or(people.SitesOf(shelf.One(people.DeviceRecord(peer.Device)))...) == site {
+		if cmp.Or(identity.SitesOf(shelf.One(identity.DeviceRecord(peer.Device)))...) == site {
 			return false
 		}
 	}
@@ -134,9 +134,9 @@ func (sh *sharing) lookAt(ctx context.Context, state *record.State, watch *check
 	}
 	// One measurement a day outlives the history: the median of its hours.
 	_, err = sh.site.desk.Create(ctx, system, desk.Creation{
-		ID: uuid.NewSHA1(id, []byte(now.UTC().Format(time.DateOnly))), Kind: figure.KindMeasurement, Action: desk.ActionKeep, Fields: map[string]record.Value{
+		ID: uuid.NewSHA1(id, []byte(now.UTC().Format(time.DateOnly))), Kind: metrics.KindMeasurement, Action: desk.ActionKeep, Fields: map[string]record.Value{
 			trait.FieldTitle: state.Shown(trait.FieldTitle), alert.FieldService: state.Shown(alert.FieldService),
-			figure.FieldMeasuredAt: record.Instant(clock.At(now)), figure.FieldMilliseconds: record.Integer(int64(took[len(took)/2])),
+			metrics.FieldMeasuredAt: record.Instant(clock.At(now)), metrics.FieldMilliseconds: record.Integer(int64(took[len(took)/2])),
 		},
 	})
 	return err

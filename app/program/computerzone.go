@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"holdfast/backend/sla"
+	"holdfast/backend/service/sla"
 )
 
 // ComputerZone returns this computer's time zone under its IANA name. Go calls it "Local", which can be neither stored nor shown.

@@ -9,11 +9,11 @@ import (
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/backend/config"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/markdown"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/format/markdown"
 )
 
 // configuration is the repository of configuration and runbooks on this device: the published branch, which follows the cluster's branch table, and the draft

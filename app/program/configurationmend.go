@@ -6,11 +6,11 @@ import (
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/backend/config"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // The names of the checks of the configuration's folder.

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/backend/config"
+	"holdfast/backend/engine/config"
 )
 
 // configurationFolders are the parts of a data folder that hold the configuration: the repository, and copies of its branches.

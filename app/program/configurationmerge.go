@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"holdfast/app/api"
-	"holdfast/backend/config"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/config"
 )
 
 // bringTogether makes the draft a merge of itself and the published version, in which the draft's lines stay wherever both changed the same ones. The person

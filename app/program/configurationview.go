@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/backend/config"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/record/textmerge"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/record/textmerge"
 )
 
 // entry says who makes a version now.

@@ -6,11 +6,11 @@ import (
 	"holdfast/app/api"
 	"holdfast/app/connector"
 	"holdfast/app/gateway"
-	"holdfast/backend/alert"
-	"holdfast/backend/connection"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/monitoring/alert"
 )
 
 func (s *site) startConnector() error {
@@ -46,7 +46,7 @@ func (p *Program) ScriptOf(token string) (gateway.Script, error) {
 		return gateway.Script{}, fault.New(fault.Forbidden, op, "This token is not known, or has run out. Make one under Connections, and send it as a bearer token.")
 	}
 	person := shelf.One(state.Ref(connection.FieldActsAs))
-	if person == nil || !people.Works(person) {
+	if person == nil || !identity.Works(person) {
 		return gateway.Script{}, fault.New(fault.Forbidden, op, "The person as whom this token acts is inactive. Choose another on its page.")
 	}
 	operations, made := p.scripts.Load(person.ID)

@@ -16,7 +16,8 @@ import (
 	"holdfast/app/api"
 	"holdfast/app/gateway"
 	"holdfast/app/remote/remotetest"
-	"holdfast/backend/record"
+	"holdfast/backend/core/testinput"
+	"holdfast/backend/engine/record"
 )
 
 func connectDirectory(t *testing.T, p *Program, people int) string {
@@ -82,7 +83,7 @@ func TestATokenHasItsRightsAndItsTime(t *testing.T) {
 	agreed(t, p)
 	door := httptest.NewServer(gateway.Scripts(p.ScriptOf))
 	defer door.Close()
-	page, _ := os.ReadFile("../../build/docs/examples.md")
+	page, _ := os.ReadFile(testinput.Repository("build/docs/examples.md"))
 	script := exec.Command("bash", "-euo", "pipefail", "-c", strings.Join(regexp.MustCompile(`(?m)^    .*`).FindAllString(string(page), -1), "\n"))
 	script.Dir, script.Env = t.TempDir(), append(os.Environ(), "API="+door.URL+api.Base, "TOKEN="+token, "no_proxy=*")
 	said, err := script.CombinedOutput()

@@ -10,12 +10,12 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
-	"holdfast/backend/finance"
-	"holdfast/backend/governance"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/finance"
+	"holdfast/backend/itsm/governance"
+	"holdfast/backend/itsm/ticket"
 )
 
 // clients makes records as a client does that knows nothing but what the API says of their kinds.
@@ -27,7 +27,7 @@ type clients struct {
 // particulars are values of fields that do not take any of their type.
 var particulars = map[string][2]string{
 	governance.FieldRate:    {"0.3", "2"},
-	people.FieldZone:        {"Europe/Paris", "Asia/Tokyo"},
+	identity.FieldZone:      {"Europe/Paris", "Asia/Tokyo"},
 	finance.FieldRate:       {"0.9", "1,1"},
 	governance.FieldRecords: {"incident", "request"},
 	governance.FieldAwareAt: {"2026-03-10T12:00:00Z", "2026-03-11T12:00:00Z"}, // before anybody is told

@@ -5,10 +5,10 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/desk"
-	"holdfast/backend/people"
-	"holdfast/backend/policy"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
 )
 
 // copiesTold names the note of how many edits that lost their ids were told of.
@@ -33,15 +33,15 @@ func (sh *sharing) tellCopies(ctx context.Context) error {
 			continue
 		}
 		seen[device] = true
-		state, err := s.store.View(people.DeviceRecord(device))
+		state, err := s.store.View(identity.DeviceRecord(device))
 		if err != nil {
 			return err
 		}
-		if state == nil || state.Shown(people.FieldCopied).AsFlag() {
+		if state == nil || state.Shown(identity.FieldCopied).AsFlag() {
 			continue
 		}
 		_, err = s.desk.Change(ctx, s.maintainer(), desk.Intent{Record: state.ID, Action: "note_copy", Mutations: []record.Mutation{{
-			Op: record.OpSet, Field: people.FieldCopied, Value: record.Flag(true), Seen: state.SeenIn(people.FieldCopied),
+			Op: record.OpSet, Field: identity.FieldCopied, Value: record.Flag(true), Seen: state.SeenIn(identity.FieldCopied),
 		}}})
 		if err != nil {
 			return err
@@ -71,7 +71,7 @@ func (sh *sharing) copies() ([]api.Check, error) {
 		switch {
 		case err != nil:
 			return nil, err
-		case !mine && !everywhere, state == nil, !state.Shown(people.FieldCopied).AsFlag(), len(state.Shown(people.FieldRevoked)) > 0:
+		case !mine && !everywhere, state == nil, !state.Shown(identity.FieldCopied).AsFlag(), len(state.Shown(identity.FieldRevoked)) > 0:
 		default:
 			checks = append(checks, copyCheck(&row, mine))
 		}

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"holdfast/app/api"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // A desktop's disk is copied and both copies are worked on. Administrators are told on their own devices, until one of them says that only one copy is left;

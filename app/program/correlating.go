@@ -7,13 +7,13 @@ import (
 	"sync"
 	"time"
 
-	"holdfast/backend/alert"
-	"holdfast/backend/change"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
-	"holdfast/backend/impact"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/impact"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/monitoring/alert"
 )
 
 // gatherTime lets the alerts of one moment arrive together, so that the gravest names their incident.

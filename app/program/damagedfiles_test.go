@@ -9,7 +9,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/app/drafts"
 	"holdfast/app/prefs"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // spared are the small files that have a spare: their people are told where it was needed.

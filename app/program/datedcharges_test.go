@@ -9,7 +9,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // billed is a site whose service costs 100.00 a month from January on and is charged to Ward. Today is 10 March.

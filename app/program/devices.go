@@ -9,10 +9,10 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
-	"holdfast/backend/people"
-	"holdfast/backend/policy"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
 )
 
 // Devices gives all devices of the cluster, by name.
@@ -28,14 +28,14 @@ func (s *sharing) Devices(context.Context) ([]api.Device, error) {
 			return nil, err
 		}
 		device := api.Device{
-			NamedID: api.NamedID{ID: record.DeviceID(row.ID).String(), Name: row.Title}, Role: state.Shown(people.FieldRole).AsText(),
-			Site: state.Shown(people.FieldSite).AsText(), Enrolled: row.Created.Time(), Revoked: state.Shown(people.FieldRevoked).AsText(),
-			ShutOut: state.Shown(people.FieldShutOut).AsText(), Wipe: state.Shown(people.FieldWipe).AsFlag(), Copied: state.Shown(people.FieldCopied).AsFlag(),
-			Person: s.site.personRef(state.Shown(people.FieldPerson).AsRef()), LastSeen: s.lastSeen(record.DeviceID(row.ID)),
-			LeftBehind: behind[record.DeviceID(row.ID)], ClockOff: int(state.Shown(people.FieldClockOff).AsInteger()), Version: s.versionOf(state),
+			NamedID: api.NamedID{ID: record.DeviceID(row.ID).String(), Name: row.Title}, Role: state.Shown(identity.FieldRole).AsText(),
+			Site: state.Shown(identity.FieldSite).AsText(), Enrolled: row.Created.Time(), Revoked: state.Shown(identity.FieldRevoked).AsText(),
+			ShutOut: state.Shown(identity.FieldShutOut).AsText(), Wipe: state.Shown(identity.FieldWipe).AsFlag(), Copied: state.Shown(identity.FieldCopied).AsFlag(),
+			Person: s.site.personRef(state.Shown(identity.FieldPerson).AsRef()), LastSeen: s.lastSeen(record.DeviceID(row.ID)),
+			LeftBehind: behind[record.DeviceID(row.ID)], ClockOff: int(state.Shown(identity.FieldClockOff).AsInteger()), Version: s.versionOf(state),
 		}
 		device.Sites = []string{}
-		for _, element := range state.Fields[people.FieldSites].Elements {
+		for _, element := range state.Fields[identity.FieldSites].Elements {
 			device.Sites = append(device.Sites, element.Value.AsText())
 		}
 		devices = append(devices, device)
@@ -47,7 +47,7 @@ func (s *sharing) Devices(context.Context) ([]api.Device, error) {
 func (s *site) everyDevice() ([]query.Row, error) {
 	var all []query.Row
 	for {
-		page, err := s.tables.For(people.Device).List(query.Request{Order: query.OrderTitle, Offset: len(all), Limit: limit.PageRowsMax})
+		page, err := s.tables.For(identity.Device).List(query.Request{Order: query.OrderTitle, Offset: len(all), Limit: limit.PageRowsMax})
 		if err != nil {
 			return nil, err
 		}
@@ -63,7 +63,7 @@ func (s *site) personRef(id record.ID) *api.Ref {
 		return nil
 	}
 	row, _ := s.tables.Row(id)
-	return &api.Ref{ID: id.String(), Title: row.Title, Kind: people.Person}
+	return &api.Ref{ID: id.String(), Title: row.Title, Kind: identity.Person}
 }
 
 // lastSeen gives when a device was last in touch with this one, or nil.

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // BenchmarkManyDevices has desktops and their node share this machine's processors: what grows faster than their number shows as more time for each.

@@ -5,7 +5,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/remote/remotetest"
-	"holdfast/backend/people"
+	"holdfast/backend/engine/identity"
 )
 
 func TestADirectoryNamesSharedAddressesAndDeactivatesExpiredAccounts(t *testing.T) {
@@ -29,10 +29,10 @@ func TestADirectoryNamesSharedAddressesAndDeactivatesExpiredAccounts(t *testing.
 	untilSays(t, p, "/connections", `"applied":true`)
 	agreed(t, p)
 	active := map[string]bool{}
-	for _, person := range p.site.desk.Shelf().All(people.Person, nil) {
-		active[person.Text(people.FieldTitle)] = people.Works(person)
-		if person.ID.String() == eva && person.Text(people.FieldLogin)+person.Text(people.FieldDirectoryID) != "" {
-			t.Errorf("Eva was linked to the account %s", person.Text(people.FieldLogin))
+	for _, person := range p.site.desk.Shelf().All(identity.Person, nil) {
+		active[person.Text(identity.FieldTitle)] = identity.Works(person)
+		if person.ID.String() == eva && person.Text(identity.FieldLogin)+person.Text(identity.FieldDirectoryID) != "" {
+			t.Errorf("Eva was linked to the account %s", person.Text(identity.FieldLogin))
 		}
 	}
 	if len(active) != 6 || !active["Eva"] || active["Tom"] || !active["Zoe"] || !active["Ned"] {

@@ -6,7 +6,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/drafts"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // draftsFolder lies in the data folder and holds what was typed and not yet saved.

@@ -6,7 +6,7 @@ import (
 
 	"holdfast/app/drafts"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // typing leaves a text that is not saved, as the interface does when a record's field is edited, and remembers that the record was opened.

@@ -5,19 +5,19 @@ import (
 	"path/filepath"
 	"time"
 
-	"holdfast/app/pack"
+	"holdfast/app/emergencypack"
 )
 
 // packTick is short enough for a stick that is plugged in over a coffee, and lets a start catch up with its peers first.
 const packTick = 5 * time.Minute
 
-func (s *site) packKeeper() *pack.Keeper {
-	return &pack.Keeper{
+func (s *site) packKeeper() *emergencypack.Keeper {
+	return &emergencypack.Keeper{
 		File: filepath.Join(s.program.config.Data, "emergency-pack.json"), Now: s.program.config.Wall,
-		Make: func(ctx context.Context, kept pack.Kept) (pack.Files, error) {
+		Make: func(ctx context.Context, kept emergencypack.Kept) (emergencypack.Files, error) {
 			s.feed.catchUp(ctx)
 			if ctx.Err() != nil {
-				return pack.Files{}, ctx.Err()
+				return emergencypack.Files{}, ctx.Err()
 			}
 			return s.services.EmergencyPack(ctx, kept)
 		},

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/app/pack"
-	"holdfast/backend/paper/readback"
+	"holdfast/app/emergencypack"
+	"holdfast/backend/format/pdf/pdftest"
 )
 
 func TestAnEmergencyPackKeepsItselfCurrent(t *testing.T) {
@@ -29,22 +29,22 @@ func TestAnEmergencyPackKeepsItselfCurrent(t *testing.T) {
 		content, _ := os.ReadFile(filepath.Join(stick, name)) // none is empty
 		return string(content)
 	}
-	saysAll(t, readback.Text([]byte(fileAfter(0, pack.PaperName))), "2 Call tree", "555 900", "1. Pull the lever YOUR STEP", "One node is lost", "192.0.2.7")
+	saysAll(t, pdftest.Text([]byte(fileAfter(0, emergencypack.PaperName))), "2 Call tree", "555 900", "1. Pull the lever YOUR STEP", "One node is lost", "192.0.2.7")
 	planStep(t, p, plan, "Open the window", 5, nil)
-	if page := fileAfter(6, pack.PageName); strings.Contains(page, "Of another") || strings.Contains(page, "Open the window") {
+	if page := fileAfter(6, emergencypack.PageName); strings.Contains(page, "Of another") || strings.Contains(page, "Open the window") {
 		t.Error("the pack has too much, or was written before its time")
 	}
-	saysAll(t, fileAfter(1, pack.PageName), "Open the window")
+	saysAll(t, fileAfter(1, emergencypack.PageName), "Open the window")
 
 	order["encrypted"], order["passphrase"] = true, "four words open it"
 	asked[api.PackOrder](t, p, "PUT", "/continuity/pack", order)
-	first, next := fileAfter(0, pack.PageName), fileAfter(7, pack.PageName)
-	if next == first || strings.Contains(first+next, "Pull the lever") || fileAfter(0, pack.PaperName) != "" {
+	first, next := fileAfter(0, emergencypack.PageName), fileAfter(7, emergencypack.PageName)
+	if next == first || strings.Contains(first+next, "Pull the lever") || fileAfter(0, emergencypack.PaperName) != "" {
 		t.Error("an encrypted pack is not renewed, or lies open")
 	}
 	if err := os.RemoveAll(stick); err != nil {
 		t.Fatal(err)
 	}
-	fileAfter(7, pack.PageName)
+	fileAfter(7, emergencypack.PageName)
 	saysAll(t, shownBy[api.Emergencies](t, p, "/continuity/now").Pack, "Plug the stick in")
 }

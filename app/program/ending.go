@@ -8,14 +8,14 @@ import (
 	"os"
 
 	"holdfast/app/api"
-	"holdfast/app/logbook"
+	"holdfast/app/logfile"
 	"holdfast/backend/core/diskfile"
 )
 
 const (
 	// endingName is the file that gets what the Go runtime says when it ends the program; endedName keeps that of the last time it did.
 	endingName = "ending"
-	endedName  = logbook.EndedName
+	endedName  = logfile.EndedName
 	// endingBytes is what the file takes from the start: on a full disk, which is what most likely ends the program, it could not grow.
 	endingBytes = 64 << 10
 )

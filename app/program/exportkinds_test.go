@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"holdfast/app/api"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
-	"holdfast/backend/record"
 )
 
 // An export brings every kind whole into another site: what records are to each other, fields of one's own, and saved views. A field is there again with its

@@ -6,11 +6,11 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/backend/attachment"
 	"holdfast/backend/desk"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 )
 
 // What one site wrote is brought into another that was just begun by the same person: the files come along, and nobody is there twice.
@@ -28,7 +28,7 @@ func TestAnExportComesWhole(t *testing.T) {
 	for _, intent := range []desk.Intent{
 		{Record: id, Mutations: []record.Mutation{{Op: record.OpAppend, Field: attachment.Field, Item: record.ID{7}, Value: file.Value()}, {Op: record.OpSet, Field: trait.FieldAssignee, Value: record.Ref(person)}}},
 		{Record: gone, Mutations: []record.Mutation{{Op: record.OpArchive}}},
-		{Record: person, Mutations: []record.Mutation{{Op: record.OpSet, Field: people.FieldEmail, Value: record.Text("ana@example.org")}}},
+		{Record: person, Mutations: []record.Mutation{{Op: record.OpSet, Field: identity.FieldEmail, Value: record.Text("ana@example.org")}}},
 	} {
 		if _, err := from.site.desk.Change(t.Context(), from.site.actor(), intent); err != nil {
 			t.Fatal(err)
@@ -47,7 +47,7 @@ func TestAnExportComesWhole(t *testing.T) {
 		t.Fatal(err)
 	}
 	if result := came(t, imports, running, "done").Result; result.Failed > 0 || result.Create["file"] != 1 ||
-		result.Create[people.Person]+result.Create[people.Site] > 0 {
+		result.Create[identity.Person]+result.Create[identity.Site] > 0 {
 		t.Errorf("the import did %+v", result)
 	}
 	checkWhole(t, into, id, content)
@@ -70,7 +70,7 @@ func checkWhole(t *testing.T, into *Program, id record.ID, content string) {
 	if got := state.Shown(trait.FieldAssignee).AsRef(); got != self {
 		t.Errorf("it is assigned to %v, want %v, who is the same Ana", got, self)
 	}
-	if ana, err := into.site.store.View(self); err != nil || ana.Shown(people.FieldEmail).AsText() != "ana@example.org" {
+	if ana, err := into.site.store.View(self); err != nil || ana.Shown(identity.FieldEmail).AsText() != "ana@example.org" {
 		t.Errorf("her address did not come along (%v)", err)
 	}
 	files := attachment.Of(state)
@@ -85,7 +85,7 @@ func checkWhole(t *testing.T, into *Program, id record.ID, content string) {
 	if got, err := io.ReadAll(file); err != nil || string(got) != content {
 		t.Errorf("the file has %d bytes, want %d (%v)", len(got), len(content), err)
 	}
-	if page := into.Services().Tables.For(people.Person).Len(); page != 1 {
+	if page := into.Services().Tables.For(identity.Person).Len(); page != 1 {
 		t.Errorf("there are %d people", page)
 	}
 }

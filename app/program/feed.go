@@ -11,14 +11,14 @@ import (
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/backend/catalog"
 	"holdfast/backend/desk"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/search"
-	"holdfast/backend/store"
-	"holdfast/backend/ticket"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/search"
+	"holdfast/backend/engine/store"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/ticket"
 )
 
 // feed keeps the tables and the index current with the store and tells the interface what changed. It is the way back from store to screen.

@@ -18,9 +18,9 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket/tickettest"
+	"holdfast/backend/itsm/ticket/tickettest"
 )
 
 // openWith is Open for tests. What they leave running is closed before its folder goes, into which it would write.

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/ticket"
 )
 
 // BenchmarkFirstSync measures from the moment a new desktop joins until it lists some tickets, lists all of them, and has their history too.

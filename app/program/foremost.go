@@ -2,10 +2,10 @@ package program
 
 import (
 	"holdfast/backend/core/limit"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/ticket"
 )
 
 const (

@@ -5,10 +5,10 @@ import (
 	"sync"
 	"time"
 
-	"holdfast/backend/config"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/record"
 )
 
 // formerRules are the rulebooks of versions that are no longer in force, as far as somebody asked for them.

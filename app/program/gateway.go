@@ -8,12 +8,12 @@ import (
 	"os"
 	"slices"
 
-	"holdfast/backend/asset"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/inventory"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/itsm/asset"
 )
 
 // TakeInventories brings in what agents tell of devices, and gives for each why it was not taken, or nil.
@@ -50,7 +50,7 @@ type aroundDevices struct {
 func (w aroundDevices) EachView(ctx context.Context, yield func(*record.State) error) error {
 	w.site.feed.catchUp(ctx)
 	devices := w.site.tables.For(asset.Asset).KnownAs(w.meant, asset.FieldTag, asset.FieldSerial)
-	for _, id := range append(devices, w.site.tables.For(people.Person).Having(nil)...) {
+	for _, id := range append(devices, w.site.tables.For(identity.Person).Having(nil)...) {
 		state, err := w.site.store.View(id)
 		if err == nil && state != nil {
 			err = yield(state)

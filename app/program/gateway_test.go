@@ -17,10 +17,10 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/gateway"
-	"holdfast/backend/asset"
 	"holdfast/backend/core/limit"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/inventory"
-	"holdfast/backend/record"
+	"holdfast/backend/itsm/asset"
 )
 
 // inventoryOf is what an agent tells of a laptop with a screen.

@@ -7,7 +7,7 @@ import (
 	"holdfast/app/drafts"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
 	"holdfast/sync/generation"
 )

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/backend/audit"
-	"holdfast/backend/governance"
+	"holdfast/backend/engine/audit"
+	"holdfast/backend/itsm/governance"
 	"holdfast/sync/node/nodetest"
 )
 

@@ -8,8 +8,8 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 )
 
 // atNoon opens a program on the calendar that several share.

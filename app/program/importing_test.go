@@ -13,9 +13,9 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket/tickettest"
+	"holdfast/backend/itsm/ticket/tickettest"
 )
 
 // exportable are records to export that no store holds.

@@ -9,8 +9,8 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 )
 
 func committedRecord(t *testing.T, p *Program, id string) *record.State {

@@ -5,8 +5,8 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/desk"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
 )
 
 // reportedInactive is the desk's store with this device's person shown as inactive once a node has said so. An inactive person's desktop
@@ -19,12 +19,12 @@ type reportedInactive struct {
 // View implements desk.Store.
 func (r reportedInactive) View(id record.ID) (*record.State, error) {
 	state, err := r.Store.View(id)
-	if state == nil || state.Kind != people.Person || !r.site.toldInactive() || id != r.site.actor().Person {
+	if state == nil || state.Kind != identity.Person || !r.site.toldInactive() || id != r.site.actor().Person {
 		return state, err
 	}
 	inactive := *state
 	inactive.Fields = maps.Clone(state.Fields)
-	inactive.Fields[people.FieldActive] = record.Field{Rule: record.RuleRegister, Values: []record.Held{{Value: record.Flag(false)}}}
+	inactive.Fields[identity.FieldActive] = record.Field{Rule: record.RuleRegister, Values: []record.Held{{Value: record.Flag(false)}}}
 	return &inactive, err
 }
 

@@ -10,14 +10,15 @@ import (
 	"testing"
 
 	"holdfast/app/remote/remotetest"
-	"holdfast/backend/mail"
-	"holdfast/backend/markdown"
-	"holdfast/backend/record"
+	"holdfast/backend/core/testinput"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/format/mail"
+	"holdfast/backend/format/markdown"
 )
 
 func faultyMail(t *testing.T, name string) string {
 	t.Helper()
-	raw, err := os.ReadFile("../../../shared/faults/" + name + ".eml")
+	raw, err := os.ReadFile(testinput.Shared("faults/" + name + ".eml"))
 	if err != nil {
 		t.Fatal(err)
 	}

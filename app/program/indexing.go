@@ -6,9 +6,9 @@ import (
 	"sync/atomic"
 
 	"holdfast/app/api"
-	"holdfast/backend/record"
-	"holdfast/backend/search"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/search"
+	"holdfast/backend/engine/store"
 )
 
 // indexed is what the feed knows of the search index.

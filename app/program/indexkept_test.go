@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/backend/search"
+	"holdfast/backend/engine/search"
 )
 
 // Who searches while the index is filled anew, as after an update, finds the rest once it is whole.

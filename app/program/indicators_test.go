@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/backend/governance"
+	"holdfast/backend/itsm/governance"
 )
 
 // audited is a site with one control, which goes by an indicator.

@@ -3,22 +3,22 @@ package program
 import (
 	"fmt"
 	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
 	"holdfast/app/api"
 	"holdfast/app/imports"
-	"holdfast/backend/asset"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/testinput"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
-	"holdfast/backend/record"
+	"holdfast/backend/itsm/asset"
 )
 
 // importInput reads a file of the shared inputs.
 func importInput(t *testing.T, path string) string {
 	t.Helper()
-	raw, err := os.ReadFile(filepath.Join("../../../shared", path))
+	raw, err := os.ReadFile(testinput.Shared(path))
 	if err != nil {
 		t.Fatal(err)
 	}

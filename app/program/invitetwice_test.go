@@ -9,9 +9,9 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/people"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
 )
 
@@ -102,7 +102,7 @@ func TestTwoNodesAreOfferedTheSameInvite(t *testing.T) {
 func TestAnInviteThatIsUndecidedIsNotUsed(t *testing.T) {
 	p := founded(t, t.TempDir())
 	defer shutAt(t, p)
-	device, invite := record.DeviceID{7}, people.InviteRecord(enrol.InviteID{7})
+	device, invite := record.DeviceID{7}, identity.InviteRecord(enrol.InviteID{7})
 	nobody, end := context.WithCancel(t.Context())
 	end()
 	if err := p.site.invitedAs(nobody, invite, device); !fault.Is(err, fault.Unavailable) {
@@ -114,8 +114,8 @@ func TestAnInviteThatIsUndecidedIsNotUsed(t *testing.T) {
 			t.Errorf("once it is decided: %v", err)
 		}
 	})
-	if _, err := p.site.desk.Create(t.Context(), p.site.actor(), desk.Creation{ID: invite, Kind: people.Invite, Fields: map[string]record.Value{
-		people.FieldTitle: record.Text("Ben's laptop"), people.FieldDevice: record.Text(device.String()),
+	if _, err := p.site.desk.Create(t.Context(), p.site.actor(), desk.Creation{ID: invite, Kind: identity.Invite, Fields: map[string]record.Value{
+		identity.FieldTitle: record.Text("Ben's laptop"), identity.FieldDevice: record.Text(device.String()),
 	}}); err != nil {
 		t.Fatal(err)
 	}
@@ -126,7 +126,7 @@ func TestAnInviteThatIsUndecidedIsNotUsed(t *testing.T) {
 }
 
 func devicesOf(p *Program) int {
-	page, err := p.site.tables.For(people.Device).List(query.Request{Order: query.OrderTitle, Limit: 200})
+	page, err := p.site.tables.For(identity.Device).List(query.Request{Order: query.OrderTitle, Limit: 200})
 	committed := 0
 	for _, row := range page.Rows {
 		if state, err := p.site.store.Committed(row.ID); err == nil && state != nil && (state.ID != record.ID{}) {

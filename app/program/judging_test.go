@@ -7,7 +7,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // asks makes a request for something at a price, up for approval.

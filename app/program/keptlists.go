@@ -15,9 +15,9 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/diskfile"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // listsFolder lies in the data folder. Its one file holds the lists as they were a while ago, so that a start reads only what changed since. It is derived and

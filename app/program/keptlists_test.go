@@ -14,14 +14,14 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/catalog"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/ticket"
 )
 
 // shown gives all that the lists show of every kind: rows in order, with the keys of each facet.

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"holdfast/app/api"
-	"holdfast/backend/query"
+	"holdfast/backend/engine/query"
 )
 
 func TestASiteBeginsInTheLanguageOfWhoStartsIt(t *testing.T) {

@@ -9,15 +9,15 @@ import (
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/backend/config"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/icalendar"
-	"holdfast/backend/query"
-	"holdfast/backend/sla"
-	"holdfast/backend/ticket"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/format/icalendar"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/sla"
 )
 
 // opensShown is how many times of opening a calendar's form shows.

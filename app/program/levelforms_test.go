@@ -3,7 +3,7 @@ package program
 import (
 	"testing"
 
-	"holdfast/backend/query"
+	"holdfast/backend/engine/query"
 )
 
 func TestAPreviewLooksAtTheNewestOrAtAll(t *testing.T) {

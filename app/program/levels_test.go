@@ -10,10 +10,10 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/sla"
 )
 
 // writeConfig puts a file into the draft and publishes it.

@@ -6,7 +6,7 @@ import (
 
 	"holdfast/app/vault"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/store"
 	"holdfast/sync/enrol"
 )
 

@@ -17,10 +17,10 @@ import (
 	"holdfast/app/vault"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
-	"holdfast/backend/search"
-	"holdfast/backend/store"
-	"holdfast/backend/ticket"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/search"
+	"holdfast/backend/engine/store"
+	"holdfast/backend/itsm/ticket"
 	"holdfast/sync/enrol"
 )
 

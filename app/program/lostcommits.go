@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/lostcommit"
 	"holdfast/sync/session"
 	"holdfast/sync/syncer"
@@ -42,8 +42,8 @@ func (sh *sharing) openTracker() (err error) {
 
 // untrusted reports whether a device is revoked or left behind. A tentative revocation counts, because a stopped leader cannot commit one.
 func (s *site) untrusted(device record.DeviceID) bool {
-	state, err := s.store.View(people.DeviceRecord(device))
-	return s.out(device) || s.trust.Revoked(device) || err == nil && state != nil && len(state.Shown(people.FieldRevoked)) > 0
+	state, err := s.store.View(identity.DeviceRecord(device))
+	return s.out(device) || s.trust.Revoked(device) || err == nil && state != nil && len(state.Shown(identity.FieldRevoked)) > 0
 }
 
 // startTracker recovers lost commits for as long as this device is a node.

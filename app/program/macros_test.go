@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"holdfast/app/api"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 )
 
 // Those of the starter are on the keys 1 to 3.

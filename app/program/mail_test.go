@@ -14,13 +14,14 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/remote/remotetest"
-	"holdfast/backend/attachment"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/mail"
-	"holdfast/backend/notice"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
+	"holdfast/backend/core/testinput"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/format/mail"
+	"holdfast/backend/itsm/people/notification"
+	"holdfast/backend/service/sla"
 )
 
 // postOffice is a site with a mailbox at real servers.
@@ -105,7 +106,7 @@ func TestTheSampleMails(t *testing.T) {
 	gone := made(t, p, "person", facts{"title": "J", "email": "j.lindqvist@kestrel.example"})
 	agreed(t, p)
 	var mails []string
-	files, _ := filepath.Glob("../../backend/mail/testdata/*.eml")
+	files, _ := filepath.Glob(testinput.Repository("backend/format/mail/testdata/*.eml"))
 	for _, file := range files {
 		raw, _ := os.ReadFile(file)
 		mails = append(mails, strings.ReplaceAll(string(raw), "LYO-00042", "LYO-00001"))
@@ -129,7 +130,7 @@ func TestTheSampleMails(t *testing.T) {
 	}
 	saysAll(t, p.site.desk.NameOf(all[6].Ref("caller"))+" by "+p.site.desk.NameOf(all[6].Created.Author), "Jonas Weiß by Ben")
 	saysAll(t, ask(t, p, "GET", "/records/"+all[7].ID.String()+"/traffic", nil).Body.String(), `"start":"2026-12-21T13:00:00Z"`)
-	if receipts := o.sent(t, 9); len(receipts) != 9 || people.Address(p.site.desk.Shelf().One(uuid.MustParse(gone))) != "" {
+	if receipts := o.sent(t, 9); len(receipts) != 9 || identity.Address(p.site.desk.Shelf().One(uuid.MustParse(gone))) != "" {
 		t.Errorf("%d mails went out, or the bounce marked nobody", len(receipts))
 	}
 }
@@ -184,7 +185,7 @@ func TestQuietHoursHoldAllButACall(t *testing.T) {
 	me := p.site.actor().Person.String()
 	ben := made(t, p, "person", facts{"title": "Ben", "email": "ben@northlake.example", "language": "de", "roles": []string{"technician"}})
 	setOn(t, p, me, "email", "ana@northlake.example")
-	asked[notice.Wishes](t, p, "PUT", "/notifications/wishes", notice.Wishes{QuietFrom: now.Format("15:04"), QuietUntil: now.Add(time.Hour).Format("15:04")})
+	asked[notification.Wishes](t, p, "PUT", "/notifications/wishes", notification.Wishes{QuietFrom: now.Format("15:04"), QuietUntil: now.Add(time.Hour).Format("15:04")})
 	made(t, p, "rota", facts{"title": "Nights", "members": []string{me, ben}, "first_hand_over": now.Add(-3 * time.Hour), "zone": "Europe/Berlin"})
 	agreed(t, p)
 	asBen := &Program{handler: api.New(api.Config{Program: actingAs{p, uuid.MustParse(ben)}}), site: p.site}
@@ -201,7 +202,7 @@ func TestQuietHoursHoldAllButACall(t *testing.T) {
 		call = out[0].ID
 		saysAll(t, fmt.Sprintln(out[0].Others, out[0].Text, len(out), "mail"), want, " 1 mail")
 	}
-	if got := shownBy[api.Notifications](t, p, "/notifications"); !got.Quiet || len(got.News) != 6 || got.News[0].Occasion != notice.CallOut {
+	if got := shownBy[api.Notifications](t, p, "/notifications"); !got.Quiet || len(got.News) != 6 || got.News[0].Occasion != notification.CallOut {
 		t.Errorf("%+v", got)
 	}
 	o.receive(t, letterFrom("ben@northlake.example", "In-Reply-To: <"+call+">", "On it"))

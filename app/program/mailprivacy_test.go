@@ -9,8 +9,8 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/attachment"
-	"holdfast/backend/sla"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/service/sla"
 )
 
 const benAtDesk = "ben@northlake.example"

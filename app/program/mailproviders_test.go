@@ -10,7 +10,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/remote/remotetest"
-	"holdfast/backend/people"
+	"holdfast/backend/engine/identity"
 )
 
 // readThroughProxy starts a site whose mailbox is read through a proxy that imitates a provider.
@@ -88,7 +88,7 @@ func TestASendersQuotaDelaysMailAndCondemnsNobody(t *testing.T) {
 	o.now.pass(time.Minute)
 	untilSays(t, o.Program, "/connections", "limits sending from this mailbox")
 	o.out.Respond(t, "DATA", "")
-	if out := o.sent(t, 1); len(out) != 1 || people.Address(o.site.desk.Shelf().One(requester)) != "eva@k.example" {
+	if out := o.sent(t, 1); len(out) != 1 || identity.Address(o.site.desk.Shelf().One(requester)) != "eva@k.example" {
 		t.Errorf("%d mails went out after the quota was reset, or the requester counts as bounced", len(out))
 	}
 }

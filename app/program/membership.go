@@ -12,9 +12,9 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/people"
-	"holdfast/backend/policy"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/node"
 )
 
@@ -47,7 +47,7 @@ func (sh *sharing) keepMembers(life context.Context) {
 			if !open {
 				return
 			}
-			look = slices.Contains(event.Kinds, people.Device) || slices.Contains(event.Kinds, everyKind)
+			look = slices.Contains(event.Kinds, identity.Device) || slices.Contains(event.Kinds, everyKind)
 		case <-leadership:
 		case <-tick.C:
 		}
@@ -73,7 +73,7 @@ func (sh *sharing) tendMembers(ctx context.Context) bool {
 		return true
 	}
 	for _, state := range nodes {
-		device, address := record.DeviceID(state.ID), state.Shown(people.FieldAddress).AsText()
+		device, address := record.DeviceID(state.ID), state.Shown(identity.FieldAddress).AsText()
 		member, in := find(members, device)
 		switch {
 		case address == "":
@@ -170,7 +170,7 @@ func (sh *sharing) admittedNodes() ([]*record.State, error) {
 		if err != nil {
 			return nil, err
 		}
-		if state != nil && state.Shown(people.FieldRole).AsText() == people.RoleNode && len(state.Shown(people.FieldRevoked)) == 0 &&
+		if state != nil && state.Shown(identity.FieldRole).AsText() == identity.RoleNode && len(state.Shown(identity.FieldRevoked)) == 0 &&
 			!former[record.DeviceID(row.ID)] {
 			nodes = append(nodes, state)
 		}
@@ -283,7 +283,7 @@ func (sh *sharing) Remove(ctx context.Context, id string) error {
 		}
 		return err
 	}
-	out := desk.Revocation{Why: "Taken out of the group of nodes", As: people.Left}
+	out := desk.Revocation{Why: "Taken out of the group of nodes", As: identity.Left}
 	if err := sh.site.desk.Revoke(ctx, sh.site.operator(), device, out); err != nil {
 		return err
 	}
@@ -303,8 +303,8 @@ func (sh *sharing) isNode(device record.DeviceID) error {
 	if _, in := find(members, device); in {
 		return nil
 	}
-	state, err := sh.site.store.View(people.DeviceRecord(device))
-	if err == nil && (state == nil || state.Shown(people.FieldRole).AsText() != people.RoleNode) {
+	state, err := sh.site.store.View(identity.DeviceRecord(device))
+	if err == nil && (state == nil || state.Shown(identity.FieldRole).AsText() != identity.RoleNode) {
 		err = fault.New(fault.NotFound, "program.Remove", "The cluster has no node with this id. The column ID of holdfast members shows those of the nodes.")
 	}
 	return err

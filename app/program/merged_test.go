@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/ticket"
 )
 
 func pageOf(t *testing.T, p *Program, id record.ID) api.TicketView {

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/backend/mail"
+	"holdfast/backend/format/mail"
 )
 
 // sentTo lets the time of so many waiting deliveries come, and returns the raw mails by recipient.

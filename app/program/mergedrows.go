@@ -5,9 +5,9 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/ticket"
 )
 
 // standingIn gives the tickets in which changed ones stand, or stood until now: their pages show what was said on all of them, and whether their own merge counts

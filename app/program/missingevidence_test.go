@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/backend/governance"
+	"holdfast/backend/itsm/governance"
 )
 
 func auditedSite(t *testing.T) audited {

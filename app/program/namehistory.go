@@ -6,12 +6,12 @@ import (
 	"slices"
 	"sync"
 
-	"holdfast/backend/config"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/reference"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/reference"
 )
 
 // nameHistory derives former names from the records' histories, so it covers renames made offline, by an import or by an older release.

@@ -7,8 +7,8 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
 )
 
 // Rename says what people call a device from now on. Its certificate keeps the name that it was enrolled with; shown is that of the record.
@@ -27,18 +27,18 @@ func (sh *sharing) Rename(ctx context.Context, id, name string) error {
 	if name == "" {
 		return fault.New(fault.Invalid, op, "A device needs a name.")
 	}
-	state, err := sh.site.store.View(people.DeviceRecord(device))
+	state, err := sh.site.store.View(identity.DeviceRecord(device))
 	if err != nil {
 		return err
 	}
-	if state == nil || state.Kind != people.Device {
+	if state == nil || state.Kind != identity.Device {
 		return fault.New(fault.NotFound, op, "This device is not known here.")
 	}
-	if state.Shown(people.FieldTitle).AsText() == name {
+	if state.Shown(identity.FieldTitle).AsText() == name {
 		return nil
 	}
 	_, err = sh.site.desk.Change(ctx, sh.site.operator(), desk.Intent{Record: state.ID, Action: "rename", Mutations: []record.Mutation{{
-		Op: record.OpSet, Field: people.FieldTitle, Value: record.Text(name), Seen: state.SeenIn(people.FieldTitle),
+		Op: record.OpSet, Field: identity.FieldTitle, Value: record.Text(name), Seen: state.SeenIn(identity.FieldTitle),
 	}}})
 	return err
 }

@@ -5,9 +5,9 @@ import (
 	"net"
 	"strconv"
 
-	"holdfast/backend/people"
-	"holdfast/backend/query"
-	"holdfast/sync/nearby"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/query"
+	"holdfast/sync/discovery"
 )
 
 // keepNearby looks for devices of the site on the local network for as long as the settings let it and there are any: it asks while no node is reached, and
@@ -18,7 +18,7 @@ func (sh *sharing) keepNearby(life context.Context) {
 	defer done()
 	chosen, forget := p.prefs.Changes()
 	defer forget()
-	var running *nearby.Nearby
+	var running *discovery.Nearby
 	stop := func() {
 		if running != nil {
 			sh.try(life, "looking for devices nearby did not end in good order", running.Close())
@@ -54,12 +54,12 @@ func (sh *sharing) onlyDevice() bool {
 	if sh.node == nil || !sh.alone() || len(sh.syncer.Known()) > 0 {
 		return false
 	}
-	page, err := sh.site.tables.For(people.Device).List(query.Request{Order: query.OrderTitle, Limit: 1})
+	page, err := sh.site.tables.For(identity.Device).List(query.Request{Order: query.OrderTitle, Limit: 1})
 	return err == nil && page.Total <= 1
 }
 
 // lookNearby announces this device on the interfaces where it listens.
-func (sh *sharing) lookNearby() (*nearby.Nearby, error) {
+func (sh *sharing) lookNearby() (*discovery.Nearby, error) {
 	c := sh.site.program.config
 	host, port, err := net.SplitHostPort(sh.place.Listen)
 	if err != nil {
@@ -69,9 +69,9 @@ func (sh *sharing) lookNearby() (*nearby.Nearby, error) {
 	if err != nil {
 		return nil, err
 	}
-	return nearby.New(nearby.Config{
+	return discovery.New(discovery.Config{
 		Authority: sh.site.trust.Membership().Authority, Sites: sh.site.trust.Identity().Sites, Port: uint16(number),
-		Interfaces: func() ([]nearby.Interface, error) { return nearby.Interfaces(host) },
+		Interfaces: func() ([]discovery.Interface, error) { return discovery.Interfaces(host) },
 		Found:      sh.syncer.Sight, Random: c.Random, Log: c.Log,
 	})
 }

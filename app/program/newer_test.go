@@ -8,7 +8,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // What a newer program wrote is kept, and people are told that they need it: on the record, on what waits, and on the Sync screen.

@@ -5,12 +5,12 @@ import (
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/backend/change"
 	"holdfast/backend/desk"
-	"holdfast/backend/governance"
-	"holdfast/backend/record"
-	"holdfast/backend/release"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/change/release"
+	"holdfast/backend/itsm/governance"
 )
 
 // objects tells what other records and the calendar have to say to a step of a change or a release.

@@ -9,10 +9,10 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/sla"
 )
 
 // noted reads what was noted of a ticket's promises.

@@ -7,8 +7,8 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
 	"holdfast/sync/transport"
 )
@@ -88,15 +88,15 @@ func (sh *sharing) noteClock(ctx context.Context, peer transport.Peer) error {
 	if off.Abs() <= limit.ClockTolerance {
 		off = 0
 	}
-	state, err := sh.site.store.View(people.DeviceRecord(peer.Device))
+	state, err := sh.site.store.View(identity.DeviceRecord(peer.Device))
 	if err != nil || state == nil {
 		return err
 	}
-	noted := time.Duration(state.Shown(people.FieldClockOff).AsInteger()) * time.Second
+	noted := time.Duration(state.Shown(identity.FieldClockOff).AsInteger()) * time.Second
 	if (off - noted).Abs() < setRightMin {
 		return nil
 	}
-	m := record.Mutation{Op: record.OpSet, Record: state.ID, Field: people.FieldClockOff, Seen: state.SeenIn(people.FieldClockOff)}
+	m := record.Mutation{Op: record.OpSet, Record: state.ID, Field: identity.FieldClockOff, Seen: state.SeenIn(identity.FieldClockOff)}
 	if off != 0 {
 		m.Value = record.Integer(int64(off / time.Second))
 	}

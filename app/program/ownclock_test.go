@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
 )
 
 // A desktop whose clock is an hour behind works by that of the node, which notes by how much it is wrong; set right, nothing is left of it.
@@ -29,11 +29,11 @@ func TestAClockThatRunsBehindIsPutRight(t *testing.T) {
 		t.Fatal(err)
 	}
 	off := func() time.Duration {
-		state, err := p.site.store.Committed(people.DeviceRecord(q.device.ID()))
+		state, err := p.site.store.Committed(identity.DeviceRecord(q.device.ID()))
 		if err != nil || state == nil {
 			t.Fatal(err)
 		}
-		return time.Duration(state.Shown(people.FieldClockOff).AsInteger()) * time.Second
+		return time.Duration(state.Shown(identity.FieldClockOff).AsInteger()) * time.Second
 	}
 	until(t, p, func() bool { return (off() + time.Hour).Abs() < 5*time.Minute })
 	untilStatus(t, q, func(s api.SyncStatus) bool { return s.Clock.Suspicious && s.State == "up_to_date" })

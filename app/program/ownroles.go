@@ -9,9 +9,9 @@ import (
 	"sync"
 
 	"holdfast/backend/core/diskfile"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // rolesKept is the store as the desk reads it, with the name and roles of whoever works here kept in a file of their own. A database that had to be begun anew
@@ -62,7 +62,7 @@ func (r *rolesKept) View(id record.ID) (*record.State, error) {
 // keep writes both down where they changed. The caller holds mu.
 func (r *rolesKept) keep(state *record.State) {
 	bare := *state
-	bare.Fields = map[string]record.Field{people.FieldTitle: state.Fields[people.FieldTitle], people.FieldRoles: state.Fields[people.FieldRoles]}
+	bare.Fields = map[string]record.Field{identity.FieldTitle: state.Fields[identity.FieldTitle], identity.FieldRoles: state.Fields[identity.FieldRoles]}
 	raw := record.EncodeState(&bare)
 	if bytes.Equal(raw, r.kept) {
 		return

@@ -5,8 +5,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // paced is the store for whoever writes more than people do. It waits when the group falls behind: what is not agreed yet lies in memory, some 5 KB a ticket,

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"holdfast/app/api"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 func partsOf(t *testing.T, p *Program, id record.ID) []api.PartView {

@@ -5,13 +5,13 @@ import (
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/app/tally"
+	"holdfast/app/metriccache"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
-	"holdfast/backend/figure"
-	"holdfast/backend/query"
-	"holdfast/backend/ticket"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/metrics"
 )
 
 // pastLook is how many finished tickets are looked at while somebody types.
@@ -24,7 +24,7 @@ func (s *site) pastLevels(ctx context.Context, would *desk.Desk, all bool) (past
 		Filters: map[string][]string{query.FacetPhase: {string(workflow.Resolved), string(workflow.Closed)}},
 		Order:   query.OrderCreated, Descending: true, Limit: limit.PageRowsMax,
 	}
-	facts := map[*desk.Desk][]figure.Fact{s.desk: nil, would: nil}
+	facts := map[*desk.Desk][]metrics.Fact{s.desk: nil, would: nil}
 	for more := true; more && ctx.Err() == nil; wanted.Offset += wanted.Limit {
 		page, err := table.List(wanted)
 		if err != nil {
@@ -32,7 +32,7 @@ func (s *site) pastLevels(ctx context.Context, would *desk.Desk, all bool) (past
 		}
 		for _, row := range page.Rows {
 			for at := range facts {
-				fact, err := tally.Read(ctx, s.store, at, row.ID, now)
+				fact, err := metriccache.Read(ctx, s.store, at, row.ID, now)
 				if err != nil {
 					return past, err
 				}
@@ -43,10 +43,10 @@ func (s *site) pastLevels(ctx context.Context, would *desk.Desk, all bool) (past
 		past.Left = page.Total - past.Tickets
 		more = past.Left > 0 && len(page.Rows) > 0 && (all || past.Tickets < pastLook)
 	}
-	kept, err := figure.Called("sla")
-	q := figure.Question{Figure: kept, Period: figure.Period{To: now.Add(time.Second)}, Now: now}
-	before, _ := q.Answer(figure.FactsOf(facts[s.desk]...))
-	after, _ := q.Answer(figure.FactsOf(facts[would]...))
+	kept, err := metrics.Called("sla")
+	q := metrics.Question{Figure: kept, Period: metrics.Period{To: now.Add(time.Second)}, Now: now}
+	before, _ := q.Answer(metrics.FactsOf(facts[s.desk]...))
+	after, _ := q.Answer(metrics.FactsOf(facts[would]...))
 	past.Kept, past.Would = before.Value, after.Value
 	return past, err
 }

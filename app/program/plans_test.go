@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/backend/paper/readback"
+	"holdfast/backend/format/pdf/pdftest"
 )
 
 type facts = map[string]any
@@ -140,7 +140,7 @@ func TestAPlanStartedApartIsOneEvent(t *testing.T) {
 	changeOn(t, ana, cems, facts{"op": "transition", "to": "closed", "with": facts{"result": "Hang a key by the door"}})
 	agreed(t, ana)
 	untilIn(t, bens, "closed", ana)
-	saysAll(t, readback.Text(ask(t, ana, "GET", "/continuity/events/"+bens+"/report", nil).Body.Bytes()),
+	saysAll(t, pdftest.Text(ask(t, ana, "GET", "/continuity/events/"+bens+"/report", nil).Body.Bytes()),
 		"1 h 5 min", "1 h, missed by 5 min", "2. Boot Ben 25 min", "No key for the rack", "Hang a key by the door")
 	if ready := shownBy[api.Readiness](t, ana, "/continuity/readiness"); len(ready.Unproven) > 0 || ready.Plans[0].Due.Year() != ana.config.Wall().Year()+1 {
 		t.Errorf("after the exercise: %+v", ready)

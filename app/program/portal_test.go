@@ -12,7 +12,7 @@ import (
 
 	"holdfast/app/portal"
 	"holdfast/app/remote/remotetest"
-	"holdfast/backend/connection"
+	"holdfast/backend/itsm/integration/connection"
 )
 
 // visitor is a browser without scripts.

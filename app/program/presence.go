@@ -8,8 +8,8 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/presence"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/session"
 )
 
@@ -72,5 +72,5 @@ func (c *company) personAt(device record.DeviceID) record.ID {
 	if err != nil || state == nil {
 		return record.ID{}
 	}
-	return state.Shown(people.FieldPerson).AsRef()
+	return state.Shown(identity.FieldPerson).AsRef()
 }

@@ -14,11 +14,11 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
-	"holdfast/backend/audit"
 	"holdfast/backend/core/diskfile/diskfiletest"
 	"holdfast/backend/desk"
-	"holdfast/backend/governance"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/audit"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/governance"
 )
 
 func TestAPersonIsFoundGivenOutAndRemoved(t *testing.T) {

@@ -10,11 +10,11 @@ import (
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/backend/problem"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/ticket/tickettest"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/problem"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/itsm/ticket/tickettest"
 )
 
 // asProblems are as many problems, with the same words as the tickets of these numbers.

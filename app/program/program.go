@@ -17,7 +17,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/drafts"
-	"holdfast/app/logbook"
+	"holdfast/app/logfile"
 	"holdfast/app/prefs"
 	"holdfast/app/upgrade"
 	"holdfast/backend/core/clock"
@@ -132,7 +132,7 @@ func start(ctx context.Context, c Config) (*Program, error) {
 			"The data folder "+c.Data+" cannot be made. Choose another with --data, or change the permissions of the folder around it.",
 		)
 	}
-	c.Log = logbook.Beside(c.Log, c.Data)
+	c.Log = logfile.Beside(c.Log, c.Data)
 	p := &Program{config: c, changes: newBroadcast()}
 	p.life, p.end = context.WithCancel(context.Background())
 	if err := p.open(ctx); err != nil {

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"holdfast/backend/core/limit"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // proposals gather what the system has to write, so that much of it takes few saves. The store that they go to has them wait while the group has many to decide

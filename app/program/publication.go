@@ -7,11 +7,11 @@ import (
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/backend/config"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/policy"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/record"
 )
 
 // Publish checks the draft and offers it to the cluster. Where the branch moved meanwhile, both are merged first. Without a network the publication waits.

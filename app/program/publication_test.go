@@ -6,11 +6,11 @@ import (
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/backend/config"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
 )
 
 // write changes one file of p's draft by adding a text at its end.
@@ -45,7 +45,7 @@ func promote(t *testing.T, p, other *Program) {
 	person := other.site.actor().Person
 	until(t, p, func() bool { return known(p, person) })
 	_, err := p.site.desk.Change(t.Context(), p.site.actor(), desk.Intent{Record: person, Mutations: []record.Mutation{
-		{Op: record.OpAdd, Field: people.FieldRoles, Value: record.Text(desk.RoleAdministrator)},
+		{Op: record.OpAdd, Field: identity.FieldRoles, Value: record.Text(desk.RoleAdministrator)},
 	}})
 	if err != nil {
 		t.Fatal(err)

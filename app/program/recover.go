@@ -13,9 +13,9 @@ import (
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 	"holdfast/sync/enrol"
 	"holdfast/sync/generation"
 	"holdfast/sync/node"
@@ -319,9 +319,9 @@ func (r *recovery) otherNodes(ctx context.Context) ([]record.DeviceID, error) {
 	r.done.Former = 0
 	err := r.store.EachView(ctx, func(state *record.State) error {
 		device := record.DeviceID(state.ID)
-		if state.Kind == people.Device && state.Shown(people.FieldRole).AsText() == people.RoleNode && device != r.program.device.ID() {
+		if state.Kind == identity.Device && state.Shown(identity.FieldRole).AsText() == identity.RoleNode && device != r.program.device.ID() {
 			others = append(others, device)
-			if len(state.Shown(people.FieldRevoked)) == 0 { // the others take no part as it is
+			if len(state.Shown(identity.FieldRevoked)) == 0 { // the others take no part as it is
 				r.done.Former++
 			}
 		}

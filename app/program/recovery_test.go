@@ -12,9 +12,9 @@ import (
 	"testing"
 
 	"holdfast/app/api"
-	"holdfast/backend/continuity"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/clusterrecovery"
+	"holdfast/backend/engine/record"
 )
 
 // crashes copies a data folder as a crash would leave it at each step of a recovery.
@@ -362,7 +362,7 @@ func TestABackupLetsDevicesForgetWhatItCovers(t *testing.T) {
 func TestBackupsThatAreAnnouncedAtOnce(t *testing.T) {
 	p, desktop := recoverable(t)
 	promote(t, p, desktop)
-	until(t, desktop, func() bool { return known(desktop, continuity.ClusterID) })
+	until(t, desktop, func() bool { return known(desktop, clusterrecovery.ClusterID) })
 	up := func(commit uint64) []record.Frontier {
 		return []record.Frontier{{Space: record.SiteSpace("LYO"), Generation: 1, Commit: commit}}
 	}
@@ -392,17 +392,17 @@ func TestBackupsThatAreAnnouncedAtOnce(t *testing.T) {
 		return coverage.Commit
 	}
 	come(t, func() bool { return covered(p) == 9 && covered(desktop) == 9 && desktop.site.store.PendingCount() == 0 })
-	state, err := p.site.store.Committed(continuity.ClusterID)
+	state, err := p.site.store.Committed(clusterrecovery.ClusterID)
 	if err != nil {
 		t.Fatal(err)
 	}
-	field := state.Fields[continuity.FieldCovered]
+	field := state.Fields[clusterrecovery.FieldCovered]
 	if len(field.Conflicts()) > 0 || len(field.Elements) != 2 {
 		t.Errorf("%d are left, and %d conflicts", len(field.Elements), len(field.Conflicts()))
 	}
 	announce(p, 12)
 	come(t, func() bool { return covered(desktop) == 12 })
-	if state, err = p.site.store.Committed(continuity.ClusterID); err != nil || len(state.Fields[continuity.FieldCovered].Elements) != 1 {
+	if state, err = p.site.store.Committed(clusterrecovery.ClusterID); err != nil || len(state.Fields[clusterrecovery.FieldCovered].Elements) != 1 {
 		t.Errorf("what a later backup holds is told of still: %v", err)
 	}
 }

@@ -9,12 +9,12 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
-	"holdfast/backend/catalog"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
-	"holdfast/backend/search"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/search"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/ticket"
 )
 
 // dueIn gives how long after its making the list says that a ticket is due; zero while it is not listed.

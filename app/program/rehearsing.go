@@ -8,12 +8,12 @@ import (
 	"strings"
 
 	"holdfast/app/api"
-	"holdfast/backend/automation"
-	"holdfast/backend/config"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/automation"
 )
 
 // rehearsedShown is how many of the records that a rule would have met are shown.

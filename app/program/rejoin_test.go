@@ -12,9 +12,9 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
 )
 
 // leftBehind makes a cluster that was recovered on a desktop while its only node was away. The node agreed alone to a ticket with a file, which nobody else
@@ -169,9 +169,9 @@ func TestANodeThatWasLeftBehindJoinsAgain(t *testing.T) {
 		)
 	}
 	come(t, func() bool {
-		state, err := recovered.site.store.Committed(people.DeviceRecord(before))
-		return err == nil && state.Shown(people.FieldShutOut).AsText() == people.Left &&
-			strings.Contains(state.Shown(people.FieldRevoked).AsText(), node.device.ID().String())
+		state, err := recovered.site.store.Committed(identity.DeviceRecord(before))
+		return err == nil && state.Shown(identity.FieldShutOut).AsText() == identity.Left &&
+			strings.Contains(state.Shown(identity.FieldRevoked).AsText(), node.device.ID().String())
 	})
 	come(t, func() bool {
 		members, err := recovered.Services().Sync.Members(t.Context())

@@ -7,8 +7,8 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/node"
 )
 
@@ -60,7 +60,7 @@ func TestANodeThatIsShutOutLeavesTheGroup(t *testing.T) {
 			defer shutAt(t, stays)
 			defer shutAt(t, out)
 			id := out.device.ID()
-			if err := stays.Services().Sync.ShutOut(t.Context(), id.String(), api.ShutOutWish{As: people.Compromised, Why: "Stolen"}); err != nil {
+			if err := stays.Services().Sync.ShutOut(t.Context(), id.String(), api.ShutOutWish{As: identity.Compromised, Why: "Stolen"}); err != nil {
 				t.Fatal(err)
 			}
 			come(t, func() bool {
@@ -68,8 +68,8 @@ func TestANodeThatIsShutOutLeavesTheGroup(t *testing.T) {
 				return len(left) == 1 && left[0] == stays.device.ID().String() && stays.site.sharing.node.Leader().Self &&
 					!slices.Contains(stays.site.sharing.listener.Connected(), id)
 			})
-			made, err := stays.site.desk.Create(t.Context(), stays.site.actor(), desk.Creation{Kind: people.Site, Fields: map[string]record.Value{
-				people.FieldTitle: record.Text("Bern"), people.FieldCode: record.Text("BER"),
+			made, err := stays.site.desk.Create(t.Context(), stays.site.actor(), desk.Creation{Kind: identity.Site, Fields: map[string]record.Value{
+				identity.FieldTitle: record.Text("Bern"), identity.FieldCode: record.Text("BER"),
 			}})
 			if err != nil {
 				t.Fatal(err)
@@ -92,9 +92,9 @@ func TestNobodyIsShutOutWhereNobodyCanBeTakenOut(t *testing.T) {
 	if err := p.Services().Sync.Remove(t.Context(), id.String()); !fault.Is(err, node.NotLeader) {
 		t.Errorf("a node is taken out of a group without a leader: %v", err)
 	}
-	state, err := p.site.store.View(people.DeviceRecord(id))
-	if err != nil || state == nil || len(state.Shown(people.FieldRevoked)) > 0 {
-		t.Errorf("it was shut out all the same: %v, %v", state.Shown(people.FieldRevoked), err)
+	state, err := p.site.store.View(identity.DeviceRecord(id))
+	if err != nil || state == nil || len(state.Shown(identity.FieldRevoked)) > 0 {
+		t.Errorf("it was shut out all the same: %v, %v", state.Shown(identity.FieldRevoked), err)
 	}
 }
 

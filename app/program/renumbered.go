@@ -10,7 +10,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // checkRenumbered is the name of the check that renumberedChecks gives.

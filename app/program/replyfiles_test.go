@@ -14,9 +14,9 @@ import (
 	"github.com/jhillyerd/enmime/v2"
 
 	"holdfast/app/api"
-	"holdfast/backend/attachment"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/record"
 )
 
 // attachedItem attaches a file and returns its id.

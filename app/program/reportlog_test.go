@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/testinput"
 )
 
 // promisedInTheLog is the time to resolution that the test publishes for all priorities, around the clock.
@@ -77,7 +78,7 @@ func straightFrom(incidents [][]map[string]string, from, to time.Time) map[strin
 }
 
 func TestFiguresEqualThoseStraightFromTheLog(t *testing.T) {
-	raw, err := os.ReadFile("../../../shared/data/incident_event_log.csv")
+	raw, err := os.ReadFile(testinput.Shared("data/incident_event_log.csv"))
 	if err != nil {
 		t.Fatal(err)
 	}

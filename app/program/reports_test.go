@@ -17,8 +17,8 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
-	"holdfast/backend/figure"
-	"holdfast/backend/finance"
+	"holdfast/backend/itsm/finance"
+	"holdfast/backend/service/metrics"
 )
 
 // figured gives a figure's total and rows as people read them.
@@ -227,7 +227,7 @@ func BenchmarkDashboards(b *testing.B) {
 			}
 		})
 	}
-	for _, board := range figure.UsualDashboards() {
+	for _, board := range metrics.UsualDashboards() {
 		for _, period := range []string{board.Period, "all", board.Period + "&where=team=Team+3"} {
 			b.Run(board.Key+"/"+period, func(b *testing.B) {
 				for b.Loop() {
@@ -235,7 +235,7 @@ func BenchmarkDashboards(b *testing.B) {
 					for _, tile := range board.Tiles {
 						tiles.Go(func() {
 							question := url.Values{"by": {tile.By}, "where": tile.Where}
-							if f, _ := figure.Called(tile.Figure); !f.Ahead() {
+							if f, _ := metrics.Called(tile.Figure); !f.Ahead() {
 								question.Set("period", period)
 							}
 							ask(b, p, "GET", "/reports/"+tile.Figure+"?"+question.Encode(), nil)

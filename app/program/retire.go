@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"holdfast/backend/desk"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // retireTime bounds how long a node that joined again waits for the cluster to decide what it had handed over, and then to note that it left as what it was.
@@ -21,17 +21,17 @@ func (r *rejoining) retire(ctx context.Context, s *site, former record.DeviceID)
 	defer cancel()
 	committed := func(so func(*record.State) bool) error {
 		return s.until(within, func() (bool, error) {
-			state, err := s.store.Committed(people.DeviceRecord(former))
+			state, err := s.store.Committed(identity.DeviceRecord(former))
 			return state != nil && so(state), err
 		})
 	}
 	err := committed(func(*record.State) bool { return !s.undecided(former) })
 	if err == nil {
-		out := desk.Revocation{Why: "It joined again as " + s.program.device.ID().String(), As: people.Left}
+		out := desk.Revocation{Why: "It joined again as " + s.program.device.ID().String(), As: identity.Left}
 		err = s.desk.Revoke(within, s.maintainer(), former, out)
 	}
 	if err == nil {
-		err = committed(func(state *record.State) bool { return len(state.Shown(people.FieldRevoked)) > 0 })
+		err = committed(func(state *record.State) bool { return len(state.Shown(identity.FieldRevoked)) > 0 })
 	}
 	if ctx.Err() != nil {
 		return ctx.Err()

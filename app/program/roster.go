@@ -6,9 +6,9 @@ import (
 	"encoding/hex"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 	"holdfast/sync/enrol"
 	"holdfast/sync/session"
 )
@@ -29,8 +29,8 @@ func (r *roster) KeyOf(device record.DeviceID) ed25519.PublicKey {
 	if own := r.trust.Device(); own.ID() == device {
 		return own.PublicKey()
 	}
-	if state, err := r.store.Committed(people.DeviceRecord(device)); err == nil && state != nil {
-		if key, err := hex.DecodeString(state.Shown(people.FieldKey).AsText()); err == nil && record.DeviceOf(key) == device {
+	if state, err := r.store.Committed(identity.DeviceRecord(device)); err == nil && state != nil {
+		if key, err := hex.DecodeString(state.Shown(identity.FieldKey).AsText()); err == nil && record.DeviceOf(key) == device {
 			return key
 		}
 	}
@@ -78,16 +78,16 @@ func (r *roster) Admit(ctx context.Context, device session.Device) error {
 
 // standing gives what the cluster has decided about a device.
 func (r *roster) standing(device record.DeviceID) enrol.Standing {
-	state, err := r.store.Committed(people.DeviceRecord(device))
+	state, err := r.store.Committed(identity.DeviceRecord(device))
 	switch {
 	case err != nil || state == nil:
 		return enrol.Welcome
-	case len(state.Shown(people.FieldRevoked)) == 0:
+	case len(state.Shown(identity.FieldRevoked)) == 0:
 		if r.ofInactivePerson(state) {
 			return enrol.Inactive
 		}
 		return enrol.Welcome
-	case state.Shown(people.FieldWipe).AsFlag():
+	case state.Shown(identity.FieldWipe).AsFlag():
 		return enrol.ToBeWiped
 	}
 	return enrol.ShutOut
@@ -96,11 +96,11 @@ func (r *roster) standing(device record.DeviceID) enrol.Standing {
 // ofInactivePerson reports whether a device is the desktop of an inactive person. A node serves the site whoever it belongs to, and so
 // does a desktop that has recovered the cluster.
 func (r *roster) ofInactivePerson(device *record.State) bool {
-	if device.Text(people.FieldRole) == people.RoleNode {
+	if device.Text(identity.FieldRole) == identity.RoleNode {
 		return false
 	}
-	person, err := r.store.Committed(device.Ref(people.FieldPerson))
-	return err == nil && person != nil && !people.Works(person) && !r.refounder(record.DeviceID(device.ID))
+	person, err := r.store.Committed(device.Ref(identity.FieldPerson))
+	return err == nil && person != nil && !identity.Works(person) && !r.refounder(record.DeviceID(device.ID))
 }
 
 // revoked reports whether a device may no longer receive data: it is revoked, or its person is inactive.

@@ -6,7 +6,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // pastAhead is how many batches of the sample's past may wait to be agreed.

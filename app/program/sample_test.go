@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/backend/problem"
-	"holdfast/backend/ticket"
+	"holdfast/backend/itsm/problem"
+	"holdfast/backend/itsm/ticket"
 )
 
 // The sample organisation tells one story: similar incidents lead to a problem whose cause and workaround are known, and everything happened before now.

@@ -8,7 +8,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // A creation went with a disk; what its record's readers wrote afterwards says why it waits, and lets go of what waits behind it.

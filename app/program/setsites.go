@@ -10,8 +10,8 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
 )
 
 // sitesMax is how many sites a device may be for: its certificate names them all.
@@ -27,11 +27,11 @@ func (sh *sharing) SetSites(ctx context.Context, id string, wish api.SitesWish) 
 	if err != nil {
 		return err
 	}
-	state, err := sh.site.store.View(people.DeviceRecord(device))
+	state, err := sh.site.store.View(identity.DeviceRecord(device))
 	if err != nil {
 		return err
 	}
-	if state == nil || state.Kind != people.Device {
+	if state == nil || state.Kind != identity.Device {
 		return fault.New(fault.NotFound, op, "This device is not known here.")
 	}
 	site, further := strings.TrimSpace(wish.Site), []string{}
@@ -66,23 +66,23 @@ func siteCode(code string) bool {
 // siteMutations gives what has to change of a device's record.
 func siteMutations(state *record.State, site string, further []string) []record.Mutation {
 	var mutations []record.Mutation
-	if state.Shown(people.FieldSite).AsText() != site {
+	if state.Shown(identity.FieldSite).AsText() != site {
 		mutations = append(
 			mutations,
-			record.Mutation{Op: record.OpSet, Field: people.FieldSite, Value: record.Text(site), Seen: state.SeenIn(people.FieldSite)},
+			record.Mutation{Op: record.OpSet, Field: identity.FieldSite, Value: record.Text(site), Seen: state.SeenIn(identity.FieldSite)},
 		)
 	}
 	held := map[string]bool{}
-	for _, element := range state.Fields[people.FieldSites].Elements {
+	for _, element := range state.Fields[identity.FieldSites].Elements {
 		code := element.Value.AsText()
 		held[code] = true
 		if !slices.Contains(further, code) {
-			mutations = append(mutations, record.Mutation{Op: record.OpRemove, Field: people.FieldSites, Value: element.Value})
+			mutations = append(mutations, record.Mutation{Op: record.OpRemove, Field: identity.FieldSites, Value: element.Value})
 		}
 	}
 	for _, code := range further {
 		if !held[code] {
-			mutations = append(mutations, record.Mutation{Op: record.OpAdd, Field: people.FieldSites, Value: record.Text(code)})
+			mutations = append(mutations, record.Mutation{Op: record.OpAdd, Field: identity.FieldSites, Value: record.Text(code)})
 		}
 	}
 	return mutations
@@ -115,12 +115,12 @@ func (sh *sharing) SetAddress(ctx context.Context, id, address string) error {
 	if err := sh.node.Join(ctx, device, address); err != nil {
 		return err
 	}
-	state, err := sh.site.store.View(people.DeviceRecord(device))
-	if err != nil || state == nil || state.Shown(people.FieldAddress).AsText() == address {
+	state, err := sh.site.store.View(identity.DeviceRecord(device))
+	if err != nil || state == nil || state.Shown(identity.FieldAddress).AsText() == address {
 		return err
 	}
 	_, err = sh.site.desk.Change(ctx, sh.site.operator(), desk.Intent{Record: state.ID, Action: "set_address", Mutations: []record.Mutation{{
-		Op: record.OpSet, Field: people.FieldAddress, Value: record.Text(address), Seen: state.SeenIn(people.FieldAddress),
+		Op: record.OpSet, Field: identity.FieldAddress, Value: record.Text(address), Seen: state.SeenIn(identity.FieldAddress),
 	}}})
 	return err
 }

@@ -8,9 +8,9 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/ticket"
 )
 
 // TestADesktopMovesToAnotherSiteWhileItRuns changes a desktop's home: what waited at the old one is handed over, and what its person writes from then on
@@ -151,7 +151,7 @@ func TestTheGroupIsToldWhereANodeIsReached(t *testing.T) {
 	ticket, _ := writeThere(t, p) // two of two have to agree, so the leader reaches it there
 	come(t, func() bool {
 		state, err := other.entered().store.Committed(ticket)
-		device, lookErr := other.entered().store.Committed(people.DeviceRecord(other.device.ID()))
-		return err == nil && lookErr == nil && state != nil && device.Shown(people.FieldAddress).AsText() == moved
+		device, lookErr := other.entered().store.Committed(identity.DeviceRecord(other.device.ID()))
+		return err == nil && lookErr == nil && state != nil && device.Shown(identity.FieldAddress).AsText() == moved
 	})
 }

@@ -15,8 +15,8 @@ import (
 	"holdfast/app/drafts"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/service/sla"
 	"holdfast/sync/enrol"
 )
 

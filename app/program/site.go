@@ -13,19 +13,19 @@ import (
 	"holdfast/app/api"
 	"holdfast/app/bundles"
 	"holdfast/app/connector"
+	"holdfast/app/filecache"
 	"holdfast/app/imports"
-	"holdfast/app/keeping"
-	"holdfast/app/tally"
+	"holdfast/app/metriccache"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/search"
+	"holdfast/backend/engine/store"
 	"holdfast/backend/exchange"
-	"holdfast/backend/markdown"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/search"
-	"holdfast/backend/store"
-	"holdfast/backend/ticket"
+	"holdfast/backend/format/markdown"
+	"holdfast/backend/itsm/ticket"
 	"holdfast/sync/enrol"
 	"holdfast/sync/generation"
 )
@@ -35,7 +35,7 @@ type site struct {
 	inactive atomic.Pointer[func() bool] // whether a node said that this device's person is inactive; nil until sync starts
 
 	connector *connector.Connector
-	tally     *tally.Tally
+	tally     *metriccache.Tally
 	intake    intake
 	program   *Program
 	founding  bool // this start founds the cluster
@@ -53,7 +53,7 @@ type site struct {
 	reminding reminding
 	imports   *imports.Imports
 	bundles   *bundles.Bundles
-	files     *keeping.Files
+	files     *filecache.Files
 	sharing   *sharing
 	services  *api.Services
 	names     *nameHistory
@@ -225,7 +225,7 @@ func (s *site) provisional(state *record.State) string { return desk.Provisional
 
 // startFiles looks after the attached files. Whoever is enrolled as a node keeps all, so that others may let go of theirs.
 func (s *site) startFiles(context.Context) error {
-	s.files = keeping.New(keeping.Config{
+	s.files = filecache.New(filecache.Config{
 		Store: s.store, Blobs: s.store.Blobs(), Prefs: s.program.prefs, KeepsAll: s.trust.Identity().Role == Node,
 		Out: s.out, Wall: s.program.config.Wall, Log: s.program.config.Log,
 	})

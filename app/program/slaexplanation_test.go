@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 func resolutionClock(t *testing.T, p *Program, id record.ID) api.Clock {

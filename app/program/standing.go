@@ -8,8 +8,8 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
 )
 
 const (
@@ -86,11 +86,11 @@ func (p *Program) stand(ctx context.Context, s *site) error {
 
 // sitesOf gives the sites that the cluster says a device is for; none while it says nothing.
 func (s *site) sitesOf(device record.DeviceID) []string {
-	state, err := s.store.Committed(people.DeviceRecord(device))
+	state, err := s.store.Committed(identity.DeviceRecord(device))
 	if err != nil {
 		return nil
 	}
-	return people.SitesOf(state)
+	return identity.SitesOf(state)
 }
 
 // reenter ends everything that runs for the site and starts it anew, so that nothing in memory goes on with what the device has left.

@@ -9,10 +9,10 @@ import (
 
 	"holdfast/backend/core/diskfile/diskfiletest"
 	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/search"
 	"holdfast/backend/exchange"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/search"
 )
 
 const (
@@ -46,8 +46,8 @@ func writeThere(t *testing.T, p *Program) (record.ID, record.Hash) {
 // sitesAre makes the sites of other's device those given beside its own.
 func sitesAre(t *testing.T, p, other *Program, op record.Op, code string) {
 	t.Helper()
-	device := people.DeviceRecord(other.device.ID())
-	m := record.Mutation{Op: op, Field: people.FieldSites, Value: record.Text(code)}
+	device := identity.DeviceRecord(other.device.ID())
+	m := record.Mutation{Op: op, Field: identity.FieldSites, Value: record.Text(code)}
 	if _, err := p.site.desk.Change(t.Context(), p.site.actor(), desk.Intent{Record: device, Mutations: []record.Mutation{m}}); err != nil {
 		t.Fatal(err)
 	}

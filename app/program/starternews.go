@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"holdfast/app/api"
-	"holdfast/backend/config"
+	"holdfast/backend/engine/config"
 )
 
 // StarterNews names the files of the starter pack that the draft lacks, or could add to.

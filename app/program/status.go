@@ -10,7 +10,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/prefs"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
 	"holdfast/sync/syncer"
 	"holdfast/sync/transport"

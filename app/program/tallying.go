@@ -5,16 +5,16 @@ import (
 	"slices"
 	"strings"
 
-	"holdfast/app/tally"
-	"holdfast/backend/catalog"
-	"holdfast/backend/query"
+	"holdfast/app/metriccache"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/itsm/catalog"
 )
 
 const figuresFile = "figures"
 
-func (s *site) newTally() *tally.Tally {
+func (s *site) newTally() *metriccache.Tally {
 	p := s.program
-	return &tally.Tally{Config: tally.Config{
+	return &metriccache.Tally{Config: metriccache.Config{
 		Store: s.store, Desk: s.desk, Rules: s.factRules, File: p.path(figuresFile), Key: p.key, Now: p.config.Wall, Log: p.config.Log,
 	}}
 }

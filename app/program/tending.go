@@ -10,9 +10,9 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // tendInterval is how often a leader tries again what it could not do at once.

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 )
 
 func together(t testing.TB, p *Program, path string, in any) api.ManyChanged {

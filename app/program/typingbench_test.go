@@ -11,12 +11,12 @@ import (
 
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
-	"holdfast/backend/knowledge"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/ticket/tickettest"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/knowledge"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/itsm/ticket/tickettest"
 )
 
 // BenchmarkWhileTyping asks what stands beside a ticket while somebody types, and reckons when all open tickets are due, as a new service level makes every

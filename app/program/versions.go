@@ -8,8 +8,8 @@ import (
 	"golang.org/x/mod/semver"
 
 	"holdfast/app/api"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/syncer"
 )
 
@@ -61,11 +61,11 @@ func (sh *sharing) noteVersions(ctx context.Context) error {
 
 func (sh *sharing) noteVersion(ctx context.Context, device record.DeviceID) error {
 	version := sh.syncer.VersionOf(device)
-	state, err := sh.site.store.View(people.DeviceRecord(device))
-	if err != nil || state == nil || state.Text(people.FieldRuns) == version {
+	state, err := sh.site.store.View(identity.DeviceRecord(device))
+	if err != nil || state == nil || state.Text(identity.FieldRuns) == version {
 		return err
 	}
-	setting := state.Setting(people.FieldRuns, record.Text(version))
+	setting := state.Setting(identity.FieldRuns, record.Text(version))
 	_, err = sh.site.store.Append(ctx, record.Draft{Space: state.Space, Action: "note_version", Mutations: []record.Mutation{setting}})
 	return err
 }
@@ -75,7 +75,7 @@ func (sh *sharing) versionOf(device *record.State) string {
 	if record.DeviceID(device.ID) == sh.site.program.device.ID() {
 		return sh.site.program.config.Version
 	}
-	return cmp.Or(device.Text(people.FieldRuns), sh.syncer.VersionOf(record.DeviceID(device.ID)))
+	return cmp.Or(device.Text(identity.FieldRuns), sh.syncer.VersionOf(record.DeviceID(device.ID)))
 }
 
 // olderNode warns of a node that lets changes of this version wait, which nothing else would explain.

@@ -16,8 +16,8 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
-	"holdfast/backend/asset"
-	"holdfast/backend/paper/readback"
+	"holdfast/backend/format/pdf/pdftest"
+	"holdfast/backend/itsm/asset"
 )
 
 // made makes a record over the API and gives its id.
@@ -47,7 +47,7 @@ func handedOver(t *testing.T, p *Program, path, name string) string {
 			t.Fatal(err)
 		}
 	}
-	return readback.Text(file)
+	return pdftest.Text(file)
 }
 
 func holds(t *testing.T, text string, wanted ...string) {

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"testing"
 
-	"holdfast/backend/config"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/record"
 )
 
 // However often something is published, a record holds few publications, and a device that comes late has all of them.

@@ -11,9 +11,9 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/upgrade"
-	"holdfast/backend/config"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/config"
 	"holdfast/sync/enrol"
 )
 

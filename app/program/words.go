@@ -5,21 +5,21 @@ import (
 	"slices"
 
 	"holdfast/app/api"
-	"holdfast/backend/asset"
-	"holdfast/backend/automation"
-	"holdfast/backend/change"
-	"holdfast/backend/config"
 	"holdfast/backend/desk"
-	"holdfast/backend/figure"
-	"holdfast/backend/form"
-	"holdfast/backend/governance"
-	"holdfast/backend/major"
-	"holdfast/backend/notice"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
-	"holdfast/backend/task"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/continuity/major"
+	"holdfast/backend/itsm/governance"
+	"holdfast/backend/itsm/people/notification"
+	"holdfast/backend/service/automation"
+	"holdfast/backend/service/form"
+	"holdfast/backend/service/metrics"
+	"holdfast/backend/service/sla"
+	"holdfast/backend/service/task"
 )
 
 // words gives the API what a configuration calls things.
@@ -187,10 +187,10 @@ func rulebookOf(c *config.Configuration, version string) *desk.Rulebook {
 }
 
 // Wording gives what mails say.
-func (w words) Wording() notice.Wording { return w.of.Wording }
+func (w words) Wording() notification.Wording { return w.of.Wording }
 
 // Dashboards gives those of the configuration.
-func (w words) Dashboards() []figure.Dashboard { return w.of.Dashboards }
+func (w words) Dashboards() []metrics.Dashboard { return w.of.Dashboards }
 
 // Clockwork names the version of life cycles and service levels.
 func (w words) Clockwork() string { return w.of.Clockwork }

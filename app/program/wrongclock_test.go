@@ -9,7 +9,7 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // wrong joins a desktop whose clock the test holds to a new site, with one ticket that both know.

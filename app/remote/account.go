@@ -13,11 +13,11 @@ import (
 	"golang.org/x/oauth2/clientcredentials"
 	"golang.org/x/oauth2/jwt"
 
-	"holdfast/backend/connection"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/mail"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/format/mail"
+	"holdfast/backend/itsm/integration/connection"
 )
 
 // Account is a mailbox at its servers.
@@ -33,7 +33,7 @@ type Account struct {
 // AccountOf reads a mailbox. Its secret is a password, Microsoft's client secret, or the JSON key of a service account at Google.
 func AccountOf(mailbox *record.State, secret string) (*Account, error) {
 	trust, err := Trusting(mailbox.Text(connection.FieldCertificate))
-	a := &Account{Trust: trust, User: mailbox.Text(people.FieldEmail), Folder: cmp.Or(mailbox.Text(connection.FieldFolder), "INBOX")}
+	a := &Account{Trust: trust, User: mailbox.Text(identity.FieldEmail), Folder: cmp.Or(mailbox.Text(connection.FieldFolder), "INBOX")}
 	a.Domain = mail.Domain(a.User)
 	a.IMAP, a.SMTP = connection.Servers(mailbox)
 	switch mailbox.Text(connection.FieldSignIn) {

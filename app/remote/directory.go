@@ -11,10 +11,10 @@ import (
 
 	"github.com/go-ldap/ldap/v3"
 
-	"holdfast/backend/connection"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/integration/connection"
 )
 
 // Directory is an LDAP server, signed in to with the directory's own account.
@@ -30,12 +30,12 @@ const (
 
 // attributes gives where Active Directory and OpenLDAP keep each field; the first that is filled counts.
 var attributes = map[string][]string{
-	people.FieldTitle:      {"displayName", "cn"},
-	people.FieldLogin:      {"sAMAccountName", "uid"},
-	people.FieldEmail:      {"mail"},
-	people.FieldPhone:      {"telephoneNumber", "mobile"},
-	people.FieldDepartment: {"department", "ou"},
-	people.FieldSite:       {"l", "physicalDeliveryOfficeName"},
+	identity.FieldTitle:      {"displayName", "cn"},
+	identity.FieldLogin:      {"sAMAccountName", "uid"},
+	identity.FieldEmail:      {"mail"},
+	identity.FieldPhone:      {"telephoneNumber", "mobile"},
+	identity.FieldDepartment: {"department", "ou"},
+	identity.FieldSite:       {"l", "physicalDeliveryOfficeName"},
 }
 
 // OpenDirectory connects. The connection ends with ctx, or by Close.
@@ -87,7 +87,7 @@ func (d *Directory) search(filter string) ([]*ldap.Entry, error) {
 }
 
 // People gives all of them as they are at now, or fails: a part would make leavers of the others.
-func (d *Directory) People(now time.Time) (entries []people.Entry, err error) {
+func (d *Directory) People(now time.Time) (entries []identity.Entry, err error) {
 	found, err := d.search(d.filter)
 	ids := map[string]string{}
 	for _, one := range found {
@@ -103,19 +103,19 @@ func (d *Directory) People(now time.Time) (entries []people.Entry, err error) {
 
 // SignIn gives the entry of whoever has a login and a password; nil: nobody. Nothing else can be asked afterwards.
 // An address that another enabled account has too is left out, because it does not tell who signed in.
-func (d *Directory) SignIn(login, password string, now time.Time) (*people.Entry, error) {
+func (d *Directory) SignIn(login, password string, now time.Time) (*identity.Entry, error) {
 	found, err := d.search(fmt.Sprintf("(&%s(|(uid=%[2]s)(sAMAccountName=%[2]s)(userPrincipalName=%[2]s)(mail=%[2]s)))", d.filter, ldap.EscapeFilter(login)))
 	if err != nil || len(found) != 1 || password == "" { // servers say yes to an empty one
 		return nil, err
 	}
 	entry := entryOf(found[0], now)
-	if address := entry.Texts[people.FieldEmail]; address != "" {
+	if address := entry.Texts[identity.FieldEmail]; address != "" {
 		holders, err := d.search(fmt.Sprintf("(&%s(mail=%s))", d.filter, ldap.EscapeFilter(address)))
 		if err != nil {
 			return nil, err
 		}
 		if slices.ContainsFunc(holders, func(other *ldap.Entry) bool { return idOf(other) != entry.ID && !isInactive(other, now) }) {
-			delete(entry.Texts, people.FieldEmail)
+			delete(entry.Texts, identity.FieldEmail)
 		}
 	}
 	err = d.conn.Bind(found[0].DN, password)
@@ -132,8 +132,8 @@ func idOf(e *ldap.Entry) string {
 	return cmp.Or(hex.EncodeToString(e.GetEqualFoldRawAttributeValue("objectGUID")), e.GetEqualFoldAttributeValue("entryUUID"), strings.ToLower(e.DN))
 }
 
-func entryOf(e *ldap.Entry, now time.Time) people.Entry {
-	entry := people.Entry{ID: idOf(e), Texts: map[string]string{}, Off: isInactive(e, now)}
+func entryOf(e *ldap.Entry, now time.Time) identity.Entry {
+	entry := identity.Entry{ID: idOf(e), Texts: map[string]string{}, Off: isInactive(e, now)}
 	for field, names := range attributes {
 		for _, name := range names {
 			entry.Texts[field] = cmp.Or(entry.Texts[field], strings.TrimSpace(strings.ToValidUTF8(e.GetEqualFoldAttributeValue(name), "")))
@@ -141,7 +141,7 @@ func entryOf(e *ldap.Entry, now time.Time) people.Entry {
 	}
 	for _, address := range slices.Concat(e.GetEqualFoldAttributeValues("mail"), e.GetEqualFoldAttributeValues("proxyAddresses")) {
 		address = strings.TrimPrefix(strings.ToLower(address), "smtp:")
-		if !strings.Contains(address, ":") && !strings.EqualFold(address, entry.Texts[people.FieldEmail]) {
+		if !strings.Contains(address, ":") && !strings.EqualFold(address, entry.Texts[identity.FieldEmail]) {
 			entry.OtherEmails = append(entry.OtherEmails, address)
 		}
 	}

@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"holdfast/app/remote/remotetest"
-	"holdfast/backend/connection"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/integration/connection"
 )
 
 func TestSigningInNeedsACurrentAccountAndProvesNoSharedAddress(t *testing.T) {
@@ -34,7 +34,7 @@ func TestSigningInNeedsACurrentAccountAndProvesNoSharedAddress(t *testing.T) {
 		got := "refused"
 		entry, err := directory.SignIn(c.login, remotetest.Password, c.at)
 		if directory.Close(); entry != nil {
-			got = entry.Texts[people.FieldEmail]
+			got = entry.Texts[identity.FieldEmail]
 		}
 		if got != c.want || err != nil {
 			t.Errorf("%s at %s: %q, %v", c.login, c.at, got, err)

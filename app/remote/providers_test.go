@@ -10,7 +10,7 @@ import (
 
 	"holdfast/app/remote/remotetest"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/mail"
+	"holdfast/backend/format/mail"
 )
 
 func TestSearchStaysWithinExchangesNumbers(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 	"github.com/emersion/go-smtp"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/mail"
+	"holdfast/backend/format/mail"
 )
 
 // Refusal is a server's no to one delivery. Others may pass.

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/backend/audit"
+	"holdfast/backend/engine/audit"
 )
 
 // TestHistoryIsVerifiedWithoutTheDevice exports a site's history, verifies it where there is no data folder, and alters one decision.

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/backend/people"
+	"holdfast/backend/engine/identity"
 )
 
 // incidentLog is real data that lies beside the project, with what is in it.
@@ -187,14 +187,14 @@ func testExport(t *testing.T, folder string) {
 	there := map[any]string{}
 	sites := 0
 	for _, line := range exported(t, empty) {
-		if line["kind"] == people.Site {
+		if line["kind"] == identity.Site {
 			sites++
 		}
 		there[line["id"]] = strings.ReplaceAll(sameLine(t, line), importer, nobody)
 	}
 	differing := 0
 	for _, line := range exported(t, folder) {
-		if line["kind"] == people.Site {
+		if line["kind"] == identity.Site {
 			continue // it is the one that is there
 		}
 		want := sameLine(t, line)

@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"holdfast/app/api"
-	"holdfast/backend/audit"
 	"holdfast/backend/core/diskfile/diskfiletest"
+	"holdfast/backend/engine/audit"
 )
 
 // pasted is a password that somebody pasted into a ticket.

@@ -17,7 +17,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
-	"holdfast/backend/config"
+	"holdfast/backend/engine/config"
 )
 
 // publisher is what a person remembers of the configuration that they changed.

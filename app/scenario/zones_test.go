@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/testinput"
 )
 
 // computerIn returns a function that runs a command on a data folder, on a computer in that time zone, and returns all that it printed.
@@ -59,7 +60,7 @@ func TestListsAndReportsAgreeOnTheSitesMonth(t *testing.T) {
 	t.Parallel()
 	newYork := computerIn(t, "America/New_York", filepath.Join(t.TempDir(), "data"))
 	newYork("init", "--site", "BER", "--name", "Berlin", "--person", "Ana", "--zone", "Europe/Berlin")
-	edges, err := filepath.Abs("../../../shared/faults/month-edges.csv")
+	edges, err := filepath.Abs(testinput.Shared("faults/month-edges.csv"))
 	if err != nil {
 		t.Fatal(err)
 	}

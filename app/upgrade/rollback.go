@@ -11,7 +11,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/store"
 )
 
 // AsideBegins is how the folders are called that hold what a rollback replaced.

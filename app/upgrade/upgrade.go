@@ -14,7 +14,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/store"
 )
 
 // The parts of a data folder that belong here. A copy gets its name by one rename, so a power cut leaves a whole one or none.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/store"
 )
 
 func must(t *testing.T, err error) {

@@ -8,41 +8,41 @@ import (
 	"sync"
 	"time"
 
-	"holdfast/backend/alert"
-	"holdfast/backend/approval"
-	"holdfast/backend/asset"
-	"holdfast/backend/bia"
-	"holdfast/backend/catalog"
-	"holdfast/backend/change"
-	"holdfast/backend/check"
-	"holdfast/backend/connection"
-	"holdfast/backend/continuity"
-	"holdfast/backend/contract"
-	"holdfast/backend/figure"
-	"holdfast/backend/finance"
-	"holdfast/backend/governance"
-	"holdfast/backend/handover"
-	"holdfast/backend/knowledge"
-	"holdfast/backend/licence"
-	"holdfast/backend/major"
-	"holdfast/backend/meeting"
-	"holdfast/backend/outage"
-	"holdfast/backend/people"
-	"holdfast/backend/plan"
-	"holdfast/backend/policy"
-	"holdfast/backend/problem"
-	"holdfast/backend/record"
-	"holdfast/backend/relation"
-	"holdfast/backend/release"
-	"holdfast/backend/rota"
-	"holdfast/backend/savedview"
-	"holdfast/backend/stocktake"
-	"holdfast/backend/supplier"
-	"holdfast/backend/supply"
-	"holdfast/backend/task"
-	"holdfast/backend/ticket"
-	"holdfast/backend/visit"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/clusterrecovery"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/savedview"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/asset/stocktake"
+	"holdfast/backend/itsm/asset/supply"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/catalog/customer"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/change/meeting"
+	"holdfast/backend/itsm/change/release"
+	"holdfast/backend/itsm/continuity/bia"
+	"holdfast/backend/itsm/continuity/major"
+	"holdfast/backend/itsm/continuity/outage"
+	"holdfast/backend/itsm/continuity/plan"
+	"holdfast/backend/itsm/contract"
+	"holdfast/backend/itsm/contract/licence"
+	"holdfast/backend/itsm/contract/supplier"
+	"holdfast/backend/itsm/finance"
+	"holdfast/backend/itsm/governance"
+	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/knowledge"
+	"holdfast/backend/itsm/monitoring/alert"
+	"holdfast/backend/itsm/monitoring/check"
+	"holdfast/backend/itsm/people/rota"
+	"holdfast/backend/itsm/problem"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/itsm/ticket/handover"
+	"holdfast/backend/itsm/ticket/visit"
+	"holdfast/backend/service/approval"
+	"holdfast/backend/service/metrics"
+	"holdfast/backend/service/task"
 )
 
 // area is one part.
@@ -84,11 +84,11 @@ type Rules struct {
 // areas is the registry: a new area adds its line here.
 func areas() []area {
 	return append([]area{
-		{kinds: people.Kinds},
+		{kinds: identity.Kinds},
 		{kinds: ticket.Kinds},
 		{kinds: catalog.Kinds, lifecycles: catalog.Lifecycles},
 		{kinds: knowledge.Kinds, lifecycles: knowledge.Lifecycles},
-		{kinds: continuity.Kinds},
+		{kinds: clusterrecovery.Kinds},
 		{kinds: savedview.Kinds},
 		{kinds: problem.Kinds, lifecycles: problem.Lifecycles, rules: map[string]Rules{problem.Problem: {
 			Lacking: problem.Lacking, Implied: problem.Implied, Usual: problem.Usual,
@@ -117,8 +117,8 @@ func areas() []area {
 		{kinds: check.Kinds},
 		{kinds: connection.Kinds},
 		{kinds: rota.Kinds},
-		{kinds: relation.Kinds, lifecycles: relation.Lifecycles},
-		{kinds: figure.Kinds, lifecycles: figure.Lifecycles},
+		{kinds: customer.Kinds, lifecycles: customer.Lifecycles},
+		{kinds: metrics.Kinds, lifecycles: metrics.Lifecycles},
 		{kinds: finance.Kinds},
 		{kinds: governance.Kinds, lifecycles: governance.Lifecycles, rules: map[string]Rules{
 			governance.KindGrant:  {Approval: governance.UsualApproval},

@@ -6,9 +6,10 @@ import (
 	"testing"
 
 	"holdfast/backend/area"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/core/testinput"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
 )
 
 // Every definition works: the kinds go together, and so do the built-in life cycles with the fields that they name.
@@ -46,7 +47,7 @@ func TestTheManualShowsTheCompiledExample(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	manual, err := os.ReadFile("../../build/docs/architecture.md")
+	manual, err := os.ReadFile(testinput.Repository("build/docs/architecture.md"))
 	if err != nil {
 		t.Fatal(err)
 	}

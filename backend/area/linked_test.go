@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"holdfast/backend/area"
-	"holdfast/backend/link"
+	"holdfast/backend/engine/link"
 )
 
 // What records of two kinds mostly are to each other says one of them, for both sides.

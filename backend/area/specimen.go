@@ -3,9 +3,9 @@
 package area
 
 import (
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
 )
 
 // specimens are kinds that only tests have. What a definition alone gives a kind is tried with this one, in a program that is built with the tag specimen.

@@ -7,10 +7,10 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/governance"
-	"holdfast/backend/record"
-	"holdfast/backend/task"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/governance"
+	"holdfast/backend/service/task"
 )
 
 // Grant gives an access with what it names.

@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"holdfast/backend/desk"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
 )
 
 // Who is invited to a desk can work there, also when they came with an imported list, which brings no roles along.
@@ -22,23 +22,23 @@ func TestWhoeverIsInvitedMayWork(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			b := newBench(t)
 			mei := record.ID{15: 77}
-			creation := desk.Creation{ID: mei, Kind: people.Person, Fields: map[string]record.Value{
-				people.FieldTitle: record.Text("Mei Lin"), people.FieldActive: record.Flag(c.active),
+			creation := desk.Creation{ID: mei, Kind: identity.Person, Fields: map[string]record.Value{
+				identity.FieldTitle: record.Text("Mei Lin"), identity.FieldActive: record.Flag(c.active),
 			}, Elements: map[string][]record.Value{}}
 			for _, role := range c.roles {
-				creation.Elements[people.FieldRoles] = append(creation.Elements[people.FieldRoles], record.Text(role))
+				creation.Elements[identity.FieldRoles] = append(creation.Elements[identity.FieldRoles], record.Text(role))
 			}
 			if _, err := b.Create(t.Context(), admin, creation); err != nil {
 				t.Fatal(err)
 			}
-			facts := desk.DeviceFacts{Key: b.key("c"), Name: "Mei's laptop", Role: people.RoleDesktop, Site: "LYO", Person: mei}
+			facts := desk.DeviceFacts{Key: b.key("c"), Name: "Mei's laptop", Role: identity.RoleDesktop, Site: "LYO", Person: mei}
 			for range 2 { // as when the answer to the first was lost
 				if _, err := b.Admit(t.Context(), facts, "", false); err != nil {
 					t.Fatal(err)
 				}
 			}
 			var got []string
-			for _, role := range b.committed[mei].Fields[people.FieldRoles].Elements {
+			for _, role := range b.committed[mei].Fields[identity.FieldRoles].Elements {
 				got = append(got, role.Value.AsText())
 			}
 			if len(got) != len(c.want) || len(got) == 1 && got[0] != c.want[0] {

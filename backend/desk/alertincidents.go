@@ -5,13 +5,13 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/backend/alert"
-	"holdfast/backend/link"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/monitoring/alert"
+	"holdfast/backend/itsm/ticket"
 )
 
 // Once a site has so many open incidents from the alerts of such a time, all further ones make a single one.

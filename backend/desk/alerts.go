@@ -6,10 +6,10 @@ import (
 	"strings"
 	"time"
 
-	"holdfast/backend/alert"
 	"holdfast/backend/core/clock"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/monitoring/alert"
 )
 
 // ActionAlert is the action of the system's edits that write down what monitoring reports.

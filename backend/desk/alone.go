@@ -3,7 +3,7 @@ package desk
 import (
 	"sync"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // turns lets one at a time work on the same id, and any number on others.

@@ -6,12 +6,12 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/approval"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/service/approval"
 )
 
 // Actions of the edits that change who is asked for an approval.
@@ -168,7 +168,7 @@ func (d *Desk) reassignment(r record.Reader, state *record.State, item, from, to
 	if result := approval.Tally(round, approval.VotesOn(state)); !assigns && !slices.Contains(result.Open(), from) {
 		return refuse(RoundClosed, notPending)
 	}
-	if person, err := r.Committed(to); err != nil || person == nil || person.Kind != people.Person || !people.Works(person) {
+	if person, err := r.Committed(to); err != nil || person == nil || person.Kind != identity.Person || !identity.Works(person) {
 		return refuse(fault.Invalid, "The new approver must be an active person.")
 	}
 	if round.Own(to) {

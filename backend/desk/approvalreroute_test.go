@@ -6,12 +6,12 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/approval"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/form"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/service/approval"
+	"holdfast/backend/service/form"
 )
 
 // askedOf is a bench whose form asks one group.
@@ -62,7 +62,7 @@ func TestAnInactiveApproverIsReplacedAndOtherVotesStay(t *testing.T) {
 func TestTheApprovalOfAnArchivedPersonGoesToTheirDeputy(t *testing.T) {
 	b := askedOf(t, approval.Asked{People: []string{"d"}})
 	id := b.wanted()
-	b.change(admin, dora, b.committed[dora].Setting(people.FieldDeputy, record.Ref(cleo)))
+	b.change(admin, dora, b.committed[dora].Setting(identity.FieldDeputy, record.Ref(cleo)))
 	b.change(admin, dora, record.Mutation{Op: record.OpArchive})
 	b.reroute()
 	b.waitsFor(id, cleo)
@@ -71,7 +71,7 @@ func TestTheApprovalOfAnArchivedPersonGoesToTheirDeputy(t *testing.T) {
 func TestATeamWithoutActiveMembersIsNotAsked(t *testing.T) {
 	b := askedOf(t, approval.Asked{Team: "Purchasing"})
 	team := b.create(admin, "team", map[string]record.Value{"title": record.Text("Purchasing")})
-	b.change(admin, team, record.Mutation{Op: record.OpAdd, Field: people.FieldMembers, Value: record.Ref(dora)})
+	b.change(admin, team, record.Mutation{Op: record.OpAdd, Field: identity.FieldMembers, Value: record.Ref(dora)})
 	b.deactivate(dora)
 	b.waitsFor(b.wanted(), ana)
 }

@@ -4,14 +4,14 @@ import (
 	"cmp"
 	"slices"
 
-	"holdfast/backend/approval"
-	"holdfast/backend/catalog"
-	"holdfast/backend/change"
-	"holdfast/backend/governance"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/governance"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/approval"
 )
 
 // approvers gives who decides on what a record asks for with its form, or on any record of its kind; nil: whoever may take the step.
@@ -96,7 +96,7 @@ func namedOn(r record.Reader, state *record.State, fields ...string) []*record.S
 }
 
 func (d *Decider) holders(r record.Reader, role string) []record.ID {
-	return d.persons(r, map[string][]string{people.FieldRoles: {role}}, func(person *record.State) bool {
+	return d.persons(r, map[string][]string{identity.FieldRoles: {role}}, func(person *record.State) bool {
 		held, err := roles(r, person.ID)
 		return err == nil && slices.Contains(held, role)
 	})
@@ -104,7 +104,7 @@ func (d *Decider) holders(r record.Reader, role string) []record.ID {
 
 func (d *Decider) members(r record.Reader, file, name string) []record.ID {
 	var found []record.ID
-	for _, id := range d.desk.having(people.Team, nil) {
+	for _, id := range d.desk.having(identity.Team, nil) {
 		team, err := r.Committed(id)
 		if err != nil || team == nil || team.Archived || !d.desk.Refers(team, file, name) {
 			continue
@@ -121,21 +121,21 @@ func (d *Decider) team(r record.Reader, id record.ID) []record.ID {
 		return nil
 	}
 	var found []record.ID
-	for _, member := range team.Fields[people.FieldMembers].Elements {
+	for _, member := range team.Fields[identity.FieldMembers].Elements {
 		found = append(found, member.Value.AsRef())
 	}
 	found = withoutInactive(r, found)
-	return append(found, d.persons(r, map[string][]string{people.FieldTeam: {id.String()}}, func(person *record.State) bool {
-		return person.Shown(people.FieldTeam).AsRef() == id
+	return append(found, d.persons(r, map[string][]string{identity.FieldTeam: {id.String()}}, func(person *record.State) bool {
+		return person.Shown(identity.FieldTeam).AsRef() == id
 	})...)
 }
 
 // persons gives those who are here and of whom something holds, in the order of their ids. wanted narrows the search.
 func (d *Decider) persons(r record.Reader, wanted map[string][]string, holds func(*record.State) bool) []record.ID {
 	var found []record.ID
-	for _, id := range d.desk.having(people.Person, wanted) {
+	for _, id := range d.desk.having(identity.Person, wanted) {
 		person, err := r.Committed(id)
-		active := err == nil && person != nil && people.Works(person)
+		active := err == nil && person != nil && identity.Works(person)
 		if active && holds(person) {
 			found = append(found, id)
 		}

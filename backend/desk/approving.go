@@ -8,14 +8,14 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/approval"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/governance"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/governance"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/approval"
 )
 
 // ApprovalOpen is the code of a step that is not one person's to take, because others are asked and have not decided.

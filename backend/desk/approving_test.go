@@ -6,13 +6,13 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/approval"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/form"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/service/approval"
+	"holdfast/backend/service/form"
 )
 
 var (
@@ -25,13 +25,13 @@ func approvers(t *testing.T, quorum approval.Quorum) *bench {
 	t.Helper()
 	b := newBench(t)
 	for device, person := range map[string]record.ID{"c": cleo, "d": dora} {
-		facts := desk.DeviceFacts{Key: b.key(device), Name: device, Role: people.RoleDesktop, Site: "LYO", Person: person}
+		facts := desk.DeviceFacts{Key: b.key(device), Name: device, Role: identity.RoleDesktop, Site: "LYO", Person: person}
 		if _, err := b.Admit(t.Context(), facts, device, false); err != nil {
 			t.Fatal(err)
 		}
 	}
-	role := b.committed[cleo].Fields[people.FieldRoles]
-	b.change(admin, cleo, record.Mutation{Op: record.OpRemove, Field: people.FieldRoles, Value: role.Elements[0].Value})
+	role := b.committed[cleo].Fields[identity.FieldRoles]
+	b.change(admin, cleo, record.Mutation{Op: record.OpRemove, Field: identity.FieldRoles, Value: role.Elements[0].Value})
 	b.expect(record.Applied, "")
 	laptop := &form.Form{Key: "laptop", Approval: &approval.Policy{Days: 3, Groups: []approval.Asked{
 		{Label: "Board", People: []string{"Ana", "Ben", "c", "d"}, Quorum: quorum},
@@ -174,7 +174,7 @@ func TestVotesOfPeopleApartMeet(t *testing.T) {
 func TestADeputyDecidesInSomebodysPlace(t *testing.T) {
 	b := approvers(t, approval.All)
 	id := b.wanted()
-	b.change(admin, cleo, record.Mutation{Op: record.OpSet, Field: people.FieldDeputy, Value: record.Ref(ana)})
+	b.change(admin, cleo, record.Mutation{Op: record.OpSet, Field: identity.FieldDeputy, Value: record.Ref(ana)})
 	must(t, b.vote("a", ana, id, true, ""))
 	must(t, b.vote("d", dora, id, true, ""))
 	defer b.on("a")()
@@ -233,7 +233,7 @@ func TestARefusalThatArrivesLastCountsByItsOwnTime(t *testing.T) {
 	for _, first := range []bool{true, false} {
 		b := approvers(t, approval.All)
 		id := b.wanted()
-		b.change(admin, cleo, record.Mutation{Op: record.OpSet, Field: people.FieldDeputy, Value: record.Ref(ana)})
+		b.change(admin, cleo, record.Mutation{Op: record.OpSet, Field: identity.FieldDeputy, Value: record.Ref(ana)})
 		asked, then := b.committed[id], b.now
 		must(t, b.vote("a", ana, id, true, ""))
 		must(t, b.vote("d", dora, id, true, ""))

@@ -3,9 +3,9 @@ package desk
 import (
 	"slices"
 
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
 )
 
 // assignedState gives the state that a new record comes into by being assigned: the first on from there that asks for somebody to work on it.

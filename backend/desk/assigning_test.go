@@ -3,7 +3,7 @@ package desk_test
 import (
 	"testing"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 func TestWhatIsAssignedIsNewNoMore(t *testing.T) {

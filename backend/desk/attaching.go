@@ -3,10 +3,10 @@ package desk
 import (
 	"context"
 
-	"holdfast/backend/attachment"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/record"
 )
 
 // actionAttach is the edit's action name of attaching a file.

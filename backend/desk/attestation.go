@@ -4,11 +4,11 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/governance"
-	"holdfast/backend/policy"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/governance"
+	"holdfast/backend/itsm/ticket"
 )
 
 // personalEntries are the lists whose entries are statements of their author, so nobody adds one under another name or date.

@@ -7,8 +7,8 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/ticket"
 )
 
 func TestOnlyTheRequesterChangesTheirRating(t *testing.T) {

@@ -4,9 +4,9 @@ import (
 	"time"
 
 	"holdfast/backend/core/clock"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/ticket"
 )
 
 // ActionAutoClose is the action of the system's edits that close what was resolved long enough ago.

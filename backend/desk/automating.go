@@ -8,11 +8,11 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/automation"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/automation"
 )
 
 // ActionAutomate is the action of the system's edits that carry out a rule.

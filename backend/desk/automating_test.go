@@ -5,10 +5,10 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/backend/automation"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/service/automation"
+	"holdfast/backend/service/sla"
 )
 
 // ruled is a bench with rules for incidents.

@@ -7,14 +7,14 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/catalog"
-	"holdfast/backend/contract"
 	"holdfast/backend/core/clock"
-	"holdfast/backend/finance"
-	"holdfast/backend/link"
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/contract"
+	"holdfast/backend/itsm/finance"
+	"holdfast/backend/service/sla"
 )
 
 // datedInputs gives an effective date to the prices and shares that an edit changes, and keeps the previous ones in the billing history.

@@ -7,11 +7,11 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/approval"
-	"holdfast/backend/change"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/service/approval"
 )
 
 // ActionUnschedule is the action of the system's edit that takes a change off the schedule because a blackout forbids its time.

@@ -3,7 +3,7 @@ package desk
 import (
 	"slices"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // FieldEffect counts what a bulk edit does to one field.

@@ -8,13 +8,13 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/people"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/rota"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/people/rota"
+	"holdfast/backend/itsm/ticket"
 )
 
 // Rota reads one with its covers.
@@ -39,7 +39,7 @@ func (d *Desk) CallOuts(now time.Time) (drafts []record.Draft, err error) {
 			}
 			settled[incident.ID] = true
 			calls, last := callsOn(incident)
-			if person := shelf.One(turns.Next(calls, last, now)); person != nil && people.Works(person) {
+			if person := shelf.One(turns.Next(calls, last, now)); person != nil && identity.Works(person) {
 				drafts = append(drafts, callOut(incident, person, state, calls))
 			}
 		}
@@ -70,7 +70,7 @@ func callsOn(incident *record.State) (calls int, last time.Time) {
 }
 
 func callOut(incident, person, of *record.State, before int) record.Draft {
-	text := fmt.Sprintf(inLanguage(person, "%s is called out (%s).", "%s wird gerufen (%s)."), person.Text(people.FieldTitle), of.Text(trait.FieldTitle))
+	text := fmt.Sprintf(inLanguage(person, "%s is called out (%s).", "%s wird gerufen (%s)."), person.Text(identity.FieldTitle), of.Text(trait.FieldTitle))
 	mutations := systemNote(incident.ID, uuid.NewSHA1(incident.ID, []byte("call "+strconv.Itoa(before))), text, person.ID)
 	mutations[0].Value = record.Named(map[string]record.Value{trait.ItemText: record.Text(text), trait.ItemCalled: record.Ref(person.ID)})
 	return record.Draft{Space: incident.Space, Action: ActionCallOut, Mutations: mutations}

@@ -4,13 +4,13 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/backend/approval"
-	"holdfast/backend/change"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/service/approval"
 )
 
 // changing is a bench with the rules for changes of a site that has written down none, but that Ana decides on all.

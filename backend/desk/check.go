@@ -4,14 +4,14 @@ import (
 	"cmp"
 	"slices"
 
-	"holdfast/backend/attachment"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/enclosure"
-	"holdfast/backend/governance"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/entryfile"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/governance"
 )
 
 // EndsBeforeItBegins is said of times that are the wrong way round.
@@ -160,7 +160,7 @@ func (d *Desk) checkMutations(state *record.State, mutations []record.Mutation) 
 		if err := d.checkMutation(kind, &mutations[i]); err != nil {
 			return err
 		}
-		if err := enclosure.Validate(state, &mutations[i]); err != nil {
+		if err := entryfile.Validate(state, &mutations[i]); err != nil {
 			return err
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // NotAChoice is the code of a value that nobody can choose in its field.

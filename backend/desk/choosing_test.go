@@ -5,7 +5,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // A value that nobody can choose is refused at once with those that there are, and by the leader where it comes from a program that does not ask.

@@ -3,14 +3,14 @@ package desk
 import (
 	"time"
 
-	"holdfast/backend/catalog"
 	"holdfast/backend/core/clock"
-	"holdfast/backend/figure"
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/metrics"
+	"holdfast/backend/service/sla"
 )
 
 // Clocks gives a ticket's service-level clocks at an instant, from the phases, replies and times that the record itself holds.
@@ -67,7 +67,7 @@ func (d *Desk) events(r record.Reader, state *record.State) []sla.Event {
 }
 
 func (d *Desk) isCancelled(state *record.State) bool {
-	return d.turnTo(state.Kind, state.Text(trait.FieldStatus)) == figure.Cancelled
+	return d.turnTo(state.Kind, state.Text(trait.FieldStatus)) == metrics.Cancelled
 }
 
 // markCancelled turns the last ending of a ticket into a cancellation. A ticket records only its phases, and those do not tell closing

@@ -6,8 +6,8 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/service/sla"
 )
 
 func TestClocksOfTicketsThatCameFinishedStand(t *testing.T) {

@@ -4,10 +4,10 @@ import (
 	"context"
 	"slices"
 
-	"holdfast/backend/contract"
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/contract"
+	"holdfast/backend/service/sla"
 )
 
 // endAfterNotice returns the mutation that moves a running contract's end to where the notice in an edit puts it. It takes back automatic

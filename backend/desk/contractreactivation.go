@@ -1,10 +1,10 @@
 package desk
 
 import (
-	"holdfast/backend/contract"
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/contract"
+	"holdfast/backend/service/sla"
 )
 
 // reactivations makes the expired contracts active again that an edit shows to be still running. derived are its other consequences.

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/backend/alert"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/monitoring/alert"
 )
 
 // ActionCorrelate is the action of the leader's edits that make incidents of alerts, and tell them of their end.

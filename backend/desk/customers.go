@@ -1,10 +1,10 @@
 package desk
 
 import (
-	"holdfast/backend/catalog"
-	"holdfast/backend/record"
-	"holdfast/backend/relation"
-	"holdfast/backend/ticket"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/catalog/customer"
+	"holdfast/backend/itsm/ticket"
 )
 
 // agreedLevel gives a ticket the service level of its caller's customer, when an edit names the caller. The ticket keeps it, so that its clocks follow from
@@ -28,11 +28,11 @@ func (d *Decider) agreedLevel(r record.Reader, e *record.Edit, state *record.Sta
 
 // levelAgreedFor names the service level of a person's customer, or "".
 func (s *Shelf) levelAgreedFor(person record.ID) string {
-	customers := s.All(relation.Customer, nil)
+	customers := s.All(customer.Customer, nil)
 	if len(customers) == 0 || s.One(person) == nil {
 		return ""
 	}
-	of := relation.CustomersOf(customers, []*record.State{s.One(person)})[person.String()]
+	of := customer.CustomersOf(customers, []*record.State{s.One(person)})[person.String()]
 	for _, customer := range customers {
 		if customer.ID.String() == of {
 			return customer.Text(catalog.FieldSLA)

@@ -11,18 +11,18 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/approval"
 	"holdfast/backend/area"
-	"holdfast/backend/automation"
-	"holdfast/backend/change"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/form"
-	"holdfast/backend/policy"
-	"holdfast/backend/priority"
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
-	"holdfast/backend/task"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/priority"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/service/approval"
+	"holdfast/backend/service/automation"
+	"holdfast/backend/service/form"
+	"holdfast/backend/service/sla"
+	"holdfast/backend/service/task"
 )
 
 // Store is what the desk needs of the replica's store.

@@ -12,11 +12,11 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/config"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
 )
 
 // bench is a desk on a store that decides every edit at once, as the group of a desktop on its own does.
@@ -162,7 +162,7 @@ func newBench(t *testing.T) *bench {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, err = b.Admit(t.Context(), desk.DeviceFacts{Key: b.key("b"), Name: "other laptop", Role: people.RoleDesktop, Site: "LYO", Person: ben}, "Ben", false)
+	_, err = b.Admit(t.Context(), desk.DeviceFacts{Key: b.key("b"), Name: "other laptop", Role: identity.RoleDesktop, Site: "LYO", Person: ben}, "Ben", false)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -5,12 +5,12 @@ import (
 	"strconv"
 	"strings"
 
-	"holdfast/backend/attachment"
-	"holdfast/backend/markdown"
-	"holdfast/backend/record"
-	"holdfast/backend/search"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/search"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/markdown"
+	"holdfast/backend/itsm/ticket"
 )
 
 // Document gives what is searched of a record: its title, its numbers, and the text of every searchable field.

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 )
 
 func TestNumbersAreAskedForAsPeopleSayThem(t *testing.T) {

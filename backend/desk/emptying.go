@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // withEmptied has a step empty the fields that end with it, unless the change says itself what they hold.

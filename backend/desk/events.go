@@ -7,13 +7,13 @@ import (
 	"strings"
 	"time"
 
-	"holdfast/backend/bia"
-	"holdfast/backend/catalog"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/plan"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/continuity/bia"
+	"holdfast/backend/itsm/continuity/plan"
 )
 
 // Objectives gives how soon each service and asset has to be back.

@@ -8,16 +8,16 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/change"
 	"holdfast/backend/core/clock"
-	"holdfast/backend/figure"
-	"holdfast/backend/finance"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/finance"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/metrics"
+	"holdfast/backend/service/sla"
 )
 
 // FactReader gives the facts of records one after the other, and reads what they name, such as their services, only once. It is for one goroutine and a short
@@ -49,23 +49,23 @@ func (r *FactReader) Committed(id record.ID) (*record.State, error) {
 }
 
 // Fact gives what figures need of a record; it has no points where they need nothing. history is asked only where the record alone does not tell.
-func (r *FactReader) Fact(state *record.State, history func() ([]record.Change, error), now time.Time) (figure.Fact, error) {
-	d, f := r.desk, figure.FactOf(state)
+func (r *FactReader) Fact(state *record.State, history func() ([]record.Change, error), now time.Time) (metrics.Fact, error) {
+	d, f := r.desk, metrics.FactOf(state)
 	switch {
-	case state.Archived && state.Kind == people.Person:
-		f = figure.Fact{ID: state.ID}
-		f.Note(figure.PersonArchived, state.Changed.At.Time(), 0)
+	case state.Archived && state.Kind == identity.Person:
+		f = metrics.Fact{ID: state.ID}
+		f.Note(metrics.PersonArchived, state.Changed.At.Time(), 0)
 	case state.Archived && len(finance.InputsOf(state.Kind)) > 0:
-		f = figure.Fact{ID: state.ID}
-		f.Note(figure.InputArchived, state.Changed.At.Time(), 0)
+		f = metrics.Fact{ID: state.ID}
+		f.Note(metrics.InputArchived, state.Changed.At.Time(), 0)
 	case state.Archived:
-	case state.Kind == figure.KindMeasurement:
-		f.Keys[figure.Category] = state.Text(trait.FieldTitle)
-		f.Note(figure.Measured, cmp.Or(state.Time(figure.FieldMeasuredAt), state.Created.When().Time()), state.Integer(figure.FieldMilliseconds))
+	case state.Kind == metrics.KindMeasurement:
+		f.Keys[metrics.Category] = state.Text(trait.FieldTitle)
+		f.Note(metrics.Measured, cmp.Or(state.Time(metrics.FieldMeasuredAt), state.Created.When().Time()), state.Integer(metrics.FieldMilliseconds))
 	case state.Kind == change.Change && state.Text(change.FieldCloseCode) != "" && d.PhaseOf(state) == string(workflow.Closed):
-		f.Keys[figure.Category], f.Keys[figure.Service] = state.Text(change.FieldType), cmp.Or(uuid.UUIDs(state.Refs(change.FieldServices)).Strings()...)
+		f.Keys[metrics.Category], f.Keys[metrics.Service] = state.Text(change.FieldType), cmp.Or(uuid.UUIDs(state.Refs(change.FieldServices)).Strings()...)
 		well := slices.Contains([]string{change.Successful, change.WithIssues}, state.Text(change.FieldCloseCode))
-		f.Note(figure.Changed, cmp.Or(state.Time(trait.FieldClosedAt), state.Origin(trait.FieldStatus).When().Time()), figure.Whether(well))
+		f.Note(metrics.Changed, cmp.Or(state.Time(trait.FieldClosedAt), state.Origin(trait.FieldStatus).When().Time()), metrics.Whether(well))
 	case ticket.Is(state.Kind) && ticket.MovedTo(state) == "":
 		life, err := d.lifeOf(state, history)
 		if err != nil {
@@ -78,35 +78,35 @@ func (r *FactReader) Fact(state *record.State, history func() ([]record.Change, 
 	return f, nil
 }
 
-func (d *Desk) tellPolicyAndRating(r record.Reader, state *record.State, f *figure.Fact) {
+func (d *Desk) tellPolicyAndRating(r record.Reader, state *record.State, f *metrics.Fact) {
 	if promise := d.rulebook().Promise; promise != nil {
 		c := chosen(r, state.Shown)
 		_, versioned, _ := promise(state.Kind, c.level, c.priority)
-		f.Keys[figure.Policy] = versioned[:max(strings.LastIndex(versioned, " ("), 0)]
+		f.Keys[metrics.Policy] = versioned[:max(strings.LastIndex(versioned, " ("), 0)]
 	}
 	if rating, given := ticket.RatingOn(state); rating != nil {
-		f.Note(figure.Rated, given.When().Time(), rating.Mark)
+		f.Note(metrics.Rated, given.When().Time(), rating.Mark)
 		if rating.Recommend != nil {
-			f.Note(figure.Recommended, given.When().Time(), *rating.Recommend)
+			f.Note(metrics.Recommended, given.When().Time(), *rating.Recommend)
 		}
 	}
 }
 
 // turnTo tells what a state means for the work on a ticket.
-func (d *Desk) turnTo(kind, status string) figure.Happening {
+func (d *Desk) turnTo(kind, status string) metrics.Happening {
 	machine, known := d.machine(kind)
 	switch {
 	case !known || !isOver(machine.Phase(status)):
-		return figure.Reopened
+		return metrics.Reopened
 	case status == "cancelled" || slices.Contains(machine.Required("", status), trait.FieldCancelReason):
-		return figure.Cancelled
+		return metrics.Cancelled
 	}
-	return figure.Resolved
+	return metrics.Resolved
 }
 
-func (d *Desk) lifeOf(state *record.State, history func() ([]record.Change, error)) (*figure.Life, error) {
+func (d *Desk) lifeOf(state *record.State, history func() ([]record.Change, error)) (*metrics.Life, error) {
 	channel := state.Text(ticket.FieldChannel)
-	life := &figure.Life{
+	life := &metrics.Life{
 		Created: state.Created.When().Time(), Alert: channel == "monitoring", Imported: state.Created.On != 0,
 		Called: slices.Contains(inPerson, channel) && !spokenTo(state), Responses: responsesOn(state),
 	}
@@ -126,12 +126,12 @@ func (d *Desk) lifeOf(state *record.State, history func() ([]record.Change, erro
 		life.Turn(end.To, said)
 	}
 	if d.MergedInto(state) != (record.ID{}) {
-		life.Turn(figure.Cancelled, state.Origin(ticket.FieldMergedInto).When().Time())
+		life.Turn(metrics.Cancelled, state.Origin(ticket.FieldMergedInto).When().Time())
 	}
 	return life, nil
 }
 
-func (d *Desk) replay(state *record.State, rows []record.Change, life *figure.Life) {
+func (d *Desk) replay(state *record.State, rows []record.Change, life *metrics.Life) {
 	var team record.ID
 	for _, row := range rows {
 		undone := row.Action == ActionUndo

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 )
 
 // FileDelay says, in a mailbox's language, that a reply is waiting for one of its files.

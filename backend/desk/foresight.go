@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"holdfast/backend/core/clock"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/ticket"
 )
 
 // Refusal tells why the group would refuse what a device is about to write, as far as this replica can know: the leader's own rules say so, and nothing is

@@ -3,12 +3,12 @@ package desk_test
 import (
 	"testing"
 
-	"holdfast/backend/catalog"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/ticket"
 )
 
 // The dry run of an import says what the leader would say.
@@ -27,7 +27,7 @@ func TestARefusalIsForeseenAsItComes(t *testing.T) {
 		"a technician brings a service":            {"b", ben, create(newID(t), catalog.Service)},
 		"a technician brings a ticket":             {"b", ben, create(newID(t), ticket.Incident)},
 		"the record is here":                       {"a", ana, create(existing, ticket.Incident)},
-		"a status is written as if it were a text": {"a", ana, append(create(newID(t), people.Person), record.Mutation{Op: record.OpAdd, Record: existing, Field: "status", Value: record.Text("x")})},
+		"a status is written as if it were a text": {"a", ana, append(create(newID(t), identity.Person), record.Mutation{Op: record.OpAdd, Record: existing, Field: "status", Value: record.Text("x")})},
 	} {
 		draft := record.Draft{Space: record.SiteSpace("LYO"), Author: c.author, Action: desk.ActionImport, Mutations: c.mutations}
 		foreseen, err := b.Refusal(record.DeviceOf(b.key(c.device)), draft, clock.At(b.now))

@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
 )
 
 // ActionFound is the action of the edit that founds a cluster.
@@ -62,11 +62,11 @@ func (d *Desk) Found(ctx context.Context, f Founding) (record.EditID, error) {
 	}
 	creations := []Creation{
 		{ID: RepositoryID, Kind: Repository, Fields: map[string]record.Value{"title": record.Text("Configuration")}},
-		{ID: site, Kind: people.Site, Fields: map[string]record.Value{
-			people.FieldTitle: record.Text(f.SiteName), people.FieldCode: record.Text(f.SiteCode), people.FieldZone: record.Text(f.SiteZone),
+		{ID: site, Kind: identity.Site, Fields: map[string]record.Value{
+			identity.FieldTitle: record.Text(f.SiteName), identity.FieldCode: record.Text(f.SiteCode), identity.FieldZone: record.Text(f.SiteZone),
 		}},
 		DeviceCreation(DeviceFacts{
-			Key: f.Device, Name: f.DeviceName, Role: people.RoleNode, Site: f.SiteCode, Person: f.Person, Address: f.Address,
+			Key: f.Device, Name: f.DeviceName, Role: identity.RoleNode, Site: f.SiteCode, Person: f.Person, Address: f.Address,
 		}),
 	}
 	if f.Person != (record.ID{}) {
@@ -95,11 +95,11 @@ func (d *Desk) appendTogether(ctx context.Context, action string, creations []Cr
 // PersonCreation is the intent to make a person known, with one role to begin with.
 func PersonCreation(id record.ID, name, site, role string) Creation {
 	return Creation{
-		ID: id, Kind: people.Person,
+		ID: id, Kind: identity.Person,
 		Fields: map[string]record.Value{
-			people.FieldTitle: record.Text(name), people.FieldSite: record.Text(site), people.FieldActive: record.Flag(true),
+			identity.FieldTitle: record.Text(name), identity.FieldSite: record.Text(site), identity.FieldActive: record.Flag(true),
 		},
-		Elements: map[string][]record.Value{people.FieldRoles: {record.Text(role)}},
+		Elements: map[string][]record.Value{identity.FieldRoles: {record.Text(role)}},
 	}
 }
 
@@ -117,11 +117,11 @@ type DeviceFacts struct {
 // DeviceCreation is the intent to make a device known to the cluster.
 func DeviceCreation(f DeviceFacts) Creation {
 	return Creation{
-		ID: people.DeviceRecord(record.DeviceOf(f.Key)), Kind: people.Device,
+		ID: identity.DeviceRecord(record.DeviceOf(f.Key)), Kind: identity.Device,
 		Fields: map[string]record.Value{
-			people.FieldTitle: record.Text(f.Name), people.FieldRole: record.Text(f.Role), people.FieldSite: record.Text(f.Site),
-			people.FieldPerson: record.Ref(f.Person), people.FieldKey: record.Text(hex.EncodeToString(f.Key)),
-			people.FieldAddress: record.Text(f.Address),
+			identity.FieldTitle: record.Text(f.Name), identity.FieldRole: record.Text(f.Role), identity.FieldSite: record.Text(f.Site),
+			identity.FieldPerson: record.Ref(f.Person), identity.FieldKey: record.Text(hex.EncodeToString(f.Key)),
+			identity.FieldAddress: record.Text(f.Address),
 		},
 	}
 }
@@ -146,7 +146,7 @@ func (d *Desk) Admit(ctx context.Context, f DeviceFacts, personName string, firs
 		}
 		creations = append(creations, PersonCreation(f.Person, cmp.Or(personName, f.Name), f.Site, role))
 	}
-	device, err := d.store.View(people.DeviceRecord(record.DeviceOf(f.Key)))
+	device, err := d.store.View(identity.DeviceRecord(record.DeviceOf(f.Key)))
 	if err != nil {
 		return record.EditID{}, err
 	}
@@ -161,7 +161,7 @@ func (d *Desk) Admit(ctx context.Context, f DeviceFacts, personName string, firs
 		switch {
 		case used == nil:
 			creations = append(creations, inviteCreation(f))
-		case used.Shown(people.FieldDevice).AsText() != record.DeviceOf(f.Key).String():
+		case used.Shown(identity.FieldDevice).AsText() != record.DeviceOf(f.Key).String():
 			return record.EditID{}, fault.New(
 				fault.Conflict,
 				"desk.Admit",
@@ -180,18 +180,18 @@ func (d *Desk) Admit(ctx context.Context, f DeviceFacts, personName string, firs
 
 // letWork gives somebody who is known and has no role the one that new people begin with.
 func (d *Desk) letWork(ctx context.Context, person *record.State) error {
-	if person == nil || person.Kind != people.Person || !people.Works(person) || len(person.Fields[people.FieldRoles].Elements) > 0 {
+	if person == nil || person.Kind != identity.Person || !identity.Works(person) || len(person.Fields[identity.FieldRoles].Elements) > 0 {
 		return nil
 	}
 	_, err := d.appendOne(ctx, record.Draft{Space: person.Space, Action: ActionAdmit, Mutations: []record.Mutation{
-		{Op: record.OpAdd, Record: person.ID, Field: people.FieldRoles, Value: record.Text(RoleTechnician)},
+		{Op: record.OpAdd, Record: person.ID, Field: identity.FieldRoles, Value: record.Text(RoleTechnician)},
 	}})
 	return err
 }
 
 func inviteCreation(f DeviceFacts) Creation {
-	return Creation{ID: f.Invite, Kind: people.Invite, Fields: map[string]record.Value{
-		people.FieldTitle: record.Text(f.Name), people.FieldDevice: record.Text(record.DeviceOf(f.Key).String()),
+	return Creation{ID: f.Invite, Kind: identity.Invite, Fields: map[string]record.Value{
+		identity.FieldTitle: record.Text(f.Name), identity.FieldDevice: record.Text(record.DeviceOf(f.Key).String()),
 	}}
 }
 
@@ -208,8 +208,8 @@ func (d *Desk) Revoke(ctx context.Context, actor Actor, device record.DeviceID, 
 	switch {
 	case strings.TrimSpace(r.Why) == "":
 		return fault.New(fault.Invalid, op, "Say why the device is shut out, so that others understand it later.")
-	case r.As != people.Left && r.As != people.Compromised:
-		return fault.Newf(fault.Invalid, op, "A device is shut out as “%s” or “%s”, not as %q.", people.Left, people.Compromised, r.As)
+	case r.As != identity.Left && r.As != identity.Compromised:
+		return fault.Newf(fault.Invalid, op, "A device is shut out as “%s” or “%s”, not as %q.", identity.Left, identity.Compromised, r.As)
 	}
 	return d.setStanding(ctx, actor, device, "revoke", r)
 }
@@ -218,13 +218,13 @@ func (d *Desk) Revoke(ctx context.Context, actor Actor, device record.DeviceID, 
 // anybody's.
 func (d *Desk) LetIn(ctx context.Context, actor Actor, device record.DeviceID) error {
 	const op = "desk.LetIn"
-	state, err := d.find(op, people.DeviceRecord(device))
+	state, err := d.find(op, identity.DeviceRecord(device))
 	switch {
 	case err != nil:
 		return err
-	case len(state.Shown(people.FieldRevoked)) == 0:
+	case len(state.Shown(identity.FieldRevoked)) == 0:
 		return fault.New(fault.Conflict, op, "This device is not shut out. Nothing was changed.")
-	case state.Shown(people.FieldRole).AsText() == people.RoleNode:
+	case state.Shown(identity.FieldRole).AsText() == identity.RoleNode:
 		return fault.New(
 			fault.Conflict,
 			op,
@@ -235,7 +235,7 @@ func (d *Desk) LetIn(ctx context.Context, actor Actor, device record.DeviceID) e
 }
 
 func (d *Desk) setStanding(ctx context.Context, actor Actor, device record.DeviceID, action string, r Revocation) error {
-	id := people.DeviceRecord(device)
+	id := identity.DeviceRecord(device)
 	state, err := d.find("desk."+action, id)
 	if err != nil {
 		return err
@@ -245,9 +245,9 @@ func (d *Desk) setStanding(ctx context.Context, actor Actor, device record.Devic
 		return record.Mutation{Op: record.OpSet, Field: field, Value: value, Seen: held.Seen()}
 	}
 	_, err = d.Change(ctx, actor, Intent{Record: id, Action: action, Mutations: []record.Mutation{
-		set(people.FieldRevoked, record.Text(strings.TrimSpace(r.Why))),
-		set(people.FieldShutOut, record.Text(r.As)),
-		set(people.FieldWipe, record.Flag(r.Wipe)),
+		set(identity.FieldRevoked, record.Text(strings.TrimSpace(r.Why))),
+		set(identity.FieldShutOut, record.Text(r.As)),
+		set(identity.FieldWipe, record.Flag(r.Wipe)),
 	}})
 	return err
 }

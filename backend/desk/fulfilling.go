@@ -8,14 +8,14 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/approval"
-	"holdfast/backend/form"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/task"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/approval"
+	"holdfast/backend/service/form"
+	"holdfast/backend/service/task"
 )
 
 // ActionFulfil is the action of the edits that make the tasks of what was approved, open each when its turn has come, and end the request with the last one.
@@ -222,7 +222,7 @@ func (d *Desk) knows(kind, state string) bool {
 
 // team gives the team of a name; where there is none, the one that has the request.
 func (w *work) team(file, name string) record.Value {
-	for _, id := range w.desk.having(people.Team, nil) {
+	for _, id := range w.desk.having(identity.Team, nil) {
 		team, err := w.reader.Committed(id)
 		if err == nil && name != "" && team != nil && !team.Archived && w.desk.Refers(team, file, name) {
 			return record.Ref(id)

@@ -5,12 +5,12 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/backend/approval"
 	"holdfast/backend/desk"
-	"holdfast/backend/form"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/task"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/service/approval"
+	"holdfast/backend/service/form"
+	"holdfast/backend/service/task"
 )
 
 // phones is a bench with a form whose approver is Ana, and whose SIM card is ordered where somebody wants a contract.
@@ -51,7 +51,7 @@ func (b *bench) phone(answers map[string]string) record.ID {
 func (b *bench) crew() record.ID {
 	b.t.Helper()
 	defer b.on("a")()
-	state, err := b.Create(b.t.Context(), admin, desk.Creation{Kind: people.Team, Fields: map[string]record.Value{"title": record.Text("Crew")}})
+	state, err := b.Create(b.t.Context(), admin, desk.Creation{Kind: identity.Team, Fields: map[string]record.Value{"title": record.Text("Crew")}})
 	must(b.t, err)
 	return state.ID
 }

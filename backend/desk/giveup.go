@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // ActionGiveUp is the action of an edit that gives up others, which wait for a record that is gone.

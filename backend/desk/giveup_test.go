@@ -6,7 +6,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 func TestWhoMayGiveUpAWaitingChange(t *testing.T) {

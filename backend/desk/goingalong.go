@@ -7,11 +7,11 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/record"
-	"holdfast/backend/task"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/visit"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/itsm/ticket/visit"
+	"holdfast/backend/service/task"
 )
 
 // movesByItself reports whether people send records of a kind to another site. A task goes where its record goes.

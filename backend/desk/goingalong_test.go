@@ -7,16 +7,16 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/task"
-	"holdfast/backend/visit"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/ticket/visit"
+	"holdfast/backend/service/task"
 )
 
 // sentToBerlin moves a record, lets the leader do all that follows, and gives it as it is there.
 func (b *bench) sentToBerlin(id record.ID) record.ID {
 	b.t.Helper()
-	b.force("a", ana, people.DeviceRecord(b.deviceID("b")), "edit", record.Mutation{Op: record.OpAdd, Field: people.FieldSites, Value: record.Text("BER")})
+	b.force("a", ana, identity.DeviceRecord(b.deviceID("b")), "edit", record.Mutation{Op: record.OpAdd, Field: identity.FieldSites, Value: record.Text("BER")})
 	b.move("b", ben, id)
 	b.expect(record.Applied, "")
 	b.onward(id)

@@ -6,12 +6,12 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/backend/connection"
-	"holdfast/backend/governance"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
-	"holdfast/backend/visit"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/governance"
+	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/ticket/visit"
 )
 
 // ungoverned says why a risk, an audit or an access cannot come to a state; "": it can.
@@ -99,7 +99,7 @@ func (d *Desk) comeToAnEnd(list string) bool {
 		return false
 	}
 	_, hasStates := d.machine(kind.Name)
-	return hasStates || slices.Contains([]string{people.Person, visit.Visit, connection.KindMail}, kind.Name)
+	return hasStates || slices.Contains([]string{identity.Person, visit.Visit, connection.KindMail}, kind.Name)
 }
 
 // Append adds an entry to a list of a record, in a person's name.

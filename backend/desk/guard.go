@@ -4,11 +4,11 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/finance"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/finance"
+	"holdfast/backend/itsm/ticket"
 )
 
 // ReasonMissing is the code of a priority that a person sets without saying why.

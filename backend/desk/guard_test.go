@@ -8,10 +8,10 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/policy"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
 )
 
 func TestANewTicketNeedsWhatTheConfigurationAsksFor(t *testing.T) {

@@ -2,10 +2,10 @@ package desk
 
 import (
 	"holdfast/backend/core/clock"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/ticket"
 )
 
 // idle reports whether an edit of the system has come to nothing by the time that it is decided: another leader proposed the same before, or it is no longer
@@ -78,7 +78,7 @@ func (d *Decider) idle(r record.Reader, e *record.Edit, received clock.Stamp) (b
 // spent reports whether the invite of a device that would be admitted has admitted another one.
 func spent(r record.Reader, e *record.Edit) (bool, error) {
 	for i := range e.Mutations {
-		if m := &e.Mutations[i]; m.Op == record.OpCreate && m.Kind == people.Invite {
+		if m := &e.Mutations[i]; m.Op == record.OpCreate && m.Kind == identity.Invite {
 			used, err := r.Committed(m.Record)
 			return used != nil, err
 		}

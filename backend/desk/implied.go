@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // after gives what a record says once further fields are set.

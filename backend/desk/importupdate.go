@@ -3,11 +3,11 @@ package desk
 import (
 	"slices"
 
-	"holdfast/backend/approval"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/service/approval"
 )
 
 const approvalWanted = "This status needs an approval, which an import cannot give. Remove the status from the line and request approval."

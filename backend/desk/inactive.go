@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/people"
-	"holdfast/backend/policy"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 )
 
 // PersonInactive is the code of an edit whose author is inactive or archived.
@@ -19,7 +19,7 @@ const LastAdministrator fault.Code = "last_administrator"
 // isInactive reports whether a person is known and is inactive or archived. An unknown person's record may still be on its way.
 func isInactive(r record.Reader, id record.ID) bool {
 	person, err := r.Committed(id)
-	return err == nil && person != nil && person.Kind == people.Person && !people.Works(person)
+	return err == nil && person != nil && person.Kind == identity.Person && !identity.Works(person)
 }
 
 // IsInactive reports whether a person is inactive or archived, as far as this device knows.
@@ -49,7 +49,7 @@ func (d *Desk) endsLockout(r record.Reader, author record.ID, mutations []record
 		return false, nil
 	}
 	person, err := r.Committed(author)
-	if err != nil || person == nil || !d.administers(person.Texts(people.FieldRoles)) {
+	if err != nil || person == nil || !d.administers(person.Texts(identity.FieldRoles)) {
 		return false, err
 	}
 	other, err := d.hasOtherAdministrator(r, author, nil)
@@ -57,7 +57,7 @@ func (d *Desk) endsLockout(r record.Reader, author record.ID, mutations []record
 }
 
 func reactivates(m *record.Mutation) bool {
-	return len(m.With) == 0 && (m.Op == record.OpRestore || m.Op == record.OpSet && m.Field == people.FieldActive && m.Value.AsFlag())
+	return len(m.With) == 0 && (m.Op == record.OpRestore || m.Op == record.OpSet && m.Field == identity.FieldActive && m.Value.AsFlag())
 }
 
 // administers reports whether roles make an administrator: somebody who can grant roles, and so restore every other right.
@@ -67,11 +67,11 @@ func (d *Desk) administers(roles []string) bool {
 
 // remainsAdministrator reports whether a person is an active administrator both before and after the mutations.
 func (d *Desk) remainsAdministrator(person *record.State, mutations []record.Mutation) bool {
-	held := person.Texts(people.FieldRoles)
-	if !people.Works(person) || !d.administers(held) {
+	held := person.Texts(identity.FieldRoles)
+	if !identity.Works(person) || !d.administers(held) {
 		return false
 	}
-	if active := givenIn(mutations)[person.ID][people.FieldActive]; len(active) > 0 && !active.AsFlag() {
+	if active := givenIn(mutations)[person.ID][identity.FieldActive]; len(active) > 0 && !active.AsFlag() {
 		return false
 	}
 	for i := range mutations {
@@ -79,9 +79,9 @@ func (d *Desk) remainsAdministrator(person *record.State, mutations []record.Mut
 		case m.Record != person.ID:
 		case m.Op == record.OpArchive:
 			return false
-		case m.Op == record.OpAdd && m.Field == people.FieldRoles:
+		case m.Op == record.OpAdd && m.Field == identity.FieldRoles:
 			held = append(held, m.Value.AsText())
-		case m.Op == record.OpRemove && m.Field == people.FieldRoles:
+		case m.Op == record.OpRemove && m.Field == identity.FieldRoles:
 			held = slices.DeleteFunc(held, func(role string) bool { return role == m.Value.AsText() })
 		}
 	}
@@ -90,7 +90,7 @@ func (d *Desk) remainsAdministrator(person *record.State, mutations []record.Mut
 
 // hasOtherAdministrator reads every person, because the index of roles may lag behind a role that was just granted.
 func (d *Desk) hasOtherAdministrator(r record.Reader, except record.ID, mutations []record.Mutation) (bool, error) {
-	for _, id := range d.having(people.Person, nil) {
+	for _, id := range d.having(identity.Person, nil) {
 		person, err := r.Committed(id)
 		if err != nil {
 			return false, err
@@ -116,14 +116,14 @@ func (d *Desk) IsLastAdministrator(id record.ID) (bool, error) {
 func (d *Desk) removesLastAdministrator(r record.Reader, mutations []record.Mutation) (*record.Reason, error) {
 	for i := range mutations {
 		m := &mutations[i]
-		if m.Op != record.OpArchive && m.Field != people.FieldRoles && !setsField(m, people.FieldActive) {
+		if m.Op != record.OpArchive && m.Field != identity.FieldRoles && !setsField(m, identity.FieldActive) {
 			continue
 		}
 		person, err := r.Committed(m.Record)
 		if err != nil {
 			return nil, err
 		}
-		if person == nil || person.Kind != people.Person || !d.remainsAdministrator(person, nil) || d.remainsAdministrator(person, mutations) {
+		if person == nil || person.Kind != identity.Person || !d.remainsAdministrator(person, nil) || d.remainsAdministrator(person, mutations) {
 			continue
 		}
 		if other, err := d.hasOtherAdministrator(r, person.ID, mutations); other || err != nil {

@@ -6,12 +6,12 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
 )
 
 func (b *bench) setActive(person record.ID, active bool) record.Mutation {
-	return b.committed[person].Setting(people.FieldActive, record.Flag(active))
+	return b.committed[person].Setting(identity.FieldActive, record.Flag(active))
 }
 
 func (b *bench) deactivate(person record.ID) {
@@ -22,7 +22,7 @@ func (b *bench) deactivate(person record.ID) {
 
 func (b *bench) grantRole(person record.ID, role string) {
 	b.t.Helper()
-	b.force("a", ana, person, "edit", record.Mutation{Op: record.OpAdd, Field: people.FieldRoles, Value: record.Text(role)})
+	b.force("a", ana, person, "edit", record.Mutation{Op: record.OpAdd, Field: identity.FieldRoles, Value: record.Text(role)})
 	b.expect(record.Applied, "")
 }
 
@@ -47,7 +47,7 @@ func TestAnInactivePersonHasNoRights(t *testing.T) {
 	if replies := b.committed[id].Fields["replies"].Items; len(replies) > 0 {
 		t.Errorf("the reply is on the ticket and would be mailed: %v", replies)
 	}
-	b.force("b", ben, ben, "edit", b.committed[ben].Setting(people.FieldEmergencyPhone, record.Text("112")))
+	b.force("b", ben, ben, "edit", b.committed[ben].Setting(identity.FieldEmergencyPhone, record.Text("112")))
 	b.expect(record.Parked, "person_inactive")
 	_, err := b.Change(t.Context(), tech, desk.Intent{Record: id, Mutations: []record.Mutation{reply}})
 	if fault.CodeOf(err) != "person_inactive" {
@@ -85,7 +85,7 @@ func TestTheLastActiveAdministratorStays(t *testing.T) {
 	b := newBench(t)
 	b.grantRole(ben, "administrator")
 	b.deactivate(ben)
-	demote := record.Mutation{Op: record.OpRemove, Field: people.FieldRoles, Value: record.Text("administrator")}
+	demote := record.Mutation{Op: record.OpRemove, Field: identity.FieldRoles, Value: record.Text("administrator")}
 	for _, m := range []record.Mutation{b.setActive(ana, false), {Op: record.OpArchive}, demote} {
 		b.committed[ana].Complete(&m)
 		for action, author := range map[string]record.ID{"edit": ana, desk.ActionImport: ana, desk.ActionDirectory: {}} {
@@ -104,7 +104,7 @@ func TestTheLastActiveAdministratorStays(t *testing.T) {
 // Earlier releases let the only administrator be deactivated.
 func TestASiteWithoutAnActiveAdministratorCanBeReopened(t *testing.T) {
 	b := newBench(t)
-	b.committed[ana].Fields[people.FieldActive].Values[0].Value = record.Flag(false)
+	b.committed[ana].Fields[identity.FieldActive].Values[0].Value = record.Flag(false)
 	b.force("a", ana, ben, "edit", b.setActive(ben, false))
 	b.expect(record.Parked, "person_inactive")
 	b.force("a", ana, ana, "edit", b.setActive(ana, true))

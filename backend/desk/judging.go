@@ -4,11 +4,11 @@ import (
 	"slices"
 	"strings"
 
-	"holdfast/backend/approval"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/service/approval"
 )
 
 // JudgedChanged is the code of a decision on something that changed after its author had seen it.

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // asked makes a request of Ben's for something at a price, up for approval.

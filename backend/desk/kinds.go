@@ -2,7 +2,7 @@ package desk
 
 import (
 	"holdfast/backend/area"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // Kinds is the list of all kinds of records: those of the areas, and the desk's own.

@@ -8,14 +8,14 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/asset"
-	"holdfast/backend/connection"
-	"holdfast/backend/link"
-	"holdfast/backend/people"
-	"holdfast/backend/query"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/ticket"
 )
 
 // leaverNews is for how long somebody's leaving is news. A checklist that is set up later is not for all who ever left.
@@ -24,15 +24,15 @@ const leaverNews = 7 * 24 * time.Hour
 // Leavers gives the system's edits that begin a checklist for each person who has become inactive, however that came about. It names what they still hold.
 func (d *Desk) Leavers(checklist Creation, now time.Time) (drafts []record.Draft, err error) {
 	shelf := d.AgreedShelf()
-	for _, person := range shelf.All(people.Person, map[string][]string{people.FieldActive: {query.No}}) {
-		left, c := person.Origin(people.FieldActive), checklist
+	for _, person := range shelf.All(identity.Person, map[string][]string{identity.FieldActive: {query.No}}) {
+		left, c := person.Origin(identity.FieldActive), checklist
 		c.ID = uuid.NewSHA1(person.ID, []byte("left "+left.Edit.String()))
-		if people.Works(person) || left.Edit == person.Created.Edit || now.Sub(left.At.Time()) > leaverNews || shelf.One(c.ID) != nil {
+		if identity.Works(person) || left.Edit == person.Created.Edit || now.Sub(left.At.Time()) > leaverNews || shelf.One(c.ID) != nil {
 			continue
 		}
 		c.Action, c.Site, c.Fields = ActionLeaver, shelf.SiteOf(person, c.Site), maps.Clone(c.Fields)
-		c.Fields[trait.FieldTitle] = record.Text(strings.TrimSpace(c.Fields[trait.FieldTitle].AsText()) + " " + person.Text(people.FieldTitle))
-		c.Fields[ticket.FieldCallerName] = person.Shown(people.FieldTitle)
+		c.Fields[trait.FieldTitle] = record.Text(strings.TrimSpace(c.Fields[trait.FieldTitle].AsText()) + " " + person.Text(identity.FieldTitle))
+		c.Fields[ticket.FieldCallerName] = person.Shown(identity.FieldTitle)
 		facts := d.describeLeaver(person) + shelf.leaverAccess(person.ID)
 		c.Fields[trait.FieldDescription] = record.Text(facts + c.Fields[trait.FieldDescription].AsText())
 		draft, _, err := d.DraftOf(Actor{}, c)
@@ -54,22 +54,22 @@ func (d *Desk) Leavers(checklist Creation, now time.Time) (drafts []record.Draft
 
 // SiteOf gives the code of a person's site, or another where the organisation knows no such site.
 func (s *Shelf) SiteOf(person *record.State, otherwise string) string {
-	return cmp.Or(s.SiteCalled(person.Text(people.FieldSite)), person.Space.Site(), otherwise)
+	return cmp.Or(s.SiteCalled(person.Text(identity.FieldSite)), person.Space.Site(), otherwise)
 }
 
 // SiteCalled gives the code of the site with a name or a code; "": there is none.
 func (s *Shelf) SiteCalled(name string) string {
-	for _, site := range s.All(people.Site, nil) {
-		if strings.EqualFold(name, site.Text(people.FieldCode)) || strings.EqualFold(name, site.Text(people.FieldTitle)) {
-			return site.Text(people.FieldCode)
+	for _, site := range s.All(identity.Site, nil) {
+		if strings.EqualFold(name, site.Text(identity.FieldCode)) || strings.EqualFold(name, site.Text(identity.FieldTitle)) {
+			return site.Text(identity.FieldCode)
 		}
 	}
 	return ""
 }
 
 func (d *Desk) describeLeaver(person *record.State) (lines string) {
-	kind, _ := d.catalogue().Kind(people.Person)
-	for _, name := range []string{people.FieldTitle, people.FieldLogin, people.FieldEmail, people.FieldDepartment, people.FieldSuperior} {
+	kind, _ := d.catalogue().Kind(identity.Person)
+	for _, name := range []string{identity.FieldTitle, identity.FieldLogin, identity.FieldEmail, identity.FieldDepartment, identity.FieldSuperior} {
 		field, _ := kind.Field(name)
 		if said := cmp.Or(d.NameOf(person.Ref(name)), person.Text(name)); said != "" {
 			lines += "- " + field.Label + ": " + said + "\n"
@@ -80,13 +80,13 @@ func (d *Desk) describeLeaver(person *record.State) (lines string) {
 
 // leaverAccess lists the enrolled devices and script tokens of a leaver, with what remains to be done about each.
 func (s *Shelf) leaverAccess(person record.ID) (lines string) {
-	for _, device := range s.All(people.Device, nil) {
+	for _, device := range s.All(identity.Device, nil) {
 		switch {
-		case device.Ref(people.FieldPerson) != person || device.Text(people.FieldRevoked) != "":
-		case device.Text(people.FieldRole) == people.RoleNode:
-			lines += "- Sync node: " + device.Text(people.FieldTitle) + " (still serves the site and holds all its data; replace it)\n"
+		case device.Ref(identity.FieldPerson) != person || device.Text(identity.FieldRevoked) != "":
+		case device.Text(identity.FieldRole) == identity.RoleNode:
+			lines += "- Sync node: " + device.Text(identity.FieldTitle) + " (still serves the site and holds all its data; replace it)\n"
 		default:
-			lines += "- Device: " + device.Text(people.FieldTitle) + " (no longer syncs; revoke it and erase its data)\n"
+			lines += "- Device: " + device.Text(identity.FieldTitle) + " (no longer syncs; revoke it and erase its data)\n"
 		}
 	}
 	for _, token := range s.All(connection.KindToken, nil) {

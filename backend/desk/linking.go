@@ -4,11 +4,11 @@ import (
 	"context"
 	"slices"
 
-	"holdfast/backend/asset"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/link"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/asset"
 )
 
 // Linked is another record and what it is to the one that was asked about.

@@ -3,9 +3,9 @@ package desk
 import (
 	"slices"
 
-	"holdfast/backend/automation"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/service/automation"
 )
 
 // MacroChanges gives what a macro changes and says on a record, for whoever uses it. words gives what its texts can say of the record.

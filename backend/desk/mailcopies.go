@@ -7,11 +7,11 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/connection"
-	"holdfast/backend/mail"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/mail"
+	"holdfast/backend/itsm/integration/connection"
 )
 
 // A mail to several mailboxes is received once for each queue, which is the team and the site that a mailbox names. The id of the first
@@ -46,7 +46,7 @@ func (s *sorting) copiesOf(messageID string) []*record.State {
 // cameByThisQueue reports whether a received mail or a delivery went through this mailbox, or one with the same address or queue.
 func (s *sorting) cameByThisQueue(traffic *record.State) bool {
 	other := s.shelf.One(traffic.Ref(connection.FieldConnection))
-	return other == nil || strings.EqualFold(other.Text(people.FieldEmail), s.Mailbox.Text(people.FieldEmail)) ||
+	return other == nil || strings.EqualFold(other.Text(identity.FieldEmail), s.Mailbox.Text(identity.FieldEmail)) ||
 		other.Ref(trait.FieldTeam) == s.Mailbox.Ref(trait.FieldTeam) && other.Ref(connection.FieldSite) == s.Mailbox.Ref(connection.FieldSite)
 }
 
@@ -57,7 +57,7 @@ func (s *sorting) handledByOtherMailbox(t thread) bool {
 		return false
 	}
 	addressed := func(mailbox *record.State) bool {
-		return slices.ContainsFunc(s.Others, func(one mail.Address) bool { return strings.EqualFold(one.Email, mailbox.Text(people.FieldEmail)) })
+		return slices.ContainsFunc(s.Others, func(one mail.Address) bool { return strings.EqualFold(one.Email, mailbox.Text(identity.FieldEmail)) })
 	}
 	other := s.shelf.One(traffic.Ref(connection.FieldConnection))
 	return !other.Archived && connection.Runs(other) && addressed(other) && addressed(s.Mailbox)

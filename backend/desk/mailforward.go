@@ -7,10 +7,10 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/attachment"
-	"holdfast/backend/mail"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/mail"
 )
 
 // remarkOf returns the id of the note that holds what an agent wrote around the mail that they forwarded.

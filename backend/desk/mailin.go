@@ -8,18 +8,18 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/attachment"
-	"holdfast/backend/connection"
 	"holdfast/backend/core/clock"
-	"holdfast/backend/link"
-	"holdfast/backend/mail"
-	"holdfast/backend/markdown"
-	"holdfast/backend/notice"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/format/mail"
+	"holdfast/backend/format/markdown"
+	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/people/notification"
+	"holdfast/backend/itsm/ticket"
 )
 
 // watchersMax bounds how many of those who got a mail too follow its ticket.
@@ -33,7 +33,7 @@ type Arrival struct {
 	Original attachment.File
 	Stored   []attachment.File // one for each of Files
 	Own      []string          // the addresses of all mailboxes, in small letters
-	Book     people.Book
+	Book     identity.Book
 	Numbered func(number string) *record.State
 	Store    func(file mail.File) (attachment.File, error) // for the files inside an attached mail
 }
@@ -108,7 +108,7 @@ func (s *sorting) sort() (outcome string, drafts []record.Draft) {
 	switch {
 	case !internal:
 		return connection.Replied, drafts
-	case proven && t.occasion() == notice.CallOut && assignee == (record.ID{}):
+	case proven && t.occasion() == notification.CallOut && assignee == (record.ID{}):
 		taking := t.about.Setting(trait.FieldAssignee, record.Ref(m.From))
 		taking.By = m.From
 		drafts = append(drafts, record.Draft{Space: t.about.Space, Action: ActionMail, Mutations: []record.Mutation{taking}})
@@ -139,7 +139,7 @@ func (s *sorting) person(who mail.Address) record.ID {
 
 func (s *sorting) markBounced(person *record.State, address string) {
 	if person != nil {
-		s.first(s.desk.Keeping(Creation{ID: person.ID, Action: ActionMail, Fields: map[string]record.Value{people.FieldBounced: record.Text(address)}}))
+		s.first(s.desk.Keeping(Creation{ID: person.ID, Action: ActionMail, Fields: map[string]record.Value{identity.FieldBounced: record.Text(address)}}))
 	}
 }
 
@@ -169,7 +169,7 @@ func (s *sorting) message(t thread) *Message {
 		m.showPicture(s.Files[i].Place, attachment.Path(on, file.ID))
 	}
 	s.attachIfPartial(m)
-	if sender := s.Book.At(s.From.Email); sender != nil && !s.Automatic && sender.Text(people.FieldBounced) == s.From.Email {
+	if sender := s.Book.At(s.From.Email); sender != nil && !s.Automatic && sender.Text(identity.FieldBounced) == s.From.Email {
 		s.markBounced(sender, "")
 	}
 	m.Text = cmp.Or(strings.TrimSpace(m.Text), markdown.Escape(s.title()))
@@ -273,7 +273,7 @@ func systemNote(on, item record.ID, text string, mentioned ...record.ID) []recor
 
 // rating gives the mark with which the mail answers a survey; nil for other mail.
 func (s *sorting) rating(t thread) *ticket.Rating {
-	if t.occasion() != notice.Survey || !s.desk.Rateable(t.about) {
+	if t.occasion() != notification.Survey || !s.desk.Rateable(t.about) {
 		return nil
 	}
 	said, _ := s.Said(true)

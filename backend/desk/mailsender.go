@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"holdfast/backend/connection"
-	"holdfast/backend/mail"
+	"holdfast/backend/format/mail"
+	"holdfast/backend/itsm/integration/connection"
 )
 
 // Mail servers can verify From, but anybody can write any Reply-To or X-Original-From. These therefore name the requester of a new ticket,

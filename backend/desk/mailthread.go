@@ -6,12 +6,12 @@ import (
 	"strings"
 	"unicode"
 
-	"holdfast/backend/connection"
-	"holdfast/backend/mail"
-	"holdfast/backend/notice"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/mail"
+	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/people/notification"
+	"holdfast/backend/itsm/ticket"
 )
 
 // thread is where a mail belongs.
@@ -27,7 +27,7 @@ func (t thread) occasion() string {
 	if t.answered == nil {
 		return ""
 	}
-	return notice.OccasionIn(t.answered.Text(connection.FieldTells))
+	return notification.OccasionIn(t.answered.Text(connection.FieldTells))
 }
 
 // findThread follows the references, nearest first, and then the number in the subject.
@@ -96,7 +96,7 @@ func (s *sorting) threadByNumber(text string) thread {
 // inInternalThread reports whether the mail answers an internal notification, a mail that became a note, or an agent's forward.
 func (s *sorting) inInternalThread(t thread) bool {
 	if t.answered != nil {
-		return t.occasion() != notice.Reply && !notice.ForCaller(t.occasion())
+		return t.occasion() != notification.Reply && !notification.ForCaller(t.occasion())
 	}
 	if t.earlier == nil {
 		return false

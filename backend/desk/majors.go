@@ -10,12 +10,12 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/link"
-	"holdfast/backend/major"
-	"holdfast/backend/outage"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/continuity/major"
+	"holdfast/backend/itsm/continuity/outage"
+	"holdfast/backend/itsm/ticket"
 )
 
 // ProposeMajor proposes an incident as a major one, or gives the proposal that there is.

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"holdfast/backend/connection"
-	"holdfast/backend/mail"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/mail"
+	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/ticket"
 )
 
 // Audience selects among a merge target and the tickets merged into it. It returns none for a ticket without merges.

@@ -3,8 +3,8 @@ package desk
 import (
 	"slices"
 
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/ticket"
 )
 
 // WithMerged returns a ticket followed by the tickets that were merged into it, directly or through others.

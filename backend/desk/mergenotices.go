@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"holdfast/backend/core/clock"
-	"holdfast/backend/notice"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/people/notification"
+	"holdfast/backend/itsm/ticket"
 )
 
 // MergeTarget is a ticket in which the work on a merged one continues.
@@ -61,16 +61,16 @@ func (s *Shelf) JoinedByMerge(target *record.State, person record.ID) bool {
 }
 
 // Notices returns the notices for the people of a record, including those from the tickets that it was merged into.
-func (s *Shelf) Notices(state *record.State) []notice.Notice {
+func (s *Shelf) Notices(state *record.State) []notification.Notice {
 	private := map[record.ID]bool{}
-	all := slices.DeleteFunc(notice.On(state, s.desk.PhaseOf(state)), func(n notice.Notice) bool {
+	all := slices.DeleteFunc(notification.On(state, s.desk.PhaseOf(state)), func(n notification.Notice) bool {
 		if _, known := private[n.Author]; !known {
 			private[n.Author] = s.JoinedByMerge(state, n.Author)
 		}
 		return (private[n.Author] || !ticket.Admits(n.Audience, state.ID)) && !s.desk.IsAgent(n.Person)
 	})
 	for _, target := range s.MergeTargets(state) {
-		all = append(all, notice.Through(state, target.Ticket, s.desk.PhaseOf(target.Ticket), target.Since)...)
+		all = append(all, notification.Through(state, target.Ticket, s.desk.PhaseOf(target.Ticket), target.Since)...)
 	}
 	return all
 }

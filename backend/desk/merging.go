@@ -6,10 +6,10 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/ticket"
 )
 
 // PhaseMerged is what a ticket is in that stands in another one. It is done with there, whatever its own status says.

@@ -5,8 +5,8 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/ticket"
 )
 
 func into(id record.ID) record.Mutation {

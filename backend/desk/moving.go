@@ -5,13 +5,13 @@ import (
 	"regexp"
 	"slices"
 
-	"holdfast/backend/attachment"
-	"holdfast/backend/automation"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/automation"
 )
 
 // Actions of the edits that bring a ticket to another site. An edit never crosses spaces, so there is one of a person at the old site, and what follows from it
@@ -176,16 +176,16 @@ func (d *Decider) permitSending(r record.Reader, e *record.Edit, m *record.Mutat
 
 // worksAt reports whether a device receives a site: one of its own, or, on a node, any that the organisation knows.
 func (d *Decider) worksAt(r record.Reader, id record.DeviceID, site string) (bool, error) {
-	device, err := r.Committed(people.DeviceRecord(id))
+	device, err := r.Committed(identity.DeviceRecord(id))
 	if err != nil {
 		return false, err
 	}
-	if slices.Contains(people.SitesOf(device), site) {
+	if slices.Contains(identity.SitesOf(device), site) {
 		return true, nil
 	}
-	if device == nil || device.Shown(people.FieldRole).AsText() != people.RoleNode {
+	if device == nil || device.Shown(identity.FieldRole).AsText() != identity.RoleNode {
 		return false, nil
 	}
-	known, err := record.HolderOf(r, record.Organisation, people.Site, people.FieldCode, record.Text(site))
+	known, err := record.HolderOf(r, record.Organisation, identity.Site, identity.FieldCode, record.Text(site))
 	return known != record.ID{}, err
 }

@@ -10,13 +10,13 @@ import (
 	"github.com/google/uuid"
 	"pgregory.net/rapid"
 
-	"holdfast/backend/attachment"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/ticket"
 )
 
 var lyon, berlin = record.SiteSpace("LYO"), record.SiteSpace("BER")
@@ -25,15 +25,15 @@ var lyon, berlin = record.SiteSpace("LYO"), record.SiteSpace("BER")
 func twoSites(t *testing.T) *bench {
 	t.Helper()
 	b := newBench(t)
-	if _, err := b.Create(t.Context(), admin, desk.Creation{Kind: people.Site, Fields: map[string]record.Value{
+	if _, err := b.Create(t.Context(), admin, desk.Creation{Kind: identity.Site, Fields: map[string]record.Value{
 		"title": record.Text("Berlin"), "code": record.Text("BER"),
 	}}); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := b.Admit(t.Context(), desk.DeviceFacts{Key: b.key("c"), Name: "third laptop", Role: people.RoleDesktop, Site: "LYO", Person: cem}, "Cem", false); err != nil {
+	if _, err := b.Admit(t.Context(), desk.DeviceFacts{Key: b.key("c"), Name: "third laptop", Role: identity.RoleDesktop, Site: "LYO", Person: cem}, "Cem", false); err != nil {
 		t.Fatal(err)
 	}
-	b.force("a", ana, people.DeviceRecord(b.deviceID("c")), "edit", record.Mutation{Op: record.OpAdd, Field: people.FieldSites, Value: record.Text("BER")})
+	b.force("a", ana, identity.DeviceRecord(b.deviceID("c")), "edit", record.Mutation{Op: record.OpAdd, Field: identity.FieldSites, Value: record.Text("BER")})
 	b.expect(record.Applied, "")
 	return b
 }
@@ -160,7 +160,7 @@ func TestOnlyWhoWorksAtBothSitesMovesATicket(t *testing.T) {
 	b.expect(record.Parked, "not_a_site")
 	b.force("a", ana, id, desk.ActionMove, record.Mutation{Op: record.OpSet, Field: ticket.FieldMovedTo, Value: ticket.Toward("OSL")})
 	b.expect(record.Parked, "not_your_site")
-	b.force("a", ana, people.DeviceRecord(b.deviceID("c")), "edit", record.Mutation{Op: record.OpSet, Field: ticket.FieldMovedTo, Value: ticket.Toward("BER")})
+	b.force("a", ana, identity.DeviceRecord(b.deviceID("c")), "edit", record.Mutation{Op: record.OpSet, Field: ticket.FieldMovedTo, Value: ticket.Toward("BER")})
 	b.expect(record.Parked, "not_a_move")
 	fields := whole(nil)
 	made := b.newTicket("c", cem, desk.ActionImport, fields)

@@ -7,13 +7,13 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/figure"
-	"holdfast/backend/governance"
-	"holdfast/backend/plan"
-	"holdfast/backend/record"
-	"holdfast/backend/task"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/continuity/plan"
+	"holdfast/backend/itsm/governance"
+	"holdfast/backend/service/metrics"
+	"holdfast/backend/service/task"
 )
 
 // objection tells what other records have to say to a step: the fields that it lacks because of them, and why it cannot be taken; "": it can.
@@ -24,7 +24,7 @@ func (d *Desk) objection(state *record.State, to string, value func(field string
 	if state.Kind == plan.KindPlan && to == plan.InForce {
 		return nil, d.unfit(state)
 	}
-	if state.Kind == figure.KindImprovement && to == figure.Done && figure.Unmeasured(value) {
+	if state.Kind == metrics.KindImprovement && to == metrics.Done && metrics.Unmeasured(value) {
 		return nil, "The result is a value of the figure, such as 95 %, 4 h or 20. Measure it, or write it so."
 	}
 	if d.objects == nil {

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // Actions of the system's edits that two nodes may propose alike. The first mutation says whether it is still to be done.

@@ -6,12 +6,12 @@ import (
 	"time"
 
 	"holdfast/backend/core/clock"
-	"holdfast/backend/link"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/service/sla"
 )
 
 // Actions of the system's edits that follow the calendar.
@@ -131,12 +131,12 @@ func (d *Desk) SiteZone(code string) (zone *time.Location, set bool) {
 	if code == "" {
 		return time.UTC, false
 	}
-	for _, id := range d.having(people.Site, nil) {
+	for _, id := range d.having(identity.Site, nil) {
 		site, err := d.store.View(id)
-		if err != nil || site == nil || site.Shown(people.FieldCode).AsText() != code {
+		if err != nil || site == nil || site.Shown(identity.FieldCode).AsText() != code {
 			continue
 		}
-		if zone, err := sla.ZoneNamed(site.Shown(people.FieldZone).AsText()); err == nil {
+		if zone, err := sla.ZoneNamed(site.Shown(identity.FieldZone).AsText()); err == nil {
 			return zone, true
 		}
 	}

@@ -4,13 +4,13 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/backend/approval"
-	"holdfast/backend/contract"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
-	"holdfast/backend/link"
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/contract"
+	"holdfast/backend/service/approval"
+	"holdfast/backend/service/sla"
 )
 
 func onDay(year int, month time.Month, day int) record.Value {

@@ -8,13 +8,13 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/attachment"
-	"holdfast/backend/automation"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
-	"holdfast/backend/task"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/automation"
+	"holdfast/backend/service/task"
 )
 
 // carryBytes and carryItems bound what one edit carries over of a long conversation; the rest comes in further edits.

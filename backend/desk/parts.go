@@ -5,11 +5,11 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/link"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/ticket"
 )
 
 // Parts gives the tickets that are part of one, such as those of a major incident, in the order in which they were linked.

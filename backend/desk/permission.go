@@ -4,18 +4,18 @@ import (
 	"cmp"
 	"strings"
 
-	"holdfast/backend/continuity"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/governance"
-	"holdfast/backend/knowledge"
-	"holdfast/backend/people"
-	"holdfast/backend/plan"
-	"holdfast/backend/policy"
-	"holdfast/backend/record"
-	"holdfast/backend/savedview"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/clusterrecovery"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/savedview"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/continuity/plan"
+	"holdfast/backend/itsm/governance"
+	"holdfast/backend/itsm/knowledge"
+	"holdfast/backend/itsm/ticket"
 )
 
 // Actions that the roles of the configuration grant beside "<area>.create" and "<area>.edit".
@@ -62,7 +62,7 @@ func (d *Desk) permissionsFor(r record.Reader, action string, mutations []record
 
 // notesCopy reports whether a mutation says that a device was copied. Whoever says that this is settled must be allowed to shut devices out.
 func notesCopy(kind string, m *record.Mutation) bool {
-	return kind == people.Device && m.Op == record.OpSet && m.Field == people.FieldCopied && m.Value.AsFlag() && len(m.With) == 0
+	return kind == identity.Device && m.Op == record.OpSet && m.Field == identity.FieldCopied && m.Value.AsFlag() && len(m.With) == 0
 }
 
 // permissionsOf gives what one mutation needs: the permission of its own field, and those of fields set along with it that ask for more than editing.
@@ -93,7 +93,7 @@ func (d *Desk) permissionFor(kind, action string, m *record.Mutation, creating b
 		return policy.TicketEdit // of a record that is gone nobody knows what it was
 	case reassigns(action, m):
 		return policy.ApprovalReassign
-	case kind == continuity.Cluster:
+	case kind == clusterrecovery.Cluster:
 		return policy.ClusterManage
 	case plan.TakesPart(kind, m), governance.TakesPart(kind, m):
 		return policy.TicketCreate
@@ -101,18 +101,18 @@ func (d *Desk) permissionFor(kind, action string, m *record.Mutation, creating b
 		return policy.ConfigPublish
 	case ticket.Is(kind):
 		return ticketPermission(m, creating)
-	case kind == ticket.Category, kind == people.Location, kind == savedview.View:
+	case kind == ticket.Category, kind == identity.Location, kind == savedview.View:
 		return policy.TicketEdit
 	case kind == knowledge.Article && m.Field == knowledge.FieldStatus && m.Value.AsText() == knowledge.Published:
 		return policy.ArticlePublish
-	case kind == people.Person && m.Field == people.FieldRoles:
+	case kind == identity.Person && m.Field == identity.FieldRoles:
 		return policy.RoleGrant
-	case kind == people.Device && (m.Field == people.FieldRevoked || m.Field == people.FieldShutOut || m.Field == people.FieldWipe || m.Field == people.FieldCopied ||
-		m.Field == people.FieldClockOff):
+	case kind == identity.Device && (m.Field == identity.FieldRevoked || m.Field == identity.FieldShutOut || m.Field == identity.FieldWipe || m.Field == identity.FieldCopied ||
+		m.Field == identity.FieldClockOff):
 		return policy.DeviceRevoke
-	case kind == people.Device && !creating && (m.Field == people.FieldSite || m.Field == people.FieldSites):
+	case kind == identity.Device && !creating && (m.Field == identity.FieldSite || m.Field == identity.FieldSites):
 		return policy.ClusterManage
-	case kind == people.Device, kind == people.Invite:
+	case kind == identity.Device, kind == identity.Invite:
 		return policy.DeviceInvite
 	}
 	definition, known := d.catalogue().Kind(kind)
@@ -141,10 +141,10 @@ func (d *Desk) verbOf(kind *record.Kind, m *record.Mutation, creating bool) stri
 // else an import needs the permission for as any change does.
 func (d *Desk) importable(kind string, m *record.Mutation, creating bool) bool {
 	switch kind {
-	case ticket.Incident, ticket.Request, ticket.Category, people.Location:
+	case ticket.Incident, ticket.Request, ticket.Category, identity.Location:
 		return true
-	case people.Person, people.Team:
-		return creating && m.Field != people.FieldRoles
+	case identity.Person, identity.Team:
+		return creating && m.Field != identity.FieldRoles
 	}
 	definition, known := d.catalogue().Kind(kind)
 	return known && definition.Like == ticketArea
@@ -171,10 +171,10 @@ const ticketArea = "ticket"
 // roles gives the keys of a person's roles. A person who is unknown or inactive has none.
 func roles(r record.Reader, person record.ID) ([]string, error) {
 	state, err := r.Committed(person)
-	if err != nil || state == nil || !people.Works(state) {
+	if err != nil || state == nil || !identity.Works(state) {
 		return nil, err
 	}
-	field := state.Fields[people.FieldRoles]
+	field := state.Fields[identity.FieldRoles]
 	keys := make([]string, 0, len(field.Elements))
 	for _, element := range field.Elements {
 		keys = append(keys, element.Value.AsText())
@@ -226,7 +226,7 @@ func (d *Desk) refusal(r record.Reader, author record.ID, action string, mutatio
 		}
 		return reason, nil
 	}
-	if people.OwnContact(author, mutations) {
+	if identity.OwnContact(author, mutations) {
 		return nil, nil
 	}
 	if own, err := savedview.Own(r, author, mutations); own || err != nil {
@@ -284,7 +284,7 @@ func (d *Desk) NameOf(person record.ID) string {
 	if err != nil || state == nil {
 		return ""
 	}
-	return state.Shown(people.FieldTitle).AsText()
+	return state.Shown(identity.FieldTitle).AsText()
 }
 
 func lower(label string) string { return strings.ToLower(label) }

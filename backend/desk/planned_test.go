@@ -8,8 +8,8 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
-	"holdfast/backend/task"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/service/task"
 )
 
 // A release brings the tasks of its template, and is rolled out only once those are done that are compulsory.

@@ -5,9 +5,9 @@ import (
 	"context"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/plan"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/continuity/plan"
 )
 
 // unplannable refuses what would close a circle in a plan. It is asked on the author's device alone: a circle that two people close apart is shown to both.

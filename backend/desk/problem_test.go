@@ -6,9 +6,9 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/link"
-	"holdfast/backend/record"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/workflow"
 )
 
 func (b *bench) problem() *record.State {

@@ -7,15 +7,15 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/link"
-	"holdfast/backend/major"
-	"holdfast/backend/plan"
-	"holdfast/backend/problem"
-	"holdfast/backend/record"
-	"holdfast/backend/task"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/continuity/major"
+	"holdfast/backend/itsm/continuity/plan"
+	"holdfast/backend/itsm/problem"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/task"
 )
 
 // Incidents gives the incidents that a problem causes and that are not over.

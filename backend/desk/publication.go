@@ -8,7 +8,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // Repository is the kind of the one record that holds the branch table of the configuration repository.

@@ -4,13 +4,13 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/backend/automation"
 	"holdfast/backend/core/clock"
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/automation"
+	"holdfast/backend/service/sla"
 )
 
 // ActionQuiet is the action of the system's edits that note which rules have something to do because nobody has touched a record for long enough.

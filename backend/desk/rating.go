@@ -8,18 +8,18 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/figure"
-	"holdfast/backend/markdown"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/task"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/markdown"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/metrics"
+	"holdfast/backend/service/task"
 )
 
 // Rateable reports whether a ticket was resolved, so that its caller can say how it went.
 func (d *Desk) Rateable(state *record.State) bool {
-	return state != nil && ticket.Is(state.Kind) && finished(d.PhaseOf(state)) && d.turnTo(state.Kind, state.Text(trait.FieldStatus)) == figure.Resolved
+	return state != nil && ticket.Is(state.Kind) && finished(d.PhaseOf(state)) && d.turnTo(state.Kind, state.Text(trait.FieldStatus)) == metrics.Resolved
 }
 
 // Rating gives the system's edit for a caller's answer. A mark that turns bad makes a task for the team's lead, or else for the service's owner.
@@ -34,7 +34,7 @@ func (d *Desk) Rating(state *record.State, rating *ticket.Rating, m *Message) (r
 	}
 	shelf := d.Shelf()
 	team, service := cmp.Or(shelf.One(state.Ref(trait.FieldTeam)), &record.State{}), cmp.Or(shelf.One(state.Ref(ticket.FieldService)), &record.State{})
-	leads := []record.ID{team.Ref(people.FieldLead), service.Ref(trait.FieldOwner), state.Ref(trait.FieldAssignee)}
+	leads := []record.ID{team.Ref(identity.FieldLead), service.Ref(trait.FieldOwner), state.Ref(trait.FieldAssignee)}
 	lead := cmp.Or(withoutInactive(views{d.store}, leads)...)
 	title := fmt.Sprintf(inLanguage(shelf.One(lead), "Follow up on a mark of %d of 5", "Bewertung %d von 5 nachgehen"), rating.Mark)
 	followUp, _, err := d.DraftOf(Actor{}, Creation{ID: uuid.NewSHA1(m.ID, nil), Kind: task.Task, Site: state.Space.Site(), Fields: map[string]record.Value{

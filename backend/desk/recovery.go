@@ -5,10 +5,10 @@ import (
 	"encoding/base64"
 	"slices"
 
-	"holdfast/backend/continuity"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/clusterrecovery"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
 )
 
 // ActionRecover is the action of edits with which a recovered cluster puts itself in order.
@@ -18,21 +18,21 @@ const ActionRecover = "recover"
 // recipient is what backups are encrypted to. It gives the edit.
 func (d *Desk) KeepAuthority(ctx context.Context, actor Actor, sealed, recipient []byte) (record.EditID, error) {
 	const op = "desk.KeepAuthority"
-	state, err := d.store.View(continuity.ClusterID)
+	state, err := d.store.View(clusterrecovery.ClusterID)
 	if err != nil {
 		return record.EditID{}, err
 	}
 	draft := record.Draft{Space: record.Organisation, Author: actor.Person, Action: "keep_authority"}
 	if state == nil {
-		draft.Mutations = append(draft.Mutations, record.Mutation{Op: record.OpCreate, Record: continuity.ClusterID, Kind: continuity.Cluster})
+		draft.Mutations = append(draft.Mutations, record.Mutation{Op: record.OpCreate, Record: clusterrecovery.ClusterID, Kind: clusterrecovery.Cluster})
 	}
 	for _, field := range []struct {
 		name  string
 		value []byte
-	}{{continuity.FieldAuthority, sealed}, {continuity.FieldRecipient, recipient}} {
+	}{{clusterrecovery.FieldAuthority, sealed}, {clusterrecovery.FieldRecipient, recipient}} {
 		m := record.Mutation{
 			Op:     record.OpSet,
-			Record: continuity.ClusterID,
+			Record: clusterrecovery.ClusterID,
 			Field:  field.name,
 			Value:  record.Text(base64.StdEncoding.EncodeToString(field.value)),
 		}
@@ -53,14 +53,14 @@ const ActionBackup = "back_up"
 // AnnounceBackup tells the cluster how far a proven backup goes, so that replicas need not keep their own agreed edits beside the records any more. It does
 // nothing where others go as far.
 func (d *Desk) AnnounceBackup(ctx context.Context, actor Actor, frontiers []record.Frontier) error {
-	state, err := d.store.View(continuity.ClusterID)
+	state, err := d.store.View(clusterrecovery.ClusterID)
 	if err != nil || state == nil {
 		return err
 	}
-	covered := continuity.Covered(state)
+	covered := clusterrecovery.Covered(state)
 	var mutations []record.Mutation
 	for _, f := range frontiers {
-		one := continuity.Coverage{Space: f.Space, Generation: f.Generation, Commit: f.Commit}
+		one := clusterrecovery.Coverage{Space: f.Space, Generation: f.Generation, Commit: f.Commit}
 		if !one.Further(covered[f.Space]) {
 			continue
 		}
@@ -68,26 +68,26 @@ func (d *Desk) AnnounceBackup(ctx context.Context, actor Actor, frontiers []reco
 		if err != nil {
 			return err
 		}
-		mutations = append(mutations, record.Mutation{Op: record.OpAdd, Field: continuity.FieldCovered, Value: value})
+		mutations = append(mutations, record.Mutation{Op: record.OpAdd, Field: clusterrecovery.FieldCovered, Value: value})
 		covered[f.Space] = one
 	}
 	if len(mutations) == 0 {
 		return nil
 	}
-	for _, element := range state.Fields[continuity.FieldCovered].Elements {
-		one, err := continuity.ReadCoverage(element.Value)
+	for _, element := range state.Fields[clusterrecovery.FieldCovered].Elements {
+		one, err := clusterrecovery.ReadCoverage(element.Value)
 		if err != nil || covered[one.Space].Further(one) {
-			mutations = append(mutations, record.Mutation{Op: record.OpRemove, Field: continuity.FieldCovered, Value: element.Value, Seen: element.Adds})
+			mutations = append(mutations, record.Mutation{Op: record.OpRemove, Field: clusterrecovery.FieldCovered, Value: element.Value, Seen: element.Adds})
 		}
 	}
-	_, err = d.Change(ctx, actor, Intent{Record: continuity.ClusterID, Action: ActionBackup, Mutations: mutations})
+	_, err = d.Change(ctx, actor, Intent{Record: clusterrecovery.ClusterID, Action: ActionBackup, Mutations: mutations})
 	return err
 }
 
 // Covered gives how far proven backups go in a space.
-func (d *Desk) Covered(space record.Space) (continuity.Coverage, error) {
-	state, err := d.store.Committed(continuity.ClusterID)
-	return continuity.Covered(state)[space], err
+func (d *Desk) Covered(space record.Space) (clusterrecovery.Coverage, error) {
+	state, err := d.store.Committed(clusterrecovery.ClusterID)
+	return clusterrecovery.Covered(state)[space], err
 }
 
 func (d *Desk) appendOne(ctx context.Context, draft record.Draft) (record.EditID, error) {
@@ -100,16 +100,16 @@ func (d *Desk) appendOne(ctx context.Context, draft record.Draft) (record.EditID
 
 // SealedAuthority gives what KeepAuthority kept, from committed state or else from what people see; nil where no recovery key was ever made.
 func SealedAuthority(r record.Reader) ([]byte, error) {
-	return keptOfCluster(r, continuity.FieldAuthority)
+	return keptOfCluster(r, clusterrecovery.FieldAuthority)
 }
 
 // BackupRecipient gives what backups are encrypted to; nil where no recovery key was ever made.
 func BackupRecipient(r record.Reader) ([]byte, error) {
-	return keptOfCluster(r, continuity.FieldRecipient)
+	return keptOfCluster(r, clusterrecovery.FieldRecipient)
 }
 
 func keptOfCluster(r record.Reader, field string) ([]byte, error) {
-	state, err := r.Committed(continuity.ClusterID)
+	state, err := r.Committed(clusterrecovery.ClusterID)
 	if err != nil || state == nil {
 		return nil, err
 	}
@@ -145,7 +145,7 @@ func (d *Desk) FormerNumber(ctx context.Context, actor Actor, id record.ID, numb
 // Reinstate makes the device that recovered the cluster one of its nodes, and, where it was none, its person an administrator: whoever holds the recovery key
 // sets the cluster up again, also when no administrator's device is left. It gives the edit, or none when the cluster knows the device as a node.
 func (d *Desk) Reinstate(ctx context.Context, f DeviceFacts) (record.EditID, error) {
-	id := people.DeviceRecord(record.DeviceOf(f.Key))
+	id := identity.DeviceRecord(record.DeviceOf(f.Key))
 	state, err := d.store.View(id)
 	if err != nil {
 		return record.EditID{}, err
@@ -154,12 +154,12 @@ func (d *Desk) Reinstate(ctx context.Context, f DeviceFacts) (record.EditID, err
 		return d.appendTogether(ctx, ActionRecover, []Creation{DeviceCreation(f)})
 	}
 	draft := record.Draft{Space: record.Organisation, Action: ActionRecover}
-	if state.Shown(people.FieldRole).AsText() != people.RoleNode {
+	if state.Shown(identity.FieldRole).AsText() != identity.RoleNode {
 		if err := d.empower(ctx, f.Person); err != nil {
 			return record.EditID{}, err
 		}
 	}
-	for _, to := range [][2]string{{people.FieldRole, people.RoleNode}, {people.FieldAddress, f.Address}} {
+	for _, to := range [][2]string{{identity.FieldRole, identity.RoleNode}, {identity.FieldAddress, f.Address}} {
 		field, value := to[0], to[1]
 		if state.Shown(field).AsText() != value {
 			draft.Mutations = append(draft.Mutations, record.Mutation{
@@ -180,12 +180,12 @@ func (d *Desk) empower(ctx context.Context, id record.ID) error {
 		return err
 	}
 	var mutations []record.Mutation
-	if !slices.Contains(state.Texts(people.FieldRoles), RoleAdministrator) {
+	if !slices.Contains(state.Texts(identity.FieldRoles), RoleAdministrator) {
 		role := record.Text(RoleAdministrator)
-		mutations = append(mutations, record.Mutation{Op: record.OpAdd, Record: id, Field: people.FieldRoles, Value: role})
+		mutations = append(mutations, record.Mutation{Op: record.OpAdd, Record: id, Field: identity.FieldRoles, Value: role})
 	}
-	if !people.Works(state) {
-		mutations = append(mutations, state.Setting(people.FieldActive, record.Flag(true)))
+	if !identity.Works(state) {
+		mutations = append(mutations, state.Setting(identity.FieldActive, record.Flag(true)))
 	}
 	if state.Archived {
 		mutations = append(mutations, record.Mutation{Op: record.OpRestore, Record: id, Seen: state.SeenAll()})

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/backend/automation"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/service/automation"
 )
 
 // ActionRecur is the action of the system's edits that make a record which comes back.
@@ -54,9 +54,9 @@ func (d *Desk) sitesOf(r record.Reader, named []string) []string {
 		return named
 	}
 	var codes []string
-	for _, id := range d.having(people.Site, nil) {
+	for _, id := range d.having(identity.Site, nil) {
 		if site, err := r.Committed(id); err == nil && site != nil && !site.Archived {
-			codes = append(codes, site.Shown(people.FieldCode).AsText())
+			codes = append(codes, site.Shown(identity.FieldCode).AsText())
 		}
 	}
 	slices.Sort(codes)

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"holdfast/backend/continuity"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/clusterrecovery"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 )
 
 // whyBytesMax bounds the reason of a removal.
@@ -73,7 +73,7 @@ func (d *Desk) unremovable(r record.Reader, m *record.Mutation) (*record.Reason,
 
 // Removable reports whether a field of a kind has words of people, and none that the program goes by.
 func Removable(kind string, field *record.Definition) bool {
-	holdsTogether := slices.Contains([]string{Repository, continuity.Cluster, people.Device, people.Invite}, kind)
+	holdsTogether := slices.Contains([]string{Repository, clusterrecovery.Cluster, identity.Device, identity.Invite}, kind)
 	worded := slices.Contains([]record.Type{record.TypeText, record.TypeMarkdown, record.TypeEntry}, field.Type)
 	if holdsTogether || !worded {
 		return false
@@ -82,7 +82,7 @@ func Removable(kind string, field *record.Definition) bool {
 	case record.RuleRegister, record.RuleText, record.RuleList:
 		return true
 	case record.RuleUnique:
-		return kind != people.Site
+		return kind != identity.Site
 	case record.RuleSet:
 		return field.Name == trait.FieldTags || strings.HasPrefix(field.Name, record.OwnPrefix)
 	}

@@ -5,12 +5,12 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/asset"
 	"holdfast/backend/core/clock"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/reference"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/reference"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/asset"
 )
 
 // NameHistory knows what records are and were called. It is safe for concurrent use.
@@ -29,8 +29,8 @@ func NameFields(kinds record.Catalogue, kind string) []string {
 	switch {
 	case !known:
 		return nil
-	case kind == people.Person:
-		return []string{definition.Title, people.FieldLogin, people.FieldEmail}
+	case kind == identity.Person:
+		return []string{definition.Title, identity.FieldLogin, identity.FieldEmail}
 	case kind == asset.Asset:
 		return []string{definition.Title, asset.FieldTag, trait.FieldNumber}
 	}

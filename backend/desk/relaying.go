@@ -7,14 +7,14 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/attachment"
-	"holdfast/backend/mail"
-	"holdfast/backend/people"
-	"holdfast/backend/policy"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/format/mail"
+	"holdfast/backend/itsm/ticket"
 )
 
 // Message is what a node writes down for somebody who has no desktop.
@@ -115,21 +115,21 @@ func (m *Message) signed(draft record.Draft, on record.ID) record.Draft {
 }
 
 // Introducing gives the id of whoever has an address, and the system's edit that makes them known where they are not. They get no role.
-func (d *Desk) Introducing(book people.Book, who mail.Address, action string) (record.ID, []record.Draft, error) {
+func (d *Desk) Introducing(book identity.Book, who mail.Address, action string) (record.ID, []record.Draft, error) {
 	if person := book.At(who.Email); person != nil {
 		return person.ID, nil, nil
 	}
 	if who.Email == "" {
 		return record.ID{}, nil, nil
 	}
-	for id := people.IDByAddress(who.Email); ; id = uuid.NewSHA1(id, nil) { // whoever had the address first may have another one by now
+	for id := identity.IDByAddress(who.Email); ; id = uuid.NewSHA1(id, nil) { // whoever had the address first may have another one by now
 		person, err := d.store.View(id)
-		if err != nil || person != nil && strings.EqualFold(person.Text(people.FieldEmail), who.Email) {
+		if err != nil || person != nil && strings.EqualFold(person.Text(identity.FieldEmail), who.Email) {
 			return id, nil, err
 		}
 		if person == nil {
-			drafts, err := d.Keeping(Creation{ID: id, Kind: people.Person, Action: action, Fields: map[string]record.Value{
-				people.FieldTitle: record.Text(cmp.Or(who.Name, who.Email)), people.FieldEmail: record.Text(who.Email), people.FieldActive: record.Flag(true),
+			drafts, err := d.Keeping(Creation{ID: id, Kind: identity.Person, Action: action, Fields: map[string]record.Value{
+				identity.FieldTitle: record.Text(cmp.Or(who.Name, who.Email)), identity.FieldEmail: record.Text(who.Email), identity.FieldActive: record.Flag(true),
 			}})
 			return id, drafts, err
 		}
@@ -138,7 +138,7 @@ func (d *Desk) Introducing(book people.Book, who mail.Address, action string) (r
 
 // inLanguage chooses between two texts that the system writes into records.
 func inLanguage(of *record.State, english, german string) string {
-	if of != nil && of.Text(people.FieldLanguage) == people.German {
+	if of != nil && of.Text(identity.FieldLanguage) == identity.German {
 		return german
 	}
 	return english

@@ -3,9 +3,9 @@ package desk
 import (
 	"slices"
 
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
 )
 
 // assignmentFields are replaced by a macro or canned response that names them, even where a status requires them: reassigning is its

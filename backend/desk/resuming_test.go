@@ -6,7 +6,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 func (b *bench) held(until time.Time) record.ID {

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // Retry makes the change of a parked edit anew, against the record as it is now, and settles the parked one with it.

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // parkedStep resolves a ticket that is not in progress.

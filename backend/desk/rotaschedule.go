@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/rota"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/people/rota"
 )
 
 // rescheduled records what an edit of a rota, or the deactivation or return of a member, means for the schedule. It counts from the
@@ -49,8 +49,8 @@ func (d *Decider) rotasConcerned(r record.Reader, touched map[record.ID]*record.
 		case state == nil:
 		case state.Kind == rota.Kind:
 			ids = append(ids, state.ID)
-		case state.Kind == people.Person:
-			if before, err := r.Committed(state.ID); err == nil && before != nil && people.Works(before) != people.Works(state) {
+		case state.Kind == identity.Person:
+			if before, err := r.Committed(state.ID); err == nil && before != nil && identity.Works(before) != identity.Works(state) {
 				ids = append(ids, d.desk.having(rota.Kind, nil)...)
 			}
 		}
@@ -72,11 +72,11 @@ func (d *Desk) RotaUpdates(now time.Time) (drafts []record.Draft, err error) {
 
 // withMemberOrder gives a new rota the order in which its members were entered.
 func withMemberOrder(c *Creation) {
-	if c.Kind != rota.Kind || len(c.Fields[rota.FieldOrder]) > 0 || len(c.Elements[people.FieldMembers]) < 2 {
+	if c.Kind != rota.Kind || len(c.Fields[rota.FieldOrder]) > 0 || len(c.Elements[identity.FieldMembers]) < 2 {
 		return
 	}
 	var members []record.ID
-	for _, member := range c.Elements[people.FieldMembers] {
+	for _, member := range c.Elements[identity.FieldMembers] {
 		members = append(members, member.AsRef())
 	}
 	c.Fields[rota.FieldOrder] = rota.Order(members)

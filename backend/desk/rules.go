@@ -9,15 +9,15 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/area"
-	"holdfast/backend/asset"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/people"
-	"holdfast/backend/policy"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/ticket"
 )
 
 // Decider is the service desk's part in a leader's decision: who may do what, which steps a life cycle allows, and what follows. It reads
@@ -72,7 +72,7 @@ func (d *Decider) Ready(committed record.Reader, e *record.Edit) bool {
 			return false
 		}
 	}
-	device, err := committed.Committed(people.DeviceRecord(e.ID.Device))
+	device, err := committed.Committed(identity.DeviceRecord(e.ID.Device))
 	return err == nil && (device != nil || founding(committed, e) || d.desk.system(e.ID.Device))
 }
 
@@ -107,7 +107,7 @@ func (d *Decider) Permit(r record.Reader, e *record.Edit) *record.Reason {
 // permitDevice holds the author of an edit against the person that its device is enrolled for. A node may write as the system, and for those
 // who sign in to it, within their roles.
 func (d *Decider) permitDevice(r record.Reader, e *record.Edit) *record.Reason {
-	device, err := r.Committed(people.DeviceRecord(e.ID.Device))
+	device, err := r.Committed(identity.DeviceRecord(e.ID.Device))
 	if err != nil || device == nil {
 		if founding(r, e) || err == nil && e.Author == (record.ID{}) && d.desk.system(e.ID.Device) {
 			return nil
@@ -118,12 +118,12 @@ func (d *Decider) permitDevice(r record.Reader, e *record.Edit) *record.Reason {
 		return reason
 	}
 	if e.Author == (record.ID{}) {
-		if device.Shown(people.FieldRole).AsText() == people.RoleNode || d.desk.system(e.ID.Device) {
+		if device.Shown(identity.FieldRole).AsText() == identity.RoleNode || d.desk.system(e.ID.Device) {
 			return nil
 		}
 		return &record.Reason{Code: "not_system", Sentence: "Only a sync node may make changes in the system's name."}
 	}
-	if device.Shown(people.FieldPerson).AsRef() == e.Author || device.Text(people.FieldRole) == people.RoleNode {
+	if device.Shown(identity.FieldPerson).AsRef() == e.Author || device.Text(identity.FieldRole) == identity.RoleNode {
 		return nil
 	}
 	return &record.Reason{Code: "not_author", Sentence: "The change names somebody who does not work on this device."}
@@ -138,9 +138,9 @@ const (
 // shutOut parks what a device wrote before the cluster learned that it is shut out: for review, or apart from everything else.
 func shutOut(device *record.State) *record.Reason {
 	switch {
-	case len(device.Shown(people.FieldRevoked)) == 0:
+	case len(device.Shown(identity.FieldRevoked)) == 0:
 		return nil
-	case device.Shown(people.FieldShutOut).AsText() == people.Compromised:
+	case device.Shown(identity.FieldShutOut).AsText() == identity.Compromised:
 		return &record.Reason{
 			Code:     DeviceCompromised,
 			Sentence: "The device that made this change was lost or broken into. The change is kept apart; nobody has to believe it.",

@@ -10,11 +10,11 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/licence"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/supplier"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/contract/licence"
+	"holdfast/backend/itsm/contract/supplier"
 )
 
 func TestNumbersAndPriorityAreAgreed(t *testing.T) {
@@ -132,7 +132,7 @@ func TestWhatAModifiedClientTriesIsParked(t *testing.T) {
 		code         string
 	}{
 		{"a technician publishes configuration", "b", ben, desk.RepositoryID, claim, "forbidden"},
-		{"a technician makes himself administrator", "b", ben, ben, record.Mutation{Op: record.OpAdd, Field: people.FieldRoles, Value: record.Text("administrator")}, "forbidden"},
+		{"a technician makes himself administrator", "b", ben, ben, record.Mutation{Op: record.OpAdd, Field: identity.FieldRoles, Value: record.Text("administrator")}, "forbidden"},
 		{"in somebody else's name", "b", ana, id, title, "not_author"},
 		{"in the system's name", "b", record.ID{}, id, title, "not_system"},
 		{"from a device that nobody enrolled", "x", ben, id, title, "unknown_device"},
@@ -149,19 +149,19 @@ func TestWhatAModifiedClientTriesIsParked(t *testing.T) {
 
 func TestClustersAreFoundedOnce(t *testing.T) {
 	b := newBench(t)
-	b.force("x", record.ID{}, record.ID{}, desk.ActionFound, record.Mutation{Op: record.OpCreate, Kind: people.Device})
+	b.force("x", record.ID{}, record.ID{}, desk.ActionFound, record.Mutation{Op: record.OpCreate, Kind: identity.Device})
 	b.expect(record.Parked, "unknown_device")
 }
 
 func TestDevicesThatAreShutOutDecideNothing(t *testing.T) {
 	b := newBench(t)
 	id := b.incident().ID
-	if err := b.Revoke(t.Context(), admin, b.deviceID("b"), desk.Revocation{Why: "Ben went to a competitor", As: people.Left}); err != nil {
+	if err := b.Revoke(t.Context(), admin, b.deviceID("b"), desk.Revocation{Why: "Ben went to a competitor", As: identity.Left}); err != nil {
 		t.Fatal(err)
 	}
 	b.force("b", ben, id, "edit", record.Mutation{Op: record.OpSet, Field: "title", Value: record.Text("Still here")})
 	b.expect(record.Parked, desk.DeviceRevoked)
-	if err := b.Revoke(t.Context(), admin, b.deviceID("b"), desk.Revocation{Why: "It was stolen", As: people.Compromised}); err != nil {
+	if err := b.Revoke(t.Context(), admin, b.deviceID("b"), desk.Revocation{Why: "It was stolen", As: identity.Compromised}); err != nil {
 		t.Fatal(err)
 	}
 	b.force("b", ben, id, "edit", record.Mutation{Op: record.OpSet, Field: "title", Value: record.Text("It is me, Ben")})
@@ -170,7 +170,7 @@ func TestDevicesThatAreShutOutDecideNothing(t *testing.T) {
 
 func TestShuttingOutNeedsAReason(t *testing.T) {
 	b := newBench(t)
-	for _, r := range []desk.Revocation{{As: people.Left}, {Why: " ", As: people.Left}, {Why: "Stolen"}, {Why: "Stolen", As: "lost"}} {
+	for _, r := range []desk.Revocation{{As: identity.Left}, {Why: " ", As: identity.Left}, {Why: "Stolen"}, {Why: "Stolen", As: "lost"}} {
 		if err := b.Revoke(t.Context(), admin, b.deviceID("b"), r); !fault.Is(err, fault.Invalid) {
 			t.Errorf("%+v: %v", r, err)
 		}
@@ -264,7 +264,7 @@ func TestStarterPackApplies(t *testing.T) {
 		}
 		for _, edit := range edits {
 			for _, state := range b.committed {
-				named := []string{people.Person, supplier.Supplier, licence.Licence} // which are called the same everywhere
+				named := []string{identity.Person, supplier.Supplier, licence.Licence} // which are called the same everywhere
 				if title := state.Shown("title").AsText(); state.Created.Edit == edit && title != "" && !slices.Contains(named, state.Kind) {
 					titles[language] = append(titles[language], title)
 				}

@@ -15,11 +15,11 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/ticket"
 )
 
 // sampleFiles are a small organisation at work, told in one file an area. An area that comes adds its file; nothing else is needed.
@@ -146,8 +146,8 @@ func (s *sampler) tell(r *sampleRecord) error {
 			return err
 		}
 		t.add(record.Mutation{Op: record.OpCreate, Kind: kind.Name})
-		if _, sited := kind.Field(people.FieldSite); sited {
-			t.add(record.Mutation{Op: record.OpSet, Field: people.FieldSite, Value: record.Text(site)})
+		if _, sited := kind.Field(identity.FieldSite); sited {
+			t.add(record.Mutation{Op: record.OpSet, Field: identity.FieldSite, Value: record.Text(site)})
 		}
 		if state := s.desk.Initial(kind.Name); state != "" {
 			if err := t.step(state); err != nil {

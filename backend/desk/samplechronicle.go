@@ -12,9 +12,9 @@ import (
 
 	"github.com/goccy/go-yaml"
 
-	"holdfast/backend/link"
-	"holdfast/backend/people"
-	"holdfast/backend/ticket"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/itsm/ticket"
 )
 
 const (
@@ -89,7 +89,7 @@ func (c *chronicle) branches() (made []sampleRecord) {
 		if branch.Code != c.actor.Site && len(c.sites) < pastSites {
 			c.sites = append(c.sites, branch.Code)
 			fields := fieldsOf("title", branch.Title, "code", branch.Code, "zone", branch.Zone)
-			made = append(made, sampleRecord{Key: branch.Code, Kind: people.Site, Fields: fields})
+			made = append(made, sampleRecord{Key: branch.Code, Kind: identity.Site, Fields: fields})
 		}
 	}
 	return made
@@ -111,7 +111,7 @@ func (c *chronicle) staff() (made []sampleRecord) {
 		if n < pastAgents {
 			work = fieldsOf("roles", []any{"technician"}, "team", pastTeams[n/pastSites])
 		}
-		made = append(made, sampleRecord{Key: personKey(n), Kind: people.Person, Site: c.sites[n%pastSites], Ago: c.daysAgo(pastDays + 1), Fields: append(fieldsOf(
+		made = append(made, sampleRecord{Key: personKey(n), Kind: identity.Person, Site: c.sites[n%pastSites], Ago: c.daysAgo(pastDays + 1), Fields: append(fieldsOf(
 			"title", given+" "+family, "login", login, "email", login+"@example.org", "phone", fmt.Sprint("+49 30 5550 ", 200+n), "department", c.department(n),
 		), work...)})
 	}

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
 )
 
 // Past says how the three years before the sample organisation's last days are made. The same one gives the same records but for their ids.
@@ -36,7 +36,7 @@ func (d *Desk) TellPast(actor Actor, past Past, keep func([]record.Draft) error)
 	// People come before what names them, and the last days after the years before, so that numbers rise with time.
 	var cast, lastDays []sampleRecord
 	for _, r := range slices.Concat(story, events) {
-		if r.Kind == people.Person || r.Change != "" {
+		if r.Kind == identity.Person || r.Change != "" {
 			cast = append(cast, r)
 		} else {
 			lastDays = append(lastDays, r)

@@ -5,9 +5,9 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/savedview"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/savedview"
 )
 
 // saveView makes a saved view past the desk's own checks.
@@ -32,7 +32,7 @@ func (b *bench) saveView(device string, author record.ID, whom string) record.ID
 
 func TestViewsOfOnesOwnNeedNoPermissionAndThoseForOthersDo(t *testing.T) {
 	b := newBench(t)
-	delete(b.committed[ben].Fields, people.FieldRoles)
+	delete(b.committed[ben].Fields, identity.FieldRoles)
 	rename := func(id record.ID, text string) record.Mutation {
 		field := b.committed[id].Fields[savedview.FieldTitle]
 		return record.Mutation{Op: record.OpSet, Field: savedview.FieldTitle, Value: record.Text(text), Seen: field.Seen()}

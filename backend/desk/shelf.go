@@ -6,10 +6,10 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/backend/bia"
-	"holdfast/backend/connection"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/continuity/bia"
+	"holdfast/backend/itsm/integration/connection"
 )
 
 // Shelf reads records as people see them, each once, for rules that go from one to the next. What cannot be read is not there, and Err says so afterwards. It
@@ -93,7 +93,7 @@ func (s *Shelf) among(kind string, ids []record.ID) (states []*record.State) {
 // IsFor reports whether a field of a record names the site with a code, or no site.
 func (s *Shelf) IsFor(state *record.State, field, code string) bool {
 	site := s.One(state.Shown(field).AsRef())
-	return site == nil || site.Shown(people.FieldCode).AsText() == code
+	return site == nil || site.Shown(identity.FieldCode).AsText() == code
 }
 
 // Connections gives all that nodes work for.

@@ -13,11 +13,11 @@ import (
 
 	"github.com/goccy/go-yaml"
 
-	"holdfast/backend/catalog"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/knowledge"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/knowledge"
 )
 
 // starterFiles are the services, teams and articles that a new site may begin with. The folder of a language holds their texts by key, and articles of its own.
@@ -113,9 +113,9 @@ func (s *starter) addTeams() error {
 	}
 	for _, team := range teams {
 		said := own[team.Key]
-		s.teams[team.Key], err = s.add(Creation{Kind: people.Team, Fields: map[string]record.Value{
-			people.FieldTitle: record.Text(cmp.Or(said.Title, team.Title)), "description": record.Text(cmp.Or(said.Description, team.Description)),
-			people.FieldSite: record.Text(s.actor.Site),
+		s.teams[team.Key], err = s.add(Creation{Kind: identity.Team, Fields: map[string]record.Value{
+			identity.FieldTitle: record.Text(cmp.Or(said.Title, team.Title)), "description": record.Text(cmp.Or(said.Description, team.Description)),
+			identity.FieldSite: record.Text(s.actor.Site),
 		}})
 		if err != nil {
 			return err

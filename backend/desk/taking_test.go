@@ -3,8 +3,8 @@ package desk_test
 import (
 	"testing"
 
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 )
 
 func TestWhoeverTakesATicketTwiceHasItOnce(t *testing.T) {

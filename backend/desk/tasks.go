@@ -8,12 +8,12 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/people"
-	"holdfast/backend/plan"
-	"holdfast/backend/record"
-	"holdfast/backend/task"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/continuity/plan"
+	"holdfast/backend/service/task"
 )
 
 // Tasks gives what has to be done for a record, in the order that people gave it.
@@ -81,7 +81,7 @@ func (d *Desk) plannedTasks(actor Actor, of record.ID, c Creation) ([]record.Mut
 		if planned.Compulsory {
 			one.Fields[task.FieldCompulsory] = record.Flag(true)
 		}
-		if teams := d.Referenced(people.Team, planned.File, planned.Team); len(teams) > 0 {
+		if teams := d.Referenced(identity.Team, planned.File, planned.Team); len(teams) > 0 {
 			one.Fields[trait.FieldTeam] = record.Ref(teams[0])
 		}
 		draft, _, err := d.DraftOf(actor, one)

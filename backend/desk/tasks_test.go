@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 func (b *bench) task(of record.ID, title string) record.ID {

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/sla"
 )
 
 // choice is what a ticket's promise follows from: its service level and its priority.

@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/enclosure"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/entryfile"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
 )
 
 // Take claims a ticket for the actor. expected is the assignee that the actor saw, or zero; if somebody else is faster, the claim is
@@ -38,7 +38,7 @@ func (d *Desk) Say(ctx context.Context, actor Actor, id record.ID, field, text s
 	}
 	entry := map[string]record.Value{trait.ItemText: record.Text(text)}
 	if files != nil {
-		entry[enclosure.ItemFiles] = enclosure.List(files)
+		entry[entryfile.ItemFiles] = entryfile.List(files)
 	}
 	return d.Change(ctx, actor, Intent{Record: id, Action: action, Mutations: []record.Mutation{{
 		Op: record.OpAppend, Field: field, Item: item, Value: record.Named(entry),

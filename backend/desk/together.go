@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
 )
 
 // TogetherMax bounds how many records are changed in one step.

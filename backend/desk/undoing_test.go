@@ -6,8 +6,8 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/workflow"
 )
 
 func TestAStepIsTakenBackByWhoeverTookIt(t *testing.T) {

@@ -5,10 +5,10 @@ import (
 	"maps"
 	"slices"
 
-	"holdfast/backend/approval"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/service/approval"
 )
 
 // urgent reports whether the approval of a record cannot wait until a node is reached.

@@ -5,10 +5,10 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
-	"holdfast/backend/priority"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/priority"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/ticket"
 )
 
 func (b *bench) holds(state *record.State, impact, urgency, priority string) {

@@ -7,18 +7,18 @@ import (
 	"strings"
 	"time"
 
-	"holdfast/backend/approval"
-	"holdfast/backend/catalog"
-	"holdfast/backend/change"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/knowledge"
-	"holdfast/backend/markdown"
-	"holdfast/backend/meeting"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/markdown"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/change/meeting"
+	"holdfast/backend/itsm/knowledge"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/approval"
 )
 
 // Actions of the edits with which people vote.
@@ -220,7 +220,7 @@ func (d *Desk) seatOf(r record.Reader, state *record.State, round *approval.Roun
 func standIns(r record.Reader, state *record.State, seat record.ID) []record.ID {
 	var deputies []record.ID
 	if person, err := r.Committed(seat); err == nil && person != nil {
-		deputies = append(deputies, person.Shown(people.FieldDeputy).AsRef())
+		deputies = append(deputies, person.Shown(identity.FieldDeputy).AsRef())
 	}
 	for _, service := range namedOn(r, state, ticket.FieldService, change.FieldServices) {
 		if service.Shown(catalog.FieldOwner).AsRef() == seat {

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/ticket"
 )
 
 // onWay takes the steps between for a person who goes to a state that the life cycle has no single step to: who resolves a new ticket begins and ends it in one

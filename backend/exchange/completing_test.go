@@ -5,11 +5,11 @@ import (
 	"strings"
 	"testing"
 
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/itsm/ticket"
 )
 
 // learned gives what a table tells of somebody, by field.
@@ -27,15 +27,15 @@ func learned(drafts []record.Draft, id record.ID) map[string]string {
 
 func TestWhoIsHereGetsTheAddressThatTicketsTell(t *testing.T) {
 	var here population
-	ana := here.add(people.Person, "Ana Ribeiro")
-	ben := here.add(people.Person, "Ben Low", people.FieldEmail, "ben@example.org")
+	ana := here.add(identity.Person, "Ana Ribeiro")
+	ben := here.add(identity.Person, "Ben Low", identity.FieldEmail, "ben@example.org")
 	summary, drafts := here.bring(t, ticket.Incident, strings.Join([]string{
 		"Subject,From,From Email", "A,Ana Ribeiro,ana@example.org", "B,Ana Ribeiro,ana@example.org", "C,Ben Low,ben@example.org",
 	}, "\n"))
-	if got := learned(drafts, ana); len(got) != 1 || got[people.FieldEmail] != "ana@example.org" {
+	if got := learned(drafts, ana); len(got) != 1 || got[identity.FieldEmail] != "ana@example.org" {
 		t.Errorf("of Ana it learned %v", got)
 	}
-	if got := learned(drafts, ben); len(got) > 0 || summary.Create[people.Person] > 0 || summary.Change != 1 {
+	if got := learned(drafts, ben); len(got) > 0 || summary.Create[identity.Person] > 0 || summary.Change != 1 {
 		t.Errorf("of Ben it learned %v, and did %+v", got, summary)
 	}
 }
@@ -43,10 +43,10 @@ func TestWhoIsHereGetsTheAddressThatTicketsTell(t *testing.T) {
 // A list of devices knows people by their logins, the next one by their names.
 func TestWhoIsCalledByTheLoginGetsTheName(t *testing.T) {
 	var here population
-	maren := here.add(people.Person, "mokafor", people.FieldLogin, "mokafor", people.FieldEmail, "maren@example.org")
-	lin := here.add(people.Person, "Lin", people.FieldLogin, "mlin", people.FieldEmail, "lin@example.org")
+	maren := here.add(identity.Person, "mokafor", identity.FieldLogin, "mokafor", identity.FieldEmail, "maren@example.org")
+	lin := here.add(identity.Person, "Lin", identity.FieldLogin, "mlin", identity.FieldEmail, "lin@example.org")
 	_, drafts := here.bring(t, ticket.Incident, "Subject,From,From Email\nA,Maren Okafor,maren@example.org\nB,Mei Lin,lin@example.org\n")
-	if got := learned(drafts, maren); len(got) != 1 || got[people.FieldTitle] != "Maren Okafor" {
+	if got := learned(drafts, maren); len(got) != 1 || got[identity.FieldTitle] != "Maren Okafor" {
 		t.Errorf("of Maren it learned %v", got)
 	}
 	if got := learned(drafts, lin); len(got) > 0 {
@@ -56,30 +56,30 @@ func TestWhoIsCalledByTheLoginGetsTheName(t *testing.T) {
 
 func TestAListOfPeopleCompletesWhoIsHere(t *testing.T) {
 	var here population
-	ana := here.add(people.Person, "Ana Ribeiro", "phone", "12")
-	ben := here.add(people.Person, "Ben Low", people.FieldLogin, "ben")
-	summary, drafts := here.bring(t, people.Person, strings.Join([]string{
+	ana := here.add(identity.Person, "Ana Ribeiro", "phone", "12")
+	ben := here.add(identity.Person, "Ben Low", identity.FieldLogin, "ben")
+	summary, drafts := here.bring(t, identity.Person, strings.Join([]string{
 		"Name,E-mail,Phone,Login,Active", "Ana Ribeiro,ana@example.org,99,ana,no", "Ben Low,,34,ben2,", "Ana Ribeiro,other@example.org,,,",
 	}, "\n"))
-	if got := learned(drafts, ana); len(got) != 2 || got[people.FieldEmail] != "ana@example.org" || got[people.FieldLogin] != "ana" {
+	if got := learned(drafts, ana); len(got) != 2 || got[identity.FieldEmail] != "ana@example.org" || got[identity.FieldLogin] != "ana" {
 		t.Errorf("of Ana it learned %v", got)
 	}
-	if got := learned(drafts, ben); len(got) > 0 || summary.Create[people.Person] != 2 {
+	if got := learned(drafts, ben); len(got) > 0 || summary.Create[identity.Person] != 2 {
 		t.Errorf("of Ben it learned %v, and did %+v: a namesake with another login or address is somebody else", got, summary)
 	}
 }
 
 func TestANameWithoutItsAccentsIsTheSamePerson(t *testing.T) {
 	var here population
-	zoe := here.add(people.Person, "Zoë Müller")
-	here.add(people.Person, "François Lefèvre")
+	zoe := here.add(identity.Person, "Zoë Müller")
+	here.add(identity.Person, "François Lefèvre")
 	summary, drafts := here.bring(t, ticket.Incident, strings.Join([]string{
 		"Subject,Caller", "A,Lukasz Zak", "B,Łukasz Żak", "C,Zoe Muller", "D,Jose Gil <jose@example.org>", "E,José Gil <gil@example.org>", `F,"Ribeiro, Ana"`, "G,Fran?ois Lef?vre",
 	}, "\n"))
 	var names, told []string
 	for _, draft := range drafts {
-		if draft.Mutations[0].Kind == people.Person {
-			names = append(names, valueIn(draft, people.FieldTitle).AsText())
+		if draft.Mutations[0].Kind == identity.Person {
+			names = append(names, valueIn(draft, identity.FieldTitle).AsText())
 		}
 		if valueIn(draft, "title").AsText() == "C" && !valueIn(draft, "caller").Equal(record.Ref(zoe)) {
 			t.Error("Zoe Muller is not Zoë Müller")

@@ -3,8 +3,8 @@ package exchange
 import (
 	"cmp"
 
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 )
 
 // Difference is a field of a record that is here, of which a file says something else.

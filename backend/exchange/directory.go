@@ -8,11 +8,11 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"holdfast/backend/catalog"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/ticket"
 )
 
 // Directory finds the records that are here already by what people write for them: names, logins, e-mail addresses, codes and numbers. It knows those of the
@@ -40,12 +40,12 @@ type alias struct{ kind, name string }
 
 // aliases are the fields that name a record, by kind.
 var aliases = map[string][]string{
-	people.Person:   {people.FieldTitle, people.FieldLogin, people.FieldEmail},
-	people.Team:     {people.FieldTitle},
-	people.Site:     {people.FieldTitle, people.FieldCode},
-	people.Location: {people.FieldTitle},
-	ticket.Category: {people.FieldTitle},
-	catalog.Service: {catalog.FieldTitle},
+	identity.Person:   {identity.FieldTitle, identity.FieldLogin, identity.FieldEmail},
+	identity.Team:     {identity.FieldTitle},
+	identity.Site:     {identity.FieldTitle, identity.FieldCode},
+	identity.Location: {identity.FieldTitle},
+	ticket.Category:   {identity.FieldTitle},
+	catalog.Service:   {catalog.FieldTitle},
 }
 
 // NewDirectory reads the names of all people, teams, sites, services, categories and locations that are not archived.
@@ -58,19 +58,19 @@ func NewDirectory(ctx context.Context, from Walker) (*Directory, error) {
 	err := d.each(func(state *record.State) error {
 		d.count(state)
 		fields, ok := aliases[state.Kind]
-		if !ok || state.Archived && state.Kind != people.Person {
+		if !ok || state.Archived && state.Kind != identity.Person {
 			return nil
 		}
 		into := d
 		if state.Archived {
 			into = d.left
 		}
-		known := Known{ID: state.ID, Title: state.Shown(people.FieldTitle).AsText()}
-		if state.Kind == people.Site {
-			known.Code = state.Shown(people.FieldCode).AsText()
+		known := Known{ID: state.ID, Title: state.Shown(identity.FieldTitle).AsText()}
+		if state.Kind == identity.Site {
+			known.Code = state.Shown(identity.FieldCode).AsText()
 		}
-		if state.Kind == people.Person {
-			known.Address, known.Login = state.Shown(people.FieldEmail).AsText(), state.Shown(people.FieldLogin).AsText()
+		if state.Kind == identity.Person {
+			known.Address, known.Login = state.Shown(identity.FieldEmail).AsText(), state.Shown(identity.FieldLogin).AsText()
 			if name := plainName(unaccented(known.Title)); name != "" {
 				into.alike[name] = append(into.alike[name], known)
 			}
@@ -169,11 +169,11 @@ func (d *Directory) Match(kind, name string) []Known {
 // called so and has no other one; accents make a difference only where somebody is called so with them.
 func (d *Directory) Person(name, address, login string) []Known {
 	for _, own := range []string{address, login} {
-		if found := d.Match(people.Person, own); own != "" && len(found) > 0 {
+		if found := d.Match(identity.Person, own); own != "" && len(found) > 0 {
 			return found
 		}
 	}
-	called := d.Match(people.Person, name)
+	called := d.Match(identity.Person, name)
 	if len(called) == 0 {
 		called = d.alike[plainName(unaccented(name))]
 	}

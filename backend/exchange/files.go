@@ -9,10 +9,10 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/attachment"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/record"
 )
 
 // kindFile is what the lines of attached files are called: those of one file follow each other, and all stand behind the records.

@@ -4,7 +4,7 @@ import (
 	"bufio"
 	"io"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // foreignLines is how far into a file a record of an export is looked for.

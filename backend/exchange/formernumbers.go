@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // series are the records that are numbered together.

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
+	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
+	"holdfast/backend/itsm/ticket"
 )
 
 func TestRecordsThatGetAnotherNumberKeepTheirOld(t *testing.T) {

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // lacking tells of each new record what it does not have though a person would be asked for it.

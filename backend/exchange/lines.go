@@ -12,12 +12,12 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/check"
-	"holdfast/backend/connection"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/monitoring/check"
 )
 
 // line is one record as a line of JSON.
@@ -75,7 +75,7 @@ type Walker interface {
 
 // hidden are the kinds that hold a cluster together; another cluster has its own.
 var hidden = []string{
-	"device", "repository", "cluster", "sequence", "holder", people.Invite, check.KindHistory,
+	"device", "repository", "cluster", "sequence", "holder", identity.Invite, check.KindHistory,
 	connection.KindSecret, connection.KindProgress, connection.KindDelivery, connection.KindToken,
 }
 

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
+	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
+	"holdfast/backend/itsm/ticket"
 )
 
 // export writes so many incidents as JSON Lines.

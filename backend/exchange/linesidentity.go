@@ -4,16 +4,16 @@ import (
 	"bytes"
 	"slices"
 
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/ticket"
 )
 
 // twins are the records of a file that are here already under other ids: the site and the person that every new site begins with, and who works at both.
 type twins map[record.ID]Known
 
 // twinKinds are those that the other records of a file refer to by id, or that nobody wants twice. The lines of a file begin with them.
-var twinKinds = []string{people.Person, people.Team, people.Site, people.Location, ticket.Category}
+var twinKinds = []string{identity.Person, identity.Team, identity.Site, identity.Location, ticket.Category}
 
 // mayTwin spares most lines a closer look.
 func mayTwin(raw []byte) bool {
@@ -32,12 +32,12 @@ func twinOf(here *Directory, read *line) (Known, bool) {
 		return ""
 	}
 	switch read.Kind {
-	case people.Site:
-		return one(here.Match(read.Kind, text(people.FieldCode)))
-	case people.Person:
-		return one(here.Person(text(people.FieldTitle), text(people.FieldEmail), text(people.FieldLogin)))
+	case identity.Site:
+		return one(here.Match(read.Kind, text(identity.FieldCode)))
+	case identity.Person:
+		return one(here.Person(text(identity.FieldTitle), text(identity.FieldEmail), text(identity.FieldLogin)))
 	}
-	return one(here.Match(read.Kind, text(people.FieldTitle)))
+	return one(here.Match(read.Kind, text(identity.FieldTitle)))
 }
 
 // complete has a record that is here under another id get what it lacks and the file has: an address, a login, a telephone number.
@@ -64,7 +64,7 @@ func (l *Lines) complete(item *Item, kind *record.Kind, read *line, twin Known) 
 
 // completes reports whether a mutation gives a record something that it never had. Whoever is not said to have left is here.
 func completes(here *record.State, m *record.Mutation) bool {
-	return (m.Op == record.OpSet || m.Op == record.OpText) && len(m.Value) > 0 && len(here.Fields[m.Field].Values) == 0 && m.Field != people.FieldActive
+	return (m.Op == record.OpSet || m.Op == record.OpText) && len(m.Value) > 0 && len(here.Fields[m.Field].Values) == 0 && m.Field != identity.FieldActive
 }
 
 func one(known []Known) (Known, bool) {

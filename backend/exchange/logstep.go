@@ -4,11 +4,11 @@ import (
 	"strconv"
 	"time"
 
-	"holdfast/backend/config"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/ticket"
 )
 
 // builder makes one incident's mutations, step by step.
@@ -66,7 +66,7 @@ func (b *builder) person(name string, line int) (record.ID, error) {
 	if name == "" {
 		return record.ID{}, nil
 	}
-	return b.log.named(people.Person, name, line)
+	return b.log.named(identity.Person, name, line)
 }
 
 func (b *builder) add(m record.Mutation) {
@@ -148,7 +148,7 @@ func (b *builder) value(field config.MappedField, cell string, line int) (record
 	if err != nil {
 		return nil, err
 	}
-	if field.Kind == ticket.Category || field.Kind == people.Location {
+	if field.Kind == ticket.Category || field.Kind == identity.Location {
 		return record.Text(cell), nil
 	}
 	return record.Ref(id), nil

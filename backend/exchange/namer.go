@@ -3,8 +3,8 @@ package exchange
 import (
 	"github.com/google/uuid"
 
-	"holdfast/backend/people"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
 )
 
 // namer queues items, and before each the records that stand for the names in it, once.
@@ -35,8 +35,8 @@ func (n *namer) named(kind, name string, line int) (record.ID, error) {
 }
 
 // namedWith is named for a record whose identity is more than its name: somebody with an e-mail address.
-func (n *namer) namedWith(kind, identity, name, address string, line int) (record.ID, error) {
-	id := n.id(kind, identity)
+func (n *namer) namedWith(kind, personKey, name, address string, line int) (record.ID, error) {
+	id := n.id(kind, personKey)
 	if n.known[id] {
 		return id, nil
 	}
@@ -47,13 +47,13 @@ func (n *namer) namedWith(kind, identity, name, address string, line int) (recor
 	}
 	item := Item{Line: line, Kind: kind, Record: id, Title: name, Fresh: true, Along: true, Mutations: []record.Mutation{
 		{Op: record.OpCreate, Record: id, Kind: kind},
-		{Op: record.OpSet, Record: id, Field: people.FieldTitle, Value: record.Text(name)},
+		{Op: record.OpSet, Record: id, Field: identity.FieldTitle, Value: record.Text(name)},
 	}}
-	if kind == people.Person || kind == people.Team {
-		item.Mutations = append(item.Mutations, record.Mutation{Op: record.OpSet, Record: id, Field: people.FieldSite, Value: record.Text(n.space.Site())})
+	if kind == identity.Person || kind == identity.Team {
+		item.Mutations = append(item.Mutations, record.Mutation{Op: record.OpSet, Record: id, Field: identity.FieldSite, Value: record.Text(n.space.Site())})
 	}
 	if address != "" {
-		item.Mutations = append(item.Mutations, record.Mutation{Op: record.OpSet, Record: id, Field: people.FieldEmail, Value: record.Text(address)})
+		item.Mutations = append(item.Mutations, record.Mutation{Op: record.OpSet, Record: id, Field: identity.FieldEmail, Value: record.Text(address)})
 	}
 	if existing != nil {
 		item.Skip, item.Fresh = "The "+kind+" is here already.", false

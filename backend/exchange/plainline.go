@@ -8,7 +8,7 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // plainReader reads lines in the form that Write gives them, in a fraction of the time that encoding/json takes. It is strict: whatever it is not sure to read

@@ -9,7 +9,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // Action is the action of every edit that an import makes. It needs its own permission, and life cycles do not bind it: what another system let happen,

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"holdfast/backend/asset"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/asset"
 )
 
 // programsAnEdit is how many programs come or go in one edit; a Linux computer has thousands.

@@ -11,7 +11,7 @@ import (
 	"sync/atomic"
 
 	"holdfast/backend/core/limit"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // Lines reads what Write wrote. It is used from one goroutine at a time, and reads ahead on all cores: most of an import's time goes into reading.

@@ -1,8 +1,8 @@
 package exchange
 
 import (
-	"holdfast/backend/attachment"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/record"
 )
 
 // refusing turns what would not be taken into lines with a problem.

@@ -4,10 +4,10 @@ import (
 	"strings"
 	"testing"
 
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
+	"holdfast/backend/itsm/ticket"
 )
 
 func TestARowThatComesTwiceIsOneRecord(t *testing.T) {
@@ -40,7 +40,7 @@ func TestWhatTheGroupWouldRefuseIsALineWithItsReason(t *testing.T) {
 		t.Fatal(err)
 	}
 	refusing := exchange.Refusing(source, func(item *exchange.Item) (string, error) {
-		if draft := item.Draft(space, record.ID{}); draft.Space == space && item.Kind == people.Person {
+		if draft := item.Draft(space, record.ID{}); draft.Space == space && item.Kind == identity.Person {
 			return "Your roles do not allow it.", nil
 		}
 		return "", nil

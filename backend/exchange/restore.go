@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/clock"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 func parseTime(text string) (time.Time, error) { return time.Parse(timeLayout, text) }

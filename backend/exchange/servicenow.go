@@ -8,13 +8,13 @@ import (
 	"strings"
 	"time"
 
-	"holdfast/backend/config"
 	"holdfast/backend/core/clock"
-	"holdfast/backend/exchange/tabular"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/format/tabular"
+	"holdfast/backend/itsm/ticket"
 )
 
 // Views tells what is here already.

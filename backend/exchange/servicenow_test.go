@@ -7,17 +7,18 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/backend/config"
+	"holdfast/backend/core/testinput"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/itsm/ticket"
 )
 
 const space = record.Space("site/LYO")
 
 // sourceLog is the real log, which lies beside the project.
-const sourceLog = "../../../shared/data/incident_event_log.csv"
+var sourceLog = testinput.Shared("data/incident_event_log.csv")
 
 type nothingHere struct{}
 

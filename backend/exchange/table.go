@@ -9,12 +9,12 @@ import (
 	"strings"
 	"time"
 
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/dates"
-	"holdfast/backend/exchange/tabular"
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/format/tabular"
+	"holdfast/backend/itsm/ticket"
 )
 
 // Surroundings are what a table is brought into.

@@ -8,11 +8,11 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/catalog"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/ticket"
 )
 
 // population is what a site has before the import.
@@ -49,7 +49,7 @@ func (p *population) add(kind, title string, more ...string) record.ID {
 // bring runs a table of tickets or people into the population.
 func (p population) bring(t *testing.T, kindName, table string) (exchange.Summary, []record.Draft) {
 	t.Helper()
-	kinds := slices.Concat(record.Catalogue{}, people.Kinds(), ticket.Kinds(), catalog.Kinds())
+	kinds := slices.Concat(record.Catalogue{}, identity.Kinds(), ticket.Kinds(), catalog.Kinds())
 	here, err := exchange.NewDirectory(t.Context(), p)
 	if err != nil {
 		t.Fatal(err)
@@ -82,16 +82,16 @@ func valueIn(draft record.Draft, field string) record.Value {
 
 func TestNamesInATableStandForWhatIsHere(t *testing.T) {
 	var here population
-	ana := here.add(people.Person, "Ana Petrović", people.FieldLogin, "ana", people.FieldEmail, "Ana@Example.org")
-	ben := here.add(people.Person, "Ben Low")
-	desk := here.add(people.Team, "Service desk")
+	ana := here.add(identity.Person, "Ana Petrović", identity.FieldLogin, "ana", identity.FieldEmail, "Ana@Example.org")
+	ben := here.add(identity.Person, "Ben Low")
+	desk := here.add(identity.Team, "Service desk")
 	mail := here.add(catalog.Service, "E-mail")
 	summary, drafts := here.bring(t, ticket.Incident, strings.Join([]string{
 		"title,caller,assignee,team,service,watchers,channel,impact",
 		"One,ana@example.org,BEN  low,service desk,E-mail,ana;Ben Low,Phone,High",
 		"Two,ana,Nobody Known,,,,,",
 	}, "\n"))
-	if summary.ProblemCount != 0 || summary.Create[people.Person] != 1 || summary.Create[people.Team]+summary.Create[catalog.Service] != 0 || len(drafts) != 3 {
+	if summary.ProblemCount != 0 || summary.Create[identity.Person] != 1 || summary.Create[identity.Team]+summary.Create[catalog.Service] != 0 || len(drafts) != 3 {
 		t.Fatalf("the import did %+v", summary)
 	}
 	one, two := drafts[0], drafts[2]
@@ -121,8 +121,8 @@ func TestNamesInATableStandForWhatIsHere(t *testing.T) {
 
 func TestANameOfSeveralIsReportedWithItsLine(t *testing.T) {
 	var here population
-	here.add(people.Person, "Jan Novák", people.FieldLogin, "jan1")
-	second := here.add(people.Person, "Jan Novák", people.FieldLogin, "jan2")
+	here.add(identity.Person, "Jan Novák", identity.FieldLogin, "jan1")
+	second := here.add(identity.Person, "Jan Novák", identity.FieldLogin, "jan2")
 	summary, drafts := here.bring(t, ticket.Incident, "title,caller\nOne,Jan Novák\nTwo,jan2\n")
 	if len(drafts) != 1 || !valueIn(drafts[0], "caller").Equal(record.Ref(second)) {
 		t.Errorf("%d records were made", len(drafts))
@@ -135,21 +135,21 @@ func TestANameOfSeveralIsReportedWithItsLine(t *testing.T) {
 
 func TestPeopleWhoAreHereAreNotMadeAgain(t *testing.T) {
 	var here population
-	here.add(people.Person, "Ana Petrović", people.FieldLogin, "ana", people.FieldEmail, "ana@example.org")
-	here.add(people.Site, "Lyon office", people.FieldCode, "LYO")
-	here.add(people.Person, "Jan Novák", people.FieldLogin, "jan1")
-	here.add(people.Person, "Jan Novák", people.FieldLogin, "jan2")
-	summary, drafts := here.bring(t, people.Person, strings.Join([]string{
+	here.add(identity.Person, "Ana Petrović", identity.FieldLogin, "ana", identity.FieldEmail, "ana@example.org")
+	here.add(identity.Site, "Lyon office", identity.FieldCode, "LYO")
+	here.add(identity.Person, "Jan Novák", identity.FieldLogin, "jan1")
+	here.add(identity.Person, "Jan Novák", identity.FieldLogin, "jan2")
+	summary, drafts := here.bring(t, identity.Person, strings.Join([]string{
 		"Name,Login,E-mail,Site",
 		"A. Petrović,,ANA@example.org,",  // by e-mail
 		"Ana Petrović,,,",                // by name
 		"Ana Petrović,ana3,,lyon Office", // a namesake with a login of her own
 		"Jan Novák,,,",                   // which one?
 	}, "\n"))
-	if summary.Skip != 2 || summary.Create[people.Person] != 1 || len(drafts) != 1 {
+	if summary.Skip != 2 || summary.Create[identity.Person] != 1 || len(drafts) != 1 {
 		t.Fatalf("the import did %+v", summary)
 	}
-	if got := valueIn(drafts[0], people.FieldSite).AsText(); got != "LYO" {
+	if got := valueIn(drafts[0], identity.FieldSite).AsText(); got != "LYO" {
 		t.Errorf("the site is %q, want the code of the site that is named", got)
 	}
 	if len(summary.Problems) != 1 || summary.Problems[0].Line != 5 {

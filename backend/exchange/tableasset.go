@@ -6,12 +6,12 @@ import (
 	"strings"
 	"time"
 
-	"holdfast/backend/asset"
-	"holdfast/backend/exchange/tabular"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
+	"holdfast/backend/format/tabular"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/ticket"
 )
 
 // identifying gives the fields of a kind that tell a record from all others. People have several too, but are known by their names.
@@ -162,7 +162,7 @@ func (t *Table) whoIn(cells []string, target, cell string) string {
 func (t *Table) giveLogin(id record.ID, login string) {
 	for i := range t.queue {
 		if item := &t.queue[i]; item.Record == id && item.Fresh && login != "" {
-			item.Mutations = append(item.Mutations, record.Mutation{Op: record.OpSet, Record: id, Field: people.FieldLogin, Value: record.Text(login)})
+			item.Mutations = append(item.Mutations, record.Mutation{Op: record.OpSet, Record: id, Field: identity.FieldLogin, Value: record.Text(login)})
 		}
 	}
 }

@@ -3,8 +3,8 @@ package exchange
 import (
 	"slices"
 
-	"holdfast/backend/asset"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/asset"
 )
 
 // handsOut reports whether an asset in a status goes into use because its row names a user and no status. An inventory only reports

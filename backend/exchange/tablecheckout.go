@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"holdfast/backend/asset"
 	"holdfast/backend/exchange/vocabulary"
+	"holdfast/backend/itsm/asset"
 )
 
 // checkout is the pair of columns with which Snipe-IT's custom report says who or what has an asset.

@@ -4,12 +4,12 @@ import (
 	"maps"
 	"slices"
 
-	"holdfast/backend/asset"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/supply"
-	"holdfast/backend/trait"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/asset/supply"
 )
 
 // contextualFields gives the fields of the columns whose meaning depends on the other headings, given what the headings mean on their
@@ -19,7 +19,7 @@ func contextualFields(header []string, kind *record.Kind, fields map[string]stri
 	switch kind.Name {
 	case asset.Asset:
 		found = vocabulary.SnipeITFields(header)
-	case people.Person:
+	case identity.Person:
 		found = personNameFields(header, fields)
 	}
 	for i, heading := range header {
@@ -39,14 +39,14 @@ func contextualFields(header []string, kind *record.Kind, fields map[string]stri
 func personNameFields(header []string, fields map[string]string) map[string]string {
 	found := map[string]string{}
 	isTitle := func(heading string) bool { return vocabulary.Plain(heading) == "title" }
-	hasWhole := slices.ContainsFunc(header, func(heading string) bool { return fields[heading] == people.FieldTitle && !isTitle(heading) })
+	hasWhole := slices.ContainsFunc(header, func(heading string) bool { return fields[heading] == identity.FieldTitle && !isTitle(heading) })
 	hasParts := slices.ContainsFunc(header, vocabulary.IsNamePart)
 	for _, heading := range header {
 		switch {
 		case isTitle(heading) && (hasWhole || hasParts):
 			found[heading] = ""
 		case vocabulary.IsNamePart(heading) && !hasWhole:
-			found[heading] = people.FieldTitle
+			found[heading] = identity.FieldTitle
 		}
 	}
 	return found
@@ -59,8 +59,8 @@ func (t *Table) upgradeMapping() {
 	if !known || t.Mapping.Fields == nil {
 		return
 	}
-	guessed := t.around.Kept && kind.Name == people.Person
-	if guessed && !slices.Equal(suggestKinds(t.Headings, fitsOf(t.Headings, t.kinds)), []string{people.Person}) {
+	guessed := t.around.Kept && kind.Name == identity.Person
+	if guessed && !slices.Equal(suggestKinds(t.Headings, fitsOf(t.Headings, t.kinds)), []string{identity.Person}) {
 		t.Mapping = TableMapping{Answers: t.Mapping.Answers}
 		return
 	}

@@ -4,18 +4,18 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/backend/figure"
-	"holdfast/backend/finance"
-	"holdfast/backend/governance"
-	"holdfast/backend/record"
-	"holdfast/backend/sla"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/finance"
+	"holdfast/backend/itsm/governance"
+	"holdfast/backend/service/metrics"
+	"holdfast/backend/service/sla"
 )
 
 // datedBy gives the date of the kinds whose records come again and again under one name; "" for all others.
 func datedBy(kind string) string {
 	switch kind {
-	case figure.KindMeasurement:
-		return figure.FieldMeasuredAt
+	case metrics.KindMeasurement:
+		return metrics.FieldMeasuredAt
 	case finance.KindExpense:
 		return finance.FieldPaidOn
 	case finance.KindRate, finance.KindBudget:

@@ -5,9 +5,9 @@ import (
 	"regexp"
 	"slices"
 
+	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/markup"
-	"holdfast/backend/exchange/tabular"
-	"holdfast/backend/record"
+	"holdfast/backend/format/tabular"
 )
 
 // entity finds a character as web pages write it. Some tools save what they show in one.

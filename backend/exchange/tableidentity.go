@@ -5,13 +5,13 @@ import (
 	"strings"
 	"time"
 
-	"holdfast/backend/exchange/tabular"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/supplier"
-	"holdfast/backend/supply"
-	"holdfast/backend/trait"
+	"holdfast/backend/format/tabular"
+	"holdfast/backend/itsm/asset/supply"
+	"holdfast/backend/itsm/contract/supplier"
 )
 
 // identify gives the record its id, which follows from what names its row, and the record if it is here already. A number such as 17 names a row of one list
@@ -57,10 +57,10 @@ func (t *Table) again(item *Item, cells []string) bool {
 	if t.isListedByName() {
 		again = t.repeatsName(item.Title, cells) || again
 	}
-	if t.kind.Name != people.Person {
+	if t.kind.Name != identity.Person {
 		return again
 	}
-	for _, field := range []string{people.FieldLogin, people.FieldEmail} {
+	for _, field := range []string{identity.FieldLogin, identity.FieldEmail} {
 		if name := (alias{field, plainName(t.cellOf(cells, field))}); name.name != "" {
 			again = again || t.taken[name]
 			t.taken[name] = true
@@ -71,7 +71,7 @@ func (t *Table) again(item *Item, cells []string) bool {
 
 // isListedByName reports whether other records refer to those of the table by name alone, so that two of one name are ambiguous.
 func (t *Table) isListedByName() bool {
-	return t.kind.Name != people.Person && aliases[t.kind.Name] != nil || t.kind.Name == supplier.Supplier
+	return t.kind.Name != identity.Person && aliases[t.kind.Name] != nil || t.kind.Name == supplier.Supplier
 }
 
 // repeatsName warns of a name that an earlier row has. It reports whether the two rows also agree in all other cells that are imported.
@@ -162,7 +162,7 @@ func (t *Table) holder(cells []string) (record.ID, error) {
 		}
 	}
 	for _, field := range t.kind.Fields {
-		if field.Rule != record.RuleUnique || t.kind.Name == people.Person {
+		if field.Rule != record.RuleUnique || t.kind.Name == identity.Person {
 			continue
 		}
 		if cell := t.told(field, cells); cell != "" {
@@ -187,9 +187,9 @@ func (t *Table) holds(field, value string) (record.ID, error) {
 // isNamesake reports whether a row has a login or an address of its own, which nobody here and no row further up has.
 func (t *Table) isNamesake(cells []string) bool {
 	own := false
-	for _, field := range []string{people.FieldLogin, people.FieldEmail} {
+	for _, field := range []string{identity.FieldLogin, identity.FieldEmail} {
 		cell := t.cellOf(cells, field)
-		if t.kind.Name != people.Person || t.taken[alias{field, plainName(cell)}] || len(t.around.Here.Match(people.Person, cell)) > 0 {
+		if t.kind.Name != identity.Person || t.taken[alias{field, plainName(cell)}] || len(t.around.Here.Match(identity.Person, cell)) > 0 {
 			return false
 		}
 		own = own || cell != ""
@@ -203,9 +203,9 @@ func (t *Table) namesakes(cells []string) (found []Known, column, cell string) {
 	if fields == nil && isKnownByName(t.kind) {
 		fields = []string{t.kind.Title}
 	}
-	if t.kind.Name == people.Person {
-		name, column := t.writtenTitle(cells), t.columnOf(people.FieldTitle)
-		return t.around.Here.Person(inOrder(name), t.cellOf(cells, people.FieldEmail), t.cellOf(cells, people.FieldLogin)), column, name
+	if t.kind.Name == identity.Person {
+		name, column := t.writtenTitle(cells), t.columnOf(identity.FieldTitle)
+		return t.around.Here.Person(inOrder(name), t.cellOf(cells, identity.FieldEmail), t.cellOf(cells, identity.FieldLogin)), column, name
 	}
 	for i := len(fields) - 1; i >= 0; i-- {
 		if cell := t.cellOf(cells, fields[i]); cell != "" {
@@ -217,7 +217,7 @@ func (t *Table) namesakes(cells []string) (found []Known, column, cell string) {
 
 // complete adds what a record that is here lacks and its row tells. What stands stays, unless the list is said to tell who has left.
 func (t *Table) complete(item *Item, cells []string, here *record.State) (problem string, err error) {
-	tellsLeaving := func(field string) bool { return field == people.FieldActive && t.Mapping.Inactive == "leave" }
+	tellsLeaving := func(field string) bool { return field == identity.FieldActive && t.Mapping.Inactive == "leave" }
 	lacking := slices.Clone(cells)
 	for i, target := range t.targets {
 		if len(here.Fields[target].Values) > 0 && !tellsLeaving(target) {
@@ -238,7 +238,7 @@ func (t *Table) complete(item *Item, cells []string, here *record.State) (proble
 		taken := field.Rule == record.RuleUnique && len(t.around.Here.Match(t.kind.Name, m.Value.AsText())) > 0
 		if m.Op == record.OpCount {
 			t.completeStock(item, here, m)
-		} else if tellsLeaving(m.Field) && !m.Value.AsFlag() && people.Works(here) {
+		} else if tellsLeaving(m.Field) && !m.Value.AsFlag() && identity.Works(here) {
 			item.Mutations = append(item.Mutations, here.Setting(m.Field, m.Value))
 		} else if completes(here, &m) && !taken {
 			item.Mutations = append(item.Mutations, m)

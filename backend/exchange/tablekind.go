@@ -3,11 +3,11 @@ package exchange
 import (
 	"strings"
 
-	"holdfast/backend/change"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/ticket"
 )
 
 // kindOf gives the kind of record that a row becomes: some tools list incidents, requests, problems and changes together, and say in a column which is which. A

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"holdfast/backend/core/clock"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/itsm/ticket"
 )
 
 func TestATableOfIncidentsAndRequestsHasBoth(t *testing.T) {

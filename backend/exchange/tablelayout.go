@@ -9,12 +9,12 @@ import (
 	"strings"
 	"time"
 
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/dates"
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/itsm/ticket"
 )
 
 // Layout is what was found out about a table, for people to look at and correct.
@@ -124,7 +124,7 @@ func (t *Table) survey() error {
 			QuestionChoice{"belong", s.comma},
 		)
 	}
-	if t.kind.Name == people.Person && slices.Contains(t.targets, people.FieldActive) {
+	if t.kind.Name == identity.Person && slices.Contains(t.targets, identity.FieldActive) {
 		t.ask("inactive", cmp.Or(t.Mapping.Inactive, "stay"), QuestionChoice{"stay", ""}, QuestionChoice{"leave", ""})
 	}
 	if t.isUpdateList() {
@@ -220,7 +220,7 @@ func (s *surveyor) meet(cells []string) {
 		t.acquainted.meet(t.callerOf(cells))
 	}
 	for i, target := range t.targets {
-		if field, _ := t.kind.Field(target); field.Type == record.TypeRef && field.Target == people.Person {
+		if field, _ := t.kind.Field(target); field.Type == record.TypeRef && field.Target == identity.Person {
 			for _, name := range severalPeople(cells[i], func(string) bool { return false }) {
 				t.acquainted.spell(callingOf(name).name)
 			}

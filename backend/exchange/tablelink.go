@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/link"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
 )
 
 // linksElsewhere is what is left out of a record that is linked with one that nobody here knows.

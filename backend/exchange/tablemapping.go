@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/itsm/ticket"
 )
 
 // TableMapping says how the columns of a table become fields. What it leaves empty is found out.

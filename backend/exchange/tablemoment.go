@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"holdfast/backend/core/clock"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/dates"
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/trait"
 )
 
 // moments are the instants in a ticket's life that its row tells; zero: it does not.

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"unicode"
 
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/trait"
 )
 
 // isNote reports whether a row is none of the table's records but says something about the table, as "Time zone: Europe/Berlin", a line of dashes or the

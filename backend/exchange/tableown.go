@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"holdfast/backend/exchange/tabular"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/record"
+	"holdfast/backend/format/tabular"
 )
 
 // peekRows is how many rows are looked at to tell what a list has.

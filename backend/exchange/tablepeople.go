@@ -8,9 +8,9 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
 )
 
 func (t *Table) ambiguous(column, cell, kind string, count int) string {
@@ -29,7 +29,7 @@ func (t *Table) reference(item *Item, field record.Definition, cell string) (id 
 	if called == (calling{}) {
 		return record.ID{}, "", nil
 	}
-	if field.Target != people.Person {
+	if field.Target != identity.Person {
 		called = calling{name: cell}
 	}
 	target, known := t.kinds.Kind(field.Target)
@@ -39,10 +39,10 @@ func (t *Table) reference(item *Item, field record.Definition, cell string) (id 
 		}
 	}
 	found := t.around.Here.Match(field.Target, cell)
-	if len(found) == 0 && field.Target == people.Person {
+	if len(found) == 0 && field.Target == identity.Person {
 		found = t.around.Here.Person(called.name, called.address, t.acquainted.logins[called])
 	}
-	if len(found) == 0 && field.Target == people.Person && t.own[plainName(cell)] == (record.ID{}) {
+	if len(found) == 0 && field.Target == identity.Person && t.own[plainName(cell)] == (record.ID{}) {
 		if left := t.around.Here.left.Person(called.name, called.address, t.acquainted.logins[called]); len(left) == 1 {
 			t.tell(item, field.Target, cell, left[0])
 			return left[0].ID, "", nil // lists go on naming people after they have left
@@ -75,28 +75,28 @@ func (t *Table) acquaint(known Known, called calling, line int) error {
 	told := t.acquainted.complete(called)
 	var learned []record.Mutation
 	if told.address != "" && known.Address == "" && len(t.acquainted.addresses[plainName(called.name)]) < 2 {
-		learned = append(learned, record.Mutation{Op: record.OpSet, Record: known.ID, Field: people.FieldEmail, Value: record.Text(told.address)})
+		learned = append(learned, record.Mutation{Op: record.OpSet, Record: known.ID, Field: identity.FieldEmail, Value: record.Text(told.address)})
 	}
 	isLogin := known.Login != "" && plainName(known.Title) == plainName(known.Login)
 	if isLogin && strings.Contains(told.name, " ") {
-		learned = append(learned, record.Mutation{Op: record.OpSet, Record: known.ID, Field: people.FieldTitle, Value: record.Text(told.name)})
+		learned = append(learned, record.Mutation{Op: record.OpSet, Record: known.ID, Field: identity.FieldTitle, Value: record.Text(told.name)})
 	}
 	if len(learned) == 0 || t.completed[known.ID] {
 		return nil
 	}
 	t.completed[known.ID] = true
 	here, err := t.views.View(known.ID)
-	if err != nil || here == nil || here.Kind != people.Person {
+	if err != nil || here == nil || here.Kind != identity.Person {
 		return err
 	}
-	learned = slices.DeleteFunc(learned, func(m record.Mutation) bool { return m.Field != people.FieldTitle && !completes(here, &m) })
+	learned = slices.DeleteFunc(learned, func(m record.Mutation) bool { return m.Field != identity.FieldTitle && !completes(here, &m) })
 	for i := range learned {
 		learned[i].Seen = here.SeenIn(learned[i].Field)
 	}
 	if len(learned) > 0 {
 		t.queue = append(
 			t.queue,
-			Item{Line: line, Kind: people.Person, Space: here.Space, Record: known.ID, Title: known.Title, Along: true, Mutations: learned},
+			Item{Line: line, Kind: identity.Person, Space: here.Space, Record: known.ID, Title: known.Title, Along: true, Mutations: learned},
 		)
 	}
 	return nil
@@ -114,7 +114,7 @@ func (t *Table) tell(item *Item, kind, cell string, known Known) {
 
 // newcomer queues a record for somebody or something that is not here.
 func (t *Table) newcomer(item *Item, kind string, who calling, cell string) (record.ID, error) {
-	if kind != people.Person {
+	if kind != identity.Person {
 		return t.named(kind, t.spelled(kind, who.name), item.Line)
 	}
 	login := t.acquainted.logins[who]

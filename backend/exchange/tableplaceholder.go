@@ -3,9 +3,9 @@ package exchange
 import (
 	"slices"
 
-	"holdfast/backend/asset"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/record"
+	"holdfast/backend/itsm/asset"
 )
 
 // isPlaceholder reports whether a value of an asset only stands in for a missing one, such as "No Asset Information".

@@ -12,13 +12,13 @@ import (
 	"time"
 
 	"holdfast/backend/area"
-	"holdfast/backend/config"
 	"holdfast/backend/core/clock"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
 	"holdfast/backend/exchange"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
 )
 
 var rewrite = flag.Bool("rewrite", false, "write what tables become beside them, to be read before it is kept")
@@ -117,7 +117,7 @@ func told(items []exchange.Item) string {
 		}
 		fmt.Fprintf(&out, "%s %s\n", item.Kind, item.Title)
 		for _, m := range item.Mutations {
-			if m.Op == record.OpCreate || m.Field == trait.FieldTitle || m.Field == trait.FieldSource || m.Field == people.FieldSite {
+			if m.Op == record.OpCreate || m.Field == trait.FieldTitle || m.Field == trait.FieldSource || m.Field == identity.FieldSite {
 				continue
 			}
 			fmt.Fprintf(&out, "  %s: %s", m.Field, shown(m.Field, m.Value, names))

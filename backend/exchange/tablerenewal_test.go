@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"holdfast/backend/core/clock"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/itsm/ticket"
 )
 
 // living is a site that keeps what imports and people do, edit by edit.

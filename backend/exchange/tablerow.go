@@ -7,14 +7,14 @@ import (
 	"strings"
 	"time"
 
-	"holdfast/backend/asset"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/markup"
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/supplier"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/contract/supplier"
+	"holdfast/backend/itsm/ticket"
 )
 
 // rowBuilder makes the mutations of one row.
@@ -59,7 +59,7 @@ func (b *rowBuilder) fields() (problem string, err error) {
 			cell = b.table.writtenTitle(b.cells)
 		case target == ticket.FieldCaller:
 			cell = b.table.callerOf(b.cells).written()
-		case field.Type == record.TypeRef && field.Target == people.Person && field.Rule == record.RuleRegister:
+		case field.Type == record.TypeRef && field.Target == identity.Person && field.Rule == record.RuleRegister:
 			cell = b.table.whoIn(b.cells, target, cell)
 		case target == asset.FieldWarrantyUntil:
 			cell = b.table.warrantyIn(b.cells, i, cell)
@@ -100,8 +100,8 @@ func (b *rowBuilder) field(field record.Definition, column int, cell string) (pr
 	}
 	words := []string{cell}
 	switch {
-	case field.Type == record.TypeRef && field.Target == people.Person:
-		words = severalPeople(cell, func(name string) bool { return len(b.table.around.Here.Match(people.Person, name)) > 0 })
+	case field.Type == record.TypeRef && field.Target == identity.Person:
+		words = severalPeople(cell, func(name string) bool { return len(b.table.around.Here.Match(identity.Person, name)) > 0 })
 	case field.Rule == record.RuleSet:
 		words = tagsIn(cell, b.table.Mapping.Commas != "belong")
 	}
@@ -167,16 +167,16 @@ func (b *rowBuilder) value(field record.Definition, column int, word string) (va
 			return nil, "", err
 		}
 	}
-	if field.Name != people.FieldSite {
+	if field.Name != identity.FieldSite {
 		return record.Text(inOneLine(word)), "", nil
 	}
-	switch found := t.around.Here.Match(people.Site, word); len(found) {
+	switch found := t.around.Here.Match(identity.Site, word); len(found) {
 	case 0:
 		return record.Text(word), "", nil
 	case 1:
 		return record.Text(found[0].Code), "", nil
 	default:
-		return nil, t.ambiguous(t.columnOf(field.Name), word, people.Site, len(found)), nil
+		return nil, t.ambiguous(t.columnOf(field.Name), word, identity.Site, len(found)), nil
 	}
 }
 
@@ -338,7 +338,7 @@ func (b *rowBuilder) said() (problem string, err error) {
 			m.On = stamp(at)
 		}
 		if who := callingOf(t.accountIn(b.cells, remark.account)); who != (calling{}) {
-			author := record.Definition{Name: target, Target: people.Person}
+			author := record.Definition{Name: target, Target: identity.Person}
 			if m.By, problem, err = t.reference(b.item, author, who.written()); problem != "" || err != nil {
 				return problem, err
 			}

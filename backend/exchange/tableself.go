@@ -5,7 +5,7 @@ import (
 	"io"
 	"slices"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // namesItself reports whether rows of the table refer to others of it, such as a duplicate to the problem that it doubles.

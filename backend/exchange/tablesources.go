@@ -8,10 +8,10 @@ import (
 	"slices"
 	"strings"
 
-	"holdfast/backend/asset"
-	"holdfast/backend/record"
-	"holdfast/backend/trait"
-	"holdfast/backend/workflow"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/asset"
 )
 
 // hasSeveralSources reports whether lists of several tools may tell of one record. Each has its own words for a model or a room, so the record keeps what each

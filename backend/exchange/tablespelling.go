@@ -1,8 +1,8 @@
 package exchange
 
 import (
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/ticket"
 )
 
 // spelled gives a name as the table writes it first, so that its other spellings stand for the same new record.

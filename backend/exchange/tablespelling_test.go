@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/backend/catalog"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/ticket"
 )
 
 // made gives the titles of the new records of a kind.
@@ -16,7 +16,7 @@ func made(drafts []record.Draft, kind string) []string {
 	var titles []string
 	for _, draft := range drafts {
 		if draft.Mutations[0].Op == record.OpCreate && draft.Mutations[0].Kind == kind {
-			titles = append(titles, valueIn(draft, people.FieldTitle).AsText())
+			titles = append(titles, valueIn(draft, identity.FieldTitle).AsText())
 		}
 	}
 	return titles
@@ -27,11 +27,11 @@ const apartO, apartE = "o\u0308", "e\u0301"
 
 func TestANameSpelledInAnotherWayIsTheOneThatIsHere(t *testing.T) {
 	var here population
-	desk := here.add(people.Team, "Büro West")
-	here.add(people.Team, "Field")
-	field := here.add(people.Team, "Field.")
+	desk := here.add(identity.Team, "Büro West")
+	here.add(identity.Team, "Field")
+	field := here.add(identity.Team, "Field.")
 	mail := here.add(catalog.Service, "E-mail")
-	ana := here.add(people.Person, "Björn Strößner")
+	ana := here.add(identity.Person, "Björn Strößner")
 	here.add(ticket.Category, "Door locks")
 	_, drafts := here.bring(t, ticket.Incident, strings.Join([]string{
 		"title,caller,team,service,category",
@@ -61,7 +61,7 @@ func TestSpellingsWithinOneTableAreOneName(t *testing.T) {
 		"Three,Zo" + apartE + " Durand.,NET WORK,vpn ,DOORS",
 	}, "\n"))
 	for kind, want := range map[string][]string{
-		people.Person: {"Zoé Durand"}, people.Team: {"Network", "NET WORK"}, catalog.Service: {"VPN"}, ticket.Category: {"Doors"},
+		identity.Person: {"Zoé Durand"}, identity.Team: {"Network", "NET WORK"}, catalog.Service: {"VPN"}, ticket.Category: {"Doors"},
 	} {
 		if got := made(drafts, kind); !slices.Equal(got, want) {
 			t.Errorf("of kind %s there are %q, want %q", kind, got, want)
@@ -72,8 +72,8 @@ func TestSpellingsWithinOneTableAreOneName(t *testing.T) {
 			t.Errorf("%s has the category %q", valueIn(draft, "title").AsText(), got.AsText())
 		}
 	}
-	_, drafts = population{}.bring(t, people.Team, "Title,Site\nNetwork,BER\nnetwork.,ber\n")
-	if got := made(drafts, people.Team); !slices.Equal(got, []string{"Network"}) {
+	_, drafts = population{}.bring(t, identity.Team, "Title,Site\nNetwork,BER\nnetwork.,ber\n")
+	if got := made(drafts, identity.Team); !slices.Equal(got, []string{"Network"}) {
 		t.Errorf("a list of teams makes %q", got)
 	}
 }

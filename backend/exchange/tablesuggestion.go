@@ -5,16 +5,16 @@ import (
 	"slices"
 	"strings"
 
-	"holdfast/backend/asset"
-	"holdfast/backend/catalog"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/governance"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/supplier"
-	"holdfast/backend/supply"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/asset/supply"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/contract/supplier"
+	"holdfast/backend/itsm/governance"
+	"holdfast/backend/itsm/ticket"
 )
 
 // QuestionKind is the question which kind of record the rows of a table are.
@@ -29,7 +29,7 @@ const (
 
 // commonKinds are offered first among kinds that fit a table equally well.
 var commonKinds = []string{
-	ticket.Incident, people.Person, asset.Asset, supply.Supply, people.Location, supplier.Supplier, people.Team, catalog.Service,
+	ticket.Incident, identity.Person, asset.Asset, supply.Supply, identity.Location, supplier.Supplier, identity.Team, catalog.Service,
 }
 
 // kindFit is how well a kind fits the headings of a table.
@@ -98,7 +98,7 @@ func suggestKinds(header []string, fits []kindFit) []string {
 // evidentKind gives the kind that the fields of the columns leave no doubt about, or "". A name alone is no evidence of a person.
 func evidentKind(fits, named []kindFit) string {
 	risk, grant := fitOf(fits, governance.KindRisk), fitOf(fits, governance.KindGrant)
-	incident, person := fitOf(fits, ticket.Incident), fitOf(fits, people.Person)
+	incident, person := fitOf(fits, ticket.Incident), fitOf(fits, identity.Person)
 	switch {
 	case risk.fills(governance.FieldLikelihood) && risk.fills(governance.FieldImpact):
 		return risk.kind
@@ -110,9 +110,9 @@ func evidentKind(fits, named []kindFit) string {
 		if len(named[0].fields) < len(incident.fields)+ticketMargin {
 			return incident.kind
 		}
-	case person.hasName && person.fills(people.FieldLogin):
+	case person.hasName && person.fills(identity.FieldLogin):
 		return person.kind
-	case person.hasName && person.fills(people.FieldEmail, people.FieldPhone, people.FieldRoles) && !incident.hasName:
+	case person.hasName && person.fills(identity.FieldEmail, identity.FieldPhone, identity.FieldRoles) && !incident.hasName:
 		if !fitOf(fits, supplier.Supplier).fills(supplier.FieldWebsite, supplier.FieldCustomer, supplier.FieldContacts) {
 			return person.kind
 		}
@@ -131,8 +131,8 @@ func (t *Table) settleKind() {
 	switch {
 	case len(candidates) == 1:
 		t.Mapping.Kind = candidates[0]
-	case mapped && fitOf(fits, people.Person).fills(people.FieldEmail) && !fitOf(fits, ticket.Incident).hasName:
-		t.Mapping.Kind = people.Person
+	case mapped && fitOf(fits, identity.Person).fills(identity.FieldEmail) && !fitOf(fits, ticket.Incident).hasName:
+		t.Mapping.Kind = identity.Person
 	case mapped:
 		t.Mapping.Kind = ticket.Incident
 	default:

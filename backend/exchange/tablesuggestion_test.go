@@ -6,12 +6,13 @@ import (
 	"strings"
 	"testing"
 
+	"holdfast/backend/core/testinput"
 	"holdfast/backend/exchange"
 )
 
 func sharedTable(t *testing.T, path string) string {
 	t.Helper()
-	raw, err := os.ReadFile("../../../shared/" + path)
+	raw, err := os.ReadFile(testinput.Shared(path))
 	if err != nil {
 		t.Fatal(err)
 	}

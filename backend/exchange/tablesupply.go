@@ -1,8 +1,8 @@
 package exchange
 
 import (
-	"holdfast/backend/record"
-	"holdfast/backend/supply"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/asset/supply"
 )
 
 // isStock reports whether a field is the quantity of a supply, the only counter that a table can fill.

@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"holdfast/backend/asset"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/governance"
-	"holdfast/backend/people"
-	"holdfast/backend/trait"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/governance"
 )
 
 // impliedTitleRunesMax bounds a title that is taken from a description.
@@ -26,18 +26,18 @@ func (t *Table) titleOf(cells []string) (title string, implied bool) {
 
 // writtenTitle gives the title as the row has it. A person's name may be spread over two columns.
 func (t *Table) writtenTitle(cells []string) string {
-	if t.kind.Name != people.Person {
+	if t.kind.Name != identity.Person {
 		return t.cellOf(cells, t.kind.Title)
 	}
 	parts := map[vocabulary.Part]string{}
 	for _, i := range t.order {
-		if t.targets[i] == people.FieldTitle {
+		if t.targets[i] == identity.FieldTitle {
 			part := vocabulary.PartOf(t.Tool, t.Headings[i])
 			parts[part] = cmp.Or(parts[part], strings.TrimSpace(cells[i]))
 		}
 	}
 	joined := strings.TrimSpace(parts[vocabulary.Given] + " " + parts[vocabulary.Surname])
-	return cmp.Or(parts[vocabulary.Whole], joined, t.cellOf(cells, people.FieldTitle))
+	return cmp.Or(parts[vocabulary.Whole], joined, t.cellOf(cells, identity.FieldTitle))
 }
 
 // impliedTitle derives a title from the other columns, or gives "". Names of assets are optional in Snipe-IT.

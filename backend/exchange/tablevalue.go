@@ -6,10 +6,10 @@ import (
 	"strings"
 	"time"
 
+	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/dates"
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
+	"holdfast/backend/itsm/ticket"
 )
 
 // remark is something that was said, with its time and author as Jira writes them in front.

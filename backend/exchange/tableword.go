@@ -3,10 +3,10 @@ package exchange
 import (
 	"strings"
 
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
+	"holdfast/backend/itsm/ticket"
 )
 
 // keyOfWord is what a word stands for in a field of a kind.
@@ -87,7 +87,7 @@ func isNothing(cell string) bool {
 }
 
 // Keeps reports whether a field takes words that the configuration does not know: a site has categories of its own.
-func Keeps(field string) bool { return field == ticket.FieldCategory || field == people.FieldSite }
+func Keeps(field string) bool { return field == ticket.FieldCategory || field == identity.FieldSite }
 
 // tagsIn takes tags apart. Freshdesk quotes each.
 func tagsIn(cell string, commas bool) []string {

@@ -4,11 +4,11 @@ import (
 	"strings"
 	"testing"
 
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/itsm/ticket"
 )
 
 func TestUnknownWordsAreNamedAndNeverMadeUp(t *testing.T) {
@@ -43,8 +43,8 @@ incident B
 
 func TestPeopleAreFoundHoweverTheyAreWritten(t *testing.T) {
 	var here population
-	bjorn := here.add(people.Person, "Björn Strößner", people.FieldEmail, "bjoern@example.org")
-	siobhan := here.add(people.Person, "Siobhán O'Connor")
+	bjorn := here.add(identity.Person, "Björn Strößner", identity.FieldEmail, "bjoern@example.org")
+	siobhan := here.add(identity.Person, "Siobhán O'Connor")
 	for written, want := range map[string]record.ID{
 		"bjoern@EXAMPLE.org": bjorn, "Björn  Strößner": bjorn, `"Strößner, Björn"`: bjorn, "Björn Strößner <bjoern@example.org>": bjorn, `"Strößner, Björn <bjoern@example.org>"`: bjorn,
 		"Siobhán O’Connor": siobhan, "No Agent": {}, "Unassigned": {}, "nicht zugewiesen": {}, "-": {},
@@ -153,7 +153,7 @@ func TestAMappingOfTheLastReleaseGoesOnWorking(t *testing.T) {
 
 func TestTheHeadingsTellWhatIsListed(t *testing.T) {
 	for headings, want := range map[string]string{
-		"Name,E-mail,Login": people.Person, "Titel,Name,E-Mail": ticket.Incident, "title,site": ticket.Incident, "Subject": ticket.Incident,
+		"Name,E-mail,Login": identity.Person, "Titel,Name,E-Mail": ticket.Incident, "title,site": ticket.Incident, "Subject": ticket.Incident,
 	} {
 		if _, layout := newTables(t, nil).read(t, headings+"\n", exchange.TableMapping{}); layout.Mapping.Kind != want {
 			t.Errorf("%s lists records of kind %s, want %s", headings, layout.Mapping.Kind, want)

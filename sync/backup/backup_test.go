@@ -12,8 +12,8 @@ import (
 	"filippo.io/age"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 	"holdfast/sync/backup"
 	"holdfast/sync/enrol"
 )

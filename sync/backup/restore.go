@@ -15,8 +15,8 @@ import (
 	"filippo.io/age"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // WrongKey is the code of a backup that the key does not open.

@@ -12,10 +12,10 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
+	"holdfast/sync/peerprogress"
 	"holdfast/sync/session"
-	"holdfast/sync/standing"
 )
 
 // The codes of this package.
@@ -47,7 +47,7 @@ func (i ID) String() string { return hex.EncodeToString(i[:]) }
 // Store is the replica with its named values; *store.Store is one.
 type Store interface {
 	session.Replica
-	standing.Values
+	peerprogress.Values
 	Spaces() []record.Space
 }
 

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/bundle"
 	"holdfast/sync/enrol"
 )

@@ -6,10 +6,10 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
+	"holdfast/sync/peerprogress"
 	"holdfast/sync/session"
-	"holdfast/sync/standing"
 )
 
 // Commits says which agreed changes a bundle carries.
@@ -129,7 +129,7 @@ func (x *exporter) base(space record.Space) (record.Frontier, error) {
 	devices := []record.DeviceID{x.wish.For}
 	if x.wish.For.IsZero() {
 		var err error
-		if devices, err = standing.Devices(x.cfg.Store); err != nil {
+		if devices, err = peerprogress.Devices(x.cfg.Store); err != nil {
 			return none, err
 		}
 	}
@@ -140,7 +140,7 @@ func (x *exporter) base(space record.Space) (record.Frontier, error) {
 		if device == x.cfg.self() || x.cfg.Credentials.Revoked(device) || !x.cfg.MayRead(device, space) {
 			continue
 		}
-		fronts, err := standing.Of(x.cfg.Store, device)
+		fronts, err := peerprogress.Of(x.cfg.Store, device)
 		if err != nil {
 			return none, err
 		}

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/session"
 )
 

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"testing"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/session"
 )
 

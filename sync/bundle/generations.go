@@ -5,7 +5,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/generation"
 	"holdfast/sync/session"
 )

@@ -5,7 +5,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/bundle"
 	"holdfast/sync/enrol"
 )

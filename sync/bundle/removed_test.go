@@ -6,8 +6,8 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 	"holdfast/sync/bundle"
 	"holdfast/sync/enrol"
 )

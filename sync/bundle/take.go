@@ -9,11 +9,11 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 	"holdfast/sync/enrol"
+	"holdfast/sync/peerprogress"
 	"holdfast/sync/session"
-	"holdfast/sync/standing"
 )
 
 // Taken says what came of one space.
@@ -129,7 +129,7 @@ func take(ctx context.Context, cfg *Config, o *opened, author Author, reading *R
 		return err
 	}
 	if author.Trust == Trusted && author.Device != cfg.self() {
-		return standing.Note(ctx, cfg.Store, author.Device, []record.Frontier{t.theirs})
+		return peerprogress.Note(ctx, cfg.Store, author.Device, []record.Frontier{t.theirs})
 	}
 	return nil
 }

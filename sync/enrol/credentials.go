@@ -10,7 +10,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // Trust judges certificates by one cluster's authority.

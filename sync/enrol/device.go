@@ -14,7 +14,7 @@ import (
 	"filippo.io/age/agessh"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 const boxLabel = "holdfast device box 1"

@@ -14,7 +14,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // The device key's file: PEM with the key's seed, in the clear or encrypted with a key that follows from the data folder's.

@@ -12,7 +12,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // Role says what a device is in its cluster. It is an open string: an unknown role may do what a desktop may.

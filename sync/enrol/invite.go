@@ -13,7 +13,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // InviteID names an invite without giving its secret away.

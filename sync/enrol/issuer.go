@@ -17,7 +17,7 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // Admission is what the issuer tells the program about a device that it admits or renews.

@@ -13,7 +13,7 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // sentenceBytesMax bounds what of a refusal is shown.

@@ -13,7 +13,7 @@ import (
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // Issued is what the issuing side remembers of an invite. It admits nobody: the secret is not in it.

@@ -14,7 +14,7 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // Membership is what a device has got by joining: nothing in it is secret.

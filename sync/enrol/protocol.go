@@ -13,7 +13,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // Protocol is the ALPN name of an enrolment connection, on which only the issuing side shows a certificate. It carries three messages,

@@ -3,7 +3,7 @@ package generation_test
 import (
 	"testing"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/generation"
 )
 

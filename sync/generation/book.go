@@ -6,7 +6,7 @@ import (
 	"sync"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // Named keeps named values durably; *store.Store is one.

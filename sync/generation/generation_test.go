@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/generation"
 )
 

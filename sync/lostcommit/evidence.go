@@ -10,7 +10,7 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 const (

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/clock"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/node"
 	"holdfast/sync/session"
 )

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/node"
 	"holdfast/sync/session"
 )

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"holdfast/backend/core/clock"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 	"holdfast/sync/session"
 )
 

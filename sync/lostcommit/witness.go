@@ -3,7 +3,7 @@ package lostcommit
 import (
 	"slices"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/session"
 )
 

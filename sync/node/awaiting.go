@@ -3,7 +3,7 @@ package node
 import (
 	"time"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // awaitMax is how long the leader waits for the next edit of a device that another device has already built on. Whoever built on it holds it and passes it on,

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 func TestAnEditThatDoesNotComeIsWaitedForOnce(t *testing.T) {

@@ -4,8 +4,8 @@ import (
 	"github.com/hashicorp/raft"
 
 	"holdfast/backend/core/limit"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 var _ raft.BatchingFSM = (*machine)(nil)

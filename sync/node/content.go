@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/diskfile"
-	"holdfast/backend/store/sealedfile"
+	"holdfast/backend/engine/store/sealedfile"
 )
 
 // Suffixes of the files that hold a whole state: one that was received, in the clear and sealed, and what is written or read at the moment, however it is kept.

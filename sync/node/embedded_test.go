@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 	"holdfast/sync/node"
 	"holdfast/sync/node/nodetest"
 )

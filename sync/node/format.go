@@ -4,7 +4,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // Format is a way in which entries stand in the log. Whatever else it does, each of its entries begins as a CBOR map of less than 24 keys whose first one, 1,

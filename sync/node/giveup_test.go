@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"holdfast/backend/core/clock"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/node"
 	"holdfast/sync/node/nodetest"
 )

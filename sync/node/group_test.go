@@ -11,8 +11,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 	"holdfast/sync/enrol"
 	"holdfast/sync/enrol/enroltest"
 	"holdfast/sync/node"

@@ -8,8 +8,8 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // lane is one space on the leader: the entries under way, each planned on what those before it lead to. Should one of them not come about, apply refuses those

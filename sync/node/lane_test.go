@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 func sent(w *lane, of record.Incarnation, edits ...uint64) *flight {

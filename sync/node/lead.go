@@ -8,7 +8,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"holdfast/backend/core/clock"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // run leads whenever raft says so.

@@ -9,7 +9,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // checkLog finds damage that checksums cannot: entries or the term that are missing altogether. raft would panic over it, or never elect a

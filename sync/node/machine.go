@@ -11,8 +11,8 @@ import (
 	"github.com/hashicorp/raft"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // machine is the replica's store as raft's state machine. raft calls ApplyBatch, Snapshot, Restore and StoreConfiguration from one goroutine.

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol/enroltest"
 	"holdfast/sync/node"
 	"holdfast/sync/node/nodetest"

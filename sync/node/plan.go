@@ -10,8 +10,8 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // Decider evaluates an edit against committed state. Outcome.Commit is left to the caller; the map holds the new committed states of the records that the

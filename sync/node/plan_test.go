@@ -11,8 +11,8 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 	"holdfast/sync/node"
 	"holdfast/sync/node/nodetest"
 )

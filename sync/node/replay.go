@@ -5,8 +5,8 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // stopped reports whether the leader must leave tentative edits undecided for now.

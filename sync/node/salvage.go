@@ -10,8 +10,8 @@ import (
 	"github.com/hashicorp/raft"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 	"holdfast/sync/node/raftlog"
 )
 

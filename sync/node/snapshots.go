@@ -15,9 +15,9 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
-	"holdfast/backend/store/sealedfile"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
+	"holdfast/backend/engine/store/sealedfile"
 )
 
 // snapshots is a raft.SnapshotStore for a state machine that is durable itself. A snapshot of one's own is a small file that says up to where the database

@@ -12,7 +12,7 @@ import (
 
 	"holdfast/backend/core/diskfile/diskfiletest"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/store"
 	"holdfast/sync/node/nodetest"
 	"holdfast/sync/node/raftlog"
 )

@@ -13,7 +13,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/store"
 	"holdfast/sync/node/raftlog"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // The bounds on what one message may hold, and on what a session keeps of its peer.

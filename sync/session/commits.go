@@ -5,8 +5,8 @@ import (
 	"context"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // applyAttempts bounds how often commits are applied anew because another session or the leader moved the frontier meanwhile.

@@ -7,7 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/session/memory"
 )
 

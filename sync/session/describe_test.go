@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 	"holdfast/sync/session"
 )
 

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 func (s *Session) takeDevices(ctx context.Context, m *Introductions) error {

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 func (s *Session) takeHello(ctx context.Context, m *Hello) error {

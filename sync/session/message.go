@@ -2,8 +2,8 @@ package session
 
 import (
 	"holdfast/backend/core/clock"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // Kind is a message's first byte. Kinds are only ever appended.

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strings"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/session"
 	"holdfast/sync/session/memory"
 )

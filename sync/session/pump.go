@@ -5,8 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // forgetAbove is how many incarnations a session remembers of a space before it looks for retired ones.

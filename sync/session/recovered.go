@@ -5,8 +5,8 @@ import (
 	"math"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // Generations knows the forced recoveries of the cluster; *generation.Book is one, and its comments are the contract.

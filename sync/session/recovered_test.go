@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 	"holdfast/sync/generation"
 	"holdfast/sync/session"
 	"holdfast/sync/session/memory"

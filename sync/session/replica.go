@@ -6,8 +6,8 @@ import (
 	"io"
 	"sync"
 
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // Replica is the durable store as a session sees it; *store.Store is one, and its comments are the contract. Other sessions and the leader may

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 var update = flag.Bool("update", false, "rewrite the expected traces under testdata")

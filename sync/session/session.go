@@ -12,7 +12,7 @@ import (
 	"sync"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // Role says what a device is in its cluster.

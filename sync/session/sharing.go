@@ -4,8 +4,8 @@ import (
 	"maps"
 	"slices"
 
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // sharing is what a session keeps of one space that both sides read.

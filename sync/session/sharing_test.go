@@ -3,8 +3,8 @@ package session
 import (
 	"testing"
 
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // A commit can set aside all that this side told of. The peer must hear how far it really holds the incarnation, or it keeps its own continuation for itself.

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // snapshotAbove is how many commits a peer without any may be behind before it is offered the whole state instead, unless Config says.

@@ -1,8 +1,8 @@
 package session
 
 import (
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // Status is what a session knows of its peer.

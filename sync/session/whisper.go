@@ -1,6 +1,6 @@
 package session
 
-import "holdfast/backend/record"
+import "holdfast/backend/engine/record"
 
 // Whisper is said between devices and never stored, such as that somebody writes on a record. It may get lost, and nothing comes of it then.
 type Whisper struct {

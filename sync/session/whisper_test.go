@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/session"
 	"holdfast/sync/session/memory"
 )

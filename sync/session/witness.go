@@ -4,7 +4,7 @@ import (
 	"crypto/sha256"
 	"slices"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // Witness is told what a session of a node learns about commits that the peer holds and the node lacks, as after the node's data was

@@ -3,7 +3,7 @@ package session_test
 import (
 	"testing"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/session"
 )
 

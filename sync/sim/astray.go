@@ -3,7 +3,7 @@ package sim
 import (
 	"slices"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // astrayEdits is how much is written on each side of a group whose leader is cut off.

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // check gives what does not hold after healing.

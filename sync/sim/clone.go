@@ -6,7 +6,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/session"
 )
 

@@ -11,8 +11,8 @@ import (
 	"sync"
 	"time"
 
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 	"holdfast/sync/generation"
 	"holdfast/sync/session"
 	"holdfast/sync/session/memory"

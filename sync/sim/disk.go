@@ -9,7 +9,7 @@ import (
 	"strings"
 	"syscall"
 
-	"holdfast/backend/store"
+	"holdfast/backend/engine/store"
 )
 
 // disk is what a device's journal lies on, and what says how much room there is. It fails where the simulation wants it to.

@@ -4,8 +4,8 @@ import (
 	"maps"
 
 	"holdfast/backend/core/clock"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 	"holdfast/sync/node"
 )
 

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"fmt"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // roundsMax bounds how often everybody meets until all is decided and known.

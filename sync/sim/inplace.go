@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 	"slices"
 
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // rewind keeps a copy of a stopped desktop's folder, and puts it back in the same place some time later, as a file-by-file restore does: the clean marker of

@@ -1,6 +1,6 @@
 package sim
 
-import "holdfast/backend/record"
+import "holdfast/backend/engine/record"
 
 const site record.Space = "site/LYO"
 

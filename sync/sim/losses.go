@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // A device that forgets may take edits with it that nobody else had seen. An edit survives as long as one replica that held it does, so these, and only these,

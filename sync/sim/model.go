@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"holdfast/backend/core/limit"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // model says again, in other words than the product, what the fields of the records must hold: reckoned from the agreed edits and their results alone.

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"holdfast/backend/core/clock"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // mover is the service desk whose tickets are moved from site to site. Replication knows none, so the tests hand in the real one. What it draws at random it

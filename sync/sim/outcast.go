@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // outcast is the device that a run's people shut out of the cluster, and what may come of that.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // ledger is what people were told is saved.

@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"slices"
 
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 	"holdfast/sync/generation"
 	"holdfast/sync/session"
 	"holdfast/sync/session/memory"

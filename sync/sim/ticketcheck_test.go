@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"holdfast/backend/desk"
-	"holdfast/backend/record"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/ticket"
 )
 
 // check is mover's: each ticket is at one site in the end and found from every other one where it was, and what anybody said of it is there.

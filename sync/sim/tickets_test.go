@@ -10,14 +10,14 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/config"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
-	"holdfast/backend/people"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
-	"holdfast/backend/ticket"
-	"holdfast/backend/trait"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/ticket"
 )
 
 // tickets is the real service desk as a mover: its rules decide on the simulation's tickets, and what it owes is what its own leaders propose.
@@ -104,23 +104,23 @@ func (o organised) Committed(id record.ID) (*record.State, error) {
 func (t *tickets) enlist(w *world) {
 	for _, d := range w.devices {
 		id := record.ID(d.ID())
-		role := people.RoleDesktop
+		role := identity.RoleDesktop
 		if d.node {
-			role = people.RoleNode
+			role = identity.RoleNode
 		}
 		shown := func(v record.Value) record.Field {
 			return record.Field{Rule: record.RuleRegister, Values: []record.Held{{Value: v}}}
 		}
-		s := &record.State{ID: id, Kind: people.Device, Space: record.Organisation, Fields: map[string]record.Field{
-			people.FieldTitle: shown(record.Text(d.name)), people.FieldRole: shown(record.Text(role)), people.FieldPerson: shown(record.Ref(d.person)),
-			people.FieldRoles: {Rule: record.RuleSet, Elements: []record.Element{{Value: record.Text(desk.RoleAdministrator)}}},
+		s := &record.State{ID: id, Kind: identity.Device, Space: record.Organisation, Fields: map[string]record.Field{
+			identity.FieldTitle: shown(record.Text(d.name)), identity.FieldRole: shown(record.Text(role)), identity.FieldPerson: shown(record.Ref(d.person)),
+			identity.FieldRoles: {Rule: record.RuleSet, Elements: []record.Element{{Value: record.Text(desk.RoleAdministrator)}}},
 		}}
 		var sites record.Field
 		for _, space := range d.spaces[1:] {
 			sites.Elements = append(sites.Elements, record.Element{Value: record.Text(space.Site())})
 		}
-		s.Fields[people.FieldSites] = sites
-		s.Fields[people.FieldSite] = shown(sites.Elements[0].Value)
+		s.Fields[identity.FieldSites] = sites
+		s.Fields[identity.FieldSite] = shown(sites.Elements[0].Value)
 		t.devices[id] = s
 	}
 }

@@ -2,8 +2,8 @@ package sim
 
 import (
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 	"holdfast/sync/session"
 )
 

@@ -3,7 +3,7 @@ package syncer_test
 import (
 	"testing"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol/enroltest"
 	"holdfast/sync/node/nodetest"
 )

@@ -3,7 +3,7 @@ package syncer
 import (
 	"time"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
 )
 

@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 	"holdfast/sync/enrol"
 	"holdfast/sync/enrol/enroltest"
 	"holdfast/sync/node/nodetest"

@@ -3,7 +3,7 @@ package syncer
 import (
 	"context"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
 	"holdfast/sync/session"
 )

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 	"holdfast/sync/enrol"
 	"holdfast/sync/enrol/enroltest"
 	"holdfast/sync/node/nodetest"

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/limit"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
 	"holdfast/sync/transport"
 )

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
 	"holdfast/sync/enrol/enroltest"
 	"holdfast/sync/transport"

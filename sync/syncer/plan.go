@@ -5,7 +5,7 @@ import (
 	"cmp"
 	"slices"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
 )
 

@@ -4,8 +4,8 @@ import (
 	"sync"
 	"time"
 
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // relayAfter is how long a node gives its group to decide an edit before it passes it on to desktops as it is. Most are agreed within milliseconds and then

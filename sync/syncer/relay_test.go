@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 func TestANodePassesOnWhatItsGroupDoesNotDecide(t *testing.T) {

@@ -9,11 +9,11 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
+	"holdfast/sync/peerprogress"
 	"holdfast/sync/session"
 	"holdfast/sync/session/drive"
-	"holdfast/sync/standing"
 	"holdfast/sync/transport"
 )
 
@@ -189,7 +189,7 @@ func (s *Syncer) noteStanding(t *talk) {
 		one.Theirs.Space = one.Space
 		fronts = append(fronts, one.Theirs)
 	}
-	if err := standing.Note(context.Background(), s.cfg.Store, t.peer.Device, fronts); err != nil {
+	if err := peerprogress.Note(context.Background(), s.cfg.Store, t.peer.Device, fronts); err != nil {
 		s.cfg.Log.Warn("Where a peer stands could not be remembered.", "peer", t.peer.Device, "error", err)
 	}
 }

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"time"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/session"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sync"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
 	"holdfast/sync/session"
 )

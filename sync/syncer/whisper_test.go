@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol/enroltest"
 	"holdfast/sync/node/nodetest"
 	"holdfast/sync/session"

@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol/enroltest"
 	"holdfast/sync/transport"
 )

@@ -9,7 +9,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // Book remembers at which addresses devices were last reached. It grants no trust: whoever answers must show the certificate. Safe for

@@ -8,7 +8,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
 )
 

@@ -8,7 +8,7 @@ import (
 	"sync"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // crowd counts the connections of a port, so that strangers cost a bounded amount and one host cannot keep out the others.

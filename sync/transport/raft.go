@@ -11,7 +11,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 )
 
 // RaftID gives a device's name in the Raft group.

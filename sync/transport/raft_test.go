@@ -15,7 +15,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
 	"holdfast/sync/enrol/enroltest"
 	"holdfast/sync/node/raftlog"

@@ -13,7 +13,7 @@ import (
 	"github.com/emersion/go-imap/v2"
 	"github.com/emersion/go-imap/v2/imapclient"
 
-	"holdfast/backend/mail"
+	"holdfast/backend/format/mail"
 )
 
 const dovecotSettings = `

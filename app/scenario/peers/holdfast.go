@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"holdfast/backend/ticket/tickettest"
+	"holdfast/backend/itsm/ticket/tickettest"
 )
 
 const (

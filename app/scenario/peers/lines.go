@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"holdfast/backend/ticket/tickettest"
+	"holdfast/backend/itsm/ticket/tickettest"
 )
 
 // markedTitle is the title of the last ticket: who finds it by its word has all of them.

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"holdfast/backend/ticket/tickettest"
+	"holdfast/backend/itsm/ticket/tickettest"
 )
 
 const sqlite = "sqlite"

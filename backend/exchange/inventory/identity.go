@@ -7,7 +7,7 @@ import (
 	"regexp"
 	"slices"
 
-	"holdfast/backend/asset"
+	"holdfast/backend/itsm/asset"
 )
 
 // ErrUnidentified means that an inventory has no name, serial number or tag, and belongs to no known device.

@@ -15,9 +15,9 @@ import (
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 
-	"holdfast/backend/asset"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/record"
+	"holdfast/backend/itsm/asset"
 )
 
 // BytesMax bounds an inventory. One with 5,000 programs has 1 MB.

@@ -11,11 +11,12 @@ import (
 
 	"golang.org/x/text/encoding/unicode"
 
+	"holdfast/backend/core/testinput"
 	"holdfast/backend/exchange/inventory"
 )
 
 func sample(t testing.TB) []byte {
-	raw, err := os.ReadFile("../../../../shared/samples/assets/glpi-inventory.json")
+	raw, err := os.ReadFile(testinput.Shared("samples/assets/glpi-inventory.json"))
 	if err != nil {
 		t.Fatal(err)
 	}

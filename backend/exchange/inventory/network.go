@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"holdfast/backend/asset"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/asset"
 )
 
 // networkSections are what the agent reads from a switch, printer or other device over SNMP.

@@ -11,7 +11,7 @@ import (
 )
 
 const output = `goos: linux
-pkg: holdfast/backend/query
+pkg: holdfast/backend/engine/query
 BenchmarkPage-2          	    1203	    812345 ns/op	         0.8120 p50-ms	         3.100 p99-ms
 BenchmarkPageLong-2      	       1	    999999 ns/op	         9.000 p50-ms
 BenchmarkCommit/three/1writer         	1	  5 ns/op	  1.2 x-raft
@@ -41,9 +41,9 @@ func TestMetricIsReadFromItsOwnBenchmark(t *testing.T) {
 
 func TestLinesSayValueTargetAndWhetherItIsMet(t *testing.T) {
 	chosen := []figure{
-		{"page", "backend/query", "BenchmarkPage", "p99-ms", same, "ms", 5, false, false},
-		{"page in ns", "backend/query", "BenchmarkPage", "ns/op", nsToMs, "ms", 0.5, false, false},
-		{"floor", "backend/query", "BenchmarkPage", "p99-ms", same, "ms", 5, true, false},
+		{"page", "backend/engine/query", "BenchmarkPage", "p99-ms", same, "ms", 5, false, false},
+		{"page in ns", "backend/engine/query", "BenchmarkPage", "ns/op", nsToMs, "ms", 0.5, false, false},
+		{"floor", "backend/engine/query", "BenchmarkPage", "p99-ms", same, "ms", 5, true, false},
 	}
 	runs := 0
 	var out strings.Builder
@@ -58,7 +58,7 @@ func TestLinesSayValueTargetAndWhetherItIsMet(t *testing.T) {
 }
 
 func TestMissingAndFailingBenchmarksAreErrors(t *testing.T) {
-	f := figure{"page", "backend/query", "BenchmarkGone", "p99-ms", same, "ms", 5, false, false}
+	f := figure{"page", "backend/engine/query", "BenchmarkGone", "p99-ms", same, "ms", 5, false, false}
 	for name, run := range map[string]runner{
 		"missing": func(context.Context, figure) (string, error) { return output, nil },
 		"failing": func(context.Context, figure) (string, error) { return "--- FAIL", errors.New("exit status 1") },

@@ -5,7 +5,7 @@ const hourMs = 3_600_000;
 
 /**
  * The day that the stored value of a date-only field stands for, as "2026-03-10". The value is midnight in the zone of whoever
- * wrote it, and means the same day to every reader. backend/sla/dateonly.go defines the rule.
+ * wrote it, and means the same day to every reader. backend/service/sla/dateonly.go defines the rule.
  */
 export function dayStoredAs(stored: Date): string {
   const offset = offsetAt(stored.getTime()) / hourMs;

@@ -9,7 +9,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/clock"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
 )
 

@@ -11,8 +11,8 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // Signer is a device whose key comes from its name.

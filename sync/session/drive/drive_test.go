@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/session"
 	"holdfast/sync/session/drive"
 	"holdfast/sync/session/memory"

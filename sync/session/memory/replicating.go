@@ -5,8 +5,8 @@ import (
 	"crypto/ed25519"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/record"
-	"holdfast/backend/store"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
 )
 
 // Frontier is *store.Store's.

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { textsIn } from '.';
 import { starterWords } from './areas/starterTerms';
 
-const starter = join(import.meta.dirname, '../../../../backend/config/starter');
+const starter = join(import.meta.dirname, '../../../../backend/engine/config/starter');
 const areas = [
   'categories.yaml',
   'choices.yaml',

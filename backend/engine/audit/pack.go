@@ -1,0 +1,121 @@
+package audit
+
+import (
+	"bytes"
+	"cmp"
+	"compress/gzip"
+	"crypto/ed25519"
+	"crypto/sha256"
+	"encoding/base64"
+	"fmt"
+	"io"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/record"
+)
+
+// A pack is a dossier and two comments: the history, zipped and in base64, and the seal over all before it, in hex.
+const (
+	historyBegins = "<!--holdfast-history-1 "
+	sealBegins    = "<!--holdfast-seal-1 "
+	commentEnds   = " -->\n"
+)
+
+// Signer is a device with its key.
+type Signer interface {
+	PublicKey() ed25519.PublicKey
+	Sign(message []byte) []byte
+}
+
+// digest tells whether content was changed. Where one byte was, the change of Weighted is its place times the change of Sum.
+type digest struct {
+	Length, Sum, Weighted int64
+	Hash                  [sha256.Size]byte
+}
+
+func digestOf(content []byte) digest {
+	d := digest{Length: int64(len(content)), Hash: sha256.Sum256(content)}
+	for at, b := range content {
+		d.Sum += int64(b)
+		d.Weighted += int64(at) * int64(b)
+	}
+	return d
+}
+
+// signed cannot be mistaken for anything else that a device signs.
+func (d digest) signed() []byte {
+	return fmt.Appendf(nil, "%s%d %d %d %x", sealBegins, d.Length, d.Sum, d.Weighted, d.Hash)
+}
+
+func (d digest) sealed(key, signature []byte) []byte {
+	return fmt.Appendf(d.signed(), " %x %x%s", key, signature, commentEnds)
+}
+
+// Pack gives a dossier with a history, sealed by a device that has written in it.
+func Pack(dossier *Dossier, history func(io.Writer) error, by Signer) ([]byte, error) {
+	var pack bytes.Buffer
+	if err := dossier.Write(&pack); err != nil {
+		return nil, err
+	}
+	pack.WriteString(historyBegins)
+	encoded := base64.NewEncoder(base64.StdEncoding, &pack)
+	zipped, _ := gzip.NewWriterLevel(encoded, gzip.BestSpeed) // the level is valid
+	if err := cmp.Or(history(zipped), zipped.Close(), encoded.Close()); err != nil {
+		return nil, err
+	}
+	pack.WriteString(commentEnds)
+	d := digestOf(pack.Bytes())
+	pack.Write(d.sealed(by.PublicKey(), by.Sign(d.signed())))
+	return pack.Bytes(), nil
+}
+
+// IsPack tells one by the first bytes of a file, even where one of them was changed.
+func IsPack(beginning []byte) bool {
+	return bytes.HasPrefix(beginning, []byte("<!doctype")) || bytes.Contains(beginning, []byte("<html lang"))
+}
+
+// VerifyPack checks the seal of a pack, and then its history as Verify does. It fails with Altered, and names a single changed byte by its place from 1.
+func VerifyPack(pack []byte) (*Report, error) {
+	at := max(bytes.LastIndex(pack, []byte(sealBegins)), 0)
+	content, seal := pack[:at], pack[at:]
+	var said digest
+	var hash, key, signature []byte
+	_, err := fmt.Fscanf(bytes.NewReader(seal), sealBegins+"%d %d %d %x %x %x", &said.Length, &said.Sum, &said.Weighted, &hash, &key, &signature)
+	copy(said.Hash[:], hash)
+	if err != nil || len(key) != ed25519.PublicKeySize || !bytes.Equal(seal, said.sealed(key, signature)) || !ed25519.Verify(key, said.signed(), signature) {
+		return nil, packAltered("the seal in its last line is missing or changed. Copy the file as it is: an editor or a browser saves it differently")
+	}
+	if found := digestOf(content); found != said {
+		return nil, packAltered(said.difference(found, content))
+	}
+	_, encoded, _ := bytes.Cut(bytes.TrimSuffix(content, []byte(commentEnds)), []byte(historyBegins))
+	history, err := gzip.NewReader(base64.NewDecoder(base64.StdEncoding, bytes.NewReader(encoded)))
+	if err != nil {
+		return nil, packAltered("its history cannot be read")
+	}
+	v := newVerifier()
+	report, err := v.read(history)
+	if report.SealedBy = record.DeviceOf(key).String(); err == nil && !v.authors[record.DeviceOf(key)] {
+		return nil, packAltered("it is sealed by a device that has written nothing in its history")
+	}
+	return report, err
+}
+
+func packAltered(how string) error {
+	return fault.Newf(Altered, "audit.VerifyPack", "The pack was altered: %s.", how)
+}
+
+func (d digest) difference(found digest, content []byte) string {
+	if found.Length != d.Length {
+		return fmt.Sprintf("%d bytes stand before its seal, not %d", found.Length, d.Length)
+	}
+	by := found.Sum - d.Sum
+	if at := (found.Weighted - d.Weighted) / cmp.Or(by, 1); at >= 0 && at < d.Length {
+		mended := bytes.Clone(content)
+		if mended[at] -= byte(by); sha256.Sum256(mended) == d.Hash {
+			line, around := bytes.Count(content[:at], []byte("\n"))+1, content[max(at-20, 0):min(at+20, d.Length)]
+			return fmt.Sprintf("byte %d, in line %d, is %q and was %q, within %q", at+1, line, content[at], mended[at], around)
+		}
+	}
+	return "several bytes were changed"
+}

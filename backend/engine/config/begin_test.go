@@ -1,0 +1,37 @@
+package config_test
+
+import (
+	"reflect"
+	"testing"
+
+	"holdfast/backend/area"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/ticket"
+)
+
+// Whoever changes a built-in life cycle begins with it as it is.
+func TestANewFileOfALifeCycleSaysWhatIsBuiltIn(t *testing.T) {
+	for _, builtIn := range area.Lifecycles() {
+		file := "workflows/" + builtIn.Kind + ".yaml"
+		if ticket.Is(builtIn.Kind) {
+			continue // these have a file from the first day
+		}
+		tree, err := config.Starter()
+		if err != nil {
+			t.Fatal(err)
+		}
+		tree[config.PlaceOf(file)] = config.Begin(file)
+		loaded, problems := config.Load(tree)
+		if len(problems) > 0 {
+			t.Errorf("%s begins with %s\n%v", file, config.Begin(file), problems)
+			continue
+		}
+		if want, err := workflow.New(builtIn); err != nil || !reflect.DeepEqual(loaded.Workflows[builtIn.Kind], want) {
+			t.Errorf("%s says\n%+v\nand built in is\n%+v, %v", file, loaded.Workflows[builtIn.Kind], want, err)
+		}
+	}
+	if text := config.Begin("replies/hello.yaml"); text != "" {
+		t.Errorf("a ready text begins with %q", text)
+	}
+}

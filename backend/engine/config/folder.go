@@ -1,0 +1,149 @@
+package config
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"io/fs"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"holdfast/backend/core/diskfile"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/service/sla"
+)
+
+// Folder is one version of the configuration as it was found on a disk.
+type Folder struct {
+	Tree Tree
+	// Version is the published commit; for files that lie in a folder without a history, "files " and the beginning of their checksum.
+	Version string
+}
+
+// ReadFolder reads the configuration in a folder and changes nothing there. The folder is one with the files themselves, a data folder of Holdfast, or the
+// repository in that.
+func ReadFolder(ctx context.Context, dir string) (Folder, error) {
+	const op = "config.ReadFolder"
+	info, err := os.Stat(dir)
+	if err != nil {
+		return Folder{}, fault.Wrap(err, fault.NotFound, op, "There is no folder "+dir+" with a configuration.")
+	}
+	if !info.IsDir() {
+		return Folder{}, fault.Newf(fault.Invalid, op, "%s is a file. Name the folder of the configuration.", dir)
+	}
+	for _, repository := range []string{filepath.Join(dir, "configuration.git"), dir} {
+		if holdsObjects(repository) {
+			return readPublished(ctx, repository)
+		}
+	}
+	tree, err := readFiles(ctx, dir)
+	if err != nil {
+		return Folder{}, err
+	}
+	return Folder{Tree: tree, Version: "files " + checksum(tree)}, nil
+}
+
+// holdsObjects reports whether a folder is a bare repository.
+func holdsObjects(dir string) bool {
+	for _, sign := range []string{"HEAD", "objects", "refs"} {
+		if _, err := os.Stat(filepath.Join(dir, sign)); err != nil {
+			return false
+		}
+	}
+	return true
+}
+
+func readPublished(ctx context.Context, dir string) (Folder, error) {
+	r := &Repository{dir: dir, log: slog.New(slog.DiscardHandler)}
+	head, err := r.Head(Main)
+	if err != nil {
+		return Folder{}, err
+	}
+	tree, err := r.ReadTree(ctx, head)
+	return Folder{Tree: tree, Version: string(head)}, err
+}
+
+// readFiles reads the files that have a meaning to Holdfast.
+func readFiles(ctx context.Context, dir string) (Tree, error) {
+	const op = "config.ReadFolder"
+	tree := Tree{}
+	err := filepath.WalkDir(dir, func(file string, entry fs.DirEntry, err error) error {
+		if err = errors.Join(err, ctx.Err()); err != nil {
+			return err
+		}
+		relative, err := filepath.Rel(dir, file)
+		if err != nil {
+			return err
+		}
+		name := filepath.ToSlash(relative)
+		if entry.IsDir() {
+			if name != "." && (strings.HasPrefix(entry.Name(), ".") || strings.Count(name, "/") >= folderDepthMax) {
+				return fs.SkipDir
+			}
+			return nil
+		}
+		if _, meant := SchemaOf(PlaceOf(name)); !meant {
+			return nil
+		}
+		content, err := readBounded(file)
+		tree[PlaceOf(name)] = content
+		return err
+	})
+	if err != nil {
+		return nil, fault.Wrap(err, diskfile.Code(err), op, "The configuration in "+dir+" cannot be read. Check the rights on its files.")
+	}
+	return tree, nil
+}
+
+func readBounded(file string) (string, error) {
+	info, err := os.Stat(file)
+	if err != nil {
+		return "", err
+	}
+	if !info.Mode().IsRegular() || info.Size() > fileBytesMax {
+		return "", fault.Newf(fault.Invalid, "config.ReadFolder", "%s is no file of a configuration: it is too large, or no plain file.", file)
+	}
+	content, err := os.ReadFile(file)
+	return strings.ReplaceAll(string(content), "\r\n", "\n"), err
+}
+
+// checksum tells one set of files from another.
+func checksum(tree Tree) string {
+	sum := sha256.New()
+	for _, name := range sortedKeys(tree) {
+		sum.Write([]byte(name + "\x00" + tree[name] + "\x00"))
+	}
+	const shown = 8
+	return hex.EncodeToString(sum.Sum(nil)[:shown])
+}
+
+// CalendarNamed gives one calendar by its key or its label. Mistakes in other files do not matter to it.
+func (t Tree) CalendarNamed(name string) (*sla.Calendar, error) {
+	const op = "config.CalendarNamed"
+	l := &loader{tree: t, made: &Configuration{Calendars: map[string]*sla.Calendar{}}}
+	l.each(filesCalendar, l.calendar)
+	keys := sortedKeys(l.made.Calendars)
+	if len(keys) == 0 {
+		return nil, fault.New(fault.NotFound, op, "There is no calendar in this folder. Calendars are files such as calendars/office.yaml.")
+	}
+	at := slices.Index(keys, name)
+	if at < 0 {
+		at = slices.IndexFunc(keys, func(key string) bool { c := l.made.Calendars[key]; return c != nil && c.Label() == name })
+	}
+	if at < 0 {
+		return nil, fault.Newf(fault.NotFound, op, "There is no calendar %q. There are: %s.", name, strings.Join(keys, ", "))
+	}
+	if calendar := l.made.Calendars[keys[at]]; calendar != nil {
+		return calendar, nil
+	}
+	for _, p := range l.problems {
+		if keyOf(p.File) == keys[at] {
+			return nil, fault.Newf(fault.Invalid, op, "The calendar has a mistake in %s, line %d: %s", p.File, p.Line, p.What)
+		}
+	}
+	return nil, fault.Newf(fault.Invalid, op, "The calendar %q cannot be read.", keys[at])
+}

@@ -1,0 +1,104 @@
+package config_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/asset"
+)
+
+// asked names the attributes that an asset of a class is asked for.
+func asked(t *testing.T, made *config.Configuration, class string) []string {
+	t.Helper()
+	kind, _ := made.Kinds().Kind(asset.Asset)
+	var names []string
+	for _, field := range kind.Fields {
+		value := func(name string) record.Value {
+			if name == asset.FieldClass {
+				return record.Text(class)
+			}
+			return nil
+		}
+		if key, own := strings.CutPrefix(field.Name, record.OwnPrefix); own && field.Shown(value) {
+			names = append(names, key)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+func labels(made *config.Configuration) []string {
+	var all []string
+	for _, choice := range made.Choices(asset.Asset, asset.FieldClass) {
+		all = append(all, choice.Label)
+	}
+	return all
+}
+
+func TestAClassHasTheAttributesOfWhatItIsASortOf(t *testing.T) {
+	tree := starter(t)
+	tree["classes/drone.yaml"] = "label: Drone\nparent: tablet\nattributes:\n  - {key: range, label: Range, type: number, unit: km}\n"
+	made := load(t, tree)
+	if got := asked(t, made, "drone"); !slices.Equal(
+		got,
+		[]string{"disk", "disk_encrypted", "ip_address", "mac_address", "memory", "operating_system", "processor", "range", "virus_guard_current"},
+	) {
+		t.Errorf("a drone has %v", got)
+	}
+	if got := asked(t, made, "printer"); !slices.Equal(got, []string{"ip_address", "mac_address"}) {
+		t.Errorf("a printer has %v", got)
+	}
+	if got := asset.RelationsOf(made.Classes, "drone"); !slices.Contains(got, "hosts") || slices.Contains(got, "runs_on") {
+		t.Errorf("a drone can be %v", got)
+	}
+	kind, _ := made.Kinds().Kind(asset.Asset)
+	if field, _ := kind.Field("own_range"); field.Label != "Range (km)" {
+		t.Errorf("the range is called %q", field.Label)
+	}
+}
+
+// A site from before there were classes has those that Holdfast comes with; a file takes the place of one, and can take it out of use.
+func TestClassesAreThereWithoutAFile(t *testing.T) {
+	tree := starter(t)
+	for file := range tree {
+		if strings.HasPrefix(file, "classes/") {
+			delete(tree, file)
+		}
+	}
+	all := labels(load(t, tree))
+	if len(all) != 22 || !slices.IsSorted(all[:5]) || !slices.Contains(all, "Access point") {
+		t.Errorf("%v", all)
+	}
+	tree["classes/laptop.yaml"] = "label: Notebook\nparent: computer\n"
+	tree["classes/ups.yaml"] = "label: UPS\nunused: true\n"
+	some := labels(load(t, tree))
+	if len(some) != 21 || slices.Contains(some, "UPS") || slices.Contains(some, "Laptop") || !slices.Contains(some, "Notebook") {
+		t.Errorf("%v", some)
+	}
+}
+
+func TestWhatIsWrongWithAClassIsTold(t *testing.T) {
+	for file, want := range map[string]string{
+		"label: Drone\nparent: plane\n": `There is no class "plane".`,
+		"label: Drone\nparent: drone\n": `"drone" is itself a sort of "drone".`,
+		"label: Drone\nicon: bird\n":    "icon needs one of",
+		"label: Drone\nattributes:\n  - {key: memory, label: Memory, type: text}\n":                           `"memory" means something else elsewhere.`,
+		"label: Drone\nattributes:\n  - {key: Range!, label: Range, type: text}\n":                            "is no key",
+		"label: Drone\nattributes:\n  - {key: a, label: A, type: text}\n  - {key: a, label: B, type: text}\n": `"a" means something else elsewhere.`,
+	} {
+		tree := starter(t)
+		tree["classes/drone.yaml"] = file
+		if _, problems := config.Load(tree); len(problems) != 1 || problems[0].File != "classes/drone.yaml" ||
+			!strings.Contains(problems[0].What, want) {
+			t.Errorf("%s\ngives %+v", file, problems)
+		}
+	}
+	tree := starter(t)
+	tree["classes/drone.yaml"] = "label: Drone\nrelations: [lands_on]\n"
+	if made := load(t, tree); len(made.Notices) != 1 || !strings.Contains(made.Notices[0].What, "lands_on") {
+		t.Errorf("%+v", made.Notices)
+	}
+}

@@ -1,0 +1,33 @@
+package config_test
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+
+	"holdfast/backend/engine/config"
+)
+
+func TestAFormSaysWhatIsWrongWithIt(t *testing.T) {
+	tree, err := config.Starter()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for written, said := range map[string]string{
+		"over: \"1000\"": "A price is written", "after: [order]": "No task before", "[replacement]}\ndone": "is no answer",
+		"owner: true": "names nobody", `price: "900"`: "A price is written", "model: [strong]": "is no answer", "label: Finance": "most",
+	} {
+		wrong := maps.Clone(tree)
+		become := map[string]string{
+			"over: \"1000\"": "over: a lot", "after: [order]": "after: [buy]", "[replacement]}\ndone": "[broken]}\ndone",
+			"owner: true": "advisory: true", `price: "900"`: `price: "9,00"`, "model: [strong]": "model: [heavy]", "label: Finance": "label: Finance\n      quorum: most",
+		}[written]
+		content := strings.Replace(tree["forms/laptop.yaml"], written, become, 1)
+		wrong["forms/laptop.yaml"] = content
+		_, problems := config.Load(wrong)
+		if !slices.ContainsFunc(problems, func(m config.Mistake) bool { return strings.Contains(m.What, said) && m.File == "forms/laptop.yaml" }) {
+			t.Errorf("%s: %v", written, problems)
+		}
+	}
+}

@@ -1,0 +1,182 @@
+// Package entryfile determines which attached files belong to a reply or an internal note, and so which ones a requester may get.
+package entryfile
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+)
+
+// BytesMax limits the total size of the files of one reply.
+const BytesMax = 25 << 20
+
+// ItemFiles is the key under which a reply or note lists its files, as ids separated by spaces.
+const ItemFiles = "files"
+
+// noFiles is stored for an empty list, because an empty text is no value.
+const noFiles = "none"
+
+// List returns the value of ItemFiles.
+func List(files []record.ID) record.Value {
+	return record.Text(cmp.Or(strings.Join(uuid.UUIDs(files).Strings(), " "), noFiles))
+}
+
+// listed returns the ids that an entry lists. Entries of older releases, mails and most scripts have no list.
+func listed(entry record.Value) (ids []string, hasList bool) {
+	list := entry.AsNamed()[ItemFiles].AsText()
+	return slices.DeleteFunc(strings.Fields(list), func(id string) bool { return id == noFiles }), list != ""
+}
+
+// Index assigns the files of one record to its replies and notes. The first entry that has a file decides whether it is internal.
+type Index struct {
+	files   []attachment.File
+	byEntry map[record.ID][]attachment.File
+	// public is false for the files of notes, and has no key for a file that belongs to no entry.
+	public      map[record.ID]bool
+	namedInNote map[record.ID]bool
+}
+
+type entry struct {
+	record.Item
+	note bool
+}
+
+// Of builds the index of a record.
+func Of(state *record.State) *Index {
+	x := &Index{
+		files: attachment.Of(state), byEntry: map[record.ID][]attachment.File{},
+		public: map[record.ID]bool{}, namedInNote: map[record.ID]bool{},
+	}
+	if len(x.files) == 0 {
+		return x
+	}
+	for _, f := range x.files {
+		if f.Origin.Edit == state.Created.Edit && state.Created.On == 0 { // an import or a move brings internal files in that edit too
+			x.assign(state.ID, f, false)
+		}
+	}
+	for _, e := range entriesOf(state) {
+		ids, hasList := listed(e.Value)
+		text, _ := trait.Said(e.Value)
+		var named []record.ID
+		if !hasList {
+			named = x.namedIn(text, e.Origin)
+		}
+		for _, f := range x.files {
+			shown := !hasList && f.Origin.Author == e.Author && strings.Contains(text, attachment.Path(state.ID, f.ID))
+			switch isNamed := slices.Contains(named, f.ID); {
+			case slices.Contains(ids, f.ID.String()), shown, e.brought(&f, state), isNamed && !e.note && e.On == 0:
+				x.assign(e.ID, f, e.note)
+			case isNamed && e.note:
+				x.namedInNote[f.ID] = true
+			}
+		}
+	}
+	return x
+}
+
+// entriesOf returns the notes, and the replies that were not taken back, oldest first.
+func entriesOf(state *record.State) (entries []entry) {
+	for _, item := range state.Fields[trait.FieldNotes].Items {
+		entries = append(entries, entry{item, true})
+	}
+	replies := state.Fields[trait.FieldReplies].Items
+	takenBack := trait.TakenBack(replies)
+	for _, item := range replies {
+		if _, void := takenBack[item.ID]; !void {
+			entries = append(entries, entry{item, false})
+		}
+	}
+	slices.SortStableFunc(entries, func(a, b entry) int { return cmp.Compare(a.When(), b.When()) })
+	return entries
+}
+
+// brought reports whether a file arrived together with the entry, as the files of a mail do.
+func (e *entry) brought(f *attachment.File, state *record.State) bool {
+	if f.Origin.Edit != e.Edit || f.Origin.Author != e.Author {
+		return false
+	}
+	if e.On != 0 { // after an import or a move only the time connects them, which is too weak a reason to publish a file
+		return e.note && f.Origin.On == e.On
+	}
+	return e.Edit != state.Created.Edit
+}
+
+// namedIn returns, for each file name in a text, the newest such file that the text's author had attached by then.
+func (x *Index) namedIn(text string, origin record.Origin) (ids []record.ID) {
+	found := map[string]bool{}
+	for _, f := range slices.Backward(x.files) {
+		own := f.Origin.Author == origin.Author && f.Origin.When() <= origin.When()
+		if !own || found[f.Name] || !strings.Contains(f.Name, ".") || !strings.Contains(text, f.Name) {
+			continue
+		}
+		if regexp.MustCompile(`(^|[^\pL\d_.-])` + regexp.QuoteMeta(f.Name) + `($|[^\pL\d_-])`).MatchString(text) {
+			found[f.Name], ids = true, append(ids, f.ID)
+		}
+	}
+	return ids
+}
+
+func (x *Index) assign(entry record.ID, f attachment.File, note bool) {
+	if _, decided := x.public[f.ID]; !decided {
+		x.public[f.ID] = !note
+	}
+	if note || x.public[f.ID] {
+		x.byEntry[entry] = append(x.byEntry[entry], f)
+	}
+}
+
+// Files returns the files of a reply or note, oldest first. For the record's own id it returns those that came with its description.
+func (x *Index) Files(entry record.ID) []attachment.File { return x.byEntry[entry] }
+
+// Internal reports whether a file was attached to an internal note. No reply can include it.
+func (x *Index) Internal(file record.ID) bool {
+	public, decided := x.public[file]
+	return decided && !public
+}
+
+// WithoutNotes returns the record's files except those that are attached to a note, or are named in notes only.
+func (x *Index) WithoutNotes() []attachment.File {
+	return slices.DeleteFunc(slices.Clone(x.files), func(f attachment.File) bool {
+		return x.Internal(f.ID) || x.namedInNote[f.ID] && !x.public[f.ID]
+	})
+}
+
+// Size returns the total size of some files.
+func Size(files []attachment.File) (bytes int64) {
+	for _, f := range files {
+		bytes += f.Size
+	}
+	return bytes
+}
+
+// Validate refuses a new reply or note whose list of files could not be honoured.
+func Validate(state *record.State, m *record.Mutation) error {
+	const op = "enclosure.Validate"
+	if m.Field != trait.FieldReplies && m.Field != trait.FieldNotes {
+		return nil
+	}
+	ids, _ := listed(m.Value)
+	if len(ids) == 0 {
+		return nil
+	}
+	x, reply := Of(state), m.Field == trait.FieldReplies
+	files := slices.DeleteFunc(slices.Clone(x.files), func(f attachment.File) bool { return !slices.Contains(ids, f.ID.String()) })
+	switch {
+	case len(files) < len(slices.Compact(slices.Sorted(slices.Values(ids)))):
+		return fault.New(fault.Invalid, op, "One of the files is not attached to this record. Attach it first, or leave it out.")
+	case reply && slices.ContainsFunc(files, func(f attachment.File) bool { return x.Internal(f.ID) }):
+		return fault.New(fault.Invalid, op, "A file of an internal note cannot be sent with a reply. Attach it to the reply as a new file.")
+	case reply && Size(files) > BytesMax:
+		return fault.New(fault.Invalid, op, "The files of a reply can be at most 25 MiB in total. Remove some, or send a link instead.")
+	}
+	return nil
+}

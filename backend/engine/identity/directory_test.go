@@ -1,0 +1,82 @@
+package identity
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/engine/record"
+)
+
+var testDirectory = uuid.NewSHA1(uuid.Nil, []byte("directory"))
+
+func account(login, address string) Entry {
+	return Entry{ID: login, Texts: map[string]string{FieldTitle: "Account " + login, FieldLogin: login, FieldEmail: address}}
+}
+
+func disabled(entry Entry) Entry {
+	entry.Off = true
+	return entry
+}
+
+// existing is an active person; linkedTo is the id of their account, if any.
+func existing(name, login, address, linkedTo string) *record.State {
+	texts := map[string]string{FieldTitle: name, FieldLogin: login, FieldEmail: address}
+	if linkedTo != "" {
+		texts[FieldDirectoryID] = DirectoryID(testDirectory, linkedTo)
+	}
+	person := &record.State{ID: uuid.NewSHA1(uuid.Nil, []byte(name)), Kind: Person, Fields: map[string]record.Field{}}
+	for field, text := range texts {
+		person.Fields[field] = record.Field{Values: []record.Held{{Value: record.Text(text)}}}
+	}
+	return person
+}
+
+func TestAccountsThatCouldBeTheSamePersonChangeNothing(t *testing.T) {
+	const address = "eva@k.example"
+	eva, linkedEva := existing("Eva", "", address, ""), existing("Account eva", "eva", address, "eva")
+	two := []Entry{account("eva", address), account("adm", "EVA@k.example")}
+	for name, c := range map[string]struct {
+		entries   []Entry
+		here      []*record.State
+		want      string
+		conflicts int
+	}{
+		"two accounts and one person":      {two, []*record.State{eva}, "", 1},
+		"two accounts and nobody":          {two, nil, "", 1},
+		"a disabled third makes no leaver": {append(two, disabled(account("old", address))), []*record.State{eva}, "", 1},
+		"the login tells them apart":       {two, []*record.State{existing("Eva", "eva", address, "")}, "Eva is eva", 1},
+		"a second account appears later":   {two, []*record.State{linkedEva}, "Account eva stays", 1},
+		"the linked one of two is deleted": {two[1:], []*record.State{linkedEva}, "", 1},
+		"address and login are two people": {two[:1], []*record.State{eva, existing("Other", "eva", "o@k.example", "")}, "", 1},
+		"a disabled account comes second":  {[]Entry{disabled(two[1]), two[0]}, []*record.State{eva}, "Eva is eva", 0},
+		"a leaver's address is reused":     {[]Entry{disabled(two[0]), two[1]}, []*record.State{linkedEva}, "Account eva leaves, new is adm", 0},
+		"the only account is deleted":      {nil, []*record.State{linkedEva}, "Account eva leaves", 0},
+	} {
+		run, updates, _ := Compare(testDirectory, c.entries, c.here)
+		var got []string
+		for _, update := range updates {
+			who, what := "new", "stays"
+			if at := slices.IndexFunc(c.here, func(p *record.State) bool { return p.ID == update.ID }); at >= 0 {
+				who = c.here[at].Text(FieldTitle)
+			}
+			if _, entry, linked := strings.Cut(update.Fields[FieldDirectoryID].AsText(), "/"); linked {
+				what = "is " + entry
+			} else if !update.Fields[FieldActive].AsFlag() {
+				what = "leaves"
+			}
+			got = append(got, fmt.Sprint(who, " ", what))
+		}
+		slices.Sort(got)
+		conflicts := 0
+		if run.Conflicts != nil {
+			conflicts = run.Conflicts.Count
+		}
+		if strings.Join(got, ", ") != c.want || conflicts != c.conflicts {
+			t.Errorf("%s: got %q with conflicts %+v, want %q with %d", name, got, run.Conflicts, c.want, c.conflicts)
+		}
+	}
+}

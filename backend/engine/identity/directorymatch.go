@@ -1,0 +1,164 @@
+package identity
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"holdfast/backend/engine/record"
+)
+
+// matching says which person each directory account is. Where that would be a guess, it reports a conflict instead.
+type matching struct {
+	people    map[string]*record.State // by entry id
+	skipped   map[string]bool          // entry ids that are neither linked nor created
+	contested map[record.ID]bool       // people whom a skipped account may be; they do not become leavers
+	claims    map[string][]*Entry      // the enabled accounts that have an address or a login, or that may be a person
+	conflicts Some
+}
+
+// candidates are the people who have an account's address and its login. Either may be nil.
+type candidates struct{ byAddress, byLogin *record.State }
+
+func (c candidates) all() []*record.State {
+	return slices.Compact(slices.DeleteFunc([]*record.State{c.byAddress, c.byLogin}, func(p *record.State) bool { return p == nil }))
+}
+
+func addressClaim(e *Entry) string { return "address " + strings.ToLower(e.Texts[FieldEmail]) }
+func loginClaim(e *Entry) string   { return "login " + strings.ToLower(e.Texts[FieldLogin]) }
+
+// match finds people by their account's id, and those who are not linked to a directory yet by address or login.
+func match(directory record.ID, entries []Entry, here []*record.State) *matching {
+	m := &matching{
+		people: map[string]*record.State{}, skipped: map[string]bool{}, contested: map[record.ID]bool{}, claims: map[string][]*Entry{},
+	}
+	book, logins := NewBook(here), map[string]*record.State{}
+	for _, person := range here {
+		logins[strings.ToLower(person.Text(FieldLogin))] = person
+	}
+	delete(logins, "")
+	disabled := map[string]bool{}
+	for i := range entries {
+		disabled[DirectoryID(directory, entries[i].ID)] = entries[i].Off
+	}
+	// Somebody who has left may have passed their address on to a new account.
+	current := func(person *record.State) *record.State {
+		if person != nil && isLinked(person) && (!Works(person) || disabled[person.Text(FieldDirectoryID)]) {
+			return nil
+		}
+		return person
+	}
+	found := make([]candidates, len(entries))
+	for i := range entries {
+		entry := &entries[i]
+		found[i] = candidates{current(book.At(entry.Texts[FieldEmail])), current(logins[strings.ToLower(entry.Texts[FieldLogin])])}
+		if person := book[DirectoryID(directory, entry.ID)]; person != nil {
+			m.people[entry.ID], found[i] = person, candidates{person, person}
+		}
+		if !entry.Off {
+			for _, key := range claimKeys(entry, found[i]) {
+				m.claims[key] = append(m.claims[key], entry)
+			}
+		}
+	}
+	reported := map[string]bool{}
+	for i := range entries {
+		if conflict := m.link(&entries[i], found[i]); conflict != "" && !reported[conflict] {
+			reported[conflict] = true
+			m.conflicts.add(conflict)
+		}
+	}
+	return m
+}
+
+func isLinked(person *record.State) bool { return person.Text(FieldDirectoryID) != "" }
+
+// claimKeys lists what an account claims for itself.
+func claimKeys(entry *Entry, found candidates) (keys []string) {
+	if entry.Texts[FieldEmail] != "" {
+		keys = append(keys, addressClaim(entry))
+	}
+	if entry.Texts[FieldLogin] != "" {
+		keys = append(keys, loginClaim(entry))
+	}
+	for _, person := range found.all() {
+		keys = append(keys, person.ID.String())
+	}
+	return keys
+}
+
+// rivals returns the accounts behind the first claim that an account shares with others, itself included; otherwise itself alone.
+func (m *matching) rivals(entry *Entry, found candidates) []*Entry {
+	for _, key := range claimKeys(entry, found) {
+		if len(m.claims[key]) > 1 {
+			return m.claims[key]
+		}
+	}
+	return []*Entry{entry}
+}
+
+// link decides who an account is, and describes its conflict if it has one.
+func (m *matching) link(entry *Entry, found candidates) (conflict string) {
+	person, all := cmp.Or(found.byAddress, found.byLogin), found.all()
+	if entry.Off { // an old account may still carry the address of a new one, which then comes first
+		if m.people[entry.ID] == nil && person != nil && !isLinked(person) && len(m.claims[person.ID.String()]) == 0 {
+			m.people[entry.ID] = person
+		}
+		return ""
+	}
+	rivals := m.rivals(entry, found)
+	shared := len(rivals) > 1
+	free := person == nil || len(all) == 1 && !isLinked(person)
+	// Address and login together leave no doubt, as for somebody whose administrator account has the same address.
+	certain := free && person != nil && found.byAddress == found.byLogin && len(m.claims[loginClaim(entry)]) == 1
+	switch {
+	case m.people[entry.ID] != nil || certain:
+		m.people[entry.ID] = person
+		if !shared {
+			return ""
+		}
+	case free && !shared:
+		if person != nil {
+			m.people[entry.ID] = person
+		}
+		return ""
+	default:
+		m.skipped[entry.ID] = true
+		for _, candidate := range all {
+			m.contested[candidate.ID] = true
+		}
+	}
+	return describeConflict(rivals, all)
+}
+
+// describeConflict names accounts as "Eva Kern (ekern, eva@example.org)", joined by a sign that reads the same in every language. The
+// people are named where no second account explains the conflict.
+func describeConflict(accounts []*Entry, people []*record.State) string {
+	const namedAccountsMax = 5
+	label := func(name string, details ...string) string {
+		return name + " (" + strings.Join(slices.DeleteFunc(details, func(s string) bool { return s == "" }), ", ") + ")"
+	}
+	var names []string
+	for _, account := range accounts[:min(len(accounts), namedAccountsMax)] {
+		names = append(names, label(account.Texts[FieldTitle], account.Texts[FieldLogin], account.Texts[FieldEmail]))
+	}
+	if len(accounts) == 1 {
+		for _, person := range people {
+			names = append(names, "Holdfast: "+label(person.Text(FieldTitle), person.Text(FieldLogin), person.Text(FieldEmail)))
+		}
+	}
+	return strings.Join(names, " ↔ ")
+}
+
+// withoutShared returns an account without an address or login that another account has too, so that it overwrites nobody's own.
+func (m *matching) withoutShared(entry Entry) Entry {
+	texts := maps.Clone(entry.Texts)
+	for field, key := range map[string]string{FieldEmail: addressClaim(&entry), FieldLogin: loginClaim(&entry)} {
+		if len(m.claims[key]) > 1 {
+			delete(texts, field)
+		}
+	}
+	entry.Texts = texts
+	return entry
+}

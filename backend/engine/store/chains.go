@@ -1,0 +1,47 @@
+package store
+
+import (
+	"context"
+	"encoding/binary"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/record"
+)
+
+// Chains gives the chain at each of the newest commits of a space, the last one at its frontier: at most so many, and only those that the log here proves. It
+// proves none where it no longer begins with the space.
+func (s *Store) Chains(ctx context.Context, space record.Space, most int) ([]record.Hash, error) {
+	const op = "store.Chains"
+	front := s.Frontier(space)
+	r, err := s.reader()
+	if err != nil {
+		return nil, err
+	}
+	defer r.close()
+	var chain record.Hash
+	var newest []record.Hash
+	next := uint64(1)
+	err = scan(r.txn, spaceKey(famCommit, space), func(key, value []byte) error {
+		if err := ctx.Err(); err != nil {
+			return fault.Wrap(err, fault.Unavailable, op, "Reading the agreed changes was cancelled.")
+		}
+		if binary.BigEndian.Uint64(key[len(key)-8:]) != next || next > front.Commit {
+			return errStop
+		}
+		var c Commit
+		if err := record.Decode(value, &c); err != nil {
+			return err
+		}
+		if chain = record.ChainHash(chain, c.Outcome); c.Redacted {
+			chain = c.After
+		}
+		if next++; next > front.Commit+1-min(front.Commit, uint64(max(most, 0))) {
+			newest = append(newest, chain)
+		}
+		return nil
+	})
+	if err != nil || len(newest) == 0 || newest[len(newest)-1] != front.Chain {
+		return nil, r.db.readFault(err, op)
+	}
+	return newest, nil
+}

@@ -1,0 +1,75 @@
+package store
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"holdfast/backend/engine/record"
+)
+
+// gathered takes change sets until so many different records were told, and gives how often each was.
+func gathered(t *testing.T, from *Subscription, count int) map[record.ID]int {
+	t.Helper()
+	told, patience := map[record.ID]int{}, time.After(time.Minute)
+	for len(told) < count {
+		select {
+		case set := <-from.C():
+			for _, id := range set.Records {
+				told[id]++
+			}
+		case <-patience:
+			t.Fatalf("%d of %d records were told", len(told), count)
+		}
+	}
+	return told
+}
+
+func manyNew(count int) (drafts []record.Draft, ids []record.ID) {
+	for range count {
+		ids = append(ids, newID())
+		drafts = append(drafts, draftOf(ids[len(ids)-1], true, "Imported"))
+	}
+	return drafts, ids
+}
+
+// What an import saves is told once, when it is decided; what a person saves meanwhile at once.
+func TestALargeSaveIsToldOnceItIsDecided(t *testing.T) {
+	s := openStore(t, configIn(t.TempDir(), newSigner("A")))
+	changes := s.Subscribe(16)
+	defer changes.Close()
+	drafts, ids := manyNew(3 * massEdits)
+	_, err := s.Append(t.Context(), drafts...)
+	must(t, err)
+	if set := <-changes.C(); len(set.Records) > 0 || set.Pending != len(ids) {
+		t.Errorf("%d records are told at once, and %d edits are said to wait", len(set.Records), set.Pending)
+	}
+	own := newID()
+	_, err = s.Append(t.Context(), draftOf(own, true, "Made by hand"))
+	must(t, err)
+	if set := <-changes.C(); !slices.Equal(set.Records, []record.ID{own}) {
+		t.Errorf("told are %v, want what was made by hand", set.Records)
+	}
+	commitAll(t, s)
+	told := gathered(t, changes, len(ids)+1)
+	for _, id := range ids {
+		if told[id] != 1 {
+			t.Fatalf("a record is told %d times", told[id])
+		}
+	}
+}
+
+func TestALargeSaveThatNobodyDecidesIsToldAllTheSame(t *testing.T) {
+	s := openStore(t, configIn(t.TempDir(), newSigner("A")))
+	changes := s.Subscribe(16)
+	defer changes.Close()
+	drafts, ids := manyNew(2 * massEdits)
+	_, err := s.Append(t.Context(), drafts...)
+	must(t, err)
+	told := gathered(t, changes, len(ids))
+	for _, id := range ids {
+		if told[id] != 1 {
+			t.Fatalf("a record is told %d times", told[id])
+		}
+	}
+}

@@ -1,0 +1,26 @@
+package trait
+
+import "holdfast/backend/engine/record"
+
+// The fields that date the inputs of costs and charges. A record's ordinary fields hold the newest values, a date field says from which
+// day those apply, and the billing history holds the values that applied before.
+const (
+	FieldPriceFrom      = "price_from"
+	FieldServicesFrom   = "services_from"
+	FieldChargedFrom    = "charged_from"
+	FieldBillingHistory = "billing_history"
+)
+
+// EffectiveDated returns the definitions of some of these date fields, followed by that of the billing history.
+func EffectiveDated(dates ...string) (fields []record.Definition) {
+	labels := map[string]string{
+		FieldPriceFrom: "Price applies from", FieldServicesFrom: "Linked services apply from", FieldChargedFrom: "Charges apply from",
+	}
+	for _, name := range dates {
+		fields = append(fields, record.Definition{
+			Name: name, Label: labels[name], Rule: record.RuleRegister, Type: record.TypeInstant, Day: true,
+		})
+	}
+	history := record.Definition{Name: FieldBillingHistory, Label: "Billing history", Rule: record.RuleList, Type: record.TypeEntry}
+	return append(fields, history)
+}

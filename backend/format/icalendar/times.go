@@ -1,0 +1,50 @@
+package icalendar
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/service/sla"
+)
+
+// ReadTimes returns every occurrence that starts before an instant, sorted and without duplicates. Occurrences end by the local clock.
+// All-day events, and times whose zone is not known, are read in zone; unknownZone names such a zone. Errors are fault.Invalid.
+func ReadTimes(text string, zone *time.Location, before time.Time) (times []sla.Span, unknownZone string, err error) {
+	f, err := parse(text, zone)
+	if err != nil {
+		return nil, "", err
+	}
+	all, err := f.series()
+	if err != nil {
+		return nil, "", err
+	}
+	for _, s := range all {
+		occurrences, err := f.occurrences(s, before)
+		if err != nil {
+			return nil, "", err
+		}
+		for _, o := range occurrences {
+			if span := (sla.Span{From: o.start.instant(), To: o.end().instant()}); span.From.Before(before) && span.To.After(span.From) {
+				times = append(times, span)
+			}
+		}
+	}
+	if len(times) == 0 {
+		return nil, "", fault.New(fault.Invalid, opRead, "This calendar file has no events with a start and an end.")
+	}
+	slices.SortFunc(times, func(a, b sla.Span) int { return cmp.Or(a.From.Compare(b.From), a.To.Compare(b.To)) })
+	return slices.CompactFunc(times, func(a, b sla.Span) bool { return a.From.Equal(b.From) && a.To.Equal(b.To) }), f.unknownZone, nil
+}
+
+// Nearest keeps at most limit of sorted times that do not overlap: first those that have not ended at now, soonest first, then the
+// most recent past ones. Omitted are the future times that did not fit.
+func Nearest(times []sla.Span, now time.Time, limit int) (kept, omitted []sla.Span) {
+	current := slices.IndexFunc(times, func(span sla.Span) bool { return span.To.After(now) })
+	if current < 0 {
+		current = len(times)
+	}
+	end := min(current+limit, len(times))
+	return times[max(end-limit, 0):end], times[end:]
+}

@@ -1,0 +1,68 @@
+package mail
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/jhillyerd/enmime/v2"
+
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/format/icalendar"
+)
+
+func (m *Mail) readBody(e *enmime.Envelope) {
+	places := map[string]string{} // by Content-ID
+	var packed winmail
+	for _, part := range slices.Concat(e.Attachments, e.Inlines, e.OtherParts) {
+		file := File{Name: repaired(part.FileName), Media: part.ContentType, Content: part.Content}
+		switch {
+		case len(part.Content) == 0, part.FileName == "" && isText(part):
+			continue
+		case part.ContentType == "message/delivery-status":
+			m.Bounces = bouncesIn(string(part.Content))
+			m.Automatic, m.Reaction, m.NoReceipt = true, true, true
+			continue
+		case strings.HasSuffix(part.ContentType, "ms-tnef"), strings.EqualFold(part.FileName, "winmail.dat"):
+			if inner, whole := readWinmail(part.Content); whole && (len(inner.files) > 0 || inner.richText || inner.text+inner.page != "") {
+				m.Files = append(m.Files, inner.files...)
+				packed = inner
+				continue
+			}
+		case part.ContentType == "text/calendar", part.ContentType == "application/ics":
+			if !m.Invitation.From.IsZero() && part.FileName == "" {
+				continue // it came as a file too
+			}
+			m.readInvitation(string(part.Content))
+		case part.ContentID != "" && attachment.Picture(part.ContentType):
+			file.Place = fmt.Sprintf("cid:%x", sha256.Sum256([]byte(part.ContentID)))
+			places[part.ContentID] = file.Place
+		}
+		endings := map[string]string{"message/rfc822": "eml", "text/calendar": "ics", "text/plain": "txt"}
+		file.Name = cmp.Or(file.Name, "attachment."+cmp.Or(endings[file.Media], path.Base(file.Media)))
+		m.Files = append(m.Files, file)
+	}
+	if e.Root.FirstChild == nil && e.HTML != "" {
+		e.Root.Content = []byte(e.HTML) // decoded by the charset that the page itself names
+	}
+	m.Text = cmp.Or(textOf(e.Root, places), fromPlain(packed.text), fromHTML(packed.page, places))
+	lost := slices.ContainsFunc(e.Errors, func(one *enmime.Error) bool { return one.Severe }) || m.Text == "" && packed.richText
+	m.Partial = lost || len(m.Text) > textBytesMax || len(e.HTML) > pageBytesMax || len(m.Files) > filesMax ||
+		m.Text == "" && len(m.Files) == 0 && len(e.Errors)+len(e.HTML)+len(packed.page) > 0
+	m.Text, m.Files = cut(strings.TrimSpace(m.Text), textBytesMax), m.Files[:min(len(m.Files), filesMax)]
+	if m.Reaction {
+		m.readReturned(e.Text)
+	}
+}
+
+func (m *Mail) readInvitation(calendar string) {
+	const yearsAhead = 2
+	times, _, err := icalendar.ReadTimes(calendar, time.UTC, m.Date.AddDate(yearsAhead, 0, 0))
+	if err == nil { // otherwise it is a file like any other
+		m.Invitation = times[0]
+	}
+}

@@ -1,0 +1,172 @@
+package mail
+
+import (
+	"bytes"
+	"html"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/jhillyerd/enmime/v2"
+	dom "golang.org/x/net/html"
+
+	"holdfast/backend/core/testinput"
+	"holdfast/backend/format/markdown"
+)
+
+// The expected values for the public corpora are model-labelled.
+
+var (
+	renderer  = markdown.NewForRecords()
+	markupTag = regexp.MustCompile(`<[^>]*>`)
+)
+
+// displayed returns the text that a reader sees of Markdown.
+func displayed(source string) string {
+	return strings.TrimSpace(html.UnescapeString(markupTag.ReplaceAllString(renderer.HTML(source), "")))
+}
+
+func compact(text string) string { return strings.Join(strings.Fields(text), "") }
+
+// corpus returns the files that match a pattern, by name.
+func corpus(t *testing.T, pattern string) map[string]string {
+	t.Helper()
+	files := map[string]string{}
+	paths, _ := filepath.Glob(testinput.Shared("corpora/" + pattern))
+	for _, path := range paths {
+		content, err := os.ReadFile(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		files[filepath.Base(path)] = string(content)
+	}
+	if delete(files, "LICENSE.txt"); len(files) == 0 {
+		t.Fatalf("no file matches %s", pattern)
+	}
+	return files
+}
+
+func mailWith(subject, media, body string) *Mail {
+	return Read([]byte("From: ben@k.example\nSubject: " + subject + "\nContent-Type: " + media + "; charset=utf-8\n\n" + body))
+}
+
+func TestPlainBodiesAreDisplayedWhole(t *testing.T) {
+	for _, pattern := range []string{"reply-bodies/*.txt", "forwards/*.txt"} {
+		for name, body := range corpus(t, pattern) {
+			for _, reply := range []bool{false, true} {
+				said, below := mailWith("Re: x", "text/plain", body).Said(reply)
+				if got := displayed(said) + displayed(below); compact(got) != compact(body) || !reply && below != "" {
+					t.Errorf("%s (reply: %v) is displayed as %q", name, reply, got)
+				}
+			}
+		}
+	}
+}
+
+// visibleLines returns the text nodes of a page.
+func visibleLines(node *dom.Node) (lines []string) {
+	if node.Type == dom.TextNode {
+		return []string{node.Data}
+	}
+	if node.Data != "head" && node.Data != "style" && node.Data != "script" && !hiddenStyle.MatchString(attribute(node, "style")) {
+		for child := range node.ChildNodes() {
+			lines = append(lines, visibleLines(child)...)
+		}
+	}
+	return lines
+}
+
+func TestNoLineOfAMailIsLost(t *testing.T) {
+	mails := corpus(t, "*/*.eml")
+	for name, page := range corpus(t, "client-replies/*.html") {
+		mails[name] = "From: a@k.example\nContent-Type: text/html; charset=utf-8\n\n" + page
+	}
+	for name, raw := range mails {
+		m := Read([]byte(raw))
+		envelope, err := enmime.NewParser(enmime.DisableTextConversion(true)).ReadEnvelope(strings.NewReader(mboxLine.ReplaceAllString(raw, "")))
+		if err != nil {
+			t.Fatal(name, err)
+		}
+		said, below := m.Said(true)
+		got := strings.ReplaceAll(compact(displayed(said)+displayed(below)), ">", "") // flowed text has quote marks only once a paragraph
+		missing := func(lines []string) string {
+			for _, line := range lines {
+				has := func(line string) bool { return strings.Contains(got, strings.ReplaceAll(compact(line), ">", "")) }
+				// enmime joins parts by "--", and misreads undeclared UTF-8.
+				if line != "--" && !has(repaired(line)) && !has(contentOf(&enmime.Part{Content: []byte(line)})) {
+					return line
+				}
+			}
+			return ""
+		}
+		page, _ := dom.Parse(strings.NewReader(envelope.HTML))
+		ofPlain, ofPage := missing(strings.Split(envelope.Text, "\n")), missing(visibleLines(page))
+		if ofPlain != "" && (envelope.HTML == "" || ofPage != "") || strings.TrimSpace(envelope.Text) == "" && ofPage != "" {
+			t.Errorf("%s lacks %q of its text and %q of its HTML: %.300q", name, ofPlain, ofPage, m.Text)
+		}
+	}
+}
+
+func TestWinmailIsUnpackedOrAttached(t *testing.T) {
+	for name, content := range corpus(t, "tnef/*.tnef") {
+		var raw bytes.Buffer
+		root, err := enmime.Builder().From("", "a@k.example").To("", "it@k.example").Subject(name).
+			AddAttachment([]byte(content), "application/ms-tnef", "winmail.dat").Build()
+		if err != nil || root.Encode(&raw) != nil {
+			t.Fatal(name, err)
+		}
+		m := Read(raw.Bytes())
+		inner, _ := readWinmail([]byte(content))
+		hasBody := inner.richText || strings.TrimSpace(inner.text+inner.page) != ""
+		if !m.Partial && (m.Text == "" && (hasBody || len(m.Files) == 0) || len(m.Files) < len(inner.files)) {
+			t.Errorf("%s loses its body or a file: %s", name, told(m))
+		}
+	}
+}
+
+func TestForwardsOfEveryClientSplitIntoRemarkAndOriginal(t *testing.T) {
+	const remark = "He *never* reads the manual.\nTo: be handled by the night shift"
+	for name, body := range corpus(t, "forwards/*.txt") {
+		forward := mailWith("Fwd: Integer consequat non purus", "text/plain", remark+"\n\n"+body).Forwarded()
+		if forward == nil {
+			t.Errorf("%s is not recognised", name)
+			continue
+		}
+		original := displayed(forward.Original)
+		if forward.From != (Address{"John Doe", "john.doe@acme.com"}) || forward.Subject != "Integer consequat non purus" ||
+			displayed(forward.Remark) != remark || !strings.HasPrefix(original, "Aenean quis") || !strings.HasSuffix(original, "sagittis eget.") ||
+			strings.Contains(original, ">") {
+			t.Errorf("%s: %+v", name, forward)
+		}
+	}
+}
+
+func TestRepliesOfRealClientsAreCollapsedBelowTheAnswer(t *testing.T) {
+	check := func(name string, m *Mail, ending string) {
+		if said, _ := m.Said(true); !strings.HasSuffix(displayed(said), ending) {
+			t.Errorf("%s does not end with %q: %q", name, ending, said)
+		}
+	}
+	for name, raw := range corpus(t, "client-replies/*.eml") {
+		check(name, Read([]byte(raw)), "Hello")
+	}
+	for name, page := range corpus(t, "client-replies/*.html") {
+		check(name, mailWith("Re: x", "text/html", page), "Alex")
+	}
+	bodies := corpus(t, "reply-bodies/*.txt")
+	for ending, names := range map[string]string{
+		"nec nec nibh.": "10 12 14 16 18 23 25 finnish french_2 german gmail_split_line_from italian original_message_2 portuguese russian " +
+			"tricky_10_special_chars_in_name tricky_12_no_space_after_header tricky_14_long_quote_header",
+		"Outlook with a reply": "2_1", "problem with it.": "4", "torch of pixels": "6", "merci d'avance": "customer_quote_header_3",
+		"another email": "blackberry multi_word_sent_from_my_mobile_device", "my mobile phone.": "sent_from_my_not_signature",
+		"when I run...": "one_is_not_on", "for our use case.": "tricky_18_inline_reply", "is great.": "tricky_1_on_false_positive",
+		"message content.": "tricky_4_from_in_body", "main server.": "tricky_8_sent_from_in_content", "running a test?": "zoho",
+		"Name Manager": "not_a_signature",
+	} {
+		for name := range strings.FieldsSeq(names) {
+			check(name, mailWith("Re: x", "text/plain", bodies["email_"+name+".txt"]), ending)
+		}
+	}
+}

@@ -1,0 +1,280 @@
+package mail
+
+import (
+	"net/url"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"golang.org/x/net/html"
+
+	"holdfast/backend/format/markdown"
+)
+
+const (
+	pageBytesMax = 4 << 20
+	nestingMax   = 10 // of quotes and lists; deeper ones are not indented further
+)
+
+var (
+	hiddenStyle = regexp.MustCompile(`(?i)display\s*:\s*none|visibility\s*:\s*hidden`)
+	linkScheme  = regexp.MustCompile(`(?i)^(https?://|mailto:|tel:)`)
+	whiteSpace  = regexp.MustCompile(`[ \t\r\n\f\v]+`)
+	// openAddress matches text that ends in a web address, which would take in the markup that follows it.
+	openAddress = regexp.MustCompile(`(://|www\.)\S*$`)
+	emphasis    = map[string]string{"b": "**", "strong": "**", "i": "*", "em": "*", "s": "~~", "del": "~~", "strike": "~~", "code": "`"}
+)
+
+// span is a piece of a line with one format.
+type span struct {
+	text, mark, link string
+	picture          string // its File.Place
+}
+
+// converter writes the Markdown of an HTML mail line by line.
+type converter struct {
+	places map[string]string // by Content-ID
+	out    strings.Builder
+	line   []span
+	prefix []string // what the open quotes and list items put before each line
+	marker string   // what the next line has in place of the last prefix: a bullet or a number
+	head   string   // the marker of the open heading
+	gap    bool     // the next line starts a paragraph
+	last   string   // the prefix of the previous line
+}
+
+// fromHTML converts what a reader sees of a page to Markdown; "" if it cannot be parsed. Only pictures that came with the mail are shown.
+func fromHTML(page string, places map[string]string) string {
+	root, err := html.Parse(strings.NewReader(cut(page, pageBytesMax)))
+	if err != nil {
+		return ""
+	}
+	c := &converter{places: places}
+	c.block(root, span{}, true)
+	return strings.TrimSpace(c.out.String())
+}
+
+func attribute(node *html.Node, name string) string {
+	if at := slices.IndexFunc(node.Attr, func(a html.Attribute) bool { return a.Key == name }); at >= 0 {
+		return strings.TrimSpace(node.Attr[at].Val)
+	}
+	return ""
+}
+
+func (c *converter) children(node *html.Node, format span) {
+	number, err := strconv.ParseUint(attribute(node, "start"), 10, 24)
+	if err != nil {
+		number = 1
+	}
+	for child := range node.ChildNodes() {
+		switch {
+		case child.Type == html.TextNode:
+			format.text = child.Data
+			c.add(format)
+		case child.Type != html.ElementNode || hiddenStyle.MatchString(attribute(child, "style")):
+		case child.Data == "li" && node.Data == "ol":
+			c.item(child, format, strconv.FormatUint(number, 10)+". ")
+			number++
+		default:
+			c.element(child, format)
+		}
+	}
+}
+
+func (c *converter) element(node *html.Node, format span) {
+	switch name := node.Data; name {
+	case "head", "script", "style", "title", "template":
+	case "br":
+		c.gap = c.gap || len(c.line) == 0
+		c.endLine()
+	case "hr":
+		c.block(node, format, true)
+		c.write("---")
+		c.gap = true
+	case "img":
+		id, _ := url.PathUnescape(strings.TrimPrefix(attribute(node, "src"), "cid:")) // a malformed one names no picture
+		format.text, format.picture = attribute(node, "alt"), c.places[id]
+		c.add(format)
+	case "a":
+		if address := attribute(node, "href"); linkScheme.MatchString(address) {
+			format.link = address
+		}
+		c.children(node, format)
+	case "td", "th":
+		c.add(span{text: " "})
+		c.children(node, format)
+	case "li":
+		c.item(node, format, "- ")
+	case "blockquote":
+		c.endLine()
+		c.gap = true
+		c.nested("> ", func() { c.block(node, format, true) })
+	case "pre":
+		c.code(node)
+	case "h1", "h2", "h3", "h4", "h5", "h6":
+		c.endLine()
+		c.head = strings.Repeat("#", int(name[1]-'0')) + " "
+		c.block(node, format, true)
+		c.head = ""
+	case "p", "table", "ul", "ol", "dl":
+		c.block(node, format, true)
+	case "div", "tr", "dt", "dd", "caption", "section", "article", "header", "footer", "address", "center", "figure", "details", "summary":
+		c.block(node, format, false)
+	default:
+		if mark := emphasis[name]; mark != "" {
+			format.mark = mark
+		}
+		c.children(node, format)
+	}
+}
+
+func (c *converter) block(node *html.Node, format span, paragraph bool) {
+	c.endLine()
+	c.gap = c.gap || paragraph
+	c.children(node, format)
+	c.endLine()
+	c.gap = c.gap || paragraph
+}
+
+func (c *converter) nested(prefix string, write func()) {
+	if len(c.prefix) < nestingMax {
+		c.prefix = append(c.prefix, prefix)
+		defer func() { c.prefix = c.prefix[:len(c.prefix)-1] }()
+	}
+	write()
+}
+
+func (c *converter) item(node *html.Node, format span, marker string) {
+	c.endLine()
+	outer := strings.Join(c.prefix, "")
+	c.nested(strings.Repeat(" ", len(marker)), func() {
+		c.marker = outer + marker
+		c.block(node, format, false)
+		c.marker = ""
+	})
+}
+
+// code writes preformatted text as a code block, in which nothing needs escaping.
+func (c *converter) code(node *html.Node) {
+	var text strings.Builder
+	for part := range node.Descendants() {
+		if part.Type == html.TextNode {
+			text.WriteString(part.Data)
+		} else if part.Data == "br" || part.Data == "div" {
+			text.WriteByte('\n')
+		}
+	}
+	fence := codeFence
+	for strings.Contains(text.String(), fence) {
+		fence += fence
+	}
+	c.endLine()
+	c.gap = true
+	for line := range strings.SplitSeq(fence+"\n"+strings.Trim(text.String(), "\n")+"\n"+fence, "\n") {
+		c.write(line)
+	}
+	c.gap = true
+}
+
+func (c *converter) add(next span) {
+	next.text = whiteSpace.ReplaceAllString(next.text, " ")
+	if len(c.line) == 0 || strings.HasSuffix(c.line[len(c.line)-1].text, " ") {
+		next.text = strings.TrimPrefix(next.text, " ")
+	}
+	if next.text != "" || next.picture != "" {
+		next.text = strings.ReplaceAll(next.text, "\u00a0", " ")
+		c.line = append(c.line, next)
+	}
+}
+
+func (c *converter) endLine() {
+	if line := strings.TrimRightFunc(inline(c.line), unicode.IsSpace); line != "" {
+		if c.head != "" && strings.HasSuffix(line, "#") { // Markdown drops the last run of # from a heading
+			line += " #"
+		}
+		words := strings.TrimLeft(line, " ")
+		c.write(c.head + strings.Repeat("\u00a0", len(line)-len(words)) + words) // as markdown.Escape indents
+	} else if len(c.line) > 0 {
+		c.gap = true
+	}
+	c.line = nil
+}
+
+func (c *converter) write(line string) {
+	prefix := strings.Join(c.prefix, "")
+	if c.gap {
+		c.out.WriteString(strings.TrimRight(min(prefix, c.last), " ") + "\n") // the shorter one, so that a quote that ends is closed
+	}
+	if c.last = prefix; c.marker != "" {
+		prefix = c.marker
+	}
+	c.out.WriteString(prefix + line + "\n")
+	c.gap, c.marker = false, ""
+}
+
+// inline returns the Markdown of one line. It drops a format that Markdown cannot express at its place, and never a character.
+func inline(spans []span) string {
+	var out, plain strings.Builder
+	markup := func(text string) {
+		before := escapeFragment(plain.String())
+		if strings.HasSuffix(before, "!") { // it would turn a link into a picture
+			before = before[:len(before)-1] + `\!`
+		}
+		if openAddress.MatchString(before) {
+			before += " "
+		}
+		out.WriteString(before + text)
+		plain.Reset()
+	}
+	for len(spans) > 0 {
+		var one span
+		one, spans = firstRun(spans)
+		words := strings.TrimSpace(one.text)
+		lead, trail, _ := strings.Cut(one.text, words)
+		plain.WriteString(lead)
+		last, _ := utf8.DecodeLastRuneInString(words)
+		opens := out.Len()+plain.Len() == 0 || strings.HasSuffix(plain.String(), " ")
+		closes := trail != "" || len(spans) == 0 || strings.HasPrefix(spans[0].text, " ") ||
+			(unicode.IsLetter(last) || unicode.IsDigit(last)) && !strings.Contains(spans[0].text, "@") // an address would take in the mark
+		switch {
+		case one.picture != "":
+			markup(pictureAt(one.picture))
+		case words != "" && one.link != "" && words != strings.TrimPrefix(one.link, "mailto:"):
+			markup(markdown.Link(words, one.link))
+		case words != "" && one.mark == "`" && opens && !strings.Contains(words, "`"):
+			markup("`" + words + "`")
+		case words != "" && one.mark != "" && one.mark != "`" && opens && closes && !strings.Contains(words, "~") && !openAddress.MatchString(words):
+			markup(one.mark + markdown.Escape(words) + one.mark)
+		default:
+			plain.WriteString(words)
+		}
+		plain.WriteString(trail)
+	}
+	return out.String() + escapeFragment(plain.String())
+}
+
+// firstRun joins the leading spans that have the same format.
+func firstRun(spans []span) (run span, rest []span) {
+	run = spans[0]
+	if run.picture != "" {
+		return span{picture: run.picture}, spans[1:]
+	}
+	var text strings.Builder
+	for ; len(spans) > 0 && spans[0].picture == "" && spans[0].mark == run.mark && spans[0].link == run.link; spans = spans[1:] {
+		text.WriteString(spans[0].text)
+	}
+	run.text = text.String()
+	return run, spans
+}
+
+// escapeFragment escapes a part of a line, whose outer spaces separate words and are no indentation.
+func escapeFragment(text string) string {
+	words := strings.TrimSpace(text)
+	lead, trail, _ := strings.Cut(text, words)
+	return lead + markdown.Escape(words) + trail
+}
+
+func pictureAt(place string) string { return "![](" + place + ")" }

@@ -1,0 +1,84 @@
+package mail
+
+import (
+	"mime"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/jhillyerd/enmime/v2"
+	"golang.org/x/text/encoding/charmap"
+
+	"holdfast/backend/format/markdown"
+)
+
+// isText reports whether a part is displayed as a piece of the mail's text.
+func isText(part *enmime.Part) bool {
+	text := part.ContentType == "text/plain" || part.ContentType == "text/html" || part.ContentType == "" && part.FirstChild == nil
+	return text && part.Disposition != "attachment"
+}
+
+// textOf returns the Markdown of all text in a part. Clients split a text into several parts around a file or a picture.
+func textOf(part *enmime.Part, places map[string]string) string {
+	switch {
+	case isText(part) && part.ContentType == "text/html":
+		return fromHTML(contentOf(part), places)
+	case isText(part):
+		return fromPlain(unflowed(part))
+	}
+	var texts []string
+	for child := part.FirstChild; child != nil; child = child.NextSibling {
+		if text := textOf(child, places); text != "" {
+			texts = append(texts, text)
+		}
+	}
+	if part.ContentType != "multipart/alternative" || len(texts) < 2 {
+		return strings.Join(texts, "\n\n")
+	}
+	// The plain alternative comes first. It is preferred unless it lacks the pictures, or is a stub such as "Open this mail as HTML".
+	const stubWordsMax = 25
+	plain, rich := texts[0], texts[len(texts)-1]
+	words := len(strings.Fields(plain))
+	if strings.Contains(rich, "![](cid:") || words <= stubWordsMax && len(strings.Fields(rich)) > 2*words {
+		return rich
+	}
+	return plain
+}
+
+// contentOf returns the decoded text of a part. Scripts send UTF-8 without saying so, which the parser has then read as Windows-1252.
+func contentOf(part *enmime.Part) string {
+	if !strings.EqualFold(part.Charset, "utf-8") {
+		if sent, err := charmap.Windows1252.NewEncoder().Bytes(part.Content); err == nil && utf8.Valid(sent) {
+			return repaired(string(sent))
+		}
+	}
+	return repaired(string(part.Content))
+}
+
+func fromPlain(text string) string {
+	return strings.TrimSpace(markdown.Escape(cut(repaired(text), 2*textBytesMax)))
+}
+
+// unflowed joins the lines that only the sender's client wrapped (RFC 3676).
+func unflowed(part *enmime.Part) string {
+	_, parameters, _ := mime.ParseMediaType(part.Header.Get("Content-Type")) // a malformed one has no parameters
+	if !strings.EqualFold(parameters["format"], "flowed") {
+		return contentOf(part)
+	}
+	var out strings.Builder
+	continues, depth := false, 0
+	for one := range strings.Lines(contentOf(part)) {
+		one = strings.TrimRight(one, "\r\n")
+		words := strings.TrimLeft(one, ">")
+		marks := one[:len(one)-len(words)]
+		words = strings.TrimPrefix(words, " ")
+		if !continues || len(marks) != depth || words == "-- " {
+			out.WriteString("\n" + marks + " "[:min(len(marks), 1)])
+		}
+		continues, depth = strings.HasSuffix(words, " ") && words != "-- ", len(marks)
+		if continues && strings.EqualFold(parameters["delsp"], "yes") {
+			words = words[:len(words)-1]
+		}
+		out.WriteString(words)
+	}
+	return out.String()
+}

@@ -1,0 +1,160 @@
+package pdf
+
+import (
+	"github.com/boombuler/barcode"
+	"github.com/boombuler/barcode/code128"
+	"rsc.io/qr"
+
+	"codeberg.org/go-pdf/fpdf"
+)
+
+// Sheet is a page of labels that stick, as shops sell them. Lengths are millimetres.
+type Sheet struct {
+	Key           string // its maker's number
+	Across, Down  int
+	Width, Height float64 // of a label
+	Left, Top     float64 // of the first label
+	Step          float64 // from one label to the next beside it; below each other they touch
+}
+
+// Sheets are those that can be printed on, the smallest labels first. All are A4.
+func Sheets() []Sheet {
+	return []Sheet{
+		{Key: "L4731", Across: 7, Down: 27, Width: 25.4, Height: 10, Left: 8.5, Top: 13.5, Step: 27.9},
+		{Key: "L7159", Across: 3, Down: 8, Width: 63.5, Height: 33.9, Left: 7.2, Top: 12.9, Step: 66},
+		{Key: "L7160", Across: 3, Down: 7, Width: 63.5, Height: 38.1, Left: 7.2, Top: 15.15, Step: 66},
+		{Key: "3475", Across: 3, Down: 8, Width: 70, Height: 36, Left: 0, Top: 4.5, Step: 70},
+	}
+}
+
+// Label is what sticks on a thing: a code to scan, which people can read too, and what it is.
+type Label struct {
+	Code string
+	Name string
+}
+
+const (
+	labelEdge    = 1.5  // printers miss a millimetre
+	barsFrom     = 20.0 // labels this high have bars below the square code
+	barsHigh     = 9.0
+	barMin       = 0.19 // of one bar: narrower ones are not read by usual scanners
+	quietModules = 2    // of white around a square code, beside the edge of the label
+)
+
+// Labels writes labels on sheets. The first comes at a place counted from 0, so that a sheet that was begun can be used up.
+func Labels(letter Letter, sheet Sheet, first int, labels []Label) (*Paper, error) {
+	pdf := fpdf.New("P", "mm", "A4", "")
+	p := &Paper{pdf: pdf, letter: letter, widths: map[string]float64{}, textSize: usualTextSize}
+	pdf.SetMargins(0, 0, 0)
+	pdf.SetAutoPageBreak(false, 0)
+	pdf.SetCellMargin(0)
+	pdf.SetCreationDate(letter.Printed)
+	pdf.SetModificationDate(letter.Printed)
+	pdf.SetTitle(letter.Title, true)
+	p.addFonts()
+	each := sheet.Across * sheet.Down
+	for i, label := range labels {
+		at := first + i
+		if i == 0 || at%each == 0 {
+			pdf.AddPage()
+		}
+		at %= each
+		x := sheet.Left + float64(at%sheet.Across)*sheet.Step
+		y := sheet.Top + float64(at/sheet.Across)*sheet.Height
+		if err := p.label(x, y, &sheet, label); err != nil {
+			return nil, err
+		}
+	}
+	return p, nil
+}
+
+func (p *Paper) label(x, y float64, sheet *Sheet, label Label) error {
+	x, y = x+labelEdge, y+labelEdge
+	width, height := sheet.Width-2*labelEdge, sheet.Height-2*labelEdge
+	square := height
+	bars := barsOf(label.Code, width)
+	if sheet.Height < barsFrom {
+		bars = nil
+	}
+	if bars != nil {
+		square -= barsHigh + 1
+	}
+	if err := p.square(x, y, square, label.Code); err != nil {
+		return err
+	}
+	beside := x + square + 1.5
+	room := x + width - beside
+	size := min(square*0.32/pointMM/lineFactor, 12)
+	code := run{text: label.Code, style: bold, size: size}
+	for p.width(code) > room && code.size > 4 {
+		code.size -= 0.5
+	}
+	code.text = p.fitting(code, room)
+	high := size * pointMM * lineFactor
+	p.draw(beside, y, high, []run{code})
+	small := run{size: max(size*0.75, 4)}
+	lines := p.broken([]run{{text: label.Name, size: small.size}}, room)
+	step := small.size * pointMM * 1.2
+	for i, line := range lines {
+		if top := y + high + float64(i)*step; top+step <= y+square+0.2 {
+			p.draw(beside, top, step, line)
+		}
+	}
+	if bars != nil {
+		p.bars(x, y+height-barsHigh, width, bars)
+	}
+	return nil
+}
+
+// square draws a QR code, which telephones read.
+func (p *Paper) square(x, y, side float64, text string) error {
+	code, err := qr.Encode(text, qr.M)
+	if err != nil {
+		return err
+	}
+	module := side / float64(code.Size+2*quietModules)
+	p.pdf.SetFillColor(0, 0, 0)
+	for row := range code.Size {
+		for from := 0; from < code.Size; from++ {
+			to := from
+			for to < code.Size && code.Black(to, row) {
+				to++
+			}
+			if to > from {
+				p.pdf.Rect(x+float64(from+quietModules)*module, y+float64(row+quietModules)*module, float64(to-from)*module, module*1.02, "F")
+				from = to
+			}
+		}
+	}
+	return nil
+}
+
+// barsOf gives the bars of a code (Code 128), which hand scanners read; nil where they do not fit: such a label has the square alone.
+func barsOf(text string, width float64) barcode.Barcode {
+	bars, err := code128.Encode(text)
+	if err != nil || width/float64(bars.Bounds().Dx()) < barMin {
+		return nil
+	}
+	return bars
+}
+
+func (p *Paper) bars(x, y, width float64, bars barcode.Barcode) {
+	count := bars.Bounds().Dx()
+	module := min(width/float64(count), 0.4)
+	p.pdf.SetFillColor(0, 0, 0)
+	for from := 0; from < count; from++ {
+		to := from
+		for to < count && isBlack(bars, to) {
+			to++
+		}
+		if to > from {
+			p.pdf.Rect(x+float64(from)*module, y, float64(to-from)*module, barsHigh, "F")
+			from = to
+		}
+	}
+}
+
+func isBlack(bars barcode.Barcode, at int) bool {
+	red, _, _, _ := bars.At(at, 0).RGBA()
+	return red == 0
+}

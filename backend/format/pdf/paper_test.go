@@ -1,0 +1,156 @@
+package pdf_test
+
+import (
+	"bytes"
+	"image"
+	"image/color"
+	"image/png"
+	"os"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"holdfast/backend/format/pdf"
+	"holdfast/backend/format/pdf/pdftest"
+)
+
+func letter() pdf.Letter {
+	return pdf.Letter{
+		Organisation: "Harbour Logistics GmbH", Address: []string{"Kai 3", "20457 Hamburg", "+49 40 5550 0100"}, Title: "INC-HAM-00042 VPN",
+		Printed: time.Date(2026, 12, 14, 16, 30, 0, 0, time.UTC),
+	}
+}
+
+func picture(t *testing.T, width, height int) []byte {
+	t.Helper()
+	drawn := image.NewRGBA(image.Rect(0, 0, width, height))
+	for y := range height {
+		for x := range width {
+			drawn.Set(x, y, color.RGBA{uint8(x * 255 / width), uint8(y * 255 / height), 120, 255})
+		}
+	}
+	var file bytes.Buffer
+	if err := png.Encode(&file, drawn); err != nil {
+		t.Fatal(err)
+	}
+	return file.Bytes()
+}
+
+// keep writes a document where HOLDFAST_PAPER names a folder, to be looked at.
+func keep(t *testing.T, name string, content []byte) {
+	t.Helper()
+	if folder := os.Getenv("HOLDFAST_PAPER"); folder != "" {
+		if err := os.WriteFile(folder+"/"+name+".pdf", content, 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+func written(t *testing.T, p *pdf.Paper) []byte {
+	t.Helper()
+	var out bytes.Buffer
+	if err := p.Write(&out); err != nil {
+		t.Fatal(err)
+	}
+	if !bytes.HasPrefix(out.Bytes(), []byte("%PDF-")) {
+		t.Fatalf("it begins with %q", out.Bytes()[:min(out.Len(), 20)])
+	}
+	return out.Bytes()
+}
+
+const everything = `# Reset a tunnel
+
+Close **the client** and *wait* for ` + "`ipsec down all`" + `, then see [the map](https://example.org).
+Łódź, Ελλάδα, Київ, Việt Nam, naïve, 東京, 👍 – “quoted” → done ✓
+
+1. First, a step whose text is long enough that it needs a second line on paper, which begins below the first word and not below the number.
+2. Second
+   - within
+   - [x] ticked
+
+` + "```\nsudo systemctl restart strongswan\n\tindented\n```" + `
+
+> Quoted by somebody
+
+| Port | Use |
+|---|---|
+| 500 | IKE |
+| 4500 | NAT |
+
+---
+
+The end.`
+
+func TestADocumentWithEverythingIsWritten(t *testing.T) {
+	p := pdf.New(letter())
+	p.Title("Incident INC-HAM-00042", "VPN drops every hour since the update of the client on Thursday, on all laptops of the night shift")
+	p.Fields([]pdf.Field{
+		{
+			"Status",
+			"In progress",
+		}, {"Priority", "High"}, {"Caller", "Małgorzata Wiśniewska-Brzęczyszczykiewicz of the night shift"}, {"Service", "VPN"}, {"Created", "2026-12-14 08:12"},
+	})
+	p.Markdown(everything, true)
+	p.Heading("Photos")
+	p.Pictures([]pdf.Picture{{picture(t, 800, 600), "rack.png"}, {picture(t, 300, 900), "cable.png"}, {[]byte("no picture"), "broken.png"}})
+	p.Signature(pdf.Picture{Content: picture(t, 600, 160), Caption: "Maria Keller, 2026-12-14 16:28"})
+	file := written(t, p)
+	keep(t, "everything", file)
+	text := pdftest.Text(file)
+	for _, want := range []string{"Harbour Logistics GmbH", "Łódź, Ελλάδα, Київ, Việt Nam", "sudo systemctl restart strongswan", "4500", "Maria Keller, 2026-12-14 16:28", "done ✓"} {
+		if !strings.Contains(text, want) {
+			t.Errorf("%q is missing in\n%s", want, text)
+		}
+	}
+}
+
+func TestALongTableGoesOverManyPages(t *testing.T) {
+	at := letter()
+	at.Landscape, at.German = true, true
+	p := pdf.New(at)
+	p.Title("", "Alle offenen Tickets")
+	table := pdf.Table{Headings: []string{"Nummer", "Titel", "Status", "Bearbeiter", "Fällig"}}
+	for range 200 {
+		table.Rows = append(
+			table.Rows,
+			[]string{"INC-HAM-00042", strings.Repeat("Drucker im Lager druckt nur noch leere Seiten ", 4), "In Bearbeitung", "Ana", "14.12.2026 17:00"},
+		)
+	}
+	p.Table(table)
+	keep(t, "table", written(t, p))
+}
+
+// A text of 250 kB is one that a record may hold; the library's own way to break lines would take hours.
+func TestALongTextIsQuick(t *testing.T) {
+	p := pdf.New(letter())
+	began := time.Now()
+	p.Markdown(strings.Repeat("word and another, ", 14_000)+"\n\n"+strings.Repeat("x", 20_000), true)
+	written(t, p)
+	if took := time.Since(began); took > 20*time.Second {
+		t.Errorf("it took %s", took)
+	}
+}
+
+// A sheet that was begun is used up, and a label of the last row is followed by a new sheet.
+func TestLabelsGoOnWhereASheetWasBegun(t *testing.T) {
+	for _, sheet := range pdf.Sheets() {
+		places := sheet.Across * sheet.Down
+		if right := sheet.Left + float64(sheet.Across-1)*sheet.Step + sheet.Width; right > 210.1 || sheet.Top+float64(sheet.Down)*sheet.Height > 297 {
+			t.Errorf("%s is larger than its page", sheet.Key)
+		}
+		var labels []pdf.Label
+		for i := range places {
+			labels = append(labels, pdf.Label{Code: "A-" + strconv.Itoa(10000+i), Name: "Lenovo ThinkPad, Empfang"})
+		}
+		p, err := pdf.Labels(letter(), sheet, 1, labels)
+		if err != nil {
+			t.Fatal(err)
+		}
+		file := written(t, p)
+		keep(t, "labels-"+sheet.Key, file)
+		if pages := bytes.Count(file, []byte("/Type /Page\n")); pages != 2 {
+			t.Errorf("%s takes %d pages", sheet.Key, pages)
+		}
+	}
+}

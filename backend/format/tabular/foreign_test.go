@@ -1,0 +1,55 @@
+package tabular_test
+
+import (
+	"archive/zip"
+	"bytes"
+	"strings"
+	"testing"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/format/tabular"
+)
+
+// packed gives an archive with files of these names.
+func packed(t *testing.T, names ...string) string {
+	t.Helper()
+	var file bytes.Buffer
+	archive := zip.NewWriter(&file)
+	for _, name := range names {
+		if _, err := archive.Create(name); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if err := archive.Close(); err != nil {
+		t.Fatal(err)
+	}
+	return file.String()
+}
+
+func TestAFileThatIsNoTableIsCalledWhatItIs(t *testing.T) {
+	const old = "\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
+	locked := old + strings.Repeat("\x00", 600) + "E\x00n\x00c\x00r\x00y\x00p\x00t\x00e\x00d\x00P\x00a\x00c\x00k\x00a\x00g\x00e\x00"
+	for file, want := range map[string]string{
+		"%PDF-1.7\n%\xe2\xe3":             "a PDF",
+		"\x89PNG\r\n\x1a\n\x00\x00":       "a picture",
+		"\xff\xd8\xff\xe0\x00\x10JFIF":    "a picture",
+		"BM\x36\x00\x00\x00\x00":          "a picture",
+		old + strings.Repeat("\x00", 600): "before 2007",
+		locked:                            "has a password",
+		packed(t, "mimetype", "content.xml", "META-INF/manifest.xml"): "OpenDocument table (.ods)",
+		packed(t, "[Content_Types].xml", "word/document.xml"):         "a text document",
+		packed(t, "tickets.csv"):                                      "is packed",
+		"\x1f\x8b\x08\x00\x00":                                        "is packed",
+		"<html><table><tr><td>Number</td></tr></table>":               "a web page",
+	} {
+		_, err := tabular.Open(strings.NewReader(file), tabular.Options{})
+		if !strings.Contains(fault.SentenceOf(err), want) || !strings.Contains(fault.SentenceOf(err), ". ") {
+			t.Errorf("%.20q is refused with %q, want %q and the way out", file, fault.SentenceOf(err), want)
+		}
+	}
+	for _, table := range []string{"BMC number;Title\n1;A\n", "GIF8;Title\n1;A\n", "RIFF,Title\n1,A\n"} {
+		if opened, err := tabular.Open(strings.NewReader(table), tabular.Options{}); err != nil || len(opened.Headings) != 2 {
+			t.Errorf("%q is no table: %v", table, err)
+		}
+	}
+}

@@ -1,0 +1,62 @@
+package tabular_test
+
+import (
+	"reflect"
+	"strings"
+	"testing"
+
+	"golang.org/x/text/encoding/unicode"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/format/tabular"
+)
+
+func TestJSONIsATableHoweverItIsWrapped(t *testing.T) {
+	const first = `{"number":"INC1","impact":2,"open":true,"caller":{"name":"Zoé Durand","email":"zoe@example.org"},"tags":["vpn","office"],"closed_at":null}`
+	const second = `{"number": "INC2", "site": {"floor": 3}, "title": "Line one\nand two"}`
+	want := [][]string{
+		{"number", "impact", "open", "caller", "tags", "closed_at", "site floor", "title"},
+		{"INC1", "2", "true", "Zoé Durand <zoe@example.org>", "vpn\noffice", "", "", ""},
+		{"INC2", "", "", "", "", "", "3", "Line one\nand two"},
+	}
+	wide, err := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(first + "\r\n" + second)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, content := range map[string]string{
+		"lines": first + "\n" + second + "\n", "a list": "\ufeff[\n" + first + ",\n" + second + "]", "a list in an answer": `{"count":2,"result":[` + first + "," + second + "]}",
+		"UTF-16": wide,
+	} {
+		if got := read(t, content); !reflect.DeepEqual(got, want) {
+			t.Errorf("%s is read as\n%q, want\n%q", name, got, want)
+		}
+	}
+}
+
+func TestWhatWasSaidHasAColumnEach(t *testing.T) {
+	const one = `{"title":"VPN","comments":[{"author":"Ana","at":"2026-04-03T14:05:00Z","internal":false,"body":"Vendor case opened"},` +
+		`{"author":"Ben","at":"2026-04-03T15:05:00Z","internal":true,"body":"He is away"},{"author":"Ana","at":"2026-04-04T08:00:00Z","body":"Done"}]}`
+	want := [][]string{
+		{"title", "comments", "internal notes", "comments"},
+		{"VPN", "2026-04-03T14:05:00Z;Ana;Vendor case opened", "2026-04-03T15:05:00Z;Ben;He is away", "2026-04-04T08:00:00Z;Ana;Done"},
+	}
+	if got := read(t, one); !reflect.DeepEqual(got, want) {
+		t.Errorf("it is read as\n%q, want\n%q", got, want)
+	}
+}
+
+func TestDamagedJSONSaysWhere(t *testing.T) {
+	for content, place := range map[string]string{
+		"{\"title\":\"A\"}\n{\"title\":\"B\"}\n{\"title\":\"C\n": "line 3",
+		"[{\"title\":\"A\"},\n7]":                                "line 2",
+		"{\"action\":\"none\",\"result\":[]}":                    "without a list",
+	} {
+		_, err := tabular.Open(strings.NewReader(content), tabular.Options{})
+		if fault.CodeOf(err) != fault.Invalid || !strings.Contains(fault.SentenceOf(err), place) {
+			t.Errorf("%q gives %v, want %s", content, err, place)
+		}
+	}
+	if got := read(t, "{Nr},Title\n1,A\n"); got[0][0] != "{Nr}" {
+		t.Errorf("a heading with a brace is read as %q", got)
+	}
+}

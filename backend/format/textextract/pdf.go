@@ -1,0 +1,208 @@
+package textextract
+
+import (
+	"bytes"
+	"context"
+	"io"
+	"runtime"
+	"strings"
+	"time"
+
+	"github.com/klippa-app/go-pdfium"
+	"github.com/klippa-app/go-pdfium/references"
+	"github.com/klippa-app/go-pdfium/requests"
+	"github.com/klippa-app/go-pdfium/responses"
+	"github.com/klippa-app/go-pdfium/webassembly"
+	"github.com/tetratelabs/wazero"
+	"github.com/tetratelabs/wazero/api"
+	"github.com/tetratelabs/wazero/experimental"
+)
+
+// What one PDF may take. Anybody can mail one in.
+const (
+	pdfTimeMax   = time.Minute
+	pdfMemoryMax = 512 << 20
+)
+
+func isPDF(content []byte) bool {
+	return bytes.Contains(content[:min(len(content), 1024)], []byte("%PDF-"))
+}
+
+// pdfEngine is PDFium as WebAssembly, which sees no file and no network.
+type pdfEngine struct{ pool pdfium.Pool }
+
+func (e *pdfEngine) instance(ctx context.Context) (_ pdfium.Pdfium, err error) {
+	if e.pool == nil {
+		sandbox := wazero.NewRuntimeConfig().
+			WithCoreFeatures(api.CoreFeaturesV2 | experimental.CoreFeaturesExceptionHandling).
+			WithMemoryLimitPages(pdfMemoryMax >> 16).
+			WithCloseOnContextDone(true)
+		e.pool, err = webassembly.Init(webassembly.Config{
+			Context:  experimental.WithCompilationWorkers(context.WithoutCancel(ctx), runtime.GOMAXPROCS(0)),
+			MaxTotal: 1, RuntimeConfig: sandbox, FSConfig: wazero.NewFSConfig(), Stdout: io.Discard, Stderr: io.Discard,
+		})
+		if err != nil {
+			return nil, err
+		}
+	}
+	return e.pool.GetInstanceWithContext(ctx)
+}
+
+func (e *pdfEngine) close() error {
+	if e.pool == nil {
+		return nil
+	}
+	pool := e.pool
+	e.pool = nil
+	return pool.Close()
+}
+
+// pdfContent is what was read of a PDF, also where that ended early.
+type pdfContent struct {
+	texts   []string
+	bytes   int
+	partial bool // a page shows something and has no text, or a file cannot be taken out
+	files   []responses.Attachment
+}
+
+func (e *pdfEngine) read(ctx context.Context, file []byte, bytesMax int) (content pdfContent, err error) {
+	reader, err := e.instance(ctx)
+	if err != nil {
+		return content, err
+	}
+	ctx, cancel := context.WithTimeout(ctx, pdfTimeMax)
+	defer cancel()
+	killed := make(chan struct{})
+	spare := context.AfterFunc(ctx, func() {
+		_ = reader.Kill() // the call that it ends reports the error
+		close(killed)
+	})
+	err = content.readDocument(reader, file, bytesMax)
+	if !spare() {
+		<-killed
+		return content, ctx.Err()
+	}
+	_ = reader.Close() // its memory goes whatever this says
+	return content, err
+}
+
+func (c *pdfContent) note(text string) {
+	c.texts = append(c.texts, text)
+	c.bytes += len(text)
+}
+
+func (c *pdfContent) readDocument(reader pdfium.Pdfium, file []byte, bytesMax int) error {
+	opened, err := reader.OpenDocument(&requests.OpenDocument{File: &file})
+	if err != nil {
+		return err
+	}
+	if properties, err := reader.GetMetaData(&requests.GetMetaData{Document: opened.Document}); err == nil { // it fails where there are none
+		for _, property := range properties.Tags {
+			c.note(property.Value)
+		}
+	}
+	pages, err := reader.FPDF_GetPageCount(&requests.FPDF_GetPageCount{Document: opened.Document})
+	if err != nil {
+		return err
+	}
+	for index := range pages.PageCount {
+		if c.bytes > bytesMax {
+			return io.ErrShortBuffer
+		}
+		if err := c.readPage(reader, requests.Page{ByIndex: &requests.PageByIndex{Document: opened.Document, Index: index}}); err != nil {
+			return err
+		}
+	}
+	return c.readFiles(reader, opened.Document, bytesMax)
+}
+
+// hyphenAtLineEnd is what PDFium puts where a hyphen ends a line. It may belong to the word, as in a double name, or not.
+const hyphenAtLineEnd = "\x02"
+
+func (c *pdfContent) readPage(reader pdfium.Pdfium, page requests.Page) error {
+	shown, err := reader.GetPageText(&requests.GetPageText{Page: page})
+	if err != nil {
+		return err
+	}
+	text := strings.ReplaceAll(shown.Text, "\ufffe", hyphenAtLineEnd)
+	c.note(strings.ReplaceAll(text, hyphenAtLineEnd, ""))
+	if strings.Contains(text, hyphenAtLineEnd) {
+		c.note(strings.ReplaceAll(text, hyphenAtLineEnd, "-"))
+	}
+	if strings.TrimSpace(text) == "" {
+		objects, err := reader.FPDFPage_CountObjects(&requests.FPDFPage_CountObjects{Page: page})
+		if err != nil {
+			return err
+		}
+		c.partial = c.partial || objects.Count > 0
+	}
+	return c.readAnnotations(reader, page)
+}
+
+// readAnnotations notes comments, who made them, and what is filled into forms.
+func (c *pdfContent) readAnnotations(reader pdfium.Pdfium, page requests.Page) error {
+	all, err := reader.FPDFPage_GetAnnotCount(&requests.FPDFPage_GetAnnotCount{Page: page})
+	if err != nil || all.Count == 0 {
+		return err
+	}
+	for index := range all.Count {
+		one, err := reader.FPDFPage_GetAnnot(&requests.FPDFPage_GetAnnot{Page: page, Index: index})
+		if err != nil {
+			return err
+		}
+		for _, key := range []string{"Contents", "T"} {
+			if said, err := reader.FPDFAnnot_GetStringValue(&requests.FPDFAnnot_GetStringValue{Annotation: one.Annotation, Key: key}); err == nil {
+				c.note(said.Value)
+			}
+		}
+	}
+	form, err := reader.GetForm(&requests.GetForm{Page: page})
+	if err != nil {
+		return err
+	}
+	for _, field := range form.Fields {
+		c.note(strings.Join(field.Values, "\n"))
+		if field.Value != nil {
+			c.note(*field.Value)
+		}
+	}
+	return nil
+}
+
+// readFiles takes them one by one, so that bytesMax holds.
+func (c *pdfContent) readFiles(reader pdfium.Pdfium, document references.FPDF_DOCUMENT, bytesMax int) error {
+	all, err := reader.FPDFDoc_GetAttachmentCount(&requests.FPDFDoc_GetAttachmentCount{Document: document})
+	if err != nil {
+		return err
+	}
+	for index := range all.AttachmentCount {
+		one, err := reader.FPDFDoc_GetAttachment(&requests.FPDFDoc_GetAttachment{Document: document, Index: index})
+		if err != nil {
+			return err
+		}
+		name, err := reader.FPDFAttachment_GetName(&requests.FPDFAttachment_GetName{Attachment: one.Attachment})
+		if err != nil {
+			return err
+		}
+		file, err := reader.FPDFAttachment_GetFile(&requests.FPDFAttachment_GetFile{Attachment: one.Attachment})
+		if err != nil {
+			return err
+		}
+		if bytesMax -= len(file.Contents); bytesMax < c.bytes {
+			return io.ErrShortBuffer
+		}
+		c.partial = c.partial || len(file.Contents) == 0
+		c.files = append(c.files, responses.Attachment{Name: name.Name, Content: file.Contents})
+	}
+	return nil
+}
+
+func (t *transcript) document(ctx context.Context, file []byte, depth int) {
+	content, err := t.pdf.read(ctx, file, t.room)
+	t.add(content.texts...)
+	t.room -= content.bytes
+	t.partial = t.partial || err != nil || content.partial
+	for _, attached := range content.files {
+		t.packed(ctx, attached.Name, attached.Content, depth)
+	}
+}

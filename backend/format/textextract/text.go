@@ -1,0 +1,77 @@
+package textextract
+
+import (
+	"bytes"
+	"html"
+	"regexp"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"golang.org/x/text/encoding/charmap"
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
+)
+
+// plainText reads UTF-8, UTF-16 behind its mark, or else Windows-1252. plain is false for what is no text.
+func plainText(content []byte) (text string, plain bool) {
+	decoder := charmap.Windows1252.NewDecoder()
+	if utf8.Valid(content) {
+		decoder = unicode.UTF8.NewDecoder()
+	}
+	decoded, _, err := transform.Bytes(unicode.BOMOverride(decoder), content)
+	if err != nil || bytes.ContainsRune(decoded, 0) {
+		return "", false
+	}
+	return string(decoded), true
+}
+
+var (
+	// Word cuts a paragraph into runs wherever somebody stopped typing, and the other formats wherever the style changes.
+	withinParagraph = regexp.MustCompile(`</?(?:(?:w|a):(?:r|t|rPr|rFonts|b|i|sz|szCs|lang|color|proofErr)|text:span|span|b|i|em|strong)\b[^>]*>`)
+	tag             = regexp.MustCompile(`<[^>]*>`)
+	markupBegins    = regexp.MustCompile(`\A\s*<[?!a-zA-Z]`)
+	markdownEscape  = regexp.MustCompile(`\\([[:punct:]])`)
+)
+
+// readings gives a text as it stands and, where it is markup, as it is shown. Both count: an author may stand in an attribute.
+func readings(name, text string) []string {
+	switch {
+	case strings.HasPrefix(text, `{\rtf`):
+		return []string{richText(text)}
+	case markupBegins.MatchString(text), strings.HasSuffix(name, ".xml"):
+		return []string{html.UnescapeString(text), html.UnescapeString(tag.ReplaceAllString(withinParagraph.ReplaceAllString(text, ""), " "))}
+	}
+	return []string{text}
+}
+
+var richControl = regexp.MustCompile(`\\u(-?\d{1,5}) ?(?:\\'[[:xdigit:]]{2}|\?)?|\\'([[:xdigit:]]{2})|\\([a-z]+)-?\d* ?|[{}\r\n]`)
+
+func richText(text string) string {
+	return richControl.ReplaceAllStringFunc(text, func(control string) string {
+		parts := richControl.FindStringSubmatch(control)
+		if number, err := strconv.Atoi(parts[1]); err == nil {
+			return string(rune(uint16(number)))
+		}
+		if code, err := strconv.ParseUint(parts[2], 16, 8); err == nil {
+			return string(charmap.Windows1252.DecodeByte(byte(code)))
+		}
+		switch parts[3] {
+		case "par", "line", "tab", "cell", "row", "author", "operator", "title":
+			return " "
+		}
+		return ""
+	})
+}
+
+// compoundMark begins the files of Word, Excel and Outlook before 2007, and newer ones with a password.
+var compoundMark = []byte{0xd0, 0xcf, 0x11, 0xe0}
+
+// stringsIn reads such a file in each way that its texts may be written, without knowing where they are.
+func stringsIn(content []byte) []string {
+	wide := unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM).NewDecoder()
+	narrow, _ := charmap.Windows1252.NewDecoder().Bytes(content)
+	even, _ := wide.Bytes(content)
+	odd, _ := wide.Bytes(content[1:])
+	return []string{string(narrow), string(even), string(odd)}
+}

@@ -1,0 +1,150 @@
+package textextract
+
+import (
+	"archive/zip"
+	"bytes"
+	"context"
+	"encoding/base64"
+	"errors"
+	"strings"
+	"testing"
+	"testing/fstest"
+	"time"
+
+	"codeberg.org/go-pdf/fpdf"
+	"golang.org/x/image/font/gofont/goregular"
+)
+
+func zipped(t testing.TB, name, content string) string {
+	t.Helper()
+	var file bytes.Buffer
+	packed := zip.NewWriter(&file)
+	if err := errors.Join(packed.AddFS(fstest.MapFS{name: {Data: []byte(content)}}), packed.Close()); err != nil {
+		t.Fatal(err)
+	}
+	return file.String()
+}
+
+func mailed(name, content string) string {
+	return "Received: by a\r\n\tfor b\r\nFrom: a@n.example\r\nMIME-Version: 1.0\r\nContent-Type: multipart/mixed; boundary=b\r\n\r\n--b\r\n\r\nSee there\r\n--b\r\n" +
+		"Content-Disposition: attachment; filename=" + name + "\r\nContent-Type: application/octet-stream\r\nContent-Transfer-Encoding: base64\r\n\r\n" +
+		base64.StdEncoding.EncodeToString([]byte(content)) + "\r\n--b--\r\n"
+}
+
+func printed(t *testing.T, write func(*fpdf.Fpdf)) string {
+	t.Helper()
+	document := fpdf.New("P", "mm", "A4", "")
+	document.AddUTF8FontFromBytes("Go", "", goregular.TTF)
+	document.SetFont("Go", "", 11)
+	document.AddPage()
+	write(document)
+	var file bytes.Buffer
+	if err := document.Output(&file); err != nil {
+		t.Fatal(err)
+	}
+	return file.String()
+}
+
+func saying(text string) func(*fpdf.Fpdf) {
+	return func(d *fpdf.Fpdf) { d.MultiCell(0, 5, text, "", "L", false) }
+}
+
+const word = `<w:p><w:r><w:t>Eva L</w:t></w:r><w:r w:rsidR="1"><w:t>&#252;nd</w:t></w:r></w:p>`
+
+// filledIn has a form with one field, and no table of its objects: readers make that anew.
+const filledIn = "%PDF-1.4\n1 0 obj<</Type/Catalog/Pages 2 0 R/AcroForm<</Fields[4 0 R]>>>>endobj\n2 0 obj<</Type/Pages/Kids[3 0 R]/Count 1>>endobj\n" +
+	"3 0 obj<</Type/Page/Parent 2 0 R/MediaBox[0 0 200 200]/Annots[4 0 R]>>endobj\n" +
+	"4 0 obj<</Type/Annot/Subtype/Widget/FT/Tx/T(name)/V(Eva L\\374nd)/Rect[0 0 99 20]>>endobj\ntrailer<</Root 1 0 R>>"
+
+const withFile = "%PDF-1.4\n1 0 obj<</Type/Catalog/Pages 2 0 R/Names<</EmbeddedFiles<</Names[(a)<</F(a.txt)/EF<</F 4 0 R>>>>]>>>>>>endobj\n" +
+	"2 0 obj<</Type/Pages/Kids[3 0 R]/Count 1>>endobj\n3 0 obj<</Type/Page/Parent 2 0 R/MediaBox[0 0 200 200]>>endobj\n" +
+	"4 0 obj<</Length 9>>stream\nEva Lünd\nendstream\nendobj\ntrailer<</Root 1 0 R>>"
+
+func TestWordsOfFilesAsPeopleSaveThem(t *testing.T) {
+	reader := &Reader{}
+	defer reader.Close()
+	letter := printed(t, saying("Dear Eva Lünd,"))
+	files := map[string]string{
+		"UTF-8":            "Eva Lünd",
+		"Windows-1252":     "Eva L\xfcnd",
+		"UTF-16":           "\xff\xfeE\x00v\x00a\x00 \x00L\x00\xfc\x00n\x00d\x00",
+		"Word":             zipped(t, "document.xml", word),
+		"Word's comment":   zipped(t, "comments.xml", `<w:comment w:author="Eva Lünd"/>`),
+		"Word in a ZIP":    zipped(t, "letter.docx", zipped(t, "document.xml", word)),
+		"web page":         "<!doctype html><p>Eva&nbsp;<b>L&uuml;nd</b>",
+		"RTF":              `{\rtf1\ansi Dear\par Eva {\b L\'fcnd}}`,
+		"RTF in Unicode":   `{\rtf1 Eva L\u252\'fcnd}`,
+		"mail":             "From: a@n.example\nContent-Type: text/plain; charset=utf-8\nContent-Transfer-Encoding: quoted-printable\n\nEva L=C3=BC=\nnd",
+		"mail's sender":    "From: =?utf-8?q?Eva_L=C3=BCnd?= <a@n.example>\nMessage-ID: <1@n.example>\n\nHello",
+		"PDF":              letter,
+		"PDF in a mail":    mailed("letter.pdf", letter),
+		"PDF in a ZIP":     zipped(t, "letter.pdf", letter),
+		"PDF, two lines":   printed(t, saying("Dear Eva\nLünd")),
+		"PDF, divided":     printed(t, saying("With thanks to Eva Lü-\nnd and others")),
+		"PDF's author":     printed(t, func(d *fpdf.Fpdf) { d.SetAuthor("Eva Lünd", true) }),
+		"PDF's form":       filledIn,
+		"file in a PDF":    withFile,
+		"PDF not to print": printed(t, func(d *fpdf.Fpdf) { d.SetProtection(0, "", "owner"); saying("Eva Lünd")(d) }),
+	}
+	for name, content := range files {
+		words, whole := reader.Words(t.Context(), []byte(content))
+		if !whole || !strings.Contains(strings.Join(strings.Fields(words), " "), "Eva Lünd") {
+			t.Errorf("%s: whole is %v of %.200q", name, whole, words)
+		}
+	}
+
+	nested := "Eva Lünd"
+	for range depthMax + 1 {
+		nested = zipped(t, "a.zip", nested)
+	}
+	partly := map[string]string{
+		"picture":             "\x89PNG\r\n\x1a\n\x00\x00",
+		"scan":                printed(t, func(d *fpdf.Fpdf) { d.Rect(10, 10, 50, 50, "F") }),
+		"PDF with a password": printed(t, func(d *fpdf.Fpdf) { d.SetProtection(0, "secret", "owner"); saying("Eva Lünd")(d) }),
+		"file that PDFium does not find": printed(t, func(d *fpdf.Fpdf) {
+			d.SetAttachments([]fpdf.Attachment{{Filename: "a.txt", Content: []byte("Eva Lünd")}})
+		}),
+		"half a PDF": letter[:200],
+		"too deep":   nested,
+		"too much":   zipped(t, "a.txt", strings.Repeat(" ", BytesMax)+"Eva Lünd"),
+	}
+	for name, content := range partly {
+		if words, whole := reader.Words(t.Context(), []byte(content)); whole {
+			t.Errorf("%s counts as searched: %.200q", name, words)
+		}
+	}
+
+	long := printed(t, saying(strings.Repeat("Seconds go by until all of this is read.\n", 100_000)))
+	for _, patience := range []time.Duration{0, 50 * time.Millisecond} {
+		ending, end := context.WithTimeout(t.Context(), patience)
+		if _, err := reader.pdf.read(ending, []byte(long), BytesMax); err == nil {
+			t.Errorf("a search that was called off after %v reads on", patience)
+		}
+		end()
+	}
+	if words, _ := reader.Words(t.Context(), []byte(letter)); !strings.Contains(words, "Eva Lünd") {
+		t.Errorf("after all these, a good PDF gives %q", words)
+	}
+}
+
+func TestOldOfficeFilesGiveWhatCanBeMadeOut(t *testing.T) {
+	for _, content := range []string{"\x00Eva L\xfcnd\x00", "E\x00v\x00a\x00 \x00L\x00\xfc\x00n\x00d\x00", "\x01E\x00v\x00a\x00 \x00L\x00\xfc\x00n\x00d\x00"} {
+		words, whole := new(Reader).Words(t.Context(), []byte(string(compoundMark)+content))
+		if whole || !strings.Contains(words, "Eva Lünd") {
+			t.Errorf("whole is %v of %q", whole, words)
+		}
+	}
+}
+
+func FuzzWords(f *testing.F) {
+	for _, seed := range []string{`{\rtf1 \u-3?\'fc}`, "<a b='c'>&#1;", mailed("a.zip", zipped(f, "a.xml", word)), string(compoundMark)} {
+		f.Add([]byte(seed))
+	}
+	reader := &Reader{}
+	defer reader.Close()
+	f.Fuzz(func(t *testing.T, content []byte) {
+		if words, _ := reader.Words(t.Context(), content); len(words) > 10*(BytesMax+len(content)) {
+			t.Errorf("%d bytes give %d", len(content), len(words))
+		}
+	})
+}

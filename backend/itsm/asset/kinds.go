@@ -1,0 +1,132 @@
+// Package asset defines what the organisation runs on: the devices that people hold, and the servers, networks and programs behind its services.
+package asset
+
+import (
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+)
+
+// Asset is the name of the kind.
+const Asset = "asset"
+
+// Names of the fields that rules, lists and imports refer to, beside those of its traits.
+const (
+	FieldName          = "name"
+	FieldClass         = "class" // what it is: a key of the classes in the configuration, which says what else is known of it
+	FieldStatus        = trait.FieldStatus
+	FieldReason        = "status_reason" // why it is being repaired, or is of no use any more
+	FieldTag           = "asset_tag"     // what the organisation's label on it says
+	FieldSerial        = "serial"
+	FieldModel         = "model"
+	FieldManufacturer  = "manufacturer"
+	FieldLocation      = "location"
+	FieldUser          = "user"
+	FieldSupplier      = "supplier"
+	FieldOrderNumber   = "order_number"
+	FieldPurchasedAt   = "purchased_at"
+	FieldPrice         = "price"
+	FieldWarrantyUntil = "warranty_until" // the last day of the warranty
+	FieldExpectedOn    = "expected_on"    // by when the supplier is to bring it
+	FieldLifeMonths    = "life_months"    // over how many months it is written off, where that is not what its class says
+	FieldRestValue     = "rest_value"     // what it is worth once it is written off
+	FieldLeftOn        = "left_on"        // when it was sold or thrown away
+	FieldSoldFor       = "sold_for"
+	FieldParent        = "parent"
+	FieldSoftware      = "software"    // what is installed on it: a set of Program.Text
+	FieldLentUntil     = "lent_until"  // when a loan is over; empty: it was handed out for good
+	FieldLentBy        = "lent_by"     // who is reminded of that
+	FieldSeenIn        = "seen_in"     // the stock-takes that found it
+	FieldReportedAt    = "reported_at" // when it sent an inventory although it was retired
+	FieldPatchedOn     = "patched_on"
+)
+
+// States of an asset.
+const (
+	Ordered  = "ordered"
+	InStock  = "in_stock"
+	InUse    = "in_use"
+	InRepair = "in_repair"
+	Retired  = "retired"
+	Disposed = "disposed"
+)
+
+// Kinds gives the definitions of this area.
+func Kinds() []record.Kind {
+	register := record.RuleRegister
+	kind := trait.Compose(record.Kind{
+		Name: Asset, Label: "Asset", Prefix: "AST", Title: FieldName, Like: "ticket",
+		Fields: []record.Definition{
+			{Name: FieldName, Label: "Name", Rule: register, Type: record.TypeText, Required: true, Searchable: true},
+			{Name: FieldClass, Label: "Class", Rule: register, Type: record.TypeChoice, Facet: true},
+			{Name: FieldStatus, Label: "Status", Rule: record.RuleState, Type: record.TypeChoice, Facet: true},
+			{Name: FieldReason, Label: "Reason for the status", Rule: register, Type: record.TypeText},
+			{Name: FieldUser, Label: "User", Rule: register, Type: record.TypeRef, Target: "person", Facet: true},
+			{Name: trait.FieldTeam, Label: "Team", Rule: register, Type: record.TypeRef, Target: "team", Facet: true},
+			{Name: FieldLocation, Label: "Location", Rule: register, Type: record.TypeText, Facet: true, Searchable: true},
+			{Name: FieldTag, Label: "Asset tag", Rule: record.RuleUnique, Type: record.TypeText, Filter: true, Searchable: true},
+			{Name: FieldSerial, Label: "Serial number", Rule: record.RuleUnique, Type: record.TypeText, Filter: true, Searchable: true},
+			{Name: FieldManufacturer, Label: "Manufacturer", Rule: register, Type: record.TypeText, Facet: true, Searchable: true},
+			{Name: FieldModel, Label: "Model", Rule: register, Type: record.TypeText, Filter: true, Searchable: true},
+			{Name: FieldParent, Label: "Part of", Rule: register, Type: record.TypeRef, Target: Asset, Filter: true, As: link.PartOf},
+			{Name: FieldSupplier, Label: "Supplier", Rule: register, Type: record.TypeText, Target: "supplier", Filter: true, Searchable: true},
+			{Name: FieldOrderNumber, Label: "Order number", Rule: register, Type: record.TypeText, Searchable: true},
+			{Name: FieldExpectedOn, Label: "Expected on", Rule: register, Type: record.TypeInstant, Day: true},
+			{Name: FieldPurchasedAt, Label: "Bought on", Rule: register, Type: record.TypeInstant, Day: true},
+			{Name: FieldPrice, Label: "Price", Rule: register, Type: record.TypeMoney},
+			{Name: FieldWarrantyUntil, Label: "Warranty until", Rule: register, Type: record.TypeInstant, Day: true},
+			{Name: FieldLifeMonths, Label: "Written off over (months)", Rule: register, Type: record.TypeInteger},
+			{Name: FieldRestValue, Label: "Worth in the end", Rule: register, Type: record.TypeMoney},
+			{Name: FieldLeftOn, Label: "Sold or disposed of on", Rule: register, Type: record.TypeInstant, Day: true},
+			{Name: FieldSoldFor, Label: "Sold for", Rule: register, Type: record.TypeMoney},
+			{Name: FieldSoftware, Label: "Installed software", Rule: record.RuleSet, Type: record.TypeText, Filter: true, Searchable: true},
+			{Name: FieldLentUntil, Label: "Back on", Rule: register, Type: record.TypeInstant, Day: true},
+			{Name: FieldLentBy, Label: "Lent by", Rule: register, Type: record.TypeRef, Target: "person", Filter: true},
+			{Name: FieldSeenIn, Label: "Seen in stock-takes", Rule: record.RuleSet, Type: record.TypeRef, Target: "stocktake", Filter: true},
+			{Name: FieldReportedAt, Label: "Seen again on", Rule: register, Type: record.TypeInstant},
+			{Name: FieldPatchedOn, Label: "Patched on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true},
+		},
+	}, trait.Numbered)
+	return []record.Kind{trait.Extend(kind, trait.Owned, trait.Tagged, trait.Discussed, trait.Brought, trait.Linked, trait.Related)}
+}
+
+// Lifecycles gives the states of an asset and the steps between them.
+func Lifecycles() []workflow.Definition {
+	why := []string{FieldReason}
+	return []workflow.Definition{{
+		Kind: Asset,
+		States: []workflow.State{
+			{Key: Ordered, Label: "Ordered", Phase: workflow.Open},
+			{Key: InStock, Label: "In stock", Phase: workflow.Open, Initial: true, Required: []string{FieldName, FieldClass}},
+			{Key: InUse, Label: "In use", Phase: workflow.Open},
+			{Key: InRepair, Label: "In repair", Phase: workflow.Paused, Required: why},
+			{Key: Retired, Label: "Retired", Phase: workflow.Closed, Required: why},
+			{Key: Disposed, Label: "Disposed of", Phase: workflow.Closed, Required: why},
+		},
+		Transitions: []workflow.Transition{
+			{From: Ordered, To: InStock, Label: "Put into stock"},
+			{From: Ordered, To: InUse, Label: "Hand out"},
+			{From: InStock, To: InUse, Label: "Hand out"},
+			{From: InStock, To: InRepair, Label: "Have repaired"},
+			{From: InStock, To: Retired, Label: "Retire"},
+			{From: InStock, To: Ordered, Label: "Has not arrived yet"},
+			{From: InUse, To: InStock, Label: "Take back into stock"},
+			{From: InUse, To: InRepair, Label: "Have repaired"},
+			{From: InUse, To: Retired, Label: "Retire"},
+			{From: InRepair, To: InUse, Label: "Hand out"},
+			{From: InRepair, To: InStock, Label: "Put into stock"},
+			{From: InRepair, To: Retired, Label: "Retire"},
+			{From: Retired, To: InStock, Label: "Put into stock"},
+			{From: Retired, To: Disposed, Label: "Dispose of"},
+		},
+	}}
+}
+
+// Emptied names the fields that a step ends: nobody has what is back in stock. What was ordered for somebody stays theirs when it arrives.
+func Emptied(from, to string) []string {
+	if to != InStock || from == InStock || from == Ordered {
+		return nil
+	}
+	return []string{FieldUser, FieldLentUntil, FieldLentBy}
+}

@@ -1,0 +1,59 @@
+// Package customer defines customers, and the reviews held with them.
+package customer
+
+import (
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/ticket"
+)
+
+// The names of the kinds.
+const (
+	Customer = "customer"
+	Review   = "service_review"
+)
+
+// Their fields.
+const (
+	FieldServices = "services"
+	FieldContacts = "customer_contacts"
+	FieldGroups   = "customer_groups"
+	FieldCustomer = "customer"
+	FieldMinutes  = "review_minutes"
+)
+
+// Kinds gives the definitions of this area.
+func Kinds() []record.Kind {
+	return []record.Kind{
+		trait.Compose(record.Kind{Name: Customer, Label: "Customer", Shared: true, Title: trait.FieldTitle,
+			Like: catalog.Service, Curated: true, Fields: append([]record.Definition{
+				{Name: FieldServices, Label: "Services", Rule: record.RuleSet, Type: record.TypeRef, Target: catalog.Service, Filter: true},
+				{Name: catalog.FieldSLA, Label: "Service level", Rule: record.RuleRegister, Type: record.TypeChoice},
+				{Name: FieldContacts, Label: "Contacts", Rule: record.RuleSet, Type: record.TypeRef, Target: identity.Person},
+				{Name: identity.FieldMembers, Label: "Members", Rule: record.RuleSet, Type: record.TypeRef, Target: identity.Person},
+				{Name: FieldGroups, Label: "Departments or mail domains", Rule: record.RuleSet, Type: record.TypeText},
+			}, trait.EffectiveDated(trait.FieldChargedFrom)...)}, trait.Titled, trait.Owned, trait.Reviewed, trait.Discussed, trait.Linked),
+		trait.Compose(record.Kind{Name: Review, Label: "Service review", Shared: true, Title: trait.FieldTitle,
+			Like: catalog.Service, Curated: true, Fields: []record.Definition{
+				{Name: ticket.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
+				{Name: FieldCustomer, Label: "Customer", Rule: record.RuleRegister, Type: record.TypeRef, Target: Customer, Facet: true},
+				{Name: FieldMinutes, Label: "Minutes of the review", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+			}}, trait.Titled, trait.Staged, trait.Owned, trait.Reviewed, trait.Discussed, trait.Linked),
+	}
+}
+
+// Lifecycles gives that of a review, which is not held without minutes.
+func Lifecycles() []workflow.Definition {
+	return []workflow.Definition{{
+		Kind: Review,
+		States: []workflow.State{
+			{Key: "planned", Label: "Planned", Phase: workflow.Open, Initial: true, Required: []string{trait.FieldOwner, trait.FieldReviewOn}},
+			{Key: "held", Label: "Held", Phase: workflow.Closed, Required: []string{FieldMinutes}},
+			{Key: "cancelled", Label: "Cancelled", Phase: workflow.Closed},
+		},
+		Transitions: []workflow.Transition{{From: "planned", To: "held", Label: "It was held"}, {From: "planned", To: "cancelled", Label: "Cancel"}},
+	}}
+}

@@ -1,0 +1,41 @@
+package change
+
+import (
+	"time"
+
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+)
+
+// PlannedAs returns the schedule of a change. value gives its fields, which may differ from the saved ones.
+func PlannedAs(state *record.State, value func(field string) record.Value) *Planned {
+	instant := func(field string) time.Time {
+		if at := value(field).AsInstant(); at != 0 {
+			return at.Time()
+		}
+		return time.Time{}
+	}
+	return &Planned{
+		ID: state.ID, Start: instant(trait.FieldStart), End: instant(trait.FieldEnd), Implementer: value(FieldImplementer).AsRef(),
+		Emergency: IsEmergency(value), Assets: state.Refs(FieldAssets),
+	}
+}
+
+// Blocked returns the label of a blackout that forbids a change, and how long the change overlaps all such blackouts. The overlap is zero
+// if none does. Blackouts do not block emergency changes.
+func Blocked(of *Planned, windows []Window) (label string, overlap time.Duration) {
+	if of.Emergency || !of.dated() {
+		return "", 0
+	}
+	for i := range windows {
+		for _, clash := range windows[i].blackedOut(of) {
+			label, overlap = clash.Label, overlap+clash.Time
+		}
+	}
+	return label, overlap
+}
+
+// BlackoutRefusal explains why a change cannot take place during a blackout.
+func BlackoutRefusal(label string) string {
+	return "Nothing is changed during “" + label + "”. Choose another time; only an emergency goes on then."
+}

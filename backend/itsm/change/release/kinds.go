@@ -1,0 +1,103 @@
+// Package release defines releases: changes that go out together, once what has to be checked is checked.
+package release
+
+import (
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/service/approval"
+)
+
+// Release is the name of the kind.
+const Release = "release"
+
+// Names of the fields that rules, lists and scripts refer to, beside those of its traits.
+const (
+	FieldChanges = "changes"       // what goes out with it
+	FieldFixes   = "fixes"         // the problems that it does away with
+	FieldNotes   = "release_notes" // what people are told of it
+)
+
+// States of a release.
+const (
+	Plan      = "plan"
+	Build     = "build"
+	Test      = "test"
+	Approve   = "approve"
+	Ready     = "ready"
+	Deploy    = "deploy"
+	Review    = "review"
+	Closed    = "closed"
+	Cancelled = "cancelled"
+)
+
+// Kinds gives the definitions of this area.
+func Kinds() []record.Kind {
+	register, set := record.RuleRegister, record.RuleSet
+	text := func(name, label string) record.Definition {
+		return record.Definition{Name: name, Label: label, Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true}
+	}
+	return []record.Kind{trait.Judging(trait.Compose(record.Kind{
+		Name: Release, Label: "Release", Prefix: "REL", Title: trait.FieldTitle, Like: "ticket",
+		Fields: []record.Definition{
+			{Name: change.FieldServices, Label: "Affected services", Rule: set, Type: record.TypeRef, Target: "service", Facet: true, Judged: true},
+			{Name: FieldChanges, Label: "Changes", Rule: set, Type: record.TypeRef, Target: change.Change, Filter: true, Judged: true},
+			{Name: FieldFixes, Label: "Problems that it solves", Rule: set, Type: record.TypeRef, Target: "problem", Filter: true},
+			{Name: trait.FieldStart, Label: "Start", Rule: register, Type: record.TypeInstant, Judged: true},
+			{Name: trait.FieldEnd, Label: "End", Rule: register, Type: record.TypeInstant, Judged: true},
+			{Name: trait.FieldTeam, Label: "Team", Rule: register, Type: record.TypeRef, Target: "team", Facet: true},
+			text(change.FieldPlan, "Implementation plan"),
+			text(change.FieldBackoutPlan, "Back-out plan"),
+			text(FieldNotes, "Release notes"),
+			text(change.FieldResult, "Result and lessons"),
+			change.CloseCode(),
+		},
+	}, trait.Numbered, trait.Titled, trait.Staged, trait.Owned, trait.Tagged, trait.Discussed, trait.Brought, trait.Linked, trait.Approved),
+		trait.FieldTitle, trait.FieldDescription, change.FieldPlan, change.FieldBackoutPlan)}
+}
+
+// Lifecycles gives the states of a release and the steps between them. It is not deployed while something compulsory is open.
+func Lifecycles() []workflow.Definition {
+	judges := change.Judges()
+	return []workflow.Definition{{
+		Kind: Release,
+		States: []workflow.State{
+			{Key: Plan, Label: "In planning", Phase: workflow.Open, Initial: true, Required: []string{trait.FieldTitle}},
+			{Key: Build, Label: "Being built", Phase: workflow.Open, Required: []string{trait.FieldOwner}},
+			{Key: Test, Label: "In test", Phase: workflow.Open},
+			{Key: Approve, Label: "Approval", Phase: workflow.Open, Required: []string{trait.FieldStart, trait.FieldEnd, change.FieldBackoutPlan}},
+			{Key: Ready, Label: "Approved", Phase: workflow.Open},
+			{Key: Deploy, Label: "Being rolled out", Phase: workflow.Open, TasksDone: workflow.CompulsoryTasks},
+			{Key: Review, Label: "Review", Phase: workflow.Open, Required: []string{change.FieldCloseCode}},
+			{Key: Closed, Label: "Closed", Phase: workflow.Closed, Required: []string{change.FieldResult}, TasksDone: workflow.AllTasks},
+			{Key: Cancelled, Label: "Cancelled", Phase: workflow.Closed, Required: []string{trait.FieldCancelReason}},
+		},
+		Transitions: []workflow.Transition{
+			{From: Plan, To: Build, Label: "Build"},
+			{From: Plan, To: Cancelled, Label: "Cancel"},
+			{From: Build, To: Test, Label: "Test"},
+			{From: Build, To: Plan, Label: "Plan anew"},
+			{From: Build, To: Cancelled, Label: "Cancel"},
+			{From: Test, To: Approve, Label: "Ask for approval"},
+			{From: Test, To: Build, Label: "Back to building"},
+			{From: Test, To: Cancelled, Label: "Cancel"},
+			{From: Approve, To: Ready, Label: "Approve", Roles: judges},
+			{From: Approve, To: Plan, Label: "Reject", Roles: judges},
+			{From: Approve, To: Cancelled, Label: "Cancel"},
+			{From: Ready, To: Deploy, Label: "Roll out"},
+			{From: Ready, To: Plan, Label: "Plan anew"},
+			{From: Ready, To: Cancelled, Label: "Cancel"},
+			{From: Deploy, To: Review, Label: "Finish"},
+			{From: Review, To: Closed, Label: "Close"},
+		},
+	}}
+}
+
+// UsualApproval says who decides on releases where the configuration does not.
+func UsualApproval() *approval.Policy {
+	return &approval.Policy{Groups: []approval.Asked{
+		{Label: "Change management", Role: change.Managers, Quorum: approval.Any},
+		{Label: "Owners of the services", Owner: true, Quorum: approval.All},
+	}}
+}

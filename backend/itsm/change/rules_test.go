@@ -1,0 +1,22 @@
+package change_test
+
+import (
+	"slices"
+	"testing"
+
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/service/approval"
+)
+
+// A change for which no group is asked is approved by itself, so somebody has to be asked about each, also while nobody knows its risk.
+func TestSomebodyDecidesOnEveryChange(t *testing.T) {
+	for _, kind := range []string{change.Normal, change.Standard, change.Emergency} {
+		for _, risk := range []change.Risk{"", change.Low, change.Moderate, change.High, change.VeryHigh} {
+			said := map[string]string{change.FieldType: kind, change.FieldRisk: string(risk)}
+			asked := func(group approval.Asked) bool { return group.Fits(func(field string) string { return said[field] }) }
+			if !slices.ContainsFunc(change.UsualApproval().Groups, asked) {
+				t.Errorf("nobody decides on a change that is %s, with the risk %q", kind, risk)
+			}
+		}
+	}
+}

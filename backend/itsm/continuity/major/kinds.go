@@ -1,0 +1,76 @@
+// Package major defines major incidents: who leads one, who was told what, and what is due next.
+package major
+
+import (
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/ticket"
+)
+
+// Kind is the name of the kind. It stands beside its incident, because its review goes on when the ticket is closed.
+const Kind = "major_incident"
+
+// Names of its fields beside those of its traits.
+const (
+	FieldIncident      = "of_incident"
+	FieldLead          = "major_lead"
+	FieldTechnical     = "major_technical"
+	FieldCommunication = "major_communication"
+	FieldScribe        = "major_scribe"
+	FieldUpdateMinutes = "update_minutes"
+	FieldUpdates       = "updates"
+	FieldResult        = "result"
+)
+
+// Its states.
+const (
+	Candidate = "candidate"
+	Active    = "active"
+	Rejected  = "rejected"
+	Resolved  = "resolved"
+	Reviewed  = "reviewed" // its actions are followed
+	Closed    = "closed"
+)
+
+// Kinds gives the definitions of this area.
+func Kinds() []record.Kind {
+	role := func(name, label string) record.Definition {
+		return record.Definition{Name: name, Label: label, Rule: record.RuleRegister, Type: record.TypeRef, Target: "person", Facet: true}
+	}
+	return []record.Kind{trait.Compose(record.Kind{
+		Name: Kind, Label: "Major incident", Prefix: "MAJ", Title: trait.FieldTitle, Like: "ticket",
+		Fields: []record.Definition{
+			{Name: FieldIncident, Label: "Incident", Rule: record.RuleRegister, Type: record.TypeRef, Target: ticket.Incident, Required: true, Filter: true},
+			role(FieldLead, "Incident lead"), role(FieldTechnical, "Technical lead"), role(FieldCommunication, "Communication"), role(FieldScribe, "Scribe"),
+			{Name: FieldUpdateMinutes, Label: "Minutes between updates", Rule: record.RuleRegister, Type: record.TypeInteger},
+			{Name: FieldUpdates, Label: "Updates", Rule: record.RuleList, Type: record.TypeEntry, Searchable: true},
+			{Name: FieldResult, Label: "Result and lessons", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+		},
+	}, trait.Numbered, trait.Titled, trait.Staged, trait.Discussed, trait.Linked)}
+}
+
+// Lifecycles gives the states of a major incident and the steps between them.
+func Lifecycles() []workflow.Definition {
+	return []workflow.Definition{{
+		Kind: Kind,
+		States: []workflow.State{
+			{Key: Candidate, Label: "Proposed", Phase: workflow.Open, Initial: true, Required: []string{trait.FieldTitle}},
+			{Key: Active, Label: "Active", Phase: workflow.Open, Required: []string{FieldLead, FieldTechnical, FieldCommunication, FieldScribe}},
+			{Key: Resolved, Label: "Review due", Phase: workflow.Open},
+			{Key: Reviewed, Label: "Reviewed", Phase: workflow.Open, Required: []string{FieldResult}},
+			{Key: Closed, Label: "Closed", Phase: workflow.Closed, TasksDone: workflow.AllTasks},
+			{Key: Rejected, Label: "No major incident", Phase: workflow.Closed},
+		},
+		Transitions: []workflow.Transition{
+			{From: Candidate, To: Active, Label: "Accept"},
+			{From: Candidate, To: Rejected, Label: "No major incident"},
+			{From: Active, To: Resolved, Label: "Everything works again"},
+			{From: Active, To: Rejected, Label: "No major incident"},
+			{From: Resolved, To: Reviewed, Label: "Write the review"},
+			{From: Resolved, To: Active, Label: "Take up again"},
+			{From: Reviewed, To: Closed, Label: "Close"},
+			{From: Rejected, To: Active, Label: "Accept"},
+		},
+	}}
+}

@@ -1,0 +1,181 @@
+// Package plan defines continuity plans: steps that wait for each other, the roles that take them, and the events in which a plan is carried out.
+package plan
+
+import (
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/continuity/bia"
+)
+
+// The names of the kinds. All belong to the whole organisation: nobody knows beforehand whose laptop will be in the room.
+const (
+	KindPlan  = "plan"
+	KindStep  = "plan_step"
+	KindRole  = "plan_role"
+	KindEvent = "continuity_event"
+)
+
+// Fields of a plan.
+const (
+	FieldSite           = "applies_at" // empty: everywhere
+	FieldRestores       = "restores"   // the services that are back once it is done; of a step too
+	FieldLeadRole       = "lead_role"  // takes the steps that name no role
+	FieldTakeUpMinutes  = "take_up_minutes"
+	FieldExerciseMonths = "exercise_months"
+)
+
+// Fields of a step.
+const (
+	FieldPlan     = "of_plan" // of an event too
+	FieldMinutes  = "step_minutes"
+	FieldRole     = "step_role"
+	FieldAfter    = "step_after"
+	FieldContacts = "step_contacts"
+	FieldRunbook  = "step_runbook"
+	FieldIncludes = "includes" // the plan whose steps stand in its place
+	FieldAnswers  = "step_answers"
+	FieldDecision = "if_decision"
+	FieldAnswer   = "if_answer"
+)
+
+// Fields of a role.
+const (
+	FieldHolder   = "held_by"
+	FieldDeputy   = "role_deputy"
+	FieldCalledBy = "called_by"
+	FieldHotline  = "hotline" // of a role that nobody of the organisation holds, such as a provider
+)
+
+// Fields of an event.
+const (
+	FieldOccasion   = "occasion"
+	FieldCourse     = "course"     // the steps as they were when it began
+	FieldObjectives = "objectives" // and what was promised for each service
+	FieldTicks      = "ticks"
+	FieldLastCopy   = "last_copy" // the age of the data that could be restored
+	FieldResult     = "result"
+)
+
+// Occasions of an event.
+const (
+	Exercise = "exercise"
+	Real     = "real"
+)
+
+// States of a plan, and of an event.
+const (
+	Draft   = "draft"
+	InForce = "in_force"
+	Retired = "retired"
+
+	Active    = "active"
+	Validated = "validated"
+	Closed    = "closed"
+	Cancelled = "cancelled"
+)
+
+// Kinds gives the definitions of this area.
+func Kinds() []record.Kind {
+	register, set, list := record.RuleRegister, record.RuleSet, record.RuleList
+	restores := record.Definition{Name: FieldRestores, Label: "Brings back", Rule: set, Type: record.TypeRef, Target: "service", Filter: true}
+	ofPlan := record.Definition{Name: FieldPlan, Label: "Continuity plan", Rule: register, Type: record.TypeRef, Target: KindPlan, Required: true, Facet: true}
+	takeUp := record.Definition{Name: FieldTakeUpMinutes, Label: "Minutes until the deputy", Rule: register, Type: record.TypeInteger}
+	return []record.Kind{
+		trait.Compose(record.Kind{
+			Name: KindPlan, Label: "Continuity plan", Prefix: "PLN", Shared: true, Title: trait.FieldTitle, Like: "ticket", Curated: true,
+			Fields: []record.Definition{
+				{Name: FieldSite, Label: "Applies at", Rule: register, Type: record.TypeRef, Target: identity.Site, Facet: true},
+				{Name: FieldLeadRole, Label: "Leading role", Rule: register, Type: record.TypeRef, Target: KindRole, Facet: true},
+				restores, bia.RTO(), takeUp,
+				{Name: FieldExerciseMonths, Label: "Months between exercises", Rule: register, Type: record.TypeInteger},
+			},
+		}, trait.Numbered, trait.Titled, trait.Staged, trait.Owned, trait.Discussed, trait.Linked),
+		trait.Compose(record.Kind{
+			Name: KindStep, Label: "Plan step", Shared: true, Title: trait.FieldTitle, Like: "ticket", Curated: true,
+			Fields: []record.Definition{
+				ofPlan,
+				{Name: FieldMinutes, Label: "Planned minutes", Rule: register, Type: record.TypeInteger},
+				{Name: FieldRole, Label: "Emergency role", Rule: register, Type: record.TypeRef, Target: KindRole, Facet: true},
+				{Name: FieldAfter, Label: "Waits for", Rule: set, Type: record.TypeRef, Target: KindStep},
+				{Name: FieldContacts, Label: "Whom to call", Rule: set, Type: record.TypeRef, Target: KindRole},
+				{Name: FieldRunbook, Label: "Runbook", Rule: register, Type: record.TypeText},
+				{Name: FieldIncludes, Label: "Included plan", Rule: register, Type: record.TypeRef, Target: KindPlan},
+				{Name: FieldAnswers, Label: "Possible answers", Rule: set, Type: record.TypeText},
+				{Name: FieldDecision, Label: "Only after the decision", Rule: register, Type: record.TypeRef, Target: KindStep},
+				{Name: FieldAnswer, Label: "Only with the answer", Rule: register, Type: record.TypeText},
+				restores,
+			},
+		}, trait.Titled),
+		trait.Compose(record.Kind{
+			Name: KindRole, Label: "Emergency role", Shared: true, Title: trait.FieldTitle, Like: "ticket", Curated: true,
+			Fields: []record.Definition{
+				{Name: FieldHolder, Label: "Held by", Rule: register, Type: record.TypeRef, Target: identity.Person, Facet: true},
+				{Name: FieldDeputy, Label: "Deputy", Rule: register, Type: record.TypeRef, Target: identity.Person, Facet: true},
+				{Name: FieldCalledBy, Label: "Is called by", Rule: register, Type: record.TypeRef, Target: KindRole, Facet: true},
+				{Name: FieldHotline, Label: "Hotline", Rule: register, Type: record.TypeText, Searchable: true},
+			},
+		}, trait.Titled),
+		trait.Compose(record.Kind{
+			Name: KindEvent, Label: "Continuity event", Prefix: "EVT", Shared: true, Title: trait.FieldTitle, Like: "ticket",
+			Fields: []record.Definition{
+				ofPlan,
+				{Name: FieldOccasion, Label: "Occasion", Rule: register, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
+					{Key: Exercise, Label: "Exercise"}, {Key: Real, Label: "Real emergency"},
+				}},
+				{Name: trait.FieldStart, Label: "Start", Rule: register, Type: record.TypeInstant},
+				{Name: FieldLastCopy, Label: "Last restorable copy", Rule: register, Type: record.TypeInstant},
+				bia.RTO(), takeUp,
+				{Name: FieldCourse, Label: "Planned steps", Rule: list, Type: record.TypeEntry},
+				{Name: FieldObjectives, Label: "Objectives", Rule: list, Type: record.TypeEntry},
+				{Name: FieldTicks, Label: "Timeline", Rule: list, Type: record.TypeEntry, Searchable: true},
+				{Name: FieldResult, Label: "Result and lessons", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+			},
+		}, trait.Numbered, trait.Titled, trait.Staged, trait.Discussed, trait.Linked),
+	}
+}
+
+// Lifecycles gives the states of plans and of events, and the steps between them.
+func Lifecycles() []workflow.Definition {
+	return []workflow.Definition{{
+		Kind: KindPlan,
+		States: []workflow.State{
+			{Key: Draft, Label: "Draft", Phase: workflow.Open, Initial: true, Required: []string{trait.FieldTitle}},
+			{Key: InForce, Label: "In force", Phase: workflow.Open, Required: []string{trait.FieldOwner}},
+			{Key: Retired, Label: "Retired", Phase: workflow.Closed},
+		},
+		Transitions: []workflow.Transition{
+			{From: Draft, To: InForce, Label: "Put into force"},
+			{From: Draft, To: Retired, Label: "Retire"},
+			{From: InForce, To: Draft, Label: "Back to draft"},
+			{From: InForce, To: Retired, Label: "Retire"},
+			{From: Retired, To: Draft, Label: "Back to draft"},
+		},
+	}, {
+		Kind: KindEvent,
+		States: []workflow.State{
+			{Key: Active, Label: "Active", Phase: workflow.Open, Initial: true, Required: []string{trait.FieldTitle}},
+			{Key: Validated, Label: "Recovery validated", Phase: workflow.Resolved},
+			{Key: Closed, Label: "Closed", Phase: workflow.Closed, Required: []string{FieldResult}},
+			{Key: Cancelled, Label: "Called off", Phase: workflow.Closed},
+		},
+		Transitions: []workflow.Transition{
+			{From: Active, To: Validated, Label: "Everything works again"},
+			{From: Active, To: Cancelled, Label: "Call it off"},
+			{From: Validated, To: Closed, Label: "Close"},
+			{From: Validated, To: Active, Label: "Take up again"},
+			{From: Cancelled, To: Active, Label: "Take up again"},
+		},
+	}}
+}
+
+// Records are those of one device.
+type Records interface {
+	// One gives a record, also an archived one; nil: it is not here.
+	One(id record.ID) *record.State
+	// Naming gives the records of a kind that have another one in a field, oldest first, without archived ones.
+	Naming(kind, field string, id record.ID) []*record.State
+}
+
+func titleOf(state *record.State) string { return state.Shown(trait.FieldTitle).AsText() }

@@ -1,0 +1,79 @@
+package plan
+
+import (
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+)
+
+// Role is what somebody answers for in an emergency. People who have left hold none.
+type Role struct {
+	ID, Holder, Deputy, CalledBy record.ID
+	Title, Hotline               string
+}
+
+// RoleOf reads a role; false: it is gone.
+func RoleOf(records Records, id record.ID) (Role, bool) {
+	state := records.One(id)
+	if state == nil || state.Archived || state.Kind != KindRole {
+		return Role{}, false
+	}
+	working := func(field string) record.ID {
+		if person := records.One(state.Shown(field).AsRef()); person != nil && identity.Works(person) {
+			return person.ID
+		}
+		return record.ID{}
+	}
+	role := Role{
+		ID: id, Holder: working(FieldHolder), CalledBy: state.Shown(FieldCalledBy).AsRef(), Title: titleOf(state), Hotline: state.Shown(FieldHotline).AsText(),
+	}
+	if deputy := working(FieldDeputy); deputy != role.Holder {
+		role.Deputy = deputy
+	}
+	return role, true
+}
+
+// RolesOf gives the roles that take some steps.
+func RolesOf(records Records, steps []Step) map[record.ID]Role {
+	roles := map[record.ID]Role{}
+	for i := range steps {
+		if role, there := RoleOf(records, steps[i].Role); there {
+			roles[role.ID] = role
+		}
+	}
+	return roles
+}
+
+// Call is a role in the call tree.
+type Call struct {
+	Role
+	Depth int // how many calls lie before it
+}
+
+// CallTree gives every role once, each followed by those that it calls. Roles that call each other begin a tree of their own: nobody is left out.
+func CallTree(roles []Role) (tree []Call) {
+	calls, known, placed := map[record.ID][]Role{}, map[record.ID]bool{}, map[record.ID]bool{}
+	for _, role := range roles {
+		known[role.ID] = true
+		calls[role.CalledBy] = append(calls[role.CalledBy], role)
+	}
+	var place func(role Role, depth int)
+	place = func(role Role, depth int) {
+		if placed[role.ID] {
+			return
+		}
+		placed[role.ID] = true
+		tree = append(tree, Call{Role: role, Depth: depth})
+		for _, called := range calls[role.ID] {
+			place(called, depth+1)
+		}
+	}
+	for _, role := range roles {
+		if !known[role.CalledBy] {
+			place(role, 0)
+		}
+	}
+	for _, role := range roles {
+		place(role, 0)
+	}
+	return tree
+}

@@ -1,0 +1,180 @@
+// Package contract defines what an organisation has signed for: how long it runs, by when notice has to be given, and what it costs. It is pure.
+package contract
+
+import (
+	"time"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/sla"
+)
+
+// Contract is the name of the kind.
+const Contract = "contract"
+
+// Names of the fields that rules, lists and imports refer to, beside those of its traits.
+const (
+	FieldSupplier      = "supplier"
+	FieldReference     = "reference" // what the supplier calls it
+	FieldCategory      = "category"
+	FieldStart         = trait.FieldStart
+	FieldEnd           = trait.FieldEnd // the last day of the term
+	FieldNotice        = "notice"
+	FieldNoticeUnit    = "notice_unit"
+	FieldRenewal       = "renewal"
+	FieldRenewalMonths = "renewal_months"
+	FieldNoticeUntil   = "notice_until" // follows from the others
+	FieldNoticeGiven   = "notice_given_on"
+	FieldPrice         = "price"
+	FieldPeriod        = "price_period"
+	FieldYearly        = "yearly_cost" // follows from price and period
+	FieldReminded      = "reminded"    // the step of which the owner has taken note; see Reminder
+)
+
+// States of a contract.
+const (
+	Draft      = "draft"
+	Review     = "under_review"
+	Rejected   = "rejected"
+	Approved   = "approved"
+	Active     = "active"
+	Expired    = "expired"
+	Terminated = "terminated"
+)
+
+// Kinds gives the definitions of this area.
+func Kinds() []record.Kind {
+	register := record.RuleRegister
+	return []record.Kind{trait.Compose(record.Kind{
+		Name: Contract, Label: "Contract", Prefix: "CTR", Title: trait.FieldTitle, Like: "ticket",
+		LinkedAs: map[string]string{"asset": link.Covers, "service": link.Covers, "licence": link.Covers},
+		Fields: append([]record.Definition{
+			{Name: FieldSupplier, Label: "Supplier", Rule: register, Type: record.TypeRef, Target: "supplier", Facet: true, Judged: true},
+			{Name: FieldCategory, Label: "Category", Rule: register, Type: record.TypeText, Facet: true},
+			{Name: FieldReference, Label: "Number at the supplier", Rule: register, Type: record.TypeText, Searchable: true},
+			{Name: FieldStart, Label: "Start", Rule: register, Type: record.TypeInstant, Day: true, Judged: true},
+			{Name: FieldEnd, Label: "End", Rule: register, Type: record.TypeInstant, Day: true, Judged: true},
+			{Name: FieldNotice, Label: "Notice period", Rule: register, Type: record.TypeInteger, Judged: true},
+			{Name: FieldNoticeUnit, Label: "Notice period in", Rule: register, Type: record.TypeChoice, Judged: true, Choices: []record.Choice{
+				{Key: string(Months), Label: "Months"}, {Key: string(Weeks), Label: "Weeks"}, {Key: string(Days), Label: "Days"},
+			}},
+			{Name: FieldRenewal, Label: "Without notice", Rule: register, Type: record.TypeChoice, Facet: true, Judged: true, Choices: []record.Choice{
+				{Key: string(Ends), Label: "It ends"},
+				{Key: string(ByMonths), Label: "It is renewed"},
+				{Key: string(ToMonth), Label: "It goes on to the end of a month"},
+				{Key: string(ToQuarter), Label: "It goes on to the end of a quarter"},
+				{Key: string(ToHalfYear), Label: "It goes on to the end of half a year"},
+				{Key: string(ToYear), Label: "It goes on to the end of a year"},
+			}},
+			{
+				Name: FieldRenewalMonths, Label: "Renewed by (months)", Rule: register, Type: record.TypeInteger, Judged: true,
+				ShownWhen: []record.Condition{{Field: FieldRenewal, Values: []string{string(ByMonths)}}},
+			},
+			{Name: FieldNoticeUntil, Label: "Notice until", Rule: register, Type: record.TypeInstant, Day: true},
+			{Name: FieldNoticeGiven, Label: "Notice given on", Rule: register, Type: record.TypeInstant, Day: true},
+			{Name: "currency", Label: "Currency", Rule: register, Type: record.TypeText, Judged: true},
+			{Name: FieldPrice, Label: "Price", Rule: register, Type: record.TypeMoney, Judged: true},
+			{Name: FieldPeriod, Label: "Price for", Rule: register, Type: record.TypeChoice, Judged: true, Choices: []record.Choice{
+				{Key: string(PerMonth), Label: "A month"}, {Key: string(PerQuarter), Label: "A quarter"}, {Key: string(PerHalfYear), Label: "Half a year"},
+				{Key: string(PerYear), Label: "A year"}, {Key: string(Once), Label: "The whole term"},
+			}},
+			{Name: FieldYearly, Label: "Cost a year", Rule: register, Type: record.TypeMoney},
+			{Name: ticket.FieldRejectReason, Label: "Reason for rejecting", Rule: register, Type: record.TypeText},
+			{Name: FieldReminded, Label: "Reminder noted", Rule: register, Type: record.TypeText},
+		}, trait.EffectiveDated(trait.FieldPriceFrom, trait.FieldServicesFrom)...),
+	}, trait.Numbered, trait.Titled, trait.Staged, trait.Owned, trait.Tagged, trait.Discussed, trait.Approved, trait.Brought, trait.Linked)}
+}
+
+// Lifecycles gives the states of a contract and the steps between them. It begins and ends by itself.
+func Lifecycles() []workflow.Definition {
+	decide := []string{"service-manager", "administrator"}
+	return []workflow.Definition{{
+		Kind: Contract,
+		States: []workflow.State{
+			{Key: Draft, Label: "Draft", Phase: workflow.Open, Initial: true, Required: []string{trait.FieldTitle}},
+			{Key: Review, Label: "Under review", Phase: workflow.Open, Required: []string{FieldSupplier, trait.FieldOwner}},
+			{Key: Rejected, Label: "Rejected", Phase: workflow.Paused, Required: []string{ticket.FieldRejectReason}},
+			{Key: Approved, Label: "Approved", Phase: workflow.Open},
+			{Key: Active, Label: "Active", Phase: workflow.Open, Required: []string{FieldStart}},
+			{Key: Expired, Label: "Expired", Phase: workflow.Closed},
+			{Key: Terminated, Label: "Terminated", Phase: workflow.Closed, Required: []string{trait.FieldCancelReason}},
+		},
+		Transitions: []workflow.Transition{
+			{From: Draft, To: Review, Label: "Have it reviewed"},
+			{From: Draft, To: Terminated, Label: "Cancel"},
+			{From: Review, To: Approved, Label: "Approve", Roles: decide},
+			{From: Review, To: Rejected, Label: "Reject", Roles: decide},
+			{From: Review, To: Draft, Label: "Back to draft"},
+			{From: Rejected, To: Draft, Label: "Take up again"},
+			{From: Rejected, To: Terminated, Label: "Cancel"},
+			{From: Approved, To: Active, Label: "Begin now", TakenOn: FieldStart},
+			{From: Approved, To: Terminated, Label: "Cancel"},
+			{From: Active, To: Expired, Label: "Has ended", TakenAfter: FieldEnd},
+			{From: Active, To: Terminated, Label: "Terminate"},
+			{From: Expired, To: Active, Label: "Goes on"},
+		},
+	}}
+}
+
+// periodMax bounds what people type as a period, in whatever unit: nobody signs for longer, and reckoning has to end.
+const periodMax = 1200
+
+// TermsOf reads the terms of a contract, with its days as a zone has them.
+func TermsOf(value func(field string) record.Value, zone *time.Location) Terms {
+	period := func(field string) int { return int(min(max(value(field).AsInteger(), 0), periodMax)) }
+	return Terms{
+		End: dayIn(value(FieldEnd), zone), Notice: period(FieldNotice), Unit: Unit(value(FieldNoticeUnit).AsText()),
+		Renewal: Renewal(value(FieldRenewal).AsText()), Months: period(FieldRenewalMonths),
+	}
+}
+
+func dayIn(value record.Value, zone *time.Location) sla.Date {
+	if len(value) == 0 {
+		return sla.Date{}
+	}
+	return sla.DateMeant(value.AsInstant().Time(), zone)
+}
+
+func midnight(day sla.Date, zone *time.Location) record.Value {
+	if day.IsZero() {
+		return nil
+	}
+	return record.Instant(clock.At(day.Stored(zone)))
+}
+
+// Implied gives the fields that follow from others: the end of a first term to a quarter or the like, the last day for notice, and what it costs in a year.
+func Implied(value func(field string) record.Value, zone *time.Location) map[string]record.Value {
+	terms := TermsOf(value, zone)
+	start := dayIn(value(FieldStart), zone)
+	implied := map[string]record.Value{}
+	if terms.End.IsZero() {
+		if terms.End = FirstEnd(start, terms.Renewal); !terms.End.IsZero() {
+			implied[FieldEnd] = midnight(terms.End, zone)
+		}
+	}
+	implied[FieldNoticeUntil] = midnight(terms.NoticeUntil(), zone)
+	implied[FieldYearly] = nil
+	if price := value(FieldPrice); len(price) > 0 {
+		if yearly := Yearly(price.AsInteger(), Period(value(FieldPeriod).AsText()), start, terms.End); yearly != 0 {
+			implied[FieldYearly] = record.Integer(yearly)
+		}
+	}
+	return implied
+}
+
+// Prolonged gives when a contract goes on by itself because nobody has given notice on it, and what changes then; zero: it does not. renewed says that another
+// one takes its place.
+func Prolonged(
+	value func(field string) record.Value, zone *time.Location, renewed bool, now time.Time,
+) (at time.Time, changes map[string]record.Value) {
+	terms := TermsOf(value, zone)
+	if value(trait.FieldStatus).AsText() != Active || len(value(FieldNoticeGiven)) > 0 || renewed || !terms.GoesOn() {
+		return time.Time{}, nil
+	}
+	next := terms.On(sla.DateOf(now.In(zone)))
+	return terms.NoticeUntil().Add(1).Midnight(zone), map[string]record.Value{FieldEnd: midnight(next.End, zone)}
+}

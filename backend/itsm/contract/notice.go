@@ -1,0 +1,63 @@
+package contract
+
+import (
+	"time"
+
+	"holdfast/backend/engine/record"
+	"holdfast/backend/service/sla"
+)
+
+// Notice computes the end of a self-renewing contract from the day on which notice was given, however late that day is entered.
+type Notice struct {
+	Terms Terms
+	Zone  *time.Location
+	// Automatic reports whether a row of the history is an automatic renewal, or the undoing of an edit.
+	Automatic func(row *record.Change) bool
+}
+
+// End returns the end of the first term that notice given on a day was in time for. It returns false if somebody set the end by hand
+// after notice was given, as with a termination agreement: that end stays.
+func (n Notice) End(given record.Value, history []record.Change) (end record.Value, follows bool) {
+	notices := map[record.EditID]record.Value{}
+	for i := range history {
+		if row := &history[i]; row.Field == FieldNoticeGiven {
+			notices[row.Edit] = row.To
+		}
+	}
+	agreed, noticed, negotiated := n.Terms.End, false, false
+	for i := range history {
+		row := &history[i]
+		if row.Field == FieldNoticeGiven {
+			noticed = len(row.To) > 0
+			negotiated = negotiated && noticed
+		}
+		if row.Field != FieldEnd || n.Automatic(row) {
+			continue
+		}
+		to, notice := dayIn(row.To, n.Zone), notices[row.Edit]
+		if len(notice) == 0 || len(row.From) == 0 || to != n.endAfter(agreed, notice) {
+			agreed, negotiated = to, noticed || len(notice) > 0
+		}
+	}
+	if negotiated || agreed.IsZero() {
+		return nil, false
+	}
+	return midnight(n.endAfter(agreed, given), n.Zone), true
+}
+
+func (n Notice) endAfter(agreed sla.Date, given record.Value) sla.Date {
+	terms := n.Terms
+	terms.End = agreed
+	return terms.On(dayIn(given, n.Zone)).End
+}
+
+// Reactivated reports whether an edit shows that an expired contract is still running today: its end has moved from the past to today or
+// later, or the notice that stopped its automatic renewal is withdrawn. renewed says that another contract takes its place.
+func Reactivated(before, after func(field string) record.Value, zone *time.Location, renewed bool, today sla.Date) bool {
+	was, terms := TermsOf(before, zone), TermsOf(after, zone)
+	if was.End.IsZero() || !was.End.Before(today) || terms.End.IsZero() {
+		return false
+	}
+	withdrawn := len(before(FieldNoticeGiven)) > 0 && len(after(FieldNoticeGiven)) == 0
+	return !terms.End.Before(today) || withdrawn && !renewed && terms.GoesOn()
+}

@@ -1,0 +1,41 @@
+package finance
+
+import (
+	"cmp"
+	"math/big"
+	"time"
+
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/contract"
+	"holdfast/backend/service/sla"
+)
+
+// monthsOf returns the length of a price's period, or 0 for a one-off price.
+func monthsOf(period contract.Period) int {
+	return map[contract.Period]int{contract.PerMonth: 1, contract.PerQuarter: 3, contract.PerHalfYear: 6, contract.PerYear: 12}[period]
+}
+
+// Instalments repeats a contract's price for each of its periods until it ends, and at most until a day. A last part of a period costs its months.
+func Instalments(whole Payment, period contract.Period, until sla.Date, zone *time.Location) (payments []Payment) {
+	state, months := whole.Of, whole.Months
+	each := monthsOf(period)
+	if each == 0 {
+		return []Payment{whole}
+	}
+	ended := MonthsBetween(whole.On, sla.DateOf(state.Origin(trait.FieldStatus).When().Time().In(zone)))
+	switch status := state.Text(trait.FieldStatus); {
+	case status == contract.Terminated, status == contract.Expired && months == 0:
+		months = min(cmp.Or(months, ended), ended)
+	case months == 0, status != contract.Expired && contract.TermsOf(state.Shown, zone).GoesOn() && len(state.Shown(contract.FieldNoticeGiven)) == 0:
+		months = MonthsMax
+	}
+	for passed := 0; passed < months && FirstOfMonth(whole.On).AddMonths(passed).Before(until); passed += each {
+		p := whole
+		p.On, p.Months = whole.On.AddMonths(passed), min(each, months-passed)
+		if p.Months < each {
+			p.Cents = Times(p.Cents, big.NewRat(int64(p.Months), int64(each)))
+		}
+		payments = append(payments, p)
+	}
+	return payments
+}

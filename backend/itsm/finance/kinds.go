@@ -1,0 +1,68 @@
+// Package finance says what services cost, against their budgets, and who is charged. Amounts are cents.
+package finance
+
+import (
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/ticket"
+)
+
+// The names of the kinds.
+const (
+	KindBudget  = "budget" // with the cost model of its service for its months
+	KindExpense = "expense"
+	KindRate    = "exchange_rate"
+)
+
+// Their fields.
+const (
+	FieldAmount   = "amount"
+	FieldFrom     = "valid_from"
+	FieldMonths   = "for_months"
+	FieldHourly   = "hourly_rate"
+	FieldSplit    = "charged_by"
+	FieldCurrency = "currency" // empty: the organisation's
+	FieldPaidOn   = "paid_on"
+	FieldRate     = "unit_worth"
+)
+
+// How a service's cost is split among its customers.
+const (
+	Equally   = "equally"
+	ByTickets = "tickets"
+	ByPeople  = "people"
+)
+
+// Kinds gives the definitions of this area.
+func Kinds() []record.Kind {
+	kind := func(name, label string, fields []record.Definition) record.Kind {
+		return trait.Compose(record.Kind{Name: name, Label: label, Shared: true, Title: trait.FieldTitle, Like: catalog.Service, Curated: true, Fields: fields}, trait.Titled)
+	}
+	return []record.Kind{
+		kind(KindBudget, "Budget", append([]record.Definition{
+			{Name: ticket.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Required: true, Facet: true},
+			{Name: FieldAmount, Label: "Amount", Rule: record.RuleRegister, Type: record.TypeMoney, Required: true},
+			{Name: FieldFrom, Label: "Valid from", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
+			{Name: FieldMonths, Label: "For months", Rule: record.RuleRegister, Type: record.TypeInteger},
+			{Name: FieldHourly, Label: "An hour of work costs", Rule: record.RuleRegister, Type: record.TypeMoney},
+			{Name: FieldSplit, Label: "Charged to customers", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
+				{Key: Equally, Label: "In equal parts"},
+				{Key: ByTickets, Label: "By their tickets"},
+				{Key: ByPeople, Label: "By their people"},
+			}},
+		}, trait.EffectiveDated(trait.FieldPriceFrom)...)),
+		kind(KindExpense, "Expense", []record.Definition{
+			{Name: ticket.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
+			{Name: FieldAmount, Label: "Amount", Rule: record.RuleRegister, Type: record.TypeMoney, Required: true},
+			{Name: FieldCurrency, Label: "Currency", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: FieldPaidOn, Label: "Paid on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
+			{Name: FieldMonths, Label: "For months", Rule: record.RuleRegister, Type: record.TypeInteger},
+		}),
+		{Name: KindRate, Label: "Exchange rate", Shared: true, Title: FieldCurrency, Like: catalog.Service, Curated: true, Fields: []record.Definition{
+			{Name: FieldCurrency, Label: "Currency", Rule: record.RuleRegister, Type: record.TypeText, Required: true, Searchable: true},
+			{Name: FieldRate, Label: "One is worth in your currency", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
+			{Name: FieldFrom, Label: "Valid from", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
+		}},
+	}
+}

@@ -1,0 +1,128 @@
+package governance
+
+import (
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/approval"
+)
+
+// A right that people can have, one person's access by it, and a review of many.
+const (
+	KindRight    = "access_right"
+	KindGrant    = "access"
+	KindCampaign = "access_review"
+)
+
+// Their fields.
+const (
+	FieldExcludes    = "excludes"
+	FieldHolder      = "access_holder"
+	FieldRight       = "of_right"
+	FieldGrantProof  = "grant_proof"
+	FieldRevokeProof = "revoke_proof"
+	FieldEnding      = "access_ending"
+	FieldCampaigns   = "access_reviews"
+	FieldAnswers     = "review_answers"
+)
+
+// States of an access.
+const (
+	Requested = "requested"
+	Approved  = "approved"
+	Rejected  = "rejected"
+	Granted   = "granted"
+	Revoking  = "revoking"
+	Revoked   = "revoked"
+)
+
+// Answers in a review, and why else an access ends.
+const (
+	Keep       = "keep"
+	Change     = "change"
+	TakeAway   = "take_away"
+	Unanswered = "unanswered"
+	Expired    = "expired"
+	Left       = "left"
+)
+
+func accessKinds() []record.Kind {
+	return []record.Kind{
+		owned(record.Kind{Name: KindRight, Label: "Access right", Fields: []record.Definition{
+			{Name: ticket.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
+			{Name: FieldAsset, Label: "Asset", Rule: record.RuleRegister, Type: record.TypeRef, Target: asset.Asset, Facet: true},
+			{Name: trait.FieldTeam, Label: "Team", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Team},
+			{Name: FieldExcludes, Label: "Never together with", Rule: record.RuleSet, Type: record.TypeRef, Target: KindRight},
+		}}),
+		trait.Compose(record.Kind{Name: KindGrant, Label: "Access", Prefix: "ACC", Like: likeTickets, Fields: []record.Definition{
+			{Name: trait.FieldTitle, Label: "Title", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
+			{Name: trait.FieldDescription, Label: "Description", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+			{Name: FieldHolder, Label: "Person", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Person, Required: true, Facet: true},
+			{Name: FieldRight, Label: "Right", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindRight, Required: true, Facet: true},
+			{Name: FieldValidUntil, Label: "Valid until", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Judged: true},
+			{Name: ticket.FieldRejectReason, Label: "Reason for rejecting", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: FieldGrantProof, Label: "Proof that it was granted", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: FieldRevokeProof, Label: "Proof that it was taken away", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: FieldEnding, Label: "Why it ends", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
+				{Key: Expired, Label: "Expired"},
+				{Key: Left, Label: "The person has left"},
+				{Key: TakeAway, Label: "Decided in a review"},
+				{Key: Unanswered, Label: "Unanswered in a review"},
+			}},
+			{Name: FieldCampaigns, Label: "Access reviews", Rule: record.RuleSet, Type: record.TypeRef, Target: KindCampaign, Filter: true},
+			{Name: FieldAnswers, Label: "Answers in reviews", Rule: record.RuleList, Type: record.TypeEntry},
+		}}, trait.Numbered, trait.Staged, trait.Discussed, trait.Approved, trait.Linked),
+		owned(record.Kind{Name: KindCampaign, Label: "Access review", Fields: []record.Definition{
+			{Name: ticket.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
+			{Name: trait.FieldDueOn, Label: "Due on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
+		}}, trait.Staged),
+	}
+}
+
+// UsualApproval says who decides on an access where the configuration does not.
+func UsualApproval() *approval.Policy {
+	return &approval.Policy{Groups: []approval.Asked{{Label: "Owner of the right", Owner: true, Quorum: approval.Any}}}
+}
+
+func accessLifecycles() []workflow.Definition {
+	return []workflow.Definition{{
+		Kind: KindGrant,
+		States: []workflow.State{
+			{Key: Requested, Label: "Requested", Phase: workflow.Open, Initial: true},
+			{Key: Approved, Label: "To be granted", Phase: workflow.Open},
+			{Key: Granted, Label: "Granted", Phase: workflow.Open},
+			{Key: Revoking, Label: "To be taken away", Phase: workflow.Open},
+			{Key: Revoked, Label: "Taken away", Phase: workflow.Closed, Required: []string{FieldRevokeProof}},
+			{Key: Rejected, Label: "Rejected", Phase: workflow.Closed, Required: []string{ticket.FieldRejectReason}},
+			{Key: Cancelled, Label: "Cancelled", Phase: workflow.Closed},
+		},
+		Transitions: []workflow.Transition{
+			{From: Requested, To: Approved, Label: "Approve", Roles: deciders},
+			{From: Requested, To: Rejected, Label: "Reject", Roles: deciders},
+			{From: Requested, To: Cancelled, Label: "Cancel"},
+			{From: Approved, To: Granted, Label: "It is granted", Required: []string{FieldGrantProof}},
+			{From: Approved, To: Cancelled, Label: "Cancel"},
+			{From: Granted, To: Revoking, Label: "Take away"},
+			{From: Revoking, To: Revoked, Label: "It is taken away"},
+			{From: Revoking, To: Granted, Label: "Keep after all"},
+		},
+	}, {
+		Kind: KindCampaign,
+		States: []workflow.State{
+			{Key: Planned, Label: "Planned", Phase: workflow.Open, Initial: true},
+			{Key: UnderWay, Label: "Under way", Phase: workflow.Open, Required: []string{trait.FieldOwner}},
+			{Key: Closed, Label: "Closed", Phase: workflow.Closed},
+			{Key: Cancelled, Label: "Cancelled", Phase: workflow.Closed},
+		},
+		Transitions: []workflow.Transition{
+			{From: Planned, To: UnderWay, Label: "Ask the reviewers"},
+			{From: Planned, To: Cancelled, Label: "Cancel"},
+			{From: UnderWay, To: Closed, Label: "End, take away the unanswered", TakenAfter: trait.FieldDueOn},
+			{From: UnderWay, To: Cancelled, Label: "Cancel"},
+		},
+	}}
+}

@@ -1,0 +1,74 @@
+package governance
+
+import (
+	"slices"
+	"strconv"
+
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/service/metrics"
+)
+
+// A control, and one test of it with its files.
+const (
+	KindControl  = "control"
+	KindEvidence = "evidence"
+)
+
+// Their fields.
+const (
+	FieldServes     = "serves" // numbers in frameworks
+	FieldMethod     = "test_method"
+	FieldMonths     = "test_months"
+	FieldLevel      = "maturity"
+	FieldAim        = "maturity_aim"
+	FieldLowers     = "lowers"
+	FieldSteps      = "lowers_steps"
+	FieldIndicator  = "indicator"
+	FieldEmptyList  = "empty_list"
+	FieldNoted      = "noted_result" // written by the leader when it turns
+	FieldControl    = "of_control"
+	FieldResult     = "test_result"
+	FieldTestedOn   = "tested_on"
+	FieldValidUntil = "valid_until"
+)
+
+// The results of a test.
+const (
+	Passed = "passed"
+	Failed = "failed"
+)
+
+func controlKinds() []record.Kind {
+	var levels, checks []record.Choice
+	for level, label := range []string{"0 Absent", "1 Ad hoc", "2 Practised", "3 Defined", "4 Measured", "5 Improving"} {
+		levels = append(levels, record.Choice{Key: strconv.Itoa(level), Label: label})
+	}
+	for _, one := range Indicators() {
+		checks = append(checks, record.Choice{Key: one.Key, Label: one.Label})
+	}
+	results := []record.Choice{{Key: Passed, Label: "Passed"}, {Key: Failed, Label: "Not passed"}}
+	return []record.Kind{
+		owned(record.Kind{Name: KindControl, Label: "Control", Prefix: "CTL", Fields: slices.Concat([]record.Definition{
+			{Name: FieldServes, Label: "Serves", Rule: record.RuleSet, Type: record.TypeText, Searchable: true},
+			{Name: FieldMethod, Label: "How it is tested", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+			{Name: FieldMonths, Label: "Months between tests", Rule: record.RuleRegister, Type: record.TypeInteger},
+			{Name: FieldLevel, Label: "Level now", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: levels},
+			{Name: FieldAim, Label: "Level aimed at", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: levels},
+			{Name: FieldLowers, Label: "Lowers a risk’s", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
+				{Key: FieldLikelihood, Label: "Likelihood"},
+				{Key: FieldImpact, Label: "Impact"},
+			}},
+			{Name: FieldSteps, Label: "Lowers by steps", Rule: record.RuleRegister, Type: record.TypeInteger},
+			{Name: FieldIndicator, Label: "Live evidence", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: checks},
+			{Name: FieldEmptyList, Label: "List that must be empty", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: FieldNoted, Label: "Result as last noted", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: results},
+		}, metrics.QuestionFields(false), []record.Definition{metrics.TargetField()})}, trait.Reviewed),
+		trait.Compose(record.Kind{Name: KindEvidence, Label: "Evidence", Like: likeTickets, Fields: []record.Definition{
+			{Name: FieldControl, Label: "Control", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindControl, Required: true, Facet: true},
+			{Name: FieldResult, Label: "Result of the test", Rule: record.RuleRegister, Type: record.TypeChoice, Required: true, Facet: true, Choices: results},
+			{Name: FieldTestedOn, Label: "Tested on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
+			{Name: FieldValidUntil, Label: "Valid until", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true},
+		}}, trait.Titled, trait.Discussed),
+	}
+}

@@ -1,0 +1,56 @@
+package governance
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"holdfast/backend/engine/record"
+)
+
+func TestASampleIsWhatSha256sumGives(t *testing.T) {
+	if got := fmt.Sprint(Draw("7", strings.Fields("A B C D E"), 3)); got != "[A C B]" {
+		t.Error(got)
+	}
+}
+
+func TestOwnEntriesReplaceAndExtendAFramework(t *testing.T) {
+	usual := []Framework{{Key: "a", Entries: []Requirement{{Number: "1"}, {Number: "2"}}}}
+	got := Laid(Laid(usual, Framework{Key: "a", Entries: []Requirement{{Number: "3"}, {Number: "2", Title: "Ours"}}}), Framework{Key: "b"})
+	if len(got) != 2 || len(got[0].Entries) != 3 || got[0].Entries[1].Title != "Ours" {
+		t.Error(got)
+	}
+}
+
+func TestUnknownRecordsNeitherPassNorDiluteFailures(t *testing.T) {
+	for counts, want := range map[[3]int]Light{
+		{0, 0, 10}: Green, {0, 1, 10}: Amber, {0, 9, 10}: Unlit, {0, 10, 10}: Unlit, {1, 1, 20}: Amber, {1, 9, 10}: Red, {1, 95, 100}: Red,
+	} {
+		if got := LightWithUnknown(counts[0], counts[1], counts[2]); got != want {
+			t.Errorf("failing, unknown and all of %v give %s, want %s", counts, got, want)
+		}
+	}
+}
+
+func FuzzANameIsFoundAmongOtherWords(f *testing.F) {
+	f.Add("Eva Lundgren")
+	f.Add("\xff")
+	f.Fuzz(func(t *testing.T, around string) {
+		if names := NamesOf(&record.State{}, "eva lund"); !names.In(around + " EVA\tLund, " + around) {
+			t.Error(around)
+		}
+	})
+}
+
+func TestANameIsFoundAsPeopleWriteIt(t *testing.T) {
+	names := NamesOf(&record.State{}, "Jördis Müller-Weiß", "+49 30 5550123", "jmw@n.example", "山田 太郎", "Al", "jmw2")
+	for text, want := range map[string]bool{
+		"Müller-Weiß | Jördis": true, "JÖRDIS MÜLLER-WEISS": true, "Joerdis Mueller-Weiss's laptop": true, "jordis_muller_weiss.pdf": true,
+		"Jo\u0308rdis Mül\u00adler Weiß": true, "call 030 5550123": true, "(030) 555 01-23, 9 to 5": true, "<JMW@n.example>": true, "担当は山田太郎です": true,
+		"jmw2 12:30": true, "Jördis Müller": false, "Hjördis Müller-Weiß": false, "Jördis Müller-Weißmann": false, "030 5550124": false, "Al": false, "": false,
+	} {
+		if names.In(text) != want {
+			t.Errorf("found in %q: %v", text, !want)
+		}
+	}
+}

@@ -1,0 +1,82 @@
+package governance
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/ticket"
+)
+
+// Passage is a value of a record, an entry of one of its lists, or all members of a set of texts: what is removed in one piece.
+type Passage struct {
+	Field *record.Definition
+	Item  record.ID // zero outside of lists
+	Value record.Value
+	By    record.ID // of an entry
+}
+
+// Passages goes through all that a record holds now.
+func Passages(kind *record.Kind, state *record.State) (all []Passage) {
+	for i := range kind.Fields {
+		definition := &kind.Fields[i]
+		field := state.Fields[definition.Name]
+		for _, held := range field.Values {
+			all = append(all, Passage{Field: definition, Value: held.Value})
+		}
+		if definition.Type == record.TypeText && len(field.Elements) > 0 {
+			all = append(all, Passage{Field: definition, Value: record.Text(strings.Join(state.Texts(definition.Name), ", "))})
+			continue
+		}
+		for _, element := range field.Elements {
+			all = append(all, Passage{Field: definition, Value: element.Value})
+		}
+		for _, item := range field.Items {
+			all = append(all, Passage{definition, item.ID, item.Value, item.Author})
+		}
+	}
+	return all
+}
+
+// Text gives its words; "" where it has none, or they are removed.
+func (p *Passage) Text() (text string) {
+	switch p.Field.Type {
+	case record.TypeText, record.TypeMarkdown:
+		text = p.Value.AsText()
+	case record.TypeEntry:
+		named := p.Value.AsNamed()
+		if file, is := attachment.Read(p.Value); is {
+			return strings.TrimSpace(file.Name + " " + file.Signer)
+		}
+		if text = named[trait.ItemText].AsText(); text == "" {
+			for _, name := range slices.Sorted(maps.Keys(named)) {
+				text = strings.TrimSpace(text + " " + named[name].AsText())
+			}
+		}
+	}
+	if text == record.Removed {
+		return ""
+	}
+	return text
+}
+
+var written = []string{
+	trait.FieldTitle, trait.FieldReplies, trait.FieldNotes, trait.FieldWork, trait.FieldAnswers, trait.FieldCancelReason, trait.FieldPriorityReason,
+	ticket.FieldCallerName, ticket.FieldRejectReason, ticket.FieldDueReason, ticket.FieldRatings, attachment.Definition().Name,
+}
+
+// Written reports whether people wrote it, as opposed to what the program keeps its books by.
+func (p *Passage) Written(kind string) bool {
+	name := p.Field.Name
+	if kind == identity.Person {
+		return p.Field.Type == record.TypeText && name != identity.FieldSite
+	}
+	// Tags, serial numbers and the like are what figures and stocktakes go by.
+	classifies := p.Field.Rule == record.RuleSet || p.Field.Rule == record.RuleUnique
+	searched := p.Field.Searchable && name != trait.FieldSourceNumber && !classifies
+	return searched || p.Field.Type == record.TypeMarkdown || slices.Contains(written, name) || strings.HasPrefix(name, record.OwnPrefix)
+}

@@ -1,0 +1,74 @@
+package governance
+
+import (
+	"slices"
+	"time"
+
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+)
+
+// What the organisation demands of its people, and what others demand of it.
+const (
+	KindPolicy     = "policy"
+	KindObligation = "obligation"
+)
+
+// Their fields.
+const (
+	FieldText     = "policy_text"
+	FieldReaders  = "must_read"
+	FieldTeams    = "must_read_teams"
+	FieldVersions = "policy_versions"
+	FieldReadings = "readings"
+	FieldBasis    = "obligation_basis"
+	FieldClause   = "clause"
+	FieldPolicies = "policies"
+)
+
+func policyKinds() []record.Kind {
+	return []record.Kind{
+		owned(record.Kind{Name: KindPolicy, Label: "Policy", Prefix: "POL", Fields: []record.Definition{
+			{Name: FieldText, Label: "Draft of the text", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+			{Name: FieldReaders, Label: "People who must read it", Rule: record.RuleSet, Type: record.TypeRef, Target: identity.Person},
+			{Name: FieldTeams, Label: "Teams that must read it", Rule: record.RuleSet, Type: record.TypeRef, Target: identity.Team},
+			{Name: FieldVersions, Label: "Versions", Rule: record.RuleList, Type: record.TypeEntry},
+			{Name: FieldReadings, Label: "Readings", Rule: record.RuleList, Type: record.TypeEntry},
+		}}, trait.Reviewed),
+		owned(record.Kind{Name: KindObligation, Label: "Obligation", Fields: []record.Definition{
+			{Name: FieldBasis, Label: "Comes from", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
+				{Key: "law", Label: "Law"},
+				{Key: "contract", Label: "Contract"},
+				{Key: "standard", Label: "A standard"},
+			}},
+			{Name: FieldClause, Label: "Clause", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
+			{Name: FieldControls, Label: "Controls", Rule: record.RuleSet, Type: record.TypeRef, Target: KindControl, Filter: true},
+			{Name: FieldPolicies, Label: "Policies", Rule: record.RuleSet, Type: record.TypeRef, Target: KindPolicy, Filter: true},
+		}}, trait.Reviewed),
+	}
+}
+
+// ReadingEntry gives an entry of FieldReadings. It names the version, since a newer one may be on its way.
+func ReadingEntry(version record.ID) record.Value {
+	return record.Named(map[string]record.Value{"version": record.Ref(version)})
+}
+
+// InForceOf gives the last version of a policy; an empty one where none is published.
+func InForceOf(policy *record.State) record.Item {
+	if versions := policy.Fields[FieldVersions].Items; len(versions) > 0 {
+		return versions[len(versions)-1]
+	}
+	return record.Item{}
+}
+
+// Readings gives who has read the version in force, and when.
+func Readings(policy *record.State) map[record.ID]time.Time {
+	read, entry := map[record.ID]time.Time{}, ReadingEntry(InForceOf(policy).ID)
+	for _, item := range slices.Backward(policy.Fields[FieldReadings].Items) {
+		if item.Value.Equal(entry) {
+			read[item.Author] = item.When().Time()
+		}
+	}
+	return read
+}

@@ -1,0 +1,122 @@
+package governance
+
+import (
+	"slices"
+	"time"
+
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/contract"
+	"holdfast/backend/itsm/contract/supplier"
+	"holdfast/backend/itsm/ticket"
+)
+
+// A risk, and one way to treat it.
+const (
+	KindRisk        = "risk"
+	KindAlternative = "risk_alternative"
+)
+
+// Their fields. In an alternative, likelihood, impact, loss and rate are what would be left.
+const (
+	FieldLikelihood = "likelihood"
+	FieldImpact     = "risk_impact"
+	FieldLoss       = "risk_loss"
+	FieldRate       = "risk_rate" // a decimal number
+	FieldCause      = "cause"
+	FieldEvent      = "risk_event"
+	FieldEffect     = "risk_effect"
+	FieldAsset      = "of_asset"
+	FieldControls   = "controls"
+	FieldChosen     = "chosen_alternative"
+	FieldDecision   = "decision_reason"
+	FieldRisk       = "of_risk"
+	FieldCost       = "alternative_cost"
+)
+
+// States of a risk.
+const (
+	Identified = "identified"
+	Treated    = "treated"
+	Accepted   = "accepted"
+)
+
+func riskKinds() []record.Kind {
+	estimate := []record.Definition{
+		{Name: FieldLikelihood, Label: "Likelihood", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
+			{Key: "1", Label: "1 Rare"},
+			{Key: "2", Label: "2 Unlikely"},
+			{Key: "3", Label: "3 Possible"},
+			{Key: "4", Label: "4 Likely"},
+			{Key: "5", Label: "5 Almost certain"},
+		}},
+		{Name: FieldImpact, Label: "Impact", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
+			{Key: "1", Label: "1 Slight"},
+			{Key: "2", Label: "2 Minor"},
+			{Key: "3", Label: "3 Serious"},
+			{Key: "4", Label: "4 Major"},
+			{Key: "5", Label: "5 Ruinous"},
+		}},
+		{Name: FieldLoss, Label: "Loss each time", Rule: record.RuleRegister, Type: record.TypeMoney},
+		{Name: FieldRate, Label: "Times a year", Rule: record.RuleRegister, Type: record.TypeText},
+	}
+	// An acceptance holds for the accepted score, owner and review date: when somebody else changes one, the risk is assessed again.
+	score := slices.Clone(estimate)
+	for i := range score {
+		score[i].Judged = true
+	}
+	return []record.Kind{
+		owned(record.Kind{Name: KindRisk, Label: "Risk", Prefix: "RSK", Like: likeTickets, Fields: slices.Concat(score, []record.Definition{
+			{Name: trait.FieldOwner, Label: "Owner", Rule: record.RuleRegister, Type: record.TypeRef, Target: "person", Facet: true, Judged: true},
+			{Name: trait.FieldReviewOn, Label: "Review on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Judged: true},
+			{Name: FieldCause, Label: "Cause", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+			{Name: FieldEvent, Label: "What could happen", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+			{Name: FieldEffect, Label: "Effect", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+			{Name: ticket.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
+			{Name: FieldAsset, Label: "Asset", Rule: record.RuleRegister, Type: record.TypeRef, Target: asset.Asset, Filter: true},
+			{Name: contract.FieldSupplier, Label: "Supplier", Rule: record.RuleRegister, Type: record.TypeRef, Target: supplier.Supplier, Filter: true},
+			{Name: FieldControls, Label: "Controls", Rule: record.RuleSet, Type: record.TypeRef, Target: KindControl, Filter: true, Judged: true},
+			{Name: FieldChosen, Label: "Chosen alternative", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindAlternative},
+			{Name: FieldDecision, Label: "Reason for the decision", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true, Judged: true},
+		})}, trait.Staged, trait.Reviewed),
+		trait.Compose(record.Kind{Name: KindAlternative, Label: "Alternative", Like: likeTickets, Fields: append([]record.Definition{
+			{Name: FieldRisk, Label: "Risk", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindRisk, Required: true, Facet: true},
+			{Name: FieldCost, Label: "Cost a year", Rule: record.RuleRegister, Type: record.TypeMoney},
+		}, estimate...)}, trait.Titled),
+	}
+}
+
+// AgainstRiskStep says why a risk cannot come to a state; "": it can. An acceptance whose day of review is over would hold for no time.
+func AgainstRiskStep(to string, value func(field string) record.Value, now time.Time) string {
+	review := value(trait.FieldReviewOn)
+	if to == Accepted && len(review) > 0 && review.AsInstant().Time().AddDate(0, 0, 1).Before(now) {
+		return "The day of the review is over. Choose one that is still to come."
+	}
+	return ""
+}
+
+func riskLifecycles() []workflow.Definition {
+	decided := []string{FieldLikelihood, FieldImpact, trait.FieldOwner, trait.FieldReviewOn, FieldDecision}
+	return []workflow.Definition{{
+		Kind: KindRisk,
+		States: []workflow.State{
+			{Key: Identified, Label: "Identified", Phase: workflow.Open, Initial: true},
+			{Key: Treated, Label: "Being treated", Phase: workflow.Open, Required: decided},
+			{Key: Accepted, Label: "Accepted", Phase: workflow.Open, Required: decided},
+			{Key: Closed, Label: "Closed", Phase: workflow.Closed, Required: []string{FieldDecision}},
+		},
+		Transitions: []workflow.Transition{
+			{From: Identified, To: Treated, Label: "Treat"},
+			{From: Identified, To: Accepted, Label: "Accept the risk", Roles: deciders},
+			{From: Identified, To: Closed, Label: "Close", Roles: deciders},
+			{From: Treated, To: Accepted, Label: "Accept what is left", Roles: deciders},
+			{From: Treated, To: Closed, Label: "Close", Roles: deciders},
+			{From: Accepted, To: Identified, Label: "Assess anew"},
+			{From: Accepted, To: Closed, Label: "Close", Roles: deciders},
+			{From: Closed, To: Identified, Label: "Reopen"},
+		},
+	}}
+}

@@ -1,0 +1,126 @@
+// Package alert defines what monitoring tools report, who may report it, and the rules that say what it is about.
+package alert
+
+import (
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/ticket"
+)
+
+// The names of the kinds.
+const (
+	Kind       = "alert"
+	KindSource = "alert_source"
+	KindRule   = "alert_rule"
+)
+
+// Fields of an alert; a rule has those that it sets.
+const (
+	FieldOrigin     = "alert_origin" // a source, or a check
+	FieldSeverity   = "severity"
+	FieldHost       = "alert_host"
+	FieldAsset      = "alert_asset"
+	FieldService    = "service"
+	FieldCount      = "alert_count"
+	FieldUnlisted   = "alert_unlisted" // how many more of its group the tool left out
+	FieldSeries     = "alert_series"   // the same for each time that one thing goes wrong
+	FieldGroup      = "alert_group"    // the same for all that make one incident
+	FieldHandling   = "handling"
+	FieldIncident   = "of_incident"
+	FieldSilencedBy = "silenced_by"
+)
+
+// Fields of a source, and of a rule.
+const (
+	FieldToken      = "source_token" // its hash
+	FieldTokenUntil = "token_until"
+	FieldWhen       = "rule_when"
+)
+
+// States of an alert.
+const (
+	Firing  = "firing"
+	Cleared = "cleared"
+)
+
+// What the leader has made of an alert.
+const (
+	Unseen   = "unseen"
+	Silenced = "silenced"
+	Reported = "reported" // its incident has not heard of its end yet
+	Settled  = "settled"
+)
+
+// Severities.
+const (
+	Critical = "critical"
+	High     = "high"
+	Warning  = "warning"
+	Info     = "info"
+)
+
+// Severities gives them all, the gravest first.
+func Severities() []record.Choice {
+	return []record.Choice{
+		{Key: Critical, Label: "Critical", Hint: "an incident of the highest priority; its service counts as down"},
+		{Key: High, Label: "High", Hint: "an urgent incident"},
+		{Key: Warning, Label: "Warning", Hint: "an ordinary incident"},
+		{Key: Info, Label: "For information", Hint: "no incident"},
+	}
+}
+
+// MeaningFields say how grave something is, what it is about and whose it is. Alerts, rules and checks have them.
+func MeaningFields() []record.Definition {
+	register := record.RuleRegister
+	return []record.Definition{
+		{Name: FieldSeverity, Label: "Severity", Rule: register, Type: record.TypeChoice, Choices: Severities(), Facet: true},
+		{Name: FieldService, Label: "Service", Rule: register, Type: record.TypeRef, Target: "service", Facet: true},
+		{Name: FieldAsset, Label: "Asset", Rule: register, Type: record.TypeRef, Target: "asset", Filter: true},
+		{Name: trait.FieldTeam, Label: "Team", Rule: register, Type: record.TypeRef, Target: "team", Facet: true},
+	}
+}
+
+// Kinds gives the definitions of this area.
+func Kinds() []record.Kind {
+	register := record.RuleRegister
+	return []record.Kind{
+		trait.Compose(record.Kind{Name: Kind, Label: "Alert", Title: trait.FieldTitle, Like: "ticket", Curated: true, Fields: append(MeaningFields(), []record.Definition{
+			{Name: trait.FieldStatus, Label: "Status", Rule: record.RuleState, Type: record.TypeChoice, Facet: true},
+			{Name: FieldOrigin, Label: "Reported by", Rule: register, Type: record.TypeRef, Filter: true},
+			{Name: FieldHost, Label: "Host", Rule: register, Type: record.TypeText, Searchable: true},
+			{Name: trait.FieldStart, Label: "Start", Rule: register, Type: record.TypeInstant},
+			{Name: trait.FieldEnd, Label: "End", Rule: register, Type: record.TypeInstant},
+			{Name: FieldCount, Label: "Times reported", Rule: record.RuleCounter, Type: record.TypeInteger},
+			{Name: FieldIncident, Label: "Incident", Rule: register, Type: record.TypeRef, Target: ticket.Incident, Filter: true},
+			{Name: FieldSilencedBy, Label: "Silenced by", Rule: register, Type: record.TypeRef, Target: "change", Filter: true},
+			{Name: FieldUnlisted, Label: "More not listed", Rule: register, Type: record.TypeInteger},
+			{Name: FieldSeries, Label: "Series", Rule: register, Type: record.TypeText, Filter: true},
+			{Name: FieldGroup, Label: "Group", Rule: register, Type: record.TypeText, Filter: true},
+			{Name: FieldHandling, Label: "Handling", Rule: register, Type: record.TypeText, Filter: true},
+		}...)}, trait.Titled),
+		trait.Compose(record.Kind{Name: KindSource, Label: "Alert source", Title: trait.FieldTitle, Fields: []record.Definition{
+			{Name: trait.FieldTeam, Label: "Team", Rule: register, Type: record.TypeRef, Target: "team", Facet: true},
+			{Name: FieldToken, Label: "Token", Rule: register, Type: record.TypeEntry},
+			{Name: FieldTokenUntil, Label: "Token valid until", Rule: register, Type: record.TypeInstant},
+		}}, trait.Titled, trait.Operating),
+		trait.Compose(record.Kind{Name: KindRule, Label: "Alert rule", Shared: true, Title: trait.FieldTitle, Fields: append(MeaningFields(),
+			record.Definition{Name: FieldWhen, Label: "When (such as host=db*)", Rule: record.RuleSet, Type: record.TypeText},
+		)}, trait.Titled, trait.Operating),
+	}
+}
+
+// Lifecycles gives the states of an alert. People clear one whose tool never does.
+func Lifecycles() []workflow.Definition {
+	return []workflow.Definition{{
+		Kind: Kind,
+		States: []workflow.State{
+			{Key: Firing, Label: "Firing", Phase: workflow.Open, Initial: true},
+			{Key: Cleared, Label: "Cleared", Phase: workflow.Closed, Required: []string{trait.FieldEnd}},
+		},
+		Transitions: []workflow.Transition{{From: Firing, To: Cleared, Label: "It is over"}},
+	}}
+}
+
+// Fires reports whether an alert has not cleared.
+func Fires(state *record.State) bool { return state.Shown(trait.FieldStatus).AsText() == Firing }

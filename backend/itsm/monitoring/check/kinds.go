@@ -1,0 +1,86 @@
+// Package check defines what nodes look at by themselves, and what they keep of it.
+package check
+
+import (
+	"strings"
+	"time"
+
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/monitoring/alert"
+)
+
+// The names of the kinds. A history is written by one node only, so it never conflicts.
+const (
+	Kind        = "check"
+	KindHistory = "check_history"
+)
+
+// Fields of a check, beside alert.MeaningFields.
+const (
+	FieldMethod   = "check_method"
+	FieldTarget   = "check_target"
+	FieldExpected = "check_expected"
+	FieldDays     = "certificate_days"
+	FieldSeconds  = "check_seconds"
+	FieldFailures = "check_failures"
+	FieldSite     = "check_site" // empty: each one
+)
+
+// Methods.
+const (
+	HTTP = "http"
+	TCP  = "tcp"
+	DNS  = "dns"
+	Ping = "ping"
+)
+
+// Kinds gives the definitions of this area.
+func Kinds() []record.Kind {
+	register := record.RuleRegister
+	with := func(methods ...string) []record.Condition {
+		return []record.Condition{{Field: FieldMethod, Values: methods}}
+	}
+	return []record.Kind{
+		trait.Compose(record.Kind{Name: Kind, Label: "Check", Shared: true, Title: trait.FieldTitle, Fields: append([]record.Definition{
+			{Name: FieldMethod, Label: "Method", Rule: register, Type: record.TypeChoice, Required: true, Facet: true, Choices: []record.Choice{
+				{Key: HTTP, Label: "HTTP", Hint: "https://portal.example.org/health"}, {Key: TCP, Label: "TCP", Hint: "db1:5432"},
+				{Key: DNS, Label: "DNS", Hint: "portal.example.org @10.0.0.53"}, {Key: Ping, Label: "Ping", Hint: "10.0.0.1"},
+			}},
+			{Name: FieldTarget, Label: "Address to check", Rule: register, Type: record.TypeText, Required: true, Searchable: true},
+			{Name: FieldExpected, Label: "The answer has to contain", Rule: register, Type: record.TypeText, ShownWhen: with(HTTP, DNS)},
+			{Name: FieldDays, Label: "Days left on the certificate", Rule: register, Type: record.TypeInteger, ShownWhen: with(HTTP)},
+			{Name: FieldSeconds, Label: "Seconds between looks", Rule: register, Type: record.TypeInteger},
+			{Name: FieldFailures, Label: "Failures until an alert", Rule: register, Type: record.TypeInteger},
+			{Name: FieldSite, Label: "Only from the site", Rule: register, Type: record.TypeRef, Target: identity.Site, Facet: true},
+		}, alert.MeaningFields()...)}, trait.Titled, trait.Operating),
+		trait.Compose(record.Kind{Name: KindHistory, Label: "Check history", Fields: []record.Definition{
+			{Name: FieldCheck, Label: "Check", Rule: register, Type: record.TypeRef, Target: Kind, Filter: true},
+			{Name: FieldLooks, Label: "Looks", Rule: register, Type: record.TypeEntry},
+		}}, trait.Operating, trait.Clerical),
+	}
+}
+
+// Check is what to look at, and how.
+type Check struct {
+	Title, Method, Target, Expected string
+	CertificateDays                 int // with fewer left, it warns
+	Interval                        time.Duration
+	Failures                        int // in a row, until it alerts
+}
+
+// Of reads a check. What it leaves open is usual, and what is out of bounds is the nearest that is not.
+func Of(state *record.State) Check {
+	text := func(field string) string { return strings.TrimSpace(state.Shown(field).AsText()) }
+	number := func(field string, usual, least, most int64) int {
+		if len(state.Shown(field)) == 0 {
+			return int(usual)
+		}
+		return int(min(max(state.Shown(field).AsInteger(), least), most))
+	}
+	return Check{
+		Title: text(trait.FieldTitle), Method: text(FieldMethod), Target: text(FieldTarget), Expected: text(FieldExpected),
+		CertificateDays: number(FieldDays, 14, 0, 365), Interval: time.Duration(number(FieldSeconds, 60, 10, 3600)) * time.Second, Failures: number(FieldFailures, 2, 1, 100),
+	}
+}

@@ -1,0 +1,39 @@
+package probe
+
+import (
+	"context"
+	"net"
+	"runtime"
+	"strings"
+
+	probing "github.com/prometheus-community/pro-bing"
+
+	"holdfast/backend/itsm/monitoring/check"
+)
+
+// ping tries the way that needs no privilege, which Windows lacks, and then the other.
+func ping(ctx context.Context, c check.Check) check.Result {
+	if strings.ContainsAny(c.Target, ":/ ") && net.ParseIP(c.Target) == nil {
+		return unknown("Write the name alone, such as portal.example.org.")
+	}
+	addresses, err := net.DefaultResolver.LookupIPAddr(ctx, c.Target)
+	if err != nil {
+		return outcomeOf(err)
+	}
+	for _, privileged := range []bool{runtime.GOOS == "windows", true} {
+		pinger := probing.New("")
+		pinger.SetIPAddr(&addresses[0])
+		pinger.SetPrivileged(privileged)
+		pinger.SetLogger(probing.NoopLogger{})
+		pinger.OnRecv = func(*probing.Packet) { pinger.Stop() }
+		allowed := false
+		pinger.OnSetup = func() { allowed = true }
+		if err := pinger.RunWithContext(ctx); err == nil && pinger.Statistics().PacketsRecv > 0 {
+			return outcomeOf(nil)
+		}
+		if allowed {
+			return failed(silence)
+		}
+	}
+	return unknown("This node is not allowed to ping. Check a port by TCP instead.")
+}

@@ -1,0 +1,80 @@
+package probe
+
+import (
+	"crypto/x509"
+	"fmt"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"slices"
+	"strings"
+	"testing"
+
+	"holdfast/backend/itsm/monitoring/check"
+)
+
+// nameServer answers on loopback that every name is 192.0.2.7.
+func nameServer(t *testing.T) string {
+	t.Helper()
+	socket, err := net.ListenPacket("udp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { socket.Close() })
+	go func() {
+		for asked := make([]byte, 512); ; {
+			_, from, err := socket.ReadFrom(asked)
+			if err != nil {
+				return
+			}
+			head, question := []byte{asked[0], asked[1], 0x85, 0x80, 0, 1, 0, 1, 0, 0, 0, 0}, asked[12:12+slices.Index(asked[12:], 0)+5]
+			_, _ = socket.WriteTo(slices.Concat(head, question, []byte{0xc0, 12, 0, 1, 0, 1, 0, 0, 0, 9, 0, 4, 192, 0, 2, 7}), from)
+		}
+	}()
+	return socket.LocalAddr().String()
+}
+
+func TestWhatALookFinds(t *testing.T) {
+	pages := http.NewServeMux()
+	plain, secure, gone := httptest.NewServer(pages), httptest.NewTLSServer(pages), httptest.NewServer(pages)
+	defer plain.Close()
+	defer secure.Close()
+	gone.Close()
+	pages.HandleFunc("/{$}", func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, "All is well") })
+	pages.Handle("/moved", http.RedirectHandler("/", http.StatusFound))
+	pages.Handle("/elsewhere", http.RedirectHandler(strings.Replace(plain.URL, "127.0.0.1", "localhost", 1), http.StatusFound))
+	name := "portal.example.org. @" + nameServer(t)
+	for _, c := range []struct{ method, target, expected, want string }{
+		{check.HTTP, plain.URL + "/moved", "is well", "passed"},
+		{check.HTTP, plain.URL + "/elsewhere", "is well", "failed " + lacking},
+		{check.HTTP, plain.URL + "/nothing", "", "failed It answers with status 404."},
+		{check.HTTP, secure.URL, "", "failed The certificate"},
+		{check.HTTP, "portal", "", "unknown"},
+		{check.TCP, plain.Listener.Addr().String(), "", "passed"},
+		{check.TCP, gone.Listener.Addr().String(), "", "failed The connection is refused"},
+		{check.TCP, plain.URL, "", "unknown"},
+		{check.DNS, name, "192.0.2.7", "passed"},
+		{check.DNS, name, "192.0.2.8", "failed " + lacking},
+	} {
+		if got := (Prober{}).Look(t.Context(), check.Check{Method: c.method, Target: c.target, Expected: c.expected}); !strings.HasPrefix(got.Outcome+" "+got.Why, c.want) {
+			t.Errorf("%+v: %+v", c, got)
+		}
+	}
+	trusting := Prober{Roots: x509.NewCertPool()}
+	trusting.Roots.AddCert(secure.Certificate())
+	if got := trusting.Look(t.Context(), check.Check{Method: check.HTTP, Target: secure.URL}); !got.Certificate.Equal(secure.Certificate().NotAfter) {
+		t.Errorf("the certificate: %+v", got)
+	}
+}
+
+// Without the privilege a node may have to say that it cannot tell, and never says that the target is down.
+func TestThisComputerAnswersAPing(t *testing.T) {
+	got := Prober{}.Look(t.Context(), check.Check{Method: check.Ping, Target: "127.0.0.1"})
+	raw, forbidden := net.ListenPacket("ip4:icmp", "127.0.0.1")
+	if forbidden == nil {
+		raw.Close()
+	}
+	if got.Outcome != check.Passed && (forbidden == nil || got.Outcome != check.Unknown) {
+		t.Errorf("%+v", got)
+	}
+}

@@ -1,0 +1,82 @@
+package notification
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"holdfast/backend/engine/identity"
+)
+
+// Parts of mails that are no occasion.
+const (
+	Footer = "footer"
+	Link   = "link"
+	Digest = "digest"
+)
+
+// answerInNote cannot be reworded, because earlier releases reject a configuration with a key that they do not know.
+const answerInNote = "answer_in_note"
+
+// Wording has an organisation's own texts for mail, by language and occasion.
+type Wording map[string]map[string]string
+
+var usual = map[string]struct{ english, german string }{
+	Receipt:  {"Thank you. We have your message under the number {number}.", "Vielen Dank. Wir haben Ihr Anliegen unter der Nummer {number} aufgenommen."},
+	Answer:   {"{text}\n\n{by}", "{text}\n\n{by}"},
+	Resolved: {"{number} is resolved:\n\n{text}", "{number} ist erledigt:\n\n{text}"},
+	Rejected: {"{number} was not approved:\n\n{text}", "{number} wurde nicht genehmigt:\n\n{text}"},
+	Survey: {
+		"How satisfied are you with how we handled {number}? Reply with a number from 1 (not at all) to 5 (very), and below it whatever you want to say.",
+		"Wie zufrieden sind Sie mit {number}? Antworten Sie mit einer Zahl von 1 (gar nicht) bis 5 (sehr), darunter gern mit ein paar Worten.",
+	},
+	Assigned: {"{number} is assigned to you.", "{number} ist Ihnen zugewiesen."},
+	Reply:    {"{by} writes:\n\n{text}", "{by} schreibt:\n\n{text}"},
+	Mention:  {"{by} mentions you in an internal note:\n\n{text}", "{by} erwähnt Sie in einer internen Notiz:\n\n{text}"},
+	Approval: {"{number} waits for your approval.\n\n{text}", "{number} wartet auf Ihre Genehmigung.\n\n{text}"},
+	Clock:    {"The time for {number} is running out.", "Die Frist für {number} läuft ab."},
+	Shifts: {
+		"Your on-call shifts in “{title}” change from {text}. See Monitoring → On call in Holdfast for the new schedule.",
+		"Ihre Schichten in der Bereitschaft „{title}“ ändern sich ab {text}. Den neuen Plan finden Sie in Holdfast unter Bereitschaft.",
+	},
+	CallOut: {
+		"You are called out: nobody has taken {number}. Take it, in Holdfast or by any reply to this mail, or the next person is called.\n\n{text}",
+		"Sie werden gerufen: Niemand hat {number} übernommen. Übernehmen Sie in Holdfast oder mit einer Antwort, sonst wird weitergerufen.\n\n{text}",
+	},
+	answerInNote: {
+		"{by} answered in an internal mail thread. The answer is saved as an internal note:\n\n{text}",
+		"{by} hat in einem internen Mailverlauf geantwortet. Die Antwort ist als interne Notiz gespeichert:\n\n{text}",
+	},
+	Footer: {"Reply to this mail to add something.", "Antworten Sie auf diese Mail, um etwas zu ergänzen."},
+	Link:   {"In the portal: {text}", "Im Portal: {text}"},
+	Digest: {"News on {text} records", "Neues zu {text} Einträgen"},
+}
+
+// Worded names the texts that an organisation can replace.
+func Worded() []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(usual)), func(name string) bool { return name == answerInNote })
+}
+
+// Facts are what a text can name, each in braces and small letters.
+type Facts struct{ Name, Number, Title, By, Text string }
+
+// Say gives a text with its facts filled in.
+func (w Wording) Say(language, occasion string, f Facts) string {
+	text := cmp.Or(w["en"][occasion], usual[occasion].english)
+	if language == identity.German {
+		text = cmp.Or(w[language][occasion], usual[occasion].german)
+	}
+	return strings.TrimSpace(strings.NewReplacer("{name}", f.Name, "{number}", f.Number, "{title}", f.Title, "{by}", f.By, "{text}", f.Text).Replace(text))
+}
+
+// Mistake says what is wrong with an own text; "": nothing.
+func Mistake(occasion, text string) string {
+	if strings.Contains(usual[occasion].english, "{text}") && !strings.Contains(text, "{text}") {
+		return "This needs {text}, which stands for what there is to tell."
+	}
+	if strings.Contains(Wording{"en": {occasion: text}}.Say("en", occasion, Facts{}), "{") {
+		return "A text can name {name}, {number}, {title}, {by} and {text}."
+	}
+	return ""
+}

@@ -1,0 +1,223 @@
+package rota
+
+import (
+	"slices"
+	"time"
+
+	"holdfast/backend/engine/record"
+	"holdfast/backend/service/sla"
+)
+
+// Settings are what people edit of a rotation.
+type Settings struct {
+	Members []record.ID // the active ones, in their order
+	First   time.Time   // in the rota's zone
+	Days    int         // of a turn, 1 or more
+	Hours   int         // of each day, 1 to 24
+}
+
+func (s *Settings) sameStart(other *Settings) bool {
+	return s.First.Equal(other.First) && s.First.Location().String() == other.First.Location().String()
+}
+
+func (s *Settings) equal(other *Settings) bool {
+	return slices.Equal(s.Members, other.Members) && s.sameStart(other) && s.Days == other.Days && s.Hours == other.Hours
+}
+
+// at gives an hour after the hand-over time of a day, which is counted from that of First. It goes by the clock on the wall.
+func (s *Settings) at(day, hours int) time.Time {
+	hours += s.First.Hour()
+	return sla.Always(s.First.Location()).At(sla.DateOf(s.First).Add(day+hours/24), hours%24*3600+s.First.Minute()*60)
+}
+
+// dayOf gives the last day whose hand-over time is not after an instant.
+func (s *Settings) dayOf(instant time.Time) int {
+	day := sla.DateOf(s.First).DaysUntil(sla.DateOf(instant.In(s.First.Location())))
+	if s.at(day, 0).After(instant) {
+		day--
+	}
+	return day
+}
+
+// Version is the rotation as it applies from an instant. Versions are never edited, so past shifts never change.
+type Version struct {
+	Settings
+	From time.Time // zero for the first version
+	// Members[Start] has the turn that begins on Day. Where the version Continues a running rotation, they also have the time from From
+	// until then; otherwise nobody is on call before Day.
+	Day, Start int
+	Continues  bool
+	Absent     []record.ID // deactivated members, for whom the next member stands in
+	Made       time.Time
+	Affected   []record.ID // whose coming shifts it changed
+}
+
+// turnOn counts the turns from Day.
+func (v *Version) turnOn(day int) int { return max(day-v.Day, 0) / v.Days }
+
+// scheduled gives the members in the order in which they follow each other from a turn.
+func (v *Version) scheduled(turn int) []record.ID {
+	if len(v.Members) == 0 {
+		return nil
+	}
+	at := (v.Start + turn) % len(v.Members)
+	return slices.Concat(v.Members[at:], v.Members[:at])
+}
+
+// available is scheduled without those who are absent.
+func (v *Version) available(turn int) []record.ID {
+	return slices.DeleteFunc(v.scheduled(turn), func(id record.ID) bool { return slices.Contains(v.Absent, id) })
+}
+
+// shifts gives the whole shifts around a period, in order; some may lie outside it.
+func (v *Version) shifts(from, to time.Time) (shifts []Shift) {
+	if len(v.available(0)) == 0 {
+		return nil
+	}
+	if v.Hours == 24 {
+		for turn := v.turnOn(v.dayOf(from)); ; turn++ {
+			day := v.Day + turn*v.Days
+			shift := Shift{v.available(turn)[0], v.at(day, 0), v.at(day+v.Days, 0)}
+			if turn == 0 && v.Continues {
+				shift.From = earlier(shift.From, v.From)
+			}
+			if !shift.From.Before(to) {
+				return shifts
+			}
+			shifts = append(shifts, shift)
+		}
+	}
+	day := v.dayOf(from)
+	if !v.Continues {
+		day = max(day, v.Day)
+	}
+	for ; v.at(day, 0).Before(to); day++ {
+		shifts = append(shifts, Shift{v.available(v.turnOn(day))[0], v.at(day, 0), v.at(day, v.Hours)})
+	}
+	return shifts
+}
+
+// Schedule is a rota's versions in the order in which they were made. From its From on, each replaces all earlier ones.
+type Schedule []Version
+
+// at gives the version in force at an instant. A schedule is never empty.
+func (s Schedule) at(instant time.Time) *Version {
+	for i := len(s) - 1; i > 0; i-- {
+		if !s[i].From.After(instant) {
+			return &s[i]
+		}
+	}
+	return &s[0]
+}
+
+// Shifts gives the shifts that touch a period, whole and in order.
+func (s Schedule) Shifts(from, to time.Time) (shifts []Shift) {
+	longest := slices.MaxFunc(s, func(a, b Version) int { return a.Days - b.Days }).Days
+	// A shift that touches the period may have been cut in two by a version outside it.
+	start, end := from.AddDate(0, 0, -2*longest-1), to.AddDate(0, 0, 2*longest+1)
+	for i := range s {
+		since, until := later(start, s[i].From), end
+		for j := i + 1; j < len(s); j++ {
+			until = earlier(until, s[j].From)
+		}
+		if !since.Before(until) {
+			continue
+		}
+		for _, shift := range s[i].shifts(since, until) {
+			cut := shift.From.Before(since) && len(s[i].Absent) > 0
+			shift.From, shift.To = later(shift.From, since), earlier(shift.To, until)
+			switch last := len(shifts) - 1; {
+			case !shift.From.Before(shift.To):
+			case cut && last >= 0 && shifts[last].Person == shift.Person && shifts[last].To.Equal(shift.From):
+				shifts[last].To = shift.To
+			default:
+				shifts = append(shifts, shift)
+			}
+		}
+	}
+	return touching(shifts, from, to)
+}
+
+// Updated adds the versions that bring a schedule to the wanted settings. They apply from the next hand-over, or at once where nobody is
+// taking turns. The rest of a deactivated member's turn goes to the next member at once.
+func (s Schedule) Updated(wanted Settings, active func(record.ID) bool, now time.Time) Schedule {
+	now = later(now, s[len(s)-1].Made)
+	current := *s.at(now)
+	absent := slices.DeleteFunc(slices.Clone(current.Members), func(id record.ID) bool {
+		return active(id) && !slices.Contains(current.Absent, id)
+	})
+	running := len(absent) < len(current.Members) && (current.Continues || current.dayOf(now) >= current.Day)
+	newlyAbsent := len(absent) > len(current.Absent)
+	if !newlyAbsent && s[len(s)-1].equal(&wanted) {
+		return s
+	}
+	if !running {
+		return s.with(Version{Settings: wanted, From: now}, active, now)
+	}
+	if newlyAbsent {
+		standIn := current
+		standIn.From, standIn.Absent = now, absent
+		s = s.with(standIn, active, now)
+	}
+	return s.with(current.followedBy(wanted, now), active, now)
+}
+
+// followedBy gives the version that takes over at the next hand-over, with the member who follows the one whose turn it is.
+func (v *Version) followedBy(wanted Settings, now time.Time) Version {
+	turn := v.turnOn(v.dayOf(now))
+	next := Version{Settings: wanted, Day: v.Day + (turn+1)*v.Days, Continues: true}
+	next.From = v.at(next.Day, 0)
+	if !v.sameStart(&wanted) {
+		// The first turn is the one of the new rhythm that begins nearest to the hand-over, so nobody gets a turn of an hour.
+		day := wanted.dayOf(next.From)
+		next.Day = day - (day%wanted.Days+wanted.Days)%wanted.Days
+		if next.From.Sub(wanted.at(next.Day, 0)) > wanted.at(next.Day+wanted.Days, 0).Sub(next.From) {
+			next.Day += wanted.Days
+		}
+	}
+	for i, member := range v.scheduled(turn) {
+		if at := slices.Index(wanted.Members, member); at >= 0 {
+			if next.Start = at; i == 0 {
+				next.Start = (at + 1) % len(wanted.Members)
+			}
+			break
+		}
+	}
+	return next
+}
+
+// comparedDaysMax bounds how far ahead two schedules are compared.
+const comparedDaysMax = 2 * 366
+
+// with appends a version, and notes whose shifts it changes within two rounds.
+func (s Schedule) with(v Version, active func(record.ID) bool, now time.Time) Schedule {
+	v.Made, v.Affected = now, nil
+	updated := append(slices.Clip(s), v)
+	before := s.at(v.From)
+	days := 2 * (max(len(before.Members), len(v.Members)) + 1) * max(before.Days, v.Days)
+	until := later(v.From, v.at(v.Day, 0)).AddDate(0, 0, min(days, comparedDaysMax))
+	was, is := byPerson(s.Shifts(now, until)), byPerson(updated.Shifts(now, until))
+	for _, id := range slices.Concat(v.Members, before.Members, s[len(s)-1].Members) {
+		same := slices.EqualFunc(was[id], is[id], func(a, b Shift) bool { return a.From.Equal(b.From) && a.To.Equal(b.To) })
+		if !same && active(id) && !slices.Contains(v.Affected, id) {
+			v.Affected = append(v.Affected, id)
+		}
+	}
+	updated[len(s)] = v
+	return updated
+}
+
+func byPerson(shifts []Shift) map[record.ID][]Shift {
+	all := map[record.ID][]Shift{}
+	for _, shift := range shifts {
+		all[shift.Person] = append(all[shift.Person], shift)
+	}
+	return all
+}
+
+func touching(shifts []Shift, from, to time.Time) []Shift {
+	return slices.DeleteFunc(shifts, func(s Shift) bool { return !s.To.After(from) || !s.From.Before(to) })
+}
+
+func earlier(a, b time.Time) time.Time { return slices.MinFunc([]time.Time{a, b}, time.Time.Compare) }
+func later(a, b time.Time) time.Time   { return slices.MaxFunc([]time.Time{a, b}, time.Time.Compare) }

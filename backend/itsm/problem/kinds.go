@@ -1,0 +1,145 @@
+// Package problem defines problems: what lies behind several incidents, what helps against it meanwhile, and how it ends.
+package problem
+
+import (
+	"slices"
+
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+)
+
+// Problem is the name of the kind.
+const Problem = "problem"
+
+// Names of the fields that rules and lists refer to, beside those of its traits.
+const (
+	FieldSymptoms       = "symptoms"
+	FieldCause          = "cause"
+	FieldWorkaround     = "workaround"
+	FieldFix            = "fix"
+	FieldKnownError     = "known_error" // cause and workaround are known: it is offered while a ticket is typed
+	FieldService        = "service"
+	FieldResolutionCode = "resolution_code"
+	FieldResolutionText = "resolution_text"
+	FieldDuplicateOf    = "duplicate_of"
+)
+
+// States of a problem.
+const (
+	New       = "new"
+	Assess    = "assess"
+	Analysis  = "analysis"
+	Fixing    = "fixing"
+	Resolved  = "resolved"
+	Closed    = "closed"
+	Duplicate = "duplicate"
+	Cancelled = "cancelled"
+)
+
+// How a problem ends.
+const (
+	FixApplied   = "fix_applied"
+	RiskAccepted = "risk_accepted"
+)
+
+// Kinds gives the definitions of this area.
+func Kinds() []record.Kind {
+	return []record.Kind{trait.Compose(record.Kind{
+		Name: Problem, Label: "Problem", Prefix: "PRB", Title: trait.FieldTitle, Like: "ticket",
+		LinkedAs: map[string]string{"incident": link.Causes, "request": link.Causes, "article": link.ExplainedIn},
+		Counted:  []record.Counted{link.Counted("incidents", "Incidents", link.Causes, "incident")},
+		Fields: []record.Definition{
+			{Name: FieldSymptoms, Label: "Symptoms", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+			{Name: FieldCause, Label: "Cause", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+			{Name: FieldWorkaround, Label: "Workaround", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+			{Name: FieldFix, Label: "Fix", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+			{Name: FieldKnownError, Label: "Known error", Rule: record.RuleRegister, Type: record.TypeFlag, Facet: true},
+			{Name: FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: "service", Facet: true},
+			{Name: FieldResolutionCode, Label: "Resolution code", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
+				{
+					Key:   FixApplied,
+					Label: "Fix applied",
+					Hint:  "incidents that were held for it are resolved",
+				}, {Key: RiskAccepted, Label: "Risk accepted", Hint: "it stays as it is, for a reason"},
+			}},
+			{Name: FieldResolutionText, Label: "Resolution", Rule: record.RuleRegister, Type: record.TypeMarkdown, Searchable: true},
+			{Name: FieldDuplicateOf, Label: "Duplicate of", Rule: record.RuleRegister, Type: record.TypeRef, Target: Problem},
+		},
+	}, trait.Numbered, trait.Titled, trait.Staged, trait.Prioritised, trait.Owned, trait.Staffed, trait.Tagged, trait.Discussed, trait.Brought, trait.Linked)}
+}
+
+// Lifecycles gives the states of a problem and the steps between them.
+func Lifecycles() []workflow.Definition {
+	leads := []string{"service-owner", "service-manager", "administrator"}
+	ending := []string{FieldResolutionCode}
+	return []workflow.Definition{{
+		Kind: Problem,
+		States: []workflow.State{
+			{Key: New, Label: "New", Phase: workflow.Open, Initial: true, Required: []string{trait.FieldTitle}},
+			{Key: Assess, Label: "Assess", Phase: workflow.Open, Required: []string{trait.FieldDescription, trait.FieldOwner, FieldService}},
+			{Key: Analysis, Label: "Root cause analysis", Phase: workflow.Open},
+			{Key: Fixing, Label: "Fix in progress", Phase: workflow.Open, Required: []string{FieldCause, FieldFix}},
+			{Key: Resolved, Label: "Resolved", Phase: workflow.Resolved, Required: ending},
+			{Key: Closed, Label: "Closed", Phase: workflow.Closed},
+			{Key: Duplicate, Label: "Duplicate", Phase: workflow.Closed, Required: []string{FieldDuplicateOf}},
+			{Key: Cancelled, Label: "Cancelled", Phase: workflow.Closed, Required: []string{trait.FieldCancelReason}},
+		},
+		Transitions: []workflow.Transition{
+			{From: New, To: Assess, Label: "Assess"},
+			{From: New, To: Cancelled, Label: "Cancel"},
+			{From: Assess, To: Analysis, Label: "Look for the cause"},
+			{From: Assess, To: Duplicate, Label: "Mark as duplicate"},
+			{From: Assess, To: Cancelled, Label: "Cancel"},
+			{From: Analysis, To: Fixing, Label: "Begin the fix"},
+			{From: Analysis, To: Resolved, Label: "Accept the risk", Required: []string{FieldResolutionText}},
+			{From: Fixing, To: Resolved, Label: "Resolve"},
+			{From: Fixing, To: Analysis, Label: "Back to the analysis"},
+			{From: Resolved, To: Closed, Label: "Close"},
+			{From: Resolved, To: Analysis, Label: "Analyse again", Roles: leads},
+			{From: Closed, To: Analysis, Label: "Analyse again", Roles: leads},
+		},
+	}}
+}
+
+// Lacking names what a problem still needs to become resolved, beyond its life cycle: a fix that is applied has a cause and says what was done, and a risk is
+// accepted for a reason.
+func Lacking(to string, value func(field string) record.Value) []string {
+	if to != Resolved {
+		return nil
+	}
+	needed := []string{FieldCause, FieldFix}
+	if value(FieldResolutionCode).AsText() == RiskAccepted {
+		needed = []string{FieldResolutionText}
+	}
+	var lacking []string
+	for _, field := range needed {
+		if len(value(field)) == 0 {
+			lacking = append(lacking, field)
+		}
+	}
+	return lacking
+}
+
+// Implied gives the fields that follow from others: a problem is a known error as soon as its cause and a workaround are written down.
+func Implied(value func(field string) record.Value) map[string]record.Value {
+	known := value(FieldCause).AsText() != "" && value(FieldWorkaround).AsText() != ""
+	if !known && len(value(FieldKnownError)) == 0 {
+		return nil
+	}
+	return map[string]record.Value{FieldKnownError: record.Flag(known)}
+}
+
+// Usual says how a problem ends from where it stands: whoever is fixing it has fixed it, and callers read what was done; before that a risk can only be accepted.
+func Usual(to string, value func(field string) record.Value) map[string]record.Value {
+	switch {
+	case to != Resolved:
+		return nil
+	case value(trait.FieldStatus).AsText() == Fixing:
+		return map[string]record.Value{FieldResolutionCode: record.Text(FixApplied), FieldResolutionText: record.Text(value(FieldFix).AsText())}
+	case slices.Contains([]string{New, Assess, Analysis}, value(trait.FieldStatus).AsText()):
+		return map[string]record.Value{FieldResolutionCode: record.Text(RiskAccepted)}
+	}
+	return nil
+}

@@ -1,0 +1,36 @@
+package ticket
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/engine/record"
+)
+
+// ItemAudience is the key under which a reply on a merge target lists the tickets whose requesters and watchers may read it, separated
+// by spaces. A reply without it is for all of them. It is stored with the reply so that it still applies after the merge is undone.
+const ItemAudience = "audience"
+
+// ownTicket stands for the ticket that holds the reply, whose id changes when it moves to another site.
+const ownTicket = "own"
+
+// Audience returns the value of ItemAudience for a reply on the holder.
+func Audience(holder record.ID, tickets []record.ID) record.Value {
+	return record.Text(strings.ReplaceAll(strings.Join(uuid.UUIDs(tickets).Strings(), " "), holder.String(), ownTicket))
+}
+
+// AudienceOf returns the tickets to which a reply on the holder is restricted; none if it is not restricted.
+func AudienceOf(holder record.ID, reply record.Item) (tickets []record.ID) {
+	for word := range strings.FieldsSeq(reply.Value.AsNamed()[ItemAudience].AsText()) {
+		id, _ := uuid.Parse(strings.Replace(word, ownTicket, holder.String(), 1)) // an unreadable id matches no ticket
+		tickets = append(tickets, id)
+	}
+	return tickets
+}
+
+// Admits reports whether an audience includes the requester and the watchers of a ticket.
+func Admits(audience []record.ID, ticket record.ID) bool {
+	return len(audience) == 0 || slices.Contains(audience, ticket)
+}

@@ -1,0 +1,39 @@
+// Package handover defines the notes that one shift leaves for the next.
+package handover
+
+import (
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+)
+
+// Note is the name of the kind. Its team is who it is for, its assignee who has taken over.
+const Note = "handover"
+
+// States of a note.
+const (
+	Waiting = "waiting"
+	Taken   = "taken"
+)
+
+// Kinds gives the definitions of this area.
+func Kinds() []record.Kind {
+	return []record.Kind{trait.Compose(record.Kind{
+		Name: Note, Label: "Hand-over note", Title: trait.FieldTitle, Like: "ticket",
+	}, trait.Titled, trait.Staged, trait.Staffed)}
+}
+
+// Lifecycles gives the states of a note and the steps between them.
+func Lifecycles() []workflow.Definition {
+	return []workflow.Definition{{
+		Kind: Note,
+		States: []workflow.State{
+			{Key: Waiting, Label: "To be taken over", Phase: workflow.Open, Initial: true, Required: []string{trait.FieldTitle, trait.FieldDescription}},
+			{Key: Taken, Label: "Taken over", Phase: workflow.Closed, Required: []string{trait.FieldAssignee}},
+		},
+		Transitions: []workflow.Transition{
+			{From: Waiting, To: Taken, Label: "Take over"},
+			{From: Taken, To: Waiting, Label: "Hand over again"},
+		},
+	}}
+}

@@ -1,0 +1,135 @@
+// Package tickettest makes tickets as people write them, for benchmarks and tests of size: a description of some 70 words, two notes on average, about a
+// kilobyte of text. The n-th ticket is always the same, whoever asks for it.
+package tickettest
+
+import (
+	"encoding/binary"
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"time"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/ticket"
+)
+
+// Ticket is one ticket with what was written on it.
+type Ticket struct {
+	ID                                record.ID
+	Title, Description                string
+	Status                            string
+	Impact, Urgency, Priority         string
+	Category, Channel, Location, Site string
+	Tags                              []string
+	Notes                             []Note
+	Created                           time.Time
+}
+
+// Note is an internal note of a ticket.
+type Note struct {
+	ID   record.ID
+	Text string
+	At   time.Time
+}
+
+// newest is when the newest tickets were made; they spread over the year before.
+var newest = time.Date(2026, 6, 1, 8, 0, 0, 0, time.UTC)
+
+// seed tells these tickets from what else is drawn by numbers.
+const seed = 0x5eed
+
+// maker draws what one ticket is made of.
+type maker struct {
+	*rand.Rand
+	words []any // for the sentences, in their order
+}
+
+func (m *maker) one(of []string) string { return of[m.IntN(len(of))] }
+
+func (m *maker) say(sentence string) string {
+	text := fmt.Sprintf(sentence, m.words...)
+	said, _, _ := strings.Cut(text, "%!(EXTRA") // what a sentence does not use
+	return said
+}
+
+// id gives ids that rise with the time at which they were made, as those of people's tickets do.
+func (m *maker) id(at time.Time) record.ID {
+	var id record.ID
+	binary.BigEndian.PutUint64(id[:8], uint64(at.UnixMilli())<<16|uint64(m.IntN(1<<12)))
+	binary.BigEndian.PutUint64(id[8:], m.Uint64())
+	id[6] = id[6]&0x0f | 0x70
+	id[8] = id[8]&0x3f | 0x80
+	return id
+}
+
+// Make gives the n-th ticket, from 0.
+func Make(n int) Ticket {
+	m := &maker{Rand: rand.New(rand.NewPCG(seed, uint64(n)))}
+	thing, fault, beginning := m.one(things), m.one(faults), m.one(beginnings)
+	site, service := m.one(sites), m.one(services)
+	host := fmt.Sprintf("%s-%05d", strings.ToLower(site[:3]), m.IntN(20_000))
+	m.words = []any{thing, fault, beginning, 2 + m.IntN(90), host, fmt.Sprintf("0x%08X", 0x80070000+m.IntN(4096)), site, service, m.IntN(5000)}
+	t := Ticket{
+		Title:  strings.ToUpper(service[:1]) + service[1:] + ": " + thing + " " + fault + " " + beginning,
+		Status: m.one(states), Category: m.one(categories), Channel: "phone", Location: "Building " + fmt.Sprint(1+m.IntN(12)), Site: site,
+		Created: newest.Add(-time.Duration(m.IntN(365*24*3600)) * time.Second),
+	}
+	impact, urgency := 1+m.IntN(3), 1+m.IntN(3)
+	t.Impact, t.Urgency, t.Priority = fmt.Sprint(impact), fmt.Sprint(urgency), fmt.Sprint(impact+urgency-1)
+	t.ID = m.id(t.Created)
+	said := make([]string, 0, 6)
+	for _, k := range m.Perm(len(sentences))[:4+m.IntN(3)] {
+		said = append(said, m.say(sentences[k]))
+	}
+	t.Description = strings.Join(said, " ")
+	for range m.IntN(4) {
+		t.Tags = append(t.Tags, m.one(tags))
+	}
+	at := t.Created
+	for range m.IntN(5) {
+		at = at.Add(time.Minute + time.Duration(m.IntN(12*3600))*time.Second)
+		t.Notes = append(t.Notes, Note{ID: m.id(at), Text: m.say(m.one(remarks)), At: at})
+	}
+	return t
+}
+
+// Draft gives the edit that brings the ticket in as an incident of a space, as an import of finished tickets does: each part was done by author at its own
+// time.
+func (t *Ticket) Draft(space record.Space, author record.ID) record.Draft {
+	created := clock.At(t.Created)
+	draft := record.Draft{Space: space, Author: author, Action: "import"}
+	add := func(at clock.Stamp, m record.Mutation) {
+		m.Record, m.By, m.On = t.ID, author, at
+		draft.Mutations = append(draft.Mutations, m)
+	}
+	add(created, record.Mutation{Op: record.OpCreate, Kind: ticket.Incident})
+	for _, field := range [][2]string{
+		{trait.FieldTitle, t.Title}, {trait.FieldImpact, t.Impact}, {trait.FieldUrgency, t.Urgency}, {trait.FieldPriority, t.Priority},
+		{ticket.FieldCategory, t.Category}, {ticket.FieldChannel, t.Channel}, {ticket.FieldLocation, t.Location},
+	} {
+		add(created, record.Mutation{Op: record.OpSet, Field: field[0], Value: record.Text(field[1])})
+	}
+	add(created, record.Mutation{Op: record.OpText, Field: trait.FieldDescription, Value: record.Text(t.Description)})
+	add(created, record.Mutation{Op: record.OpTransition, Field: trait.FieldStatus, Value: record.Text(t.Status)})
+	for _, tag := range t.Tags {
+		add(created, record.Mutation{Op: record.OpAdd, Field: trait.FieldTags, Value: record.Text(tag)})
+	}
+	for _, note := range t.Notes {
+		add(clock.At(note.At), record.Mutation{
+			Op: record.OpAppend, Field: trait.FieldNotes, Item: note.ID, Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(note.Text)}),
+		})
+	}
+	return draft
+}
+
+// Drafts gives the edits of count tickets from the from-th on.
+func Drafts(from, count int, space record.Space, author record.ID) []record.Draft {
+	drafts := make([]record.Draft, count)
+	for i := range drafts {
+		t := Make(from + i)
+		drafts[i] = t.Draft(space, author)
+	}
+	return drafts
+}

@@ -1,0 +1,151 @@
+package approval
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+)
+
+// Names in the map of an entry of a round, of its groups, and of a vote.
+const (
+	itemTurn      = "turn"
+	itemUntil     = "until"
+	itemRequester = "requester"
+	itemFiler     = "filer"
+	itemContinues = "continues"
+	itemGroups    = "groups"
+	itemLabel     = "label"
+	itemQuorum    = "quorum"
+	itemAdvisory  = "advisory"
+	itemSeats     = "seats"
+	itemRound     = "round"
+	itemSeat      = "seat"
+	itemMeeting   = "meeting"
+	itemYes       = "yes"
+)
+
+// Entry gives the value that a record keeps of a round.
+func (r *Round) Entry() record.Value {
+	groups := map[string]record.Value{}
+	for i, group := range r.Groups {
+		groups[place(i)] = record.Named(map[string]record.Value{
+			itemLabel: record.Text(group.Label), itemQuorum: record.Text(string(group.Quorum)), itemAdvisory: record.Flag(group.Advisory),
+			itemSeats: refList(group.Seats),
+		})
+	}
+	named := map[string]record.Value{itemTurn: record.Integer(r.Turn), itemRequester: record.Ref(r.Requester), itemGroups: record.Named(groups)}
+	if r.Filer != (record.ID{}) {
+		named[itemFiler] = record.Ref(r.Filer)
+	}
+	if r.Until != 0 {
+		named[itemUntil] = record.Instant(r.Until)
+	}
+	if len(r.Continues) > 0 {
+		named[itemContinues] = refList(r.Continues)
+	}
+	return record.Named(named)
+}
+
+func refList(ids []record.ID) record.Value {
+	named := map[string]record.Value{}
+	for i, id := range ids {
+		named[place(i)] = record.Ref(id)
+	}
+	return record.Named(named)
+}
+
+func refsIn(list record.Value) (ids []record.ID) {
+	for _, value := range inOrder(list.AsNamed()) {
+		ids = append(ids, value.AsRef())
+	}
+	return ids
+}
+
+// place names the places of a list in their order.
+func place(i int) string { return fmt.Sprintf("%04d", i) }
+
+func inOrder(named map[string]record.Value) []record.Value {
+	values := make([]record.Value, 0, len(named))
+	for i := range len(named) {
+		values = append(values, named[place(i)])
+	}
+	return values
+}
+
+// RoundOn gives the newest round of a record, or nil when nobody was ever asked. The newest is the one that was agreed last, whatever time its edit bears.
+func RoundOn(state *record.State) *Round {
+	var newest *Round
+	for _, item := range state.Fields[trait.FieldApprovals].Items {
+		if round := RoundIn(item.ID, item.Value); newest == nil || round.Turn > newest.Turn {
+			newest = round
+		}
+	}
+	return newest
+}
+
+// RoundCalled gives one round of a record, or nil.
+func RoundCalled(state *record.State, id record.ID) *Round {
+	for i := range state.Fields[trait.FieldApprovals].Items {
+		if item := &state.Fields[trait.FieldApprovals].Items[i]; item.ID == id {
+			return RoundIn(item.ID, item.Value)
+		}
+	}
+	return nil
+}
+
+// RoundIn reads the round in an entry.
+func RoundIn(id record.ID, entry record.Value) *Round {
+	named := entry.AsNamed()
+	round := &Round{ID: id, Turn: named[itemTurn].AsInteger(), Requester: named[itemRequester].AsRef(), Filer: named[itemFiler].AsRef()}
+	round.Continues = refsIn(named[itemContinues])
+	if until := named[itemUntil]; len(until) > 0 {
+		round.Until = until.AsInstant()
+	}
+	for _, value := range inOrder(named[itemGroups].AsNamed()) {
+		round.Groups = append(round.Groups, groupOf(value.AsNamed()))
+	}
+	return round
+}
+
+func groupOf(named map[string]record.Value) Group {
+	group := Group{Label: named[itemLabel].AsText(), Quorum: Quorum(named[itemQuorum].AsText()), Advisory: named[itemAdvisory].AsFlag()}
+	group.Seats = refsIn(named[itemSeats])
+	return group
+}
+
+// Entry gives the value that a record keeps of a vote. Who gave it and when is said by its edit.
+func (v *Vote) Entry() record.Value {
+	named := map[string]record.Value{
+		itemRound: record.Ref(v.Round), itemSeat: record.Ref(v.Seat), itemYes: record.Flag(v.Yes), trait.ItemText: record.Text(v.Reason),
+	}
+	if v.Meeting != (record.ID{}) {
+		named[itemMeeting] = record.Ref(v.Meeting)
+	}
+	return record.Named(named)
+}
+
+// VoteIn reads a vote; by and at are those of its edit.
+func VoteIn(value record.Value, by record.ID, at clock.Stamp) Vote {
+	named := value.AsNamed()
+	return Vote{
+		Round: named[itemRound].AsRef(), Seat: named[itemSeat].AsRef(), By: by, Yes: named[itemYes].AsFlag(), Reason: named[trait.ItemText].AsText(), At: at,
+		Meeting: named[itemMeeting].AsRef(),
+	}
+}
+
+// VotesOn gives all votes on a record, in the order of their time.
+func VotesOn(state *record.State) []Vote {
+	items := state.Fields[trait.FieldVotes].Items
+	votes := make([]Vote, 0, len(items))
+	for i := range items {
+		vote := VoteIn(items[i].Value, items[i].Author, items[i].When())
+		vote.Tie = items[i].Edit.String()
+		votes = append(votes, vote)
+	}
+	slices.SortStableFunc(votes, func(a, b Vote) int { return cmp.Compare(a.At, b.At) })
+	return votes
+}

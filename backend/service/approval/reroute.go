@@ -1,0 +1,119 @@
+package approval
+
+import (
+	"slices"
+	"strconv"
+
+	"holdfast/backend/engine/record"
+)
+
+// Substitutes tells Reroute who has left and who can decide instead.
+type Substitutes struct {
+	Inactive func(person record.ID) bool
+	// For gives the active people who may take over a person's seat in a group, best first.
+	For func(group *Group, person record.ID) []record.ID
+	// Fallback gives the active people whose role may approve the record.
+	Fallback func() []record.ID
+}
+
+// Reroute gives a round's groups with the open seats of inactive people filled by others, and reports whether there were such seats.
+// Votes already given keep their seats. A group needs as many approvals as before, unless nobody is left who could give them. No groups
+// remain when nobody is left to decide.
+func Reroute(round *Round, result *Result, s Substitutes) (groups []Group, changed bool) {
+	open := result.Open()
+	vacant := func(seat record.ID) bool { return slices.Contains(open, seat) && s.Inactive(seat) }
+	for i := range result.Groups {
+		standing := &result.Groups[i]
+		if standing.Outcome != Waiting || !slices.ContainsFunc(standing.Seats, vacant) {
+			groups = append(groups, standing.Group)
+			continue
+		}
+		groups, changed = append(groups, refill(round, standing, vacant, s)...), true
+	}
+	if changed && !CanDecide(groups) {
+		return nil, true
+	}
+	return groups, changed
+}
+
+// CanDecide reports whether any of the groups has a binding vote.
+func CanDecide(groups []Group) bool {
+	return slices.ContainsFunc(groups, func(group Group) bool { return !group.Advisory })
+}
+
+// refill gives what becomes of a group with vacant seats. Approvals that its remaining people cannot give are asked of the fallback in a
+// separate group, so that the fallback cannot outvote them.
+func refill(round *Round, standing *Standing, vacant func(record.ID) bool, s Substitutes) []Group {
+	group := standing.Group
+	group.Seats = slices.DeleteFunc(slices.Clone(group.Seats), vacant)
+	unseated := func(candidates []record.ID) []record.ID {
+		return slices.DeleteFunc(round.Seats(candidates), func(person record.ID) bool { return slices.Contains(group.Seats, person) })
+	}
+	for _, seat := range standing.Seats {
+		if !vacant(seat) {
+			continue
+		}
+		if candidates := unseated(s.For(&standing.Group, seat)); len(candidates) > 0 {
+			group.Seats = append(group.Seats, candidates[0])
+		}
+	}
+	possible := min(len(group.Seats)-standing.No, standing.Needed)
+	group.Quorum = atLeast(max(possible, 1))
+	var added []Group
+	if missing := standing.Needed - possible; missing > 0 && !group.Advisory {
+		if seats := unseated(s.Fallback()); len(seats) > 0 {
+			added = []Group{{Label: group.Label, Quorum: atLeast(missing), Seats: seats}}
+		}
+	}
+	if len(group.Seats) == 0 || possible == 0 && len(added) > 0 {
+		return added
+	}
+	return append([]Group{group}, added...)
+}
+
+func atLeast(n int) Quorum { return Quorum(strconv.Itoa(n)) }
+
+// Amended gives the round that continues r with other groups. The votes given in r still count.
+func (r *Round) Amended(id record.ID, groups []Group) Round {
+	amended := *r
+	amended.ID, amended.Turn, amended.Groups, amended.Continues = id, r.Turn+1, groups, append(slices.Clip(r.Continues), r.ID)
+	return amended
+}
+
+// Counts reports whether the votes given in the round with this id count in r.
+func (r *Round) Counts(id record.ID) bool { return id == r.ID || slices.Contains(r.Continues, id) }
+
+// Reassigned gives a round's groups with one person's seats given to another. It reports false if the other person already sits in one of
+// those groups, where one vote would count twice.
+func (r *Round) Reassigned(from, to record.ID) ([]Group, bool) {
+	groups := slices.Clone(r.Groups)
+	for i := range groups {
+		at := slices.Index(groups[i].Seats, from)
+		if at < 0 {
+			continue
+		}
+		if slices.Contains(groups[i].Seats, to) {
+			return nil, false
+		}
+		groups[i].Seats = slices.Clone(groups[i].Seats)
+		groups[i].Seats[at] = to
+	}
+	return groups, true
+}
+
+// Reassignment gives the first seat that differs between r and the round that follows it, or zero ids if none does. For a seat in an added
+// group, from is zero.
+func (r *Round) Reassignment(next *Round) (from, to record.ID) {
+	if added := len(r.Groups); added < len(next.Groups) && len(next.Groups[added].Seats) > 0 {
+		return record.ID{}, next.Groups[added].Seats[0]
+	}
+	for i := range min(len(r.Groups), len(next.Groups)) {
+		before, after := r.Groups[i].Seats, next.Groups[i].Seats
+		for j := range min(len(before), len(after)) {
+			if before[j] != after[j] {
+				return before[j], after[j]
+			}
+		}
+	}
+	return record.ID{}, record.ID{}
+}

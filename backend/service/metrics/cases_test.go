@@ -1,0 +1,113 @@
+package metrics
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+)
+
+func day(text string) time.Time {
+	zone, _ := time.LoadLocation("Europe/Berlin")
+	at, _ := time.ParseInLocation(time.DateOnly, text, zone)
+	return at
+}
+
+var march = Period{day("2026-03-01"), day("2026-04-01")}
+
+func answer(name string, by *Dimension, facts []Fact) string {
+	f, _ := Called(name)
+	total, rows := (&Question{Figure: f, Period: march, Now: day("2026-12-01"), By: by}).Answer(FactsOf(facts...))
+	said := fmt.Sprint(*cmp.Or(total.Value, new(math.NaN())), total.Count, total.Statistics)
+	for _, row := range rows {
+		said += fmt.Sprint(" ", row.Key, ":", *row.Value)
+	}
+	return said
+}
+
+func lived(lives ...Life) []Fact {
+	facts := make([]Fact, len(lives))
+	for i := range lives {
+		lives[i].Tell(&facts[i])
+	}
+	return facts
+}
+
+func noted(what Happening, per int64, values ...int64) []Fact {
+	var f Fact
+	for _, value := range values {
+		f.Note(what, march.From, value*per)
+	}
+	return []Fact{f}
+}
+
+// Cases 34 to 38.
+func TestTheWorkedCases(t *testing.T) {
+	var aged []Life
+	for created := range strings.FieldsSeq("2026-03-31 2026-03-24 2026-03-23 2026-03-01 2026-02-28 2025-12-31 2025-12-30") {
+		aged = append(aged, Life{Created: day(created).Add(23 * time.Hour)})
+	}
+	old, at := day("2026-02-02"), day("2026-03-02")
+	solved, cancelled, once := []Turn{{at, Resolved}}, []Turn{{at, Cancelled}}, []time.Time{at}
+	reopened := func(days int) []Turn { return append(solved, Turn{at.AddDate(0, 0, days), Reopened}) }
+	contacts := lived(Life{Called: true, Turns: solved}, Life{Responses: once, Turns: solved}, Life{Responses: append(once, at), Turns: solved},
+		Life{Called: true, HandOvers: once, Turns: solved}, Life{Called: true, Turns: reopened(3)}, Life{Called: true, Turns: reopened(9)},
+		Life{Alert: true, Turns: solved}, Life{Turns: cancelled})
+	many := func(n int, created time.Time, turns ...Turn) []Fact {
+		return slices.Repeat(lived(Life{Created: created, Turns: turns}), n)
+	}
+	flow := slices.Concat(many(8, old), many(30, old, solved...), many(2, old, cancelled...), many(25, at), many(3, old, Turn{old, Resolved}, Turn{at, Reopened}))
+	for want, got := range map[string]string{
+		"71.4 7 map[mean:3.86] 1:1 2:0 3:1 4:2 5:3": answer("satisfaction", new(Mark), noted(Rated, 1, 5, 5, 4, 3, 1, 4, 5)),
+		"NaN 4 map[]":         answer("satisfaction", nil, noted(Rated, 1, 5, 5, 5, 5)),
+		"20 10 map[mean:7.1]": answer("nps", nil, noted(Recommended, 1, 10, 9, 9, 8, 7, 6, 3, 10, 0, 9)),
+		"7 7 map[] 0-7:2 8-30:2 31-90:2 over 90:1": answer("backlog", new(Age), lived(aged...)),
+		"50 6 map[]":                           answer("first_contact", nil, contacts),
+		"36 36 map[]":                          answer("backlog", nil, flow),
+		"15 5 map[mean:131 median:15 p90:600]": answer("resolution", nil, noted(Solved, 60_000, 10, 12, 15, 18, 600)),
+	} {
+		if got != want {
+			t.Errorf("%s, want %s", got, want)
+		}
+	}
+}
+
+func TestPeriodsGoByTheCalendar(t *testing.T) {
+	if before := march.Before(); !before.From.Equal(day("2026-02-01")) || !before.To.Equal(march.From) {
+		t.Error(before)
+	}
+	for _, name := range []string{"Europe/Berlin", "America/Santiago", "America/Havana"} { // two of them leave a midnight out
+		zone, _ := time.LoadLocation(name)
+		year := Period{time.Date(2026, 1, 1, 0, 0, 0, 0, zone), time.Date(2027, 1, 1, 0, 0, 0, 0, zone)}
+		for step, want := range map[string]int{"day": 365, "week": 53, Time: 12, "quarter": 4, "year": 1} {
+			if parts, err := year.Parts(step); len(parts) != want {
+				t.Errorf("%s has %d by %s: %v", name, len(parts), step, err)
+			}
+		}
+	}
+}
+
+func FuzzTargetsAsPeopleWriteThem(f *testing.F) {
+	for written, want := range map[string]float64{
+		"availability 99,995 %": 99.995, "sla >= 95": 95, "resolution 4h 30min": 270, "resolution 1,5 Stunden": 90, "cost 1.200,50 €": 1200.5, "nps +20": 20,
+		"performance 2 s": 2000, "resolution 2 weeks": 0, "created few": 0, "sla 4 h": 0, "resolution 95 %": 0,
+		"resolution 0.125 h": 7.5, "cost 1,200,000.50": 1200000.5,
+	} {
+		name, text, _ := strings.Cut(written, " ")
+		figure, _ := Called(name)
+		if got, ok := figure.Read(text); got != want || ok != (want != 0) {
+			f.Errorf("%s: %v %v", written, got, ok)
+		}
+		f.Add(text)
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		for _, figure := range All() {
+			if value, ok := figure.Read(text); ok && math.IsNaN(value) {
+				t.Error(text)
+			}
+		}
+	})
+}

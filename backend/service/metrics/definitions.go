@@ -1,0 +1,124 @@
+package metrics
+
+import (
+	"slices"
+	"strings"
+
+	"holdfast/backend/core/fault"
+)
+
+// The units.
+const (
+	Count        = "count"
+	Minutes      = "minutes"
+	Milliseconds = "milliseconds"
+	Percent      = "percent"
+	Score        = "score"
+	Money        = "money"
+)
+
+// Which way a figure gets better; 0: neither.
+const (
+	Less = -1
+	More = 1
+)
+
+// Figure is one that can be asked for.
+type Figure struct {
+	Name, Label, Unit string
+	Of                Happening
+	Better            int
+	Dimensions        []Dimension
+	Definition        string
+}
+
+var tickets = []Dimension{
+	Service, Team, Assignee, Priority, Category, Subcategory, Kind, Channel, Customer, Caller, Site, Location, Status, Impact, Urgency, Outcome, Policy,
+}
+
+func with(own Dimension) []Dimension { return append([]Dimension{own}, tickets...) }
+
+var figures = []*Figure{
+	{"created", "Created", Count, Created, 0, tickets,
+		"Incidents and requests that were opened in the period."},
+	{"resolved", "Resolved", Count, Resolved, 0, tickets,
+		"Steps from open or on hold to resolved or closed. A ticket that is resolved twice counts twice."},
+	{"cancelled", "Cancelled", Count, Cancelled, 0, tickets,
+		"Open tickets that were cancelled, or merged into another."},
+	{"reopened", "Reopened", Count, Reopened, Less, tickets,
+		"Steps back to open or on hold. A step that its author undid is none."},
+	{"backlog", "Backlog", Count, Open, Less, with(Age),
+		"Tickets that were open or on hold at the end of the period. Their age is in calendar days since they were opened."},
+	{"reassigned", "Reassigned", Count, Reassigned, Less, tickets,
+		"Hand-overs of a ticket from one team to another."},
+	{"first_response", "Time to first response", Minutes, Responded, Less, tickets,
+		"From opening to an agent's first public reply, counted when that is given. A call that an agent logs here is answered at once."},
+	{"first_response_open", "First response in open hours", Minutes, RespondedInHours, Less, tickets,
+		"The time to first response within the hours of the ticket's service level, without holds."},
+	{"resolution", "Time to resolution", Minutes, Solved, Less, tickets,
+		"From opening to the last resolution, of tickets that were resolved in the period and still are."},
+	{"resolution_open", "Resolution in open hours", Minutes, SolvedInHours, Less, tickets,
+		"The time to resolution within the hours of the ticket's service level, without holds."},
+	{"first_contact", "Resolved at first contact", Percent, FirstContact, More, tickets,
+		"Of first resolutions, without alerts: by the first team, with one call or reply, not reopened within 7 days. The last 7 days are provisional."},
+	{"sla", "Service levels kept", Percent, Promised, More, with(Clock),
+		"Of the clocks that were met or ran out in the period, those met in time. A clock counts when it runs out, also while its ticket is open."},
+	{"due_today", "Runs out today", Count, Promised, Less, with(Clock),
+		"Clocks that run out between now and midnight unless somebody acts, whatever the period."},
+	{"availability", "Availability", Percent, Up, More, []Dimension{Service, Team, Customer},
+		"Of a service's agreed hours, less announced maintenance, the time in which neither it nor anything that it needs was down."},
+	{"performance", "Speed of services", Milliseconds, Measured, Less, []Dimension{Service, Category, Site, Customer},
+		"Of the measurements that checks note each day, or that are imported. Their title is their category."},
+	{"change_success", "Successful changes", Percent, Changed, More, []Dimension{Service, Team, Category, Site, Customer},
+		"Of the changes closed in the period, the successful ones, also with issues. Each counts for its first service; its type is its category."},
+	{"cost", "Cost", Money, Spent, Less, []Dimension{Service, Category, Site},
+		"Contracts, licences and expenses, spread over their months and counted on the first of each; work and parts on their day."},
+	{"charge", "Charges", Money, Charged, 0, []Dimension{Customer, Service},
+		"Each month's cost of a service, split to the cent among its customers. With what nobody is charged, it equals the cost."},
+	{"satisfaction", "Satisfaction (CSAT)", Percent, Rated, More, with(Mark),
+		"Of the marks from 1 to 5 given in the period, the 4s and 5s. A ticket's last answer counts. Below 5 answers there is no figure."},
+	{"nps", "Recommendation (NPS)", Score, Recommended, More, with(Mark),
+		"The percentage of answers 9 and 10 less that of 0 to 6. Below 5 answers there is no figure."},
+}
+
+// All gives the figures. Nobody may change them.
+func All() []*Figure { return figures }
+
+// Names gives what scripts call them.
+func Names() (names []string) {
+	for _, f := range figures {
+		names = append(names, f.Name)
+	}
+	return names
+}
+
+// Called gives one by its name. Faults: fault.NotFound.
+func Called(name string) (*Figure, error) {
+	if at := slices.Index(Names(), strings.ReplaceAll(strings.ToLower(name), "-", "_")); at >= 0 {
+		return figures[at], nil
+	}
+	return nil, fault.Newf(fault.NotFound, "figure.Called", "There is no figure called %q. There are: %s.", name, strings.Join(Names(), ", "))
+}
+
+// Dimension gives one of its own by name or label. Faults: fault.Invalid.
+func (f *Figure) Dimension(name string) (Dimension, error) {
+	var names []string
+	for _, d := range f.Dimensions {
+		if strings.EqualFold(name, d.Name()) || strings.EqualFold(name, d.Label()) {
+			return d, nil
+		}
+		names = append(names, d.Name())
+	}
+	return 0, fault.Newf(fault.Invalid, "figure.Dimension", "%s has no %q. It has %s, and groups by %s.", f.Name, name, strings.Join(names, ", "), strings.Join(steps, ", "))
+}
+
+// Ahead reports whether it tells what will happen.
+func (f *Figure) Ahead() bool { return f.Of == Promised && f.Unit == Count }
+
+// Timed reports whether it has a median, a mean and a 90th percentile.
+func (f *Figure) Timed() bool { return f.Unit == Minutes || f.Unit == Milliseconds }
+
+// Reaches reports whether a value is as good as a target. Where neither way is better, the target is an upper limit.
+func (f *Figure) Reaches(value, target float64) bool {
+	return value == target || (value > target) == (f.Better == More)
+}

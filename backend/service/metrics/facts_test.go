@@ -1,0 +1,40 @@
+package metrics
+
+import (
+	"slices"
+	"strconv"
+	"testing"
+
+	"pgregory.net/rapid"
+)
+
+func TestFactsComeOutAsTheyWerePacked(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		facts := &Facts{}
+		for word := range rapid.SampledFrom([]int{0, 120, 17000}).Draw(t, "words before") { // codes of one, two and three bytes
+			facts.Words = append(facts.Words, strconv.Itoa(word))
+		}
+		var fact Fact
+		for d := range Customer {
+			fact.Keys[d] = rapid.SampledFrom([]string{"", "7", "new", "Störung"}).Draw(t, "key")
+		}
+		for range rapid.IntRange(0, 20).Draw(t, "points") {
+			fact.Add(Point{
+				At: rapid.Int64().Draw(t, "at"), Value: rapid.Int64().Draw(t, "value"), Weight: rapid.Int64().Draw(t, "weight"),
+				What: Happening(rapid.IntRange(0, int(Charged)).Draw(t, "what")), Clock: rapid.SampledFrom([]string{"", "resolution"}).Draw(t, "clock"),
+			})
+		}
+		packed := facts.Pack(&fact)
+		for d := range Customer {
+			if key := facts.Key(&packed, d); key != fact.Keys[d] {
+				t.Errorf("%s is %q, want %q", d.Name(), key, fact.Keys[d])
+			}
+		}
+		for what := range Charged + 1 {
+			want := slices.DeleteFunc(slices.Clone(fact.Points), func(p Point) bool { return p.What != what })
+			if got := slices.Collect(facts.Points(&packed, what)); !slices.Equal(got, want) {
+				t.Errorf("%v, want %v", got, want)
+			}
+		}
+	})
+}

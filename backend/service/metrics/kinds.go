@@ -1,0 +1,128 @@
+package metrics
+
+import (
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/catalog/customer"
+	"holdfast/backend/itsm/ticket"
+)
+
+// The kinds that ask for figures, and one that they are made of.
+const (
+	KindTarget      = "service_target"
+	KindImprovement = "improvement"
+	KindReport      = "report"
+	KindMeasurement = "measurement"
+)
+
+// Their fields.
+const (
+	FieldFigure       = "figure"
+	FieldPeriod       = "figure_period"
+	FieldWhere        = "figure_where" // such as priority=1
+	FieldStatistic    = "statistic"
+	FieldBaseline     = "baseline"
+	FieldTarget       = "target"
+	FieldResult       = "measured_result"
+	FieldBy           = "figure_by"
+	FieldSchedule     = "report_schedule" // the period after which it is made
+	FieldFormat       = "report_format"
+	FieldMeasuredAt   = "measured_at"
+	FieldMilliseconds = "milliseconds"
+)
+
+// States of an improvement.
+const (
+	Proposed = "proposed"
+	UnderWay = "under_way"
+	Done     = "done"
+	Dropped  = "dropped"
+)
+
+// QuestionFields gives those with which a record asks for a figure.
+func QuestionFields(required bool) []record.Definition {
+	var all []record.Choice
+	for _, f := range figures {
+		all = append(all, record.Choice{Key: f.Name, Label: f.Label})
+	}
+	fields := []record.Definition{
+		{Name: FieldFigure, Label: "Figure", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: all},
+		{Name: FieldPeriod, Label: "Period", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: Periods()},
+		{Name: ticket.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
+		{Name: customer.FieldCustomer, Label: "Customer", Rule: record.RuleRegister, Type: record.TypeRef, Target: customer.Customer, Facet: true},
+		{Name: trait.FieldTeam, Label: "Team", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Team},
+		{Name: FieldWhere, Label: "Only where", Rule: record.RuleSet, Type: record.TypeText},
+		{Name: FieldStatistic, Label: "Statistic for times", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
+			{Key: Median, Label: "Median"},
+			{Key: Mean, Label: "Mean"},
+			{Key: Ninety, Label: "90 % within"},
+		}},
+	}
+	fields[0].Required = required
+	return fields
+}
+
+// TargetField gives the one that says what a figure is to reach.
+func TargetField() record.Definition {
+	return record.Definition{Name: FieldTarget, Label: "Target", Rule: record.RuleRegister, Type: record.TypeText}
+}
+
+// Kinds gives the definitions of this area.
+func Kinds() []record.Kind {
+	return []record.Kind{
+		trait.Compose(record.Kind{
+			Name: KindTarget, Label: "Target", Shared: true, Title: trait.FieldTitle, Like: catalog.Service, Curated: true, Fields: append(QuestionFields(true), TargetField()),
+		}, trait.Titled, trait.Owned, trait.Reviewed, trait.Linked),
+		trait.Compose(record.Kind{
+			Name: KindImprovement, Label: "Improvement", Prefix: "IMP", Title: trait.FieldTitle, Like: "ticket", Fields: append(QuestionFields(false), []record.Definition{
+				{Name: FieldBaseline, Label: "Baseline", Rule: record.RuleRegister, Type: record.TypeText},
+				{Name: FieldTarget, Label: "Target", Rule: record.RuleRegister, Type: record.TypeText},
+				{Name: FieldResult, Label: "Measured result", Rule: record.RuleRegister, Type: record.TypeText},
+			}...),
+		}, trait.Numbered, trait.Titled, trait.Staged, trait.Owned, trait.Reviewed, trait.Discussed, trait.Linked),
+		trait.Compose(record.Kind{
+			Name: KindReport, Label: "Report", Title: trait.FieldTitle, Like: "ticket", Curated: true, Fields: append(QuestionFields(false), []record.Definition{
+				{Name: FieldBy, Label: "Grouped by", Rule: record.RuleRegister, Type: record.TypeText},
+				{Name: FieldSchedule, Label: "Schedule", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
+					{Key: "last_week", Label: "Every Monday"},
+					{Key: "last_month", Label: "On the first of each month"},
+				}},
+				{Name: FieldFormat, Label: "File format", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
+					{Key: "pdf", Label: "PDF"},
+					{Key: "xlsx", Label: "XLSX"},
+					{Key: "csv", Label: "CSV"},
+				}},
+				identity.LanguageField(),
+			}...),
+		}, trait.Titled, trait.Discussed),
+		{Name: KindMeasurement, Label: "Measurement", Title: trait.FieldTitle, Like: "ticket", Curated: true, Fields: []record.Definition{
+			{Name: trait.FieldTitle, Label: "Title", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
+			{Name: ticket.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
+			{Name: FieldMeasuredAt, Label: "Measured at", Rule: record.RuleRegister, Type: record.TypeInstant, Required: true},
+			{Name: FieldMilliseconds, Label: "Milliseconds", Rule: record.RuleRegister, Type: record.TypeInteger, Required: true},
+		}},
+	}
+}
+
+// Lifecycles gives that of an improvement.
+func Lifecycles() []workflow.Definition {
+	return []workflow.Definition{{
+		Kind: KindImprovement,
+		States: []workflow.State{
+			{Key: Proposed, Label: "Proposed", Phase: workflow.Open, Initial: true},
+			{Key: UnderWay, Label: "Under way", Phase: workflow.Open, Required: []string{trait.FieldOwner, FieldFigure, FieldBaseline, FieldTarget}},
+			{Key: Done, Label: "Done", Phase: workflow.Closed, Required: []string{FieldResult}},
+			{Key: Dropped, Label: "Not needed", Phase: workflow.Closed, Required: []string{trait.FieldCancelReason}},
+		},
+		Transitions: []workflow.Transition{
+			{From: Proposed, To: UnderWay, Label: "Start work"},
+			{From: Proposed, To: Dropped, Label: "Not needed"},
+			{From: UnderWay, To: Done, Label: "Close"},
+			{From: UnderWay, To: Dropped, Label: "Not needed"},
+			{From: Done, To: UnderWay, Label: "Reopen"},
+		},
+	}}
+}

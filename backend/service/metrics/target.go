@@ -1,0 +1,52 @@
+package metrics
+
+import (
+	"cmp"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"holdfast/backend/engine/record"
+)
+
+var (
+	amountWritten = regexp.MustCompile(`([-+]?\d[\d.,]*)\s*(\pL*)`)
+	timeWritten   = regexp.MustCompile(`^(ms|s|h|d|min.*|hours?|days?|std|stunden?|tage?)$`)
+	thousands     = regexp.MustCompile(`^([-+]?[1-9]\d{0,2}(?:[.,]\d{3})+)([.,]\d*)?$`)
+)
+
+// Read gives a value as people write it: 99,5 %, 4 h 30 min, 1,200.00. A time without a unit is in the figure's own.
+func (f *Figure) Read(written string) (value float64, ok bool) {
+	if f.Unit != Percent && strings.Contains(written, "%") {
+		return 0, false
+	}
+	factors := map[string]map[string]float64{
+		Minutes:      {"": 1, "m": 1, "mi": 1, "h": 60, "ho": 60, "st": 60, "d": 1440, "da": 1440, "t": 1440, "ta": 1440},
+		Milliseconds: {"": 1, "ms": 1, "s": 1000, "se": 1000},
+	}[f.Unit]
+	found := amountWritten.FindAllStringSubmatch(strings.ToLower(written), -1)
+	for _, part := range found {
+		if grouped := thousands.FindStringSubmatch(part[1]); grouped != nil && f.Unit != Percent {
+			part[1] = strings.NewReplacer(".", "", ",", "").Replace(grouped[1]) + grouped[2]
+		}
+		number, err := strconv.ParseFloat(strings.Replace(part[1], ",", ".", 1), 64)
+		factor, known := factors[part[2][:min(len(part[2]), 2)]]
+		if err != nil || f.Timed() && !known || !f.Timed() && timeWritten.MatchString(part[2]) {
+			return 0, false
+		}
+		value += number * cmp.Or(factor, 1)
+	}
+	return value, len(found) == 1 || len(found) > 1 && f.Timed()
+}
+
+// Unmeasured reports whether an improvement states a result that is no value of its figure. The period may follow it in brackets.
+func Unmeasured(value func(field string) record.Value) bool {
+	result := value(FieldResult).AsText()
+	of, err := Called(value(FieldFigure).AsText())
+	if result == "" || err != nil {
+		return false
+	}
+	amount, _, _ := strings.Cut(result, "(")
+	_, readable := of.Read(amount)
+	return !readable
+}
