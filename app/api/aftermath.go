@@ -92,7 +92,7 @@ func (v *Services) hitBy(state *record.State) []record.ID {
 func (v *Services) troubled(state *record.State) ([]record.ID, error) {
 	links, err := v.Desk.Links(state)
 	var about []record.ID
-	for _, one := range append(links, desk.Linked{To: state.Shown(ticket.FieldService).AsRef()}) {
+	for _, one := range append(links, desk.Linked{To: state.Shown(trait.FieldService).AsRef()}) {
 		row, _ := v.Tables.Row(one.To)
 		if row.Kind == change.Change && one.As == link.CausedBy {
 			return nil, err

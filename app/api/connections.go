@@ -14,13 +14,13 @@ import (
 	"holdfast/app/remote"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/mail"
 	"holdfast/backend/itsm/integration/connection"
 	"holdfast/backend/itsm/monitoring/alert"
+	"holdfast/backend/itsm/people"
 )
 
 // ConnectionBoard are all mailboxes, directories, webhooks and portals.
@@ -30,12 +30,12 @@ type ConnectionBoard struct {
 
 // ConnectionView is how one stands, as the leader last said.
 type ConnectionView struct {
-	Connection LinkedView             `json:"connection"`
-	Paused     bool                   `json:"paused"`
-	HasSecret  bool                   `json:"hasSecret"`
-	Jobs       []ConnectionJob        `json:"jobs"`
-	Waiting    int                    `json:"waiting" doc:"mails or calls that have not gone out"`
-	Run        *identity.DirectoryRun `json:"run,omitempty" doc:"of a directory: the last one"`
+	Connection LinkedView           `json:"connection"`
+	Paused     bool                 `json:"paused"`
+	HasSecret  bool                 `json:"hasSecret"`
+	Jobs       []ConnectionJob      `json:"jobs"`
+	Waiting    int                  `json:"waiting" doc:"mails or calls that have not gone out"`
+	Run        *people.DirectoryRun `json:"run,omitempty" doc:"of a directory: the last one"`
 }
 
 // ConnectionJob is one direction of it.
@@ -95,7 +95,7 @@ func (r *reading) connections(context.Context, *none) (ConnectionBoard, error) {
 			view.Jobs = append(view.Jobs, r.connectionJob(state, direction))
 		}
 		if state.Kind == connection.KindDirectory {
-			view.Run = connection.PositionIn[*identity.DirectoryRun](r.shelf.One(connection.ProgressOf(state.ID, connection.In)))
+			view.Run = connection.PositionIn[*people.DirectoryRun](r.shelf.One(connection.ProgressOf(state.ID, connection.In)))
 		}
 		board.Connections = append(board.Connections, view)
 	}

@@ -233,7 +233,7 @@ func (v *Services) Order(service *record.State, key string, caller record.ID, ty
 	}
 	c := desk.Creation{Kind: ticket.Request, Fields: map[string]record.Value{
 		trait.FieldTitle: record.Text(filled.Title), trait.FieldDescription: record.Text(filled.Text), trait.FieldForm: record.Text(f.Key),
-		ticket.FieldService: record.Ref(service.ID), ticket.FieldCaller: record.Ref(caller), ticket.FieldCategory: record.Text(f.Category),
+		trait.FieldService: record.Ref(service.ID), trait.FieldCaller: record.Ref(caller), ticket.FieldCategory: record.Text(f.Category),
 		ticket.FieldSubcategory: record.Text(f.Subcategory), trait.FieldTeam: service.Shown(catalog.FieldTeam),
 	}}
 	answers := map[string]record.Value{}

@@ -165,7 +165,7 @@ func (v *Services) impactNode(node impact.Node, row *query.Row, work []query.Row
 
 // addPeople notes who uses an asset, or who called.
 func (v *Services) addPeople(hit map[string]bool, row *query.Row) {
-	for _, field := range []string{asset.FieldUser, ticket.FieldCaller} {
+	for _, field := range []string{asset.FieldUser, trait.FieldCaller} {
 		for _, id := range v.Tables.For(row.Kind).Values(row, field) {
 			if id != query.None {
 				hit[id] = true

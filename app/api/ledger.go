@@ -14,7 +14,6 @@ import (
 	"holdfast/backend/itsm/contract"
 	"holdfast/backend/itsm/contract/licence"
 	"holdfast/backend/itsm/finance"
-	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/itsm/ticket/visit"
 	"holdfast/backend/service/metrics"
 	"holdfast/backend/service/sla"
@@ -75,7 +74,7 @@ func (r *reading) ledger(from, to sla.Date, reader speech) (entries []finance.En
 	}
 	for _, state := range r.shelf.All(finance.KindExpense, nil) {
 		payments = append(payments, finance.Payment{
-			Of: state, Source: finance.Expenses, Services: []record.ID{state.Ref(ticket.FieldService)}, Cents: state.Integer(finance.FieldAmount),
+			Of: state, Source: finance.Expenses, Services: []record.ID{state.Ref(trait.FieldService)}, Cents: state.Integer(finance.FieldAmount),
 			Currency: state.Text(finance.FieldCurrency), On: dayOf(state, finance.FieldPaidOn, zone), Months: int(min(state.Integer(finance.FieldMonths), finance.MonthsMax)),
 		})
 	}
@@ -125,7 +124,7 @@ func (r *reading) visitPayments(p metrics.Period) (payments []finance.Payment, u
 	budgets := r.costModels(p.To.Location())
 	for _, state := range r.within(visit.Visit, visit.FieldLeft, p) {
 		job := cmp.Or(r.shelf.One(state.Ref(visit.FieldFor)), state)
-		service := cmp.Or(r.shelf.One(job.Ref(task.FieldFor)), job).Ref(ticket.FieldService)
+		service := cmp.Or(r.shelf.One(job.Ref(task.FieldFor)), job).Ref(trait.FieldService)
 		work := finance.Payment{Of: job, Source: finance.Work, Services: []record.ID{service}, On: sla.DateOf(state.Time(visit.FieldLeft).In(p.To.Location()))}
 		parts, minutes := work, state.Integer(visit.FieldWork)+state.Integer(visit.FieldTravel)
 		if work.Cents = finance.Times(finance.ModelOn(budgets, service, work.On).Hourly, big.NewRat(minutes, 60)); work.Cents == 0 {

@@ -55,7 +55,7 @@ type listInput struct {
 func (in *listInput) filters() map[string][]string {
 	all := map[string][]string{
 		"kind": in.Kind, "status": in.Status, "stage": in.Stage, "priority": in.Priority, "team": in.Team, "assignee": in.Assignee,
-		"owner": in.Owner, ticket.FieldCaller: in.Caller, "site": in.Site, "category": in.Category, "tags": in.Tag, "service": in.Service, "roles": in.Role, identity.FieldActive: in.Active,
+		"owner": in.Owner, trait.FieldCaller: in.Caller, "site": in.Site, "category": in.Category, "tags": in.Tag, "service": in.Service, "roles": in.Role, identity.FieldActive: in.Active,
 		query.FacetMark: in.Mark, query.FacetPhase: in.Phase,
 	}
 	for name, keys := range all {

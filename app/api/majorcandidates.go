@@ -74,7 +74,7 @@ func (r *reading) ticketMajor(ctx context.Context, in *ByID) (MajorCandidate, er
 
 func (r *reading) majorReasons(row *query.Row) []string {
 	table, class := r.Tables.For(ticket.Incident), ""
-	if id, err := parseID(cmp.Or(table.Values(row, ticket.FieldService)...)); err == nil && r.shelf.One(id) != nil {
+	if id, err := parseID(cmp.Or(table.Values(row, trait.FieldService)...)); err == nil && r.shelf.One(id) != nil {
 		class = r.shelf.One(id).Shown(catalog.FieldContinuityClass).AsText()
 	}
 	// A link is kept by either of its records, and most incidents have too few to be read for them.

@@ -5,7 +5,6 @@ import (
 
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/ticket"
 )
 
 // MergedTicket is a ticket that stands in another one, with whoever waits for its outcome.
@@ -52,8 +51,8 @@ func (v *Services) mergedTicket(state *record.State) MergedTicket {
 
 // callerOf names whoever a ticket is for: a person, or a name as it was written.
 func (v *Services) callerOf(state *record.State) string {
-	if caller := v.ref(state.Shown(ticket.FieldCaller).AsRef()); caller != nil {
+	if caller := v.ref(state.Shown(trait.FieldCaller).AsRef()); caller != nil {
 		return caller.Title
 	}
-	return state.Shown(ticket.FieldCallerName).AsText()
+	return state.Shown(trait.FieldCallerName).AsText()
 }

@@ -12,7 +12,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/engine/sitemove"
 )
 
 // Place is a site that a ticket can be moved to.
@@ -131,7 +131,7 @@ func (r views) Committed(id record.ID) (*record.State, error) { return r.store.V
 
 // movedTo says where a ticket went; nil for one that is still here.
 func (v *Services) movedTo(state *record.State) (*Whereabouts, error) {
-	site := ticket.MovedTo(state)
+	site := sitemove.MovedTo(state)
 	if site == "" {
 		return nil, nil
 	}
@@ -139,8 +139,8 @@ func (v *Services) movedTo(state *record.State) (*Whereabouts, error) {
 	if err != nil {
 		return nil, err
 	}
-	where := &Whereabouts{Place: Place{site, cmp.Or(names[site], site)}, Number: state.Shown(ticket.FieldMovedAs).AsText()}
-	_, there, err := ticket.Landing(views{v.Store}, state)
+	where := &Whereabouts{Place: Place{site, cmp.Or(names[site], site)}, Number: state.Shown(sitemove.FieldMovedAs).AsText()}
+	_, there, err := sitemove.Landing(views{v.Store}, state)
 	if err == nil && there != nil {
 		where.Ticket = v.ref(there.ID)
 	}
@@ -149,7 +149,7 @@ func (v *Services) movedTo(state *record.State) (*Whereabouts, error) {
 
 // movedFrom says where a ticket came from; nil for one that was made here.
 func (v *Services) movedFrom(state *record.State) (*Whereabouts, error) {
-	old, site := ticket.MovedFrom(state)
+	old, site := sitemove.MovedFrom(state)
 	if old == (record.ID{}) {
 		return nil, nil
 	}

@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/engine/entryfile"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/pdf"
 	"holdfast/backend/itsm/continuity/plan"
@@ -149,8 +150,8 @@ func (s *server) recordPaper(ctx context.Context, in *paperInput) (*huma.StreamR
 // inHouse are the fields that matter to whoever works on a record, and to nobody who is handed it.
 var inHouse = []string{
 	trait.FieldWatchers, trait.FieldImpact, trait.FieldUrgency, trait.FieldPriorityReason, trait.FieldReopenCount, trait.FieldForm, trait.FieldDeciders,
-	trait.FieldSourceNumber, record.FieldFormerNumbers, ticket.FieldChannel, ticket.FieldDueReason, ticket.FieldDueSet, ticket.FieldMovedAs, trait.FieldHeldUntil,
-	ticket.FieldCallerName, "task_place",
+	trait.FieldSourceNumber, record.FieldFormerNumbers, ticket.FieldChannel, ticket.FieldDueReason, ticket.FieldDueSet, sitemove.FieldMovedAs, trait.FieldHeldUntil,
+	trait.FieldCallerName, "task_place",
 }
 
 // onPaper gives the short facts of a record and its texts, as far as somebody who is handed it wants them.

@@ -8,8 +8,8 @@ import (
 
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/catalog"
-	"holdfast/backend/itsm/ticket"
 )
 
 // Portfolio has all services by stage, and what they ask of their teams.
@@ -47,7 +47,7 @@ func (s *server) registerPortfolio(api huma.API) {
 
 func (r *reading) portfolio(ctx context.Context, _ *Reader, reader speech) (Portfolio, error) {
 	board := Portfolio{Teams: []TeamLoad{}}
-	spent, err := r.reckon(ctx, "cost", Asking{Period: "12m", By: ticket.FieldService}, Tracing{}, reader)
+	spent, err := r.reckon(ctx, "cost", Asking{Period: "12m", By: trait.FieldService}, Tracing{}, reader)
 	costs, efforts := map[string]string{}, map[string]int64{}
 	for _, row := range spent.Rows {
 		costs[row.Key] = row.Text

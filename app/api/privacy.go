@@ -17,7 +17,6 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/textextract"
 	"holdfast/backend/itsm/governance"
-	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/metrics"
 )
 
@@ -219,9 +218,9 @@ func (s *seeking) how(ctx context.Context, state *record.State, p *governance.Pa
 		return "linked", file
 	case named:
 		return "named", file
-	case p.By == s.person && p.Written(state.Kind), p.Field.Name == trait.FieldDescription && state.Ref(ticket.FieldCaller) == s.person:
+	case p.By == s.person && p.Written(state.Kind), p.Field.Name == trait.FieldDescription && state.Ref(trait.FieldCaller) == s.person:
 		return "wrote", file
-	case file != nil && state.Ref(ticket.FieldCaller) == s.person:
+	case file != nil && state.Ref(trait.FieldCaller) == s.person:
 		return "filed", file
 	}
 	return how, file

@@ -16,6 +16,7 @@ import (
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/problem"
 	"holdfast/backend/itsm/ticket"
 )
@@ -153,7 +154,7 @@ func (v *Services) recentReports(since time.Time) ([]problem.Report, error) {
 				continue // all that were removed would say the same
 			}
 			report := problem.Report{ID: row.ID, Title: row.Title, At: row.Created.Time()}
-			if keys := table.Values(row, ticket.FieldService); len(keys) > 0 {
+			if keys := table.Values(row, trait.FieldService); len(keys) > 0 {
 				report.Service, _ = parseID(keys[0])
 			}
 			reports = append(reports, report)
@@ -285,8 +286,8 @@ func (s *server) seeWorkaround(ctx context.Context, in *ByID) (*body[WorkaroundV
 }
 
 func (v *Services) goesTo(incident *record.State) WorkaroundGoes {
-	caller := incident.Shown(ticket.FieldCallerName).AsText()
-	if person := v.ref(incident.Shown(ticket.FieldCaller).AsRef()); person != nil {
+	caller := incident.Shown(trait.FieldCallerName).AsText()
+	if person := v.ref(incident.Shown(trait.FieldCaller).AsRef()); person != nil {
 		caller = person.Title
 	}
 	return WorkaroundGoes{Incident: v.linked(incident.ID), Caller: caller}

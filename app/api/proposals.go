@@ -17,6 +17,7 @@ import (
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/catalog/customer"
 	"holdfast/backend/itsm/problem"
+	"holdfast/backend/itsm/reporting"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/metrics"
 )
@@ -74,20 +75,20 @@ func (r *reading) improvementProposals(ctx context.Context, _ *Reader, reader sp
 
 func improving(report *Report, baseline, target string, where ...string) map[string]any {
 	return map[string]any{
-		metrics.FieldFigure: report.Name, metrics.FieldPeriod: trendPeriod, metrics.FieldWhere: append([]string{}, where...),
-		metrics.FieldBaseline: baseline + " (" + report.Period + ")", metrics.FieldTarget: target,
+		reporting.FieldFigure: report.Name, reporting.FieldPeriod: trendPeriod, reporting.FieldWhere: append([]string{}, where...),
+		reporting.FieldBaseline: baseline + " (" + report.Period + ")", reporting.FieldTarget: target,
 	}
 }
 
 func (p *proposing) missedTargets(ctx context.Context) {
-	for _, state := range p.shelf.All(metrics.KindTarget, nil) {
+	for _, state := range p.shelf.All(reporting.KindTarget, nil) {
 		g := p.gauge(ctx, state, askedBy(state), p.speech)
 		if !g.missed() {
 			continue
 		}
-		fields := improving(g.Report, g.Report.Text, g.Target, state.Texts(metrics.FieldWhere)...)
-		fields[metrics.FieldPeriod], fields[metrics.FieldStatistic] = g.Period, g.Statistic
-		for _, field := range []string{ticket.FieldService, customer.FieldCustomer, trait.FieldTeam} {
+		fields := improving(g.Report, g.Report.Text, g.Target, state.Texts(reporting.FieldWhere)...)
+		fields[reporting.FieldPeriod], fields[reporting.FieldStatistic] = g.Period, g.Statistic
+		for _, field := range []string{trait.FieldService, customer.FieldCustomer, trait.FieldTeam} {
 			fields[field] = keyOfRecord(state.Ref(field))
 		}
 		p.add(g.Record.ID, p.sayf("Reach the target: %s", g.Record.Title), p.sayf("It is at %s, and should be at %s.", g.Report.Text, g.Target), fields)
@@ -95,11 +96,11 @@ func (p *proposing) missedTargets(ctx context.Context) {
 }
 
 func (p *proposing) missedLevels(ctx context.Context) error {
-	levels, err := p.reckon(ctx, "sla", Asking{Period: trendPeriod, By: ticket.FieldService}, Tracing{}, p.speech)
+	levels, err := p.reckon(ctx, "sla", Asking{Period: trendPeriod, By: trait.FieldService}, Tracing{}, p.speech)
 	for _, row := range levels.Rows {
 		if row.Key != metrics.None && row.Count >= trendTickets && *row.Value < levelLeast {
 			fields := improving(&levels, row.Text, strconv.Itoa(levelLeast)+" %")
-			fields[ticket.FieldService] = row.Key
+			fields[trait.FieldService] = row.Key
 			p.add(row.Key, p.sayf("Keep the service levels: %s", row.Label), p.sayf("In 90 days, %s of %d clocks were kept.", row.Text, row.Count), fields)
 		}
 	}
@@ -120,7 +121,7 @@ func (p *proposing) slowCategories(ctx context.Context) error {
 func (p *proposing) sameCauses() {
 	for _, cause := range p.shelf.All(problem.Problem, map[string][]string{query.FacetPhase: {string(workflow.Open), string(workflow.Paused)}}) {
 		if count := len(p.shelf.LinkedAs(link.Causes, cause.ID)); count >= sameCause {
-			fields := map[string]any{metrics.FieldFigure: "created", ticket.FieldService: keyOfRecord(cause.Ref(ticket.FieldService))}
+			fields := map[string]any{reporting.FieldFigure: "created", trait.FieldService: keyOfRecord(cause.Ref(trait.FieldService))}
 			reason := p.sayf("%d incidents have the same cause, %s.", count, cause.Text(trait.FieldNumber))
 			p.add(cause.ID.String(), p.sayf("Remove the cause: %s", cause.Text(trait.FieldTitle)), reason, fields)
 		}

@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/contract"
@@ -212,7 +213,7 @@ func (v *Services) derived(kind string, definition record.Definition) bool {
 	}
 	switch definition.Name {
 	case record.FieldFormerNumbers, trait.FieldMentioned, asset.FieldSeenIn, asset.FieldLentBy, visit.FieldFromStock, visit.FieldTravel, visit.FieldWork,
-		asset.FieldReportedAt, ticket.FieldMovedTo, ticket.FieldMovedAs, ticket.FieldMovedFrom:
+		asset.FieldReportedAt, sitemove.FieldMovedTo, sitemove.FieldMovedAs, sitemove.FieldMovedFrom:
 		return true
 	case trait.FieldPriority:
 		return v.Kinds.Has(kind, trait.Prioritised)
@@ -319,7 +320,7 @@ func entryWords(value record.Value) string {
 		return strings.TrimSpace(run.Label + ". " + run.Trouble)
 	}
 	file, _ := attachment.Read(value)
-	return cmp.Or(file.Name, ticket.SiteIn(value))
+	return cmp.Or(file.Name, sitemove.SiteIn(value))
 }
 
 // moneyScale is how many of the smallest unit make one of the currency.

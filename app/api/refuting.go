@@ -13,8 +13,8 @@ import (
 	"holdfast/backend/itsm/change"
 	"holdfast/backend/itsm/contract/supplier"
 	"holdfast/backend/itsm/governance"
+	"holdfast/backend/itsm/reporting"
 	"holdfast/backend/service/approval"
-	"holdfast/backend/service/metrics"
 	"holdfast/backend/service/sla"
 )
 
@@ -107,7 +107,7 @@ func (r *reading) verdict(ctx context.Context, indicator string, state *record.S
 		fails, hasData = g.missed() || g.Mistake != "", g.Reached != nil
 	case "controls_tested":
 		light := r.lastTest(state, reader).Light
-		live := cmp.Or(state.Text(governance.FieldIndicator), state.Text(governance.FieldEmptyList), state.Text(metrics.FieldFigure)) != ""
+		live := cmp.Or(state.Text(governance.FieldIndicator), state.Text(governance.FieldEmptyList), state.Text(reporting.FieldFigure)) != ""
 		if light == governance.Unlit && live {
 			return governance.NotApplicable // it relies on live evidence and asks for no tests
 		}

@@ -19,6 +19,7 @@ import (
 	"holdfast/backend/format/mail"
 	"holdfast/backend/format/tabular"
 	"holdfast/backend/itsm/catalog/customer"
+	"holdfast/backend/itsm/reporting"
 	"holdfast/backend/service/metrics"
 )
 
@@ -48,11 +49,11 @@ func (r *reading) reportFile(ctx context.Context, in *reportFileInput, reader sp
 // Issue gives the file of a saved report as of now. It has the sites of the device that scheduled it, so that a node tells nobody more than they hold.
 func (v *Services) Issue(ctx context.Context, report *record.State) (mail.File, error) {
 	r := v.reading()
-	if device := r.shelf.One(identity.DeviceRecord(report.Origin(metrics.FieldSchedule).Edit.Device)); device == nil || device.Text(identity.FieldRole) != identity.RoleNode {
+	if device := r.shelf.One(identity.DeviceRecord(report.Origin(reporting.FieldSchedule).Edit.Device)); device == nil || device.Text(identity.FieldRole) != identity.RoleNode {
 		r.sites = append(identity.SitesOf(device), report.Space.Site())
 	}
 	return r.writeReport(ctx, &reportFileInput{
-		Name: cmp.Or(report.Text(metrics.FieldFigure), serviceReport), Format: cmp.Or(report.Text(metrics.FieldFormat), "pdf"),
+		Name: cmp.Or(report.Text(reporting.FieldFigure), serviceReport), Format: cmp.Or(report.Text(reporting.FieldFormat), "pdf"),
 		Title: report.Text(trait.FieldTitle), Asking: askedBy(report),
 	}, speech{german: report.Text(identity.FieldLanguage) == identity.German, zone: v.ZoneOfSite(report.Space.Site())})
 }

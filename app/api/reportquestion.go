@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/catalog"
 	"holdfast/backend/itsm/catalog/customer"
+	"holdfast/backend/itsm/reporting"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/metrics"
 )
@@ -196,8 +197,8 @@ func (r *reading) customersOf() map[string]string {
 // askedBy gives the question that a record asks of a figure.
 func askedBy(state *record.State) Asking {
 	asking := Asking{
-		Period: cmp.Or(state.Text(metrics.FieldPeriod), state.Text(metrics.FieldSchedule), "30d"), By: state.Text(metrics.FieldBy),
-		Statistic: state.Text(metrics.FieldStatistic), Where: state.Texts(metrics.FieldWhere),
+		Period: cmp.Or(state.Text(reporting.FieldPeriod), state.Text(reporting.FieldSchedule), "30d"), By: state.Text(reporting.FieldBy),
+		Statistic: state.Text(reporting.FieldStatistic), Where: state.Texts(reporting.FieldWhere),
 	}
 	for _, d := range []metrics.Dimension{metrics.Service, metrics.Customer, metrics.Team} {
 		if id := state.Ref(d.Name()); id != (record.ID{}) {

@@ -14,7 +14,7 @@ import (
 	"holdfast/backend/format/tabular"
 	"holdfast/backend/itsm/catalog/customer"
 	"holdfast/backend/itsm/change"
-	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/itsm/reporting"
 	"holdfast/backend/service/metrics"
 )
 
@@ -70,8 +70,8 @@ func (r *reading) concerning(q *metrics.Question) func(customer record.ID, servi
 func (r *reading) happenings(ctx context.Context, of *Report, reader speech) []reportSection {
 	concerns, period := r.concerning(of.asked), of.asked.Period
 	targets := reader.table("Agreed", "Target", "Value", "Result")
-	for _, state := range r.shelf.All(metrics.KindTarget, nil) {
-		if concerns(state.Ref(customer.FieldCustomer), state.Ref(ticket.FieldService)) {
+	for _, state := range r.shelf.All(reporting.KindTarget, nil) {
+		if concerns(state.Ref(customer.FieldCustomer), state.Ref(trait.FieldService)) {
 			targets.Rows = append(targets.Rows, r.targetLine(ctx, state, period, reader))
 		}
 	}
@@ -91,10 +91,10 @@ func (r *reading) happenings(ctx context.Context, of *Report, reader speech) []r
 		}
 	}
 	improved := reader.table("Title", "Before", "Target", "Result")
-	for _, state := range r.within(metrics.KindImprovement, trait.FieldClosedAt, period) {
-		if state.Text(trait.FieldStatus) == metrics.Done && concerns(state.Ref(customer.FieldCustomer), state.Ref(ticket.FieldService)) {
+	for _, state := range r.within(reporting.KindImprovement, trait.FieldClosedAt, period) {
+		if state.Text(trait.FieldStatus) == reporting.Done && concerns(state.Ref(customer.FieldCustomer), state.Ref(trait.FieldService)) {
 			improved.Rows = append(improved.Rows, []string{
-				state.Text(trait.FieldTitle), state.Text(metrics.FieldBaseline), state.Text(metrics.FieldTarget), state.Text(metrics.FieldResult),
+				state.Text(trait.FieldTitle), state.Text(reporting.FieldBaseline), state.Text(reporting.FieldTarget), state.Text(reporting.FieldResult),
 			})
 		}
 	}

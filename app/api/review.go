@@ -12,11 +12,11 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/store"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/monitoring/alert"
-	"holdfast/backend/itsm/ticket"
-	"holdfast/backend/service/metrics"
+	"holdfast/backend/itsm/reporting"
 )
 
 // ConflictView is a field that holds more than one value.
@@ -90,7 +90,7 @@ func (v *Services) conflicted(ctx context.Context) ([]conflictedField, error) {
 		if err != nil {
 			return nil, err
 		}
-		if state == nil || ticket.MovedTo(state) != "" { // what stays of a moved ticket has nothing left to decide
+		if state == nil || sitemove.MovedTo(state) != "" { // what stays of a moved ticket has nothing left to decide
 			continue
 		}
 		kind, known := v.Kinds.Kind(state.Kind)
@@ -194,7 +194,7 @@ type Newest struct {
 }
 
 // quiet are the kinds whose changes tell people nothing.
-var quiet = append(desk.Kinds().Having(trait.Clerical), desk.Repository, identity.Device, identity.Invite, alert.Kind, metrics.KindMeasurement)
+var quiet = append(desk.Kinds().Having(trait.Clerical), desk.Repository, identity.Device, identity.Invite, alert.Kind, reporting.KindMeasurement)
 
 // newest looks into the histories of the records that changed last.
 func (s *server) newest(ctx context.Context, in *newestInput) (*body[Newest], error) {

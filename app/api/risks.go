@@ -16,7 +16,6 @@ import (
 	"holdfast/backend/itsm/contract"
 	"holdfast/backend/itsm/contract/supplier"
 	"holdfast/backend/itsm/governance"
-	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/metrics"
 )
 
@@ -132,7 +131,7 @@ func (p *proposing) repeatedOutages() {
 	}
 	for _, service := range p.servicesInUse() {
 		if id, count := service.ID.String(), outages[service.ID]; count >= pattern {
-			fields := map[string]any{ticket.FieldService: id, governance.FieldLikelihood: "5", trait.FieldOwner: keyOfRecord(service.Ref(trait.FieldOwner))}
+			fields := map[string]any{trait.FieldService: id, governance.FieldLikelihood: "5", trait.FieldOwner: keyOfRecord(service.Ref(trait.FieldOwner))}
 			p.add(id, p.sayf("Repeated outages: %s", service.Text(trait.FieldTitle)), p.sayf("%d outages in 90 days.", count), fields)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/reporting"
 	"holdfast/backend/service/metrics"
 )
 
@@ -55,7 +56,7 @@ func (s *server) registerTargets(api huma.API) {
 // gauge does not fail for what a record asks wrongly, so that one target does not hide the others.
 func (r *reading) gauge(ctx context.Context, state *record.State, asking Asking, reader speech) Gauge {
 	g := Gauge{
-		Record: r.linked(state.ID), Figure: state.Text(metrics.FieldFigure), Target: state.Text(metrics.FieldTarget),
+		Record: r.linked(state.ID), Figure: state.Text(reporting.FieldFigure), Target: state.Text(reporting.FieldTarget),
 		Period: asking.Period, By: asking.By, Where: append([]string{}, asking.Where...), Statistic: asking.Statistic,
 	}
 	if g.Figure == "" {
@@ -90,7 +91,7 @@ func (g *Gauge) missed() bool { return g.Reached != nil && !*g.Reached }
 
 func (r *reading) targets(ctx context.Context, _ *Reader, reader speech) (GaugeList, error) {
 	list := GaugeList{Targets: []Gauge{}}
-	for _, state := range r.shelf.All(metrics.KindTarget, nil) {
+	for _, state := range r.shelf.All(reporting.KindTarget, nil) {
 		list.Targets = append(list.Targets, r.gauge(ctx, state, askedBy(state), reader))
 	}
 	slices.SortStableFunc(list.Targets, func(a, b Gauge) int { return int(metrics.Whether(b.missed()) - metrics.Whether(a.missed())) })
@@ -106,11 +107,11 @@ func (r *reading) gaugeOf(ctx context.Context, in *readerInput, reader speech) (
 }
 
 func (r *reading) measure(ctx context.Context, in *measureInput, reader speech) (RecordView, error) {
-	state, err := r.find(ctx, metrics.KindImprovement, in.ID)
+	state, err := r.find(ctx, reporting.KindImprovement, in.ID)
 	if err != nil {
 		return RecordView{}, err
 	}
-	report, err := r.reckon(ctx, state.Text(metrics.FieldFigure), askedBy(state), Tracing{}, reader)
+	report, err := r.reckon(ctx, state.Text(reporting.FieldFigure), askedBy(state), Tracing{}, reader)
 	if err != nil || report.Total == nil {
 		return RecordView{}, cmp.Or[error](err, fault.New(fault.Invalid, "api.measure", "There is nothing to measure in this period. Choose a longer one."))
 	}

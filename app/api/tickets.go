@@ -336,7 +336,7 @@ func byTime(a, b ConversationEntry) int { return a.At.Compare(b.At) }
 
 // formFields are the fields of a new ticket, in the order in which they are asked for.
 var formFields = []string{
-	trait.FieldTitle, ticket.FieldCaller, trait.FieldDescription, ticket.FieldChannel, ticket.FieldService, ticket.FieldCategory,
+	trait.FieldTitle, trait.FieldCaller, trait.FieldDescription, ticket.FieldChannel, trait.FieldService, ticket.FieldCategory,
 	trait.FieldImpact, trait.FieldUrgency, trait.FieldTeam, trait.FieldAssignee, ticket.FieldLocation, trait.FieldTags,
 }
 
@@ -432,7 +432,7 @@ func openedBy(state *record.State) record.ID {
 	}
 	tellsSteps := facts[0].Value.AsNamed()["steps"] != nil // a log names who opened each ticket, as a rule
 	if !tellsSteps || facts[0].Author == state.Created.Author {
-		return state.Shown(ticket.FieldCaller).AsRef()
+		return state.Shown(trait.FieldCaller).AsRef()
 	}
 	return state.Created.Author
 }

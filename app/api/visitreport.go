@@ -14,7 +14,6 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/pdf"
-	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/itsm/ticket/visit"
 )
 
@@ -130,7 +129,7 @@ func titleOf(ref *Ref) string {
 // workOnPaper says what was done: in the words of each technician, or else how the ticket was resolved.
 func (v *Services) workOnPaper(p *pdf.Paper, state *record.State, visits *JobVisits, reader speech) {
 	told := slices.DeleteFunc(slices.Clone(visits.Visits), func(one VisitView) bool { return strings.TrimSpace(one.Done) == "" })
-	resolution := state.Shown(ticket.FieldResolutionText).AsText()
+	resolution := state.Shown(trait.FieldResolutionText).AsText()
 	if len(told) == 0 && resolution == "" {
 		return
 	}

@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/asset"
@@ -240,7 +241,7 @@ func timeOf(at clock.Stamp) *time.Time {
 
 // contact gives whoever a record is for, and the site where they are; the site given where nobody said.
 func (v *Services) contact(about *record.State, site string) (*Contact, string, error) {
-	who := about.Shown(ticket.FieldCaller).AsRef()
+	who := about.Shown(trait.FieldCaller).AsRef()
 	if who == (record.ID{}) {
 		who = about.Shown(asset.FieldUser).AsRef()
 	}
@@ -249,7 +250,7 @@ func (v *Services) contact(about *record.State, site string) (*Contact, string, 
 		return nil, site, err
 	}
 	if who == (record.ID{}) || person == nil {
-		if name := about.Shown(ticket.FieldCallerName).AsText(); name != "" {
+		if name := about.Shown(trait.FieldCallerName).AsText(); name != "" {
 			return &Contact{Name: name}, site, nil
 		}
 		return nil, site, nil
@@ -384,7 +385,7 @@ func (v *Services) jobVisits(state *record.State) (JobVisits, error) {
 
 // signedElsewhere tells a signature that came along with a moved ticket: it is among its files, and the visits that it stands under are at the former site.
 func signedElsewhere(state *record.State, signed record.Origin) bool {
-	from, _ := ticket.MovedFrom(state)
+	from, _ := sitemove.MovedFrom(state)
 	return from != (record.ID{}) && signed.On != 0
 }
 
@@ -427,7 +428,7 @@ func (v *Services) devicesAt(state *record.State) ([]DeviceAtJob, error) {
 		}
 	}
 	presumed := len(found) == 0
-	if caller := about.Shown(ticket.FieldCaller).AsRef(); presumed && caller != (record.ID{}) {
+	if caller := about.Shown(trait.FieldCaller).AsRef(); presumed && caller != (record.ID{}) {
 		found = v.Tables.For(asset.Asset).Having(map[string][]string{asset.FieldUser: {caller.String()}, query.FacetPhase: {string(workflow.Open)}})
 		slices.SortFunc(found, func(a, b record.ID) int { return slices.Compare(a[:], b[:]) })
 		found = found[:min(len(found), devicesMax)]
@@ -469,6 +470,6 @@ func (v *Services) lastAbout(id record.ID, but ...record.ID) (DeviceAtJob, error
 		return device, err
 	}
 	linked := v.linked(newest.ID)
-	device.Last, device.At, device.Resolution = &linked, timeOf(newest.Created), last.Shown(ticket.FieldResolutionText).AsText()
+	device.Last, device.At, device.Resolution = &linked, timeOf(newest.Created), last.Shown(trait.FieldResolutionText).AsText()
 	return device, nil
 }

@@ -20,6 +20,7 @@ import (
 	"holdfast/backend/core/finding"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/sla"
@@ -424,8 +425,8 @@ func notHere(field *api.FieldMeta, word string) error {
 	if field.Target == identity.Person {
 		who = "nobody"
 	}
-	if field.Name == ticket.FieldCaller {
-		more = fmt.Sprintf(", or note the name alone with %s=%q", ticket.FieldCallerName, word)
+	if field.Name == trait.FieldCaller {
+		more = fmt.Sprintf(", or note the name alone with %s=%q", trait.FieldCallerName, word)
 	}
 	sentence := fmt.Sprintf("%s: %s here is called %q. First type holdfast new %s title=%q%s.", field.Label, who, word, field.Target, word, more)
 	return fault.New(fault.NotFound, "command.value", sentence)

@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/people"
 	"holdfast/backend/itsm/ticket"
 )
 
@@ -55,7 +56,7 @@ func (j *job) takePeople(ctx context.Context) error {
 	for _, entry := range entries {
 		entry.Texts[identity.FieldSite] = shelf.SiteCalled(entry.Texts[identity.FieldSite])
 	}
-	run, updates, working := identity.Compare(j.of.ID, entries, here)
+	run, updates, working := people.Compare(j.of.ID, entries, here)
 	if !j.of.Shown(connection.FieldApplies).AsFlag() {
 		return j.works(ctx, run)
 	}
@@ -89,7 +90,7 @@ func (j *job) takePeople(ctx context.Context) error {
 }
 
 // sparingLastAdministrator leaves out the one deactivation that the leader would refuse again in every run.
-func (j *job) sparingLastAdministrator(updates []identity.Update) (rest []identity.Update, spared bool, err error) {
+func (j *job) sparingLastAdministrator(updates []people.Update) (rest []people.Update, spared bool, err error) {
 	for i, update := range updates {
 		if !update.Fields[identity.FieldActive].Equal(record.Flag(false)) {
 			continue

@@ -18,7 +18,7 @@ import (
 	"holdfast/backend/format/mail"
 	"holdfast/backend/itsm/integration/connection"
 	"holdfast/backend/itsm/people/notification"
-	"holdfast/backend/service/metrics"
+	"holdfast/backend/itsm/reporting"
 )
 
 const (
@@ -126,7 +126,7 @@ func (p *postman) fill(tellings []telling) (due []envelope) {
 		case slices.ContainsFunc(e, func(one telling) bool { return one.Occasion == notification.CallOut }):
 			due = append(due, e)
 		case now.Sub(e[0].At.Time()).Abs() < gatherTime:
-		case slices.ContainsFunc(e, func(one telling) bool { return notification.ForCaller(one.Occasion) }), !p.desk.IsAgent(key[0]), e[0].about.Kind == metrics.KindReport:
+		case slices.ContainsFunc(e, func(one telling) bool { return notification.ForCaller(one.Occasion) }), !p.desk.IsAgent(key[0]), e[0].about.Kind == reporting.KindReport:
 			due = append(due, e)
 		case p.lastMail[key].IsZero():
 			routine[key[0]] = append(routine[key[0]], e)

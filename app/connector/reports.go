@@ -13,14 +13,15 @@ import (
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/reporting"
 	"holdfast/backend/service/metrics"
 )
 
 // issueReports makes each scheduled report once for the week or month that has ended, and says so on it. Its watchers get that by mail, with the file.
 func (c *Connector) issueReports(ctx context.Context) error {
 	shelf := c.desk.AgreedShelf()
-	for _, report := range shelf.All(metrics.KindReport, nil) {
-		ended, unscheduled := metrics.PeriodCalled(report.Text(metrics.FieldSchedule), c.Services.Now().In(c.Services.ZoneOfSite(report.Space.Site())))
+	for _, report := range shelf.All(reporting.KindReport, nil) {
+		ended, unscheduled := metrics.PeriodCalled(report.Text(reporting.FieldSchedule), c.Services.Now().In(c.Services.ZoneOfSite(report.Space.Site())))
 		m := &desk.Message{ID: uuid.NewSHA1(report.ID, []byte(ended.To.Format(time.DateOnly))), Action: desk.ActionIssue}
 		issued := slices.ContainsFunc(report.Fields[trait.FieldReplies].Items, func(item record.Item) bool { return item.ID == m.ID })
 		refused := slices.ContainsFunc(report.Fields[trait.FieldNotes].Items, func(item record.Item) bool { return item.Edit == report.Changed.Edit })

@@ -32,7 +32,7 @@ func (v *visit) lineOf(state *record.State) line {
 		ID: state.ID, Number: cmp.Or(state.Text(trait.FieldNumber), v.services.Provisional(state)), Title: state.Text(trait.FieldTitle),
 		Status: v.Say(v.services.StatusOf(v.shelf.Current(state))), Created: state.Created.When(),
 	}
-	if caller := state.Ref(ticket.FieldCaller); caller != v.me.ID && (v.followsDirectly(state) || !v.follows(state)) {
+	if caller := state.Ref(trait.FieldCaller); caller != v.me.ID && (v.followsDirectly(state) || !v.follows(state)) {
 		one.Caller = v.services.Desk.NameOf(caller)
 	}
 	return one
@@ -63,7 +63,7 @@ func (v *visit) ticketsOf(callers []record.ID, offset int, phases ...workflow.Ph
 	table := v.services.Tables.For(ticket.Incident)
 	wanted := query.Request{Only: []record.ID{}, Filters: map[string][]string{}, Order: query.OrderCreated, Descending: true, Offset: offset, Limit: linesShown}
 	wanted.Only = append(wanted.Only, table.Having(map[string][]string{trait.FieldWatchers: {v.me.ID.String()}})...)
-	wanted.Only = append(wanted.Only, table.Having(map[string][]string{ticket.FieldCaller: uuid.UUIDs(callers).Strings()})...)
+	wanted.Only = append(wanted.Only, table.Having(map[string][]string{trait.FieldCaller: uuid.UUIDs(callers).Strings()})...)
 	if !slices.Contains(phases, desk.PhaseMerged) {
 		survivors, err := v.survivorsOf(table, wanted.Only)
 		if err != nil {

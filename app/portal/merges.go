@@ -62,7 +62,7 @@ func (v *visit) forOtherRequester(t thread, reply record.Item) bool {
 }
 
 func (v *visit) followsDirectly(state *record.State) bool {
-	return desk.TakesPart(state, v.me.ID) || slices.Contains(v.colleagues(), state.Ref(ticket.FieldCaller))
+	return desk.TakesPart(state, v.me.ID) || slices.Contains(v.colleagues(), state.Ref(trait.FieldCaller))
 }
 
 func (v *visit) follows(state *record.State) bool { return len(v.threadsOf(state)) > 0 }

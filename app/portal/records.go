@@ -86,8 +86,8 @@ func (v *visit) shownOf(state *record.State) (*shown, error) {
 	for _, person := range state.Refs(trait.FieldDeciders) {
 		s.Deciders = append(s.Deciders, v.services.Desk.NameOf(person))
 	}
-	s.Outcome = cmp.Or(state.Text(ticket.FieldResolutionText), markdown.Escape(state.Text(ticket.FieldRejectReason)))
-	s.Survey = v.services.Desk.Rateable(state) && state.Ref(ticket.FieldCaller) == v.me.ID && len(state.Fields[ticket.FieldRatings].Items) == 0
+	s.Outcome = cmp.Or(state.Text(trait.FieldResolutionText), markdown.Escape(state.Text(trait.FieldRejectReason)))
+	s.Survey = v.services.Desk.Rateable(state) && state.Ref(trait.FieldCaller) == v.me.ID && len(state.Fields[ticket.FieldRatings].Items) == 0
 	s.Takes = v.services.Desk.PhaseOf(current) != string(workflow.Closed)
 	return s, nil
 }

@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/mail"
 	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/people"
 )
 
 const unknownVisitor = "The service desk does not know you, or no longer. Ask there."
@@ -108,7 +109,7 @@ func (v *visit) signInByDirectory() error {
 		return v.turnAway("The user name or the password is wrong.")
 	}
 	who := mail.Address{Name: entry.Texts[identity.FieldTitle], Email: entry.Texts[identity.FieldEmail]}
-	return v.admit(who, identity.FieldDirectoryID, identity.DirectoryID(v.directory().ID, entry.ID))
+	return v.admit(who, identity.FieldDirectoryID, people.DirectoryID(v.directory().ID, entry.ID))
 }
 
 // admit begins the session of whoever has an account, which a field of their record keeps, or else has proved an address.

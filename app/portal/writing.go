@@ -73,7 +73,7 @@ func (v *visit) report() error {
 	}
 	return v.open(desk.Creation{Kind: ticket.Incident, Fields: map[string]record.Value{
 		trait.FieldTitle: record.Text(title), trait.FieldDescription: record.Text(markdown.Escape(v.Typed("text"))), ticket.FieldLocation: record.Text(v.Typed("place")),
-		ticket.FieldCaller: record.Ref(v.me.ID), ticket.FieldChannel: record.Text("self_service"),
+		trait.FieldCaller: record.Ref(v.me.ID), ticket.FieldChannel: record.Text("self_service"),
 	}})
 }
 
@@ -117,7 +117,7 @@ func (v *visit) answer() error {
 
 func (v *visit) rate() error {
 	state := v.named()
-	if state == nil || state.Ref(ticket.FieldCaller) != v.me.ID {
+	if state == nil || state.Ref(trait.FieldCaller) != v.me.ID {
 		return errNotHere
 	}
 	m, err := v.message()

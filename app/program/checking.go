@@ -19,7 +19,7 @@ import (
 	"holdfast/backend/itsm/monitoring/alert"
 	"holdfast/backend/itsm/monitoring/check"
 	"holdfast/backend/itsm/monitoring/probe"
-	"holdfast/backend/service/metrics"
+	"holdfast/backend/itsm/reporting"
 )
 
 const (
@@ -134,9 +134,9 @@ func (sh *sharing) lookAt(ctx context.Context, state *record.State, watch *check
 	}
 	// One measurement a day outlives the history: the median of its hours.
 	_, err = sh.site.desk.Create(ctx, system, desk.Creation{
-		ID: uuid.NewSHA1(id, []byte(now.UTC().Format(time.DateOnly))), Kind: metrics.KindMeasurement, Action: desk.ActionKeep, Fields: map[string]record.Value{
+		ID: uuid.NewSHA1(id, []byte(now.UTC().Format(time.DateOnly))), Kind: reporting.KindMeasurement, Action: desk.ActionKeep, Fields: map[string]record.Value{
 			trait.FieldTitle: state.Shown(trait.FieldTitle), alert.FieldService: state.Shown(alert.FieldService),
-			metrics.FieldMeasuredAt: record.Instant(clock.At(now)), metrics.FieldMilliseconds: record.Integer(int64(took[len(took)/2])),
+			reporting.FieldMeasuredAt: record.Instant(clock.At(now)), reporting.FieldMilliseconds: record.Integer(int64(took[len(took)/2])),
 		},
 	})
 	return err

@@ -16,6 +16,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/search"
 	"holdfast/backend/engine/store"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/catalog"
 	"holdfast/backend/itsm/ticket"
@@ -339,7 +340,7 @@ func (f *feed) refreshPromised(services []*record.State) (bool, error) {
 			continue
 		}
 		tickets := f.tables.For(ticket.Incident)
-		ids := tickets.Having(map[string][]string{ticket.FieldService: {service.ID.String()}, query.FacetPhase: {string(workflow.Open)}})
+		ids := tickets.Having(map[string][]string{trait.FieldService: {service.ID.String()}, query.FacetPhase: {string(workflow.Open)}})
 		for batch := range slices.Chunk(ids, renewBatch) {
 			promised, _, err := f.views(batch)
 			if err != nil {

@@ -199,7 +199,7 @@ func TestListsFromTheDiskFollowWhatDueTimesHangOn(t *testing.T) {
 		t.Fatal(err)
 	}
 	id := report(t, p)
-	edited(t, p, id, record.Mutation{Op: record.OpSet, Field: ticket.FieldService, Value: record.Ref(service.ID)})
+	edited(t, p, id, record.Mutation{Op: record.OpSet, Field: trait.FieldService, Value: record.Ref(service.ID)})
 	urgent(t, p, id)
 	for _, step := range []struct {
 		what    string
@@ -284,7 +284,7 @@ func workedOn(t *testing.T, p *Program, draw *rand.Rand, tickets []record.ID, se
 	case what == 5:
 		id, mutation = service, record.Mutation{Op: record.OpSet, Field: catalog.FieldSLA, Value: record.Text([]string{"standard", "critical"}[draw.IntN(2)])}
 	case what == 6:
-		mutation = record.Mutation{Op: record.OpSet, Field: ticket.FieldService, Value: record.Ref(service)}
+		mutation = record.Mutation{Op: record.OpSet, Field: trait.FieldService, Value: record.Ref(service)}
 	case what == 7:
 		mutation = record.Mutation{Op: record.OpSet, Field: trait.FieldImpact, Value: record.Text(fmt.Sprint(1 + draw.IntN(3)))}
 	default:

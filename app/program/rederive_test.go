@@ -63,7 +63,7 @@ func TestListsFollowTheServiceLevelOfAService(t *testing.T) {
 		t.Fatal(err)
 	}
 	id := report(t, p)
-	edited(t, p, id, record.Mutation{Op: record.OpSet, Field: ticket.FieldService, Value: record.Ref(service.ID)})
+	edited(t, p, id, record.Mutation{Op: record.OpSet, Field: trait.FieldService, Value: record.Ref(service.ID)})
 	urgent(t, p, id)
 	edited(t, p, service.ID, record.Mutation{Op: record.OpSet, Field: catalog.FieldSLA, Value: record.Text("critical")})
 	until(t, p, func() bool { return dueIn(p, id) == 10*time.Minute })

@@ -12,7 +12,7 @@ import (
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/service/automation"
 )
 
@@ -56,7 +56,7 @@ func (s *site) rehearse(ctx context.Context, rule *automation.Rule, kinds record
 		}
 		seen.Records++
 		seen.Since = row.Created.Time()
-		times := automation.Rehearse(rule, kind, changes, ticket.FieldCaller, s.desk.RefersByID(s.store, rule.Do.File), now)
+		times := automation.Rehearse(rule, kind, changes, trait.FieldCaller, s.desk.RefersByID(s.store, rule.Do.File), now)
 		if len(times) == 0 {
 			continue
 		}

@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/people"
 )
 
 // Directory is an LDAP server, signed in to with the directory's own account.
@@ -87,7 +88,7 @@ func (d *Directory) search(filter string) ([]*ldap.Entry, error) {
 }
 
 // People gives all of them as they are at now, or fails: a part would make leavers of the others.
-func (d *Directory) People(now time.Time) (entries []identity.Entry, err error) {
+func (d *Directory) People(now time.Time) (entries []people.Entry, err error) {
 	found, err := d.search(d.filter)
 	ids := map[string]string{}
 	for _, one := range found {
@@ -103,7 +104,7 @@ func (d *Directory) People(now time.Time) (entries []identity.Entry, err error) 
 
 // SignIn gives the entry of whoever has a login and a password; nil: nobody. Nothing else can be asked afterwards.
 // An address that another enabled account has too is left out, because it does not tell who signed in.
-func (d *Directory) SignIn(login, password string, now time.Time) (*identity.Entry, error) {
+func (d *Directory) SignIn(login, password string, now time.Time) (*people.Entry, error) {
 	found, err := d.search(fmt.Sprintf("(&%s(|(uid=%[2]s)(sAMAccountName=%[2]s)(userPrincipalName=%[2]s)(mail=%[2]s)))", d.filter, ldap.EscapeFilter(login)))
 	if err != nil || len(found) != 1 || password == "" { // servers say yes to an empty one
 		return nil, err
@@ -132,8 +133,8 @@ func idOf(e *ldap.Entry) string {
 	return cmp.Or(hex.EncodeToString(e.GetEqualFoldRawAttributeValue("objectGUID")), e.GetEqualFoldAttributeValue("entryUUID"), strings.ToLower(e.DN))
 }
 
-func entryOf(e *ldap.Entry, now time.Time) identity.Entry {
-	entry := identity.Entry{ID: idOf(e), Texts: map[string]string{}, Off: isInactive(e, now)}
+func entryOf(e *ldap.Entry, now time.Time) people.Entry {
+	entry := people.Entry{ID: idOf(e), Texts: map[string]string{}, Off: isInactive(e, now)}
 	for field, names := range attributes {
 		for _, name := range names {
 			entry.Texts[field] = cmp.Or(entry.Texts[field], strings.TrimSpace(strings.ToValidUTF8(e.GetEqualFoldAttributeValue(name), "")))

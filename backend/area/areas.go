@@ -37,11 +37,11 @@ import (
 	"holdfast/backend/itsm/monitoring/check"
 	"holdfast/backend/itsm/people/rota"
 	"holdfast/backend/itsm/problem"
+	"holdfast/backend/itsm/reporting"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/itsm/ticket/handover"
 	"holdfast/backend/itsm/ticket/visit"
 	"holdfast/backend/service/approval"
-	"holdfast/backend/service/metrics"
 	"holdfast/backend/service/task"
 )
 
@@ -118,7 +118,7 @@ func areas() []area {
 		{kinds: connection.Kinds},
 		{kinds: rota.Kinds},
 		{kinds: customer.Kinds, lifecycles: customer.Lifecycles},
-		{kinds: metrics.Kinds, lifecycles: metrics.Lifecycles},
+		{kinds: reporting.Kinds, lifecycles: reporting.Lifecycles},
 		{kinds: finance.Kinds},
 		{kinds: governance.Kinds, lifecycles: governance.Lifecycles, rules: map[string]Rules{
 			governance.KindGrant:  {Approval: governance.UsualApproval},

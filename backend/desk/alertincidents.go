@@ -112,14 +112,14 @@ func (c *correlating) incidentOf(g *gathering) Creation {
 	fields, tags := c.desk.gravityOf(first), []record.Value{record.Text(alertTag)}
 	fields[ticket.FieldChannel] = record.Text("monitoring")
 	if origin := c.shelf.One(first.Shown(alert.FieldOrigin).AsRef()); origin != nil {
-		fields[ticket.FieldCallerName] = origin.Shown(trait.FieldTitle)
+		fields[trait.FieldCallerName] = origin.Shown(trait.FieldTitle)
 	}
 	if g.storm {
 		fields[trait.FieldTitle] = record.Text("Alert storm")
 		fields[trait.FieldUrgency] = record.Text(c.desk.rulebook().Priorities.Urgencies()[0].Key)
 		return Creation{Kind: ticket.Incident, Fields: fields, Elements: map[string][]record.Value{trait.FieldTags: append(tags, record.Text(stormTag))}}
 	}
-	for _, name := range []string{trait.FieldTitle, trait.FieldDescription, trait.FieldTeam, ticket.FieldService} {
+	for _, name := range []string{trait.FieldTitle, trait.FieldDescription, trait.FieldTeam, trait.FieldService} {
 		fields[name] = first.Shown(name)
 	}
 	var links []record.Value

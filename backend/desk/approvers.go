@@ -10,7 +10,6 @@ import (
 	"holdfast/backend/itsm/catalog"
 	"holdfast/backend/itsm/change"
 	"holdfast/backend/itsm/governance"
-	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/approval"
 )
 
@@ -52,7 +51,7 @@ func (d *Desk) needsNoApproval(state *record.State) bool {
 func (d *Decider) called(r record.Reader, state *record.State, asked *approval.Asked) []record.ID {
 	var found []record.ID
 	if asked.Owner {
-		for _, service := range namedOn(r, state, ticket.FieldService, change.FieldServices, governance.FieldRight) {
+		for _, service := range namedOn(r, state, trait.FieldService, change.FieldServices, governance.FieldRight) {
 			found = append(found, service.Shown(catalog.FieldOwner).AsRef())
 		}
 	}

@@ -14,7 +14,6 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/governance"
-	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/approval"
 )
 
@@ -120,7 +119,7 @@ func (d *Decider) ask(
 
 // roundAfter gives who is asked for a step because of an edit. Its id follows from that edit, so that every device knows it beforehand.
 func (d *Decider) roundAfter(r record.Reader, e *record.Edit, state *record.State, former *approval.Round, yes workflow.Transition) approval.Round {
-	round := approval.Round{ID: roundID(state.ID, e.ID), Turn: 1, Requester: cmp.Or(state.Ref(ticket.FieldCaller), state.Ref(governance.FieldHolder))}
+	round := approval.Round{ID: roundID(state.ID, e.ID), Turn: 1, Requester: cmp.Or(state.Ref(trait.FieldCaller), state.Ref(governance.FieldHolder))}
 	if d.desk.rules[state.Kind].Proposed {
 		round.Requester = state.Shown(trait.FieldOwner).AsRef()
 	}
@@ -242,7 +241,7 @@ func (d *Decider) tookAlone(machine *workflow.Machine, e *record.Edit, state *re
 	if !asked || round == nil || now != yes.To && now != no.To || !round.Asks(e.Author) || round.Own(e.Author) {
 		return nil
 	}
-	vote := approval.Vote{Round: round.ID, Seat: e.Author, Yes: now == yes.To, Reason: state.Shown(ticket.FieldRejectReason).AsText()}
+	vote := approval.Vote{Round: round.ID, Seat: e.Author, Yes: now == yes.To, Reason: state.Shown(trait.FieldRejectReason).AsText()}
 	return []record.Mutation{{
 		Op: record.OpAppend, Record: state.ID, Field: trait.FieldVotes, Item: uuid.NewSHA1(state.ID, []byte("vote "+e.ID.String())), Value: vote.Entry(),
 	}}

@@ -78,7 +78,7 @@ func mayRate(state *record.State, author record.ID) bool {
 	if rating == nil || given.Author == author {
 		return true
 	}
-	return state.Ref(ticket.FieldCaller) == author && state.Origin(ticket.FieldCaller).At <= given.At
+	return state.Ref(trait.FieldCaller) == author && state.Origin(trait.FieldCaller).At <= given.At
 }
 
 // overwrites reports whether a mutation gives one of the fields a new value. Choosing between conflicting values does not.

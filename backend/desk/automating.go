@@ -10,8 +10,8 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/automation"
 )
 
@@ -77,7 +77,7 @@ func momentOf(e *record.Edit, before, after *record.State, derived []record.Muta
 			m.Changed = append(m.Changed, field)
 		}
 	}
-	caller := after.Shown(ticket.FieldCaller).AsRef()
+	caller := after.Shown(trait.FieldCaller).AsRef()
 	for i := range e.Mutations {
 		said := &e.Mutations[i]
 		if said.Record != after.ID || said.Op != record.OpAppend || said.Field != trait.FieldReplies || e.By(said) == (record.ID{}) {
@@ -145,7 +145,7 @@ func (d *Desk) called(r record.Reader) func(record.ID) string {
 // one. What further rules have to do builds on it, so it follows once this is agreed.
 func (d *Desk) CarryOut(r record.Reader, state *record.State) *record.Draft {
 	owed := automation.Owed(state)
-	if len(owed) == 0 || state.Archived || ticket.MovedTo(state) != "" {
+	if len(owed) == 0 || state.Archived || sitemove.MovedTo(state) != "" {
 		return nil
 	}
 	run := owed[0]
@@ -276,9 +276,9 @@ func (d *Desk) wordsOf(r record.Reader, state *record.State) func(placeholder st
 	return func(placeholder string) string {
 		switch placeholder {
 		case "caller":
-			return cmp.Or(d.called(r)(state.Shown(ticket.FieldCaller).AsRef()), state.Shown(ticket.FieldCallerName).AsText())
+			return cmp.Or(d.called(r)(state.Shown(trait.FieldCaller).AsRef()), state.Shown(trait.FieldCallerName).AsText())
 		case "service":
-			return d.called(r)(state.Shown(ticket.FieldService).AsRef())
+			return d.called(r)(state.Shown(trait.FieldService).AsRef())
 		case "number":
 			return state.Shown(trait.FieldNumber).AsText()
 		case "title":

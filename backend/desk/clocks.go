@@ -89,7 +89,7 @@ func conversationOf(state *record.State) (events []sla.Event) {
 			continue
 		}
 		what := sla.Answered
-		if item.Author == state.Shown(ticket.FieldCaller).AsRef() || item.Value.AsNamed()[trait.ItemOutside].AsFlag() {
+		if item.Author == state.Shown(trait.FieldCaller).AsRef() || item.Value.AsNamed()[trait.ItemOutside].AsFlag() {
 			what = sla.Asked
 		}
 		events = append(events, sla.Event{At: item.When().Time(), Tie: item.Edit.String(), What: what})
@@ -136,7 +136,7 @@ func serviceLevel(r record.Reader, value func(field string) record.Value) string
 	if agreed := value(ticket.FieldAgreedLevel).AsText(); agreed != "" {
 		return agreed
 	}
-	id := value(ticket.FieldService).AsRef()
+	id := value(trait.FieldService).AsRef()
 	if id == (record.ID{}) {
 		return ""
 	}

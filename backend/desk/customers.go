@@ -2,6 +2,7 @@ package desk
 
 import (
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/catalog"
 	"holdfast/backend/itsm/catalog/customer"
 	"holdfast/backend/itsm/ticket"
@@ -10,15 +11,15 @@ import (
 // agreedLevel gives a ticket the service level of its caller's customer, when an edit names the caller. The ticket keeps it, so that its clocks follow from
 // the record alone and stay as they were when the customer agrees on another one.
 func (d *Decider) agreedLevel(r record.Reader, e *record.Edit, state *record.State, given map[string]record.Value) []record.Mutation {
-	_, called := given[ticket.FieldCaller]
+	_, called := given[trait.FieldCaller]
 	_, byHand := given[ticket.FieldAgreedLevel]
 	if !called || byHand || e.Action == ActionImport || !ticket.Is(state.Kind) {
 		return nil
 	}
 	shelf := d.desk.shelfOn(r)
-	level, former := shelf.levelAgreedFor(state.Ref(ticket.FieldCaller)), ""
+	level, former := shelf.levelAgreedFor(state.Ref(trait.FieldCaller)), ""
 	if before := shelf.One(state.ID); before != nil {
-		former = shelf.levelAgreedFor(before.Ref(ticket.FieldCaller))
+		former = shelf.levelAgreedFor(before.Ref(trait.FieldCaller))
 	}
 	if level == former {
 		return nil

@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/search"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/itsm/ticket"
@@ -34,9 +35,9 @@ func (d *Desk) Document(state *record.State) search.Document {
 	for _, former := range state.Fields[record.FieldFormerNumbers].Elements {
 		document.Names = append(document.Names, former.Value.AsText())
 	}
-	gone := d.catalogue().Has(state.Kind, trait.Movable) && ticket.MovedTo(state) != "" // what it says is found where it is now
+	gone := d.catalogue().Has(state.Kind, trait.Movable) && sitemove.MovedTo(state) != "" // what it says is found where it is now
 	if gone {
-		document.Names = append(document.Names, state.Shown(ticket.FieldMovedAs).AsText())
+		document.Names = append(document.Names, state.Shown(sitemove.FieldMovedAs).AsText())
 	}
 	var text strings.Builder
 	for _, field := range kind.Fields {

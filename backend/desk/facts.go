@@ -11,10 +11,12 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/change"
 	"holdfast/backend/itsm/finance"
+	"holdfast/backend/itsm/reporting"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/metrics"
 	"holdfast/backend/service/sla"
@@ -59,14 +61,14 @@ func (r *FactReader) Fact(state *record.State, history func() ([]record.Change, 
 		f = metrics.Fact{ID: state.ID}
 		f.Note(metrics.InputArchived, state.Changed.At.Time(), 0)
 	case state.Archived:
-	case state.Kind == metrics.KindMeasurement:
+	case state.Kind == reporting.KindMeasurement:
 		f.Keys[metrics.Category] = state.Text(trait.FieldTitle)
-		f.Note(metrics.Measured, cmp.Or(state.Time(metrics.FieldMeasuredAt), state.Created.When().Time()), state.Integer(metrics.FieldMilliseconds))
+		f.Note(metrics.Measured, cmp.Or(state.Time(reporting.FieldMeasuredAt), state.Created.When().Time()), state.Integer(reporting.FieldMilliseconds))
 	case state.Kind == change.Change && state.Text(change.FieldCloseCode) != "" && d.PhaseOf(state) == string(workflow.Closed):
 		f.Keys[metrics.Category], f.Keys[metrics.Service] = state.Text(change.FieldType), cmp.Or(uuid.UUIDs(state.Refs(change.FieldServices)).Strings()...)
 		well := slices.Contains([]string{change.Successful, change.WithIssues}, state.Text(change.FieldCloseCode))
 		f.Note(metrics.Changed, cmp.Or(state.Time(trait.FieldClosedAt), state.Origin(trait.FieldStatus).When().Time()), metrics.Whether(well))
-	case ticket.Is(state.Kind) && ticket.MovedTo(state) == "":
+	case ticket.Is(state.Kind) && sitemove.MovedTo(state) == "":
 		life, err := d.lifeOf(state, history)
 		if err != nil {
 			return f, err

@@ -5,6 +5,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/itsm/ticket"
 )
 
@@ -43,6 +44,6 @@ func (d *Desk) isPlain(mutations []record.Mutation) bool {
 	kind, known := d.catalogue().Kind(mutations[0].Kind)
 	return known && !slices.ContainsFunc(mutations[1:], func(m record.Mutation) bool {
 		field, known := kind.Field(m.Field)
-		return m.Record != mutations[0].Record || !known || ticket.IsMoving(m.Field) || !slices.Contains(opsOf[field.Rule], m.Op) || len(m.With) > 0
+		return m.Record != mutations[0].Record || !known || sitemove.IsMoving(m.Field) || !slices.Contains(opsOf[field.Rule], m.Op) || len(m.With) > 0
 	})
 }

@@ -10,9 +10,9 @@ import (
 
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
-	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/approval"
 	"holdfast/backend/service/form"
 	"holdfast/backend/service/task"
@@ -58,7 +58,7 @@ func (d *Desk) Fulfil(r record.Reader, state *record.State) (*record.Draft, erro
 		}
 		state = of
 	}
-	if state == nil || state.Archived || ticket.MovedTo(state) != "" || !d.MayOweWork(state) || state.Kind == task.Task {
+	if state == nil || state.Archived || sitemove.MovedTo(state) != "" || !d.MayOweWork(state) || state.Kind == task.Task {
 		return nil, nil
 	}
 	machine, alive := d.machineOf(state)
@@ -349,8 +349,8 @@ func (w *work) goOn(status string) []record.Mutation {
 // take gives the steps of a way, with what the caller is told at its end; none where the request lacks something that only a person can say.
 func (w *work) take(way []workflow.Transition) []record.Mutation {
 	m := stepTo(w.request, way[len(way)-1].To)
-	if len(w.request.Shown(ticket.FieldResolutionText)) == 0 && slices.Contains(w.machine.Required("", m.Value.AsText()), ticket.FieldResolutionText) {
-		m.With = []record.Pair{{Field: ticket.FieldResolutionText, Value: record.Text(w.outcome())}}
+	if len(w.request.Shown(trait.FieldResolutionText)) == 0 && slices.Contains(w.machine.Required("", m.Value.AsText()), trait.FieldResolutionText) {
+		m.With = []record.Pair{{Field: trait.FieldResolutionText, Value: record.Text(w.outcome())}}
 	}
 	steps := stepsOf(w.machine, m, way)
 	for i := range steps {

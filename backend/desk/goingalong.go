@@ -8,8 +8,8 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/itsm/ticket/visit"
 	"holdfast/backend/service/task"
 )
@@ -50,8 +50,8 @@ func (d *Desk) goAlong(r record.Reader, old, here *record.State, noted record.ID
 	}
 	var sent []record.Mutation
 	for _, one := range tasks {
-		if one.Space == old.Space && ticket.MovedTo(one) == "" && len(sent) < carryItems {
-			sent = append(sent, record.Mutation{Op: record.OpSet, Record: one.ID, Field: ticket.FieldMovedTo, Value: ticket.Toward(here.Space.Site())})
+		if one.Space == old.Space && sitemove.MovedTo(one) == "" && len(sent) < carryItems {
+			sent = append(sent, record.Mutation{Op: record.OpSet, Record: one.ID, Field: sitemove.FieldMovedTo, Value: sitemove.Toward(here.Space.Site())})
 		}
 	}
 	var drafts []record.Draft
@@ -87,10 +87,10 @@ func repoint(r record.Reader, mutations []record.Mutation) error {
 		if err != nil {
 			return err
 		}
-		if named == nil || ticket.MovedTo(named) == "" {
+		if named == nil || sitemove.MovedTo(named) == "" {
 			continue
 		}
-		id, _, err := ticket.Landing(r, named)
+		id, _, err := sitemove.Landing(r, named)
 		if err != nil {
 			return err
 		}
@@ -103,7 +103,7 @@ func repoint(r record.Reader, mutations []record.Mutation) error {
 // its way is in another space than the request.
 func madeFor(r record.Reader, request *record.State, round record.ID, place int) (*record.State, error) {
 	made, err := r.Committed(taskID(request.ID, round, place))
-	from, _ := ticket.MovedFrom(request)
+	from, _ := sitemove.MovedFrom(request)
 	if err != nil || made != nil || from == (record.ID{}) {
 		return made, err
 	}
@@ -111,13 +111,13 @@ func madeFor(r record.Reader, request *record.State, round record.ID, place int)
 	if err != nil || former == nil {
 		return nil, err
 	}
-	if landing, _, err := ticket.Landing(r, former); err != nil || landing != request.ID {
+	if landing, _, err := sitemove.Landing(r, former); err != nil || landing != request.ID {
 		return nil, err // an import may name any origin
 	}
 	made, err = madeFor(r, former, round, place)
 	if err != nil || made == nil {
 		return nil, err
 	}
-	_, arrived, err := ticket.Landing(r, made)
+	_, arrived, err := sitemove.Landing(r, made)
 	return cmp.Or(arrived, made), err
 }

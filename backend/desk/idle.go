@@ -4,8 +4,8 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/ticket"
 )
 
 // idle reports whether an edit of the system has come to nothing by the time that it is decided: another leader proposed the same before, or it is no longer
@@ -46,7 +46,7 @@ func (d *Decider) idle(r record.Reader, e *record.Edit, received clock.Stamp) (b
 	case ActionArrive:
 		return needless(r, e)
 	case ActionGoAlong:
-		return state == nil || ticket.MovedTo(state) != "", nil
+		return state == nil || sitemove.MovedTo(state) != "", nil
 	case ActionFollow:
 		return state == nil || known(state, e.Mutations), nil // nothing is said to a ticket whose arrival was refused
 	case ActionBreach, ActionRetract:
@@ -96,15 +96,15 @@ func needless(r record.Reader, e *record.Edit) (bool, error) {
 	if err != nil || !sentTo(old, e.Space) {
 		return false, err
 	}
-	next, here, err := ticket.Landing(r, old)
+	next, here, err := sitemove.Landing(r, old)
 	return id != next || here != nil, err
 }
 
 // origin gives the ticket that an arriving one was, and the one that it becomes; nothing where the edit names none.
 func origin(e *record.Edit) (from, id record.ID) {
 	for i := range e.Mutations {
-		if m := &e.Mutations[i]; m.Field == ticket.FieldMovedFrom {
-			from, _ = ticket.MovedFrom(&record.State{Fields: map[string]record.Field{ticket.FieldMovedFrom: {Values: []record.Held{{Value: m.Value}}}}})
+		if m := &e.Mutations[i]; m.Field == sitemove.FieldMovedFrom {
+			from, _ = sitemove.MovedFrom(&record.State{Fields: map[string]record.Field{sitemove.FieldMovedFrom: {Values: []record.Held{{Value: m.Value}}}}})
 			return from, m.Record
 		}
 	}
@@ -113,7 +113,7 @@ func origin(e *record.Edit) (from, id record.ID) {
 
 // sentTo reports whether a ticket was moved to the site of a space.
 func sentTo(old *record.State, space record.Space) bool {
-	return old != nil && space == record.SiteSpace(ticket.MovedTo(old))
+	return old != nil && space == record.SiteSpace(sitemove.MovedTo(old))
 }
 
 // early reports whether a ticket arrives before the edit is decided that sent it. That happens after a recovery, which has the group decide both anew.
@@ -147,10 +147,10 @@ func unsent(r record.Reader, e *record.Edit) (*record.Reason, error) {
 // pointless reports whether a ticket that was moved points to where it went already, was refused itself, or has not arrived: a recovery may have left its
 // arrival behind, and who pointed there now would keep it from arriving again.
 func pointless(r record.Reader, old *record.State) (bool, error) {
-	if old == nil || len(old.Shown(ticket.FieldMovedAs)) > 0 {
+	if old == nil || len(old.Shown(sitemove.FieldMovedAs)) > 0 {
 		return true, nil
 	}
-	_, here, err := ticket.Landing(r, old)
+	_, here, err := sitemove.Landing(r, old)
 	return here == nil, err
 }
 

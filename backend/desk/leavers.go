@@ -15,7 +15,6 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/integration/connection"
-	"holdfast/backend/itsm/ticket"
 )
 
 // leaverNews is for how long somebody's leaving is news. A checklist that is set up later is not for all who ever left.
@@ -32,7 +31,7 @@ func (d *Desk) Leavers(checklist Creation, now time.Time) (drafts []record.Draft
 		}
 		c.Action, c.Site, c.Fields = ActionLeaver, shelf.SiteOf(person, c.Site), maps.Clone(c.Fields)
 		c.Fields[trait.FieldTitle] = record.Text(strings.TrimSpace(c.Fields[trait.FieldTitle].AsText()) + " " + person.Text(identity.FieldTitle))
-		c.Fields[ticket.FieldCallerName] = person.Shown(identity.FieldTitle)
+		c.Fields[trait.FieldCallerName] = person.Shown(identity.FieldTitle)
 		facts := d.describeLeaver(person) + shelf.leaverAccess(person.ID)
 		c.Fields[trait.FieldDescription] = record.Text(facts + c.Fields[trait.FieldDescription].AsText())
 		draft, _, err := d.DraftOf(Actor{}, c)

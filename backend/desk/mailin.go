@@ -204,7 +204,7 @@ func (s *sorting) opening(related *record.State) []record.Draft {
 	}
 	c := Creation{Kind: ticket.Incident, Site: s.Site, Elements: map[string][]record.Value{}, Fields: map[string]record.Value{
 		trait.FieldTitle: record.Text(title), trait.FieldDescription: record.Text(cmp.Or(m.Text, markdown.Escape(title))),
-		ticket.FieldCaller: record.Ref(s.person(requester)), ticket.FieldChannel: record.Text("email"),
+		trait.FieldCaller: record.Ref(s.person(requester)), ticket.FieldChannel: record.Text("email"),
 		trait.FieldTeam: s.Mailbox.Shown(trait.FieldTeam),
 	}}
 	linked := map[record.ID]bool{}

@@ -128,7 +128,7 @@ func (s *sorting) isInternal(t thread, proven bool) bool {
 func (s *sorting) quotesNote(about *record.State) bool {
 	const lettersMin, lettersCompared = 20, 80
 	var public strings.Builder
-	public.WriteString(letters(about.Text(trait.FieldTitle) + about.Text(trait.FieldDescription) + about.Text(ticket.FieldResolutionText)))
+	public.WriteString(letters(about.Text(trait.FieldTitle) + about.Text(trait.FieldDescription) + about.Text(trait.FieldResolutionText)))
 	for _, reply := range about.Fields[trait.FieldReplies].Items {
 		public.WriteString(letters(reply.Value.AsNamed()[trait.ItemText].AsText()))
 	}

@@ -153,7 +153,7 @@ func (d *Desk) toStatusPage(actor Actor, state, incident *record.State, telling 
 	if len(drafts) > 0 || shelf.Err() != nil {
 		return drafts, shelf.Err()
 	}
-	heading := cmp.Or(strings.TrimSpace(telling.Heading), d.NameOf(incident.Shown(ticket.FieldService).AsRef()))
+	heading := cmp.Or(strings.TrimSpace(telling.Heading), d.NameOf(incident.Shown(trait.FieldService).AsRef()))
 	if heading == "" {
 		return nil, fault.New(fault.Invalid, "desk.Tell", "Its ticket names no service. Give it a heading for the status page.")
 	}
@@ -162,7 +162,7 @@ func (d *Desk) toStatusPage(actor Actor, state, incident *record.State, telling 
 		fields[trait.FieldStart] = record.Instant(incident.Created.When())
 	}
 	elements := map[string][]record.Value{record.FieldLinks: {record.Link{As: link.RelatesTo, To: state.ID}.Value()}}
-	if service := incident.Shown(ticket.FieldService); len(service) > 0 {
+	if service := incident.Shown(trait.FieldService); len(service) > 0 {
 		elements[outage.FieldServices] = []record.Value{service}
 	}
 	made, _, err := d.DraftOf(actor, Creation{Kind: outage.Kind, Fields: fields, Elements: elements})

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/mail"
 	"holdfast/backend/itsm/integration/connection"
@@ -34,7 +35,7 @@ func (s *sorting) audience(t thread, author record.ID) []record.ID {
 	addressed := s.shelf.Audience(t.about, func(one *record.State) bool {
 		return slices.ContainsFunc(s.otherRecipients(), func(to mail.Address) bool {
 			person := s.Book.At(to.Email)
-			return person != nil && person.ID == one.Ref(ticket.FieldCaller)
+			return person != nil && person.ID == one.Ref(trait.FieldCaller)
 		})
 	})
 	byAgent := s.sentByAgent() && !s.shelf.Requested(t.about, author)
@@ -69,10 +70,10 @@ func (s *sorting) audienceOfTraffic(traffic *record.State) []record.ID {
 
 // afterMoves follows a ticket to the site to which it was moved, but not into a merge target.
 func (s *sorting) afterMoves(state *record.State) *record.State {
-	if state == nil || ticket.MovedTo(state) == "" {
+	if state == nil || sitemove.MovedTo(state) == "" {
 		return state
 	}
-	_, landed, err := ticket.Landing(s.shelf.from, state)
+	_, landed, err := sitemove.Landing(s.shelf.from, state)
 	s.err = cmp.Or(s.err, err)
 	return cmp.Or(landed, state)
 }

@@ -6,6 +6,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/itsm/ticket"
 )
@@ -23,9 +24,9 @@ func (s *Shelf) MergeTargets(merged *record.State) (targets []MergeTarget) {
 		next := s.One(s.desk.standsIn(s.from, state))
 		if next != nil {
 			since = max(since, state.Origin(ticket.FieldMergedInto).When())
-		} else if state != merged && ticket.MovedTo(state) != "" {
+		} else if state != merged && sitemove.MovedTo(state) != "" {
 			var err error
-			_, next, err = ticket.Landing(s.from, state)
+			_, next, err = sitemove.Landing(s.from, state)
 			s.err = cmp.Or(s.err, err)
 		}
 		if state = next; state == nil {
@@ -46,7 +47,7 @@ func (s *Shelf) MergedTickets(target *record.State) (merged []*record.State) {
 				merged = append(merged, one)
 			}
 		}
-		earlier, _ := ticket.MovedFrom(target)
+		earlier, _ := sitemove.MovedFrom(target)
 		target = s.One(earlier)
 	}
 	return merged

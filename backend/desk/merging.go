@@ -7,6 +7,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/ticket"
@@ -97,7 +98,7 @@ func (d *Desk) unmergeable(r record.Reader, mutations []record.Mutation) (*recor
 			return refuse("Only a ticket can take in another ticket. Link the two instead.")
 		case other.Archived:
 			return refuse("The ticket that would take it in is archived. Bring that one back first.")
-		case ticket.MovedTo(other) != "":
+		case sitemove.MovedTo(other) != "":
 			return refuse("The ticket that would take it in was moved to another site. Move this one there, then merge them.")
 		case other.Space != state.Space:
 			return refuse("The two tickets belong to different sites. Move one to the other's site, then merge them.")
@@ -139,5 +140,5 @@ func mergedBackwards(r record.Reader, e *record.Edit) (bool, error) {
 
 // workedOnElsewhere reports whether the work on a record goes on at another site or in another ticket.
 func (d *Desk) workedOnElsewhere(r record.Reader, state *record.State) bool {
-	return ticket.MovedTo(state) != "" || d.standsIn(r, state) != (record.ID{})
+	return sitemove.MovedTo(state) != "" || d.standsIn(r, state) != (record.ID{})
 }

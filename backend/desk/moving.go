@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/automation"
@@ -45,11 +46,11 @@ func (d *Desk) Move(ctx context.Context, actor Actor, id record.ID, site string)
 	case state.Space.Site() == site || !anySite.MatchString(site):
 		return nil, fault.New(fault.Invalid, op, "Name another site to move the ticket to.")
 	}
-	if ticket.MovedTo(state) == site {
+	if sitemove.MovedTo(state) == site {
 		return state, nil // asked for again
 	}
 	return d.Change(ctx, actor, Intent{Record: id, Action: ActionMove, Mutations: []record.Mutation{{
-		Op: record.OpSet, Field: ticket.FieldMovedTo, Value: ticket.Toward(site),
+		Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.Toward(site),
 	}}})
 }
 
@@ -75,8 +76,8 @@ func (d *Desk) moved(r record.Reader, author record.ID, mutations []record.Mutat
 		if state == nil || !d.catalogue().Has(state.Kind, trait.Movable) {
 			continue
 		}
-		if site := ticket.MovedTo(state); site != "" {
-			return movedReason(site, state.Shown(ticket.FieldMovedAs).AsText()), nil
+		if site := sitemove.MovedTo(state); site != "" {
+			return movedReason(site, state.Shown(sitemove.FieldMovedAs).AsText()), nil
 		}
 	}
 	return nil, nil
@@ -123,12 +124,12 @@ func (d *Decider) permitOwn(r record.Reader, e *record.Edit) (*record.Reason, er
 		switch {
 		case m.Op == record.OpCreate:
 			created[m.Record] = true
-		case slices.ContainsFunc(m.With, func(p record.Pair) bool { return ticket.IsMoving(p.Field) }):
+		case slices.ContainsFunc(m.With, func(p record.Pair) bool { return sitemove.IsMoving(p.Field) }):
 			return notAMove(), nil
 		case reassigns(e.Action, m): // see invalidReassignment
 		case slices.Contains(notedBySystem, m.Field) && !(e.Action == ActionImport && created[m.Record]):
 			return &record.Reason{Code: "not_system", Sentence: "Which promises were broken is noted by the sync nodes, not by people."}, nil
-		case !ticket.IsMoving(m.Field):
+		case !sitemove.IsMoving(m.Field):
 		case e.Action == ActionImport && created[m.Record]:
 			set[m.Record] += m.Field
 		default:
@@ -138,7 +139,7 @@ func (d *Decider) permitOwn(r record.Reader, e *record.Edit) (*record.Reason, er
 		}
 	}
 	for _, fields := range set { // an import may bring back what a move left, but not begin one
-		if fields == ticket.FieldMovedTo {
+		if fields == sitemove.FieldMovedTo {
 			return notAMove(), nil
 		}
 	}
@@ -155,8 +156,8 @@ func (d *Decider) permitSending(r record.Reader, e *record.Edit, m *record.Mutat
 	if err != nil || state == nil {
 		return nil, err // the evaluation says that there is none
 	}
-	site := ticket.SiteIn(m.Value)
-	if e.Action != ActionMove || len(e.Mutations) != 1 || m.Op != record.OpSet || m.Field != ticket.FieldMovedTo || !m.Value.Equal(ticket.Toward(site)) ||
+	site := sitemove.SiteIn(m.Value)
+	if e.Action != ActionMove || len(e.Mutations) != 1 || m.Op != record.OpSet || m.Field != sitemove.FieldMovedTo || !m.Value.Equal(sitemove.Toward(site)) ||
 		!d.desk.movesByItself(state.Kind) {
 		return notAMove(), nil
 	}

@@ -15,8 +15,8 @@ import (
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/ticket"
 )
 
 var lyon, berlin = record.SiteSpace("LYO"), record.SiteSpace("BER")
@@ -73,7 +73,7 @@ func (b *bench) onward(id record.ID) {
 
 func (b *bench) move(device string, who, id record.ID) {
 	b.t.Helper()
-	b.force(device, who, id, desk.ActionMove, record.Mutation{Op: record.OpSet, Field: ticket.FieldMovedTo, Value: ticket.Toward("BER")})
+	b.force(device, who, id, desk.ActionMove, record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.Toward("BER")})
 }
 
 func say(field, text string, item record.ID) record.Mutation {
@@ -83,7 +83,7 @@ func say(field, text string, item record.ID) record.Mutation {
 // landed gives the ticket at its new site.
 func (b *bench) landed(old record.ID) *record.State {
 	b.t.Helper()
-	_, here, err := ticket.Landing(b, b.committed[old])
+	_, here, err := sitemove.Landing(b, b.committed[old])
 	if err != nil || here == nil {
 		b.t.Fatalf("it has not arrived: %v", err)
 	}
@@ -127,8 +127,8 @@ func TestAMovedTicketArrivesWhole(t *testing.T) {
 	}
 	number := here.Shown("number").AsText()
 	old := b.committed[id]
-	if !strings.HasPrefix(number, "INC-BER-") || old.Shown(ticket.FieldMovedAs).AsText() != number {
-		t.Errorf("it is %q there and called %q here", number, old.Shown(ticket.FieldMovedAs).AsText())
+	if !strings.HasPrefix(number, "INC-BER-") || old.Shown(sitemove.FieldMovedAs).AsText() != number {
+		t.Errorf("it is %q there and called %q here", number, old.Shown(sitemove.FieldMovedAs).AsText())
 	}
 	var former []string
 	for _, element := range here.Fields[record.FieldFormerNumbers].Elements {
@@ -151,21 +151,21 @@ func TestOnlyWhoWorksAtBothSitesMovesATicket(t *testing.T) {
 	b.move("b", ben, id)
 	b.expect(record.Parked, "not_your_site")
 	b.as("b", func() {
-		b.force("b", ben, id, "edit", record.Mutation{Op: record.OpSet, Field: ticket.FieldMovedAs, Value: record.Text("INC-BER-00001")})
+		b.force("b", ben, id, "edit", record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedAs, Value: record.Text("INC-BER-00001")})
 		b.expect(record.Parked, "not_a_move")
 	})
-	b.force("c", cem, id, "edit", record.Mutation{Op: record.OpSet, Field: ticket.FieldMovedTo, Value: ticket.Toward("BER")})
+	b.force("c", cem, id, "edit", record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.Toward("BER")})
 	b.expect(record.Parked, "not_a_move")
-	b.force("c", cem, id, desk.ActionMove, record.Mutation{Op: record.OpSet, Field: ticket.FieldMovedTo, Value: ticket.Toward("LYO")})
+	b.force("c", cem, id, desk.ActionMove, record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.Toward("LYO")})
 	b.expect(record.Parked, "not_a_site")
-	b.force("a", ana, id, desk.ActionMove, record.Mutation{Op: record.OpSet, Field: ticket.FieldMovedTo, Value: ticket.Toward("OSL")})
+	b.force("a", ana, id, desk.ActionMove, record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.Toward("OSL")})
 	b.expect(record.Parked, "not_your_site")
-	b.force("a", ana, identity.DeviceRecord(b.deviceID("c")), "edit", record.Mutation{Op: record.OpSet, Field: ticket.FieldMovedTo, Value: ticket.Toward("BER")})
+	b.force("a", ana, identity.DeviceRecord(b.deviceID("c")), "edit", record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.Toward("BER")})
 	b.expect(record.Parked, "not_a_move")
 	fields := whole(nil)
 	made := b.newTicket("c", cem, desk.ActionImport, fields)
 	b.expect(record.Applied, "")
-	b.force("c", cem, made, desk.ActionImport, record.Mutation{Op: record.OpSet, Field: ticket.FieldMovedTo, Value: ticket.Toward("BER")})
+	b.force("c", cem, made, desk.ActionImport, record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.Toward("BER")})
 	b.expect(record.Parked, "not_a_move")
 	b.move("a", ana, id) // the founding device is a node, and Berlin is known
 	b.expect(record.Applied, "")
@@ -230,7 +230,7 @@ func TestATicketComesBack(t *testing.T) {
 	b.move("c", cem, id)
 	b.onward(id)
 	there := b.landed(id).ID
-	b.force("c", cem, there, desk.ActionMove, record.Mutation{Op: record.OpSet, Field: ticket.FieldMovedTo, Value: ticket.Toward("LYO")})
+	b.force("c", cem, there, desk.ActionMove, record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.Toward("LYO")})
 	b.expect(record.Applied, "")
 	item := uuid.New()
 	b.force("b", ben, id, "note", say("notes", "Late", item)) // two moves behind
@@ -249,7 +249,7 @@ func TestATakenPlaceDoesNotKeepATicketFromArriving(t *testing.T) {
 	b := twoSites(t)
 	id := b.incident().ID
 	b.move("c", cem, id)
-	place, _, err := ticket.Landing(b, b.committed[id])
+	place, _, err := sitemove.Landing(b, b.committed[id])
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -289,7 +289,7 @@ func TestMovesHappenOnceInEveryOrder(t *testing.T) {
 					record.Mutation{Op: record.OpSet, Field: "title", Value: title, Seen: b.committed[id].SeenIn("title")},
 				)
 				spoken++
-				if b.last().Result != record.Parked && ticket.MovedTo(b.committed[id]) != "" {
+				if b.last().Result != record.Parked && sitemove.MovedTo(b.committed[id]) != "" {
 					r.Fatal("a change of a ticket that was moved was applied")
 				}
 			},
@@ -362,7 +362,7 @@ func TestARecoveryTakesAMoveBack(t *testing.T) {
 	id := b.incident().ID
 	sent := *b.committed[id]
 	sent.Fields = maps.Clone(sent.Fields)
-	sent.Fields[ticket.FieldMovedTo] = record.Field{Rule: record.RuleRegister, Values: []record.Held{{Value: ticket.Toward("BER")}}}
+	sent.Fields[sitemove.FieldMovedTo] = record.Field{Rule: record.RuleRegister, Values: []record.Held{{Value: sitemove.Toward("BER")}}}
 	before := b.committed[id]
 	b.committed[id] = &sent // as the older group had it
 	drafts, err := b.Onward(b, id, false)
@@ -384,7 +384,7 @@ func TestARecoveryTakesAMoveBack(t *testing.T) {
 	point := record.Draft{
 		Space:     lyon,
 		Action:    desk.ActionForward,
-		Mutations: []record.Mutation{{Op: record.OpSet, Record: id, Field: ticket.FieldMovedAs, Value: record.Text("INC-BER-00001")}},
+		Mutations: []record.Mutation{{Op: record.OpSet, Record: id, Field: sitemove.FieldMovedAs, Value: record.Text("INC-BER-00001")}},
 	}
 	b.as("a", func() {
 		for _, draft := range []record.Draft{point, drafts[0]} {
@@ -397,7 +397,7 @@ func TestARecoveryTakesAMoveBack(t *testing.T) {
 		}
 	})
 	b.expect(record.Parked, "not_sent")
-	if points := b.committed[id].Shown(ticket.FieldMovedAs); len(points) > 0 {
+	if points := b.committed[id].Shown(sitemove.FieldMovedAs); len(points) > 0 {
 		t.Errorf("it points to %v, where nothing is", points)
 	}
 	b.move("c", cem, id)

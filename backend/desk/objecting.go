@@ -12,7 +12,7 @@ import (
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/continuity/plan"
 	"holdfast/backend/itsm/governance"
-	"holdfast/backend/service/metrics"
+	"holdfast/backend/itsm/reporting"
 	"holdfast/backend/service/task"
 )
 
@@ -24,7 +24,7 @@ func (d *Desk) objection(state *record.State, to string, value func(field string
 	if state.Kind == plan.KindPlan && to == plan.InForce {
 		return nil, d.unfit(state)
 	}
-	if state.Kind == metrics.KindImprovement && to == metrics.Done && metrics.Unmeasured(value) {
+	if state.Kind == reporting.KindImprovement && to == reporting.Done && reporting.Unmeasured(value) {
 		return nil, "The result is a value of the figure, such as 95 %, 4 h or 20. Measure it, or write it so."
 	}
 	if d.objects == nil {

@@ -11,8 +11,8 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/automation"
 	"holdfast/backend/service/task"
 )
@@ -25,8 +25,8 @@ const (
 
 // Owes reports whether Onward or CarryOut may have something to say of a record.
 func Owes(state *record.State) bool {
-	from, _ := ticket.MovedFrom(state)
-	return from != (record.ID{}) || ticket.MovedTo(state) != "" || len(automation.Owed(state)) > 0
+	from, _ := sitemove.MovedFrom(state)
+	return from != (record.ID{}) || sitemove.MovedTo(state) != "" || len(automation.Owed(state)) > 0
 }
 
 // Onward gives what the system has to do next so that a ticket that was moved is whole at its new site, and pointed to from the old one. It follows from
@@ -38,7 +38,7 @@ func (d *Desk) Onward(r record.Reader, id record.ID, late bool) ([]record.Draft,
 		return nil, err
 	}
 	var drafts []record.Draft
-	from, _ := ticket.MovedFrom(state)
+	from, _ := sitemove.MovedFrom(state)
 	for _, other := range []record.ID{from, BelongsTo(state)} {
 		if other == (record.ID{}) {
 			continue
@@ -55,14 +55,14 @@ func (d *Desk) Onward(r record.Reader, id record.ID, late bool) ([]record.Draft,
 }
 
 func (d *Desk) onward(r record.Reader, old *record.State, noted record.ID, late bool, drafts []record.Draft) ([]record.Draft, error) {
-	if old == nil || ticket.MovedTo(old) == "" || !d.catalogue().Has(old.Kind, trait.Movable) {
+	if old == nil || sitemove.MovedTo(old) == "" || !d.catalogue().Has(old.Kind, trait.Movable) {
 		return drafts, nil
 	}
-	id, here, err := ticket.Landing(r, old)
+	id, here, err := sitemove.Landing(r, old)
 	if err != nil {
 		return nil, err
 	}
-	number := old.Shown(ticket.FieldMovedAs).AsText()
+	number := old.Shown(sitemove.FieldMovedAs).AsText()
 	switch {
 	case id == (record.ID{}):
 		return nil, fault.Newf(
@@ -70,7 +70,7 @@ func (d *Desk) onward(r record.Reader, old *record.State, noted record.ID, late 
 			"desk.Onward",
 			"The ticket %s cannot arrive at %s: its place there is taken. It is whole where it was.",
 			old.Shown(trait.FieldNumber).AsText(),
-			ticket.MovedTo(old),
+			sitemove.MovedTo(old),
 		)
 	case here == nil && (number == "" || late):
 		draft, err := d.arrival(r, old, id)
@@ -86,7 +86,7 @@ func (d *Desk) onward(r record.Reader, old *record.State, noted record.ID, late 
 	}
 	if now := here.Shown(trait.FieldNumber); number == "" && len(now) > 0 {
 		drafts = append(drafts, draftAt(old.Space, ActionForward, []record.Mutation{{
-			Op: record.OpSet, Record: old.ID, Field: ticket.FieldMovedAs, Value: now, Seen: old.SeenIn(ticket.FieldMovedAs),
+			Op: record.OpSet, Record: old.ID, Field: sitemove.FieldMovedAs, Value: now, Seen: old.SeenIn(sitemove.FieldMovedAs),
 		}}))
 	}
 	along, err := d.goAlong(r, old, here, noted)
@@ -109,7 +109,7 @@ func (d *Desk) arrival(r record.Reader, old *record.State, id record.ID) (record
 	mutations := []record.Mutation{{Op: record.OpCreate, Kind: old.Kind, By: old.Created.Author, On: old.Created.When()}}
 	var names []string
 	for name := range old.Fields {
-		if !ticket.IsMoving(name) && name != record.FieldArchived && name != trait.FieldNumber {
+		if !sitemove.IsMoving(name) && name != record.FieldArchived && name != trait.FieldNumber {
 			names = append(names, name)
 		}
 	}
@@ -121,12 +121,12 @@ func (d *Desk) arrival(r record.Reader, old *record.State, id record.ID) (record
 	if err := repoint(r, mutations); err != nil {
 		return record.Draft{}, err
 	}
-	for _, number := range []string{old.Shown(trait.FieldNumber).AsText(), Provisional(d.catalogue(), old), old.Shown(ticket.FieldMovedAs).AsText()} {
+	for _, number := range []string{old.Shown(trait.FieldNumber).AsText(), Provisional(d.catalogue(), old), old.Shown(sitemove.FieldMovedAs).AsText()} {
 		if number != "" {
 			mutations = append(mutations, record.Mutation{Op: record.OpAdd, Field: record.FieldFormerNumbers, Value: record.Text(number)})
 		}
 	}
-	mutations = append(mutations, record.Mutation{Op: record.OpSet, Field: ticket.FieldMovedFrom, Value: ticket.From(old)})
+	mutations = append(mutations, record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedFrom, Value: sitemove.From(old)})
 	words, err := d.leftBehind(r, old)
 	if err != nil {
 		return record.Draft{}, err
@@ -141,7 +141,7 @@ func (d *Desk) arrival(r record.Reader, old *record.State, id record.ID) (record
 	if old.Archived {
 		mutations = append(mutations, record.Mutation{Op: record.OpArchive})
 	}
-	return draftAt(record.SiteSpace(ticket.MovedTo(old)), ActionArrive, onto(id, mutations)), nil
+	return draftAt(record.SiteSpace(sitemove.MovedTo(old)), ActionArrive, onto(id, mutations)), nil
 }
 
 // valuesOf gives the mutations that make a field what it shows; entries of lists come apart from it.

@@ -93,10 +93,10 @@ func (d *Desk) resolving(parent, part *record.State, answer Answer) (record.Muta
 		return record.Mutation{}, false
 	}
 	with := []record.Pair{
-		{Field: ticket.FieldResolutionCode, Value: record.Text(answer.Resolve)}, {Field: ticket.FieldResolutionText, Value: record.Text(answer.Text)},
+		{Field: trait.FieldResolutionCode, Value: record.Text(answer.Resolve)}, {Field: trait.FieldResolutionText, Value: record.Text(answer.Text)},
 	}
-	if service := parent.Shown(ticket.FieldService); len(part.Shown(ticket.FieldService)) == 0 && len(service) > 0 {
-		with = append(with, record.Pair{Field: ticket.FieldService, Value: service})
+	if service := parent.Shown(trait.FieldService); len(part.Shown(trait.FieldService)) == 0 && len(service) > 0 {
+		with = append(with, record.Pair{Field: trait.FieldService, Value: service})
 	}
 	for _, state := range machine.States() {
 		if state.Phase == workflow.Resolved {

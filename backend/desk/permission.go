@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/savedview"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/continuity/plan"
@@ -68,7 +69,7 @@ func notesCopy(kind string, m *record.Mutation) bool {
 // permissionsOf gives what one mutation needs: the permission of its own field, and those of fields set along with it that ask for more than editing.
 func (d *Desk) permissionsOf(kind, action string, m *record.Mutation, creating bool) []string {
 	needed := []string{d.permissionFor(kind, action, m, creating)}
-	if ticket.Is(kind) && ticket.IsMoving(m.Field) && action != ActionImport {
+	if ticket.Is(kind) && sitemove.IsMoving(m.Field) && action != ActionImport {
 		needed = append(needed, policy.TicketCreate) // it becomes a new one elsewhere
 	}
 	ordinary := d.permissionFor(kind, action, &record.Mutation{Op: record.OpSet}, creating)

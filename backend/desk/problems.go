@@ -242,10 +242,10 @@ func (d *Desk) solvedBy(actor Actor, incident, cause *record.State, how string) 
 		}
 	}
 	with := []record.Pair{
-		{Field: ticket.FieldResolutionCode, Value: record.Text("solved")}, {Field: ticket.FieldResolutionText, Value: record.Text(how)},
+		{Field: trait.FieldResolutionCode, Value: record.Text("solved")}, {Field: trait.FieldResolutionText, Value: record.Text(how)},
 	}
-	if len(incident.Shown(ticket.FieldService)) == 0 {
-		with = append(with, record.Pair{Field: ticket.FieldService, Value: cause.Shown(problem.FieldService)})
+	if len(incident.Shown(trait.FieldService)) == 0 {
+		with = append(with, record.Pair{Field: trait.FieldService, Value: cause.Shown(problem.FieldService)})
 	}
 	var steps []record.Mutation
 	for i, step := range way {

@@ -6,9 +6,9 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
-	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/automation"
 	"holdfast/backend/service/sla"
 )
@@ -25,7 +25,7 @@ func (r *Rulebook) WaitsForQuiet() bool {
 // are none. next is when that of the next one comes; zero: none does.
 func (d *Desk) Quiet(r record.Reader, state *record.State, now time.Time) (draft *record.Draft, next clock.Stamp) {
 	kind, defined := d.catalogue().Kind(state.Kind)
-	if !defined || !kind.Has(trait.Staged) || state.Archived || ticket.MovedTo(state) != "" || d.PhaseOf(state) == string(workflow.Closed) {
+	if !defined || !kind.Has(trait.Staged) || state.Archived || sitemove.MovedTo(state) != "" || d.PhaseOf(state) == string(workflow.Closed) {
 		return nil, 0
 	}
 	moment := &automation.Moment{Quiet: true, Value: func(field string) []record.Value { return valuesIn(state, field) }}

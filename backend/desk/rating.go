@@ -33,7 +33,7 @@ func (d *Desk) Rating(state *record.State, rating *ticket.Rating, m *Message) (r
 		return draft, nil
 	}
 	shelf := d.Shelf()
-	team, service := cmp.Or(shelf.One(state.Ref(trait.FieldTeam)), &record.State{}), cmp.Or(shelf.One(state.Ref(ticket.FieldService)), &record.State{})
+	team, service := cmp.Or(shelf.One(state.Ref(trait.FieldTeam)), &record.State{}), cmp.Or(shelf.One(state.Ref(trait.FieldService)), &record.State{})
 	leads := []record.ID{team.Ref(identity.FieldLead), service.Ref(trait.FieldOwner), state.Ref(trait.FieldAssignee)}
 	lead := cmp.Or(withoutInactive(views{d.store}, leads)...)
 	title := fmt.Sprintf(inLanguage(shelf.One(lead), "Follow up on a mark of %d of 5", "Bewertung %d von 5 nachgehen"), rating.Mark)

@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/format/mail"
@@ -37,7 +38,7 @@ func (d *Desk) IsAgent(person record.ID) bool {
 
 // TakesPart reports whether a person is a ticket's caller, or watches it.
 func TakesPart(state *record.State, person record.ID) bool {
-	return person != (record.ID{}) && (state.Ref(ticket.FieldCaller) == person || slices.Contains(state.Refs(trait.FieldWatchers), person))
+	return person != (record.ID{}) && (state.Ref(trait.FieldCaller) == person || slices.Contains(state.Refs(trait.FieldWatchers), person))
 }
 
 // hopsMax bounds the merges and moves that are followed.
@@ -47,9 +48,9 @@ const hopsMax = 100
 func (s *Shelf) Current(state *record.State) *record.State {
 	for hops := 0; state != nil && hops < hopsMax; hops++ {
 		next := s.One(s.desk.MergedInto(state))
-		if ticket.MovedTo(state) != "" {
+		if sitemove.MovedTo(state) != "" {
 			var err error
-			_, next, err = ticket.Landing(s.from, state)
+			_, next, err = sitemove.Landing(s.from, state)
 			s.err = cmp.Or(s.err, err)
 		}
 		if next == nil {

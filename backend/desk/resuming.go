@@ -6,9 +6,9 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
-	"holdfast/backend/itsm/ticket"
 )
 
 // ActionResume is the action of the system's edits that take up again what was on hold until now.
@@ -26,7 +26,7 @@ func (d *Desk) Resume(state *record.State, now time.Time) (draft record.Draft, d
 // ResumesAt gives when a record on hold is taken up again by itself; false: somebody has to do so.
 func (d *Desk) ResumesAt(state *record.State) (at clock.Stamp, resumes bool) {
 	until := state.Shown(trait.FieldHeldUntil)
-	if len(until) == 0 || state.Archived || ticket.MovedTo(state) != "" || len(state.Fields[trait.FieldStatus].Values) != 1 ||
+	if len(until) == 0 || state.Archived || sitemove.MovedTo(state) != "" || len(state.Fields[trait.FieldStatus].Values) != 1 ||
 		d.PhaseOf(state) != string(workflow.Paused) {
 		return 0, false
 	}
@@ -55,7 +55,7 @@ func (d *Desk) withAnswer(state *record.State, author record.ID, mutations []rec
 	if len(state.Shown(trait.FieldHoldReason)) == 0 || d.PhaseOf(state) != string(workflow.Paused) {
 		return mutations
 	}
-	caller := state.Shown(ticket.FieldCaller).AsRef()
+	caller := state.Shown(trait.FieldCaller).AsRef()
 	answers := false
 	for i := range mutations {
 		m := &mutations[i]

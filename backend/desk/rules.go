@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/asset"
@@ -391,10 +392,10 @@ func (d *Decider) marks(r record.Reader, e *record.Edit, state *record.State, m 
 }
 
 // passing are the reasons that hold for as long as a record stays in the state that asked for them. The history keeps them.
-var passing = []string{trait.FieldHoldReason, ticket.FieldRejectReason, asset.FieldReason}
+var passing = []string{trait.FieldHoldReason, trait.FieldRejectReason, asset.FieldReason}
 
 // endings say how the work on a record ended. They hold until it is taken up again, which comes to an end of its own.
-var endings = []string{ticket.FieldResolutionCode, ticket.FieldResolutionText, trait.FieldCancelReason}
+var endings = []string{trait.FieldResolutionCode, trait.FieldResolutionText, trait.FieldCancelReason}
 
 // isOver tells the phases in which the work on a record has ended.
 func isOver(phase workflow.Phase) bool { return phase == workflow.Resolved || phase == workflow.Closed }
@@ -499,7 +500,7 @@ const PhaseMoved = "moved"
 
 // PhaseOf tells the phase of a record in its kind's life cycle, PhaseMoved or PhaseMerged of a ticket that goes on elsewhere, or "".
 func (d *Desk) PhaseOf(state *record.State) string {
-	if d.catalogue().Has(state.Kind, trait.Movable) && ticket.MovedTo(state) != "" {
+	if d.catalogue().Has(state.Kind, trait.Movable) && sitemove.MovedTo(state) != "" {
 		return PhaseMoved
 	}
 	if d.MergedInto(state) != (record.ID{}) {

@@ -59,7 +59,7 @@ var inPerson = []string{"phone", "walk_in"}
 // spokenTo reports whether somebody else than the caller wrote the ticket down while they talked: that is an answer.
 func spokenTo(state *record.State) bool {
 	author := state.Created.Author
-	return state.Created.On == 0 && author != (record.ID{}) && author != state.Shown(ticket.FieldCaller).AsRef() &&
+	return state.Created.On == 0 && author != (record.ID{}) && author != state.Shown(trait.FieldCaller).AsRef() &&
 		slices.Contains(inPerson, state.Shown(ticket.FieldChannel).AsText())
 }
 

@@ -17,7 +17,6 @@ import (
 	"holdfast/backend/itsm/change"
 	"holdfast/backend/itsm/change/meeting"
 	"holdfast/backend/itsm/knowledge"
-	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/approval"
 )
 
@@ -222,7 +221,7 @@ func standIns(r record.Reader, state *record.State, seat record.ID) []record.ID 
 	if person, err := r.Committed(seat); err == nil && person != nil {
 		deputies = append(deputies, person.Shown(identity.FieldDeputy).AsRef())
 	}
-	for _, service := range namedOn(r, state, ticket.FieldService, change.FieldServices) {
+	for _, service := range namedOn(r, state, trait.FieldService, change.FieldServices) {
 		if service.Shown(catalog.FieldOwner).AsRef() == seat {
 			deputies = append(deputies, service.Shown(catalog.FieldDeputy).AsRef())
 		}

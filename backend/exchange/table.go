@@ -10,11 +10,11 @@ import (
 	"time"
 
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/dates"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/format/tabular"
-	"holdfast/backend/itsm/ticket"
 )
 
 // Surroundings are what a table is brought into.
@@ -339,7 +339,7 @@ func (t *Table) standing(here *record.State) string {
 	switch {
 	case here.Archived:
 		return "The record is here already, and is archived."
-	case t.kind.Has(trait.Movable) && ticket.MovedTo(here) != "":
+	case t.kind.Has(trait.Movable) && sitemove.MovedTo(here) != "":
 		return "The ticket is here already, and was moved to another site."
 	}
 	return ""

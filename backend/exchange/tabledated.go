@@ -7,15 +7,15 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/finance"
 	"holdfast/backend/itsm/governance"
-	"holdfast/backend/service/metrics"
+	"holdfast/backend/itsm/reporting"
 	"holdfast/backend/service/sla"
 )
 
 // datedBy gives the date of the kinds whose records come again and again under one name; "" for all others.
 func datedBy(kind string) string {
 	switch kind {
-	case metrics.KindMeasurement:
-		return metrics.FieldMeasuredAt
+	case reporting.KindMeasurement:
+		return reporting.FieldMeasuredAt
 	case finance.KindExpense:
 		return finance.FieldPaidOn
 	case finance.KindRate, finance.KindBudget:

@@ -59,12 +59,12 @@ func (t *Table) as(kind *record.Kind) {
 
 // counterparts are the fields that take what one says in kinds without it, the likeliest first.
 var counterparts = map[string][]string{
-	ticket.FieldCaller:         {trait.FieldWatchers}, // who asked hears of it
-	ticket.FieldCategory:       {trait.FieldTags},
-	ticket.FieldLocation:       {trait.FieldTags},
-	ticket.FieldService:        {change.FieldServices},
-	trait.FieldAssignee:        {change.FieldImplementer, trait.FieldOwner},
-	ticket.FieldResolutionText: {change.FieldResult},
+	trait.FieldCaller:         {trait.FieldWatchers}, // who asked hears of it
+	ticket.FieldCategory:      {trait.FieldTags},
+	ticket.FieldLocation:      {trait.FieldTags},
+	trait.FieldService:        {change.FieldServices},
+	trait.FieldAssignee:       {change.FieldImplementer, trait.FieldOwner},
+	trait.FieldResolutionText: {change.FieldResult},
 }
 
 // placeIn gives the field of a kind for what goes into target in another one; "": it has no place for it.

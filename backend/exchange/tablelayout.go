@@ -14,7 +14,6 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/dates"
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/itsm/ticket"
 )
 
 // Layout is what was found out about a table, for people to look at and correct.
@@ -216,7 +215,7 @@ func (s *surveyor) count(field, cell string) {
 // meet takes note of who has which address and which account: Jira writes the names in one column and the accounts in the next.
 func (s *surveyor) meet(cells []string) {
 	t := s.table
-	if t.has(ticket.FieldCaller) {
+	if t.has(trait.FieldCaller) {
 		t.acquainted.meet(t.callerOf(cells))
 	}
 	for i, target := range t.targets {

@@ -67,10 +67,10 @@ func SuggestTable(header []string, kind *record.Kind) TableMapping {
 	if ownField(kind, mapping.Key) == "" { // what names a row may be a field of its record too, such as an asset's tag
 		delete(mapping.Fields, mapping.Key)
 	}
-	if !slices.Contains(slices.Collect(maps.Values(mapping.Fields)), ticket.FieldCaller) {
+	if !slices.Contains(slices.Collect(maps.Values(mapping.Fields)), trait.FieldCaller) {
 		for column, field := range mapping.Fields {
 			if field == vocabulary.CallerAddress {
-				mapping.Fields[column] = ticket.FieldCaller
+				mapping.Fields[column] = trait.FieldCaller
 			}
 		}
 	}
@@ -175,7 +175,7 @@ func takes(kind *record.Kind, name string) bool {
 	case vocabulary.CreatedAt, vocabulary.ChangedAt:
 		return !isKnownByName(kind)
 	case vocabulary.CallerAddress:
-		_, has := kind.Field(ticket.FieldCaller)
+		_, has := kind.Field(trait.FieldCaller)
 		return has
 	case vocabulary.TicketKind:
 		return ticket.Is(kind.Name)

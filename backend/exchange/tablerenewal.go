@@ -10,7 +10,6 @@ import (
 	"holdfast/backend/engine/record/textmerge"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/sla"
 )
 
@@ -217,7 +216,7 @@ func (r *renewal) emptied(cells []string) []record.Mutation {
 			continue
 		}
 		cell := r.cellOf(cells, name)
-		if name == ticket.FieldCaller {
+		if name == trait.FieldCaller {
 			cell = r.callerOf(cells).written()
 		}
 		saysNone := isNothing(cell) || field.Type == record.TypeRef && vocabulary.IsNobody(cell)

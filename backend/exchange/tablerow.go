@@ -57,7 +57,7 @@ func (b *rowBuilder) fields() (problem string, err error) {
 		switch {
 		case target == b.table.kind.Title:
 			cell = b.table.writtenTitle(b.cells)
-		case target == ticket.FieldCaller:
+		case target == trait.FieldCaller:
 			cell = b.table.callerOf(b.cells).written()
 		case field.Type == record.TypeRef && field.Target == identity.Person && field.Rule == record.RuleRegister:
 			cell = b.table.whoIn(b.cells, target, cell)

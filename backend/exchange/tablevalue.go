@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/dates"
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/itsm/ticket"
 )
 
 // remark is something that was said, with its time and author as Jira writes them in front.
@@ -36,7 +36,7 @@ func (t *Table) instantIn(column int, text string) (time.Time, bool) {
 
 // callerOf gives who reported a ticket: some tools write the name in one column and the address in another.
 func (t *Table) callerOf(cells []string) calling {
-	who := callingOf(t.cellOf(cells, ticket.FieldCaller))
+	who := callingOf(t.cellOf(cells, trait.FieldCaller))
 	if address := callingOf(t.cellOf(cells, vocabulary.CallerAddress)).address; who.address == "" {
 		who.address = address
 	}

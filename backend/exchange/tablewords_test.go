@@ -54,7 +54,7 @@ func TestPeopleAreFoundHoweverTheyAreWritten(t *testing.T) {
 			t.Errorf("%s makes somebody:\n%s", written, told(items))
 			continue
 		}
-		for _, field := range []string{ticket.FieldCaller, trait.FieldAssignee, trait.FieldWatchers} {
+		for _, field := range []string{trait.FieldCaller, trait.FieldAssignee, trait.FieldWatchers} {
 			if got := valueIn(record.Draft{Mutations: items[0].Mutations}, field).AsRef(); got != want {
 				t.Errorf("%s is %v as %s, want %v", written, got, field, want)
 			}

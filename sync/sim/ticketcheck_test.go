@@ -7,6 +7,7 @@ import (
 
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/ticket"
 )
@@ -56,7 +57,7 @@ func (t *tickets) check(w *world, n *device, outcomes map[record.EditID]*record.
 // orphans gives the tickets that came from a site where they were lost with all who held them.
 func (*tickets) orphans(w *world, n *device) (ids []record.ID) {
 	_ = n.store.EachView(w.ctx, func(s *record.State) error { // who goes through them all next tells what goes wrong
-		if from, _ := ticket.MovedFrom(s); w.recovery.begun() && from != (record.ID{}) {
+		if from, _ := sitemove.MovedFrom(s); w.recovery.begun() && from != (record.ID{}) {
 			if old, err := n.store.Committed(from); err == nil && old == nil {
 				ids = append(ids, s.ID)
 			}
@@ -73,10 +74,10 @@ func (t *tickets) checkWay(w *world, n *device, id record.ID, reached map[record
 		return fmt.Errorf("ticket %s is not there: %w", id, err)
 	}
 	reached[s.ID] = true
-	for ticket.MovedTo(s) != "" {
-		_, here, err := ticket.Landing(n.store, s)
+	for sitemove.MovedTo(s) != "" {
+		_, here, err := sitemove.Landing(n.store, s)
 		if err != nil || here == nil {
-			return fmt.Errorf("ticket %s was moved to %s and is not there: %w", s.ID, ticket.MovedTo(s), err)
+			return fmt.Errorf("ticket %s was moved to %s and is not there: %w", s.ID, sitemove.MovedTo(s), err)
 		}
 		if reached[here.ID] {
 			return fmt.Errorf("two tickets became %s", here.ID)
@@ -99,11 +100,11 @@ func bears(s *record.State, number string) bool {
 
 // checkMoved holds a ticket at its new site against what stays behind.
 func (t *tickets) checkMoved(w *world, old, here *record.State) error {
-	from, site := ticket.MovedFrom(here)
-	if from != old.ID || site != old.Space.Site() || here.Space != record.SiteSpace(ticket.MovedTo(old)) || here.Kind != old.Kind {
+	from, site := sitemove.MovedFrom(here)
+	if from != old.ID || site != old.Space.Site() || here.Space != record.SiteSpace(sitemove.MovedTo(old)) || here.Kind != old.Kind {
 		return fmt.Errorf("ticket %s of %s says that it came from %s of %q", here.ID, here.Space, from, site)
 	}
-	if as := old.Shown(ticket.FieldMovedAs).AsText(); as == "" || !bears(here, as) {
+	if as := old.Shown(sitemove.FieldMovedAs).AsText(); as == "" || !bears(here, as) {
 		return fmt.Errorf("ticket %s points to %q, where it is %s", old.ID, as, here.Shown(trait.FieldNumber).AsText())
 	}
 	for _, number := range []string{old.Shown(trait.FieldNumber).AsText(), desk.Provisional(ticket.Kinds(), old)} {

@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/store"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/ticket"
@@ -195,7 +196,7 @@ func (t *tickets) creation(w *world, d *device) (*written, record.Draft) {
 		{Op: record.OpSet, Record: e.record, Field: trait.FieldTitle, Value: e.value},
 		{Op: record.OpTransition, Record: e.record, Field: trait.FieldStatus, Value: record.Text("new")},
 		{Op: record.OpSet, Record: e.record, Field: ticket.FieldChannel, Value: record.Text("phone")},
-		{Op: record.OpSet, Record: e.record, Field: ticket.FieldCaller, Value: record.Ref(d.person)},
+		{Op: record.OpSet, Record: e.record, Field: trait.FieldCaller, Value: record.Ref(d.person)},
 	}}
 }
 
@@ -204,11 +205,11 @@ func (t *tickets) change(w *world, d *device, v *record.State) (*written, record
 	e := &written{record: v.ID, op: opTicket}
 	draft := record.Draft{Space: v.Space, Author: d.person}
 	m := record.Mutation{Op: record.OpAppend, Field: choose(t, []string{trait.FieldReplies, trait.FieldNotes})}
-	if ticket.MovedTo(v) == "" || t.chance(10) {
+	if sitemove.MovedTo(v) == "" || t.chance(10) {
 		m = t.mutation(w, e, v)
 	}
 	m.Record, draft.Action = v.ID, "edit"
-	if m.Field == ticket.FieldMovedTo {
+	if m.Field == sitemove.FieldMovedTo {
 		draft.Action = desk.ActionMove
 	}
 	if m.Op == record.OpAppend {
@@ -235,7 +236,7 @@ func (t *tickets) mutation(w *world, e *written, v *record.State) record.Mutatio
 	switch n := t.rand.IntN(100); {
 	case n < 30:
 		there := slices.DeleteFunc(w.all()[1:], func(s record.Space) bool { return s == v.Space })
-		return record.Mutation{Op: record.OpSet, Field: ticket.FieldMovedTo, Value: ticket.Toward(choose(t, there).Site()), Seen: v.SeenIn(ticket.FieldMovedTo)}
+		return record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.Toward(choose(t, there).Site()), Seen: v.SeenIn(sitemove.FieldMovedTo)}
 	case n < 50:
 		e.value = w.token()
 		return record.Mutation{Op: record.OpSet, Field: trait.FieldTitle, Value: e.value, Seen: v.SeenIn(trait.FieldTitle)}

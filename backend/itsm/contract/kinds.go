@@ -9,7 +9,6 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
-	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/sla"
 )
 
@@ -83,7 +82,7 @@ func Kinds() []record.Kind {
 				{Key: string(PerYear), Label: "A year"}, {Key: string(Once), Label: "The whole term"},
 			}},
 			{Name: FieldYearly, Label: "Cost a year", Rule: register, Type: record.TypeMoney},
-			{Name: ticket.FieldRejectReason, Label: "Reason for rejecting", Rule: register, Type: record.TypeText},
+			{Name: trait.FieldRejectReason, Label: "Reason for rejecting", Rule: register, Type: record.TypeText},
 			{Name: FieldReminded, Label: "Reminder noted", Rule: register, Type: record.TypeText},
 		}, trait.EffectiveDated(trait.FieldPriceFrom, trait.FieldServicesFrom)...),
 	}, trait.Numbered, trait.Titled, trait.Staged, trait.Owned, trait.Tagged, trait.Discussed, trait.Approved, trait.Brought, trait.Linked)}
@@ -97,7 +96,7 @@ func Lifecycles() []workflow.Definition {
 		States: []workflow.State{
 			{Key: Draft, Label: "Draft", Phase: workflow.Open, Initial: true, Required: []string{trait.FieldTitle}},
 			{Key: Review, Label: "Under review", Phase: workflow.Open, Required: []string{FieldSupplier, trait.FieldOwner}},
-			{Key: Rejected, Label: "Rejected", Phase: workflow.Paused, Required: []string{ticket.FieldRejectReason}},
+			{Key: Rejected, Label: "Rejected", Phase: workflow.Paused, Required: []string{trait.FieldRejectReason}},
 			{Key: Approved, Label: "Approved", Phase: workflow.Open},
 			{Key: Active, Label: "Active", Phase: workflow.Open, Required: []string{FieldStart}},
 			{Key: Expired, Label: "Expired", Phase: workflow.Closed},

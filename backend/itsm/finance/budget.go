@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/service/sla"
 )
 
@@ -23,7 +23,7 @@ type Budget struct {
 // BudgetOf reads one; it is for a year unless it says otherwise.
 func BudgetOf(state *record.State, zone *time.Location) Budget {
 	return Budget{
-		ID: state.ID, Service: state.Ref(ticket.FieldService), Cents: state.Integer(FieldAmount),
+		ID: state.ID, Service: state.Ref(trait.FieldService), Cents: state.Integer(FieldAmount),
 		From: FirstOfMonth(sla.DateMeant(state.Time(FieldFrom), zone)), Months: int(min(cmp.Or(max(state.Integer(FieldMonths), 0), 12), MonthsMax)),
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/catalog"
-	"holdfast/backend/itsm/ticket"
 )
 
 // The names of the kinds.
@@ -41,7 +40,7 @@ func Kinds() []record.Kind {
 	}
 	return []record.Kind{
 		kind(KindBudget, "Budget", append([]record.Definition{
-			{Name: ticket.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Required: true, Facet: true},
+			{Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Required: true, Facet: true},
 			{Name: FieldAmount, Label: "Amount", Rule: record.RuleRegister, Type: record.TypeMoney, Required: true},
 			{Name: FieldFrom, Label: "Valid from", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
 			{Name: FieldMonths, Label: "For months", Rule: record.RuleRegister, Type: record.TypeInteger},
@@ -53,7 +52,7 @@ func Kinds() []record.Kind {
 			}},
 		}, trait.EffectiveDated(trait.FieldPriceFrom)...)),
 		kind(KindExpense, "Expense", []record.Definition{
-			{Name: ticket.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
+			{Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
 			{Name: FieldAmount, Label: "Amount", Rule: record.RuleRegister, Type: record.TypeMoney, Required: true},
 			{Name: FieldCurrency, Label: "Currency", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldPaidOn, Label: "Paid on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},

@@ -7,7 +7,6 @@ import (
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/catalog"
-	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/approval"
 )
 
@@ -53,7 +52,7 @@ const (
 func accessKinds() []record.Kind {
 	return []record.Kind{
 		owned(record.Kind{Name: KindRight, Label: "Access right", Fields: []record.Definition{
-			{Name: ticket.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
+			{Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
 			{Name: FieldAsset, Label: "Asset", Rule: record.RuleRegister, Type: record.TypeRef, Target: asset.Asset, Facet: true},
 			{Name: trait.FieldTeam, Label: "Team", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Team},
 			{Name: FieldExcludes, Label: "Never together with", Rule: record.RuleSet, Type: record.TypeRef, Target: KindRight},
@@ -64,7 +63,7 @@ func accessKinds() []record.Kind {
 			{Name: FieldHolder, Label: "Person", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Person, Required: true, Facet: true},
 			{Name: FieldRight, Label: "Right", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindRight, Required: true, Facet: true},
 			{Name: FieldValidUntil, Label: "Valid until", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Judged: true},
-			{Name: ticket.FieldRejectReason, Label: "Reason for rejecting", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: trait.FieldRejectReason, Label: "Reason for rejecting", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldGrantProof, Label: "Proof that it was granted", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldRevokeProof, Label: "Proof that it was taken away", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldEnding, Label: "Why it ends", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
@@ -77,7 +76,7 @@ func accessKinds() []record.Kind {
 			{Name: FieldAnswers, Label: "Answers in reviews", Rule: record.RuleList, Type: record.TypeEntry},
 		}}, trait.Numbered, trait.Staged, trait.Discussed, trait.Approved, trait.Linked),
 		owned(record.Kind{Name: KindCampaign, Label: "Access review", Fields: []record.Definition{
-			{Name: ticket.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
+			{Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
 			{Name: trait.FieldDueOn, Label: "Due on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
 		}}, trait.Staged),
 	}
@@ -97,7 +96,7 @@ func accessLifecycles() []workflow.Definition {
 			{Key: Granted, Label: "Granted", Phase: workflow.Open},
 			{Key: Revoking, Label: "To be taken away", Phase: workflow.Open},
 			{Key: Revoked, Label: "Taken away", Phase: workflow.Closed, Required: []string{FieldRevokeProof}},
-			{Key: Rejected, Label: "Rejected", Phase: workflow.Closed, Required: []string{ticket.FieldRejectReason}},
+			{Key: Rejected, Label: "Rejected", Phase: workflow.Closed, Required: []string{trait.FieldRejectReason}},
 			{Key: Cancelled, Label: "Cancelled", Phase: workflow.Closed},
 		},
 		Transitions: []workflow.Transition{

@@ -6,7 +6,7 @@ import (
 
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/service/metrics"
+	"holdfast/backend/itsm/reporting"
 )
 
 // A control, and one test of it with its files.
@@ -63,7 +63,7 @@ func controlKinds() []record.Kind {
 			{Name: FieldIndicator, Label: "Live evidence", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: checks},
 			{Name: FieldEmptyList, Label: "List that must be empty", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldNoted, Label: "Result as last noted", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: results},
-		}, metrics.QuestionFields(false), []record.Definition{metrics.TargetField()})}, trait.Reviewed),
+		}, reporting.QuestionFields(false), []record.Definition{reporting.TargetField()})}, trait.Reviewed),
 		trait.Compose(record.Kind{Name: KindEvidence, Label: "Evidence", Like: likeTickets, Fields: []record.Definition{
 			{Name: FieldControl, Label: "Control", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindControl, Required: true, Facet: true},
 			{Name: FieldResult, Label: "Result of the test", Rule: record.RuleRegister, Type: record.TypeChoice, Required: true, Facet: true, Choices: results},

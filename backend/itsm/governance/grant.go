@@ -8,7 +8,6 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/ticket"
 )
 
 // Grant is an access with the records that it names.
@@ -86,9 +85,9 @@ func (g Grant) Next(now time.Time) (to, ending string) {
 
 // Joins reports whether a review that is under way has yet to ask about it.
 func (g Grant) Joins(campaign *record.State) bool {
-	service := g.Right().Ref(ticket.FieldService)
+	service := g.Right().Ref(trait.FieldService)
 	return g.Text(trait.FieldStatus) == Granted && g.Origin(trait.FieldStatus).When() <= campaign.Origin(trait.FieldStatus).When() &&
-		cmp.Or(campaign.Ref(ticket.FieldService), service) == service && !slices.Contains(g.Refs(FieldCampaigns), campaign.ID)
+		cmp.Or(campaign.Ref(trait.FieldService), service) == service && !slices.Contains(g.Refs(FieldCampaigns), campaign.ID)
 }
 
 // Confirmed gives when it was last granted or answered for.

@@ -66,7 +66,7 @@ func (p *Passage) Text() (text string) {
 
 var written = []string{
 	trait.FieldTitle, trait.FieldReplies, trait.FieldNotes, trait.FieldWork, trait.FieldAnswers, trait.FieldCancelReason, trait.FieldPriorityReason,
-	ticket.FieldCallerName, ticket.FieldRejectReason, ticket.FieldDueReason, ticket.FieldRatings, attachment.Definition().Name,
+	trait.FieldCallerName, trait.FieldRejectReason, ticket.FieldDueReason, ticket.FieldRatings, attachment.Definition().Name,
 }
 
 // Written reports whether people wrote it, as opposed to what the program keeps its books by.

@@ -57,7 +57,7 @@ func privacyKinds() []record.Kind {
 			{Name: FieldData, Label: "Which data", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 			{Name: FieldRecipients, Label: "Recipients, and their countries", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 			{Name: FieldKeptFor, Label: "Kept for", Rule: record.RuleRegister, Type: record.TypeText},
-			{Name: ticket.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
+			{Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
 			{Name: FieldControls, Label: "Controls", Rule: record.RuleSet, Type: record.TypeRef, Target: KindControl, Filter: true},
 		}}, trait.Reviewed),
 		owned(record.Kind{Name: KindBreach, Label: "Data breach", Prefix: "DBR", Like: likeTickets, Fields: []record.Definition{

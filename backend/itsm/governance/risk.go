@@ -11,7 +11,6 @@ import (
 	"holdfast/backend/itsm/catalog"
 	"holdfast/backend/itsm/contract"
 	"holdfast/backend/itsm/contract/supplier"
-	"holdfast/backend/itsm/ticket"
 )
 
 // A risk, and one way to treat it.
@@ -75,7 +74,7 @@ func riskKinds() []record.Kind {
 			{Name: FieldCause, Label: "Cause", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 			{Name: FieldEvent, Label: "What could happen", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 			{Name: FieldEffect, Label: "Effect", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
-			{Name: ticket.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
+			{Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
 			{Name: FieldAsset, Label: "Asset", Rule: record.RuleRegister, Type: record.TypeRef, Target: asset.Asset, Filter: true},
 			{Name: contract.FieldSupplier, Label: "Supplier", Rule: record.RuleRegister, Type: record.TypeRef, Target: supplier.Supplier, Filter: true},
 			{Name: FieldControls, Label: "Controls", Rule: record.RuleSet, Type: record.TypeRef, Target: KindControl, Filter: true, Judged: true},

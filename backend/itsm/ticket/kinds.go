@@ -6,6 +6,7 @@ import (
 
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 )
 
@@ -19,18 +20,12 @@ const (
 
 // Names of the fields that rules, lists and imports refer to, beside those of its traits.
 const (
-	FieldCategory       = "category"
-	FieldSubcategory    = "subcategory"
-	FieldChannel        = "channel"
-	FieldCaller         = "caller"
-	FieldCallerName     = "caller_name" // of a caller whom nobody has added to the people; a ticket that has it has a caller
-	FieldService        = "service"
-	FieldLocation       = "location"
-	FieldResolutionCode = "resolution_code"
-	FieldResolutionText = "resolution_text"
-	FieldRejectReason   = "reject_reason"
-	FieldMajor          = "major"        // of an incident: it hits so many that it is led and reviewed apart
-	FieldPaperNumber    = "paper_number" // of an incident that was first written on paper
+	FieldCategory    = "category"
+	FieldSubcategory = "subcategory"
+	FieldChannel     = "channel"
+	FieldLocation    = "location"
+	FieldMajor       = "major"        // of an incident: it hits so many that it is led and reviewed apart
+	FieldPaperNumber = "paper_number" // of an incident that was first written on paper
 )
 
 // Kinds gives the definitions of this area.
@@ -39,7 +34,7 @@ func Kinds() []record.Kind {
 		composed(record.Kind{Name: Incident, Label: "Incident", Prefix: "INC", Fields: []record.Definition{major(), paperNumber()}}),
 		trait.Judging(
 			trait.Extend(composed(record.Kind{Name: Request, Label: "Request", Prefix: "REQ"}), trait.Approved),
-			trait.FieldTitle, trait.FieldDescription, FieldService, FieldCaller, attachment.Field,
+			trait.FieldTitle, trait.FieldDescription, trait.FieldService, trait.FieldCaller, attachment.Field,
 		),
 		{Name: Category, Label: "Category", Title: trait.FieldTitle, Fields: []record.Definition{
 			{Name: trait.FieldTitle, Label: "Name", Rule: record.RuleRegister, Type: record.TypeText, Required: true, Searchable: true},
@@ -50,8 +45,8 @@ func Kinds() []record.Kind {
 
 // StandIn names the field that does for another one where that is empty, or "".
 func StandIn(field string) string {
-	if field == FieldCaller {
-		return FieldCallerName
+	if field == trait.FieldCaller {
+		return trait.FieldCallerName
 	}
 	return ""
 }
@@ -74,13 +69,13 @@ func composed(kind record.Kind) record.Kind {
 		{Name: FieldCategory, Label: "Category", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Open: true},
 		{Name: FieldSubcategory, Label: "Subcategory", Rule: record.RuleRegister, Type: record.TypeText},
 		{Name: FieldChannel, Label: "Channel", Rule: record.RuleRegister, Type: record.TypeChoice},
-		{Name: FieldCaller, Label: "Caller", Rule: record.RuleRegister, Type: record.TypeRef, Target: "person", Filter: true},
-		{Name: FieldCallerName, Label: "Caller's name as written", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
-		{Name: FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: "service", Facet: true},
+		{Name: trait.FieldCaller, Label: "Caller", Rule: record.RuleRegister, Type: record.TypeRef, Target: "person", Filter: true},
+		{Name: trait.FieldCallerName, Label: "Caller's name as written", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
+		{Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: "service", Facet: true},
 		{Name: FieldLocation, Label: "Location", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
-		{Name: FieldResolutionCode, Label: "Resolution code", Rule: record.RuleRegister, Type: record.TypeChoice},
-		{Name: FieldResolutionText, Label: "Resolution", Rule: record.RuleRegister, Type: record.TypeMarkdown, Searchable: true},
-		{Name: FieldRejectReason, Label: "Reason for rejecting", Rule: record.RuleRegister, Type: record.TypeText},
+		{Name: trait.FieldResolutionCode, Label: "Resolution code", Rule: record.RuleRegister, Type: record.TypeChoice},
+		{Name: trait.FieldResolutionText, Label: "Resolution", Rule: record.RuleRegister, Type: record.TypeMarkdown, Searchable: true},
+		{Name: trait.FieldRejectReason, Label: "Reason for rejecting", Rule: record.RuleRegister, Type: record.TypeText},
 		{Name: FieldDueSet, Label: "Due time set by hand", Rule: record.RuleRegister, Type: record.TypeInstant},
 		{Name: FieldDueReason, Label: "Reason for the due time", Rule: record.RuleRegister, Type: record.TypeText},
 		{Name: FieldAgreedLevel, Label: "Agreed service level", Rule: record.RuleRegister, Type: record.TypeChoice},
@@ -89,7 +84,7 @@ func composed(kind record.Kind) record.Kind {
 		{Name: FieldRatings, Label: "Answers to the survey", Rule: record.RuleList, Type: record.TypeEntry},
 		{Name: FieldTerms, Label: "Former terms", Rule: record.RuleList, Type: record.TypeEntry},
 		{Name: FieldMergedInto, Label: "Merged into", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
-	}, MovingFields(), kind.Fields)
+	}, sitemove.MovingFields(), kind.Fields)
 	return trait.Compose(
 		kind,
 		trait.Numbered,

@@ -38,7 +38,7 @@ var tickets = []Dimension{
 
 func with(own Dimension) []Dimension { return append([]Dimension{own}, tickets...) }
 
-var figures = []*Figure{
+var Definitions = []*Figure{
 	{"created", "Created", Count, Created, 0, tickets,
 		"Incidents and requests that were opened in the period."},
 	{"resolved", "Resolved", Count, Resolved, 0, tickets,
@@ -82,11 +82,11 @@ var figures = []*Figure{
 }
 
 // All gives the figures. Nobody may change them.
-func All() []*Figure { return figures }
+func All() []*Figure { return Definitions }
 
 // Names gives what scripts call them.
 func Names() (names []string) {
-	for _, f := range figures {
+	for _, f := range Definitions {
 		names = append(names, f.Name)
 	}
 	return names
@@ -95,7 +95,7 @@ func Names() (names []string) {
 // Called gives one by its name. Faults: fault.NotFound.
 func Called(name string) (*Figure, error) {
 	if at := slices.Index(Names(), strings.ReplaceAll(strings.ToLower(name), "-", "_")); at >= 0 {
-		return figures[at], nil
+		return Definitions[at], nil
 	}
 	return nil, fault.Newf(fault.NotFound, "figure.Called", "There is no figure called %q. There are: %s.", name, strings.Join(Names(), ", "))
 }

@@ -5,8 +5,6 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
-
-	"holdfast/backend/engine/record"
 )
 
 var (
@@ -37,16 +35,4 @@ func (f *Figure) Read(written string) (value float64, ok bool) {
 		value += number * cmp.Or(factor, 1)
 	}
 	return value, len(found) == 1 || len(found) > 1 && f.Timed()
-}
-
-// Unmeasured reports whether an improvement states a result that is no value of its figure. The period may follow it in brackets.
-func Unmeasured(value func(field string) record.Value) bool {
-	result := value(FieldResult).AsText()
-	of, err := Called(value(FieldFigure).AsText())
-	if result == "" || err != nil {
-		return false
-	}
-	amount, _, _ := strings.Cut(result, "(")
-	_, readable := of.Read(amount)
-	return !readable
 }

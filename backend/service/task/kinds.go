@@ -3,9 +3,9 @@ package task
 
 import (
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
-	"holdfast/backend/itsm/ticket"
 )
 
 // Task is the name of the kind.
@@ -40,7 +40,7 @@ func Kinds() []record.Kind {
 			{Name: FieldAfter, Label: "After", Rule: record.RuleSet, Type: record.TypeRef, Target: Task},
 			{Name: FieldPart, Label: "Part of the work", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldCompulsory, Label: "Compulsory", Rule: record.RuleRegister, Type: record.TypeFlag},
-		}, ticket.MovingFields()...),
+		}, sitemove.MovingFields()...),
 	}, trait.Numbered, trait.Titled, trait.Staged, trait.Staffed, trait.Dated, trait.Discussed, trait.Linked, trait.Movable)}
 }
 

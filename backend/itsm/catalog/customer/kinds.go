@@ -7,7 +7,6 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/catalog"
-	"holdfast/backend/itsm/ticket"
 )
 
 // The names of the kinds.
@@ -38,7 +37,7 @@ func Kinds() []record.Kind {
 			}, trait.EffectiveDated(trait.FieldChargedFrom)...)}, trait.Titled, trait.Owned, trait.Reviewed, trait.Discussed, trait.Linked),
 		trait.Compose(record.Kind{Name: Review, Label: "Service review", Shared: true, Title: trait.FieldTitle,
 			Like: catalog.Service, Curated: true, Fields: []record.Definition{
-				{Name: ticket.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
+				{Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
 				{Name: FieldCustomer, Label: "Customer", Rule: record.RuleRegister, Type: record.TypeRef, Target: Customer, Facet: true},
 				{Name: FieldMinutes, Label: "Minutes of the review", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 			}}, trait.Titled, trait.Staged, trait.Owned, trait.Reviewed, trait.Discussed, trait.Linked),

@@ -16,7 +16,7 @@ func Through(merged, target *record.State, targetPhase string, since clock.Stamp
 		return nil
 	}
 	var all notices
-	caller := merged.Ref(ticket.FieldCaller)
+	caller := merged.Ref(trait.FieldCaller)
 	watchers := slices.DeleteFunc(merged.Refs(trait.FieldWatchers), func(id record.ID) bool { return id == caller })
 	for _, item := range SharedReplies(target, since) {
 		if ticket.Admits(ticket.AudienceOf(target.ID, item), merged.ID) {

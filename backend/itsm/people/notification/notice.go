@@ -130,21 +130,21 @@ func (all notices) from(source *record.State) []Notice {
 }
 
 func (all *notices) ofCaller(state *record.State, phase string) {
-	caller := state.Ref(ticket.FieldCaller)
+	caller := state.Ref(trait.FieldCaller)
 	if state.Created.Author != (record.ID{}) {
 		all.tell(Notice{Origin: state.Created, Occasion: Receipt}, caller)
 	}
 	all.ofOutcome(state, phase, caller)
-	if phase == string(workflow.Closed) && state.Text(ticket.FieldResolutionText) != "" && len(state.Fields[ticket.FieldRatings].Items) == 0 {
+	if phase == string(workflow.Closed) && state.Text(trait.FieldResolutionText) != "" && len(state.Fields[ticket.FieldRatings].Items) == 0 {
 		all.tell(Notice{Origin: state.Origin(trait.FieldStatus), Occasion: Survey}, caller)
 	}
 }
 
 func (all *notices) ofOutcome(state *record.State, phase string, caller record.ID) {
-	if text := state.Text(ticket.FieldResolutionText); text != "" && (phase == string(workflow.Resolved) || phase == string(workflow.Closed)) {
+	if text := state.Text(trait.FieldResolutionText); text != "" && (phase == string(workflow.Resolved) || phase == string(workflow.Closed)) {
 		all.tell(Notice{Origin: state.Origin(trait.FieldResolvedAt), Occasion: Resolved, Text: text}, caller)
 	}
-	if why := state.Text(ticket.FieldRejectReason); why != "" {
+	if why := state.Text(trait.FieldRejectReason); why != "" {
 		all.tell(Notice{Origin: state.Origin(trait.FieldStatus), Occasion: Rejected, Text: markdown.Escape(why)}, caller)
 	}
 }
@@ -169,7 +169,7 @@ func (all *notices) ofSchedule(state *record.State) {
 }
 
 func (all *notices) ofConversation(state *record.State) {
-	caller := state.Ref(ticket.FieldCaller)
+	caller := state.Ref(trait.FieldCaller)
 	for _, field := range []string{trait.FieldReplies, trait.FieldNotes} {
 		items := state.Fields[field].Items
 		unsaid := trait.TakenBack(items)

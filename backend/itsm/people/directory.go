@@ -1,4 +1,5 @@
-package identity
+// Package people holds the rules about people that go beyond their identity, starting with how a directory such as LDAP is matched to them.
+package people
 
 import (
 	"cmp"
@@ -8,6 +9,7 @@ import (
 
 	"github.com/google/uuid"
 
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 )
 
@@ -79,20 +81,20 @@ func Compare(directory record.ID, entries []Entry, here []*record.State) (run Di
 		case entry.Off || len(update.Fields) == 0:
 			continue
 		case person == nil:
-			run.New.add(entry.Texts[FieldTitle])
+			run.New.add(entry.Texts[identity.FieldTitle])
 		default:
-			run.Changed.add(entry.Texts[FieldTitle])
+			run.Changed.add(entry.Texts[identity.FieldTitle])
 		}
 		updates = append(updates, update)
 	}
 	for _, person := range here {
 		stays, listed := staying[person.ID]
-		if !Works(person) || !listed && !strings.HasPrefix(person.Text(FieldDirectoryID), directory.String()) {
+		if !identity.Works(person) || !listed && !strings.HasPrefix(person.Text(identity.FieldDirectoryID), directory.String()) {
 			continue
 		}
 		if working++; !stays && !matched.contested[person.ID] {
-			run.Leavers.add(person.Text(FieldTitle))
-			updates = append(updates, Update{ID: person.ID, Fields: map[string]record.Value{FieldActive: record.Flag(false)}})
+			run.Leavers.add(person.Text(identity.FieldTitle))
+			updates = append(updates, Update{ID: person.ID, Fields: map[string]record.Value{identity.FieldActive: record.Flag(false)}})
 		}
 	}
 	return run, updates, working
@@ -101,9 +103,9 @@ func Compare(directory record.ID, entries []Entry, here []*record.State) (run Di
 // update gives what differs from a person, who may be nil. Whom somebody here made inactive stays so.
 func (e *Entry) update(directory record.ID, ids map[string]record.ID, person *record.State) Update {
 	person = cmp.Or(person, &record.State{})
-	u := Update{ID: ids[e.ID], Fields: map[string]record.Value{FieldDirectoryID: record.Text(DirectoryID(directory, e.ID)), FieldSuperior: record.Ref(ids[e.Superior])}}
-	if person.Origin(FieldActive).Author == (record.ID{}) {
-		u.Fields[FieldActive] = record.Flag(true)
+	u := Update{ID: ids[e.ID], Fields: map[string]record.Value{identity.FieldDirectoryID: record.Text(DirectoryID(directory, e.ID)), identity.FieldSuperior: record.Ref(ids[e.Superior])}}
+	if person.Origin(identity.FieldActive).Author == (record.ID{}) {
+		u.Fields[identity.FieldActive] = record.Flag(true)
 	}
 	for field, text := range e.Texts {
 		u.Fields[field] = record.Text(text)
@@ -111,11 +113,11 @@ func (e *Entry) update(directory record.ID, ids map[string]record.ID, person *re
 	maps.DeleteFunc(u.Fields, func(field string, value record.Value) bool {
 		return len(value) == 0 || value.Equal(person.Shown(field))
 	})
-	others := OtherEmails(person)
+	others := identity.OtherEmails(person)
 	for _, email := range e.OtherEmails {
 		if !slices.Contains(others, email) {
 			others = append(others, email)
-			u.Fields[FieldOtherEmails] = record.Text(strings.Join(others, ", "))
+			u.Fields[identity.FieldOtherEmails] = record.Text(strings.Join(others, ", "))
 		}
 	}
 	return u

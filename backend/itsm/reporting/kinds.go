@@ -1,13 +1,16 @@
-package metrics
+// Package reporting defines service targets, scheduled reports, measurements and the continual improvement register.
+package reporting
 
 import (
+	"strings"
+
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/catalog"
 	"holdfast/backend/itsm/catalog/customer"
-	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/service/metrics"
 )
 
 // The kinds that ask for figures, and one that they are made of.
@@ -45,20 +48,20 @@ const (
 // QuestionFields gives those with which a record asks for a figure.
 func QuestionFields(required bool) []record.Definition {
 	var all []record.Choice
-	for _, f := range figures {
+	for _, f := range metrics.Definitions {
 		all = append(all, record.Choice{Key: f.Name, Label: f.Label})
 	}
 	fields := []record.Definition{
 		{Name: FieldFigure, Label: "Figure", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: all},
-		{Name: FieldPeriod, Label: "Period", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: Periods()},
-		{Name: ticket.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
+		{Name: FieldPeriod, Label: "Period", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: metrics.Periods()},
+		{Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
 		{Name: customer.FieldCustomer, Label: "Customer", Rule: record.RuleRegister, Type: record.TypeRef, Target: customer.Customer, Facet: true},
 		{Name: trait.FieldTeam, Label: "Team", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Team},
 		{Name: FieldWhere, Label: "Only where", Rule: record.RuleSet, Type: record.TypeText},
 		{Name: FieldStatistic, Label: "Statistic for times", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
-			{Key: Median, Label: "Median"},
-			{Key: Mean, Label: "Mean"},
-			{Key: Ninety, Label: "90 % within"},
+			{Key: metrics.Median, Label: "Median"},
+			{Key: metrics.Mean, Label: "Mean"},
+			{Key: metrics.Ninety, Label: "90 % within"},
 		}},
 	}
 	fields[0].Required = required
@@ -100,7 +103,7 @@ func Kinds() []record.Kind {
 		}, trait.Titled, trait.Discussed),
 		{Name: KindMeasurement, Label: "Measurement", Title: trait.FieldTitle, Like: "ticket", Curated: true, Fields: []record.Definition{
 			{Name: trait.FieldTitle, Label: "Title", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
-			{Name: ticket.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
+			{Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
 			{Name: FieldMeasuredAt, Label: "Measured at", Rule: record.RuleRegister, Type: record.TypeInstant, Required: true},
 			{Name: FieldMilliseconds, Label: "Milliseconds", Rule: record.RuleRegister, Type: record.TypeInteger, Required: true},
 		}},
@@ -125,4 +128,16 @@ func Lifecycles() []workflow.Definition {
 			{From: Done, To: UnderWay, Label: "Reopen"},
 		},
 	}}
+}
+
+// Unmeasured reports whether an improvement states a result that is no value of its figure. The period may follow it in brackets.
+func Unmeasured(value func(field string) record.Value) bool {
+	result := value(FieldResult).AsText()
+	of, err := metrics.Called(value(FieldFigure).AsText())
+	if result == "" || err != nil {
+		return false
+	}
+	amount, _, _ := strings.Cut(result, "(")
+	_, readable := of.Read(amount)
+	return !readable
 }

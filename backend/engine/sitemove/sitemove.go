@@ -1,4 +1,5 @@
-package ticket
+// Package sitemove defines the fields that a record carries when it moves to another site, and the id that it gets there.
+package sitemove
 
 import (
 	"github.com/google/uuid"

@@ -1,4 +1,4 @@
-package identity
+package people
 
 import (
 	"cmp"
@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 )
 
@@ -25,17 +26,18 @@ func (c candidates) all() []*record.State {
 	return slices.Compact(slices.DeleteFunc([]*record.State{c.byAddress, c.byLogin}, func(p *record.State) bool { return p == nil }))
 }
 
-func addressClaim(e *Entry) string { return "address " + strings.ToLower(e.Texts[FieldEmail]) }
-func loginClaim(e *Entry) string   { return "login " + strings.ToLower(e.Texts[FieldLogin]) }
+func addressClaim(e *Entry) string { return "address " + strings.ToLower(e.Texts[identity.FieldEmail]) }
+
+func loginClaim(e *Entry) string { return "login " + strings.ToLower(e.Texts[identity.FieldLogin]) }
 
 // match finds people by their account's id, and those who are not linked to a directory yet by address or login.
 func match(directory record.ID, entries []Entry, here []*record.State) *matching {
 	m := &matching{
 		people: map[string]*record.State{}, skipped: map[string]bool{}, contested: map[record.ID]bool{}, claims: map[string][]*Entry{},
 	}
-	book, logins := NewBook(here), map[string]*record.State{}
+	book, logins := identity.NewBook(here), map[string]*record.State{}
 	for _, person := range here {
-		logins[strings.ToLower(person.Text(FieldLogin))] = person
+		logins[strings.ToLower(person.Text(identity.FieldLogin))] = person
 	}
 	delete(logins, "")
 	disabled := map[string]bool{}
@@ -44,7 +46,7 @@ func match(directory record.ID, entries []Entry, here []*record.State) *matching
 	}
 	// Somebody who has left may have passed their address on to a new account.
 	current := func(person *record.State) *record.State {
-		if person != nil && isLinked(person) && (!Works(person) || disabled[person.Text(FieldDirectoryID)]) {
+		if person != nil && isLinked(person) && (!identity.Works(person) || disabled[person.Text(identity.FieldDirectoryID)]) {
 			return nil
 		}
 		return person
@@ -52,7 +54,7 @@ func match(directory record.ID, entries []Entry, here []*record.State) *matching
 	found := make([]candidates, len(entries))
 	for i := range entries {
 		entry := &entries[i]
-		found[i] = candidates{current(book.At(entry.Texts[FieldEmail])), current(logins[strings.ToLower(entry.Texts[FieldLogin])])}
+		found[i] = candidates{current(book.At(entry.Texts[identity.FieldEmail])), current(logins[strings.ToLower(entry.Texts[identity.FieldLogin])])}
 		if person := book[DirectoryID(directory, entry.ID)]; person != nil {
 			m.people[entry.ID], found[i] = person, candidates{person, person}
 		}
@@ -72,14 +74,14 @@ func match(directory record.ID, entries []Entry, here []*record.State) *matching
 	return m
 }
 
-func isLinked(person *record.State) bool { return person.Text(FieldDirectoryID) != "" }
+func isLinked(person *record.State) bool { return person.Text(identity.FieldDirectoryID) != "" }
 
 // claimKeys lists what an account claims for itself.
 func claimKeys(entry *Entry, found candidates) (keys []string) {
-	if entry.Texts[FieldEmail] != "" {
+	if entry.Texts[identity.FieldEmail] != "" {
 		keys = append(keys, addressClaim(entry))
 	}
-	if entry.Texts[FieldLogin] != "" {
+	if entry.Texts[identity.FieldLogin] != "" {
 		keys = append(keys, loginClaim(entry))
 	}
 	for _, person := range found.all() {
@@ -141,11 +143,11 @@ func describeConflict(accounts []*Entry, people []*record.State) string {
 	}
 	var names []string
 	for _, account := range accounts[:min(len(accounts), namedAccountsMax)] {
-		names = append(names, label(account.Texts[FieldTitle], account.Texts[FieldLogin], account.Texts[FieldEmail]))
+		names = append(names, label(account.Texts[identity.FieldTitle], account.Texts[identity.FieldLogin], account.Texts[identity.FieldEmail]))
 	}
 	if len(accounts) == 1 {
 		for _, person := range people {
-			names = append(names, "Holdfast: "+label(person.Text(FieldTitle), person.Text(FieldLogin), person.Text(FieldEmail)))
+			names = append(names, "Holdfast: "+label(person.Text(identity.FieldTitle), person.Text(identity.FieldLogin), person.Text(identity.FieldEmail)))
 		}
 	}
 	return strings.Join(names, " ↔ ")
@@ -154,7 +156,7 @@ func describeConflict(accounts []*Entry, people []*record.State) string {
 // withoutShared returns an account without an address or login that another account has too, so that it overwrites nobody's own.
 func (m *matching) withoutShared(entry Entry) Entry {
 	texts := maps.Clone(entry.Texts)
-	for field, key := range map[string]string{FieldEmail: addressClaim(&entry), FieldLogin: loginClaim(&entry)} {
+	for field, key := range map[string]string{identity.FieldEmail: addressClaim(&entry), identity.FieldLogin: loginClaim(&entry)} {
 		if len(m.claims[key]) > 1 {
 			delete(texts, field)
 		}

@@ -1,4 +1,4 @@
-package identity
+package people
 
 import (
 	"fmt"
@@ -8,13 +8,14 @@ import (
 
 	"github.com/google/uuid"
 
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 )
 
 var testDirectory = uuid.NewSHA1(uuid.Nil, []byte("directory"))
 
 func account(login, address string) Entry {
-	return Entry{ID: login, Texts: map[string]string{FieldTitle: "Account " + login, FieldLogin: login, FieldEmail: address}}
+	return Entry{ID: login, Texts: map[string]string{identity.FieldTitle: "Account " + login, identity.FieldLogin: login, identity.FieldEmail: address}}
 }
 
 func disabled(entry Entry) Entry {
@@ -24,11 +25,11 @@ func disabled(entry Entry) Entry {
 
 // existing is an active person; linkedTo is the id of their account, if any.
 func existing(name, login, address, linkedTo string) *record.State {
-	texts := map[string]string{FieldTitle: name, FieldLogin: login, FieldEmail: address}
+	texts := map[string]string{identity.FieldTitle: name, identity.FieldLogin: login, identity.FieldEmail: address}
 	if linkedTo != "" {
-		texts[FieldDirectoryID] = DirectoryID(testDirectory, linkedTo)
+		texts[identity.FieldDirectoryID] = DirectoryID(testDirectory, linkedTo)
 	}
-	person := &record.State{ID: uuid.NewSHA1(uuid.Nil, []byte(name)), Kind: Person, Fields: map[string]record.Field{}}
+	person := &record.State{ID: uuid.NewSHA1(uuid.Nil, []byte(name)), Kind: identity.Person, Fields: map[string]record.Field{}}
 	for field, text := range texts {
 		person.Fields[field] = record.Field{Values: []record.Held{{Value: record.Text(text)}}}
 	}
@@ -61,11 +62,11 @@ func TestAccountsThatCouldBeTheSamePersonChangeNothing(t *testing.T) {
 		for _, update := range updates {
 			who, what := "new", "stays"
 			if at := slices.IndexFunc(c.here, func(p *record.State) bool { return p.ID == update.ID }); at >= 0 {
-				who = c.here[at].Text(FieldTitle)
+				who = c.here[at].Text(identity.FieldTitle)
 			}
-			if _, entry, linked := strings.Cut(update.Fields[FieldDirectoryID].AsText(), "/"); linked {
+			if _, entry, linked := strings.Cut(update.Fields[identity.FieldDirectoryID].AsText(), "/"); linked {
 				what = "is " + entry
-			} else if !update.Fields[FieldActive].AsFlag() {
+			} else if !update.Fields[identity.FieldActive].AsFlag() {
 				what = "leaves"
 			}
 			got = append(got, fmt.Sprint(who, " ", what))

@@ -1,0 +1,12 @@
+package trait
+
+// Names of fields that no trait brings, but that mean the same in every kind that defines them. Approvals, workflows and search rely on
+// these names without knowing the kind.
+const (
+	FieldCaller         = "caller"
+	FieldCallerName     = "caller_name" // names a requester who has no person record, and satisfies a required FieldCaller
+	FieldService        = "service"
+	FieldResolutionCode = "resolution_code"
+	FieldResolutionText = "resolution_text"
+	FieldRejectReason   = "reject_reason"
+)

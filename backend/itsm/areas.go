@@ -1,0 +1,40 @@
+// Package itsm is the registry of ITSM areas. It is the only package that names all of them.
+package itsm
+
+import (
+	"holdfast/backend/itsm/area"
+	assetmodule "holdfast/backend/itsm/asset/module"
+	catalogmodule "holdfast/backend/itsm/catalog/module"
+	changemodule "holdfast/backend/itsm/change/module"
+	continuitymodule "holdfast/backend/itsm/continuity/module"
+	contractmodule "holdfast/backend/itsm/contract/module"
+	financemodule "holdfast/backend/itsm/finance/module"
+	governancemodule "holdfast/backend/itsm/governance/module"
+	integrationmodule "holdfast/backend/itsm/integration/module"
+	knowledgemodule "holdfast/backend/itsm/knowledge/module"
+	monitoringmodule "holdfast/backend/itsm/monitoring/module"
+	peoplemodule "holdfast/backend/itsm/people/module"
+	problemmodule "holdfast/backend/itsm/problem/module"
+	reportingmodule "holdfast/backend/itsm/reporting/module"
+	ticketmodule "holdfast/backend/itsm/ticket/module"
+)
+
+// Areas returns the module of every area. A new area adds its line here.
+func Areas() []area.Module {
+	return []area.Module{
+		ticketmodule.Module(),
+		catalogmodule.Module(),
+		knowledgemodule.Module(),
+		problemmodule.Module(),
+		changemodule.Module(),
+		assetmodule.Module(),
+		contractmodule.Module(),
+		continuitymodule.Module(),
+		monitoringmodule.Module(),
+		integrationmodule.Module(),
+		peoplemodule.Module(),
+		reportingmodule.Module(),
+		financemodule.Module(),
+		governancemodule.Module(),
+	}
+}

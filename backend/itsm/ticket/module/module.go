@@ -1,0 +1,17 @@
+// Package module registers incidents and service requests with the program.
+package module
+
+import "holdfast/backend/itsm/area"
+
+// Module returns everything that the ticket area adds to the program.
+func Module() area.Module {
+	return area.Module{
+		// desk
+
+		// api
+
+		// config
+
+		// jobs
+	}
+}
