@@ -1,0 +1,48 @@
+package program
+
+import (
+	"context"
+	"errors"
+
+	"holdfast/backend/engine/store"
+)
+
+// The methods in this file let a caller drive background work instead of waiting for it. app/apptest is built on them.
+
+// Store returns the store of this device's replica, or nil before the first run is done.
+func (p *Program) Store() *store.Store {
+	s := p.entered()
+	if s == nil {
+		return nil
+	}
+	return s.store
+}
+
+// AwaitLists blocks until the lists show every edit that the store held when it was called, or until ctx ends.
+func (p *Program) AwaitLists(ctx context.Context) {
+	if s := p.entered(); s != nil {
+		s.feed.catchUp(ctx)
+	}
+}
+
+// RunDueJobs runs each of the leader's scheduled jobs once, at the current time of Config.Wall. It returns when their edits are proposed,
+// which may be before they are committed. On a device that is not the Raft leader it does nothing.
+func (p *Program) RunDueJobs(ctx context.Context) error {
+	s := p.entered()
+	if s == nil || s.sharing.node == nil || !s.sharing.node.Deciding() {
+		return nil
+	}
+	sh := s.sharing
+	err := errors.Join(sh.closeResolved(ctx), sh.tend(ctx), sh.noteOverdue(ctx), sh.noteReminders(ctx), sh.makeRecurring(ctx))
+	_, alertErr := sh.correlate(ctx, true)
+	return errors.Join(err, alertErr)
+}
+
+// RunDueChecks runs the monitoring checks that are due on this node and saves their results.
+func (p *Program) RunDueChecks(ctx context.Context) error {
+	s := p.entered()
+	if s == nil || s.sharing.node == nil {
+		return nil
+	}
+	return s.sharing.runChecks(ctx)
+}
