@@ -49,11 +49,16 @@ func (p *Program) ScriptOf(token string) (gateway.Script, error) {
 	if person == nil || !identity.Works(person) {
 		return gateway.Script{}, fault.New(fault.Forbidden, op, "The person as whom this token acts is inactive. Choose another on its page.")
 	}
-	operations, made := p.scripts.Load(person.ID)
+	return gateway.Script{Operations: p.HandlerAs(person.ID), Writes: state.Text(connection.FieldRights) == connection.Writes}, nil
+}
+
+// HandlerAs returns the API with every request made in the name of person instead of this device's user.
+func (p *Program) HandlerAs(person record.ID) http.Handler {
+	operations, made := p.scripts.Load(person)
 	if !made {
-		operations, _ = p.scripts.LoadOrStore(person.ID, api.New(api.Config{Version: p.config.Version, Program: actingAs{p, person.ID}, Log: p.config.Log}))
+		operations, _ = p.scripts.LoadOrStore(person, api.New(api.Config{Version: p.config.Version, Program: actingAs{p, person}, Log: p.config.Log}))
 	}
-	return gateway.Script{Operations: operations.(http.Handler), Writes: state.Text(connection.FieldRights) == connection.Writes}, nil
+	return operations.(http.Handler)
 }
 
 // actingAs is the program for the person of a token.
