@@ -40,23 +40,23 @@ type reviewAnswerInput struct {
 	Body ReviewAnswer
 }
 
-func (s *server) registerAccessReviews(api huma.API) {
-	operation(api, http.MethodGet, "/access-reviews/{id}", "access-review", "The accesses in a review", read(s, (*reading).accessReview))
-	operation(api, http.MethodPost, "/access-reviews/{id}/answers", "answer-review", "Keep, change or take away an access", read(s, (*reading).answerReview))
+func (s *Server) registerAccessReviews(router huma.API) {
+	Handle(router, http.MethodGet, "/access-reviews/{id}", "access-review", "The accesses in a review", WithReading(s, (*Reading).accessReview))
+	Handle(router, http.MethodPost, "/access-reviews/{id}/answers", "answer-review", "Keep, change or take away an access", WithReading(s, (*Reading).answerReview))
 }
 
-func (r *reading) accessReview(ctx context.Context, in *ByID) (AccessReview, error) {
-	campaign, err := r.find(ctx, governance.KindCampaign, in.ID)
+func (r *Reading) accessReview(ctx context.Context, in *ByID) (AccessReview, error) {
+	campaign, err := r.Find(ctx, governance.KindCampaign, in.ID)
 	if err != nil {
 		return AccessReview{}, err
 	}
 	mine, others := []ReviewLine{}, []ReviewLine{}
-	for _, state := range r.shelf.Naming(governance.KindGrant, governance.FieldCampaigns, campaign.ID) {
-		grant := r.shelf.Grant(state)
+	for _, state := range r.Shelf.Naming(governance.KindGrant, governance.FieldCampaigns, campaign.ID) {
+		grant := r.Shelf.Grant(state)
 		answer, reviewers := grant.Answer(campaign.ID), grant.Reviewers(campaign.ID)
 		asked := cmp.Or(reviewers...)
 		line := ReviewLine{
-			Record: r.linked(state.ID), Reviewer: r.ref(cmp.Or(answer.Author, asked)).name(), Answer: answer.Word, Note: answer.Note,
+			Record: r.LinkedView(state.ID), Reviewer: r.ref(cmp.Or(answer.Author, asked)).TitleOrEmpty(), Answer: answer.Word, Note: answer.Note,
 			May: slices.Contains(reviewers, r.Actor.Person) && state.Text(trait.FieldStatus) != governance.Revoked,
 		}
 		if asked == r.Actor.Person {
@@ -68,22 +68,22 @@ func (r *reading) accessReview(ctx context.Context, in *ByID) (AccessReview, err
 	return AccessReview{append(mine, others...)}, nil
 }
 
-func (r *reading) answerReview(ctx context.Context, in *reviewAnswerInput) (RecordView, error) {
-	campaign, unknown := r.find(ctx, governance.KindCampaign, in.ID)
-	grant, err := r.find(ctx, governance.KindGrant, in.Body.Access)
+func (r *Reading) answerReview(ctx context.Context, in *reviewAnswerInput) (RecordView, error) {
+	campaign, unknown := r.Find(ctx, governance.KindCampaign, in.ID)
+	grant, err := r.Find(ctx, governance.KindGrant, in.Body.Access)
 	if err := cmp.Or(unknown, err); err != nil {
 		return RecordView{}, err
 	}
 	if !slices.Contains(grant.Refs(governance.FieldCampaigns), campaign.ID) {
 		return RecordView{}, fault.New(fault.Invalid, "api.answerReview", "This review does not ask about that access.")
 	}
-	return r.made(r.Desk.Append(ctx, r.Actor, grant, governance.FieldAnswers, governance.AnswerEntry(campaign.ID, in.Body.Answer, in.Body.Note)))
+	return r.RecordResponse(r.Desk.Append(ctx, r.Actor, grant, governance.FieldAnswers, governance.AnswerEntry(campaign.ID, in.Body.Answer, in.Body.Note)))
 }
 
-func (r *reading) awaitsMyAnswer(campaign *record.State) bool {
+func (r *Reading) awaitsMyAnswer(campaign *record.State) bool {
 	granted := map[string][]string{governance.FieldCampaigns: {campaign.ID.String()}, trait.FieldStatus: {governance.Granted}}
-	return slices.ContainsFunc(r.shelf.All(governance.KindGrant, granted), func(state *record.State) bool {
-		grant := r.shelf.Grant(state)
+	return slices.ContainsFunc(r.Shelf.All(governance.KindGrant, granted), func(state *record.State) bool {
+		grant := r.Shelf.Grant(state)
 		return grant.Answer(campaign.ID).Word == "" && cmp.Or(grant.Reviewers(campaign.ID)...) == r.Actor.Person
 	})
 }

@@ -54,11 +54,11 @@ type successInput struct {
 	Days int `query:"days" minimum:"1" maximum:"3660" default:"90" doc:"how far back their planned end may be"`
 }
 
-func (s *server) registerAftermath(api huma.API) {
-	operation(api, http.MethodGet, "/changes/{id}/aftermath", "get-aftermath", "Incidents that a change may have caused", s.aftermath)
-	operation(api, http.MethodGet, "/tickets/{id}/recent-changes", "list-recent-changes", "Changes that may have caused a ticket", s.recentChanges)
-	operation(api, http.MethodGet, "/changes/reviews", "list-due-reviews", "Your emergency changes that wait for their review", s.dueReviews)
-	operation(api, http.MethodGet, "/changes/success", "change-success", "How many changes were a success", s.changeSuccess)
+func (s *Server) registerAftermath(router huma.API) {
+	Handle(router, http.MethodGet, "/changes/{id}/aftermath", "get-aftermath", "Incidents that a change may have caused", s.aftermath)
+	Handle(router, http.MethodGet, "/tickets/{id}/recent-changes", "list-recent-changes", "Changes that may have caused a ticket", s.recentChanges)
+	Handle(router, http.MethodGet, "/changes/reviews", "list-due-reviews", "Your emergency changes that wait for their review", s.dueReviews)
+	Handle(router, http.MethodGet, "/changes/success", "change-success", "How many changes were a success", s.changeSuccess)
 }
 
 // carriedOut gives when the work on a change began and ended: by its history, or as planned where it was done elsewhere. Zero: it has not begun.
@@ -107,7 +107,7 @@ func (v *Services) troubled(state *record.State) ([]record.ID, error) {
 // suspectsShown bounds the incidents that are proposed at once.
 const suspectsShown = 20
 
-func (s *server) aftermath(ctx context.Context, in *ByID) (*body[Aftermath], error) {
+func (s *Server) aftermath(ctx context.Context, in *ByID) (*Body[Aftermath], error) {
 	v, state, err := s.change(ctx, "api.aftermath", in.ID)
 	if err != nil {
 		return nil, err
@@ -115,9 +115,9 @@ func (s *server) aftermath(ctx context.Context, in *ByID) (*body[Aftermath], err
 	view := Aftermath{Suspects: []LinkedView{}, Caused: v.incidentsCausedBy(state.ID), ReviewBy: v.reviewBy(state)}
 	began, ended, err := v.carriedOut(ctx, state)
 	if err != nil || began == 0 {
-		return answer(view, err)
+		return Respond(view, err)
 	}
-	incidents, err := allOf(v.Tables.For(ticket.Incident), query.Request{
+	incidents, err := AllIDs(v.Tables.For(ticket.Incident), query.Request{
 		Order: query.OrderCreated, Ranges: map[string][]query.Range{query.OrderCreated: {{From: began, To: ended.Add(change.Aftermath)}}},
 	})
 	if err != nil {
@@ -138,23 +138,23 @@ func (s *server) aftermath(ctx context.Context, in *ByID) (*body[Aftermath], err
 			return nil, err
 		case !slices.ContainsFunc(about, func(thing record.ID) bool { return hit[thing] }):
 		case len(view.Suspects) < suspectsShown:
-			view.Suspects = append(view.Suspects, v.linked(id))
+			view.Suspects = append(view.Suspects, v.LinkedView(id))
 		default:
 			view.More++
 		}
 	}
-	return answer(view, nil)
+	return Respond(view, nil)
 }
 
-func (s *server) recentChanges(ctx context.Context, in *ByID) (*body[RecentChanges], error) {
-	v, state, err := s.state(ctx, "api.recentChanges", in.ID)
+func (s *Server) recentChanges(ctx context.Context, in *ByID) (*Body[RecentChanges], error) {
+	v, state, err := s.LoadRecord(ctx, "api.recentChanges", in.ID)
 	if err != nil {
 		return nil, err
 	}
 	found := RecentChanges{Changes: []LinkedView{}}
 	about, err := v.troubled(state)
 	if err != nil || len(about) == 0 {
-		return answer(found, err)
+		return Respond(found, err)
 	}
 	var needed []string
 	for _, id := range impact.Reach(about, impact.Needs, v.Tables.Relations) {
@@ -175,10 +175,10 @@ func (s *server) recentChanges(ctx context.Context, in *ByID) (*body[RecentChang
 			return nil, err
 		}
 		if began != 0 && began <= reported && reported < ended.Add(change.Aftermath) {
-			found.Changes = append(found.Changes, v.linked(id))
+			found.Changes = append(found.Changes, v.LinkedView(id))
 		}
 	}
-	return answer(found, nil)
+	return Respond(found, nil)
 }
 
 // changesNaming gives the changes in some states that have one of some keys in any of some fields, each once, the newest first.
@@ -187,7 +187,7 @@ func (v *Services) changesNaming(keys, states []string, fields ...string) []reco
 	for _, field := range fields {
 		ids = append(ids, v.Tables.For(change.Change).Having(map[string][]string{field: keys, trait.FieldStatus: states})...)
 	}
-	slices.SortFunc(ids, func(a, b record.ID) int { return v.older(b, a) })
+	slices.SortFunc(ids, func(a, b record.ID) int { return v.CompareCreated(b, a) })
 	return slices.Compact(ids)
 }
 
@@ -200,8 +200,8 @@ func (v *Services) reviewBy(state *record.State) *time.Time {
 	return new(v.Config.Words().Changes().ReviewDue(end.Time()))
 }
 
-func (s *server) dueReviews(_ context.Context, _ *none) (*body[DueReviews], error) {
-	v, err := s.services("api.dueReviews")
+func (s *Server) dueReviews(_ context.Context, _ *None) (*Body[DueReviews], error) {
+	v, err := s.Services("api.dueReviews")
 	if err != nil {
 		return nil, err
 	}
@@ -212,11 +212,11 @@ func (s *server) dueReviews(_ context.Context, _ *none) (*body[DueReviews], erro
 			return nil, err
 		}
 		if state != nil && change.IsEmergency(state.Shown) {
-			due.Reviews = append(due.Reviews, DueReview{Change: v.linked(id), By: v.reviewBy(state)})
+			due.Reviews = append(due.Reviews, DueReview{Change: v.LinkedView(id), By: v.reviewBy(state)})
 		}
 	}
-	slices.SortStableFunc(due.Reviews, func(a, b DueReview) int { return earlier(a.By, b.By) })
-	return answer(due, nil)
+	slices.SortStableFunc(due.Reviews, func(a, b DueReview) int { return CompareDeadlines(a.By, b.By) })
+	return Respond(due, nil)
 }
 
 func (v *Services) incidentsCausedBy(id record.ID) int {
@@ -254,15 +254,15 @@ func (v *Services) pastOf(state *record.State) (past change.TrackRecord, by stri
 	return past, by
 }
 
-func (s *server) changeSuccess(_ context.Context, in *successInput) (*body[TrackRecordView], error) {
-	v, err := s.services("api.changeSuccess")
+func (s *Server) changeSuccess(_ context.Context, in *successInput) (*Body[TrackRecordView], error) {
+	v, err := s.Services("api.changeSuccess")
 	if err != nil {
 		return nil, err
 	}
 	table, since := v.Tables.For(change.Change), v.Now().AddDate(0, 0, -in.Days)
 	ended := slices.DeleteFunc(table.Having(map[string][]string{trait.FieldStatus: {change.Review, change.Closed}}), func(id record.ID) bool {
 		row, listed := table.Row(id)
-		return !listed || planTime(table.Date(&row, trait.FieldEnd)).Before(since)
+		return !listed || TimeOrZero(table.Date(&row, trait.FieldEnd)).Before(since)
 	})
-	return answer(TrackRecordView(v.trackRecord(ended)), nil)
+	return Respond(TrackRecordView(v.trackRecord(ended)), nil)
 }

@@ -40,28 +40,28 @@ type AlertView struct {
 
 const alertsShown = 20
 
-func (s *server) registerAlerts(api huma.API) {
-	operation(api, http.MethodPost, "/alert-sources/{id}/token", "make-source-token", "Make a new token for a source of alerts", read(s, (*reading).sourceToken))
-	operation(api, http.MethodGet, "/tickets/{id}/alerts", "incident-alerts", "The alerts behind an incident", read(s, (*reading).incidentAlerts))
+func (s *Server) registerAlerts(router huma.API) {
+	Handle(router, http.MethodPost, "/alert-sources/{id}/token", "make-source-token", "Make a new token for a source of alerts", WithReading(s, (*Reading).sourceToken))
+	Handle(router, http.MethodGet, "/tickets/{id}/alerts", "incident-alerts", "The alerts behind an incident", WithReading(s, (*Reading).incidentAlerts))
 }
 
-func (r *reading) sourceToken(ctx context.Context, in *ByID) (SourceToken, error) {
-	source, err := r.find(ctx, alert.KindSource, in.ID)
+func (r *Reading) sourceToken(ctx context.Context, in *ByID) (SourceToken, error) {
+	source, err := r.Find(ctx, alert.KindSource, in.ID)
 	if err != nil {
 		return SourceToken{}, err
 	}
 	made := SourceToken{Path: alert.IntakePath + source.ID.String(), Token: "HA1-" + rand.Text()}
 	mutations := []record.Mutation{source.Setting(alert.FieldToken, alert.TokenValue(made.Token))}
-	if until := source.Time(alert.FieldTokenUntil); !until.IsZero() && until.Before(r.now) {
+	if until := source.Time(alert.FieldTokenUntil); !until.IsZero() && until.Before(r.AsOf) {
 		mutations = append(mutations, source.Setting(alert.FieldTokenUntil, nil))
 	}
 	_, err = r.Desk.Change(ctx, r.Actor, desk.Intent{Record: source.ID, Mutations: mutations})
 	return made, err
 }
 
-func (r *reading) incidentAlerts(ctx context.Context, in *ByID) (IncidentAlerts, error) {
+func (r *Reading) incidentAlerts(ctx context.Context, in *ByID) (IncidentAlerts, error) {
 	view := IncidentAlerts{Alerts: []AlertView{}}
-	incident, err := r.find(ctx, ticket.Incident, in.ID)
+	incident, err := r.Find(ctx, ticket.Incident, in.ID)
 	if err != nil {
 		return view, err
 	}
@@ -76,15 +76,15 @@ func (r *reading) incidentAlerts(ctx context.Context, in *ByID) (IncidentAlerts,
 }
 
 // addAlerts shows those with a status as far as there is room, and counts them all.
-func (r *reading) addAlerts(view *IncidentAlerts, incidents []string, status string) (count int) {
+func (r *Reading) addAlerts(view *IncidentAlerts, incidents []string, status string) (count int) {
 	for _, severity := range alert.Severities() {
 		ids := r.Tables.For(alert.Kind).Having(map[string][]string{alert.FieldIncident: incidents, trait.FieldStatus: {status}, alert.FieldSeverity: {severity.Key}})
 		count += len(ids)
 		for _, id := range ids[:min(len(ids), alertsShown-len(view.Alerts))] {
-			if one := r.shelf.One(id); one != nil {
+			if one := r.Shelf.One(id); one != nil {
 				view.Unlisted = max(view.Unlisted, int(one.Shown(alert.FieldUnlisted).AsInteger()))
 				view.Alerts = append(view.Alerts, AlertView{
-					Alert: r.linked(id), Severity: severity.Label, Count: one.Fields[alert.FieldCount].Sum, Start: one.Time(trait.FieldStart), End: one.Time(trait.FieldEnd),
+					Alert: r.LinkedView(id), Severity: severity.Label, Count: one.Fields[alert.FieldCount].Sum, Start: one.Time(trait.FieldStart), End: one.Time(trait.FieldEnd),
 				})
 			}
 		}

@@ -32,19 +32,19 @@ type Contradiction struct {
 	Promised int    `json:"promised"`
 }
 
-func (s *server) registerAnalyses(api huma.API) {
-	operation(api, http.MethodGet, "/continuity/analyses/{id}", "get-analysis", "What an impact analysis needs, and what contradicts it", read(s, (*reading).analysis))
+func (s *Server) registerAnalyses(router huma.API) {
+	Handle(router, http.MethodGet, "/continuity/analyses/{id}", "get-analysis", "What an impact analysis needs, and what contradicts it", WithReading(s, (*Reading).analysis))
 }
 
-func (r *reading) analysis(ctx context.Context, in *ByID) (Analysis, error) {
-	state, err := r.find(ctx, bia.Kind, in.ID)
+func (r *Reading) analysis(ctx context.Context, in *ByID) (Analysis, error) {
+	state, err := r.Find(ctx, bia.Kind, in.ID)
 	if err != nil {
 		return Analysis{}, err
 	}
 	needs := bia.Needs(state, r.Tables.Relations)
 	view := Analysis{Needs: []Need{}, Contradictions: r.contradictions(state, needs)}
 	for _, id := range needs {
-		objective := r.shelf.Objectives()[id]
+		objective := r.Shelf.Objectives()[id]
 		view.Needs = append(view.Needs, Need{Record: *r.ref(id), RTO: objective.RTO, RPO: rpoOf(objective)})
 	}
 	return view, nil
@@ -57,9 +57,9 @@ func rpoOf(objective bia.Objective) *int {
 	return &objective.RPO
 }
 
-func (r *reading) contradictions(analysis *record.State, needs []record.ID) []Contradiction {
+func (r *Reading) contradictions(analysis *record.State, needs []record.ID) []Contradiction {
 	views := []Contradiction{}
-	for _, found := range bia.Contradictions(analysis, needs, r.shelf.Objectives()) {
+	for _, found := range bia.Contradictions(analysis, needs, r.Shelf.Objectives()) {
 		views = append(views, Contradiction{Kind: found.Kind, Analysis: *r.ref(analysis.ID), On: r.ref(found.On), Wanted: found.Wanted, Promised: found.Promised})
 	}
 	return views

@@ -24,8 +24,8 @@ type Config struct {
 	Log     *slog.Logger
 }
 
-// server carries the operations.
-type server struct {
+// Server carries the operations.
+type Server struct {
 	program Program
 	log     *slog.Logger
 }
@@ -38,7 +38,7 @@ func New(c Config) http.Handler {
 	settings.DocsPath, settings.SchemasPath = "", ""
 	settings.CreateHooks = nil // no "$schema" member in every answer
 	settings.Transformers = append(settings.Transformers, asProblem)
-	s := &server{program: c.Program, log: c.Log}
+	s := &Server{program: c.Program, log: c.Log}
 	operations := humago.New(mux, settings)
 	s.register(operations)
 	describe(operations.OpenAPI())
@@ -54,115 +54,115 @@ func unstored(next http.Handler) http.Handler {
 	})
 }
 
-func (s *server) register(api huma.API) {
-	s.registerSetup(api)
-	s.registerRecords(api)
-	s.registerTogether(api)
-	s.registerReplies(api)
-	s.registerMacros(api)
-	s.registerPresence(api)
-	s.registerAutomation(api)
-	s.registerApprovals(api)
-	s.registerForms(api)
-	s.registerChanges(api)
-	s.registerAftermath(api)
-	s.registerNotices(api)
-	s.registerChangeCalendar(api)
-	s.registerMeetings(api)
-	s.registerReleases(api)
-	s.registerAnalyses(api)
-	s.registerPlans(api)
-	s.registerContacts(api)
-	s.registerContinuityEvents(api)
-	s.registerReadiness(api)
-	s.registerEmergencies(api)
-	s.registerMajors(api)
-	s.registerServiceStatus(api)
-	s.registerPacks(api)
-	s.registerPaperNumbers(api)
-	s.registerAlerts(api)
-	s.registerChecks(api)
-	s.registerConnections(api)
-	s.registerNotifications(api)
-	s.registerOnCall(api)
-	s.registerReports(api)
-	s.registerDashboards(api)
-	s.registerReportFiles(api)
-	s.registerTargets(api)
-	s.registerProposals(api)
-	s.registerBudgets(api)
-	s.registerBillingHistory(api)
-	s.registerPortfolio(api)
-	s.registerSurveys(api)
-	s.registerDue(api)
-	s.registerRisks(api)
-	s.registerControls(api)
-	s.registerCoverage(api)
-	s.registerAccessReviews(api)
-	s.registerAudits(api)
-	s.registerPolicies(api)
-	s.registerPrivacy(api)
-	s.registerRetention(api)
-	s.registerHelping(api)
-	s.registerFeedback(api)
-	s.registerLinks(api)
-	s.registerImpact(api)
-	s.registerTasks(api)
-	s.registerParts(api)
-	s.registerVisits(api)
-	s.registerStocktake(api)
-	s.registerSupplies(api)
-	s.registerReceipts(api)
-	s.registerTidying(api)
-	s.registerPapers(api)
-	s.registerMentioned(api)
-	s.registerHandover(api)
-	s.registerProblems(api)
-	s.registerContracts(api)
-	s.registerLicences(api)
-	s.registerSuppliers(api)
-	s.registerEndings(api)
-	s.registerDepreciation(api)
-	s.registerTickets(api)
-	s.registerOverviews(api)
-	s.registerMoving(api)
-	s.registerAttachments(api)
-	s.registerLists(api)
-	s.registerSearch(api)
-	s.registerReview(api)
-	s.registerSync(api)
-	s.registerSettling(api)
-	s.registerDevices(api)
-	s.registerDiagnostics(api)
-	s.registerManual(api)
-	s.registerNumbers(api)
-	s.registerStanding(api)
-	s.registerConfig(api)
-	s.registerLevels(api)
-	s.registerAttention(api)
-	s.registerExchange(api)
-	s.registerAudit(api)
-	s.registerBundles(api)
-	s.registerDevice(api)
-	s.registerDrafts(api)
+func (s *Server) register(router huma.API) {
+	s.registerSetup(router)
+	s.registerRecords(router)
+	s.registerTogether(router)
+	s.registerReplies(router)
+	s.registerMacros(router)
+	s.registerPresence(router)
+	s.registerAutomation(router)
+	s.registerApprovals(router)
+	s.registerForms(router)
+	s.registerChanges(router)
+	s.registerAftermath(router)
+	s.registerNotices(router)
+	s.registerChangeCalendar(router)
+	s.registerMeetings(router)
+	s.registerReleases(router)
+	s.registerAnalyses(router)
+	s.registerPlans(router)
+	s.registerContacts(router)
+	s.registerEvents(router)
+	s.registerReadiness(router)
+	s.registerEmergencies(router)
+	s.registerMajors(router)
+	s.registerServiceStatus(router)
+	s.registerPacks(router)
+	s.registerPaperNumbers(router)
+	s.registerAlerts(router)
+	s.registerChecks(router)
+	s.registerConnections(router)
+	s.registerNotifications(router)
+	s.registerOnCall(router)
+	s.registerReports(router)
+	s.registerDashboards(router)
+	s.registerReportFiles(router)
+	s.registerTargets(router)
+	s.registerProposals(router)
+	s.registerBudgets(router)
+	s.registerBillingHistory(router)
+	s.registerPortfolio(router)
+	s.registerSurveys(router)
+	s.registerDue(router)
+	s.registerRisks(router)
+	s.registerControls(router)
+	s.registerCoverage(router)
+	s.registerAccessReviews(router)
+	s.registerAudits(router)
+	s.registerPolicies(router)
+	s.registerPrivacy(router)
+	s.registerRetention(router)
+	s.registerSuggestions(router)
+	s.registerFeedback(router)
+	s.registerLinks(router)
+	s.registerImpact(router)
+	s.registerTasks(router)
+	s.registerParts(router)
+	s.registerVisits(router)
+	s.registerStocktake(router)
+	s.registerSupplies(router)
+	s.registerReceipts(router)
+	s.registerDataQuality(router)
+	s.registerPapers(router)
+	s.registerMentioned(router)
+	s.registerHandover(router)
+	s.registerProblems(router)
+	s.registerContracts(router)
+	s.registerLicences(router)
+	s.registerSuppliers(router)
+	s.registerExpiries(router)
+	s.registerDepreciation(router)
+	s.registerTickets(router)
+	s.registerOverviews(router)
+	s.registerSiteMoves(router)
+	s.registerAttachments(router)
+	s.registerLists(router)
+	s.registerSearch(router)
+	s.registerReview(router)
+	s.registerSync(router)
+	s.registerSettling(router)
+	s.registerDevices(router)
+	s.registerDiagnostics(router)
+	s.registerManual(router)
+	s.registerNumbers(router)
+	s.registerStanding(router)
+	s.registerConfig(router)
+	s.registerLevels(router)
+	s.registerSLANotices(router)
+	s.registerImports(router)
+	s.registerAudit(router)
+	s.registerBundles(router)
+	s.registerDevice(router)
+	s.registerDrafts(router)
 }
 
-// operation registers one operation: method and path below Base, an id for clients and a summary for people.
-func operation[I, O any](api huma.API, method, path, id, summary string, handle func(context.Context, *I) (*O, error)) {
-	register(api, huma.Operation{OperationID: id, Method: method, Path: Base + path, Summary: summary}, handle)
+// Handle registers one operation: method and path below Base, an id for clients and a summary for people.
+func Handle[I, O any](router huma.API, method, path, id, summary string, handle func(context.Context, *I) (*O, error)) {
+	register(router, huma.Operation{OperationID: id, Method: method, Path: Base + path, Summary: summary}, handle)
 }
 
-// pieces is operation for the pieces of files, whose content nobody reads twice to check it: handle bounds it.
-func pieces[I, O any](api huma.API, method, path, id, summary string, handle func(context.Context, *I) (*O, error)) {
-	register(api, huma.Operation{OperationID: id, Method: method, Path: Base + path, Summary: summary, SkipValidateBody: true}, handle)
+// HandleChunk is operation for the pieces of files, whose content nobody reads twice to check it: handle bounds it.
+func HandleChunk[I, O any](router huma.API, method, path, id, summary string, handle func(context.Context, *I) (*O, error)) {
+	register(router, huma.Operation{OperationID: id, Method: method, Path: Base + path, Summary: summary, SkipValidateBody: true}, handle)
 }
 
-func register[I, O any](api huma.API, o huma.Operation, handle func(context.Context, *I) (*O, error)) {
+func register[I, O any](router huma.API, o huma.Operation, handle func(context.Context, *I) (*O, error)) {
 	o.DefaultStatus, o.MaxBodyBytes = http.StatusOK, bodyBytesMax
-	huma.Register(api, o, func(ctx context.Context, input *I) (*O, error) {
+	huma.Register(router, o, func(ctx context.Context, input *I) (*O, error) {
 		output, err := handle(ctx, input)
 		if err != nil {
-			return nil, problemOf(err)
+			return nil, ProblemFrom(err)
 		}
 		return output, nil
 	})
@@ -171,21 +171,21 @@ func register[I, O any](api huma.API, o huma.Operation, handle func(context.Cont
 // bodyBytesMax bounds a request: an edit of limit.EditBytesMax as JSON, escaped.
 const bodyBytesMax = 4 << 20
 
-// body is an answer with a JSON body.
-type body[T any] struct{ Body T }
+// Body is an answer with a JSON body.
+type Body[T any] struct{ Body T }
 
-// none is the input of an operation without any.
-type none struct{}
+// None is the input of an operation without any.
+type None struct{}
 
-func answer[T any](value T, err error) (*body[T], error) {
+func Respond[T any](value T, err error) (*Body[T], error) {
 	if err != nil {
 		return nil, err
 	}
-	return &body[T]{value}, nil
+	return &Body[T]{value}, nil
 }
 
-// services gives the services of a set-up site, or a fault that sends the caller to the first run.
-func (s *server) services(op string) (*Services, error) {
+// Services gives the services of a set-up site, or a fault that sends the caller to the first run.
+func (s *Server) Services(op string) (*Services, error) {
 	services := s.program.Services()
 	if wiped := s.program.Wiped(); services == nil && wiped != "" {
 		return nil, fault.New(CodeNotSetUp, op, wiped+" Join a site with a new invite to work on it again.")

@@ -88,14 +88,14 @@ type reassignInput struct {
 	}
 }
 
-func (s *server) registerApprovals(api huma.API) {
-	operation(api, http.MethodGet, "/approvals", "list-approvals", "What waits for your decision", s.approvals)
-	operation(api, http.MethodPost, "/records/{id}/vote", "vote", "Approve or refuse what a record asks for", s.vote)
-	operation(api, http.MethodPost, "/records/{id}/reassign-approval", "reassign-approval", "Reassign a pending approval", s.reassignApproval)
+func (s *Server) registerApprovals(router huma.API) {
+	Handle(router, http.MethodGet, "/approvals", "list-approvals", "What waits for your decision", s.approvals)
+	Handle(router, http.MethodPost, "/records/{id}/vote", "vote", "Approve or refuse what a record asks for", s.vote)
+	Handle(router, http.MethodPost, "/records/{id}/reassign-approval", "reassign-approval", "Reassign a pending approval", s.reassignApproval)
 }
 
-func (s *server) reassignApproval(ctx context.Context, in *reassignInput) (*body[RecordView], error) {
-	v, state, err := s.state(ctx, "api.reassignApproval", in.ID)
+func (s *Server) reassignApproval(ctx context.Context, in *reassignInput) (*Body[RecordView], error) {
+	v, state, err := s.LoadRecord(ctx, "api.reassignApproval", in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -112,15 +112,15 @@ func (s *server) reassignApproval(ctx context.Context, in *reassignInput) (*body
 	if state, err = v.Desk.Reassign(ctx, v.Actor, state.ID, from, to); err != nil {
 		return nil, err
 	}
-	return answer(v.record(state), nil)
+	return Respond(v.RecordView(state), nil)
 }
 
-func (s *server) approvals(_ context.Context, _ *struct{}) (*body[AskedOfYou], error) {
-	v, err := s.services("api.approvals")
+func (s *Server) approvals(_ context.Context, _ *struct{}) (*Body[AskedOfYou], error) {
+	v, err := s.Services("api.approvals")
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.Approvals())
+	return Respond(v.Approvals())
 }
 
 // Approvals gives what waits for the actor's decision.
@@ -142,13 +142,13 @@ func (v *Services) Approvals() (AskedOfYou, error) {
 			if state == nil {
 				continue
 			}
-			if view := v.approval(state); view != nil && view.May && (view.Escalated || view.waitsFor(v.Actor.Person.String())) {
+			if view := v.ApprovalView(state); view != nil && view.May && (view.Escalated || view.waitsFor(v.Actor.Person.String())) {
 				all.Records = append(all.Records, AskedOf{*v.ref(id), *view, v.briefOf(state, around)})
 			}
 		}
 	}
 	slices.SortFunc(all.Records, func(a, b AskedOf) int {
-		return cmp.Or(earlier(a.Approval.Until, b.Approval.Until), cmp.Compare(a.Record.ID, b.Record.ID))
+		return cmp.Or(CompareDeadlines(a.Approval.Until, b.Approval.Until), cmp.Compare(a.Record.ID, b.Record.ID))
 	})
 	return all, nil
 }
@@ -179,8 +179,8 @@ func (a *ApprovalView) waitsFor(person string) bool {
 	})
 }
 
-// earlier puts what has to be done by a time before what has not.
-func earlier(a, b *time.Time) int {
+// CompareDeadlines puts what has to be done by a time before what has not.
+func CompareDeadlines(a, b *time.Time) int {
 	switch {
 	case a == nil && b == nil:
 		return 0
@@ -192,8 +192,8 @@ func earlier(a, b *time.Time) int {
 	return a.Compare(*b)
 }
 
-func (s *server) vote(ctx context.Context, in *voteInput) (*body[RecordView], error) {
-	v, state, err := s.state(ctx, "api.vote", in.ID)
+func (s *Server) vote(ctx context.Context, in *voteInput) (*Body[RecordView], error) {
+	v, state, err := s.LoadRecord(ctx, "api.vote", in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -218,7 +218,7 @@ func (s *server) vote(ctx context.Context, in *voteInput) (*body[RecordView], er
 	if state, err = v.Desk.Vote(ctx, v.Actor, state.ID, ballot); err != nil {
 		return nil, err
 	}
-	return answer(v.record(state), v.settleOutrun(ctx, state))
+	return Respond(v.RecordView(state), v.settleOutrun(ctx, state))
 }
 
 // settleOutrun puts aside a person's votes on a record that came too late, once they have answered anew.
@@ -234,14 +234,14 @@ func (v *Services) settleOutrun(ctx context.Context, state *record.State) error 
 	if err != nil || len(outrun) == 0 {
 		return err
 	}
-	if _, err = v.edited(ctx, state.ID, "settle", record.Mutation{Op: record.OpSettle, Seen: outrun}); fault.Is(err, fault.Forbidden) {
+	if _, err = v.Edit(ctx, state.ID, "settle", record.Mutation{Op: record.OpSettle, Seen: outrun}); fault.Is(err, fault.Forbidden) {
 		return nil // it is left to somebody who may edit
 	}
 	return err
 }
 
-// approval gives how it stands with what a record asks for; nil where nobody was asked.
-func (v *Services) approval(state *record.State) *ApprovalView {
+// ApprovalView gives how it stands with what a record asks for; nil where nobody was asked.
+func (v *Services) ApprovalView(state *record.State) *ApprovalView {
 	stands := v.Desk.ApprovalOf(state, v.Actor.Person)
 	if stands == nil {
 		return nil

@@ -127,24 +127,24 @@ type attachInput struct {
 	}
 }
 
-func (s *server) registerAttachments(api huma.API) {
+func (s *Server) registerAttachments(router huma.API) {
 	const one = "/records/{id}/attachments/{item}"
-	operation(api, http.MethodGet, "/records/{id}/attachments", "list-attachments", "The files of a record and how far they are here", s.listAttachments)
-	operation(api, http.MethodPut, one+"/upload", "begin-upload", "Announce a file, or ask how much of it is here", s.beginUpload)
-	operation(api, http.MethodPut, one+"/bytes", "upload-bytes", "Hand in the next piece of a file", s.uploadBytes)
-	operation(api, http.MethodPost, one+"/attach", "attach", "Attach the file that was handed in, in one change", s.attach)
-	operation(api, http.MethodPost, one+"/cancel", "cancel-upload", "Drop what was handed in", s.cancelUpload)
-	operation(api, http.MethodPost, one+"/fetch", "fetch-attachment", "Fetch a file from whoever holds it", s.fetchAttachment)
-	huma.Register(api, huma.Operation{
+	Handle(router, http.MethodGet, "/records/{id}/attachments", "list-attachments", "The files of a record and how far they are here", s.listAttachments)
+	Handle(router, http.MethodPut, one+"/upload", "begin-upload", "Announce a file, or ask how much of it is here", s.beginUpload)
+	Handle(router, http.MethodPut, one+"/bytes", "upload-bytes", "Hand in the next piece of a file", s.uploadBytes)
+	Handle(router, http.MethodPost, one+"/attach", "attach", "Attach the file that was handed in, in one change", s.attach)
+	Handle(router, http.MethodPost, one+"/cancel", "cancel-upload", "Drop what was handed in", s.cancelUpload)
+	Handle(router, http.MethodPost, one+"/fetch", "fetch-attachment", "Fetch a file from whoever holds it", s.fetchAttachment)
+	huma.Register(router, huma.Operation{
 		OperationID: "attachment-content", Method: http.MethodGet, Path: Base + one + "/content", Summary: "A file's content, whole or by range",
 		Responses: map[string]*huma.Response{"200": {Description: "The content", Content: map[string]*huma.MediaType{attachment.Anything: {}}}},
 	}, s.attachmentContent)
-	operation(api, http.MethodGet, "/prefs/files", "get-file-policy", "Which attached files this device keeps", s.getFilePolicy)
-	operation(api, http.MethodPut, "/prefs/files", "put-file-policy", "Choose which attached files this device keeps", s.putFilePolicy)
+	Handle(router, http.MethodGet, "/prefs/files", "get-file-policy", "Which attached files this device keeps", s.getFilePolicy)
+	Handle(router, http.MethodPut, "/prefs/files", "put-file-policy", "Choose which attached files this device keeps", s.putFilePolicy)
 }
 
-func (s *server) listAttachments(ctx context.Context, in *ByID) (*body[Attachments], error) {
-	v, state, err := s.state(ctx, "api.listAttachments", in.ID)
+func (s *Server) listAttachments(ctx context.Context, in *ByID) (*Body[Attachments], error) {
+	v, state, err := s.LoadRecord(ctx, "api.listAttachments", in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -161,7 +161,7 @@ func (s *server) listAttachments(ctx context.Context, in *ByID) (*body[Attachmen
 		}
 	}
 	slices.SortStableFunc(view.Attachments, func(a, b Attachment) int { return a.At.Compare(b.At) })
-	return answer(view, nil)
+	return Respond(view, nil)
 }
 
 func (v *Services) attachments(state *record.State) Attachments {
@@ -173,7 +173,7 @@ func (v *Services) attachments(state *record.State) Attachments {
 	for _, f := range attachment.Of(state) {
 		standing := v.Files.Standing(f.Blob)
 		view.Attachments = append(view.Attachments, Attachment{
-			Item: f.ID.String(), Name: f.Name, Media: f.Media, Size: f.Size, By: v.ref(f.Origin.Author), At: moment(f.Origin),
+			Item: f.ID.String(), Name: f.Name, Media: f.Media, Size: f.Size, By: v.ref(f.Origin.Author), At: OriginTime(f.Origin),
 			Device: v.device(f.Origin.Edit.Device), Pending: tentative[f.Origin.Edit],
 			State: standing.State, Received: standing.Received, Picture: attachment.Picture(f.Media), Signer: f.Signer,
 			Internal: entries.Internal(f.ID),
@@ -183,8 +183,8 @@ func (v *Services) attachments(state *record.State) Attachments {
 }
 
 // uploading finds record and item of a path.
-func (s *server) uploading(ctx context.Context, op string, in *ByItem) (*Services, *record.State, record.ID, error) {
-	v, state, err := s.state(ctx, op, in.ID)
+func (s *Server) uploading(ctx context.Context, op string, in *ByItem) (*Services, *record.State, record.ID, error) {
+	v, state, err := s.LoadRecord(ctx, op, in.ID)
 	if err != nil {
 		return nil, nil, record.ID{}, err
 	}
@@ -200,7 +200,7 @@ func (w *FileWish) file(item record.ID) attachment.File {
 	return attachment.File{ID: item, Name: attachment.Name(w.Name), Size: w.Size, Media: attachment.Media(w.Media)}
 }
 
-func (s *server) beginUpload(ctx context.Context, in *uploadInput) (*body[Upload], error) {
+func (s *Server) beginUpload(ctx context.Context, in *uploadInput) (*Body[Upload], error) {
 	v, state, item, err := s.uploading(ctx, "api.beginUpload", &in.ByItem)
 	if err != nil {
 		return nil, err
@@ -209,31 +209,31 @@ func (s *server) beginUpload(ctx context.Context, in *uploadInput) (*body[Upload
 	view := Upload{Item: in.Item, Name: f.Name, Received: v.Files.Upload(item)}
 	if _, view.Attached = attachment.Find(state, item); view.Attached {
 		view.Received = f.Size
-		return answer(view, nil)
+		return Respond(view, nil)
 	}
 	if err := v.Desk.MayAttach(v.Actor, state.ID, f); err != nil {
 		return nil, err
 	}
-	return answer(view, v.Files.Room(f.Size-view.Received))
+	return Respond(view, v.Files.Room(f.Size-view.Received))
 }
 
-func (s *server) uploadBytes(ctx context.Context, in *bytesInput) (*body[Upload], error) {
+func (s *Server) uploadBytes(ctx context.Context, in *bytesInput) (*Body[Upload], error) {
 	v, _, item, err := s.uploading(ctx, "api.uploadBytes", &in.ByItem)
 	if err != nil {
 		return nil, err
 	}
 	received, err := v.Files.Extend(ctx, item, in.Body.Offset, in.Body.Data)
-	return answer(Upload{Item: in.Item, Received: received}, err)
+	return Respond(Upload{Item: in.Item, Received: received}, err)
 }
 
-func (s *server) attach(ctx context.Context, in *attachInput) (*body[Attachments], error) {
+func (s *Server) attach(ctx context.Context, in *attachInput) (*Body[Attachments], error) {
 	const op = "api.attach"
 	v, state, item, err := s.uploading(ctx, op, &in.ByItem)
 	if err != nil {
 		return nil, err
 	}
 	if _, there := attachment.Find(state, item); there {
-		return answer(v.attachments(state), nil)
+		return Respond(v.attachments(state), nil)
 	}
 	f := in.Body.file(item)
 	f.Signer, f.Signed = strings.TrimSpace(in.Body.Signer), in.Body.Signed
@@ -254,19 +254,19 @@ func (s *server) attach(ctx context.Context, in *attachInput) (*body[Attachments
 	if state, err = v.Desk.Attach(ctx, v.Actor, state.ID, f); err != nil {
 		return nil, err
 	}
-	return answer(v.attachments(state), nil)
+	return Respond(v.attachments(state), nil)
 }
 
-func (s *server) cancelUpload(ctx context.Context, in *ByItem) (*body[Upload], error) {
+func (s *Server) cancelUpload(ctx context.Context, in *ByItem) (*Body[Upload], error) {
 	v, _, item, err := s.uploading(ctx, "api.cancelUpload", in)
 	if err != nil {
 		return nil, err
 	}
-	return answer(Upload{Item: in.Item}, v.Files.Abandon(item))
+	return Respond(Upload{Item: in.Item}, v.Files.Abandon(item))
 }
 
 // attached finds a file of a record.
-func (s *server) attached(ctx context.Context, op string, in *ByItem) (*Services, *record.State, attachment.File, error) {
+func (s *Server) attached(ctx context.Context, op string, in *ByItem) (*Services, *record.State, attachment.File, error) {
 	v, state, item, err := s.uploading(ctx, op, in)
 	if err != nil {
 		return nil, nil, attachment.File{}, err
@@ -278,7 +278,7 @@ func (s *server) attached(ctx context.Context, op string, in *ByItem) (*Services
 	return v, state, f, err
 }
 
-func (s *server) fetchAttachment(ctx context.Context, in *ByItem) (*body[Attachments], error) {
+func (s *Server) fetchAttachment(ctx context.Context, in *ByItem) (*Body[Attachments], error) {
 	v, state, f, err := s.attached(ctx, "api.fetchAttachment", in)
 	if err != nil {
 		return nil, err
@@ -286,17 +286,17 @@ func (s *server) fetchAttachment(ctx context.Context, in *ByItem) (*body[Attachm
 	if err := v.Files.Fetch(f.Blob); err != nil {
 		return nil, err
 	}
-	return answer(v.attachments(state), nil)
+	return Respond(v.attachments(state), nil)
 }
 
-func (s *server) attachmentContent(ctx context.Context, in *ByItem) (*huma.StreamResponse, error) {
+func (s *Server) attachmentContent(ctx context.Context, in *ByItem) (*huma.StreamResponse, error) {
 	v, _, f, err := s.attached(ctx, "api.attachmentContent", in)
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
 	content, err := v.Files.Open(f.Blob)
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
 	return &huma.StreamResponse{Body: func(c huma.Context) {
 		defer content.Close()
@@ -368,21 +368,21 @@ func (v *Services) filePolicy() (FilePolicy, error) {
 	return view, err
 }
 
-func (s *server) getFilePolicy(_ context.Context, _ *none) (*body[FilePolicy], error) {
-	v, err := s.services("api.getFilePolicy")
+func (s *Server) getFilePolicy(_ context.Context, _ *None) (*Body[FilePolicy], error) {
+	v, err := s.Services("api.getFilePolicy")
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.filePolicy())
+	return Respond(v.filePolicy())
 }
 
-func (s *server) putFilePolicy(_ context.Context, in *filePolicyInput) (*body[FilePolicy], error) {
-	v, err := s.services("api.putFilePolicy")
+func (s *Server) putFilePolicy(_ context.Context, in *filePolicyInput) (*Body[FilePolicy], error) {
+	v, err := s.Services("api.putFilePolicy")
 	if err != nil {
 		return nil, err
 	}
 	if err := v.Files.SetPolicy(prefs.Files{Keep: in.Body.Keep, Days: in.Body.Days, Megabytes: in.Body.Megabytes}); err != nil {
 		return nil, err
 	}
-	return answer(v.filePolicy())
+	return Respond(v.filePolicy())
 }

@@ -37,13 +37,13 @@ type ClockNotices struct {
 // noticedMax bounds how many tickets are looked at: those that are due first.
 const noticedMax = 100
 
-func (s *server) registerAttention(api huma.API) {
-	operation(api, http.MethodGet, "/clock-notices", "list-clock-notices",
+func (s *Server) registerSLANotices(router huma.API) {
+	Handle(router, http.MethodGet, "/clock-notices", "list-clock-notices",
 		"Whose time is running out or over, of your tickets and of those that nobody in your teams has taken", s.clockNotices)
 }
 
-func (s *server) clockNotices(_ context.Context, _ *struct{}) (*body[ClockNotices], error) {
-	v, err := s.services("api.clockNotices")
+func (s *Server) clockNotices(_ context.Context, _ *struct{}) (*Body[ClockNotices], error) {
+	v, err := s.Services("api.clockNotices")
 	if err != nil {
 		return nil, err
 	}
@@ -57,8 +57,8 @@ func (s *server) clockNotices(_ context.Context, _ *struct{}) (*body[ClockNotice
 			all.Notices = append(all.Notices, v.noticesOf(state)...)
 		}
 	}
-	slices.SortStableFunc(all.Notices, func(a, b ClockNotice) int { return cmp.Or(earlier(a.Due, b.Due), a.At.Compare(b.At)) })
-	return answer(all, nil)
+	slices.SortStableFunc(all.Notices, func(a, b ClockNotice) int { return cmp.Or(CompareDeadlines(a.Due, b.Due), a.At.Compare(b.At)) })
+	return Respond(all, nil)
 }
 
 // minded gives the open tickets that whoever works here is to look after, by when they are due.

@@ -21,30 +21,30 @@ type Audit interface {
 	Signer() audit.Signer
 }
 
-func (s *server) registerAudit(api huma.API) {
-	stream(api, "/audits", "export-history", "The agreed history with every hash and signature, to be verified anywhere", "application/x-ndjson", s.history)
+func (s *Server) registerAudit(router huma.API) {
+	HandleExport(router, "/audits", "export-history", "The agreed history with every hash and signature, to be verified anywhere", "application/x-ndjson", s.history)
 }
 
-func (s *server) history(_ context.Context, _ *none) (*huma.StreamResponse, error) {
-	v, err := s.services("api.history")
+func (s *Server) history(_ context.Context, _ *None) (*huma.StreamResponse, error) {
+	v, err := s.Services("api.history")
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
 	return download("application/x-ndjson", "holdfast-history.jsonl", v.Audit.History), nil
 }
 
-// stream registers an operation that answers with a file.
-func stream[I any](api huma.API, path, id, summary, media string, handle func(context.Context, *I) (*huma.StreamResponse, error)) {
-	streaming(api, http.MethodPost, path, id, summary, media, handle)
+// HandleExport registers an operation that answers with a file.
+func HandleExport[I any](router huma.API, path, id, summary, media string, handle func(context.Context, *I) (*huma.StreamResponse, error)) {
+	streaming(router, http.MethodPost, path, id, summary, media, handle)
 }
 
-// fetching is stream for what changes nothing.
-func fetching[I any](api huma.API, path, id, summary, media string, handle func(context.Context, *I) (*huma.StreamResponse, error)) {
-	streaming(api, http.MethodGet, path, id, summary, media, handle)
+// HandleDownload is stream for what changes nothing.
+func HandleDownload[I any](router huma.API, path, id, summary, media string, handle func(context.Context, *I) (*huma.StreamResponse, error)) {
+	streaming(router, http.MethodGet, path, id, summary, media, handle)
 }
 
-func streaming[I any](api huma.API, method, path, id, summary, media string, handle func(context.Context, *I) (*huma.StreamResponse, error)) {
-	huma.Register(api, huma.Operation{
+func streaming[I any](router huma.API, method, path, id, summary, media string, handle func(context.Context, *I) (*huma.StreamResponse, error)) {
+	huma.Register(router, huma.Operation{
 		OperationID: id, Method: method, Path: Base + path, Summary: summary,
 		Responses: map[string]*huma.Response{"200": {Description: summary, Content: map[string]*huma.MediaType{media: {}}}},
 	}, handle)

@@ -22,8 +22,8 @@ import (
 
 // binding gathers the sheets of a dossier. What fails on the way is told at the end.
 type binding struct {
-	*reading
-	reader speech
+	*Reading
+	reader Localizer
 	audit.Dossier
 	bytes int64 // of its files
 	err   error
@@ -32,15 +32,15 @@ type binding struct {
 // dossierFileBytesMax bounds the files in one page, so that a browser still opens it. Further ones are named with their hash.
 const dossierFileBytesMax = 100 << 20
 
-func (r *reading) auditPack(ctx context.Context, in *readerInput, reader speech) (*huma.StreamResponse, error) {
-	state, err := r.find(ctx, governance.KindAudit, in.ID)
+func (r *Reading) auditPack(ctx context.Context, in *LocalizedByID, reader Localizer) (*huma.StreamResponse, error) {
+	state, err := r.Find(ctx, governance.KindAudit, in.ID)
 	if err != nil {
 		return nil, err
 	}
-	b := &binding{reading: r, reader: speech{zone: reader.zone}}
+	b := &binding{Reading: r, reader: Localizer{Location: reader.Location}}
 	b.Title, b.Language = "Audit pack: "+state.Text(trait.FieldTitle), "en"
 	b.Notes = []string{
-		fmt.Sprintf("Made by %s on %s. Times are in %s.", r.Desk.NameOf(r.Actor.Person), b.reader.moment(r.now), b.reader.zone),
+		fmt.Sprintf("Made by %s on %s. Times are in %s.", r.Desk.NameOf(r.Actor.Person), b.reader.DateTime(r.AsOf), b.reader.Location),
 		"Check this file with: holdfast audit verify FILE. That needs no data folder and no network.",
 		"Behind these pages it holds the whole agreed history of the device that made it, also of records that are not shown.",
 	}
@@ -52,33 +52,33 @@ func (r *reading) auditPack(ctx context.Context, in *readerInput, reader speech)
 		b.Begin("Sample: "+sample.List, cmp.Or(sample.Mistake, drawn))
 		b.Add(audit.Sheet{Title: "Drawn from", Folded: true, Facts: []audit.Fact{{Label: "Numbers", Text: strings.Join(sample.numbers, " ")}}})
 		for _, one := range sample.Records {
-			b.sheet(ctx, r.shelf.One(uuid.MustParse(one.ID)))
+			b.sheet(ctx, r.Shelf.One(uuid.MustParse(one.ID)))
 		}
 	}
 	b.Begin("Findings and their actions")
-	for _, finding := range r.shelf.Naming(governance.KindFinding, governance.FieldAudit, state.ID) {
-		for _, one := range append([]*record.State{finding}, r.shelf.Naming(task.Task, task.FieldFor, finding.ID)...) {
+	for _, finding := range r.Shelf.Naming(governance.KindFinding, governance.FieldAudit, state.ID) {
+		for _, one := range append([]*record.State{finding}, r.Shelf.Naming(task.Task, task.FieldFor, finding.ID)...) {
 			b.sheet(ctx, one)
 		}
 	}
 	pack, err := audit.Pack(&b.Dossier, func(w io.Writer) error { return r.Audit.History(ctx, w) }, r.Audit.Signer())
-	return downloadOf("text/html", "audit-pack.html", pack), cmp.Or(b.err, err)
+	return DownloadBytes("text/html", "audit-pack.html", pack), cmp.Or(b.err, err)
 }
 
 func (b *binding) bindControls(ctx context.Context, of *record.State) {
 	b.Begin("Controls and their evidence")
 	for _, control := range b.controlsOf(of) {
-		view := b.control(ctx, control, b.reader)
+		view := b.controlView(ctx, control, b.reader)
 		facts := []audit.Fact{{Label: "Light today", Text: lightWord(view.Light)}}
 		for _, proof := range view.Proofs {
 			text := proof.Text + " (" + lightWord(proof.Light) + ")"
 			for _, one := range proof.Records {
-				text += "\n" + joinFilled(" ", one.Number, one.Title)
+				text += "\n" + JoinNonEmpty(" ", one.Number, one.Title)
 			}
 			facts = append(facts, audit.Fact{Label: proof.Label, Text: text})
 		}
 		b.sheet(ctx, control, facts...)
-		for _, evidence := range b.shelf.Naming(governance.KindEvidence, governance.FieldControl, control.ID) {
+		for _, evidence := range b.Shelf.Naming(governance.KindEvidence, governance.FieldControl, control.ID) {
 			b.sheet(ctx, evidence)
 		}
 	}
@@ -98,14 +98,14 @@ func (b *binding) sheet(ctx context.Context, state *record.State, facts ...audit
 		return
 	}
 	kind, _ := b.Kinds.Kind(state.Kind)
-	sheet := audit.Sheet{Title: joinFilled(" ", cmp.Or(state.Text(trait.FieldNumber), kind.Label+":"), state.Text(kind.Title)), Facts: facts}
+	sheet := audit.Sheet{Title: JoinNonEmpty(" ", cmp.Or(state.Text(trait.FieldNumber), kind.Label+":"), state.Text(kind.Title)), Facts: facts}
 	for _, passage := range governance.Passages(kind, state) {
 		if passage.Field.Type != record.TypeEntry && passage.Field.Name != kind.Title && passage.Field.Name != trait.FieldNumber {
 			sheet.Say(passage.Field.Label, b.passageWords(kind, &passage, b.reader))
 		}
 	}
 	for _, vote := range approval.VotesOn(state) {
-		sheet.Say(map[bool]string{true: "Approved by", false: "Refused by"}[vote.Yes], joinFilled(" · ", b.Desk.NameOf(vote.By), b.reader.moment(vote.At.Time()), vote.Reason))
+		sheet.Say(map[bool]string{true: "Approved by", false: "Refused by"}[vote.Yes], JoinNonEmpty(" · ", b.Desk.NameOf(vote.By), b.reader.DateTime(vote.At.Time()), vote.Reason))
 	}
 	for _, file := range attachment.Of(state) {
 		sheet.Files = append(sheet.Files, b.enclosed(file))
@@ -115,7 +115,7 @@ func (b *binding) sheet(ctx context.Context, state *record.State, facts ...audit
 	for _, row := range rows {
 		if field, known := kind.Field(row.Field); known && row.Field != trait.FieldPhases {
 			sheet.Steps = append(sheet.Steps, audit.Step{
-				Entry: row.Commit, At: b.reader.moment(row.At.Time()), By: cmp.Or(b.Desk.NameOf(row.Author), "Holdfast"), Result: string(row.Result),
+				Entry: row.Commit, At: b.reader.DateTime(row.At.Time()), By: cmp.Or(b.Desk.NameOf(row.Author), "Holdfast"), Result: string(row.Result),
 				Fact: audit.Fact{Label: field.Label, Text: b.passageWords(kind, &governance.Passage{Field: &field, Value: row.To}, b.reader)},
 			})
 		}
@@ -123,16 +123,16 @@ func (b *binding) sheet(ctx context.Context, state *record.State, facts ...audit
 	b.Add(sheet)
 }
 
-func (r *reading) passageWords(kind *record.Kind, p *governance.Passage, reader speech) string {
+func (r *Reading) passageWords(kind *record.Kind, p *governance.Passage, reader Localizer) string {
 	switch {
 	case len(p.Value) == 0 || p.Field.Type == record.TypeEntry || p.Field.Type == record.TypeMarkdown:
 		return p.Text()
 	case p.Field.Day:
-		return reader.dateOnly(p.Value.AsInstant().Time())
+		return reader.StoredDate(p.Value.AsInstant().Time())
 	case p.Field.Type == record.TypeInstant:
-		return reader.moment(p.Value.AsInstant().Time())
+		return reader.DateTime(p.Value.AsInstant().Time())
 	}
-	return r.said(kind, *p.Field, p.Value)
+	return r.ExportValue(kind, *p.Field, p.Value)
 }
 
 func (b *binding) enclosed(file attachment.File) audit.Enclosure {
@@ -142,7 +142,7 @@ func (b *binding) enclosed(file attachment.File) audit.Enclosure {
 }
 
 // contentOf gives a file; nil where it is larger than bytesMax, or cannot be read on this device.
-func (r *reading) contentOf(file attachment.File, bytesMax int64) []byte {
+func (r *Reading) contentOf(file attachment.File, bytesMax int64) []byte {
 	if file.Size > bytesMax {
 		return nil
 	}

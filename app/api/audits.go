@@ -28,25 +28,25 @@ type AuditSample struct {
 	numbers    []string
 }
 
-func (s *server) registerAudits(api huma.API) {
-	operation(api, http.MethodGet, "/audits/{id}", "get-audit", "The samples and findings of an audit", read(s, worded((*reading).auditView)))
-	fetching(api, "/audits/{id}/pack", "audit-pack", "One sealed page with records, evidence and the whole agreed history", "text/html", laidOut(s, (*reading).auditPack))
+func (s *Server) registerAudits(router huma.API) {
+	Handle(router, http.MethodGet, "/audits/{id}", "get-audit", "The samples and findings of an audit", WithReading(s, Localized((*Reading).auditView)))
+	HandleDownload(router, "/audits/{id}/pack", "audit-pack", "One sealed page with records, evidence and the whole agreed history", "text/html", WithDocument(s, (*Reading).auditPack))
 }
 
-func (r *reading) auditView(ctx context.Context, in *readerInput, reader speech) (AuditView, error) {
-	state, err := r.find(ctx, governance.KindAudit, in.ID)
+func (r *Reading) auditView(ctx context.Context, in *LocalizedByID, reader Localizer) (AuditView, error) {
+	state, err := r.Find(ctx, governance.KindAudit, in.ID)
 	if err != nil {
 		return AuditView{}, err
 	}
-	return AuditView{r.samples(ctx, state, reader), r.allLinked(r.shelf.Naming(governance.KindFinding, governance.FieldAudit, state.ID))}, nil
+	return AuditView{r.samples(ctx, state, reader), r.LinkedViews(r.Shelf.Naming(governance.KindFinding, governance.FieldAudit, state.ID))}, nil
 }
 
-func (r *reading) samples(ctx context.Context, of *record.State, reader speech) []AuditSample {
+func (r *Reading) samples(ctx context.Context, of *record.State, reader Localizer) []AuditSample {
 	samples, seed := []AuditSample{}, of.Text(governance.FieldSeed)
 	if seed == "" {
 		return samples
 	}
-	day := func(field string) string { return governance.DayOf(of, field, reader.zone).Format(time.DateOnly) }
+	day := func(field string) string { return governance.DayOf(of, field, reader.Location).Format(time.DateOnly) }
 	size := int(min(cmp.Or(of.Integer(governance.FieldSize), governance.UsualSample), governance.SampleMax))
 	for _, list := range of.Texts(governance.FieldSampled) {
 		ids, err := r.allWritten(ctx, list, reader, "created:"+day(governance.FieldFrom)+".."+day(governance.FieldUntil))
@@ -60,7 +60,7 @@ func (r *reading) samples(ctx context.Context, of *record.State, reader speech) 
 			sample.numbers, called[number] = append(sample.numbers, number), id
 		}
 		for _, number := range governance.Draw(seed, sample.numbers, size) {
-			sample.Records = append(sample.Records, r.linked(called[number]))
+			sample.Records = append(sample.Records, r.LinkedView(called[number]))
 		}
 		samples = append(samples, sample)
 	}

@@ -28,12 +28,12 @@ type Rehearsed struct {
 	Times  int       `json:"times"`
 }
 
-func (s *server) registerAutomation(api huma.API) {
-	operation(api, http.MethodPost, "/config/rehearsal", "config-rehearsal", "What a rule would have done to past records, from its file as it is typed",
+func (s *Server) registerAutomation(router huma.API) {
+	Handle(router, http.MethodPost, "/config/rehearsal", "config-rehearsal", "What a rule would have done to past records, from its file as it is typed",
 		s.configRehearsal)
 }
 
-func (s *server) configRehearsal(ctx context.Context, in *configEffectsInput) (*body[Rehearsal], error) {
+func (s *Server) configRehearsal(ctx context.Context, in *configEffectsInput) (*Body[Rehearsal], error) {
 	return configuration(s, "api.configRehearsal", func(c Configuration) (Rehearsal, error) {
 		return c.Rehearse(ctx, in.Body.Path, in.Body.Text, in.Body.All)
 	})

@@ -17,14 +17,14 @@ func (k *reckoning) availabilityNotes(facts *metrics.Facts) (notes []string) {
 	names, seen := map[int64][]string{}, map[record.ID]bool{}
 	for _, trace := range k.q.Traces(facts, "") {
 		if since := k.recordedSince[trace.ID]; !seen[trace.ID] && since.After(k.report.From) {
-			names[since.Unix()] = append(names[since.Unix()], k.ref(trace.ID).name())
+			names[since.Unix()] = append(names[since.Unix()], k.ref(trace.ID).TitleOrEmpty())
 		}
 		seen[trace.ID] = true
 	}
 	for _, since := range slices.Sorted(maps.Keys(names)) {
 		covered := k.reader.period(metrics.Period{From: time.Unix(since, 0), To: k.q.To})
 		slices.Sort(names[since])
-		notes = append(notes, k.reader.sayf("Covers only %s for %s: there is no earlier data.", covered, enumerated(names[since])))
+		notes = append(notes, k.reader.Translatef("Covers only %s for %s: there is no earlier data.", covered, Enumerate(names[since])))
 	}
 	return notes
 }

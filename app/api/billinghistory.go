@@ -37,21 +37,21 @@ type BillingVersion struct {
 	Text  string    `json:"text"`
 }
 
-func (s *server) registerBillingHistory(api huma.API) {
-	operation(api, http.MethodGet, "/records/{id}/billing-history", "get-billing-history",
-		"Prices, rates and shares of a contract, licence, supply, budget or customer over time", read(s, worded((*reading).billingHistory)))
+func (s *Server) registerBillingHistory(router huma.API) {
+	Handle(router, http.MethodGet, "/records/{id}/billing-history", "get-billing-history",
+		"Prices, rates and shares of a contract, licence, supply, budget or customer over time", WithReading(s, Localized((*Reading).billingHistory)))
 }
 
-func (r *reading) billingHistory(ctx context.Context, in *readerInput, reader speech) (BillingHistory, error) {
+func (r *Reading) billingHistory(ctx context.Context, in *LocalizedByID, reader Localizer) (BillingHistory, error) {
 	history := BillingHistory{Inputs: []BillingInput{}}
-	state, err := r.named(ctx, in.ID)
+	state, err := r.FindAny(ctx, in.ID)
 	if err != nil {
 		return history, err
 	}
 	for _, input := range finance.InputsOf(state.Kind) {
 		one := BillingInput{Field: input.Date, Versions: []BillingVersion{}}
-		for _, v := range r.shelf.Timeline(state, input, r.now) {
-			version := BillingVersion{From: written(v.From), Text: cmp.Or(r.versionText(state.Kind, input, v, reader), "–")}
+		for _, v := range r.Shelf.Timeline(state, input, r.AsOf) {
+			version := BillingVersion{From: FormatDate(v.From), Text: cmp.Or(r.versionText(state.Kind, input, v, reader), "–")}
 			if !v.From.IsZero() {
 				version.Value = v.From.Stored(r.Desk.ZoneOf(state.Space))
 			}
@@ -62,9 +62,9 @@ func (r *reading) billingHistory(ctx context.Context, in *readerInput, reader sp
 	return history, nil
 }
 
-func (r *reading) versionText(kind string, input finance.Input, v finance.Version, reader speech) string {
+func (r *Reading) versionText(kind string, input finance.Input, v finance.Version, reader Localizer) string {
 	if v.Archived() {
-		return reader.say("Archived")
+		return reader.Translate("Archived")
 	}
 	books, _ := r.Config.Words().Books()
 	var parts []string
@@ -75,43 +75,43 @@ func (r *reading) versionText(kind string, input finance.Input, v finance.Versio
 		switch field {
 		case contract.FieldPrice, finance.FieldHourly:
 			amount := reader.number(float64(v.Integer(field))/moneyScale, 2)
-			parts = append(parts, joinFilled(" ", amount, cmp.Or(v.Text(finance.FieldCurrency), books.Currency)))
+			parts = append(parts, JoinNonEmpty(" ", amount, cmp.Or(v.Text(finance.FieldCurrency), books.Currency)))
 		case contract.FieldPeriod, finance.FieldSplit:
-			parts = append(parts, reader.say(r.label(kind, field, v.Text(field))))
+			parts = append(parts, reader.Translate(r.label(kind, field, v.Text(field))))
 		case finance.FieldLinkedServices, customer.FieldServices:
 			var names []string
 			for _, id := range v.Refs(field) {
-				names = append(names, r.ref(id).name())
+				names = append(names, r.ref(id).TitleOrEmpty())
 			}
-			parts = append(parts, joinFilled(", ", names...))
+			parts = append(parts, JoinNonEmpty(", ", names...))
 		case identity.FieldMembers:
-			parts = append(parts, reader.fact("Members", strconv.Itoa(len(v.Texts(field)))))
+			parts = append(parts, reader.Labelled("Members", strconv.Itoa(len(v.Texts(field)))))
 		case customer.FieldContacts:
-			parts = append(parts, reader.fact("Contacts", strconv.Itoa(len(v.Texts(field)))))
+			parts = append(parts, reader.Labelled("Contacts", strconv.Itoa(len(v.Texts(field)))))
 		case customer.FieldGroups:
-			parts = append(parts, joinFilled(", ", v.Texts(field)...))
+			parts = append(parts, JoinNonEmpty(", ", v.Texts(field)...))
 		}
 	}
 	if end := v.Day(input.End); v.OneOff() && !end.IsZero() {
-		parts = append(parts, reader.say("until")+" "+reader.day(end.Midnight(reader.zone)))
+		parts = append(parts, reader.Translate("until")+" "+reader.Date(end.Midnight(reader.Location)))
 	}
-	return joinFilled(" · ", parts...)
+	return JoinNonEmpty(" · ", parts...)
 }
 
-// archivedAmong returns the archived records that the facts mark with a happening. No list holds them, but past months depend on them.
-func (r *reading) archivedAmong(kept *metrics.Facts, marked metrics.Happening) (states []*record.State) {
+// ArchivedAmong returns the archived records that the facts mark with a happening. No list holds them, but past months depend on them.
+func (r *Reading) ArchivedAmong(kept *metrics.Facts, marked metrics.Happening) (states []*record.State) {
 	for i := range kept.Packed {
-		if f := &kept.Packed[i]; f.Tells&(1<<marked) != 0 && r.shelf.One(f.ID) != nil {
-			states = append(states, r.shelf.One(f.ID))
+		if f := &kept.Packed[i]; f.Tells&(1<<marked) != 0 && r.Shelf.One(f.ID) != nil {
+			states = append(states, r.Shelf.One(f.ID))
 		}
 	}
 	return states
 }
 
-// withArchived is Shelf.All followed by the archived records of the kind, whose timelines end when they were archived.
-func (r *reading) withArchived(kind string) []*record.State {
-	states := r.shelf.All(kind, nil)
-	for _, state := range r.archived {
+// AllWithArchived is Shelf.All followed by the archived records of the kind, whose timelines end when they were archived.
+func (r *Reading) AllWithArchived(kind string) []*record.State {
+	states := r.Shelf.All(kind, nil)
+	for _, state := range r.Archived {
 		if state.Kind == kind && !slices.Contains(states, state) {
 			states = append(states, state)
 		}

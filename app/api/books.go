@@ -28,15 +28,15 @@ type Zoned struct {
 
 // today gives the date in a zone, and that zone.
 func (v *Services) today(in Zoned) (sla.Date, *time.Location, error) {
-	zone, err := v.zoneCalled(in.Zone)
+	zone, err := v.ZoneByName(in.Zone)
 	if err != nil {
 		return sla.Date{}, nil, err
 	}
 	return sla.DateOf(v.Now().In(zone)), zone, nil
 }
 
-// dayOf gives the day that a field names; zero where it is empty.
-func dayOf(state *record.State, field string, zone *time.Location) sla.Date {
+// DateOf gives the day that a field names; zero where it is empty.
+func DateOf(state *record.State, field string, zone *time.Location) sla.Date {
 	value := state.Shown(field)
 	if len(value) == 0 {
 		return sla.Date{}
@@ -44,24 +44,24 @@ func dayOf(state *record.State, field string, zone *time.Location) sla.Date {
 	return sla.DateMeant(value.AsInstant().Time(), zone)
 }
 
-// written gives a date as 2026-12-31, and nothing for none.
-func written(day sla.Date) string {
+// FormatDate gives a date as 2026-12-31, and nothing for none.
+func FormatDate(day sla.Date) string {
 	if day.IsZero() {
 		return ""
 	}
 	return day.String()
 }
 
-func dayValue(day sla.Date, zone *time.Location) record.Value {
+func DateValue(day sla.Date, zone *time.Location) record.Value {
 	return record.Instant(clock.At(day.Stored(zone)))
 }
 
-// money gives an amount as a cell that a spreadsheet reckons with.
-func money(cents int64) tabular.Cell {
+// MoneyCell gives an amount as a cell that a spreadsheet reckons with.
+func MoneyCell(cents int64) tabular.Cell {
 	return tabular.Cell{Text: strconv.FormatFloat(float64(cents)/moneyScale, 'f', 2, 64), Number: true}
 }
 
-func dayCell(day sla.Date) tabular.Cell {
+func DateCell(day sla.Date) tabular.Cell {
 	if day.IsZero() {
 		return tabular.Cell{}
 	}
@@ -75,12 +75,12 @@ type TableFile struct {
 	Words    []string `query:"words,explode" doc:"what stands in place of the program's own words, such as Contract=Vertrag"`
 }
 
-// figures answers with a table of figures.
-func (in *TableFile) figures(name string, headings []string, rows [][]tabular.Cell) *huma.StreamResponse {
-	return download(in.media(), name+"."+in.Format, func(_ context.Context, w io.Writer) error { return in.write(w, name, headings, rows) })
+// Download answers with a table of figures.
+func (in *TableFile) Download(name string, headings []string, rows [][]tabular.Cell) *huma.StreamResponse {
+	return download(in.MediaType(), name+"."+in.Format, func(_ context.Context, w io.Writer) error { return in.write(w, name, headings, rows) })
 }
 
-func (in *TableFile) media() string {
+func (in *TableFile) MediaType() string {
 	if in.Format == "xlsx" {
 		return "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 	}

@@ -34,26 +34,26 @@ type budgetsInput struct {
 	On string `query:"on" default:"today" doc:"the day at whose end they are looked at"`
 }
 
-func (s *server) registerBudgets(api huma.API) {
-	operation(api, http.MethodGet, "/budgets", "list-budgets", "Budgets against actual, with forecast, in cents", read(s, worded((*reading).budgetList)))
+func (s *Server) registerBudgets(router huma.API) {
+	Handle(router, http.MethodGet, "/budgets", "list-budgets", "Budgets against actual, with forecast, in cents", WithReading(s, Localized((*Reading).listBudgets)))
 }
 
-func (r *reading) budgetList(ctx context.Context, in *budgetsInput, reader speech) (BudgetList, error) {
+func (r *Reading) listBudgets(ctx context.Context, in *budgetsInput, reader Localizer) (BudgetList, error) {
 	books, _ := r.Config.Words().Books()
-	list, budgets := BudgetList{Currency: books.Currency, Budgets: []BudgetLine{}}, r.budgets(reader.zone)
-	on, err := boundIn(in.On, r.now, reader.zone)
+	list, budgets := BudgetList{Currency: books.Currency, Budgets: []BudgetLine{}}, r.budgets(reader.Location)
+	on, err := ParsePeriodBound(in.On, r.AsOf, reader.Location)
 	if err != nil || len(budgets) == 0 {
 		return list, err
 	}
 	slices.SortStableFunc(budgets, func(a, b finance.Budget) int { return a.From.DaysUntil(b.From) })
 	last := slices.MinFunc(budgets, func(a, b finance.Budget) int { return a.End().DaysUntil(b.End()) })
-	if err := r.Tally.With(ctx, func(kept *metrics.Facts) { r.archived = r.archivedAmong(kept, metrics.InputArchived) }); err != nil {
+	if err := r.Tally.With(ctx, func(kept *metrics.Facts) { r.Archived = r.ArchivedAmong(kept, metrics.InputArchived) }); err != nil {
 		return list, err
 	}
 	var ledger []finance.Entry
 	ledger, list.Notes = r.ledger(budgets[len(budgets)-1].From, last.End(), reader)
 	for _, b := range budgets {
-		period := reader.period(metrics.Period{From: b.From.Midnight(reader.zone), To: b.End().Midnight(reader.zone)})
+		period := reader.period(metrics.Period{From: b.From.Midnight(reader.Location), To: b.End().Midnight(reader.Location)})
 		list.Budgets = append(list.Budgets, BudgetLine{*r.ref(b.ID), r.ref(b.Service), b.From.String(), b.End().String(), period, b.On(sla.DateOf(on), ledger)})
 	}
 	return list, nil

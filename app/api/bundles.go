@@ -163,90 +163,90 @@ type bundleChunkInput struct {
 
 type readBundleInput struct{ Body BundleReading }
 
-func (s *server) registerBundles(api huma.API) {
-	operation(api, http.MethodPost, "/bundles", "write-bundle", "Begin to write a bundle", s.writeBundle)
-	operation(api, http.MethodGet, "/bundles/jobs/{id}", "get-bundle-job", "Progress of writing or reading a bundle", s.bundleJob)
-	operation(
-		api,
+func (s *Server) registerBundles(router huma.API) {
+	Handle(router, http.MethodPost, "/bundles", "write-bundle", "Begin to write a bundle", s.writeBundle)
+	Handle(router, http.MethodGet, "/bundles/jobs/{id}", "get-bundle-job", "Progress of writing or reading a bundle", s.bundleJob)
+	Handle(
+		router,
 		http.MethodPost,
 		"/bundles/jobs/{id}/cancel",
 		"cancel-bundle-job",
 		"Stop; what was written is forgotten, what was read stays",
 		s.cancelBundle,
 	)
-	operation(api, http.MethodPost, "/bundles/files", "announce-bundle-file", "Announce a file of a bundle", s.announceBundle)
-	operation(api, http.MethodPut, "/bundles/files/{id}/chunks/{number}", "bundle-chunk", "Hand in a piece of the file, in order", s.bundleChunk)
-	operation(api, http.MethodPost, "/bundles/read", "read-bundle", "Begin to read files, or to look into them", s.readBundle)
-	operation(api, http.MethodGet, "/bundles/waiting", "waiting-bundles", "Bundles of which parts are missing", s.waitingBundles)
-	operation(api, http.MethodPost, "/bundles/waiting/{id}/forget", "forget-bundle", "Drop the parts of a bundle that wait for others", s.forgetBundle)
-	huma.Register(api, huma.Operation{
+	Handle(router, http.MethodPost, "/bundles/files", "announce-bundle-file", "Announce a file of a bundle", s.announceBundle)
+	Handle(router, http.MethodPut, "/bundles/files/{id}/chunks/{number}", "bundle-chunk", "Hand in a piece of the file, in order", s.bundleChunk)
+	Handle(router, http.MethodPost, "/bundles/read", "read-bundle", "Begin to read files, or to look into them", s.readBundle)
+	Handle(router, http.MethodGet, "/bundles/waiting", "waiting-bundles", "Bundles of which parts are missing", s.waitingBundles)
+	Handle(router, http.MethodPost, "/bundles/waiting/{id}/forget", "forget-bundle", "Drop the parts of a bundle that wait for others", s.forgetBundle)
+	huma.Register(router, huma.Operation{
 		OperationID: "bundle-part", Method: http.MethodGet, Path: Base + "/bundles/jobs/{id}/parts/{number}", Summary: "A part that was written",
 		Responses: map[string]*huma.Response{"200": {Description: "The part", Content: map[string]*huma.MediaType{"application/octet-stream": {}}}},
 	}, s.bundlePart)
 }
 
-func (s *server) writeBundle(ctx context.Context, in *writeBundleInput) (*body[BundleJob], error) {
-	v, err := s.services("api.writeBundle")
+func (s *Server) writeBundle(ctx context.Context, in *writeBundleInput) (*Body[BundleJob], error) {
+	v, err := s.Services("api.writeBundle")
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.Bundles.Write(ctx, in.Body))
+	return Respond(v.Bundles.Write(ctx, in.Body))
 }
 
-func (s *server) bundleJob(_ context.Context, in *BundlePath) (*body[BundleJob], error) {
-	v, err := s.services("api.bundleJob")
+func (s *Server) bundleJob(_ context.Context, in *BundlePath) (*Body[BundleJob], error) {
+	v, err := s.Services("api.bundleJob")
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.Bundles.Job(in.ID))
+	return Respond(v.Bundles.Job(in.ID))
 }
 
-func (s *server) cancelBundle(_ context.Context, in *BundlePath) (*body[BundleJob], error) {
-	v, err := s.services("api.cancelBundle")
+func (s *Server) cancelBundle(_ context.Context, in *BundlePath) (*Body[BundleJob], error) {
+	v, err := s.Services("api.cancelBundle")
 	if err != nil {
 		return nil, err
 	}
 	if err := v.Bundles.Cancel(in.ID); err != nil {
 		return nil, err
 	}
-	return answer(v.Bundles.Job(in.ID))
+	return Respond(v.Bundles.Job(in.ID))
 }
 
-func (s *server) announceBundle(ctx context.Context, in *bundleFileInput) (*body[BundleFile], error) {
-	v, err := s.services("api.announceBundle")
+func (s *Server) announceBundle(ctx context.Context, in *bundleFileInput) (*Body[BundleFile], error) {
+	v, err := s.Services("api.announceBundle")
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.Bundles.Announce(ctx, in.Body))
+	return Respond(v.Bundles.Announce(ctx, in.Body))
 }
 
-func (s *server) bundleChunk(ctx context.Context, in *bundleChunkInput) (*body[BundleFile], error) {
-	v, err := s.services("api.bundleChunk")
+func (s *Server) bundleChunk(ctx context.Context, in *bundleChunkInput) (*Body[BundleFile], error) {
+	v, err := s.Services("api.bundleChunk")
 	if err != nil {
 		return nil, err
 	}
-	return answer(BundleFile{ID: in.ID}, v.Bundles.Chunk(ctx, in.ID, in.Number, in.Body.Data))
+	return Respond(BundleFile{ID: in.ID}, v.Bundles.Chunk(ctx, in.ID, in.Number, in.Body.Data))
 }
 
-func (s *server) readBundle(ctx context.Context, in *readBundleInput) (*body[BundleJob], error) {
-	v, err := s.services("api.readBundle")
+func (s *Server) readBundle(ctx context.Context, in *readBundleInput) (*Body[BundleJob], error) {
+	v, err := s.Services("api.readBundle")
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.Bundles.Read(ctx, in.Body))
+	return Respond(v.Bundles.Read(ctx, in.Body))
 }
 
-func (s *server) waitingBundles(context.Context, *none) (*body[BundlesWaiting], error) {
-	v, err := s.services("api.waitingBundles")
+func (s *Server) waitingBundles(context.Context, *None) (*Body[BundlesWaiting], error) {
+	v, err := s.Services("api.waitingBundles")
 	if err != nil {
 		return nil, err
 	}
 	waiting, err := v.Bundles.Waiting()
-	return answer(BundlesWaiting{waiting}, err)
+	return Respond(BundlesWaiting{waiting}, err)
 }
 
-func (s *server) forgetBundle(_ context.Context, in *BundlePath) (*body[BundlesWaiting], error) {
-	v, err := s.services("api.forgetBundle")
+func (s *Server) forgetBundle(_ context.Context, in *BundlePath) (*Body[BundlesWaiting], error) {
+	v, err := s.Services("api.forgetBundle")
 	if err != nil {
 		return nil, err
 	}
@@ -254,17 +254,17 @@ func (s *server) forgetBundle(_ context.Context, in *BundlePath) (*body[BundlesW
 		return nil, err
 	}
 	waiting, err := v.Bundles.Waiting()
-	return answer(BundlesWaiting{waiting}, err)
+	return Respond(BundlesWaiting{waiting}, err)
 }
 
-func (s *server) bundlePart(_ context.Context, in *bundlePartInput) (*huma.StreamResponse, error) {
-	v, err := s.services("api.bundlePart")
+func (s *Server) bundlePart(_ context.Context, in *bundlePartInput) (*huma.StreamResponse, error) {
+	v, err := s.Services("api.bundlePart")
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
 	content, size, err := v.Bundles.Part(in.ID, in.Number)
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
 	return &huma.StreamResponse{Body: func(stream huma.Context) {
 		defer content.Close()

@@ -42,8 +42,8 @@ type Renumbered struct {
 	Records []Renumbering `json:"records"`
 }
 
-func (s *server) renumbered(_ context.Context, _ *none) (*body[Renumbered], error) {
-	v, err := s.services("api.renumbered")
+func (s *Server) renumbered(_ context.Context, _ *None) (*Body[Renumbered], error) {
+	v, err := s.Services("api.renumbered")
 	if err != nil {
 		return nil, err
 	}
@@ -53,7 +53,7 @@ func (s *server) renumbered(_ context.Context, _ *none) (*body[Renumbered], erro
 			list.Records = append(list.Records, Renumbering{*v.ref(one.Row.ID), former})
 		}
 	}
-	return answer(list, nil)
+	return Respond(list, nil)
 }
 
 // sameSite leaves out the numbers that a ticket had at another site, before it was moved: nobody promised those anew.
@@ -91,12 +91,12 @@ const (
 // backupDaysMax is how old the newest backup may be.
 const backupDaysMax = 7
 
-func (s *server) care(ctx context.Context, _ *none) (*body[Care], error) {
-	v, err := s.services("api.care")
+func (s *Server) care(ctx context.Context, _ *None) (*Body[Care], error) {
+	v, err := s.Services("api.care")
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.care(ctx))
+	return Respond(v.care(ctx))
 }
 
 func (v *Services) care(ctx context.Context) (Care, error) {

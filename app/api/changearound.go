@@ -22,12 +22,12 @@ const nearSteps = 2
 // SurroundingsOf gives what a change that is done in a span of time, or later, is held against: the other planned ones, the times for maintenance and the
 // blackouts, and how assets hang together.
 func SurroundingsOf(d *desk.Desk, tables *query.Tables, rules *change.Rules, from time.Time) *change.Surroundings {
-	around := &change.Surroundings{Near: remembering(func(of record.ID) []record.ID { return near(tables, of) })}
+	around := &change.Surroundings{Near: MemoizeByID(func(of record.ID) []record.ID { return near(tables, of) })}
 	table := tables.For(change.Change)
 	underWay := []string{string(workflow.Open), string(workflow.Paused)}
 	for _, id := range table.Having(map[string][]string{query.FacetPhase: underWay}) {
 		row, listed := table.Row(id)
-		if listed && planTime(table.Date(&row, trait.FieldEnd)).After(from) && !slices.Contains(table.Values(&row, trait.FieldStatus), change.Review) {
+		if listed && TimeOrZero(table.Date(&row, trait.FieldEnd)).After(from) && !slices.Contains(table.Values(&row, trait.FieldStatus), change.Review) {
 			around.Others = append(around.Others, plannedRow(table, &row))
 		}
 	}
@@ -41,15 +41,15 @@ func WindowsOf(d *desk.Desk, tables *query.Tables, rules *change.Rules) (windows
 		period := &rules.Periods[i]
 		window := change.Window{Label: period.Label, Blackout: period.Blackout, Times: period.Times}
 		if !period.ForAll() {
-			window.Fits = remembering(func(id record.ID) bool { return inPeriod(d, tables, period, id) })
+			window.Fits = MemoizeByID(func(id record.ID) bool { return inPeriod(d, tables, period, id) })
 		}
 		windows = append(windows, window)
 	}
 	return windows
 }
 
-// remembering finds out once for each asset what takes a walk through its relations.
-func remembering[T any](find func(record.ID) T) func(record.ID) T {
+// MemoizeByID finds out once for each asset what takes a walk through its relations.
+func MemoizeByID[T any](find func(record.ID) T) func(record.ID) T {
 	found := map[record.ID]T{}
 	return func(id record.ID) T {
 		if _, known := found[id]; !known {
@@ -61,7 +61,7 @@ func remembering[T any](find func(record.ID) T) func(record.ID) T {
 
 func plannedRow(table *query.Table, row *query.Row) change.Planned {
 	planned := change.Planned{
-		ID: row.ID, Start: planTime(table.Date(row, trait.FieldStart)), End: planTime(table.Date(row, trait.FieldEnd)),
+		ID: row.ID, Start: TimeOrZero(table.Date(row, trait.FieldStart)), End: TimeOrZero(table.Date(row, trait.FieldEnd)),
 		Emergency: slices.Contains(table.Values(row, change.FieldType), change.Emergency),
 	}
 	for _, key := range table.Values(row, change.FieldAssets) {
@@ -77,8 +77,8 @@ func plannedRow(table *query.Table, row *query.Row) change.Planned {
 	return planned
 }
 
-// planTime gives an instant as rules reckon with it; the zero time where there is none.
-func planTime(at clock.Stamp) time.Time {
+// TimeOrZero gives an instant as rules reckon with it; the zero time where there is none.
+func TimeOrZero(at clock.Stamp) time.Time {
 	if at == 0 {
 		return time.Time{}
 	}

@@ -30,7 +30,7 @@ func (v *Services) briefOf(state *record.State, around func() *change.Surroundin
 		return nil
 	}
 	brief := &ChangeBrief{
-		Risk: state.Shown(change.FieldRisk).AsText(), Emergency: change.IsEmergency(state.Shown), Start: timeOf(state.Shown(trait.FieldStart).AsInstant()),
+		Risk: state.Shown(change.FieldRisk).AsText(), Emergency: change.IsEmergency(state.Shown), Start: TimeOrNil(state.Shown(trait.FieldStart).AsInstant()),
 	}
 	if state.Shown(trait.FieldStatus).AsText() == change.Authorize {
 		brief.Clashes = len(around().Clashes(change.PlannedAs(state, state.Shown)))

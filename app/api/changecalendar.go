@@ -51,15 +51,15 @@ type periodTimesInput struct {
 	}
 }
 
-func (s *server) registerChangeCalendar(api huma.API) {
-	fetching(api, ChangeCalendarPath, "change-calendar", "Changes, times for maintenance and blackouts as iCalendar", "text/calendar", s.changeCalendar)
-	operation(api, http.MethodPost, "/config/period-times", "read-period-times", "Read the times of an iCalendar file", s.periodTimes)
+func (s *Server) registerChangeCalendar(router huma.API) {
+	HandleDownload(router, ChangeCalendarPath, "change-calendar", "Changes, times for maintenance and blackouts as iCalendar", "text/calendar", s.changeCalendar)
+	Handle(router, http.MethodPost, "/config/period-times", "read-period-times", "Read the times of an iCalendar file", s.periodTimes)
 }
 
-func (s *server) changeCalendar(_ context.Context, _ *none) (*huma.StreamResponse, error) {
-	v, err := s.services("api.changeCalendar")
+func (s *Server) changeCalendar(_ context.Context, _ *None) (*huma.StreamResponse, error) {
+	v, err := s.Services("api.changeCalendar")
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
 	today := v.Now().Truncate(24 * time.Hour)
 	from, to := today.AddDate(0, 0, -calendarBack), today.AddDate(0, 0, calendarAhead)
@@ -82,9 +82,9 @@ func (s *server) changeCalendar(_ context.Context, _ *none) (*huma.StreamRespons
 
 // eventOf says of a change what its lists do; plans do not leave Holdfast.
 func (v *Services) eventOf(row *query.Row, planned *change.Planned) icalendar.Event {
-	shown := v.linked(row.ID)
+	shown := v.LinkedView(row.ID)
 	lines := []string{shown.StatusLabel}
-	for _, touched := range v.refsOf(planned.Assets) {
+	for _, touched := range v.Refs(planned.Assets) {
 		lines = append(lines, touched.Title)
 	}
 	certainty := icalendar.Confirmed
@@ -101,12 +101,12 @@ func (v *Services) eventOf(row *query.Row, planned *change.Planned) icalendar.Ev
 	}
 }
 
-func (s *server) periodTimes(_ context.Context, in *periodTimesInput) (*body[PeriodTimes], error) {
-	v, err := s.services("api.periodTimes")
+func (s *Server) periodTimes(_ context.Context, in *periodTimesInput) (*Body[PeriodTimes], error) {
+	v, err := s.Services("api.periodTimes")
 	if err != nil {
 		return nil, err
 	}
-	zone, err := v.zoneCalled(cmp.Or(in.Body.Zone, v.Config.Words().Changes().Office.Zone().String()))
+	zone, err := v.ZoneByName(cmp.Or(in.Body.Zone, v.Config.Words().Changes().Office.Zone().String()))
 	if err != nil {
 		return nil, err
 	}
@@ -119,7 +119,7 @@ func (s *server) periodTimes(_ context.Context, in *periodTimesInput) (*body[Per
 	if len(omitted) > 0 {
 		view.Omitted = new(periodTimeOf(omitted[0], zone))
 	}
-	return answer(view, err)
+	return Respond(view, err)
 }
 
 func periodTimeOf(span sla.Span, zone *time.Location) PeriodTime {

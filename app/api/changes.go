@@ -88,24 +88,24 @@ type riskInput struct {
 	}
 }
 
-func (s *server) registerChanges(api huma.API) {
-	operation(api, http.MethodGet, "/changes/clashing", "list-clashing-changes", "Your planned changes that get in the way of something", s.clashingChanges)
-	operation(api, http.MethodGet, "/changes/schedule", "change-schedule",
+func (s *Server) registerChanges(router huma.API) {
+	Handle(router, http.MethodGet, "/changes/clashing", "list-clashing-changes", "Your planned changes that get in the way of something", s.clashingChanges)
+	Handle(router, http.MethodGet, "/changes/schedule", "change-schedule",
 		"Changes of a span of time, by what they are about, with the times for maintenance and the blackouts", s.schedule)
-	operation(api, http.MethodGet, "/changes/{id}/clashes", "list-clashes", "What a change gets in the way of", s.clashes)
-	operation(api, http.MethodGet, "/changes/{id}/risk", "get-risk", "How risky a change is, and why", s.risk)
-	operation(api, http.MethodPost, "/changes/{id}/risk", "answer-risk", "Answer questions about the risk of a change", s.answerRisk)
+	Handle(router, http.MethodGet, "/changes/{id}/clashes", "list-clashes", "What a change gets in the way of", s.clashes)
+	Handle(router, http.MethodGet, "/changes/{id}/risk", "get-risk", "How risky a change is, and why", s.risk)
+	Handle(router, http.MethodPost, "/changes/{id}/risk", "answer-risk", "Answer questions about the risk of a change", s.answerRisk)
 }
 
-func (s *server) change(ctx context.Context, op, id string) (*Services, *record.State, error) {
-	v, state, err := s.state(ctx, op, id)
+func (s *Server) change(ctx context.Context, op, id string) (*Services, *record.State, error) {
+	v, state, err := s.LoadRecord(ctx, op, id)
 	if err == nil && state.Kind != change.Change {
 		err = fault.New(fault.NotFound, op, "This is no change.")
 	}
 	return v, state, err
 }
 
-func (s *server) clashes(ctx context.Context, in *clashesInput) (*body[ClashList], error) {
+func (s *Server) clashes(ctx context.Context, in *clashesInput) (*Body[ClashList], error) {
 	v, state, err := s.change(ctx, "api.clashes", in.ID)
 	if err != nil {
 		return nil, err
@@ -119,24 +119,24 @@ func (s *server) clashes(ctx context.Context, in *clashesInput) (*body[ClashList
 	}
 	list := ClashList{Clashes: []ClashView{}}
 	if phase := v.Desk.PhaseOf(state); phase != string(workflow.Open) && phase != string(workflow.Paused) || state.Shown(trait.FieldStatus).AsText() == change.Review {
-		return answer(list, nil)
+		return Respond(list, nil)
 	}
 	around := SurroundingsOf(v.Desk, v.Tables, v.Config.Words().Changes(), slices.MinFunc([]time.Time{planned.Start, v.Now()}, time.Time.Compare))
 	for _, clash := range around.Clashes(planned) {
-		list.Clashes = append(list.Clashes, v.clash(&clash))
+		list.Clashes = append(list.Clashes, v.clashView(&clash))
 	}
 	if len(list.Clashes) > 0 {
 		if free, found := around.NextFree(planned, slices.MaxFunc([]time.Time{planned.Start, v.Now()}, time.Time.Compare)); found {
 			list.Free = &free
 		}
 	}
-	return answer(list, nil)
+	return Respond(list, nil)
 }
 
-func (v *Services) clash(c *change.Clash) ClashView {
+func (v *Services) clashView(c *change.Clash) ClashView {
 	view := ClashView{Kind: string(c.Reason), Minutes: int((c.Time + time.Minute - 1) / time.Minute), Label: c.Label, Asset: v.ref(c.Asset)}
 	if c.Other != (record.ID{}) {
-		other := v.linked(c.Other)
+		other := v.LinkedView(c.Other)
 		view.Other = &other
 	}
 	if c.Touches != c.Asset {
@@ -173,8 +173,8 @@ func (v *Services) clash(c *change.Clash) ClashView {
 }
 
 // clashingChanges gives the clashes of the planned changes that whoever works here owns or carries out.
-func (s *server) clashingChanges(_ context.Context, _ *struct{}) (*body[ClashingChanges], error) {
-	v, err := s.services("api.clashingChanges")
+func (s *Server) clashingChanges(_ context.Context, _ *struct{}) (*Body[ClashingChanges], error) {
+	v, err := s.Services("api.clashingChanges")
 	if err != nil {
 		return nil, err
 	}
@@ -189,21 +189,21 @@ func (s *server) clashingChanges(_ context.Context, _ *struct{}) (*body[Clashing
 		}
 	}
 	for planned, clashes := range around.Clashing(func(planned *change.Planned) bool { return mine[planned.ID] }) {
-		one := ClashingChange{Change: v.linked(planned.ID)}
+		one := ClashingChange{Change: v.LinkedView(planned.ID)}
 		for _, clash := range clashes {
-			one.Clashes = append(one.Clashes, v.clash(&clash))
+			one.Clashes = append(one.Clashes, v.clashView(&clash))
 		}
 		all.Changes = append(all.Changes, one)
 	}
-	return answer(all, nil)
+	return Respond(all, nil)
 }
 
-func (s *server) risk(ctx context.Context, in *ByID) (*body[RiskView], error) {
+func (s *Server) risk(ctx context.Context, in *ByID) (*Body[RiskView], error) {
 	v, state, err := s.change(ctx, "api.risk", in.ID)
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.riskOf(state), nil)
+	return Respond(v.riskOf(state), nil)
 }
 
 func (v *Services) riskOf(state *record.State) RiskView {
@@ -232,7 +232,7 @@ func (v *Services) riskOf(state *record.State) RiskView {
 	return view
 }
 
-func (s *server) answerRisk(ctx context.Context, in *riskInput) (*body[RiskView], error) {
+func (s *Server) answerRisk(ctx context.Context, in *riskInput) (*Body[RiskView], error) {
 	const op = "api.answerRisk"
 	v, state, err := s.change(ctx, op, in.ID)
 	if err != nil {
@@ -264,5 +264,5 @@ func (s *server) answerRisk(ctx context.Context, in *riskInput) (*body[RiskView]
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.riskOf(state), nil)
+	return Respond(v.riskOf(state), nil)
 }

@@ -26,11 +26,11 @@ type bill struct {
 func (k *reckoning) charges(q *metrics.Question, kept *metrics.Facts) (facts []metrics.Fact) {
 	bills := map[bill]finance.Entry{}
 	for _, e := range k.entries(q) {
-		of := bill{keyOfRecord(e.Service), finance.FirstOfMonth(e.Day)}
+		of := bill{IDOrEmpty(e.Service), finance.FirstOfMonth(e.Day)}
 		e.Cost += bills[of].Cost
 		bills[of] = e
 	}
-	budgets, shares := k.costModels(k.reader.zone), k.shares(kept)
+	budgets, shares := k.costModels(k.reader.Location), k.shares(kept)
 	for of, sum := range bills {
 		var customers []record.ID
 		var weights []int64
@@ -46,8 +46,8 @@ func (k *reckoning) charges(q *metrics.Question, kept *metrics.Facts) (facts []m
 		}
 		for i, cents := range parts {
 			fact := metrics.Fact{ID: cmp.Or(sum.Service, sum.Of.ID)}
-			fact.Keys[metrics.Service], fact.Keys[metrics.Caller] = of.service, keyOfRecord(customers[i])
-			fact.Note(metrics.Charged, sum.Day.Midnight(k.reader.zone), cents)
+			fact.Keys[metrics.Service], fact.Keys[metrics.Caller] = of.service, IDOrEmpty(customers[i])
+			fact.Note(metrics.Charged, sum.Day.Midnight(k.reader.Location), cents)
 			facts = append(facts, fact)
 		}
 	}
@@ -71,13 +71,13 @@ type billingMonth struct {
 }
 
 func (k *reckoning) shares(kept *metrics.Facts) *shares {
-	s := &shares{reckoning: k, customers: k.withArchived(customer.Customer), months: map[sla.Date]*billingMonth{}}
+	s := &shares{reckoning: k, customers: k.AllWithArchived(customer.Customer), months: map[sla.Date]*billingMonth{}}
 	s.timelines = map[record.ID]finance.Timeline{}
 	for _, customer := range s.customers {
-		s.timelines[customer.ID] = k.shelf.Timeline(customer, finance.CustomerShare, k.now)
+		s.timelines[customer.ID] = k.Shelf.Timeline(customer, finance.CustomerShare, k.AsOf)
 	}
 	s.persons = sync.OnceValue(func() []*record.State {
-		return append(k.shelf.All(identity.Person, nil), k.archivedAmong(kept, metrics.PersonArchived)...)
+		return append(k.Shelf.All(identity.Person, nil), k.ArchivedAmong(kept, metrics.PersonArchived)...)
 	})
 	s.tickets = sync.OnceValue(func() map[bill]map[string]int64 { return s.countTickets(kept) })
 	return s
@@ -99,7 +99,7 @@ func (s *shares) in(month sla.Date) *billingMonth {
 		return known
 	}
 	// People count as they were at the end of the month. A share that was backdated later counts those known when it was entered.
-	asOf := month.AddMonths(1).Midnight(s.reader.zone).Add(-time.Millisecond)
+	asOf := month.AddMonths(1).Midnight(s.reader.Location).Add(-time.Millisecond)
 	var members []customer.Membership
 	for _, payer := range s.customers {
 		if v, applies := s.timelines[payer.ID].InMonth(month); applies {
@@ -166,7 +166,7 @@ func (s *shares) countTickets(kept *metrics.Facts) map[bill]map[string]int64 {
 	for i := range kept.Packed {
 		f := &kept.Packed[i]
 		for created := range kept.Points(f, metrics.Created) {
-			of := bill{kept.Key(f, metrics.Service), finance.FirstOfMonth(sla.DateOf(time.UnixMilli(created.At).In(s.reader.zone)))}
+			of := bill{kept.Key(f, metrics.Service), finance.FirstOfMonth(sla.DateOf(time.UnixMilli(created.At).In(s.reader.Location)))}
 			customerOf, _ := s.in(of.month).people()
 			if counts[of] == nil {
 				counts[of] = map[string]int64{}

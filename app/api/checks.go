@@ -36,13 +36,13 @@ type SiteLook struct {
 	Hours       []int     `json:"hours" doc:"the last 24: milliseconds of the slowest look, -1 where one failed, 0 where none is known"`
 }
 
-func (s *server) registerChecks(api huma.API) {
-	operation(api, http.MethodGet, "/checks", "check-board", "What the nodes have found", read(s, (*reading).checkBoard))
+func (s *Server) registerChecks(router huma.API) {
+	Handle(router, http.MethodGet, "/checks", "check-board", "What the nodes have found", WithReading(s, (*Reading).checkBoard))
 }
 
-func (r *reading) checkBoard(context.Context, *none) (CheckBoard, error) {
+func (r *Reading) checkBoard(_ context.Context, _ *None) (CheckBoard, error) {
 	troubled, well := []CheckView{}, []CheckView{}
-	for _, state := range r.shelf.All(check.Kind, nil) {
+	for _, state := range r.Shelf.All(check.Kind, nil) {
 		view := CheckView{Check: *r.ref(state.ID), Target: check.Of(state).Target, Sites: r.siteLooks(state)}
 		if slices.ContainsFunc(view.Sites, func(look SiteLook) bool { return look.Outcome != check.Passed }) {
 			troubled = append(troubled, view)
@@ -53,19 +53,19 @@ func (r *reading) checkBoard(context.Context, *none) (CheckBoard, error) {
 	return CheckBoard{Checks: append(troubled, well...)}, nil
 }
 
-func (r *reading) siteLooks(of *record.State) []SiteLook {
+func (r *Reading) siteLooks(of *record.State) []SiteLook {
 	newest := map[string]check.History{}
-	for _, state := range r.shelf.Naming(check.KindHistory, check.FieldCheck, of.ID) {
+	for _, state := range r.Shelf.Naming(check.KindHistory, check.FieldCheck, of.ID) {
 		site, history := state.Space.Site(), check.HistoryOf(state)
-		if history.Last.At.After(newest[site].Last.At) && r.shelf.IsFor(of, check.FieldSite, site) {
+		if history.Last.At.After(newest[site].Last.At) && r.Shelf.IsFor(of, check.FieldSite, site) {
 			newest[site] = history
 		}
 	}
 	looks := []SiteLook{}
 	for _, site := range slices.Sorted(maps.Keys(newest)) {
 		history := newest[site]
-		last, hours := history.Last, history.HoursUntil(r.now)
-		if r.now.Sub(last.At) > 2*check.TellEvery {
+		last, hours := history.Last, history.HoursUntil(r.AsOf)
+		if r.AsOf.Sub(last.At) > 2*check.TellEvery {
 			last.Outcome = "stale"
 		}
 		looks = append(looks, SiteLook{

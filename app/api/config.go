@@ -133,40 +133,40 @@ type Runbooks struct {
 	Runbooks []Runbook `json:"runbooks"`
 }
 
-func (s *server) registerConfig(api huma.API) {
-	operation(api, http.MethodGet, "/config", "config-status", "The published configuration and the draft", s.configStatus)
-	operation(api, http.MethodGet, "/config/file", "get-config-file", "One file of the draft, or of a version", s.configFile)
-	operation(api, http.MethodGet, "/config/shape", "config-shape", "What a file may contain, also one that is not there yet", s.configShape)
-	operation(api, http.MethodPut, "/config/file", "put-config-file", "Change a file of the draft", s.editConfig)
-	operation(api, http.MethodGet, "/config/starter", "starter-news", "What the starter pack has by now and the draft lacks", s.starterNews)
-	operation(api, http.MethodPost, "/config/starter", "take-starter-news", "Put that into the draft; what is there stays as it is", s.takeStarterNews)
-	operation(api, http.MethodGet, "/config/log", "config-log", "Versions, newest first", s.configLog)
-	operation(api, http.MethodGet, "/config/diff", "config-diff", "What differs between two versions; the draft when to is left out", s.configDiff)
-	operation(api, http.MethodPost, "/config/publish", "publish-config", "Publish the draft everywhere", s.publish)
-	operation(api, http.MethodPost, "/config/merge", "merge-config", "Bring a version that was overtaken into the draft", s.mergeConfig)
-	operation(api, http.MethodPost, "/config/revert", "revert-config", "Take a version back, in the draft", s.revertConfig)
-	operation(api, http.MethodPost, "/config/discard", "discard-config", "Drop the draft", s.discardConfig)
-	operation(api, http.MethodGet, "/runbooks", "list-runbooks", "Published runbooks", s.runbooks)
+func (s *Server) registerConfig(router huma.API) {
+	Handle(router, http.MethodGet, "/config", "config-status", "The published configuration and the draft", s.configStatus)
+	Handle(router, http.MethodGet, "/config/file", "get-config-file", "One file of the draft, or of a version", s.configFile)
+	Handle(router, http.MethodGet, "/config/shape", "config-shape", "What a file may contain, also one that is not there yet", s.configShape)
+	Handle(router, http.MethodPut, "/config/file", "put-config-file", "Change a file of the draft", s.editConfig)
+	Handle(router, http.MethodGet, "/config/starter", "starter-news", "What the starter pack has by now and the draft lacks", s.starterNews)
+	Handle(router, http.MethodPost, "/config/starter", "take-starter-news", "Put that into the draft; what is there stays as it is", s.takeStarterNews)
+	Handle(router, http.MethodGet, "/config/log", "config-log", "Versions, newest first", s.configLog)
+	Handle(router, http.MethodGet, "/config/diff", "config-diff", "What differs between two versions; the draft when to is left out", s.configDiff)
+	Handle(router, http.MethodPost, "/config/publish", "publish-config", "Publish the draft everywhere", s.publish)
+	Handle(router, http.MethodPost, "/config/merge", "merge-config", "Bring a version that was overtaken into the draft", s.mergeConfig)
+	Handle(router, http.MethodPost, "/config/revert", "revert-config", "Take a version back, in the draft", s.revertConfig)
+	Handle(router, http.MethodPost, "/config/discard", "discard-config", "Drop the draft", s.discardConfig)
+	Handle(router, http.MethodGet, "/runbooks", "list-runbooks", "Published runbooks", s.runbooks)
 }
 
 // configuration runs act on the configuration of a set-up site.
-func configuration[T any](s *server, op string, act func(Configuration) (T, error)) (*body[T], error) {
-	v, err := s.services(op)
+func configuration[T any](s *Server, op string, act func(Configuration) (T, error)) (*Body[T], error) {
+	v, err := s.Services(op)
 	if err != nil {
 		return nil, err
 	}
-	return answer(act(v.Config))
+	return Respond(act(v.Config))
 }
 
-func (s *server) configStatus(ctx context.Context, _ *none) (*body[ConfigStatus], error) {
+func (s *Server) configStatus(ctx context.Context, _ *None) (*Body[ConfigStatus], error) {
 	return configuration(s, "api.configStatus", func(c Configuration) (ConfigStatus, error) { return c.Status(ctx) })
 }
 
-func (s *server) starterNews(ctx context.Context, _ *none) (*body[StarterNews], error) {
+func (s *Server) starterNews(ctx context.Context, _ *None) (*Body[StarterNews], error) {
 	return configuration(s, "api.starterNews", func(c Configuration) (StarterNews, error) { return c.StarterNews(ctx) })
 }
 
-func (s *server) takeStarterNews(ctx context.Context, _ *none) (*body[ConfigEdited], error) {
+func (s *Server) takeStarterNews(ctx context.Context, _ *None) (*Body[ConfigEdited], error) {
 	return configuration(s, "api.takeStarterNews", func(c Configuration) (ConfigEdited, error) { return c.TakeStarterNews(ctx) })
 }
 
@@ -175,7 +175,7 @@ type configFileInput struct {
 	Commit string `query:"commit"`
 }
 
-func (s *server) configFile(ctx context.Context, in *configFileInput) (*body[ConfigFile], error) {
+func (s *Server) configFile(ctx context.Context, in *configFileInput) (*Body[ConfigFile], error) {
 	return configuration(s, "api.configFile", func(c Configuration) (ConfigFile, error) { return c.File(ctx, in.Path, in.Commit) })
 }
 
@@ -183,7 +183,7 @@ type configShapeInput struct {
 	Path string `query:"path" required:"true"`
 }
 
-func (s *server) configShape(_ context.Context, in *configShapeInput) (*body[ConfigShape], error) {
+func (s *Server) configShape(_ context.Context, in *configShapeInput) (*Body[ConfigShape], error) {
 	return configuration(s, "api.configShape", func(c Configuration) (ConfigShape, error) { return c.Shape(in.Path), nil })
 }
 
@@ -195,7 +195,7 @@ type editConfigInput struct {
 	}
 }
 
-func (s *server) editConfig(ctx context.Context, in *editConfigInput) (*body[ConfigEdited], error) {
+func (s *Server) editConfig(ctx context.Context, in *editConfigInput) (*Body[ConfigEdited], error) {
 	return configuration(s, "api.editConfig", func(c Configuration) (ConfigEdited, error) {
 		return c.Edit(ctx, in.Path, in.Body.Text, in.Body.Base)
 	})
@@ -205,7 +205,7 @@ type configLogInput struct {
 	Limit int `query:"limit" default:"50" minimum:"1" maximum:"200"`
 }
 
-func (s *server) configLog(ctx context.Context, in *configLogInput) (*body[ConfigLog], error) {
+func (s *Server) configLog(ctx context.Context, in *configLogInput) (*Body[ConfigLog], error) {
 	return configuration(s, "api.configLog", func(c Configuration) (ConfigLog, error) {
 		commits, err := c.Log(ctx, in.Limit)
 		return ConfigLog{commits}, err
@@ -217,7 +217,7 @@ type configDiffInput struct {
 	To   string `query:"to"`
 }
 
-func (s *server) configDiff(ctx context.Context, in *configDiffInput) (*body[ConfigDiff], error) {
+func (s *Server) configDiff(ctx context.Context, in *configDiffInput) (*Body[ConfigDiff], error) {
 	return configuration(s, "api.configDiff", func(c Configuration) (ConfigDiff, error) {
 		files, err := c.Diff(ctx, in.From, in.To)
 		return ConfigDiff{files}, err
@@ -230,7 +230,7 @@ type publishInput struct {
 	}
 }
 
-func (s *server) publish(ctx context.Context, in *publishInput) (*body[Publication], error) {
+func (s *Server) publish(ctx context.Context, in *publishInput) (*Body[Publication], error) {
 	return configuration(s, "api.publish", func(c Configuration) (Publication, error) { return c.Publish(ctx, in.Body.Message) })
 }
 
@@ -240,15 +240,15 @@ type versionInput struct {
 	}
 }
 
-func (s *server) revertConfig(ctx context.Context, in *versionInput) (*body[ConfigEdited], error) {
+func (s *Server) revertConfig(ctx context.Context, in *versionInput) (*Body[ConfigEdited], error) {
 	return configuration(s, "api.revertConfig", func(c Configuration) (ConfigEdited, error) { return c.Revert(ctx, in.Body.Commit) })
 }
 
-func (s *server) mergeConfig(ctx context.Context, in *versionInput) (*body[Publication], error) {
+func (s *Server) mergeConfig(ctx context.Context, in *versionInput) (*Body[Publication], error) {
 	return configuration(s, "api.mergeConfig", func(c Configuration) (Publication, error) { return c.Merge(ctx, in.Body.Commit) })
 }
 
-func (s *server) discardConfig(ctx context.Context, _ *none) (*body[ConfigStatus], error) {
+func (s *Server) discardConfig(ctx context.Context, _ *None) (*Body[ConfigStatus], error) {
 	return configuration(s, "api.discardConfig", func(c Configuration) (ConfigStatus, error) {
 		if err := c.Discard(ctx); err != nil {
 			return ConfigStatus{}, err
@@ -257,7 +257,7 @@ func (s *server) discardConfig(ctx context.Context, _ *none) (*body[ConfigStatus
 	})
 }
 
-func (s *server) runbooks(ctx context.Context, _ *none) (*body[Runbooks], error) {
+func (s *Server) runbooks(ctx context.Context, _ *None) (*Body[Runbooks], error) {
 	return configuration(s, "api.runbooks", func(c Configuration) (Runbooks, error) {
 		runbooks, err := c.Runbooks(ctx)
 		return Runbooks{runbooks}, err

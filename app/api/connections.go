@@ -78,32 +78,32 @@ type secretInput struct {
 
 const trafficShown = 20
 
-func (s *server) registerConnections(api huma.API) {
-	operation(api, http.MethodGet, "/connections", "list-connections", "How mailboxes, directories and webhooks stand", read(s, (*reading).connections))
-	operation(api, http.MethodPost, "/connections/{id}/secret", "set-secret", "Give a connection or a script token its secret", read(s, (*reading).setSecret))
-	operation(api, http.MethodGet, "/records/{id}/traffic", "traffic", "The mails and calls of a connection, or the mails about a record", read(s, (*reading).traffic))
+func (s *Server) registerConnections(router huma.API) {
+	Handle(router, http.MethodGet, "/connections", "list-connections", "How mailboxes, directories and webhooks stand", WithReading(s, (*Reading).connections))
+	Handle(router, http.MethodPost, "/connections/{id}/secret", "set-secret", "Give a connection or a script token its secret", WithReading(s, (*Reading).setSecret))
+	Handle(router, http.MethodGet, "/records/{id}/traffic", "traffic", "The mails and calls of a connection, or the mails about a record", WithReading(s, (*Reading).traffic))
 }
 
-func (r *reading) connections(context.Context, *none) (ConnectionBoard, error) {
+func (r *Reading) connections(_ context.Context, _ *None) (ConnectionBoard, error) {
 	board := ConnectionBoard{Connections: []ConnectionView{}}
-	for _, state := range r.shelf.Connections() {
+	for _, state := range r.Shelf.Connections() {
 		view := ConnectionView{
-			Connection: r.linked(state.ID), Paused: !connection.Runs(state), HasSecret: r.shelf.One(connection.SecretOf(state.ID)) != nil,
+			Connection: r.LinkedView(state.ID), Paused: !connection.Runs(state), HasSecret: r.Shelf.One(connection.SecretOf(state.ID)) != nil,
 			Jobs: []ConnectionJob{}, Waiting: len(r.Tables.For(connection.KindDelivery).Having(connection.WaitingAt(state.ID))),
 		}
 		for _, direction := range connection.Jobs(state) {
 			view.Jobs = append(view.Jobs, r.connectionJob(state, direction))
 		}
 		if state.Kind == connection.KindDirectory {
-			view.Run = connection.PositionIn[*people.DirectoryRun](r.shelf.One(connection.ProgressOf(state.ID, connection.In)))
+			view.Run = connection.PositionIn[*people.DirectoryRun](r.Shelf.One(connection.ProgressOf(state.ID, connection.In)))
 		}
 		board.Connections = append(board.Connections, view)
 	}
 	return board, nil
 }
 
-func (r *reading) connectionJob(of *record.State, direction string) ConnectionJob {
-	progress := r.shelf.One(connection.ProgressOf(of.ID, direction))
+func (r *Reading) connectionJob(of *record.State, direction string) ConnectionJob {
+	progress := r.Shelf.One(connection.ProgressOf(of.ID, direction))
 	job := ConnectionJob{Direction: direction, Tried: progress != nil}
 	if job.Tried && progress.Text(connection.FieldTrouble) != "" {
 		job.Trouble, job.Answer, job.Since = progress.Text(connection.FieldTrouble), progress.Text(connection.FieldAnswer), progress.Origin(connection.FieldTrouble).At.Time()
@@ -115,7 +115,7 @@ func (r *reading) connectionJob(of *record.State, direction string) ConnectionJo
 		}
 	}
 	putOff := r.Tables.For(connection.KindDelivery).Dated(connection.FieldNextTry, connection.WaitingAt(of.ID))
-	if one := r.shelf.One(cmp.Or(putOff...)); one != nil && direction == connection.Out {
+	if one := r.Shelf.One(cmp.Or(putOff...)); one != nil && direction == connection.Out {
 		job.Trouble, job.Answer, job.Since = "Something was refused. It is tried again for three days.", one.Text(connection.FieldAnswer), one.Created.At.Time()
 		if of.Kind == connection.KindMailbox && mail.LimitsSender(mail.StatusIn(job.Answer)) {
 			job.Trouble = "The mail server limits sending from this mailbox, for example by a daily quota. Mail is retried for three days."
@@ -124,19 +124,19 @@ func (r *reading) connectionJob(of *record.State, direction string) ConnectionJo
 	return job
 }
 
-func (r *reading) setSecret(ctx context.Context, in *secretInput) (made ConnectionSecret, err error) {
+func (r *Reading) setSecret(ctx context.Context, in *secretInput) (made ConnectionSecret, err error) {
 	const op = "api.setSecret"
 	id, err := parseID(in.ID)
 	if err != nil {
 		return made, err
 	}
-	of := r.shelf.One(id)
+	of := r.Shelf.One(id)
 	switch {
 	case of == nil:
-		return made, r.missing(ctx, op, id)
+		return made, r.NotFoundError(ctx, op, id)
 	case of.Kind == connection.KindToken:
 		made.Secret = connection.Token(id, rand.Text())
-		_, err = r.edited(ctx, id, "edit", of.Setting(alert.FieldToken, alert.TokenValue(made.Secret)))
+		_, err = r.Edit(ctx, id, "edit", of.Setting(alert.FieldToken, alert.TokenValue(made.Secret)))
 		return made, err
 	case of.Kind == connection.KindWebhook:
 		made.Secret = remote.NewWebhookSecret()
@@ -147,8 +147,8 @@ func (r *reading) setSecret(ctx context.Context, in *secretInput) (made Connecti
 	if err != nil {
 		return made, err
 	}
-	if kept := r.shelf.One(connection.SecretOf(id)); kept != nil {
-		_, err = r.edited(ctx, kept.ID, "edit", kept.Setting(connection.FieldSealed, sealed))
+	if kept := r.Shelf.One(connection.SecretOf(id)); kept != nil {
+		_, err = r.Edit(ctx, kept.ID, "edit", kept.Setting(connection.FieldSealed, sealed))
 		return made, err
 	}
 	_, err = r.Desk.Create(ctx, r.Actor, desk.Creation{ID: connection.SecretOf(id), Kind: connection.KindSecret, Fields: map[string]record.Value{
@@ -157,7 +157,7 @@ func (r *reading) setSecret(ctx context.Context, in *secretInput) (made Connecti
 	return made, err
 }
 
-func (r *reading) traffic(_ context.Context, in *ByID) (Traffic, error) {
+func (r *Reading) traffic(_ context.Context, in *ByID) (Traffic, error) {
 	all := Traffic{Lines: []TrafficLine{}}
 	id, err := parseID(in.ID)
 	if err != nil {
@@ -165,7 +165,7 @@ func (r *reading) traffic(_ context.Context, in *ByID) (Traffic, error) {
 	}
 	mailboxes := uuid.UUIDs(r.Tables.For(connection.KindMailbox).Having(nil)).Strings()
 	about := []string{id.String()}
-	for _, merged := range r.shelf.MergedTickets(r.shelf.One(id)) {
+	for _, merged := range r.Shelf.MergedTickets(r.Shelf.One(id)) {
 		about = append(about, merged.ID.String())
 	}
 	filters := map[string][]string{connection.FieldAbout: about, connection.FieldConnection: append(mailboxes, query.None)}
@@ -178,7 +178,7 @@ func (r *reading) traffic(_ context.Context, in *ByID) (Traffic, error) {
 			return all, err
 		}
 		for _, row := range page.Rows {
-			if one := r.shelf.One(row.ID); one != nil {
+			if one := r.Shelf.One(row.ID); one != nil {
 				all.Lines = append(all.Lines, r.trafficLine(one, outcome))
 			}
 		}
@@ -187,10 +187,10 @@ func (r *reading) traffic(_ context.Context, in *ByID) (Traffic, error) {
 	return all, nil
 }
 
-func (r *reading) trafficLine(one *record.State, outcome string) TrafficLine {
+func (r *Reading) trafficLine(one *record.State, outcome string) TrafficLine {
 	return TrafficLine{
 		Record: *r.ref(one.ID), About: r.ref(one.Ref(connection.FieldAbout)), At: one.Created.At.Time(),
-		Who:     cmp.Or(one.Text(connection.FieldSender), r.ref(one.Ref(connection.FieldRecipient)).name()),
+		Who:     cmp.Or(one.Text(connection.FieldSender), r.ref(one.Ref(connection.FieldRecipient)).TitleOrEmpty()),
 		Outcome: r.label(one.Kind, outcome, one.Text(outcome)), Bad: one.Text(outcome) == connection.Failed, Answer: one.Text(connection.FieldAnswer),
 		NextTry: one.Time(connection.FieldNextTry), Start: one.Time(trait.FieldStart), End: one.Time(trait.FieldEnd),
 	}

@@ -48,19 +48,19 @@ type confirmInput struct {
 	}
 }
 
-func (s *server) registerContacts(api huma.API) {
-	operation(api, http.MethodGet, "/continuity/contacts", "call-tree", "Who calls whom in an emergency", read(s, (*reading).callTree))
-	operation(api, http.MethodPost, "/continuity/contacts/confirm", "confirm-contact", "Say how you are reached", read(s, (*reading).confirmContact))
+func (s *Server) registerContacts(router huma.API) {
+	Handle(router, http.MethodGet, "/continuity/contacts", "call-tree", "Who calls whom in an emergency", WithReading(s, (*Reading).callTree))
+	Handle(router, http.MethodPost, "/continuity/contacts/confirm", "confirm-contact", "Say how you are reached", WithReading(s, (*Reading).confirmContact))
 }
 
-func (r *reading) callTree(context.Context, *none) (CallTree, error) {
+func (r *Reading) callTree(_ context.Context, _ *None) (CallTree, error) {
 	return CallTree{Contacts: r.contacts(), Own: r.reach(r.Actor.Person)}, nil
 }
 
-func (r *reading) contacts() []RoleContact {
+func (r *Reading) contacts() []RoleContact {
 	var roles []plan.Role
-	for _, state := range r.shelf.All(plan.KindRole, nil) {
-		role, _ := plan.RoleOf(r.shelf, state.ID)
+	for _, state := range r.Shelf.All(plan.KindRole, nil) {
+		role, _ := plan.RoleOf(r.Shelf, state.ID)
 		roles = append(roles, role)
 	}
 	contacts := []RoleContact{}
@@ -73,35 +73,35 @@ func (r *reading) contacts() []RoleContact {
 }
 
 // contactOf gives nil for a role that is gone.
-func (r *reading) contactOf(id record.ID) *RoleContact {
-	role, there := plan.RoleOf(r.shelf, id)
+func (r *Reading) contactOf(id record.ID) *RoleContact {
+	role, there := plan.RoleOf(r.Shelf, id)
 	if !there {
 		return nil
 	}
 	return &RoleContact{Role: *r.ref(id), Holder: r.reach(role.Holder), Deputy: r.reach(role.Deputy), Hotline: role.Hotline, CalledBy: r.ref(role.CalledBy)}
 }
 
-func (r *reading) reach(id record.ID) *Reach {
-	person := r.shelf.One(id)
+func (r *Reading) reach(id record.ID) *Reach {
+	person := r.Shelf.One(id)
 	if person == nil {
 		return nil
 	}
 	return &Reach{
 		Person: *r.ref(id), Phone: cmp.Or(person.Shown(identity.FieldEmergencyPhone).AsText(), person.Shown(identity.FieldPhone).AsText()),
-		Confirmed: person.Time(identity.FieldConfirmedAt), Stale: identity.ContactStale(person, r.now),
+		Confirmed: person.Time(identity.FieldConfirmedAt), Stale: identity.ContactStale(person, r.AsOf),
 	}
 }
 
-func (r *reading) confirmContact(ctx context.Context, in *confirmInput) (RecordView, error) {
+func (r *Reading) confirmContact(ctx context.Context, in *confirmInput) (RecordView, error) {
 	if !strings.ContainsFunc(in.Body.Phone, unicode.IsDigit) {
 		return RecordView{}, fault.New(fault.Invalid, "api.confirmContact", "Give the number at which you are reached when the office is not.")
 	}
-	me, err := r.find(ctx, identity.Person, r.Actor.Person.String())
+	me, err := r.Find(ctx, identity.Person, r.Actor.Person.String())
 	if err != nil {
 		return RecordView{}, err
 	}
-	return r.made(r.Desk.Change(ctx, r.Actor, desk.Intent{Record: me.ID, Mutations: []record.Mutation{
+	return r.RecordResponse(r.Desk.Change(ctx, r.Actor, desk.Intent{Record: me.ID, Mutations: []record.Mutation{
 		me.Setting(identity.FieldEmergencyPhone, record.Text(strings.TrimSpace(in.Body.Phone))),
-		me.Setting(identity.FieldConfirmedAt, record.Instant(clock.At(r.now))),
+		me.Setting(identity.FieldConfirmedAt, record.Instant(clock.At(r.AsOf))),
 	}}))
 }

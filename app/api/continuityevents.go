@@ -67,52 +67,52 @@ type tickInput struct {
 	Body NewTick
 }
 
-func (s *server) registerContinuityEvents(api huma.API) {
-	operation(api, http.MethodPost, "/plans/{id}/start", "start-event", "Start a plan, or get the event that runs already", read(s, (*reading).startEvent))
-	operation(api, http.MethodGet, "/continuity/events/{id}", "get-event", "An event's steps, forecast and timeline", read(s, (*reading).getEvent))
-	operation(api, http.MethodPost, "/continuity/events/{id}/ticks", "tick", "Begin, finish or comment on a step", read(s, (*reading).tick))
-	fetching(api, "/continuity/events/{id}/report", "event-report", "How an event went", mediaPDF, laidOut(s, (*reading).eventReport))
+func (s *Server) registerEvents(router huma.API) {
+	Handle(router, http.MethodPost, "/plans/{id}/start", "start-event", "Start a plan, or get the event that runs already", WithReading(s, (*Reading).startEvent))
+	Handle(router, http.MethodGet, "/continuity/events/{id}", "get-event", "An event's steps, forecast and timeline", WithReading(s, (*Reading).getEvent))
+	Handle(router, http.MethodPost, "/continuity/events/{id}/ticks", "tick", "Begin, finish or comment on a step", WithReading(s, (*Reading).tick))
+	HandleDownload(router, "/continuity/events/{id}/report", "event-report", "How an event went", mediaPDF, WithDocument(s, (*Reading).eventReport))
 }
 
-func (r *reading) startEvent(ctx context.Context, in *startEventInput) (RecordView, error) {
-	of, err := r.find(ctx, plan.KindPlan, in.ID)
+func (r *Reading) startEvent(ctx context.Context, in *startEventInput) (RecordView, error) {
+	of, err := r.Find(ctx, plan.KindPlan, in.ID)
 	if err != nil {
 		return RecordView{}, err
 	}
 	if in.Body.Major == "" {
-		return r.made(r.Desk.StartEvent(ctx, r.Actor, of, in.Body.Occasion, r.now))
+		return r.RecordResponse(r.Desk.StartEvent(ctx, r.Actor, of, in.Body.Occasion, r.AsOf))
 	}
-	cause, err := r.find(ctx, major.Kind, in.Body.Major)
+	cause, err := r.Find(ctx, major.Kind, in.Body.Major)
 	if err != nil {
 		return RecordView{}, err
 	}
-	reported := cmp.Or(r.shelf.One(cause.Shown(major.FieldIncident).AsRef()), cause).Created.When().Time()
+	reported := cmp.Or(r.Shelf.One(cause.Shown(major.FieldIncident).AsRef()), cause).Created.When().Time()
 	event, err := r.Desk.StartEvent(ctx, r.Actor, of, in.Body.Occasion, reported)
 	if err == nil {
 		_, err = r.Desk.Link(ctx, r.Actor, cause.ID, link.Causes, event.ID)
 	}
-	return r.made(event, err)
+	return r.RecordResponse(event, err)
 }
 
-func (r *reading) findEvent(ctx context.Context, id string) (*plan.Event, error) {
-	state, err := r.find(ctx, plan.KindEvent, id)
+func (r *Reading) findEvent(ctx context.Context, id string) (*plan.Event, error) {
+	state, err := r.Find(ctx, plan.KindEvent, id)
 	if err != nil {
 		return nil, err
 	}
-	return plan.EventOf(plan.RecordsOf(r.shelf, state)), nil
+	return plan.EventOf(plan.RecordsOf(r.Shelf, state)), nil
 }
 
-func (r *reading) getEvent(ctx context.Context, in *ByID) (EventView, error) {
+func (r *Reading) getEvent(ctx context.Context, in *ByID) (EventView, error) {
 	event, err := r.findEvent(ctx, in.ID)
 	if err != nil {
 		return EventView{}, err
 	}
-	view := r.event(event)
+	view := r.eventView(event)
 	view.Course, view.Timeline = r.rendered(view.Course), r.timeline(event)
 	return view, nil
 }
 
-func (r *reading) tick(ctx context.Context, in *tickInput) (EventView, error) {
+func (r *Reading) tick(ctx context.Context, in *tickInput) (EventView, error) {
 	event, err := r.findEvent(ctx, in.ID)
 	if err != nil {
 		return EventView{}, err
@@ -120,20 +120,20 @@ func (r *reading) tick(ctx context.Context, in *tickInput) (EventView, error) {
 	id, _ := parseID(in.Body.ID) // without one, the desk makes it
 	by, _ := parseID(in.Body.By)
 	tick := plan.Tick{ID: id, By: by, Step: in.Body.Step, What: in.Body.What, Answer: in.Body.Answer, Text: in.Body.Text, At: in.Body.At}
-	if err := r.Desk.Tick(ctx, r.Actor, event, tick, r.now); err != nil {
+	if err := r.Desk.Tick(ctx, r.Actor, event, tick, r.AsOf); err != nil {
 		return EventView{}, err
 	}
-	*r = *r.Services.reading()
+	*r = *r.Services.NewReading()
 	return r.getEvent(ctx, &in.ByID)
 }
 
-// event gives all but the timeline and the instructions.
-func (r *reading) event(event *plan.Event) EventView {
-	roles := plan.RolesOf(r.shelf, event.Steps)
-	forecast := event.Forecast(roles, cmp.Or(event.Ended, r.now))
+// eventView gives all but the timeline and the instructions.
+func (r *Reading) eventView(event *plan.Event) EventView {
+	roles := plan.RolesOf(r.Shelf, event.Steps)
+	forecast := event.Forecast(roles, cmp.Or(event.Ended, r.AsOf))
 	view := EventView{
-		Course: r.course(forecast, event.RTO, event.Services), Records: r.allLinked(event.Records), Start: event.Start, Ended: event.Ended,
-		Real: event.Records[0].Shown(plan.FieldOccasion).AsText() == plan.Real, Free: r.refsOf(forecast.Free(roles)),
+		Course: r.course(forecast, event.RTO, event.Services), Records: r.LinkedViews(event.Records), Start: event.Start, Ended: event.Ended,
+		Real: event.Records[0].Shown(plan.FieldOccasion).AsText() == plan.Real, Free: r.Refs(forecast.Free(roles)),
 	}
 	slices.SortFunc(view.Free, func(a, b Ref) int { return cmp.Compare(a.Title, b.Title) })
 	for i := range forecast.Steps {
@@ -147,7 +147,7 @@ func (r *reading) event(event *plan.Event) EventView {
 	return view
 }
 
-func (r *reading) timeline(event *plan.Event) (lines []TimelineLine) {
+func (r *Reading) timeline(event *plan.Event) (lines []TimelineLine) {
 	for _, state := range event.Records {
 		add := func(id record.ID, origin record.Origin, what, text string) {
 			lines = append(lines, TimelineLine{ID: id.String(), At: origin.When().Time(), By: r.ref(origin.Author), What: what, Text: text, Record: state.ID.String()})

@@ -52,31 +52,31 @@ type termsInput struct {
 	Zoned
 }
 
-func (s *server) registerContracts(api huma.API) {
-	operation(api, http.MethodGet, "/contracts/reminders", "list-contract-reminders", "Contracts of yours whose last day for notice is near", s.reminders)
-	operation(
-		api,
+func (s *Server) registerContracts(router huma.API) {
+	Handle(router, http.MethodGet, "/contracts/reminders", "list-contract-reminders", "Contracts of yours whose last day for notice is near", s.reminders)
+	Handle(
+		router,
 		http.MethodGet,
 		"/contracts/{id}/terms",
 		"get-terms",
 		"Until when a contract runs, by when notice has to be given, and what renewed it",
 		s.terms,
 	)
-	operation(api, http.MethodPost, "/contracts/{id}/renew", "renew-contract",
+	Handle(router, http.MethodPost, "/contracts/{id}/renew", "renew-contract",
 		"Make the contract that takes the place of one; where there is one already, that is given", s.renew)
-	operation(api, http.MethodPost, "/contracts/{id}/noted", "note-reminder", "Have a reminder of a contract rest until its next step", s.noted)
+	Handle(router, http.MethodPost, "/contracts/{id}/noted", "note-reminder", "Have a reminder of a contract rest until its next step", s.noted)
 }
 
 // contract finds a contract by the id in a path.
-func (s *server) contract(ctx context.Context, op, id string) (*Services, *record.State, error) {
-	v, state, err := s.state(ctx, op, id)
+func (s *Server) contract(ctx context.Context, op, id string) (*Services, *record.State, error) {
+	v, state, err := s.LoadRecord(ctx, op, id)
 	if err == nil && state.Kind != contract.Contract {
 		err = fault.New(fault.Invalid, op, "This is no contract.")
 	}
 	return v, state, err
 }
 
-func (s *server) terms(ctx context.Context, in *termsInput) (*body[TermsView], error) {
+func (s *Server) terms(ctx context.Context, in *termsInput) (*Body[TermsView], error) {
 	v, state, err := s.contract(ctx, "api.terms", in.ID)
 	if err != nil {
 		return nil, err
@@ -87,30 +87,30 @@ func (s *server) terms(ctx context.Context, in *termsInput) (*body[TermsView], e
 	}
 	view := v.termsOf(state, today, zone)
 	view.Chain, view.MayRenew, err = v.renewals(state)
-	return answer(view, err)
+	return Respond(view, err)
 }
 
 func (v *Services) termsOf(state *record.State, today sla.Date, zone *time.Location) TermsView {
 	books, _ := v.Config.Words().Books()
 	terms := contract.TermsOf(state.Shown, zone)
-	if v.phaseIs(state, workflow.Open) && len(state.Shown(contract.FieldNoticeGiven)) == 0 {
+	if v.InPhase(state, workflow.Open) && len(state.Shown(contract.FieldNoticeGiven)) == 0 {
 		terms = terms.On(today) // the leader writes it down within a minute
 	}
 	notice := terms.NoticeUntil()
 	view := TermsView{
-		End: written(terms.End), NoticeUntil: written(notice), NoticeGiven: written(dayOf(state, contract.FieldNoticeGiven, zone)),
+		End: FormatDate(terms.End), NoticeUntil: FormatDate(notice), NoticeGiven: FormatDate(DateOf(state, contract.FieldNoticeGiven, zone)),
 		Yearly: state.Shown(contract.FieldYearly).AsInteger(), Currency: books.Currency, Chain: []LinkedView{},
 	}
 	if !notice.IsZero() {
-		view.SendBy, view.DaysLeft = written(contract.SendBy(notice, books.WorkDays)), today.DaysUntil(notice)
+		view.SendBy, view.DaysLeft = FormatDate(contract.SendBy(notice, books.WorkDays)), today.DaysUntil(notice)
 	}
 	if terms.GoesOn() && view.NoticeGiven == "" {
-		view.GoesOnUntil = written(terms.Renewed().End)
+		view.GoesOnUntil = FormatDate(terms.Renewed().End)
 	}
 	return view
 }
 
-func (v *Services) phaseIs(state *record.State, phase workflow.Phase) bool {
+func (v *Services) InPhase(state *record.State, phase workflow.Phase) bool {
 	return v.Desk.PhaseOf(state) == string(phase)
 }
 
@@ -128,7 +128,7 @@ func (v *Services) renewals(state *record.State) (chain []LinkedView, last bool,
 			if next == nil || seen[next.ID] {
 				break
 			}
-			found = append(found, v.linked(next.ID))
+			found = append(found, v.LinkedView(next.ID))
 			at = next
 		}
 		return found, nil
@@ -139,7 +139,7 @@ func (v *Services) renewals(state *record.State) (chain []LinkedView, last bool,
 	}
 	after, err := follow(link.RenewedBy)
 	slices.Reverse(before)
-	return slices.Concat(before, []LinkedView{v.linked(state.ID)}, after), len(after) == 0, err
+	return slices.Concat(before, []LinkedView{v.LinkedView(state.ID)}, after), len(after) == 0, err
 }
 
 // renewalOf gives the contract that is linked so with one, as long as it was not called off; nil: there is none.
@@ -170,7 +170,7 @@ var copied = []string{
 	contract.FieldRenewal, contract.FieldRenewalMonths, contract.FieldPrice, contract.FieldPeriod,
 }
 
-func (s *server) renew(ctx context.Context, in *termsInput) (*body[RecordView], error) {
+func (s *Server) renew(ctx context.Context, in *termsInput) (*Body[RecordView], error) {
 	v, state, err := s.contract(ctx, "api.renew", in.ID)
 	if err != nil {
 		return nil, err
@@ -183,7 +183,7 @@ func (s *server) renew(ctx context.Context, in *termsInput) (*body[RecordView], 
 		if err != nil {
 			return nil, err
 		}
-		return answer(v.record(next), nil)
+		return Respond(v.RecordView(next), nil)
 	}
 	creation := desk.Creation{Kind: contract.Contract, Site: state.Space.Site(), Fields: map[string]record.Value{}, Elements: map[string][]record.Value{}}
 	for _, field := range copied {
@@ -191,10 +191,10 @@ func (s *server) renew(ctx context.Context, in *termsInput) (*body[RecordView], 
 			creation.Fields[field] = value
 		}
 	}
-	start, end := nextTerm(contract.TermsOf(state.Shown, zone), dayOf(state, contract.FieldStart, zone), today)
-	creation.Fields[contract.FieldStart] = dayValue(start, zone)
+	start, end := nextTerm(contract.TermsOf(state.Shown, zone), DateOf(state, contract.FieldStart, zone), today)
+	creation.Fields[contract.FieldStart] = DateValue(start, zone)
 	if !end.IsZero() {
-		creation.Fields[contract.FieldEnd] = dayValue(end, zone)
+		creation.Fields[contract.FieldEnd] = DateValue(end, zone)
 	}
 	creation.Elements[record.FieldLinks] = []record.Value{record.Link{As: link.Renews, To: state.ID}.Value()}
 	links, err := v.Desk.Links(state)
@@ -213,7 +213,7 @@ func (s *server) renew(ctx context.Context, in *termsInput) (*body[RecordView], 
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.record(made), nil)
+	return Respond(v.RecordView(made), nil)
 }
 
 // nextTerm gives when the contract after one begins and ends: it follows at once, and runs for as long.
@@ -235,8 +235,8 @@ func nextTerm(terms contract.Terms, start, today sla.Date) (from, until sla.Date
 	return from, from.Add(start.DaysUntil(terms.End))
 }
 
-func (s *server) reminders(_ context.Context, in *Zoned) (*body[ReminderList], error) {
-	v, err := s.services("api.reminders")
+func (s *Server) reminders(_ context.Context, in *Zoned) (*Body[ReminderList], error) {
+	v, err := s.Services("api.reminders")
 	if err != nil {
 		return nil, err
 	}
@@ -265,7 +265,7 @@ func (s *server) reminders(_ context.Context, in *Zoned) (*body[ReminderList], e
 	slices.SortFunc(list.Reminders, func(a, b ReminderView) int {
 		return cmp.Or(cmp.Compare(a.DaysLeft, b.DaysLeft), cmp.Compare(a.Contract.Title, b.Contract.Title))
 	})
-	return answer(list, nil)
+	return Respond(list, nil)
 }
 
 // reminder gives how it stands with a contract that runs, or will, and on which nobody has decided yet; false: there is nothing to be reminded of.
@@ -291,7 +291,7 @@ func (v *Services) reminder(state *record.State, today sla.Date, zone *time.Loca
 // key tells a step of one term from all others, as the contract keeps it.
 func (r *ReminderView) key() string { return fmt.Sprintf("%s %d", r.NoticeUntil, r.Step) }
 
-func (s *server) noted(ctx context.Context, in *termsInput) (*body[RecordView], error) {
+func (s *Server) noted(ctx context.Context, in *termsInput) (*Body[RecordView], error) {
 	v, state, err := s.contract(ctx, "api.noted", in.ID)
 	if err != nil {
 		return nil, err
@@ -302,12 +302,12 @@ func (s *server) noted(ctx context.Context, in *termsInput) (*body[RecordView], 
 	}
 	view, due, err := v.reminder(state, today, zone)
 	if err != nil || !due {
-		return answer(v.record(state), err)
+		return Respond(v.RecordView(state), err)
 	}
 	noted := record.Mutation{Op: record.OpSet, Field: contract.FieldReminded, Value: record.Text(view.key())}
 	state, err = v.Desk.Change(ctx, v.Actor, desk.Intent{Record: state.ID, Mutations: []record.Mutation{noted}})
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.record(state), nil)
+	return Respond(v.RecordView(state), nil)
 }

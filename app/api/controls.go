@@ -37,22 +37,32 @@ type controlsInput struct {
 	Of string `query:"of" doc:"the id of a record: only those that it names"`
 }
 
-func (s *server) registerControls(api huma.API) {
-	operation(api, http.MethodGet, "/controls", "list-controls", "Which controls hold", read(s, worded((*reading).controlList)))
-	operation(api, http.MethodGet, "/controls/{id}", "get-control", "A control with its evidence", read(s, worded((*reading).oneControl)))
+func (s *Server) registerControls(router huma.API) {
+	Handle(router, http.MethodGet, "/controls", "list-controls", "Which controls hold", WithReading(s, Localized((*Reading).controlList)))
+	Handle(router, http.MethodGet, "/controls/{id}", "get-control", "A control with its evidence", WithReading(s, Localized((*Reading).oneControl)))
 }
 
-func (r *reading) lastTest(control *record.State, reader speech) governance.Test {
-	return governance.LastTest(control, r.shelf.Naming(governance.KindEvidence, governance.FieldControl, control.ID), r.now.In(reader.zone))
+// verdicts caches the indicators and controls that one request has evaluated.
+type verdicts struct {
+	proofs   map[string]Proof // by indicator
+	controls map[record.ID]ControlView
 }
 
-func (r *reading) control(ctx context.Context, state *record.State, reader speech) ControlView {
-	if view, known := r.controls[state.ID]; known {
+func verdictsOf(r *Reading) verdicts {
+	return memo(r, func() verdicts { return verdicts{proofs: map[string]Proof{}, controls: map[record.ID]ControlView{}} })
+}
+
+func (r *Reading) lastTest(control *record.State, reader Localizer) governance.Test {
+	return governance.LastTest(control, r.Shelf.Naming(governance.KindEvidence, governance.FieldControl, control.ID), r.AsOf.In(reader.Location))
+}
+
+func (r *Reading) controlView(ctx context.Context, state *record.State, reader Localizer) ControlView {
+	if view, known := verdictsOf(r).controls[state.ID]; known {
 		return view
 	}
 	test := r.lastTest(state, reader)
 	view := ControlView{
-		Record: r.linked(state.ID), Owner: r.Desk.NameOf(state.Ref(trait.FieldOwner)),
+		Record: r.LinkedView(state.ID), Owner: r.Desk.NameOf(state.Ref(trait.FieldOwner)),
 		Level: state.Text(governance.FieldLevel), Aim: state.Text(governance.FieldAim), Proofs: r.liveProofs(ctx, state, reader),
 	}
 	if test.Light != governance.Unlit {
@@ -63,18 +73,18 @@ func (r *reading) control(ctx context.Context, state *record.State, reader speec
 		lights = append(lights, proof.Light)
 	}
 	view.Light = governance.Worst(lights)
-	view.LastHeld = governance.LastHeld(state, view.Light, test, r.now)
-	r.controls[state.ID] = view
+	view.LastHeld = governance.LastHeld(state, view.Light, test, r.AsOf)
+	verdictsOf(r).controls[state.ID] = view
 	return view
 }
 
-func (r *reading) liveProofs(ctx context.Context, control *record.State, reader speech) []Proof {
+func (r *Reading) liveProofs(ctx context.Context, control *record.State, reader Localizer) []Proof {
 	proofs := []Proof{}
 	if key := control.Text(governance.FieldIndicator); key != "" {
 		proofs = append(proofs, r.indicated(ctx, key, reader))
 	}
-	if g := r.gauge(ctx, control, askedBy(control), reader); g.Figure != "" {
-		proofs = append(proofs, g.proof(reader))
+	if g := r.computeGauge(ctx, control, questionOf(control), reader); g.Figure != "" {
+		proofs = append(proofs, g.gaugeProof(reader))
 	}
 	if list := control.Text(governance.FieldEmptyList); list != "" {
 		proofs = append(proofs, r.emptyListProof(ctx, list, reader))
@@ -82,34 +92,34 @@ func (r *reading) liveProofs(ctx context.Context, control *record.State, reader 
 	return proofs
 }
 
-func (r *reading) testProof(test governance.Test, reader speech) Proof {
-	proof := Proof{Label: reader.say("Last test"), Light: test.Light, Text: reader.say("never tested")}
+func (r *Reading) testProof(test governance.Test, reader Localizer) Proof {
+	proof := Proof{Label: reader.Translate("Last test"), Light: test.Light, Text: reader.Translate("never tested")}
 	if test.Evidence == nil {
 		return proof
 	}
-	proof.Records, proof.Text = []LinkedView{r.linked(test.Evidence.ID)}, reader.sayf("valid until %s", reader.day(test.Until))
+	proof.Records, proof.Text = []LinkedView{r.LinkedView(test.Evidence.ID)}, reader.Translatef("valid until %s", reader.Date(test.Until))
 	if test.Evidence.Text(governance.FieldResult) != governance.Passed {
-		proof.Text = reader.say("not passed")
+		proof.Text = reader.Translate("not passed")
 	} else if test.Light == governance.Red {
-		proof.Text = reader.sayf("expired after %s", reader.day(test.Until))
+		proof.Text = reader.Translatef("expired after %s", reader.Date(test.Until))
 	}
 	return proof
 }
 
 // controlsOf gives those that a record names and that are not archived.
-func (r *reading) controlsOf(state *record.State) (controls []*record.State) {
+func (r *Reading) controlsOf(state *record.State) (controls []*record.State) {
 	for _, id := range state.Refs(governance.FieldControls) {
-		if control := r.shelf.One(id); control != nil && !control.Archived {
+		if control := r.Shelf.One(id); control != nil && !control.Archived {
 			controls = append(controls, control)
 		}
 	}
 	return controls
 }
 
-func (r *reading) controlList(ctx context.Context, in *controlsInput, reader speech) (ControlList, error) {
-	list, controls := ControlList{[]ControlView{}}, r.shelf.All(governance.KindControl, nil)
+func (r *Reading) controlList(ctx context.Context, in *controlsInput, reader Localizer) (ControlList, error) {
+	list, controls := ControlList{[]ControlView{}}, r.Shelf.All(governance.KindControl, nil)
 	if in.Of != "" {
-		of, err := r.named(ctx, in.Of)
+		of, err := r.FindAny(ctx, in.Of)
 		if err != nil {
 			return list, err
 		}
@@ -117,7 +127,7 @@ func (r *reading) controlList(ctx context.Context, in *controlsInput, reader spe
 	}
 	for _, light := range governance.WorstFirst() {
 		for _, control := range controls {
-			if view := r.control(ctx, control, reader); view.Light == light {
+			if view := r.controlView(ctx, control, reader); view.Light == light {
 				list.Controls = append(list.Controls, view)
 			}
 		}
@@ -125,13 +135,13 @@ func (r *reading) controlList(ctx context.Context, in *controlsInput, reader spe
 	return list, nil
 }
 
-func (r *reading) oneControl(ctx context.Context, in *readerInput, reader speech) (ControlView, error) {
-	state, err := r.find(ctx, governance.KindControl, in.ID)
+func (r *Reading) oneControl(ctx context.Context, in *LocalizedByID, reader Localizer) (ControlView, error) {
+	state, err := r.Find(ctx, governance.KindControl, in.ID)
 	if err != nil {
 		return ControlView{}, err
 	}
-	view := r.control(ctx, state, reader)
-	view.Evidence = r.allLinked(r.shelf.Naming(governance.KindEvidence, governance.FieldControl, state.ID))
+	view := r.controlView(ctx, state, reader)
+	view.Evidence = r.LinkedViews(r.Shelf.Naming(governance.KindEvidence, governance.FieldControl, state.ID))
 	frameworks, err := r.Config.Words().Frameworks()
 	for _, written := range governance.Served(state) {
 		view.Serves = append(view.Serves, requirementMeant(frameworks, written, reader))
@@ -141,13 +151,13 @@ func (r *reading) oneControl(ctx context.Context, in *readerInput, reader speech
 
 // TurnedControls gives what is to be noted on those that have begun or ceased to hold.
 func (v *Services) TurnedControls(ctx context.Context) (turned []desk.Creation, err error) {
-	r := v.reading()
-	for _, state := range r.shelf.All(governance.KindControl, nil) {
-		holds := r.control(ctx, state, speech{zone: r.Zone()}).Light.Holds()
+	r := v.NewReading()
+	for _, state := range r.Shelf.All(governance.KindControl, nil) {
+		holds := r.controlView(ctx, state, Localizer{Location: r.Zone()}).Light.Holds()
 		if holds != (state.Text(governance.FieldNoted) == governance.Passed) {
 			result := map[bool]string{true: governance.Passed, false: governance.Failed}[holds]
 			turned = append(turned, desk.Creation{ID: state.ID, Kind: state.Kind, Fields: map[string]record.Value{governance.FieldNoted: record.Text(result)}})
 		}
 	}
-	return turned, cmp.Or(ctx.Err(), r.shelf.Err())
+	return turned, cmp.Or(ctx.Err(), r.Shelf.Err())
 }

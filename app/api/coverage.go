@@ -39,11 +39,11 @@ type coverageInput struct {
 	Reader
 }
 
-func (s *server) registerCoverage(api huma.API) {
-	operation(api, http.MethodGet, "/coverage/{name}", "coverage", "What serves each entry of a framework", read(s, worded((*reading).coverage)))
+func (s *Server) registerCoverage(router huma.API) {
+	Handle(router, http.MethodGet, "/coverage/{name}", "coverage", "What serves each entry of a framework", WithReading(s, Localized((*Reading).coverage)))
 }
 
-func (r *reading) coverage(ctx context.Context, in *coverageInput, reader speech) (view FrameworkCoverage, err error) {
+func (r *Reading) coverage(ctx context.Context, in *coverageInput, reader Localizer) (view FrameworkCoverage, err error) {
 	frameworks, err := r.Config.Words().Frameworks()
 	var keys []string
 	for _, one := range frameworks {
@@ -51,10 +51,10 @@ func (r *reading) coverage(ctx context.Context, in *coverageInput, reader speech
 	}
 	at := slices.Index(keys, strings.ToLower(in.Name))
 	if at < 0 {
-		return view, cmp.Or[error](err, fault.Newf(fault.NotFound, "api.coverage", "No %s is called %q. There are: %s.", "framework", in.Name, enumerated(keys)))
+		return view, cmp.Or[error](err, fault.Newf(fault.NotFound, "api.coverage", "No %s is called %q. There are: %s.", "framework", in.Name, Enumerate(keys)))
 	}
 	view.Label, view.Entries, view.Tiers = frameworks[at].Label, []CoveredEntry{}, []FacetCount{}
-	controls, counts := r.shelf.All(governance.KindControl, nil), map[string]int{}
+	controls, counts := r.Shelf.All(governance.KindControl, nil), map[string]int{}
 	for _, entry := range frameworks[at].Entries {
 		serving := slices.DeleteFunc(slices.Clone(controls), func(control *record.State) bool {
 			return !slices.ContainsFunc(governance.Served(control), func(written string) bool { return frameworks[at].Means(written, entry.Number) })
@@ -65,7 +65,7 @@ func (r *reading) coverage(ctx context.Context, in *coverageInput, reader speech
 	}
 	for _, tier := range governance.Tiers() {
 		if counts[tier] > 0 {
-			view.Tiers = append(view.Tiers, FacetCount{Key: tier, Label: reader.say(tierLabels[tier]), Count: counts[tier]})
+			view.Tiers = append(view.Tiers, FacetCount{Key: tier, Label: reader.Translate(tierLabels[tier]), Count: counts[tier]})
 		}
 	}
 	return view, nil
@@ -76,14 +76,14 @@ var tierLabels = map[string]string{
 	"data": "driven by data", "register": "kept as a register", "reference": "for reference",
 }
 
-func (r *reading) covered(ctx context.Context, entry governance.Requirement, controls []*record.State, reader speech) CoveredEntry {
+func (r *Reading) covered(ctx context.Context, entry governance.Requirement, controls []*record.State, reader Localizer) CoveredEntry {
 	view := CoveredEntry{
 		Number: entry.Number, Title: reader.requirement(entry), Tier: cmp.Or(entry.Tier, "register"), Indicator: entry.Indicator,
 		Kinds: append([]string{}, entry.Kinds...), Controls: []ControlView{},
 	}
 	var lights []governance.Light
 	for _, state := range controls {
-		control := r.control(ctx, state, reader)
+		control := r.controlView(ctx, state, reader)
 		view.Controls, lights = append(view.Controls, control), append(lights, control.Light)
 	}
 	if entry.Indicator != "" {
@@ -94,14 +94,14 @@ func (r *reading) covered(ctx context.Context, entry governance.Requirement, con
 	return view
 }
 
-func (s speech) requirement(entry governance.Requirement) string {
+func (s Localizer) requirement(entry governance.Requirement) string {
 	if s.german {
 		return cmp.Or(entry.German, entry.Title)
 	}
 	return entry.Title
 }
 
-func requirementMeant(frameworks []governance.Framework, written string, reader speech) string {
+func requirementMeant(frameworks []governance.Framework, written string, reader Localizer) string {
 	for _, framework := range frameworks {
 		for _, entry := range framework.Entries {
 			if framework.Means(written, entry.Number) {
@@ -109,5 +109,5 @@ func requirementMeant(frameworks []governance.Framework, written string, reader 
 			}
 		}
 	}
-	return reader.sayf("%s is in no framework.", written)
+	return reader.Translatef("%s is in no framework.", written)
 }

@@ -34,13 +34,13 @@ type dashboardInput struct {
 
 const dashboardFolder = "dashboards/"
 
-func (s *server) registerDashboards(api huma.API) {
-	operation(api, http.MethodGet, "/dashboards", "list-dashboards", "Dashboards; /reports has the figures of their tiles", read(s, (*reading).dashboards))
-	operation(api, http.MethodPut, "/dashboards/{key}", "save-dashboard", "Write one into the configuration", read(s, (*reading).saveDashboard))
+func (s *Server) registerDashboards(router huma.API) {
+	Handle(router, http.MethodGet, "/dashboards", "list-dashboards", "Dashboards; /reports has the figures of their tiles", WithReading(s, (*Reading).dashboards))
+	Handle(router, http.MethodPut, "/dashboards/{key}", "save-dashboard", "Write one into the configuration", WithReading(s, (*Reading).saveDashboard))
 }
 
 // dashboards shows those of the draft, so that what somebody arranged is there at once, without a network too.
-func (r *reading) dashboards(ctx context.Context, _ *none) (DashboardList, error) {
+func (r *Reading) dashboards(ctx context.Context, _ *None) (DashboardList, error) {
 	status, unread := r.Config.Status(ctx)
 	may, err := r.Desk.May(r.Actor.Person, []string{policy.ConfigPublish})
 	all, own := metrics.UsualDashboards(), slices.Clone(r.Config.Words().Dashboards())
@@ -59,7 +59,7 @@ func (r *reading) dashboards(ctx context.Context, _ *none) (DashboardList, error
 			all = append(all, one)
 		}
 	}
-	held, list := cmp.Or(r.shelf.One(r.Actor.Person), &record.State{}).Texts(identity.FieldRoles), DashboardList{[]metrics.Dashboard{}}
+	held, list := cmp.Or(r.Shelf.One(r.Actor.Person), &record.State{}).Texts(identity.FieldRoles), DashboardList{[]metrics.Dashboard{}}
 	for _, one := range all {
 		if len(one.Roles) == 0 || may[policy.ConfigPublish] || slices.ContainsFunc(one.Roles, func(role string) bool { return slices.Contains(held, role) }) {
 			one.Roles, one.Tiles = append([]string{}, one.Roles...), append([]metrics.Tile{}, one.Tiles...)
@@ -69,7 +69,7 @@ func (r *reading) dashboards(ctx context.Context, _ *none) (DashboardList, error
 	return list, cmp.Or(unread, err)
 }
 
-func (r *reading) saveDashboard(ctx context.Context, in *dashboardInput) (saved DashboardSaved, err error) {
+func (r *Reading) saveDashboard(ctx context.Context, in *dashboardInput) (saved DashboardSaved, err error) {
 	path := dashboardFolder + in.Key + ".yaml"
 	text, unwritten := yaml.Marshal(in.Body)
 	status, err := r.Config.Status(ctx)

@@ -94,10 +94,10 @@ type valueInput struct {
 	Zoned
 }
 
-func (s *server) registerDepreciation(api huma.API) {
-	operation(api, http.MethodGet, "/assets/values", "list-values", "What all assets are worth by the end of a fiscal year, with sums", s.values)
-	fetching(api, "/assets/values/export", "export-values", "The same as a table, with all assets", "text/csv", s.exportValues)
-	operation(api, http.MethodGet, "/assets/{id}/value", "get-value", "What an asset is worth, year by year", s.value)
+func (s *Server) registerDepreciation(router huma.API) {
+	Handle(router, http.MethodGet, "/assets/values", "list-values", "What all assets are worth by the end of a fiscal year, with sums", s.values)
+	HandleDownload(router, "/assets/values/export", "export-values", "The same as a table, with all assets", "text/csv", s.exportValues)
+	Handle(router, http.MethodGet, "/assets/{id}/value", "get-value", "What an asset is worth, year by year", s.value)
 }
 
 // planOf reads how an asset is written off, and the fields that are missing for it.
@@ -105,13 +105,13 @@ func planOf(state *record.State, monthsOf func(class string) int, zone *time.Loc
 	plan := depreciation.Plan{
 		Price: state.Shown(asset.FieldPrice).AsInteger(), Rest: state.Shown(asset.FieldRestValue).AsInteger(),
 		Months: int(min(max(state.Shown(asset.FieldLifeMonths).AsInteger(), 0), lifeMonthsMax)),
-		Bought: dayOf(state, asset.FieldPurchasedAt, zone), Left: dayOf(state, asset.FieldLeftOn, zone),
+		Bought: DateOf(state, asset.FieldPurchasedAt, zone), Left: DateOf(state, asset.FieldLeftOn, zone),
 	}
 	if len(state.Shown(asset.FieldLifeMonths)) == 0 {
 		plan.Months = monthsOf(state.Shown(asset.FieldClass).AsText())
 	}
 	if status := state.Fields[asset.FieldStatus]; plan.Left.IsZero() && len(status.Values) > 0 && status.Values[0].Value.AsText() == asset.Disposed {
-		plan.Left = sla.DateOf(moment(status.Values[0].Origin).In(zone))
+		plan.Left = sla.DateOf(OriginTime(status.Values[0].Origin).In(zone))
 	}
 	lacking := []string{}
 	for _, one := range []struct {
@@ -133,7 +133,7 @@ const lifeMonthsMax = 1200
 
 func bookYear(entry depreciation.Entry) BookYear {
 	return BookYear{
-		Year: yearCalled(entry.Year), First: written(entry.Year.First), Last: written(entry.Year.Last),
+		Year: yearCalled(entry.Year), First: FormatDate(entry.Year.First), Last: FormatDate(entry.Year.Last),
 		Before: entry.Before, WrittenOff: entry.WrittenOff, After: entry.After,
 	}
 }
@@ -147,8 +147,8 @@ func yearCalled(year depreciation.Year) string {
 	return name
 }
 
-func (s *server) value(ctx context.Context, in *valueInput) (*body[ValueView], error) {
-	v, state, err := s.state(ctx, "api.value", in.ID)
+func (s *Server) value(ctx context.Context, in *valueInput) (*Body[ValueView], error) {
+	v, state, err := s.LoadRecord(ctx, "api.value", in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -159,7 +159,7 @@ func (s *server) value(ctx context.Context, in *valueInput) (*body[ValueView], e
 	books, monthsOf := v.Config.Words().Books()
 	plan, lacking := planOf(state, monthsOf, zone)
 	view := ValueView{
-		Lacking: lacking, Currency: books.Currency, Price: plan.Price, Months: plan.Months, Left: written(plan.Left), Years: []BookYear{}, Value: plan.Value(today),
+		Lacking: lacking, Currency: books.Currency, Price: plan.Price, Months: plan.Months, Left: FormatDate(plan.Left), Years: []BookYear{}, Value: plan.Value(today),
 	}
 	for _, entry := range plan.Years(books.YearBegins) {
 		view.Years = append(view.Years, bookYear(entry))
@@ -169,14 +169,14 @@ func (s *server) value(ctx context.Context, in *valueInput) (*body[ValueView], e
 		gain := price - plan.Value(plan.Left)
 		view.SoldFor, view.Gain = &price, &gain
 	}
-	return answer(view, nil)
+	return Respond(view, nil)
 }
 
 // valueLinesMax bounds the assets of an answer; the sums are of all.
 const valueLinesMax = 500
 
-func (s *server) values(ctx context.Context, in *valuesInput) (*body[ValueList], error) {
-	v, err := s.services("api.values")
+func (s *Server) values(ctx context.Context, in *valuesInput) (*Body[ValueList], error) {
+	v, err := s.Services("api.values")
 	if err != nil {
 		return nil, err
 	}
@@ -185,34 +185,34 @@ func (s *server) values(ctx context.Context, in *valuesInput) (*body[ValueList],
 		return nil, err
 	}
 	list.Assets = list.Assets[:min(len(list.Assets), valueLinesMax)]
-	return answer(list, nil)
+	return Respond(list, nil)
 }
 
-func (s *server) exportValues(ctx context.Context, in *valuesFile) (*huma.StreamResponse, error) {
-	v, err := s.services("api.exportValues")
+func (s *Server) exportValues(ctx context.Context, in *valuesFile) (*huma.StreamResponse, error) {
+	v, err := s.Services("api.exportValues")
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
 	list, err := v.valuesIn(ctx, &in.valuesInput)
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
-	words := spoken(in.Words)
+	words := ParseOverrides(in.Words)
 	rows := make([][]tabular.Cell, 0, len(list.Assets)+1)
 	for _, line := range list.Assets {
 		class := v.label(asset.Asset, asset.FieldClass, line.Class)
 		bought, _ := sla.ParseDate(line.Bought) // written by us
 		rows = append(rows, []tabular.Cell{
-			{Text: line.Asset.Number}, {Text: line.Asset.Title}, {Text: cmp.Or(words[class], class)}, dayCell(bought),
-			money(line.Price), money(line.Before), money(line.Off), money(line.After),
+			{Text: line.Asset.Number}, {Text: line.Asset.Title}, {Text: cmp.Or(words[class], class)}, DateCell(bought),
+			MoneyCell(line.Price), MoneyCell(line.Before), MoneyCell(line.Off), MoneyCell(line.After),
 		})
 	}
 	sum := list.Total
 	rows = append(rows, []tabular.Cell{
-		{}, {Text: cmp.Or(words["Total"], "Total")}, {}, {}, money(sum.Price), money(sum.Before), money(sum.Off), money(sum.After),
+		{}, {Text: cmp.Or(words["Total"], "Total")}, {}, {}, MoneyCell(sum.Price), MoneyCell(sum.Before), MoneyCell(sum.Off), MoneyCell(sum.After),
 	})
 	headings := []string{"Number", "Name", "Class", "Bought on", "Price", "Value before", "Written off", "Value after"}
-	return in.figures("values-"+strings.ReplaceAll(list.Year, "/", "-"), headings, rows), nil
+	return in.Download("values-"+strings.ReplaceAll(list.Year, "/", "-"), headings, rows), nil
 }
 
 // valuesIn reckons all assets that were here in a fiscal year.
@@ -227,7 +227,7 @@ func (v *Services) valuesIn(ctx context.Context, in *valuesInput) (ValueList, er
 		year = depreciation.YearCalled(in.Year, books.YearBegins)
 	}
 	list := ValueList{
-		Year: yearCalled(year), Begins: year.First.Year, First: written(year.First), Last: written(year.Last), Currency: books.Currency,
+		Year: yearCalled(year), Begins: year.First.Year, First: FormatDate(year.First), Last: FormatDate(year.Last), Currency: books.Currency,
 		Classes: []ValueSum{}, Assets: []ValueLine{},
 	}
 	table := v.Tables.For(asset.Asset)
@@ -239,7 +239,7 @@ func (v *Services) valuesIn(ctx context.Context, in *valuesInput) (ValueList, er
 			return list, err
 		}
 	}
-	ids, err := allOf(table, bought)
+	ids, err := AllIDs(table, bought)
 	if err != nil {
 		return list, err
 	}
@@ -261,7 +261,7 @@ func (v *Services) valuesIn(ctx context.Context, in *valuesInput) (ValueList, er
 			continue
 		}
 		line := ValueLine{
-			Asset: v.linked(id), Class: state.Shown(asset.FieldClass).AsText(), Bought: written(plan.Bought), Price: plan.Price,
+			Asset: v.LinkedView(id), Class: state.Shown(asset.FieldClass).AsText(), Bought: FormatDate(plan.Bought), Price: plan.Price,
 			Before: entry.Before, Off: entry.WrittenOff, After: entry.After, Left: !plan.Left.IsZero() && !year.Last.Before(plan.Left),
 		}
 		list.Assets = append(list.Assets, line)
@@ -290,6 +290,6 @@ func (s *ValueSum) add(line *ValueLine) {
 // ofClass filters by a class, as its key or as people call it.
 func (v *Services) ofClass(class string) (map[string][]string, error) {
 	kind, _ := v.Kinds.Kind(asset.Asset)
-	keys, err := v.keysOf(kind, asset.FieldClass, class)
+	keys, err := v.FacetKeys(kind, asset.FieldClass, class)
 	return map[string][]string{asset.FieldClass: keys}, err
 }

@@ -50,17 +50,17 @@ type Checkup struct {
 	Checks []Check `json:"checks"`
 }
 
-func (s *server) registerDevice(api huma.API) {
-	operation(api, http.MethodGet, "/me", "me", "Who works here and may do what", s.me)
-	operation(api, http.MethodGet, "/prefs", "get-prefs", "This device's own settings", s.getPrefs)
-	operation(api, http.MethodPut, "/prefs", "put-prefs", "Change this device's own settings", s.putPrefs)
-	operation(api, http.MethodGet, "/meta", "meta", "Kinds, fields, choices and sites", s.meta)
-	operation(api, http.MethodGet, "/status", "status", "How this device is doing", s.status)
-	operation(api, http.MethodPost, "/doctor", "doctor", "Read and check everything on this device", s.doctor)
+func (s *Server) registerDevice(router huma.API) {
+	Handle(router, http.MethodGet, "/me", "me", "Who works here and may do what", s.me)
+	Handle(router, http.MethodGet, "/prefs", "get-prefs", "This device's own settings", s.getPrefs)
+	Handle(router, http.MethodPut, "/prefs", "put-prefs", "Change this device's own settings", s.putPrefs)
+	Handle(router, http.MethodGet, "/meta", "meta", "Kinds, fields, choices and sites", s.meta)
+	Handle(router, http.MethodGet, "/status", "status", "How this device is doing", s.status)
+	Handle(router, http.MethodPost, "/doctor", "doctor", "Read and check everything on this device", s.doctor)
 }
 
-func (s *server) me(_ context.Context, _ *none) (*body[Me], error) {
-	v, err := s.services("api.me")
+func (s *Server) me(_ context.Context, _ *None) (*Body[Me], error) {
+	v, err := s.Services("api.me")
 	if err != nil {
 		return nil, err
 	}
@@ -69,7 +69,7 @@ func (s *server) me(_ context.Context, _ *none) (*body[Me], error) {
 		actions = append(actions, action.Name)
 	}
 	may, err := v.Desk.May(v.Actor.Person, actions)
-	return answer(Me{Person: v.ref(v.Actor.Person), Site: v.Actor.Site, May: may}, err)
+	return Respond(Me{Person: v.ref(v.Actor.Person), Site: v.Actor.Site, May: may}, err)
 }
 
 // systemLanguage stands for the language that the computer speaks, which the settings' file keeps as none.
@@ -81,24 +81,24 @@ func settingsOf(p prefs.Settings) Settings {
 	}
 }
 
-func (s *server) getPrefs(_ context.Context, _ *none) (*body[Settings], error) {
-	return answer(settingsOf(s.program.Prefs().Get()), nil)
+func (s *Server) getPrefs(_ context.Context, _ *None) (*Body[Settings], error) {
+	return Respond(settingsOf(s.program.Prefs().Get()), nil)
 }
 
 type prefsInput struct{ Body Settings }
 
-func (s *server) putPrefs(_ context.Context, in *prefsInput) (*body[Settings], error) {
+func (s *Server) putPrefs(_ context.Context, in *prefsInput) (*Body[Settings], error) {
 	err := s.program.Prefs().Update(func(p *prefs.Settings) {
 		p.Theme, p.Density, p.Language, p.Nearby = in.Body.Theme, in.Body.Density, in.Body.Language, in.Body.Nearby
 		if p.Language == systemLanguage {
 			p.Language = ""
 		}
 	})
-	return answer(settingsOf(s.program.Prefs().Get()), err)
+	return Respond(settingsOf(s.program.Prefs().Get()), err)
 }
 
-func (s *server) status(ctx context.Context, _ *none) (*body[Status], error) {
-	v, err := s.services("api.status")
+func (s *Server) status(ctx context.Context, _ *None) (*Body[Status], error) {
+	v, err := s.Services("api.status")
 	if err != nil {
 		return nil, err
 	}
@@ -107,11 +107,11 @@ func (s *server) status(ctx context.Context, _ *none) (*body[Status], error) {
 		return nil, err
 	}
 	care, err := v.care(ctx)
-	return answer(Status{sync, v.Tables.Counts(), care.Backup, care.Checks}, err)
+	return Respond(Status{sync, v.Tables.Counts(), care.Backup, care.Checks}, err)
 }
 
-func (s *server) doctor(ctx context.Context, _ *none) (*body[Checkup], error) {
-	v, err := s.services("api.doctor")
+func (s *Server) doctor(ctx context.Context, _ *None) (*Body[Checkup], error) {
+	v, err := s.Services("api.doctor")
 	if err != nil {
 		return nil, err
 	}
@@ -133,7 +133,7 @@ func (s *server) doctor(ctx context.Context, _ *none) (*body[Checkup], error) {
 	checkup.Checks = append(checkup.Checks, deviceChecks(&health)...)
 	configuration, err := v.Config.Verify(ctx)
 	checkup.Checks = append(checkup.Checks, configuration...)
-	return answer(checkup, err)
+	return Respond(checkup, err)
 }
 
 // setAside says where a damaged database lies.

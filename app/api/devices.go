@@ -39,19 +39,19 @@ type ShutOutWish struct {
 	Wipe bool   `json:"wipe,omitempty" doc:"remove its data the next time it reaches a node"`
 }
 
-func (s *server) registerDevices(api huma.API) {
-	operation(api, http.MethodGet, "/sync/devices", "sync-devices", "Enrolled devices", s.devices)
-	operation(api, http.MethodPost, "/sync/devices/{id}/shut-out", "shut-out-device", "Shut a device out of the cluster", s.shutOut)
-	operation(api, http.MethodPost, "/sync/devices/{id}/let-in", "let-device-in", "Let a device that was shut out take part again", s.letIn)
+func (s *Server) registerDevices(router huma.API) {
+	Handle(router, http.MethodGet, "/sync/devices", "sync-devices", "Enrolled devices", s.devices)
+	Handle(router, http.MethodPost, "/sync/devices/{id}/shut-out", "shut-out-device", "Shut a device out of the cluster", s.shutOut)
+	Handle(router, http.MethodPost, "/sync/devices/{id}/let-in", "let-device-in", "Let a device that was shut out take part again", s.letIn)
 }
 
-func (s *server) devices(ctx context.Context, _ *none) (*body[Devices], error) {
-	v, err := s.services("api.devices")
+func (s *Server) devices(ctx context.Context, _ *None) (*Body[Devices], error) {
+	v, err := s.Services("api.devices")
 	if err != nil {
 		return nil, err
 	}
 	devices, err := v.Sync.Devices(ctx)
-	return answer(Devices{devices}, err)
+	return Respond(Devices{devices}, err)
 }
 
 type shutOutInput struct {
@@ -59,8 +59,8 @@ type shutOutInput struct {
 	Body ShutOutWish
 }
 
-func (s *server) shutOut(ctx context.Context, in *shutOutInput) (*body[Devices], error) {
-	v, err := s.services("api.shutOut")
+func (s *Server) shutOut(ctx context.Context, in *shutOutInput) (*Body[Devices], error) {
+	v, err := s.Services("api.shutOut")
 	if err != nil {
 		return nil, err
 	}
@@ -68,13 +68,13 @@ func (s *server) shutOut(ctx context.Context, in *shutOutInput) (*body[Devices],
 		return nil, err
 	}
 	devices, err := v.Sync.Devices(ctx)
-	return answer(Devices{devices}, err)
+	return Respond(Devices{devices}, err)
 }
 
-func (s *server) letIn(ctx context.Context, in *struct {
+func (s *Server) letIn(ctx context.Context, in *struct {
 	ID string `path:"id"`
-}) (*body[Devices], error) {
-	v, err := s.services("api.letIn")
+}) (*Body[Devices], error) {
+	v, err := s.Services("api.letIn")
 	if err != nil {
 		return nil, err
 	}
@@ -82,5 +82,5 @@ func (s *server) letIn(ctx context.Context, in *struct {
 		return nil, err
 	}
 	devices, err := v.Sync.Devices(ctx)
-	return answer(Devices{devices}, err)
+	return Respond(Devices{devices}, err)
 }

@@ -25,13 +25,13 @@ const (
 	diagnosedPlaces = 40
 )
 
-func (s *server) registerDiagnostics(api huma.API) {
-	operation(api, http.MethodGet, "/diagnostics", "diagnostics", "How this device is doing, without personal data", s.diagnostics)
+func (s *Server) registerDiagnostics(router huma.API) {
+	Handle(router, http.MethodGet, "/diagnostics", "diagnostics", "How this device is doing, without personal data", s.diagnostics)
 }
 
-func (s *server) diagnostics(ctx context.Context, _ *none) (*body[Diagnostics], error) {
+func (s *Server) diagnostics(ctx context.Context, _ *None) (*Body[Diagnostics], error) {
 	standing, err := s.impersonalStatus(ctx)
-	return answer(Diagnose(s.program.Version(), s.program.DataFolder(), standing, err), nil)
+	return Respond(Diagnose(s.program.Version(), s.program.DataFolder(), standing, err), nil)
 }
 
 // Diagnose puts what the files of a data folder tell round its standing. failed is why the standing is missing or not whole, or nil.
@@ -51,7 +51,7 @@ func Diagnose(version, data string, standing []string, failed error) Diagnostics
 }
 
 // impersonalStatus names each value that it takes, so that nothing that the status learns later gets in unseen.
-func (s *server) impersonalStatus(ctx context.Context) (lines []string, err error) {
+func (s *Server) impersonalStatus(ctx context.Context) (lines []string, err error) {
 	answered, err := s.status(ctx, nil)
 	if err != nil {
 		return nil, err

@@ -28,69 +28,69 @@ type document interface {
 
 // addressed is the input of an operation that has a Reader.
 type addressed interface {
-	speech(*Services) (speech, error)
+	Localizer(*Services) (Localizer, error)
 }
 
-// laidOut makes an operation of what writes a file from a reading.
-func laidOut[I addressed](
-	s *server, writes func(*reading, context.Context, I, speech) (*huma.StreamResponse, error),
+// WithDocument makes an operation of what writes a file from a reading.
+func WithDocument[I addressed](
+	s *Server, writes func(*Reading, context.Context, I, Localizer) (*huma.StreamResponse, error),
 ) func(context.Context, I) (*huma.StreamResponse, error) {
 	return func(ctx context.Context, in I) (*huma.StreamResponse, error) {
-		v, err := s.services("api.laidOut")
+		v, err := s.Services("api.laidOut")
 		if err != nil {
-			return nil, problemOf(err)
+			return nil, ProblemFrom(err)
 		}
-		reader, err := in.speech(v)
+		reader, err := in.Localizer(v)
 		if err != nil {
-			return nil, problemOf(err)
+			return nil, ProblemFrom(err)
 		}
-		r := v.reading()
+		r := v.NewReading()
 		file, err := writes(r, ctx, in, reader)
-		if err := cmp.Or(r.shelf.Err(), err); err != nil {
-			return nil, problemOf(err)
+		if err := cmp.Or(r.Shelf.Err(), err); err != nil {
+			return nil, ProblemFrom(err)
 		}
 		return file, nil
 	}
 }
 
-func downloadOf(media, name string, content []byte) *huma.StreamResponse {
+func DownloadBytes(media, name string, content []byte) *huma.StreamResponse {
 	return download(media, name, func(_ context.Context, w io.Writer) error {
 		_, err := w.Write(content)
 		return err
 	})
 }
 
-// table gives an empty one with its headings in the reader's words.
-func (s speech) table(headings ...string) pdf.Table {
+// NewTable gives an empty one with its headings in the reader's words.
+func (s Localizer) NewTable(headings ...string) pdf.Table {
 	for i := range headings {
-		headings[i] = s.say(headings[i])
+		headings[i] = s.Translate(headings[i])
 	}
 	return pdf.Table{Headings: headings}
 }
 
-// fact gives a value behind its name; nothing where there is none.
-func (s speech) fact(name, value string) string {
+// Labelled gives a value behind its name; nothing where there is none.
+func (s Localizer) Labelled(name, value string) string {
 	if value == "" {
 		return ""
 	}
-	return s.say(name) + ": " + value
+	return s.Translate(name) + ": " + value
 }
 
-// joinFilled joins those of some texts that say anything.
-func joinFilled(between string, texts ...string) string {
+// JoinNonEmpty joins those of some texts that say anything.
+func JoinNonEmpty(between string, texts ...string) string {
 	return strings.Join(slices.DeleteFunc(texts, func(text string) bool { return text == "" }), between)
 }
 
-func titlesOf(refs []Ref) string {
+func JoinTitles(refs []Ref) string {
 	titles := make([]string, len(refs))
 	for i := range refs {
 		titles[i] = refs[i].Title
 	}
-	return joinFilled(", ", titles...)
+	return JoinNonEmpty(", ", titles...)
 }
 
-// name gives what a record is called; "" for none.
-func (ref *Ref) name() string {
+// TitleOrEmpty gives what a record is called; "" for none.
+func (ref *Ref) TitleOrEmpty() string {
 	if ref == nil {
 		return ""
 	}

@@ -29,20 +29,20 @@ type Opened struct {
 	Records []Ref `json:"records"`
 }
 
-func (s *server) registerDrafts(api huma.API) {
-	operation(api, http.MethodGet, "/drafts", "drafts", "What was typed on this device and is not saved yet", s.drafts)
-	operation(api, http.MethodPut, "/drafts", "keep-draft", "Keep what is being typed, or forget it", s.keepDraft)
-	operation(api, http.MethodGet, "/opened", "opened", "The records opened last on this device", s.opened)
-	operation(api, http.MethodPost, "/opened", "note-opened", "Remember that a record was opened", s.noteOpened)
+func (s *Server) registerDrafts(router huma.API) {
+	Handle(router, http.MethodGet, "/drafts", "drafts", "What was typed on this device and is not saved yet", s.drafts)
+	Handle(router, http.MethodPut, "/drafts", "keep-draft", "Keep what is being typed, or forget it", s.keepDraft)
+	Handle(router, http.MethodGet, "/opened", "opened", "The records opened last on this device", s.opened)
+	Handle(router, http.MethodPost, "/opened", "note-opened", "Remember that a record was opened", s.noteOpened)
 }
 
-func (s *server) drafts(context.Context, *none) (*body[Drafts], error) {
+func (s *Server) drafts(context.Context, *None) (*Body[Drafts], error) {
 	kept, err := s.program.Drafts().All()
 	all := Drafts{Drafts: make([]Draft, 0, len(kept))}
 	for _, one := range kept {
 		all.Drafts = append(all.Drafts, Draft{Key: one.Key, At: one.At, Value: one.Value})
 	}
-	return answer(all, err)
+	return Respond(all, err)
 }
 
 type draftInput struct {
@@ -53,34 +53,34 @@ type draftInput struct {
 	}
 }
 
-func (s *server) keepDraft(_ context.Context, in *draftInput) (*body[nothing], error) {
+func (s *Server) keepDraft(_ context.Context, in *draftInput) (*Body[nothing], error) {
 	kept, turn := s.program.Drafts(), drafts.Turn{Page: in.Body.Page, Number: in.Body.Turn}
 	if in.Body.Value == nil {
-		return answer(nothing{}, kept.Drop(in.Body.Key, turn))
+		return Respond(nothing{}, kept.Drop(in.Body.Key, turn))
 	}
 	raw, err := json.Marshal(in.Body.Value)
 	if err != nil {
 		return nil, fault.Wrap(err, fault.Invalid, "api.keepDraft", "This draft cannot be written down.")
 	}
-	return answer(nothing{}, kept.Keep(drafts.Draft{Key: in.Body.Key, At: in.Body.At.UTC(), Value: raw}, turn))
+	return Respond(nothing{}, kept.Keep(drafts.Draft{Key: in.Body.Key, At: in.Body.At.UTC(), Value: raw}, turn))
 }
 
 // opened gives the records as they are called now. One that is gone is left out.
-func (s *server) opened(context.Context, *none) (*body[Opened], error) {
+func (s *Server) opened(context.Context, *None) (*Body[Opened], error) {
 	found := Opened{Records: []Ref{}}
 	v := s.program.Services()
 	if v == nil {
-		return answer(found, nil)
+		return Respond(found, nil)
 	}
 	ids, err := s.program.Drafts().Opened()
 	for _, text := range ids {
 		if id, err := parseID(text); err == nil {
-			if ref := v.ref(id); ref != nil && ref.Kind != "" && v.isHere(text) {
+			if ref := v.ref(id); ref != nil && ref.Kind != "" && v.HasRecord(text) {
 				found.Records = append(found.Records, *ref)
 			}
 		}
 	}
-	return answer(found, err)
+	return Respond(found, err)
 }
 
 type openedInput struct {
@@ -89,8 +89,8 @@ type openedInput struct {
 	}
 }
 
-func (s *server) noteOpened(_ context.Context, in *openedInput) (*body[nothing], error) {
-	v, err := s.services("api.noteOpened")
+func (s *Server) noteOpened(_ context.Context, in *openedInput) (*Body[nothing], error) {
+	v, err := s.Services("api.noteOpened")
 	if err != nil {
 		return nil, err
 	}
@@ -98,7 +98,7 @@ func (s *server) noteOpened(_ context.Context, in *openedInput) (*body[nothing],
 	if err != nil {
 		return nil, err
 	}
-	return answer(nothing{}, s.program.Drafts().NoteOpened(id.String(), v.Now()))
+	return Respond(nothing{}, s.program.Drafts().NoteOpened(id.String(), v.Now()))
 }
 
 // nothing is the answer that something is kept, and nothing else.

@@ -29,17 +29,17 @@ type DueRecord struct {
 // daysAhead is how long before its day a review is shown.
 const daysAhead = 14
 
-func (s *server) registerDue(api huma.API) {
-	operation(api, http.MethodGet, "/due", "list-due", "Your reviews of the coming two weeks, and those that are late", read(s, (*reading).due))
+func (s *Server) registerDue(router huma.API) {
+	Handle(router, http.MethodGet, "/due", "list-due", "Your reviews of the coming two weeks, and those that are late", WithReading(s, (*Reading).due))
 }
 
-func (r *reading) due(context.Context, *none) (DueList, error) {
+func (r *Reading) due(_ context.Context, _ *None) (DueList, error) {
 	list, zone := DueList{Due: []DueRecord{}}, r.Zone()
 	for _, kind := range r.Kinds.Having(trait.Reviewed) {
-		for _, state := range r.shelf.Naming(kind, trait.FieldOwner, r.Actor.Person) {
+		for _, state := range r.Shelf.Naming(kind, trait.FieldOwner, r.Actor.Person) {
 			on := governance.DayOf(state, trait.FieldReviewOn, zone)
-			if !on.IsZero() && on.Before(r.now.AddDate(0, 0, daysAhead)) && r.Desk.PhaseOf(state) != string(workflow.Closed) {
-				list.Due = append(list.Due, DueRecord{r.linked(state.ID), "To be reviewed", on})
+			if !on.IsZero() && on.Before(r.AsOf.AddDate(0, 0, daysAhead)) && r.Desk.PhaseOf(state) != string(workflow.Closed) {
+				list.Due = append(list.Due, DueRecord{r.LinkedView(state.ID), "To be reviewed", on})
 			}
 		}
 	}
@@ -48,27 +48,27 @@ func (r *reading) due(context.Context, *none) (DueList, error) {
 	return list, nil
 }
 
-func (r *reading) governanceDue() (due []DueRecord) {
-	me, soon, zone := r.Actor.Person, r.now.AddDate(0, 0, daysAhead), r.Zone()
+func (r *Reading) governanceDue() (due []DueRecord) {
+	me, soon, zone := r.Actor.Person, r.AsOf.AddDate(0, 0, daysAhead), r.Zone()
 	add := func(so bool, state *record.State, what string, on time.Time) {
 		if so && r.Desk.PhaseOf(state) != string(workflow.Closed) {
-			due = append(due, DueRecord{r.linked(state.ID), what, on})
+			due = append(due, DueRecord{r.LinkedView(state.ID), what, on})
 		}
 	}
-	for _, state := range r.shelf.All(governance.KindPolicy, nil) {
+	for _, state := range r.Shelf.All(governance.KindPolicy, nil) {
 		add(governance.InForceOf(state).ID != (record.ID{}) && slices.Contains(r.yetToRead(state), me), state, "To be read", time.Time{})
 	}
-	for _, state := range r.shelf.All(governance.KindCampaign, map[string][]string{trait.FieldStatus: {governance.UnderWay}}) {
+	for _, state := range r.Shelf.All(governance.KindCampaign, map[string][]string{trait.FieldStatus: {governance.UnderWay}}) {
 		add(r.awaitsMyAnswer(state), state, "To be answered", governance.DayOf(state, trait.FieldDueOn, zone))
 	}
-	for _, state := range r.shelf.Naming(governance.KindControl, trait.FieldOwner, me) {
-		test := r.lastTest(state, speech{zone: zone})
+	for _, state := range r.Shelf.Naming(governance.KindControl, trait.FieldOwner, me) {
+		test := r.lastTest(state, Localizer{Location: zone})
 		add(test.Light == governance.Amber || test.Light == governance.Red, state, "To be tested", test.Until)
 	}
-	for _, state := range r.shelf.Naming(governance.KindFinding, trait.FieldOwner, me) {
+	for _, state := range r.Shelf.Naming(governance.KindFinding, trait.FieldOwner, me) {
 		add(state.Time(trait.FieldDueOn).Before(soon), state, "To be mended", governance.DayOf(state, trait.FieldDueOn, zone))
 	}
-	for _, state := range r.shelf.Naming(governance.KindBreach, trait.FieldOwner, me) {
+	for _, state := range r.Shelf.Naming(governance.KindBreach, trait.FieldOwner, me) {
 		add(true, state, "To be reported", state.Time(governance.FieldReportBy))
 	}
 	return due

@@ -42,39 +42,39 @@ type DueExercise struct {
 // exerciseAhead is how long before an exercise its plan's owner is reminded.
 const exerciseAhead = 30 * 24 * time.Hour
 
-func (s *server) registerEmergencies(api huma.API) {
-	operation(api, http.MethodGet, "/continuity/now", "emergencies", "Events and major incidents that run, and your part in them", read(s, (*reading).emergencies))
+func (s *Server) registerEmergencies(router huma.API) {
+	Handle(router, http.MethodGet, "/continuity/now", "emergencies", "Events and major incidents that run, and your part in them", WithReading(s, (*Reading).emergencies))
 }
 
-func (r *reading) emergencies(context.Context, *none) (Emergencies, error) {
+func (r *Reading) emergencies(_ context.Context, _ *None) (Emergencies, error) {
 	view := Emergencies{Events: r.runningEvents(), Majors: []OpenMajor{}, Exercises: []DueExercise{}, Pack: r.packStanding().Trouble}
-	for _, state := range r.shelf.All(major.Kind, map[string][]string{query.FacetPhase: {string(workflow.Open)}}) {
+	for _, state := range r.Shelf.All(major.Kind, map[string][]string{query.FacetPhase: {string(workflow.Open)}}) {
 		view.Majors = append(view.Majors, r.openMajor(state))
 	}
 	me := r.Actor.Person
-	for _, state := range r.shelf.Naming(plan.KindPlan, trait.FieldOwner, me) {
-		last, _ := plan.Exercised(r.shelf, state.ID)
-		if due := plan.ExerciseDue(state, last); !due.IsZero() && due.Sub(r.now) < exerciseAhead {
-			view.Exercises = append(view.Exercises, DueExercise{Plan: r.linked(state.ID), Due: due})
+	for _, state := range r.Shelf.Naming(plan.KindPlan, trait.FieldOwner, me) {
+		last, _ := plan.Exercised(r.Shelf, state.ID)
+		if due := plan.ExerciseDue(state, last); !due.IsZero() && due.Sub(r.AsOf) < exerciseAhead {
+			view.Exercises = append(view.Exercises, DueExercise{Plan: r.LinkedView(state.ID), Due: due})
 		}
 	}
-	roles := slices.Concat(r.shelf.Naming(plan.KindRole, plan.FieldHolder, me), r.shelf.Naming(plan.KindRole, plan.FieldDeputy, me))
+	roles := slices.Concat(r.Shelf.Naming(plan.KindRole, plan.FieldHolder, me), r.Shelf.Naming(plan.KindRole, plan.FieldDeputy, me))
 	if reach := r.reach(me); len(roles) > 0 && reach != nil && reach.Stale {
 		view.Confirm = reach
 	}
 	return view, nil
 }
 
-func (r *reading) runningEvents() []RunningEvent {
+func (r *Reading) runningEvents() []RunningEvent {
 	running, met := []RunningEvent{}, map[record.ID]bool{}
-	for _, state := range r.shelf.All(plan.KindEvent, map[string][]string{trait.FieldStatus: {plan.Active}}) {
-		records := plan.RecordsOf(r.shelf, state)
+	for _, state := range r.Shelf.All(plan.KindEvent, map[string][]string{trait.FieldStatus: {plan.Active}}) {
+		records := plan.RecordsOf(r.Shelf, state)
 		if met[records[0].ID] {
 			continue
 		}
 		met[records[0].ID] = true
-		view := r.event(plan.EventOf(records))
-		one := RunningEvent{Event: r.linked(state.ID), Real: view.Real, Start: view.Start, Yours: []string{}}
+		view := r.eventView(plan.EventOf(records))
+		one := RunningEvent{Event: r.LinkedView(state.ID), Real: view.Real, Start: view.Start, Yours: []string{}}
 		for _, step := range view.Steps {
 			if len(step.Given) > 1 || step.Mine && (step.Standing == string(plan.Ready) || step.Standing == string(plan.UnderWay)) {
 				one.Yours = append(one.Yours, step.Title)

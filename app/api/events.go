@@ -10,7 +10,7 @@ import (
 const keepAlive = 20 * time.Second
 
 // events streams change events as the HTML standard's server-sent events.
-func (s *server) events(w http.ResponseWriter, r *http.Request) {
+func (s *Server) events(w http.ResponseWriter, r *http.Request) {
 	stream := http.NewResponseController(w)
 	changes := s.program.Changes(r.Context()) // before the browser learns that the stream is open, and fetches what there is
 	w.Header().Set("Content-Type", "text/event-stream")

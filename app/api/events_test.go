@@ -41,7 +41,7 @@ func TestNothingIsMissedBetweenTheOpeningOfTheStreamAndItsFirstNews(t *testing.T
 		}
 		end()
 	}}
-	(&server{program: program}).events(browser, httptest.NewRequest("GET", Base+"/events", nil).WithContext(ctx))
+	(&Server{program: program}).events(browser, httptest.NewRequest("GET", Base+"/events", nil).WithContext(ctx))
 	if opened == 0 {
 		t.Error("the stream was not opened")
 	}

@@ -170,56 +170,56 @@ type planInput struct {
 	}
 }
 
-func (s *server) registerExchange(api huma.API) {
-	operation(api, http.MethodPost, "/imports", "begin-import", "Announce a file to import", s.beginImport)
-	pieces(api, http.MethodPut, "/imports/{id}/chunks/{number}", "import-chunk", "Hand in a piece of the file, in order", s.importChunk)
-	operation(api, http.MethodPost, "/imports/{id}/dry-run", "plan-import", "Say what the import would do, and change nothing", s.planImport)
-	operation(api, http.MethodPost, "/imports/{id}/run", "run-import", "Import", s.runImport)
-	operation(api, http.MethodPost, "/imports/{id}/cancel", "cancel-import", "Stop; what is imported stays", s.cancelImport)
-	operation(api, http.MethodGet, "/imports/{id}", "get-import", "Progress of an import", s.getImport)
-	stream(api, "/exports", "export", "Everything as JSON Lines", "application/x-ndjson", s.export)
+func (s *Server) registerImports(router huma.API) {
+	Handle(router, http.MethodPost, "/imports", "begin-import", "Announce a file to import", s.beginImport)
+	HandleChunk(router, http.MethodPut, "/imports/{id}/chunks/{number}", "import-chunk", "Hand in a piece of the file, in order", s.importChunk)
+	Handle(router, http.MethodPost, "/imports/{id}/dry-run", "plan-import", "Say what the import would do, and change nothing", s.planImport)
+	Handle(router, http.MethodPost, "/imports/{id}/run", "run-import", "Import", s.runImport)
+	Handle(router, http.MethodPost, "/imports/{id}/cancel", "cancel-import", "Stop; what is imported stays", s.cancelImport)
+	Handle(router, http.MethodGet, "/imports/{id}", "get-import", "Progress of an import", s.getImport)
+	HandleExport(router, "/exports", "export", "Everything as JSON Lines", "application/x-ndjson", s.export)
 }
 
 // importing runs act and answers with the import as it is then.
-func (s *server) importing(op, id string, act func(Exchange) error) (*body[Import], error) {
-	v, err := s.services(op)
+func (s *Server) importing(op, id string, act func(Exchange) error) (*Body[Import], error) {
+	v, err := s.Services(op)
 	if err != nil {
 		return nil, err
 	}
 	if err := act(v.Exchange); err != nil {
 		return nil, err
 	}
-	return answer(v.Exchange.Import(id))
+	return Respond(v.Exchange.Import(id))
 }
 
-func (s *server) beginImport(ctx context.Context, in *beginImportInput) (*body[Import], error) {
-	v, err := s.services("api.beginImport")
+func (s *Server) beginImport(ctx context.Context, in *beginImportInput) (*Body[Import], error) {
+	v, err := s.Services("api.beginImport")
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.Exchange.Begin(ctx, in.Body))
+	return Respond(v.Exchange.Begin(ctx, in.Body))
 }
 
-func (s *server) importChunk(ctx context.Context, in *chunkInput) (*body[Import], error) {
+func (s *Server) importChunk(ctx context.Context, in *chunkInput) (*Body[Import], error) {
 	if len(in.Body.Data) > limit.BlobChunkBytes {
 		return nil, fault.Newf(fault.Invalid, "api.importChunk", "A piece of a file has at most %d KiB.", limit.BlobChunkBytes>>10)
 	}
 	return s.importing("api.importChunk", in.ID, func(x Exchange) error { return x.Chunk(ctx, in.ID, in.Number, in.Body.Data) })
 }
 
-func (s *server) planImport(ctx context.Context, in *planInput) (*body[Import], error) {
+func (s *Server) planImport(ctx context.Context, in *planInput) (*Body[Import], error) {
 	return s.importing("api.planImport", in.ID, func(x Exchange) error { return x.Plan(ctx, in.ID, in.Body.Mapping, in.Body.ImportCorrections) })
 }
 
-func (s *server) runImport(ctx context.Context, in *ImportPath) (*body[Import], error) {
+func (s *Server) runImport(ctx context.Context, in *ImportPath) (*Body[Import], error) {
 	return s.importing("api.runImport", in.ID, func(x Exchange) error { return x.Run(ctx, in.ID) })
 }
 
-func (s *server) cancelImport(_ context.Context, in *ImportPath) (*body[Import], error) {
+func (s *Server) cancelImport(_ context.Context, in *ImportPath) (*Body[Import], error) {
 	return s.importing("api.cancelImport", in.ID, func(x Exchange) error { return x.Cancel(in.ID) })
 }
 
-func (s *server) getImport(_ context.Context, in *ImportPath) (*body[Import], error) {
+func (s *Server) getImport(_ context.Context, in *ImportPath) (*Body[Import], error) {
 	return s.importing("api.getImport", in.ID, func(Exchange) error { return nil })
 }
 
@@ -227,10 +227,10 @@ type exportInput struct {
 	Files bool `query:"files" default:"true" doc:"with the content of the attached files, in lines of kind file behind the records"`
 }
 
-func (s *server) export(_ context.Context, in *exportInput) (*huma.StreamResponse, error) {
-	v, err := s.services("api.export")
+func (s *Server) export(_ context.Context, in *exportInput) (*huma.StreamResponse, error) {
+	v, err := s.Services("api.export")
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
 	return download("application/x-ndjson", "holdfast.jsonl", func(ctx context.Context, w io.Writer) error { return v.Exchange.Export(ctx, w, in.Files) }), nil
 }

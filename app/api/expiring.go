@@ -65,36 +65,36 @@ const fieldExpires = record.OwnPrefix + "expires_on"
 // overdueDays is how long ago something may have ended that is still shown: after that nobody misses it.
 const overdueDays = 30
 
-func (s *server) registerEndings(api huma.API) {
-	operation(
-		api,
+func (s *Server) registerExpiries(router huma.API) {
+	Handle(
+		router,
 		http.MethodGet,
 		"/endings",
 		"list-endings",
 		"Contracts, licences, certificates, domains and warranties that end soon, with what they cost",
 		s.endings,
 	)
-	fetching(api, "/endings/export", "export-endings", "The same as a table", "text/csv", s.exportEndings)
+	HandleDownload(router, "/endings/export", "export-endings", "The same as a table", "text/csv", s.exportEndings)
 }
 
-func (s *server) endings(_ context.Context, in *endingInput) (*body[EndingList], error) {
-	v, err := s.services("api.endings")
+func (s *Server) endings(_ context.Context, in *endingInput) (*Body[EndingList], error) {
+	v, err := s.Services("api.endings")
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.endingsIn(in))
+	return Respond(v.endingsIn(in))
 }
 
-func (s *server) exportEndings(_ context.Context, in *endingFile) (*huma.StreamResponse, error) {
-	v, err := s.services("api.exportEndings")
+func (s *Server) exportEndings(_ context.Context, in *endingFile) (*huma.StreamResponse, error) {
+	v, err := s.Services("api.exportEndings")
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
 	list, err := v.endingsIn(&in.endingInput)
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
-	words := spoken(in.Words)
+	words := ParseOverrides(in.Words)
 	rows := make([][]tabular.Cell, len(list.Endings))
 	for i := range list.Endings {
 		one := &list.Endings[i]
@@ -108,10 +108,10 @@ func (s *server) exportEndings(_ context.Context, in *endingFile) (*huma.StreamR
 		rows[i] = []tabular.Cell{
 			{
 				Text: cmp.Or(words[what], what),
-			}, {Text: one.Record.Number}, {Text: one.Record.Title}, dayCell(on), dayCell(notice), {Text: owner}, money(one.Cost),
+			}, {Text: one.Record.Number}, {Text: one.Record.Title}, DateCell(on), DateCell(notice), {Text: owner}, MoneyCell(one.Cost),
 		}
 	}
-	return in.figures("ends-soon", []string{"What", "Number", "Name", "Last day", "Notice until", "Owner", "Cost"}, rows), nil
+	return in.Download("ends-soon", []string{"What", "Number", "Name", "Last day", "Notice until", "Owner", "Cost"}, rows), nil
 }
 
 var endingWords = map[string]string{"contract": "Contract", "licence": "Licence", "expiry": "Expiry", "warranty": "Warranty"}
@@ -142,7 +142,7 @@ func (v *Services) endingsIn(in *endingInput) (EndingList, error) {
 		if !slices.Contains(table.Dates(), sought.date) {
 			continue // the organisation's classes call it otherwise
 		}
-		ids, err := allOf(table, query.Request{Order: sought.date, Ranges: map[string][]query.Range{sought.date: {sought.within}}})
+		ids, err := AllIDs(table, query.Request{Order: sought.date, Ranges: map[string][]query.Range{sought.date: {sought.within}}})
 		if err != nil {
 			return list, err
 		}
@@ -178,12 +178,12 @@ func (v *Services) endingsIn(in *endingInput) (EndingList, error) {
 
 // ending tells of a record that ends; nil: it is over and done with, or nobody has to decide anything about it.
 func (v *Services) ending(state *record.State, what, date string, today sla.Date, zone *time.Location) *Ending {
-	if state == nil || state.Archived || v.phaseIs(state, workflow.Closed) {
+	if state == nil || state.Archived || v.InPhase(state, workflow.Closed) {
 		return nil
 	}
-	last := dayOf(state, date, zone)
+	last := DateOf(state, date, zone)
 	one := &Ending{
-		Record: v.linked(state.ID), What: what, On: written(last), DaysLeft: today.DaysUntil(last), Owner: v.ref(state.Shown(trait.FieldOwner).AsRef()),
+		Record: v.LinkedView(state.ID), What: what, On: FormatDate(last), DaysLeft: today.DaysUntil(last), Owner: v.ref(state.Shown(trait.FieldOwner).AsRef()),
 		Cost: state.Shown("price").AsInteger(),
 	}
 	switch what {

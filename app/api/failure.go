@@ -63,7 +63,7 @@ var statuses = map[fault.Code]int{
 	fault.Internal:   http.StatusInternalServerError, fault.Corrupt: http.StatusInternalServerError,
 }
 
-func problemOf(err error) error {
+func ProblemFrom(err error) error {
 	code := fault.CodeOf(err)
 	status, ok := statuses[code]
 	if !ok {

@@ -39,12 +39,12 @@ type WaitingArticles struct {
 	Articles []WaitingArticle `json:"articles"`
 }
 
-func (s *server) registerFeedback(api huma.API) {
-	operation(api, http.MethodGet, "/articles/waiting", "waiting-articles", "Your articles whose review is due or that readers said something of", s.waitingArticles)
+func (s *Server) registerFeedback(router huma.API) {
+	Handle(router, http.MethodGet, "/articles/waiting", "waiting-articles", "Your articles whose review is due or that readers said something of", s.waitingArticles)
 }
 
-func (s *server) waitingArticles(_ context.Context, _ *none) (*body[WaitingArticles], error) {
-	v, err := s.services("api.waitingArticles")
+func (s *Server) waitingArticles(_ context.Context, _ *None) (*Body[WaitingArticles], error) {
+	v, err := s.Services("api.waitingArticles")
 	if err != nil {
 		return nil, err
 	}
@@ -67,16 +67,16 @@ func (s *server) waitingArticles(_ context.Context, _ *none) (*body[WaitingArtic
 		list.Articles = append(list.Articles, one)
 	}
 	slices.SortFunc(list.Articles, func(a, b WaitingArticle) int {
-		return cmp.Or(earlier(a.ReviewOn, b.ReviewOn), cmp.Compare(a.Article.ID, b.Article.ID))
+		return cmp.Or(CompareDeadlines(a.ReviewOn, b.ReviewOn), cmp.Compare(a.Article.ID, b.Article.ID))
 	})
-	return answer(list, nil)
+	return Respond(list, nil)
 }
 
 func (v *Services) remarks(article *record.State) []RemarkView {
 	views := []RemarkView{}
 	for _, remark := range knowledge.Remarks(article) {
 		view := RemarkView{
-			Item: remark.ID.String(), Text: remark.Text, Helped: remark.Helped, By: v.ref(remark.Author), At: moment(remark.Origin),
+			Item: remark.ID.String(), Text: remark.Text, Helped: remark.Helped, By: v.ref(remark.Author), At: OriginTime(remark.Origin),
 			Answered: remark.Answer != nil, Answer: remark.AnswerText(),
 		}
 		if remark.Answer != nil {

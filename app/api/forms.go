@@ -82,18 +82,18 @@ type requestInput struct {
 	}
 }
 
-func (s *server) registerForms(api huma.API) {
-	operation(api, http.MethodGet, "/forms", "list-forms", "What can be asked for with a service", s.forms)
-	operation(api, http.MethodPost, "/forms/{key}/check", "check-form", "Which questions are asked, what is wrong, and what it costs", s.checkForm)
-	operation(api, http.MethodPost, "/forms/{key}/request", "request-form", "Ask for it", s.requestForm)
+func (s *Server) registerForms(router huma.API) {
+	Handle(router, http.MethodGet, "/forms", "list-forms", "What can be asked for with a service", s.forms)
+	Handle(router, http.MethodPost, "/forms/{key}/check", "check-form", "Which questions are asked, what is wrong, and what it costs", s.checkForm)
+	Handle(router, http.MethodPost, "/forms/{key}/request", "request-form", "Ask for it", s.requestForm)
 }
 
-func (s *server) forms(ctx context.Context, in *formsInput) (*body[RequestForms], error) {
-	v, service, err := s.state(ctx, "api.forms", in.Service)
+func (s *Server) forms(ctx context.Context, in *formsInput) (*Body[RequestForms], error) {
+	v, service, err := s.LoadRecord(ctx, "api.forms", in.Service)
 	if err != nil {
 		return nil, err
 	}
-	return answer(RequestForms{v.FormsOf(service)}, nil)
+	return Respond(RequestForms{v.FormsOf(service)}, nil)
 }
 
 // FormsOf gives what can be asked for with a service.
@@ -156,13 +156,13 @@ func (v *Services) formCalled(op, key string) (*form.Form, error) {
 	return nil, fault.Newf(fault.NotFound, op, "There is no form called %q any more. Look at what the service offers now.", key)
 }
 
-func (s *server) checkForm(_ context.Context, in *answersInput) (*body[FormState], error) {
+func (s *Server) checkForm(_ context.Context, in *answersInput) (*Body[FormState], error) {
 	const op = "api.checkForm"
-	v, err := s.services(op)
+	v, err := s.Services(op)
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.CheckForm(in.Key, in.Body.Answers))
+	return Respond(v.CheckForm(in.Key, in.Body.Answers))
 }
 
 // CheckForm says how a form stands with some answers. Faults: fault.NotFound.
@@ -183,9 +183,9 @@ func (v *Services) CheckForm(key string, answers map[string]string) (FormState, 
 // ownChannel is how a request comes that somebody fills in themselves.
 const ownChannel = "self_service"
 
-func (s *server) requestForm(ctx context.Context, in *requestInput) (*body[TicketView], error) {
+func (s *Server) requestForm(ctx context.Context, in *requestInput) (*Body[TicketView], error) {
 	const op = "api.requestForm"
-	v, service, err := s.state(ctx, op, in.Body.Service)
+	v, service, err := s.LoadRecord(ctx, op, in.Body.Service)
 	if err != nil {
 		return nil, err
 	}
@@ -208,7 +208,7 @@ func (s *server) requestForm(ctx context.Context, in *requestInput) (*body[Ticke
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.ticket(ctx, state))
+	return Respond(v.buildTicketView(ctx, state))
 }
 
 // Order gives the request that a form makes. Faults: fault.NotFound, fault.Conflict (it is not on offer), workflow.FieldMissing.

@@ -14,13 +14,13 @@ import (
 )
 
 // givenOut is the answer to somebody who asks what is kept of them: why and for how long, and then each place.
-func (r *reading) givenOut(ctx context.Context, in *personalInput, reader speech) (*huma.StreamResponse, error) {
+func (r *Reading) givenOut(ctx context.Context, in *personalInput, reader Localizer) (*huma.StreamResponse, error) {
 	s, err := r.seek(ctx, in, reader)
 	if err != nil {
 		return nil, err
 	}
-	b := &binding{reading: r, reader: reader}
-	b.Title, b.Language, b.Notes = reader.say("Personal data"), in.Language, []string{reader.moment(r.now)}
+	b := &binding{Reading: r, reader: reader}
+	b.Title, b.Language, b.Notes = reader.Translate("Personal data"), in.Language, []string{reader.DateTime(r.AsOf)}
 	b.purposes()
 	b.Begin(cmp.Or(r.Desk.NameOf(s.person), strings.Join(s.found.Names, ", ")))
 	for rest := s.found.Places; len(rest) > 0; {
@@ -37,14 +37,14 @@ func (r *reading) givenOut(ctx context.Context, in *personalInput, reader speech
 // purposes adds the register of processing, as far as article 15 of the GDPR asks for it.
 func (b *binding) purposes() {
 	kind, _ := b.Kinds.Kind(governance.KindProcessing)
-	for i, activity := range b.shelf.All(governance.KindProcessing, nil) {
+	for i, activity := range b.Shelf.All(governance.KindProcessing, nil) {
 		if i == 0 {
-			b.Begin(b.reader.say("What data is kept for"))
+			b.Begin(b.reader.Translate("What data is kept for"))
 		}
 		sheet := audit.Sheet{Title: activity.Text(trait.FieldTitle)}
 		for _, name := range []string{governance.FieldPurpose, governance.FieldSubjects, governance.FieldData, governance.FieldRecipients, governance.FieldKeptFor} {
 			field, _ := kind.Field(name)
-			sheet.Say(b.reader.say(field.Label), activity.Text(name))
+			sheet.Say(b.reader.Translate(field.Label), activity.Text(name))
 		}
 		b.Add(sheet)
 	}
@@ -52,14 +52,14 @@ func (b *binding) purposes() {
 
 // places adds those of one record.
 func (b *binding) places(all []PersonalPlace) {
-	sheet := audit.Sheet{Title: joinFilled(" ", all[0].Record.Number, all[0].Record.Title)}
-	sheet.Say(b.reader.say("Created"), b.reader.moment(all[0].created))
+	sheet := audit.Sheet{Title: JoinNonEmpty(" ", all[0].Record.Number, all[0].Record.Title)}
+	sheet.Say(b.reader.Translate("Created"), b.reader.DateTime(all[0].created))
 	for _, place := range all {
-		switch label := b.reader.say(place.Label); {
+		switch label := b.reader.Translate(place.Label); {
 		case place.How == "former":
-			sheet.Say(b.reader.sayf("%s, formerly", label), place.Text)
+			sheet.Say(b.reader.Translatef("%s, formerly", label), place.Text)
 		case place.How == "unread":
-			sheet.Say(b.reader.say("File that could not be searched, not enclosed"), place.Text)
+			sheet.Say(b.reader.Translate("File that could not be searched, not enclosed"), place.Text)
 		case place.file != nil:
 			sheet.Files = append(sheet.Files, b.enclosed(*place.file))
 		default:

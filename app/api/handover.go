@@ -60,14 +60,14 @@ const (
 	overdueMax = 10
 )
 
-func (s *server) registerHandover(api huma.API) {
-	operation(api, http.MethodGet, "/handovers", "list-handovers", "The notes that the last shift left for the teams of whoever works here", s.listHandovers)
-	operation(api, http.MethodGet, "/handovers/attention", "list-attention",
+func (s *Server) registerHandover(router huma.API) {
+	Handle(router, http.MethodGet, "/handovers", "list-handovers", "The notes that the last shift left for the teams of whoever works here", s.listHandovers)
+	Handle(router, http.MethodGet, "/handovers/attention", "list-attention",
 		"What is due, overdue or taken up again in the next shift, to begin a hand-over note with", s.listAttention)
 }
 
-func (s *server) listHandovers(context.Context, *struct{}) (*body[HandoverList], error) {
-	v, err := s.services("api.listHandovers")
+func (s *Server) listHandovers(context.Context, *struct{}) (*Body[HandoverList], error) {
+	v, err := s.Services("api.listHandovers")
 	if err != nil {
 		return nil, err
 	}
@@ -88,16 +88,16 @@ func (s *server) listHandovers(context.Context, *struct{}) (*body[HandoverList],
 			continue
 		}
 		list.Notes = append(list.Notes, HandoverView{
-			ID: id.String(), HTML: v.render(state.Shown(trait.FieldDescription).AsText()), Team: v.ref(state.Shown(trait.FieldTeam).AsRef()),
-			By: v.ref(state.Created.Author), At: moment(state.Created), Pending: state.Pending > 0,
+			ID: id.String(), HTML: v.RenderMarkdown(state.Shown(trait.FieldDescription).AsText()), Team: v.ref(state.Shown(trait.FieldTeam).AsRef()),
+			By: v.ref(state.Created.Author), At: OriginTime(state.Created), Pending: state.Pending > 0,
 		})
 	}
 	slices.SortFunc(list.Notes, func(a, b HandoverView) int { return b.At.Compare(a.At) })
-	return answer(list, nil)
+	return Respond(list, nil)
 }
 
-func (s *server) listAttention(_ context.Context, in *attentionInput) (*body[AttentionList], error) {
-	v, err := s.services("api.listAttention")
+func (s *Server) listAttention(_ context.Context, in *attentionInput) (*Body[AttentionList], error) {
+	v, err := s.Services("api.listAttention")
 	if err != nil {
 		return nil, err
 	}
@@ -122,7 +122,7 @@ func (s *server) listAttention(_ context.Context, in *attentionInput) (*body[Att
 	list := AttentionList{Tickets: []AttentionView{}}
 	found, list.MoreComing, list.MoreOverdue = foremost(found, clock.At(v.Now()))
 	for _, one := range found {
-		view, at := AttentionView{LinkedView: v.linked(one.ticket)}, one.at.Time()
+		view, at := AttentionView{LinkedView: v.LinkedView(one.ticket)}, one.at.Time()
 		if one.held {
 			view.HeldUntil = &at
 		} else {
@@ -130,7 +130,7 @@ func (s *server) listAttention(_ context.Context, in *attentionInput) (*body[Att
 		}
 		list.Tickets = append(list.Tickets, view)
 	}
-	return answer(list, nil)
+	return Respond(list, nil)
 }
 
 // attention is why the next shift has to look at a ticket: it is due then, or its hold is over.

@@ -33,8 +33,8 @@ type FittingArticles struct {
 	Articles []FittingArticle `json:"articles"`
 }
 
-func (s *server) registerHelping(api huma.API) {
-	operation(api, http.MethodGet, "/articles/fitting", "fitting-articles", "Published articles that may help with a text", s.fittingArticles)
+func (s *Server) registerSuggestions(router huma.API) {
+	Handle(router, http.MethodGet, "/articles/fitting", "fitting-articles", "Published articles that may help with a text", s.fittingArticles)
 }
 
 // helped counts the tickets that were done with an article. It may explain a problem, too, which helped nobody yet.
@@ -54,8 +54,8 @@ const (
 )
 
 // fittingArticles weighs articles by how many words of the text they have; a word that only few have counts for more.
-func (s *server) fittingArticles(ctx context.Context, in *fittingInput) (*body[FittingArticles], error) {
-	v, err := s.services("api.fittingArticles")
+func (s *Server) fittingArticles(ctx context.Context, in *fittingInput) (*Body[FittingArticles], error) {
+	v, err := s.Services("api.fittingArticles")
 	if err != nil {
 		return nil, err
 	}
@@ -102,7 +102,7 @@ func (s *server) fittingArticles(ctx context.Context, in *fittingInput) (*body[F
 		if err != nil {
 			return nil, err
 		}
-		list.Articles = append(list.Articles, FittingArticle{Article: v.linked(id), Text: state.Shown(knowledge.FieldBody).AsText(), Helped: helped})
+		list.Articles = append(list.Articles, FittingArticle{Article: v.LinkedView(id), Text: state.Shown(knowledge.FieldBody).AsText(), Helped: helped})
 	}
-	return answer(list, nil)
+	return Respond(list, nil)
 }

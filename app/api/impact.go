@@ -66,12 +66,12 @@ type impactInput struct {
 	Limit     int      `query:"limit" default:"500" minimum:"1" maximum:"2000" doc:"how many records are given; all are counted"`
 }
 
-func (s *server) registerImpact(api huma.API) {
-	operation(api, http.MethodGet, "/records/{id}/impact", "impact", "What breaks if something fails, or what it needs", s.impact)
+func (s *Server) registerImpact(router huma.API) {
+	Handle(router, http.MethodGet, "/records/{id}/impact", "impact", "What breaks if something fails, or what it needs", s.impact)
 }
 
-func (s *server) impact(ctx context.Context, in *impactInput) (*body[ImpactView], error) {
-	v, state, err := s.state(ctx, "api.impact", in.ID)
+func (s *Server) impact(ctx context.Context, in *impactInput) (*Body[ImpactView], error) {
+	v, state, err := s.LoadRecord(ctx, "api.impact", in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -82,7 +82,7 @@ func (s *server) impact(ctx context.Context, in *impactInput) (*body[ImpactView]
 	direction := impact.Direction(in.Direction)
 	graph := impact.Walk(from, direction, v.Tables.Relations, impact.Limits{Steps: in.Depth, Records: impact.RecordsMax})
 	view := ImpactView{
-		Record: v.linked(state.ID), Direction: in.Direction, Depth: in.Depth, Nodes: []ImpactNode{}, Edges: []ImpactEdge{}, Kinds: []FacetCount{},
+		Record: v.LinkedView(state.ID), Direction: in.Direction, Depth: in.Depth, Nodes: []ImpactNode{}, Edges: []ImpactEdge{}, Kinds: []FacetCount{},
 		Further: graph.Further, Cut: graph.Cut,
 	}
 	hit := map[string]bool{}
@@ -120,7 +120,7 @@ func (s *server) impact(ctx context.Context, in *impactInput) (*body[ImpactView]
 		}
 	}
 	view.People, view.PeopleCount = v.named(hit), len(hit)
-	return answer(view, nil)
+	return Respond(view, nil)
 }
 
 // aboutOf gives where a walk from a record begins: at itself if it is an asset, a service or the like, and otherwise at all of these that it names.
@@ -152,13 +152,13 @@ func (v *Services) aboutOf(state *record.State) ([]record.ID, error) {
 const workShown = 5
 
 func (v *Services) impactNode(node impact.Node, row *query.Row, work []query.Row) ImpactNode {
-	view := ImpactNode{Record: v.linked(node.ID), Steps: node.Steps, Loose: node.Loose, Work: []LinkedView{}}
+	view := ImpactNode{Record: v.LinkedView(node.ID), Steps: node.Steps, Loose: node.Loose, Work: []LinkedView{}}
 	if keys := v.Tables.For(row.Kind).Values(row, asset.FieldClass); len(keys) > 0 && keys[0] != query.None {
 		view.Class = keys[0]
 	}
 	view.WorkCount = len(work)
 	for _, one := range work[:min(len(work), workShown)] {
-		view.Work = append(view.Work, v.linked(one.ID))
+		view.Work = append(view.Work, v.LinkedView(one.ID))
 	}
 	return view
 }

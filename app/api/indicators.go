@@ -28,12 +28,12 @@ type Proof struct {
 const failingShown = 20
 
 // writtenList gives the list that a kind with its filters means. Days are those of the reader.
-func (r *reading) writtenList(ctx context.Context, written string, reader speech, more ...string) (*query.Table, query.Request, error) {
+func (r *Reading) writtenList(ctx context.Context, written string, reader Localizer, more ...string) (*query.Table, query.Request, error) {
 	kind, filters := governance.ReadList(written)
 	if called, known := r.Kinds.Called(kind); known {
 		kind = called.Name
 	}
-	_, q, _, err := r.chosen(ctx, "api.writtenList", &RecordsChoice{Kind: []string{kind}, View: "all", Filter: append(filters, more...), Zone: reader.zone.String()})
+	_, q, _, err := r.BuildQuery(ctx, "api.writtenList", &RecordsChoice{Kind: []string{kind}, View: "all", Filter: append(filters, more...), Zone: reader.Location.String()})
 	if err != nil {
 		return nil, q, err
 	}
@@ -41,15 +41,15 @@ func (r *reading) writtenList(ctx context.Context, written string, reader speech
 	return r.Tables.For(kind), q, nil
 }
 
-func (r *reading) allWritten(ctx context.Context, written string, reader speech, more ...string) ([]record.ID, error) {
+func (r *Reading) allWritten(ctx context.Context, written string, reader Localizer, more ...string) ([]record.ID, error) {
 	table, q, err := r.writtenList(ctx, written, reader, more...)
 	if err != nil {
 		return nil, err
 	}
-	return allOf(table, q)
+	return AllIDs(table, q)
 }
 
-func (r *reading) firstWritten(ctx context.Context, written string, reader speech) (first []LinkedView, all int, err error) {
+func (r *Reading) firstWritten(ctx context.Context, written string, reader Localizer) (first []LinkedView, all int, err error) {
 	table, q, err := r.writtenList(ctx, written, reader)
 	if err != nil {
 		return nil, 0, err
@@ -59,14 +59,14 @@ func (r *reading) firstWritten(ctx context.Context, written string, reader speec
 		return nil, 0, err
 	}
 	for _, row := range page.Rows {
-		first = append(first, r.linked(row.ID))
+		first = append(first, r.LinkedView(row.ID))
 	}
 	return first, page.Total, nil
 }
 
 // indicated judges an indicator, once for each answer. What cannot be judged is red and says why.
-func (r *reading) indicated(ctx context.Context, key string, reader speech) Proof {
-	if proof, known := r.proofs[key]; known {
+func (r *Reading) indicated(ctx context.Context, key string, reader Localizer) Proof {
+	if proof, known := verdictsOf(r).proofs[key]; known {
 		return proof
 	}
 	at := slices.Index(governance.IndicatorKeys(), key)
@@ -78,22 +78,22 @@ func (r *reading) indicated(ctx context.Context, key string, reader speech) Proo
 	if err != nil {
 		proof = Proof{Light: governance.Red, Text: fault.SentenceOf(err)}
 	}
-	if proof.Label = reader.say(indicator.Label); proof.Light == governance.Unlit && proof.Unknown == 0 {
-		proof.Text = reader.say("nothing to judge yet")
+	if proof.Label = reader.Translate(indicator.Label); proof.Light == governance.Unlit && proof.Unknown == 0 {
+		proof.Text = reader.Translate("nothing to judge yet")
 	}
-	r.proofs[key] = proof
+	verdictsOf(r).proofs[key] = proof
 	return proof
 }
 
-func (r *reading) prove(ctx context.Context, indicator governance.Indicator, reader speech) (proof Proof, err error) {
+func (r *Reading) prove(ctx context.Context, indicator governance.Indicator, reader Localizer) (proof Proof, err error) {
 	switch {
 	case indicator.Figure != "":
-		report, err := r.reckon(ctx, indicator.Figure, Asking{Period: trendPeriod}, Tracing{}, reader)
+		report, err := r.computeReport(ctx, indicator.Figure, Asking{Period: trendPeriod}, Tracing{}, reader)
 		g := Gauge{Report: &report, Target: strconv.Itoa(indicator.Target) + " %"}
 		if report.Total != nil {
 			g.Reached = new(*report.Total >= float64(indicator.Target))
 		}
-		return g.proof(reader), err
+		return g.gaugeProof(reader), err
 	case indicator.Of == "":
 		return r.backupProof(ctx, reader), nil
 	}
@@ -104,7 +104,7 @@ func (r *reading) prove(ctx context.Context, indicator governance.Indicator, rea
 		found, err = r.inspectedFindings(ctx, indicator, reader)
 	}
 	if kind, _ := governance.ReadList(indicator.Of); kind == governance.KindFinding && found.all == 0 && r.audited() {
-		return Proof{Light: governance.Green, Text: reader.say("no open findings after a completed audit")}, err
+		return Proof{Light: governance.Green, Text: reader.Translate("no open findings after a completed audit")}, err
 	}
 	return r.proofOf(found, reader), err
 }
@@ -116,7 +116,7 @@ type findings struct {
 }
 
 // listedFindings evaluates an indicator that list filters can decide.
-func (r *reading) listedFindings(ctx context.Context, indicator governance.Indicator, reader speech) (found findings, err error) {
+func (r *Reading) listedFindings(ctx context.Context, indicator governance.Indicator, reader Localizer) (found findings, err error) {
 	judged, err := r.allWritten(ctx, indicator.Of, reader)
 	if err == nil && len(judged) > 0 {
 		found.failing, err = r.allWritten(ctx, indicator.Failing, reader)
@@ -137,33 +137,33 @@ func (r *reading) listedFindings(ctx context.Context, indicator governance.Indic
 	return found, err
 }
 
-func (r *reading) proofOf(found findings, reader speech) Proof {
+func (r *Reading) proofOf(found findings, reader Localizer) Proof {
 	failing, unknown := len(found.failing), len(found.unknown)
 	proof := Proof{
 		Light: governance.LightWithUnknown(failing, unknown, found.all), Unknown: unknown,
-		Text: reader.sayf("true of %d of %d", found.all-failing-unknown, found.all),
+		Text: reader.Translatef("true of %d of %d", found.all-failing-unknown, found.all),
 	}
 	if unknown > 0 {
-		proof.Text += ", " + reader.sayf("no data for %d", unknown)
+		proof.Text += ", " + reader.Translatef("no data for %d", unknown)
 	}
 	for _, id := range slices.Concat(found.failing, found.unknown)[:min(failing+unknown, failingShown)] {
-		proof.Records = append(proof.Records, r.linked(id))
+		proof.Records = append(proof.Records, r.LinkedView(id))
 	}
 	return proof
 }
 
 // audited reports whether an audit was completed. Until then, having no findings proves nothing.
-func (r *reading) audited() bool {
+func (r *Reading) audited() bool {
 	return len(r.Tables.For(governance.KindAudit).Having(map[string][]string{trait.FieldStatus: {governance.Closed}})) > 0
 }
 
 // emptyListProof judges a list that must be empty. Where no record of its kind exists at all, an empty list is no evidence.
-func (r *reading) emptyListProof(ctx context.Context, list string, reader speech) Proof {
+func (r *Reading) emptyListProof(ctx context.Context, list string, reader Localizer) Proof {
 	first, count, err := r.firstWritten(ctx, list, reader)
 	if err != nil {
 		return Proof{Label: list, Light: governance.Red, Text: fault.SentenceOf(err)}
 	}
-	proof := Proof{Label: list, Light: governance.Red, Text: reader.fact("Count", strconv.Itoa(count)), Records: first}
+	proof := Proof{Label: list, Light: governance.Red, Text: reader.Labelled("Count", strconv.Itoa(count)), Records: first}
 	if count > 0 {
 		return proof
 	}
@@ -173,17 +173,17 @@ func (r *reading) emptyListProof(ctx context.Context, list string, reader speech
 	if err == nil && recorded > 0 || known && called.Name == governance.KindFinding && r.audited() {
 		proof.Light = governance.Green
 	} else {
-		proof.Light, proof.Text = governance.Unlit, reader.say("nothing to judge yet")
+		proof.Light, proof.Text = governance.Unlit, reader.Translate("nothing to judge yet")
 	}
 	return proof
 }
 
-func (g *Gauge) proof(reader speech) Proof {
+func (g *Gauge) gaugeProof(reader Localizer) Proof {
 	if g.Mistake != "" {
 		return Proof{Label: g.Figure, Light: governance.Red, Text: g.Mistake}
 	}
-	proof := Proof{Label: g.Report.Label, Light: governance.Unlit, Text: joinFilled(" · ", g.Report.Text, reader.fact("Target", cmp.Or(g.Target, "–")), g.Report.Period)}
-	proof.Text = joinFilled(" · ", append([]string{proof.Text}, g.Report.Notes...)...)
+	proof := Proof{Label: g.Report.Label, Light: governance.Unlit, Text: JoinNonEmpty(" · ", g.Report.Text, reader.Labelled("Target", cmp.Or(g.Target, "–")), g.Report.Period)}
+	proof.Text = JoinNonEmpty(" · ", append([]string{proof.Text}, g.Report.Notes...)...)
 	if g.missed() {
 		proof.Light = governance.Red
 	} else if g.Reached != nil {
@@ -193,9 +193,9 @@ func (g *Gauge) proof(reader speech) Proof {
 }
 
 // backupProof goes by what nodes announce, which they do only of a backup that they have restored on trial.
-func (r *reading) backupProof(ctx context.Context, reader speech) Proof {
+func (r *Reading) backupProof(ctx context.Context, reader Localizer) Proof {
 	var last clock.Stamp
-	for _, cluster := range r.shelf.All(clusterrecovery.Cluster, nil) {
+	for _, cluster := range r.Shelf.All(clusterrecovery.Cluster, nil) {
 		rows, err := r.Store.History(ctx, cluster.ID)
 		if err != nil {
 			return Proof{Light: governance.Red, Text: fault.SentenceOf(err)}
@@ -208,9 +208,9 @@ func (r *reading) backupProof(ctx context.Context, reader speech) Proof {
 	}
 	switch {
 	case last == 0:
-		return Proof{Light: governance.Red, Text: reader.say("no node has made one")}
-	case last.Time().Before(r.now.AddDate(0, 0, -7)):
-		return Proof{Light: governance.Red, Text: reader.day(last.Time())}
+		return Proof{Light: governance.Red, Text: reader.Translate("no node has made one")}
+	case last.Time().Before(r.AsOf.AddDate(0, 0, -7)):
+		return Proof{Light: governance.Red, Text: reader.Date(last.Time())}
 	}
-	return Proof{Light: governance.Green, Text: reader.day(last.Time())}
+	return Proof{Light: governance.Green, Text: reader.Date(last.Time())}
 }

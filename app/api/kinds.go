@@ -53,8 +53,8 @@ type KindList struct {
 	Kinds []KindDetail `json:"kinds"`
 }
 
-func (s *server) listKinds(_ context.Context, _ *none) (*body[KindList], error) {
-	v, err := s.services("api.listKinds")
+func (s *Server) listKinds(_ context.Context, _ *None) (*Body[KindList], error) {
+	v, err := s.Services("api.listKinds")
 	if err != nil {
 		return nil, err
 	}
@@ -86,7 +86,7 @@ func (s *server) listKinds(_ context.Context, _ *none) (*body[KindList], error) 
 			Templates: v.templates(kind.Name),
 		})
 	}
-	return answer(list, nil)
+	return Respond(list, nil)
 }
 
 // asked names the fields that a new record of a kind needs: those of its definition, then those of its life cycle.
@@ -199,8 +199,8 @@ type Meta struct {
 	Sites []SiteName `json:"sites"`
 }
 
-func (s *server) meta(_ context.Context, _ *none) (*body[Meta], error) {
-	v, err := s.services("api.meta")
+func (s *Server) meta(_ context.Context, _ *None) (*Body[Meta], error) {
+	v, err := s.Services("api.meta")
 	if err != nil {
 		return nil, err
 	}
@@ -209,7 +209,7 @@ func (s *server) meta(_ context.Context, _ *none) (*body[Meta], error) {
 		meta.Kinds = append(meta.Kinds, v.kind(&v.Kinds[i]))
 	}
 	meta.Sites, err = v.namedSites()
-	return answer(meta, err)
+	return Respond(meta, err)
 }
 
 func shownWhen(field record.Definition) []ShownWhen {

@@ -26,30 +26,30 @@ type labelsInput struct {
 	Reader
 }
 
-func (s *server) assetLabels(ctx context.Context, in *labelsInput) (*huma.StreamResponse, error) {
+func (s *Server) assetLabels(ctx context.Context, in *labelsInput) (*huma.StreamResponse, error) {
 	const op = "api.assetLabels"
-	v, err := s.services(op)
+	v, err := s.Services(op)
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
-	reader, err := in.speech(v)
+	reader, err := in.Localizer(v)
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
-	sheet := sheetCalled(in.Sheet)
+	sheet := LabelSheet(in.Sheet)
 	if places := sheet.Across * sheet.Down; in.First > places {
-		return nil, problemOf(fault.Newf(fault.Invalid, op, "This sheet has %d labels. Begin at one of them.", places))
+		return nil, ProblemFrom(fault.Newf(fault.Invalid, op, "This sheet has %d labels. Begin at one of them.", places))
 	}
 	var list *ManyChoice
 	if len(in.Record) == 0 {
 		list = &ManyChoice{Kind: []string{asset.Asset}, View: in.View, Filter: in.Filter, Q: in.Q, Zone: in.Zone}
 	}
-	ids, err := v.meant(ctx, op, in.Record, list)
+	ids, err := v.SelectedIDs(ctx, op, in.Record, list)
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
 	if len(ids) == 0 || len(ids) > labelsMax {
-		return nil, problemOf(
+		return nil, ProblemFrom(
 			fault.Newf(fault.Invalid, op, "Labels are printed for 1 to %d devices at once; these are %d. Choose others.", labelsMax, len(ids)),
 		)
 	}
@@ -58,16 +58,16 @@ func (s *server) assetLabels(ctx context.Context, in *labelsInput) (*huma.Stream
 		labels = append(labels, v.labelOf(id))
 	}
 	slices.SortStableFunc(labels, func(a, b pdf.Label) int { return cmp.Compare(a.Code, b.Code) })
-	title := reader.say("Labels")
-	p, err := pdf.Labels(pdf.Letter{Title: title, German: reader.german, Printed: v.Now().In(reader.zone)}, sheet, in.First-1, labels)
+	title := reader.Translate("Labels")
+	p, err := pdf.Labels(pdf.Letter{Title: title, German: reader.german, Printed: v.Now().In(reader.Location)}, sheet, in.First-1, labels)
 	if err != nil {
-		return nil, problemOf(fault.Wrap(err, fault.Invalid, op, "One of these devices has an asset tag that no code can hold. Shorten it."))
+		return nil, ProblemFrom(fault.Wrap(err, fault.Invalid, op, "One of these devices has an asset tag that no code can hold. Shorten it."))
 	}
-	return printed(title, p)
+	return DownloadPDF(title, p)
 }
 
-// sheetCalled gives one of paper.Sheets by its key.
-func sheetCalled(key string) pdf.Sheet {
+// LabelSheet gives one of paper.Sheets by its key.
+func LabelSheet(key string) pdf.Sheet {
 	sheets := pdf.Sheets()
 	return sheets[slices.IndexFunc(sheets, func(s pdf.Sheet) bool { return s.Key == key })]
 }

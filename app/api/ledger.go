@@ -20,21 +20,21 @@ import (
 	"holdfast/backend/service/task"
 )
 
-// inSites reports whether a record is of the sites that figures are asked of.
-func (r *reading) inSites(state *record.State) bool {
-	return state != nil && (len(r.sites) == 0 || state.Space == record.Organisation || slices.Contains(r.sites, state.Space.Site()))
+// InSites reports whether a record is of the sites that figures are asked of.
+func (r *Reading) InSites(state *record.State) bool {
+	return state != nil && (len(r.Sites) == 0 || state.Space == record.Organisation || slices.Contains(r.Sites, state.Space.Site()))
 }
 
-// within gives the records of a kind whose date lies in a period.
-func (r *reading) within(kind, date string, p metrics.Period) (states []*record.State) {
+// DatedWithin gives the records of a kind whose date lies in a period.
+func (r *Reading) DatedWithin(kind, date string, p metrics.Period) (states []*record.State) {
 	table := r.Tables.For(kind)
 	for _, id := range table.Dated(date, nil) {
 		row, listed := table.Row(id)
 		if !listed {
 			continue
 		}
-		if at := table.Date(&row, date).Time(); !at.Before(p.From) && at.Before(p.To) && r.inSites(r.shelf.One(id)) {
-			states = append(states, r.shelf.One(id))
+		if at := table.Date(&row, date).Time(); !at.Before(p.From) && at.Before(p.To) && r.InSites(r.Shelf.One(id)) {
+			states = append(states, r.Shelf.One(id))
 		}
 	}
 	slices.SortFunc(states, func(a, b *record.State) int {
@@ -43,67 +43,67 @@ func (r *reading) within(kind, date string, p metrics.Period) (states []*record.
 	return states
 }
 
-func (r *reading) budgets(zone *time.Location) (all []finance.Budget) {
-	for _, state := range r.shelf.All(finance.KindBudget, nil) {
+func (r *Reading) budgets(zone *time.Location) (all []finance.Budget) {
+	for _, state := range r.Shelf.All(finance.KindBudget, nil) {
 		all = append(all, finance.BudgetOf(state, zone))
 	}
 	return all
 }
 
 // costModels returns the budgets, archived ones too, with their hourly rates and splits over time.
-func (r *reading) costModels(zone *time.Location) (all []finance.Budget) {
-	for _, state := range r.withArchived(finance.KindBudget) {
+func (r *Reading) costModels(zone *time.Location) (all []finance.Budget) {
+	for _, state := range r.AllWithArchived(finance.KindBudget) {
 		budget := finance.BudgetOf(state, zone)
-		budget.Models = r.shelf.Timeline(state, finance.CostModel, r.now)
+		budget.Models = r.Shelf.Timeline(state, finance.CostModel, r.AsOf)
 		all = append(all, budget)
 	}
 	return all
 }
 
 // ledger gives all cost of the days [from, to), and says what it had to leave out.
-func (r *reading) ledger(from, to sla.Date, reader speech) (entries []finance.Entry, notes []string) {
-	zone := reader.zone
+func (r *Reading) ledger(from, to sla.Date, reader Localizer) (entries []finance.Entry, notes []string) {
+	zone := reader.Location
 	payments, unpriced := r.visitPayments(metrics.Period{From: from.Midnight(zone), To: to.Midnight(zone)})
-	for _, state := range r.withArchived(contract.Contract) {
+	for _, state := range r.AllWithArchived(contract.Contract) {
 		if slices.Contains(finance.SignedStates(), state.Text(trait.FieldStatus)) {
 			payments = append(payments, r.priced(state, finance.Contracts, finance.ContractPrice).Payments(to, zone)...)
 		}
 	}
-	for _, state := range r.withArchived(licence.Licence) {
+	for _, state := range r.AllWithArchived(licence.Licence) {
 		payments = append(payments, r.priced(state, finance.Licences, finance.LicencePrice).Payments(to, zone)...)
 	}
-	for _, state := range r.shelf.All(finance.KindExpense, nil) {
+	for _, state := range r.Shelf.All(finance.KindExpense, nil) {
 		payments = append(payments, finance.Payment{
 			Of: state, Source: finance.Expenses, Services: []record.ID{state.Ref(trait.FieldService)}, Cents: state.Integer(finance.FieldAmount),
-			Currency: state.Text(finance.FieldCurrency), On: dayOf(state, finance.FieldPaidOn, zone), Months: int(min(state.Integer(finance.FieldMonths), finance.MonthsMax)),
+			Currency: state.Text(finance.FieldCurrency), On: DateOf(state, finance.FieldPaidOn, zone), Months: int(min(state.Integer(finance.FieldMonths), finance.MonthsMax)),
 		})
 	}
 	var rates []finance.Rate
-	for _, state := range r.shelf.All(finance.KindRate, nil) {
-		rates = append(rates, finance.Rate{Currency: state.Text(finance.FieldCurrency), Worth: state.Text(finance.FieldRate), From: dayOf(state, finance.FieldFrom, zone)})
+	for _, state := range r.Shelf.All(finance.KindRate, nil) {
+		rates = append(rates, finance.Rate{Currency: state.Text(finance.FieldCurrency), Worth: state.Text(finance.FieldRate), From: DateOf(state, finance.FieldFrom, zone)})
 	}
 	books, _ := r.Config.Words().Books()
-	entries, unrated := finance.Ledger(slices.DeleteFunc(payments, func(p finance.Payment) bool { return !r.inSites(p.Of) }), books.Currency, rates, from, to)
+	entries, unrated := finance.Ledger(slices.DeleteFunc(payments, func(p finance.Payment) bool { return !r.InSites(p.Of) }), books.Currency, rates, from, to)
 	for _, p := range slices.CompactFunc(unrated, func(a, b *finance.Payment) bool { return a.Of == b.Of }) {
-		notes = append(notes, reader.sayf("Left out: a payment in %s on %s, for lack of an exchange rate.", p.Currency, reader.day(p.On.Midnight(zone))))
+		notes = append(notes, reader.Translatef("Left out: a payment in %s on %s, for lack of an exchange rate.", p.Currency, reader.Date(p.On.Midnight(zone))))
 	}
 	if unpriced > 0 {
-		notes = append(notes, reader.sayf("Left out: %s of work, for which no budget names a rate.", reader.span(unpriced)))
+		notes = append(notes, reader.Translatef("Left out: %s of work, for which no budget names a rate.", reader.Duration(unpriced)))
 	}
 	return entries, notes
 }
 
-func (r *reading) priced(state *record.State, source string, price finance.Input) finance.Priced {
+func (r *Reading) priced(state *record.State, source string, price finance.Input) finance.Priced {
 	return finance.Priced{
 		Of: state, Source: source, Price: price,
-		Prices: r.shelf.Timeline(state, price, r.now), Services: r.shelf.Timeline(state, finance.LinkedServices, r.now),
+		Prices: r.Shelf.Timeline(state, price, r.AsOf), Services: r.Shelf.Timeline(state, finance.LinkedServices, r.AsOf),
 	}
 }
 
 // partPrice returns the price on a day of the supply with a name, or 0 if there was none.
-func (r *reading) partPrice(name string, day sla.Date) int64 {
-	stocked := []*record.State{r.shelf.One(cmp.Or(r.Tables.For(supply.Supply).Called(name)...))}
-	for _, state := range r.archived {
+func (r *Reading) partPrice(name string, day sla.Date) int64 {
+	stocked := []*record.State{r.Shelf.One(cmp.Or(r.Tables.For(supply.Supply).Called(name)...))}
+	for _, state := range r.Archived {
 		if state.Kind == supply.Supply && strings.EqualFold(state.Text(trait.FieldTitle), name) {
 			stocked = append(stocked, state)
 		}
@@ -112,7 +112,7 @@ func (r *reading) partPrice(name string, day sla.Date) int64 {
 		if state == nil {
 			continue
 		}
-		if v, applies := r.shelf.Timeline(state, finance.SupplyPrice, r.now).On(day); applies {
+		if v, applies := r.Shelf.Timeline(state, finance.SupplyPrice, r.AsOf).On(day); applies {
 			return v.Integer(contract.FieldPrice)
 		}
 	}
@@ -120,11 +120,11 @@ func (r *reading) partPrice(name string, day sla.Date) int64 {
 }
 
 // visitPayments gives the work, travel included, and the parts from stock of the visits that ended in a period, and the minutes that have no rate.
-func (r *reading) visitPayments(p metrics.Period) (payments []finance.Payment, unpriced int64) {
+func (r *Reading) visitPayments(p metrics.Period) (payments []finance.Payment, unpriced int64) {
 	budgets := r.costModels(p.To.Location())
-	for _, state := range r.within(visit.Visit, visit.FieldLeft, p) {
-		job := cmp.Or(r.shelf.One(state.Ref(visit.FieldFor)), state)
-		service := cmp.Or(r.shelf.One(job.Ref(task.FieldFor)), job).Ref(trait.FieldService)
+	for _, state := range r.DatedWithin(visit.Visit, visit.FieldLeft, p) {
+		job := cmp.Or(r.Shelf.One(state.Ref(visit.FieldFor)), state)
+		service := cmp.Or(r.Shelf.One(job.Ref(task.FieldFor)), job).Ref(trait.FieldService)
 		work := finance.Payment{Of: job, Source: finance.Work, Services: []record.ID{service}, On: sla.DateOf(state.Time(visit.FieldLeft).In(p.To.Location()))}
 		parts, minutes := work, state.Integer(visit.FieldWork)+state.Integer(visit.FieldTravel)
 		if work.Cents = finance.Times(finance.ModelOn(budgets, service, work.On).Hourly, big.NewRat(minutes, 60)); work.Cents == 0 {

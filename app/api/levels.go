@@ -60,11 +60,11 @@ type LevelEffect struct {
 	After  *time.Time `json:"after"`
 }
 
-func (s *server) registerLevels(api huma.API) {
-	operation(api, http.MethodPost, "/config/form", "config-form", "Read a file for a form, or write a form's value into its text; nothing is saved",
+func (s *Server) registerLevels(router huma.API) {
+	Handle(router, http.MethodPost, "/config/form", "config-form", "Read a file for a form, or write a form's value into its text; nothing is saved",
 		s.configForm)
-	operation(api, http.MethodPost, "/config/holidays", "read-holidays", "Read the days of an iCalendar file", s.readHolidays)
-	operation(api, http.MethodPost, "/config/effects", "config-effects", "What the draft would change for open tickets, with one file as it is typed",
+	Handle(router, http.MethodPost, "/config/holidays", "read-holidays", "Read the days of an iCalendar file", s.readHolidays)
+	Handle(router, http.MethodPost, "/config/effects", "config-effects", "What the draft would change for open tickets, with one file as it is typed",
 		s.configEffects)
 }
 
@@ -76,7 +76,7 @@ type configFormInput struct {
 	}
 }
 
-func (s *server) configForm(ctx context.Context, in *configFormInput) (*body[ConfigForm], error) {
+func (s *Server) configForm(ctx context.Context, in *configFormInput) (*Body[ConfigForm], error) {
 	return configuration(s, "api.configForm", func(c Configuration) (ConfigForm, error) {
 		return c.Form(ctx, in.Body.Path, in.Body.Text, in.Body.Value)
 	})
@@ -88,7 +88,7 @@ type holidaysInput struct {
 	}
 }
 
-func (s *server) readHolidays(_ context.Context, in *holidaysInput) (*body[Holidays], error) {
+func (s *Server) readHolidays(_ context.Context, in *holidaysInput) (*Body[Holidays], error) {
 	return configuration(s, "api.readHolidays", func(c Configuration) (Holidays, error) { return c.Holidays(in.Body.Text) })
 }
 
@@ -100,7 +100,7 @@ type configEffectsInput struct {
 	}
 }
 
-func (s *server) configEffects(ctx context.Context, in *configEffectsInput) (*body[LevelEffects], error) {
+func (s *Server) configEffects(ctx context.Context, in *configEffectsInput) (*Body[LevelEffects], error) {
 	return configuration(s, "api.configEffects", func(c Configuration) (LevelEffects, error) {
 		return c.Effects(ctx, in.Body.Path, in.Body.Text, in.Body.All)
 	})

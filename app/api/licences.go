@@ -56,33 +56,33 @@ type LicencePositions struct {
 // licenceUsesMax bounds the uses of an answer; the figures are of all.
 const licenceUsesMax = 500
 
-func (s *server) registerLicences(api huma.API) {
-	operation(
-		api,
+func (s *Server) registerLicences(router huma.API) {
+	Handle(
+		router,
 		http.MethodGet,
 		"/licences/positions",
 		"list-licence-positions",
 		"For each licensed program how many seats are owned, used and missing",
 		s.licencePositions,
 	)
-	operation(api, http.MethodGet, "/licences/{id}/position", "get-licence-position",
+	Handle(router, http.MethodGet, "/licences/{id}/position", "get-licence-position",
 		"How the licences for a program stand against its installations and named users, with a list of who", s.licencePosition)
 }
 
-func (s *server) licencePosition(ctx context.Context, in *termsInput) (*body[LicencePosition], error) {
+func (s *Server) licencePosition(ctx context.Context, in *termsInput) (*Body[LicencePosition], error) {
 	const op = "api.licencePosition"
-	v, state, err := s.state(ctx, op, in.ID)
+	v, state, err := s.LoadRecord(ctx, op, in.ID)
 	if err == nil && state.Kind != licence.Licence {
 		err = fault.New(fault.Invalid, op, "This is no licence.")
 	}
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.positionOf(state, in.Zoned))
+	return Respond(v.computeLicencePosition(state, in.Zoned))
 }
 
-func (s *server) licencePositions(_ context.Context, in *Zoned) (*body[LicencePositions], error) {
-	v, err := s.services("api.licencePositions")
+func (s *Server) licencePositions(_ context.Context, in *Zoned) (*Body[LicencePositions], error) {
+	v, err := s.Services("api.licencePositions")
 	if err != nil {
 		return nil, err
 	}
@@ -97,7 +97,7 @@ func (s *server) licencePositions(_ context.Context, in *Zoned) (*body[LicencePo
 			continue
 		}
 		seen[poolOf(state)] = true
-		position, err := v.positionOf(state, *in)
+		position, err := v.computeLicencePosition(state, *in)
 		if err != nil {
 			return nil, err
 		}
@@ -107,7 +107,7 @@ func (s *server) licencePositions(_ context.Context, in *Zoned) (*body[LicencePo
 	slices.SortFunc(list.Positions, func(a, b LicencePosition) int {
 		return cmp.Or(cmp.Compare(b.Short, a.Short), strings.Compare(strings.ToLower(a.Program), strings.ToLower(b.Program)))
 	})
-	return answer(list, nil)
+	return Respond(list, nil)
 }
 
 // metricOf gives what the seats of a licence are counted by.
@@ -120,7 +120,7 @@ func poolOf(state *record.State) string {
 	return metricOf(state) + " " + strings.ToLower(strings.TrimSpace(state.Shown(licence.FieldProgram).AsText()))
 }
 
-func (v *Services) positionOf(state *record.State, in Zoned) (LicencePosition, error) {
+func (v *Services) computeLicencePosition(state *record.State, in Zoned) (LicencePosition, error) {
 	today, zone, err := v.today(in)
 	if err != nil {
 		return LicencePosition{}, err
@@ -140,7 +140,7 @@ func (v *Services) positionOf(state *record.State, in Zoned) (LicencePosition, e
 	for i, one := range pool {
 		owned[i] = ownedIn(one, zone)
 		counts := !today.Before(owned[i].From) && (owned[i].Until.IsZero() || !owned[i].Until.Before(today))
-		position.Parts = append(position.Parts, LicencePart{*v.ref(one.ID), owned[i].Seats, written(owned[i].Until), counts})
+		position.Parts = append(position.Parts, LicencePart{*v.ref(one.ID), owned[i].Seats, FormatDate(owned[i].Until), counts})
 	}
 	needs := make([]licence.Use, len(uses))
 	for i, use := range uses {
@@ -163,7 +163,7 @@ func ownedIn(state *record.State, zone *time.Location) licence.Owned {
 	return licence.Owned{
 		Seats: int(min(max(state.Shown(licence.FieldSeats).AsInteger(), 0), seatsMax)), Edition: strings.TrimSpace(state.Shown(licence.FieldEdition).AsText()),
 		Version: state.Shown(licence.FieldVersion).AsText(), Rule: licence.VersionRule(state.Shown(licence.FieldVersionRule).AsText()),
-		From: dayOf(state, licence.FieldValidFrom, zone), Until: dayOf(state, licence.FieldValidUntil, zone),
+		From: DateOf(state, licence.FieldValidFrom, zone), Until: DateOf(state, licence.FieldValidUntil, zone),
 	}
 }
 
@@ -281,7 +281,7 @@ func (v *Services) installations(program string) ([]installation, error) {
 	var found []installation
 	seen := map[record.ID]bool{}
 	add := func(device *record.State, one asset.Program) {
-		if device == nil || seen[device.ID] || device.Archived || v.phaseIs(device, workflow.Closed) {
+		if device == nil || seen[device.ID] || device.Archived || v.InPhase(device, workflow.Closed) {
 			return
 		}
 		seen[device.ID] = true
@@ -311,7 +311,7 @@ func (v *Services) installations(program string) ([]installation, error) {
 		if err != nil {
 			return nil, err
 		}
-		if software == nil || software.Archived || v.phaseIs(software, workflow.Closed) {
+		if software == nil || software.Archived || v.InPhase(software, workflow.Closed) {
 			continue
 		}
 		one := asset.Program{Version: software.Shown(fieldVersion).AsText()}

@@ -57,22 +57,22 @@ type linkInput struct {
 	}
 }
 
-func (s *server) registerLinks(api huma.API) {
-	operation(api, http.MethodGet, "/records/{id}/links", "list-links", "What a record has to do with others", s.listLinks)
-	operation(api, http.MethodPost, "/records/{id}/links", "add-link", "Link a record with another one", s.addLink)
-	operation(api, http.MethodPost, "/records/{id}/links/remove", "remove-link", "Take a link back, whichever side said it", s.removeLink)
+func (s *Server) registerLinks(router huma.API) {
+	Handle(router, http.MethodGet, "/records/{id}/links", "list-links", "What a record has to do with others", s.listLinks)
+	Handle(router, http.MethodPost, "/records/{id}/links", "add-link", "Link a record with another one", s.addLink)
+	Handle(router, http.MethodPost, "/records/{id}/links/remove", "remove-link", "Take a link back, whichever side said it", s.removeLink)
 }
 
-func (s *server) listLinks(ctx context.Context, in *ByID) (*body[LinkList], error) {
-	v, state, err := s.state(ctx, "api.listLinks", in.ID)
+func (s *Server) listLinks(ctx context.Context, in *ByID) (*Body[LinkList], error) {
+	v, state, err := s.LoadRecord(ctx, "api.listLinks", in.ID)
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.links(state))
+	return Respond(v.links(state))
 }
 
-func (s *server) addLink(ctx context.Context, in *linkInput) (*body[LinkList], error) {
-	v, state, err := s.state(ctx, "api.addLink", in.ID)
+func (s *Server) addLink(ctx context.Context, in *linkInput) (*Body[LinkList], error) {
+	v, state, err := s.LoadRecord(ctx, "api.addLink", in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -83,11 +83,11 @@ func (s *server) addLink(ctx context.Context, in *linkInput) (*body[LinkList], e
 	if state, err = v.Desk.Link(ctx, v.Actor, state.ID, in.Body.As, to); err != nil {
 		return nil, err
 	}
-	return answer(v.links(state))
+	return Respond(v.links(state))
 }
 
-func (s *server) removeLink(ctx context.Context, in *linkInput) (*body[LinkList], error) {
-	v, state, err := s.state(ctx, "api.removeLink", in.ID)
+func (s *Server) removeLink(ctx context.Context, in *linkInput) (*Body[LinkList], error) {
+	v, state, err := s.LoadRecord(ctx, "api.removeLink", in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -98,7 +98,7 @@ func (s *server) removeLink(ctx context.Context, in *linkInput) (*body[LinkList]
 	if state, err = v.Desk.Unlink(ctx, v.Actor, state.ID, in.Body.As, to); err != nil {
 		return nil, err
 	}
-	return answer(v.links(state))
+	return Respond(v.links(state))
 }
 
 func (v *Services) links(state *record.State) (LinkList, error) {
@@ -113,7 +113,7 @@ func (v *Services) links(state *record.State) (LinkList, error) {
 	}
 	for _, l := range linked {
 		meaning, _ := link.Of(l.As)
-		list.Links = append(list.Links, LinkView{As: l.As, Label: meaning.Label, Record: v.linked(l.To)})
+		list.Links = append(list.Links, LinkView{As: l.As, Label: meaning.Label, Record: v.LinkedView(l.To)})
 	}
 	return list, nil
 }
@@ -134,10 +134,10 @@ func (v *Services) usualLinks(name string) map[string][]string {
 	return usual
 }
 
-// linked gives a record as its row in the lists says; one that is not here has its id alone.
-func (v *Services) linked(id record.ID) LinkedView {
+// LinkedView gives a record as its row in the lists says; one that is not here has its id alone.
+func (v *Services) LinkedView(id record.ID) LinkedView {
 	view := LinkedView{ID: id.String()}
-	row, ok := v.naming(id)
+	row, ok := v.LookupRow(id)
 	if !ok {
 		return view
 	}

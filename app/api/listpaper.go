@@ -21,7 +21,7 @@ const landscapeColumns = 5
 
 // sheet gathers a table for a document.
 type sheet struct {
-	reader speech
+	reader Localizer
 	table  pdf.Table
 }
 
@@ -36,9 +36,9 @@ func (s *sheet) Write(cells []tabular.Cell) error {
 				row[i] = strings.Replace(cell.Text, ".", ",", 1)
 			}
 		case cell.At.Hour() == 0 && cell.At.Minute() == 0:
-			row[i] = s.reader.day(cell.At)
+			row[i] = s.reader.Date(cell.At)
 		default:
-			row[i] = s.reader.moment(cell.At)
+			row[i] = s.reader.DateTime(cell.At)
 		}
 	}
 	if s.table.Headings == nil {
@@ -54,25 +54,25 @@ func (s *sheet) Close() error { return nil }
 
 // listPaper answers with a list as a document, exactly as it is chosen.
 func (v *Services) listPaper(
-	ctx context.Context, kind *record.Kind, in *exportRecordsInput, columns []tableColumn, ids []record.ID, reader speech,
+	ctx context.Context, kind *record.Kind, in *exportRecordsInput, columns []tableColumn, ids []record.ID, reader Localizer,
 ) (*huma.StreamResponse, error) {
 	if len(ids) > paperRowsMax {
-		return nil, problemOf(fault.Newf(
+		return nil, ProblemFrom(fault.Newf(
 			fault.Invalid, "api.listPaper", "These are %d records, and paper holds %d. Narrow the list down, or save it as a workbook.", len(ids), paperRowsMax,
 		))
 	}
 	gathered := &sheet{reader: reader}
 	if err := v.writeTable(ctx, gathered, columns, ids, reader); err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
-	title := cmp.Or(in.Title, reader.say(kind.Label))
-	letter, err := v.letter(title, "", reader)
+	title := cmp.Or(in.Title, reader.Translate(kind.Label))
+	letter, err := v.Letterhead(title, "", reader)
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
 	letter.Landscape = len(columns) >= landscapeColumns
 	p := pdf.New(letter)
 	p.Title("", title)
 	p.Table(gathered.table)
-	return printed(title, p)
+	return DownloadPDF(title, p)
 }

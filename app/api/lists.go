@@ -66,25 +66,25 @@ func (in *listInput) filters() map[string][]string {
 	return all
 }
 
-func (s *server) registerLists(api huma.API) {
+func (s *Server) registerLists(router huma.API) {
 	for _, list := range []struct{ path, kind, label string }{
 		{"services", "service", "Services"}, {"articles", "article", "Articles"}, {"people", "person", "People"},
 		{"teams", "team", "Teams"}, {"sites", "site", "Sites"},
 	} {
-		operation(api, http.MethodGet, "/"+list.path, "list-"+list.path, list.label+" with filters, sort and counts",
-			func(ctx context.Context, in *listInput) (*body[Page], error) { return s.list(ctx, list.kind, in) })
+		Handle(router, http.MethodGet, "/"+list.path, "list-"+list.path, list.label+" with filters, sort and counts",
+			func(ctx context.Context, in *listInput) (*Body[Page], error) { return s.ListPage(ctx, list.kind, in) })
 	}
-	operation(api, http.MethodGet, "/services/{id}", "get-service", "One service with what it needs to go live", s.getService)
-	operation(api, http.MethodGet, "/articles/{id}", "get-article", "One article, rendered", s.getArticle)
+	Handle(router, http.MethodGet, "/services/{id}", "get-service", "One service with what it needs to go live", s.getService)
+	Handle(router, http.MethodGet, "/articles/{id}", "get-article", "One article, rendered", s.getArticle)
 	for _, single := range []struct{ path, id string }{{"people", "get-person"}, {"teams", "get-team"}, {"sites", "get-site"}} {
-		operation(api, http.MethodGet, "/"+single.path+"/{id}", single.id, "One record with all its fields", s.getRecord)
+		Handle(router, http.MethodGet, "/"+single.path+"/{id}", single.id, "One record with all its fields", s.getRecord)
 	}
-	operation(api, http.MethodPost, "/markdown/preview", "preview-markdown", "Render Markdown as it will be shown", s.preview)
+	Handle(router, http.MethodPost, "/markdown/preview", "preview-markdown", "Render Markdown as it will be shown", s.preview)
 }
 
-// list answers a list of the table that holds kind.
-func (s *server) list(ctx context.Context, kind string, in *listInput) (*body[Page], error) {
-	v, err := s.services("api.list")
+// ListPage answers a list of the table that holds kind.
+func (s *Server) ListPage(ctx context.Context, kind string, in *listInput) (*Body[Page], error) {
+	v, err := s.Services("api.list")
 	if err != nil {
 		return nil, err
 	}
@@ -127,7 +127,7 @@ func (s *server) list(ctx context.Context, kind string, in *listInput) (*body[Pa
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.page(table, kind, q, page), nil)
+	return Respond(v.page(table, kind, q, page), nil)
 }
 
 // found gives all records that a search finds, so that lists count and filter them like any others: those that say it, and those of somebody who is called so.

@@ -33,12 +33,12 @@ type macrosInput struct {
 	Kind []string `query:"kind,explode" minItems:"1" doc:"the kinds of the records that are meant"`
 }
 
-func (s *server) registerMacros(api huma.API) {
-	operation(api, http.MethodGet, "/macros", "list-macros", "What people do to records by one key", s.macros)
+func (s *Server) registerMacros(router huma.API) {
+	Handle(router, http.MethodGet, "/macros", "list-macros", "What people do to records by one key", s.macros)
 }
 
-func (s *server) macros(_ context.Context, in *macrosInput) (*body[Macros], error) {
-	v, err := s.services("api.macros")
+func (s *Server) macros(_ context.Context, in *macrosInput) (*Body[Macros], error) {
+	v, err := s.Services("api.macros")
 	if err != nil {
 		return nil, err
 	}
@@ -49,7 +49,7 @@ func (s *server) macros(_ context.Context, in *macrosInput) (*body[Macros], erro
 			Reply: macro.Do.Reply, Note: macro.Do.Note,
 		})
 	}
-	return answer(all, nil)
+	return Respond(all, nil)
 }
 
 // actionSaid puts what an action changes into words: "Status: On hold".

@@ -38,11 +38,11 @@ const (
 
 var unresolved = []string{string(workflow.Open), string(workflow.Paused)}
 
-func (r *reading) majorCandidates(context.Context, *none) (MajorCandidates, error) {
+func (r *Reading) majorCandidates(_ context.Context, _ *None) (MajorCandidates, error) {
 	found := MajorCandidates{Candidates: []MajorCandidate{}}
 	newest := query.Request{
 		Filters: map[string][]string{query.FacetKind: {ticket.Incident}, query.FacetPhase: unresolved},
-		Ranges:  map[string][]query.Range{query.OrderCreated: {{From: clock.At(r.now.Add(-candidateAge))}}},
+		Ranges:  map[string][]query.Range{query.OrderCreated: {{From: clock.At(r.AsOf.Add(-candidateAge))}}},
 		Order:   query.OrderCreated, Descending: true, Limit: limit.PageRowsMax,
 	}
 	for among := candidatesAmong; newest.Offset < among; newest.Offset += newest.Limit {
@@ -53,42 +53,42 @@ func (r *reading) majorCandidates(context.Context, *none) (MajorCandidates, erro
 		among = min(among, page.Total)
 		for i := range page.Rows {
 			if row := &page.Rows[i]; len(r.majorReasons(row)) > 0 && r.majorOf(row.ID) == nil {
-				found.Candidates = append(found.Candidates, MajorCandidate{Incident: r.linked(row.ID), Reasons: r.majorReasons(row)})
+				found.Candidates = append(found.Candidates, MajorCandidate{Incident: r.LinkedView(row.ID), Reasons: r.majorReasons(row)})
 			}
 		}
 	}
 	return found, nil
 }
 
-func (r *reading) ticketMajor(ctx context.Context, in *ByID) (MajorCandidate, error) {
-	incident, err := r.find(ctx, ticket.Incident, in.ID)
+func (r *Reading) ticketMajor(ctx context.Context, in *ByID) (MajorCandidate, error) {
+	incident, err := r.Find(ctx, ticket.Incident, in.ID)
 	if err != nil {
 		return MajorCandidate{}, err
 	}
-	view := MajorCandidate{Incident: r.linked(incident.ID), Reasons: []string{}, Major: r.majorOf(incident.ID)}
+	view := MajorCandidate{Incident: r.LinkedView(incident.ID), Reasons: []string{}, Major: r.majorOf(incident.ID)}
 	if row, listed := r.Tables.Row(incident.ID); listed && slices.Contains(unresolved, r.Desk.PhaseOf(incident)) {
 		view.Reasons = r.majorReasons(&row)
 	}
 	return view, nil
 }
 
-func (r *reading) majorReasons(row *query.Row) []string {
+func (r *Reading) majorReasons(row *query.Row) []string {
 	table, class := r.Tables.For(ticket.Incident), ""
-	if id, err := parseID(cmp.Or(table.Values(row, trait.FieldService)...)); err == nil && r.shelf.One(id) != nil {
-		class = r.shelf.One(id).Shown(catalog.FieldContinuityClass).AsText()
+	if id, err := parseID(cmp.Or(table.Values(row, trait.FieldService)...)); err == nil && r.Shelf.One(id) != nil {
+		class = r.Shelf.One(id).Shown(catalog.FieldContinuityClass).AsText()
 	}
 	// A link is kept by either of its records, and most incidents have too few to be read for them.
 	rules, parts := r.Config.Words().Majors(), 0
 	if len(table.Values(row, record.FieldLinks))+len(r.Tables.Pointing(row.ID)) >= rules.Parts {
-		parts = len(r.shelf.LinkedAs(link.HasPart, row.ID))
+		parts = len(r.Shelf.LinkedAs(link.HasPart, row.ID))
 	}
 	return rules.Reasons(cmp.Or(table.Values(row, trait.FieldPriority)...), class, parts)
 }
 
 // majorOf gives the major incident of a ticket or of the one that it is part of, rather one that was not rejected; nil: there is none.
-func (r *reading) majorOf(id record.ID) (found *LinkedView) {
-	for _, incident := range slices.Insert(r.shelf.LinkedAs(link.PartOf, id), 0, id) {
-		for _, one := range r.allLinked(r.shelf.Naming(major.Kind, major.FieldIncident, incident)) {
+func (r *Reading) majorOf(id record.ID) (found *LinkedView) {
+	for _, incident := range slices.Insert(r.Shelf.LinkedAs(link.PartOf, id), 0, id) {
+		for _, one := range r.LinkedViews(r.Shelf.Naming(major.Kind, major.FieldIncident, incident)) {
 			if found == nil || found.Status == major.Rejected {
 				found = &one
 			}

@@ -57,17 +57,17 @@ type tellInput struct {
 	Body NewUpdate
 }
 
-func (s *server) registerMajors(api huma.API) {
-	operation(api, http.MethodGet, "/majors/candidates", "major-candidates", "Incidents that the rules propose as major", read(s, (*reading).majorCandidates))
-	operation(api, http.MethodGet, "/tickets/{id}/major", "ticket-major", "Whether an incident is a major one, or may be", read(s, (*reading).ticketMajor))
-	operation(api, http.MethodPost, "/tickets/{id}/major", "propose-major", "Propose an incident as a major one", read(s, (*reading).proposeMajor))
-	operation(api, http.MethodGet, "/majors/{id}", "get-major", "A major incident's clocks and updates", read(s, (*reading).getMajor))
-	operation(api, http.MethodPost, "/majors/{id}/updates", "tell", "Tell people how a major incident stands", read(s, (*reading).tell))
+func (s *Server) registerMajors(router huma.API) {
+	Handle(router, http.MethodGet, "/majors/candidates", "major-candidates", "Incidents that the rules propose as major", WithReading(s, (*Reading).majorCandidates))
+	Handle(router, http.MethodGet, "/tickets/{id}/major", "ticket-major", "Whether an incident is a major one, or may be", WithReading(s, (*Reading).ticketMajor))
+	Handle(router, http.MethodPost, "/tickets/{id}/major", "propose-major", "Propose an incident as a major one", WithReading(s, (*Reading).proposeMajor))
+	Handle(router, http.MethodGet, "/majors/{id}", "get-major", "A major incident's clocks and updates", WithReading(s, (*Reading).getMajor))
+	Handle(router, http.MethodPost, "/majors/{id}/updates", "tell", "Tell people how a major incident stands", WithReading(s, (*Reading).tell))
 }
 
-func (r *reading) openMajor(state *record.State) OpenMajor {
+func (r *Reading) openMajor(state *record.State) OpenMajor {
 	words := r.Config.Words()
-	view := OpenMajor{Major: r.linked(state.ID), UpdateDue: words.Majors().UpdateDue(state)}
+	view := OpenMajor{Major: r.LinkedView(state.ID), UpdateDue: words.Majors().UpdateDue(state)}
 	if resolved := major.Since(state, major.Resolved); !resolved.IsZero() {
 		view.ReviewDue = words.Changes().ReviewDue(resolved)
 	}
@@ -76,15 +76,15 @@ func (r *reading) openMajor(state *record.State) OpenMajor {
 	return view
 }
 
-func (r *reading) getMajor(ctx context.Context, in *ByID) (MajorView, error) {
-	state, err := r.find(ctx, major.Kind, in.ID)
+func (r *Reading) getMajor(ctx context.Context, in *ByID) (MajorView, error) {
+	state, err := r.Find(ctx, major.Kind, in.ID)
 	if err != nil {
 		return MajorView{}, err
 	}
 	incident := state.Shown(major.FieldIncident).AsRef()
-	others := slices.DeleteFunc(r.shelf.Naming(major.Kind, major.FieldIncident, incident), func(one *record.State) bool { return one.ID == state.ID })
-	view := MajorView{OpenMajor: r.openMajor(state), Incident: r.linked(incident), Others: r.allLinked(others), Updates: []MajorUpdate{}}
-	view.Public = slices.ContainsFunc(r.shelf.Linked(outage.Kind, state), func(one *record.State) bool { return !outage.Of(one).Over(r.now) })
+	others := slices.DeleteFunc(r.Shelf.Naming(major.Kind, major.FieldIncident, incident), func(one *record.State) bool { return one.ID == state.ID })
+	view := MajorView{OpenMajor: r.openMajor(state), Incident: r.LinkedView(incident), Others: r.LinkedViews(others), Updates: []MajorUpdate{}}
+	view.Public = slices.ContainsFunc(r.Shelf.Linked(outage.Kind, state), func(one *record.State) bool { return !outage.Of(one).Over(r.AsOf) })
 	for _, one := range append(others, state) {
 		for _, u := range major.Updates(one) {
 			view.Updates = append(view.Updates, MajorUpdate{At: u.At, By: r.ref(u.By), Text: u.Text, Tickets: u.Tickets, Public: u.Public, Others: u.Others})
@@ -92,29 +92,29 @@ func (r *reading) getMajor(ctx context.Context, in *ByID) (MajorView, error) {
 	}
 	slices.SortStableFunc(view.Updates, func(a, b MajorUpdate) int { return a.At.Compare(b.At) })
 	reports, err := r.Desk.Reports(state)
-	view.Reports = r.allLinked(reports)
+	view.Reports = r.LinkedViews(reports)
 	return view, err
 }
 
-func (r *reading) proposeMajor(ctx context.Context, in *ByID) (RecordView, error) {
-	incident, err := r.find(ctx, ticket.Incident, in.ID)
+func (r *Reading) proposeMajor(ctx context.Context, in *ByID) (RecordView, error) {
+	incident, err := r.Find(ctx, ticket.Incident, in.ID)
 	if err != nil {
 		return RecordView{}, err
 	}
-	return r.made(r.Desk.ProposeMajor(ctx, r.Actor, incident))
+	return r.RecordResponse(r.Desk.ProposeMajor(ctx, r.Actor, incident))
 }
 
-func (r *reading) tell(ctx context.Context, in *tellInput) (RecordView, error) {
-	state, err := r.find(ctx, major.Kind, in.ID)
+func (r *Reading) tell(ctx context.Context, in *tellInput) (RecordView, error) {
+	state, err := r.Find(ctx, major.Kind, in.ID)
 	if err != nil {
 		return RecordView{}, err
 	}
 	telling := desk.Telling{
 		Update:  major.Update{Text: in.Body.Text, Public: in.Body.Public, Others: in.Body.Others},
-		Callers: in.Body.Callers, Heading: in.Body.Heading, Next: r.now.Add(r.Config.Words().Majors().Interval(state)),
+		Callers: in.Body.Callers, Heading: in.Body.Heading, Next: r.AsOf.Add(r.Config.Words().Majors().Interval(state)),
 	}
 	if err := r.Desk.Tell(ctx, r.Actor, state, telling); err != nil {
 		return RecordView{}, err
 	}
-	return r.made(r.Store.View(state.ID))
+	return r.RecordResponse(r.Store.View(state.ID))
 }

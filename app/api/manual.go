@@ -39,25 +39,25 @@ type manualPictureInput struct {
 	Name string `path:"name"`
 }
 
-func (s *server) registerManual(api huma.API) {
-	operation(api, http.MethodGet, "/manual", "manual", "The pages of the manual", manual)
-	operation(api, http.MethodGet, "/manual/{name}", "manual-page", "A page of the manual", manualPage)
-	fetching(api, "/manual/pictures/{name}", "manual-picture", "A picture of the manual", "image/png", manualPicture)
+func (s *Server) registerManual(router huma.API) {
+	Handle(router, http.MethodGet, "/manual", "manual", "The pages of the manual", manual)
+	Handle(router, http.MethodGet, "/manual/{name}", "manual-page", "A page of the manual", manualPage)
+	HandleDownload(router, "/manual/pictures/{name}", "manual-picture", "A picture of the manual", "image/png", manualPicture)
 }
 
-func manual(_ context.Context, in *manualInput) (*body[Manual], error) {
+func manual(_ context.Context, in *manualInput) (*Body[Manual], error) {
 	pages := []ManualPage{}
 	for _, page := range docs.Find(docs.Manual(in.Language), in.Words) {
 		pages = append(pages, ManualPage{Name: page.Name, Title: page.Title, Part: page.Part, Language: page.Language})
 	}
-	return answer(Manual{pages}, nil)
+	return Respond(Manual{pages}, nil)
 }
 
-func manualPage(_ context.Context, in *manualPageInput) (*body[ManualPage], error) {
+func manualPage(_ context.Context, in *manualPageInput) (*Body[ManualPage], error) {
 	for _, page := range docs.Manual(in.Language) {
 		if page.Name == in.Name {
 			html := markdown.New().HTML(page.Linked("/manual/", Base+"/manual/pictures/"))
-			return answer(ManualPage{Name: page.Name, Title: page.Title, Part: page.Part, Language: page.Language, HTML: html}, nil)
+			return Respond(ManualPage{Name: page.Name, Title: page.Title, Part: page.Part, Language: page.Language, HTML: html}, nil)
 		}
 	}
 	return nil, notInManual()
@@ -66,9 +66,9 @@ func manualPage(_ context.Context, in *manualPageInput) (*body[ManualPage], erro
 func manualPicture(_ context.Context, in *manualPictureInput) (*huma.StreamResponse, error) {
 	picture, err := docs.Picture(in.Name)
 	if err != nil {
-		return nil, problemOf(notInManual())
+		return nil, ProblemFrom(notInManual())
 	}
-	return downloadOf("image/png", in.Name, picture), nil
+	return DownloadBytes("image/png", in.Name, picture), nil
 }
 
 func notInManual() error {

@@ -53,21 +53,21 @@ type attendInput struct {
 	}
 }
 
-func (s *server) registerMeetings(api huma.API) {
-	operation(api, http.MethodGet, "/meetings/{id}/agenda", "get-agenda", "The changes that a meeting of the board has before it", s.agenda)
-	operation(api, http.MethodPost, "/meetings/{id}/minutes", "add-minute", "Note what was said of a change in a meeting", s.addMinute)
-	operation(api, http.MethodPost, "/meetings/{id}/attendance", "attend", "Let the chair of a meeting note your answers, or leave it", s.attend)
+func (s *Server) registerMeetings(router huma.API) {
+	Handle(router, http.MethodGet, "/meetings/{id}/agenda", "get-agenda", "The changes that a meeting of the board has before it", s.agenda)
+	Handle(router, http.MethodPost, "/meetings/{id}/minutes", "add-minute", "Note what was said of a change in a meeting", s.addMinute)
+	Handle(router, http.MethodPost, "/meetings/{id}/attendance", "attend", "Let the chair of a meeting note your answers, or leave it", s.attend)
 }
 
-func (s *server) meeting(ctx context.Context, op, id string) (*Services, *record.State, error) {
-	v, state, err := s.state(ctx, op, id)
+func (s *Server) meeting(ctx context.Context, op, id string) (*Services, *record.State, error) {
+	v, state, err := s.LoadRecord(ctx, op, id)
 	if err == nil && state.Kind != meeting.Meeting {
 		err = fault.New(fault.NotFound, op, "This is no meeting.")
 	}
 	return v, state, err
 }
 
-func (s *server) agenda(ctx context.Context, in *ByID) (*body[Agenda], error) {
+func (s *Server) agenda(ctx context.Context, in *ByID) (*Body[Agenda], error) {
 	v, held, err := s.meeting(ctx, "api.agenda", in.ID)
 	if err != nil {
 		return nil, err
@@ -75,15 +75,15 @@ func (s *server) agenda(ctx context.Context, in *ByID) (*body[Agenda], error) {
 	chair := held.Shown(meeting.FieldChair).AsRef()
 	present := meeting.Present(held, chair)
 	agenda := Agenda{
-		Present: v.refsOf(present), InSession: held.Shown(trait.FieldStatus).AsText() == meeting.InSession,
+		Present: v.Refs(present), InSession: held.Shown(trait.FieldStatus).AsText() == meeting.InSession,
 		Chairing: chair == v.Actor.Person, Attending: slices.Contains(present, v.Actor.Person),
 	}
 	agenda.Items, err = v.agendaItems(held)
-	return answer(agenda, err)
+	return Respond(agenda, err)
 }
 
-// refsOf gives records as people know them.
-func (v *Services) refsOf(ids []record.ID) []Ref {
+// Refs gives records as people know them.
+func (v *Services) Refs(ids []record.ID) []Ref {
 	refs := []Ref{}
 	for _, id := range ids {
 		if ref := v.ref(id); ref != nil {
@@ -120,21 +120,21 @@ func (v *Services) agendaItems(held *record.State) ([]AgendaItem, error) {
 			continue
 		}
 		item := AgendaItem{
-			Part: part, Change: v.linked(id), ChangeBrief: *v.briefOf(state, around),
-			ReviewBy: v.reviewBy(state), Approval: v.approval(state), SpeakFor: []Ref{}, Minutes: meeting.Minutes(held, id),
+			Part: part, Change: v.LinkedView(id), ChangeBrief: *v.briefOf(state, around),
+			ReviewBy: v.reviewBy(state), Approval: v.ApprovalView(state), SpeakFor: []Ref{}, Minutes: meeting.Minutes(held, id),
 		}
 		if part == meeting.ToDecide {
-			item.SpeakFor = v.refsOf(v.Desk.SpeaksFor(state, held.ID, v.Actor.Person))
+			item.SpeakFor = v.Refs(v.Desk.SpeaksFor(state, held.ID, v.Actor.Person))
 		}
 		items = append(items, item)
 	}
 	slices.SortFunc(items, func(a, b AgendaItem) int {
-		return cmp.Or(earlier(a.Start, b.Start), cmp.Compare(a.Change.ID, b.Change.ID))
+		return cmp.Or(CompareDeadlines(a.Start, b.Start), cmp.Compare(a.Change.ID, b.Change.ID))
 	})
 	return items, nil
 }
 
-func (s *server) addMinute(ctx context.Context, in *minuteInput) (*body[RecordView], error) {
+func (s *Server) addMinute(ctx context.Context, in *minuteInput) (*Body[RecordView], error) {
 	const op = "api.addMinute"
 	v, held, err := s.meeting(ctx, op, in.ID)
 	if err != nil {
@@ -148,10 +148,10 @@ func (s *server) addMinute(ctx context.Context, in *minuteInput) (*body[RecordVi
 		return nil, err
 	}
 	minute := meeting.Minute(about.ID, v.numberOf(about), in.Body.Text)
-	return v.edited(ctx, held.ID, "note", record.Mutation{Op: record.OpAppend, Field: trait.FieldNotes, Value: minute})
+	return v.Edit(ctx, held.ID, "note", record.Mutation{Op: record.OpAppend, Field: trait.FieldNotes, Value: minute})
 }
 
-func (s *server) attend(ctx context.Context, in *attendInput) (*body[RecordView], error) {
+func (s *Server) attend(ctx context.Context, in *attendInput) (*Body[RecordView], error) {
 	v, held, err := s.meeting(ctx, "api.attend", in.ID)
 	if err != nil {
 		return nil, err
@@ -160,14 +160,14 @@ func (s *server) attend(ctx context.Context, in *attendInput) (*body[RecordView]
 	if in.Body.Present {
 		chair, action = held.Shown(meeting.FieldChair).AsRef(), "attend"
 	}
-	return v.edited(ctx, held.ID, action, record.Mutation{Op: record.OpAppend, Field: meeting.FieldAttendance, Value: meeting.Attending(chair)})
+	return v.Edit(ctx, held.ID, action, record.Mutation{Op: record.OpAppend, Field: meeting.FieldAttendance, Value: meeting.Attending(chair)})
 }
 
-// edited makes one edit and answers with the record.
-func (v *Services) edited(ctx context.Context, id record.ID, action string, mutations ...record.Mutation) (*body[RecordView], error) {
+// Edit makes one edit and answers with the record.
+func (v *Services) Edit(ctx context.Context, id record.ID, action string, mutations ...record.Mutation) (*Body[RecordView], error) {
 	state, err := v.Desk.Change(ctx, v.Actor, desk.Intent{Record: id, Action: action, Mutations: mutations})
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.record(state), nil)
+	return Respond(v.RecordView(state), nil)
 }

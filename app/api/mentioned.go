@@ -27,13 +27,13 @@ type MentionList struct {
 	Mentions []MentionView `json:"mentions"`
 }
 
-func (s *server) registerMentioned(api huma.API) {
-	operation(api, http.MethodGet, "/mentions", "list-mentions",
+func (s *Server) registerMentioned(router huma.API) {
+	Handle(router, http.MethodGet, "/mentions", "list-mentions",
 		"Where the person of this device was mentioned and has not looked since; taking them out of the record's field mentioned settles it", s.listMentions)
 }
 
-func (s *server) listMentions(context.Context, *struct{}) (*body[MentionList], error) {
-	v, err := s.services("api.listMentions")
+func (s *Server) listMentions(context.Context, *struct{}) (*Body[MentionList], error) {
+	v, err := s.Services("api.listMentions")
 	if err != nil {
 		return nil, err
 	}
@@ -53,12 +53,12 @@ func (s *server) listMentions(context.Context, *struct{}) (*body[MentionList], e
 		}
 		return b.At.Compare(*a.At)
 	})
-	return answer(list, nil)
+	return Respond(list, nil)
 }
 
 // mention finds what was said when the person of this device was mentioned last.
 func (v *Services) mention(state *record.State) MentionView {
-	view := MentionView{Record: v.linked(state.ID)}
+	view := MentionView{Record: v.LinkedView(state.ID)}
 	var by []record.EditID
 	for _, element := range state.Fields[trait.FieldMentioned].Elements {
 		if element.Value.AsRef() == v.Actor.Person {
@@ -67,7 +67,7 @@ func (v *Services) mention(state *record.State) MentionView {
 	}
 	for _, field := range []string{trait.FieldReplies, trait.FieldNotes} {
 		for _, item := range state.Fields[field].Items {
-			at := moment(item.Origin)
+			at := OriginTime(item.Origin)
 			if slices.Contains(by, item.Edit) && (view.At == nil || at.After(*view.At)) {
 				view.Text, view.By, view.At = markdown.Unescape(item.Value.AsNamed()[trait.ItemText].AsText()), v.ref(item.Author), &at
 			}

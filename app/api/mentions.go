@@ -62,12 +62,12 @@ func (v *Services) linkNumbers(rendered string) string {
 
 // linkTo gives the link to the record with a number, or "" where this device has none.
 func (v *Services) linkTo(number string) string {
-	row, there := v.numbered(number)
+	row, there := v.RowByNumber(number)
 	if !there {
 		return ""
 	}
 	says := row.Title
-	linked := v.linked(row.ID)
+	linked := v.LinkedView(row.ID)
 	if linked.StatusLabel != "" {
 		says += " · " + linked.StatusLabel
 	}
@@ -75,8 +75,8 @@ func (v *Services) linkTo(number string) string {
 		row.ID, row.ID, html.EscapeString(row.Kind), html.EscapeString(linked.StatusPhase), html.EscapeString(says), html.EscapeString(number))
 }
 
-// numbered finds the record with a number among those that are here.
-func (v *Services) numbered(number string) (query.Row, bool) {
+// RowByNumber finds the record with a number among those that are here.
+func (v *Services) RowByNumber(number string) (query.Row, bool) {
 	hits, err := v.Search.Search(context.Background(), search.Request{Text: number, Limit: 5})
 	if err != nil {
 		return query.Row{}, false

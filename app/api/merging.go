@@ -17,20 +17,20 @@ type MergedTicket struct {
 // merging shows a ticket with those that are the same matter: the one that it stands in, or those that stand in it, with what was said on them.
 func (v *Services) merging(state *record.State, view *TicketView) error {
 	if into := v.Desk.MergedInto(state); into != (record.ID{}) {
-		linked := v.linked(into)
+		linked := v.LinkedView(into)
 		view.MergedInto = &linked
 	}
 	merged, err := v.Desk.Merged(state)
 	for _, other := range merged {
 		view.Merged = append(view.Merged, v.mergedTicket(other))
 	}
-	view.Conversation = append(view.Conversation, v.saidOnMerged(merged)...)
-	slices.SortStableFunc(view.Conversation, byTime)
+	view.Conversation = append(view.Conversation, v.MergedConversation(merged)...)
+	slices.SortStableFunc(view.Conversation, CompareEntryTimes)
 	return err
 }
 
-// saidOnMerged gives the conversations of merged tickets, each entry with the ticket that it stands on.
-func (v *Services) saidOnMerged(merged []*record.State) (said []ConversationEntry) {
+// MergedConversation gives the conversations of merged tickets, each entry with the ticket that it stands on.
+func (v *Services) MergedConversation(merged []*record.State) (said []ConversationEntry) {
 	for _, other := range merged {
 		on := v.ref(other.ID)
 		for _, entry := range v.conversation(other) {
@@ -42,7 +42,7 @@ func (v *Services) saidOnMerged(merged []*record.State) (said []ConversationEntr
 }
 
 func (v *Services) mergedTicket(state *record.State) MergedTicket {
-	view := MergedTicket{LinkedView: v.linked(state.ID), Caller: v.callerOf(state)}
+	view := MergedTicket{LinkedView: v.LinkedView(state.ID), Caller: v.callerOf(state)}
 	for _, watcher := range state.Fields[trait.FieldWatchers].Elements {
 		view.Watchers = append(view.Watchers, v.ref(watcher.Value.AsRef()).Title)
 	}

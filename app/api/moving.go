@@ -40,18 +40,18 @@ type moveInput struct {
 	}
 }
 
-func (s *server) registerMoving(api huma.API) {
-	operation(api, http.MethodGet, "/places", "list-places", "Sites to which this device may move tickets", s.places)
-	operation(api, http.MethodPost, "/tickets/{id}/move", "move-ticket", "Move a ticket to another site; what is said here later goes after it", s.moveTicket)
+func (s *Server) registerSiteMoves(router huma.API) {
+	Handle(router, http.MethodGet, "/places", "list-places", "Sites to which this device may move tickets", s.places)
+	Handle(router, http.MethodPost, "/tickets/{id}/move", "move-ticket", "Move a ticket to another site; what is said here later goes after it", s.moveTicket)
 }
 
-func (s *server) places(context.Context, *none) (*body[Places], error) {
-	v, err := s.services("api.places")
+func (s *Server) places(context.Context, *None) (*Body[Places], error) {
+	v, err := s.Services("api.places")
 	if err != nil {
 		return nil, err
 	}
 	places, err := v.places()
-	return answer(Places{places}, err)
+	return Respond(Places{places}, err)
 }
 
 // places gives the sites that this device is for; a node may send tickets to every site that the organisation knows.
@@ -99,9 +99,9 @@ func (v *Services) siteNames() (map[string]string, error) {
 	return names, nil
 }
 
-func (s *server) moveTicket(ctx context.Context, in *moveInput) (*body[TicketView], error) {
+func (s *Server) moveTicket(ctx context.Context, in *moveInput) (*Body[TicketView], error) {
 	const op = "api.moveTicket"
-	v, state, err := s.state(ctx, op, in.ID)
+	v, state, err := s.LoadRecord(ctx, op, in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -120,7 +120,7 @@ func (s *server) moveTicket(ctx context.Context, in *moveInput) (*body[TicketVie
 	if state, err = v.Desk.Move(ctx, v.Actor, state.ID, in.Body.Site); err != nil {
 		return nil, err
 	}
-	return answer(v.ticket(ctx, state))
+	return Respond(v.buildTicketView(ctx, state))
 }
 
 // views lets rules read what people see.

@@ -39,20 +39,20 @@ type sendNoticeInput struct {
 	}
 }
 
-func (s *server) registerNotices(api huma.API) {
-	operation(api, http.MethodGet, "/changes/{id}/notice", "draft-notice", "What to tell those whom a change affects. Nothing is saved", s.draftNotice)
-	operation(api, http.MethodPost, "/changes/{id}/notice", "send-notice", "Tell those whom a change affects; they find it in My work", s.sendNotice)
+func (s *Server) registerNotices(router huma.API) {
+	Handle(router, http.MethodGet, "/changes/{id}/notice", "draft-notice", "What to tell those whom a change affects. Nothing is saved", s.draftNotice)
+	Handle(router, http.MethodPost, "/changes/{id}/notice", "send-notice", "Tell those whom a change affects; they find it in My work", s.sendNotice)
 }
 
-func (s *server) draftNotice(ctx context.Context, in *noticeInput) (*body[ChangeNotice], error) {
+func (s *Server) draftNotice(ctx context.Context, in *noticeInput) (*Body[ChangeNotice], error) {
 	v, state, err := s.change(ctx, "api.draftNotice", in.ID)
 	if err != nil {
 		return nil, err
 	}
-	reader, err := in.speech(v)
+	reader, err := in.Localizer(v)
 	view := ChangeNotice{When: change.NoticeDue(state.Shown(trait.FieldStatus).AsText()), People: []Ref{}, Addresses: []string{}, Sent: change.Told(state)}
 	if err != nil || view.When == "" {
-		return answer(view, err)
+		return Respond(view, err)
 	}
 	affected, err := v.affectedBy(state)
 	for _, person := range affected {
@@ -61,14 +61,14 @@ func (s *server) draftNotice(ctx context.Context, in *noticeInput) (*body[Change
 			view.Addresses = append(view.Addresses, address)
 		}
 	}
-	view.Text = v.noticeOf(state, reader).Text(reader.say)
-	return answer(view, err)
+	view.Text = v.noticeOf(state, reader).Text(reader.Translate)
+	return Respond(view, err)
 }
 
-func (v *Services) noticeOf(state *record.State, reader speech) *change.Notice {
+func (v *Services) noticeOf(state *record.State, reader Localizer) *change.Notice {
 	at := func(field string) string {
 		instant := state.Shown(field).AsInstant().Time()
-		return reader.instant(instant)
+		return reader.DateTimeWithZone(instant)
 	}
 	notice := &change.Notice{
 		State: state.Shown(trait.FieldStatus).AsText(), CloseCode: state.Shown(change.FieldCloseCode).AsText(),
@@ -77,12 +77,12 @@ func (v *Services) noticeOf(state *record.State, reader speech) *change.Notice {
 		Contact: v.Desk.NameOf(cmp.Or(state.Shown(trait.FieldOwner).AsRef(), state.Shown(change.FieldImplementer).AsRef())),
 	}
 	named := state.Refs(change.FieldServices)
-	touched := v.refsOf(slices.DeleteFunc(v.hitBy(state), func(id record.ID) bool {
-		hit := v.linked(id)
+	touched := v.Refs(slices.DeleteFunc(v.hitBy(state), func(id record.ID) bool {
+		hit := v.LinkedView(id)
 		return hit.Kind != catalog.Service || hit.Status != catalog.StageLive && !slices.Contains(named, id)
 	}))
 	if len(touched) == 0 {
-		touched = v.refsOf(state.Refs(change.FieldAssets))
+		touched = v.Refs(state.Refs(change.FieldAssets))
 	}
 	for _, one := range touched {
 		notice.Touched = append(notice.Touched, one.Title)
@@ -121,7 +121,7 @@ func (v *Services) affectedBy(state *record.State) ([]*record.State, error) {
 	return affected, nil
 }
 
-func (s *server) sendNotice(ctx context.Context, in *sendNoticeInput) (*body[RecordView], error) {
+func (s *Server) sendNotice(ctx context.Context, in *sendNoticeInput) (*Body[RecordView], error) {
 	const op = "api.sendNotice"
 	v, state, err := s.change(ctx, op, in.ID)
 	if err != nil {
@@ -138,5 +138,5 @@ func (s *server) sendNotice(ctx context.Context, in *sendNoticeInput) (*body[Rec
 	for _, person := range affected {
 		mutations = append(mutations, record.Mutation{Op: record.OpAdd, Field: trait.FieldMentioned, Value: record.Ref(person.ID)})
 	}
-	return v.edited(ctx, state.ID, "notice", mutations...)
+	return v.Edit(ctx, state.ID, "notice", mutations...)
 }

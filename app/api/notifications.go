@@ -36,22 +36,25 @@ type Notification struct {
 
 const newsTime = 24 * time.Hour
 
-func (s *server) registerNotifications(api huma.API) {
-	operation(api, http.MethodGet, "/notifications", "list-notifications", "What you are to hear of, and how you want to", read(s, (*reading).notifications))
-	operation(api, http.MethodPut, "/notifications/wishes", "set-wishes", "Say how you want to hear of things", read(s, (*reading).setWishes))
+// newsRecordsMax bounds how many records are searched for notifications, the most recently edited first.
+const newsRecordsMax = 100
+
+func (s *Server) registerNotifications(router huma.API) {
+	Handle(router, http.MethodGet, "/notifications", "list-notifications", "What you are to hear of, and how you want to", WithReading(s, (*Reading).notifications))
+	Handle(router, http.MethodPut, "/notifications/wishes", "set-wishes", "Say how you want to hear of things", WithReading(s, (*Reading).setWishes))
 }
 
-func (r *reading) notifications(context.Context, *none) (Notifications, error) {
-	me := r.shelf.One(r.Actor.Person)
+func (r *Reading) notifications(_ context.Context, _ *None) (Notifications, error) {
+	me := r.Shelf.One(r.Actor.Person)
 	all := Notifications{Wishes: notification.WishesOf(me), Email: identity.Address(me), News: []Notification{}}
-	all.Quiet = all.Wishes.Holds(notification.Reply, r.now)
+	all.Quiet = all.Wishes.Holds(notification.Reply, r.AsOf)
 	for _, row := range r.touchingMe() {
-		state := r.shelf.One(row.ID)
+		state := r.Shelf.One(row.ID)
 		if state == nil {
 			continue
 		}
 		for _, one := range slices.Backward(notification.On(state, r.Desk.PhaseOf(state))) {
-			if one.Person == r.Actor.Person && one.On == 0 && r.now.Sub(one.At.Time()) < newsTime && one.Occasion != notification.Clock && !notification.ForCaller(one.Occasion) {
+			if one.Person == r.Actor.Person && one.On == 0 && r.AsOf.Sub(one.At.Time()) < newsTime && one.Occasion != notification.Clock && !notification.ForCaller(one.Occasion) {
 				by := r.Desk.NameOf(one.Author)
 				all.News = append(all.News, Notification{one.Key(), *r.ref(state.ID), one.Category(), by, one.At.Time()})
 				break
@@ -62,10 +65,10 @@ func (r *reading) notifications(context.Context, *none) (Notifications, error) {
 }
 
 // touchingMe gives the records that name this person and have changed lately, newest first.
-func (r *reading) touchingMe() (rows []query.Row) {
+func (r *Reading) touchingMe() (rows []query.Row) {
 	for _, field := range []string{trait.FieldAssignee, trait.FieldWatchers, trait.FieldMentioned, trait.FieldDeciders} {
 		for _, id := range r.Tables.Naming(field, r.Actor.Person) {
-			if row, listed := r.Tables.Row(id); listed && r.now.Sub(row.Changed.Time()) < newsTime {
+			if row, listed := r.Tables.Row(id); listed && r.AsOf.Sub(row.Changed.Time()) < newsTime {
 				rows = append(rows, row)
 			}
 		}
@@ -79,14 +82,14 @@ func (r *reading) touchingMe() (rows []query.Row) {
 		return cmp.Or(cmp.Compare(b.Changed, a.Changed), bytes.Compare(a.ID[:], b.ID[:]))
 	})
 	rows = slices.CompactFunc(rows, func(a, b query.Row) bool { return a.ID == b.ID })
-	return rows[:min(len(rows), noticedMax)]
+	return rows[:min(len(rows), newsRecordsMax)]
 }
 
-func (r *reading) setWishes(ctx context.Context, in *body[notification.Wishes]) (notification.Wishes, error) {
-	me, missing := r.find(ctx, identity.Person, r.Actor.Person.String())
-	_, err := r.zoneCalled(in.Body.Zone)
+func (r *Reading) setWishes(ctx context.Context, in *Body[notification.Wishes]) (notification.Wishes, error) {
+	me, missing := r.Find(ctx, identity.Person, r.Actor.Person.String())
+	_, err := r.ZoneByName(in.Body.Zone)
 	if err = cmp.Or(missing, err); err == nil {
-		_, err = r.edited(ctx, me.ID, "edit", me.Setting(identity.FieldWishes, in.Body.Value()))
+		_, err = r.Edit(ctx, me.ID, "edit", me.Setting(identity.FieldWishes, in.Body.Value()))
 	}
 	return in.Body, err
 }

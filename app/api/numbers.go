@@ -17,15 +17,15 @@ type numberInput struct {
 	Number string `path:"name" doc:"such as INC-LYO-00042"`
 }
 
-func (s *server) registerNumbers(api huma.API) {
-	operation(api, http.MethodGet, "/numbers/{name}", "numbered", "The record with a number", s.numbered)
+func (s *Server) registerNumbers(router huma.API) {
+	Handle(router, http.MethodGet, "/numbers/{name}", "numbered", "The record with a number", s.numbered)
 }
 
-func (s *server) numbered(_ context.Context, in *numberInput) (*body[Numbered], error) {
-	v, err := s.services("api.numbered")
+func (s *Server) numbered(_ context.Context, in *numberInput) (*Body[Numbered], error) {
+	v, err := s.Services("api.numbered")
 	if err != nil {
 		return nil, err
 	}
-	row, _ := v.numbered(strings.ToUpper(in.Number))
-	return answer(Numbered{v.ref(row.ID)}, nil)
+	row, _ := v.RowByNumber(strings.ToUpper(in.Number))
+	return Respond(Numbered{v.ref(row.ID)}, nil)
 }

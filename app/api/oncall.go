@@ -55,31 +55,31 @@ type rotationOrderInput struct {
 	}
 }
 
-func (s *server) registerOnCall(api huma.API) {
-	operation(api, http.MethodGet, "/on-call", "on-call", "Who is on call", read(s, (*reading).onCall))
-	operation(api, http.MethodPut, "/on-call/{id}/order", "set-rota-order", "Set the order in which a rota's members take turns",
-		read(s, (*reading).setRotationOrder))
-	fetching(api, OnCallCalendarPath, "on-call-calendar", "Shifts from a month ago to half a year ahead", "text/calendar", laidOut(s, (*reading).onCallCalendar))
+func (s *Server) registerOnCall(router huma.API) {
+	Handle(router, http.MethodGet, "/on-call", "on-call", "Who is on call", WithReading(s, (*Reading).onCall))
+	Handle(router, http.MethodPut, "/on-call/{id}/order", "set-rota-order", "Set the order in which a rota's members take turns",
+		WithReading(s, (*Reading).setRotationOrder))
+	HandleDownload(router, OnCallCalendarPath, "on-call-calendar", "Shifts from a month ago to half a year ahead", "text/calendar", WithDocument(s, (*Reading).onCallCalendar))
 }
 
-func (r *reading) onCall(context.Context, *none) (OnCall, error) {
-	return r.onCallBetween(r.now, r.now.AddDate(0, 0, 28)), nil
+func (r *Reading) onCall(_ context.Context, _ *None) (OnCall, error) {
+	return r.onCallBetween(r.AsOf, r.AsOf.AddDate(0, 0, 28)), nil
 }
 
-func (r *reading) onCallBetween(from, to time.Time) OnCall {
+func (r *Reading) onCallBetween(from, to time.Time) OnCall {
 	view := OnCall{Rotas: []RotaView{}}
 	var all []rota.Shift
-	for _, state := range r.shelf.All(rota.Kind, nil) {
-		turns := r.shelf.Rota(state, r.now)
+	for _, state := range r.Shelf.All(rota.Kind, nil) {
+		turns := r.Shelf.Rota(state, r.AsOf)
 		latest := turns.Latest()
-		one := RotaView{Rota: r.linked(state.ID), Zone: latest.First.Location().String(), Chain: []Ref{}, Shifts: []ShiftView{}, Members: []Ref{}}
+		one := RotaView{Rota: r.LinkedView(state.ID), Zone: latest.First.Location().String(), Chain: []Ref{}, Shifts: []ShiftView{}, Members: []Ref{}}
 		for _, person := range latest.Members {
 			one.Members = append(one.Members, *r.ref(person))
 		}
-		if latest.From.After(r.now) {
+		if latest.From.After(r.AsOf) {
 			one.ChangesAt = &latest.From
 		}
-		for _, person := range turns.Chain(r.now) {
+		for _, person := range turns.Chain(r.AsOf) {
 			one.Chain = append(one.Chain, *r.ref(person))
 		}
 		for _, shift := range turns.Shifts(from, to) {
@@ -92,8 +92,8 @@ func (r *reading) onCallBetween(from, to time.Time) OnCall {
 	return view
 }
 
-func (r *reading) setRotationOrder(ctx context.Context, in *rotationOrderInput) (RecordView, error) {
-	state, err := r.find(ctx, rota.Kind, in.ID)
+func (r *Reading) setRotationOrder(ctx context.Context, in *rotationOrderInput) (RecordView, error) {
+	state, err := r.Find(ctx, rota.Kind, in.ID)
 	if err != nil {
 		return RecordView{}, err
 	}
@@ -107,7 +107,7 @@ func (r *reading) setRotationOrder(ctx context.Context, in *rotationOrderInput) 
 		}
 	}
 	edit := desk.Intent{Record: state.ID, Mutations: []record.Mutation{state.Setting(rota.FieldOrder, rota.Order(order))}}
-	return r.made(r.Desk.Change(ctx, r.Actor, edit))
+	return r.RecordResponse(r.Desk.Change(ctx, r.Actor, edit))
 }
 
 // rotationOrder names the members in a value of rota.FieldOrder.
@@ -127,15 +127,17 @@ func nobodysShifts(spans []sla.Span) []ShiftView {
 	return views
 }
 
-func (r *reading) onCallCalendar(_ context.Context, _ *Reader, reader speech) (*huma.StreamResponse, error) {
+func (r *Reading) onCallCalendar(_ context.Context, _ *Reader, reader Localizer) (*huma.StreamResponse, error) {
 	var events []icalendar.Event
-	for _, one := range r.onCallBetween(r.now.AddDate(0, -1, 0), r.now.AddDate(0, 6, 0)).Rotas {
+	for _, one := range r.onCallBetween(r.AsOf.AddDate(0, -1, 0), r.AsOf.AddDate(0, 6, 0)).Rotas {
 		for _, shift := range one.Shifts {
 			events = append(events, icalendar.Event{
-				UID: fmt.Sprintf("%s-%d", one.Rota.ID, shift.Start.Unix()), Summary: one.Rota.Title + ": " + shift.Person.name(), Status: icalendar.Confirmed,
-				From: shift.Start, To: shift.End, Changed: r.now,
+				UID: fmt.Sprintf("%s-%d", one.Rota.ID, shift.Start.Unix()), Summary: one.Rota.Title + ": " + shift.Person.TitleOrEmpty(), Status: icalendar.Confirmed,
+				From: shift.Start, To: shift.End, Changed: r.AsOf,
 			})
 		}
 	}
-	return download("text/calendar", "on-call.ics", func(_ context.Context, w io.Writer) error { return icalendar.Write(w, reader.say("On call"), events) }), nil
+	return download("text/calendar", "on-call.ics", func(_ context.Context, w io.Writer) error {
+		return icalendar.Write(w, reader.Translate("On call"), events)
+	}), nil
 }

@@ -20,14 +20,14 @@ type knownOutage struct {
 }
 
 // reportedOutages gives those that people wrote down and that were not over at an instant.
-func (r *reading) reportedOutages(from time.Time) (known []knownOutage) {
+func (r *Reading) reportedOutages(from time.Time) (known []knownOutage) {
 	table := r.Tables.For(outage.Kind)
 	for _, id := range table.Having(nil) {
 		row, listed := table.Row(id)
-		if !listed || (outage.Outage{To: planTime(table.Date(&row, trait.FieldEnd))}).Over(from) || r.shelf.One(id) == nil {
+		if !listed || (outage.Outage{To: TimeOrZero(table.Date(&row, trait.FieldEnd))}).Over(from) || r.Shelf.One(id) == nil {
 			continue
 		}
-		state := r.shelf.One(id)
+		state := r.Shelf.One(id)
 		known = append(known, knownOutage{Outage: outage.Of(state), services: state.Refs(outage.FieldServices), view: OutageView{
 			Outage: *r.ref(id), Message: state.Shown(outage.FieldMessage).AsText(),
 			Expected: cmp.Or(state.Time(trait.FieldEnd), state.Time(outage.FieldExpected)), NextUpdate: state.Time(outage.FieldNextUpdate),
@@ -37,21 +37,21 @@ func (r *reading) reportedOutages(from time.Time) (known []knownOutage) {
 }
 
 // eventOutages gives those of the services that a real event brings back, each until it is, under the service's name.
-func (r *reading) eventOutages(from time.Time) (known []knownOutage) {
-	for _, state := range r.shelf.All(plan.KindEvent, map[string][]string{plan.FieldOccasion: {plan.Real}}) {
-		records := plan.RecordsOf(r.shelf, state)
+func (r *Reading) eventOutages(from time.Time) (known []knownOutage) {
+	for _, state := range r.Shelf.All(plan.KindEvent, map[string][]string{plan.FieldOccasion: {plan.Real}}) {
+		records := plan.RecordsOf(r.Shelf, state)
 		if records[0] != state || plan.CalledOff(records) || (outage.Outage{To: plan.EndOf(records)}).Over(from) {
 			continue
 		}
 		event := plan.EventOf(records)
-		forecast := event.Forecast(plan.RolesOf(r.shelf, event.Steps), cmp.Or(event.Ended, r.now))
+		forecast := event.Forecast(plan.RolesOf(r.Shelf, event.Steps), cmp.Or(event.Ended, r.AsOf))
 		for _, service := range plan.Services(event.Steps) {
 			one := outage.Outage{Extent: outage.Down, From: event.Start}
 			back := forecast.Back[service]
-			if !event.Ended.IsZero() || back.Before(r.now) {
+			if !event.Ended.IsZero() || back.Before(r.AsOf) {
 				one.To = back
 			}
-			named := Ref{ID: state.ID.String(), Kind: state.Kind, Title: r.ref(service).name()}
+			named := Ref{ID: state.ID.String(), Kind: state.Kind, Title: r.ref(service).TitleOrEmpty()}
 			known = append(known, knownOutage{Outage: one, services: []record.ID{service}, view: OutageView{Outage: named, Expected: back}})
 		}
 	}
@@ -60,7 +60,7 @@ func (r *reading) eventOutages(from time.Time) (known []knownOutage) {
 
 // alertedOutages gives those that critical alerts about a service tell of, one for all that overlap. They bear the service's name: what a tool wrote is not
 // meant for the public.
-func (r *reading) alertedOutages(from time.Time) (known []knownOutage) {
+func (r *Reading) alertedOutages(from time.Time) (known []knownOutage) {
 	table := r.Tables.For(alert.Kind)
 	for _, service := range r.servicesInUse() {
 		var own []knownOutage
@@ -69,7 +69,7 @@ func (r *reading) alertedOutages(from time.Time) (known []knownOutage) {
 			if !listed {
 				continue
 			}
-			one := outage.Outage{Extent: outage.Down, From: planTime(table.Date(&row, trait.FieldStart)), To: planTime(table.Date(&row, trait.FieldEnd))}
+			one := outage.Outage{Extent: outage.Down, From: TimeOrZero(table.Date(&row, trait.FieldStart)), To: TimeOrZero(table.Date(&row, trait.FieldEnd))}
 			if slices.Contains(table.Values(&row, alert.FieldHandling), alert.Silenced) {
 				one.Extent, one.Announced = outage.Maintenance, true
 			}

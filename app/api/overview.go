@@ -63,18 +63,18 @@ type calendarInput struct {
 	Limit int    `query:"limit" default:"5" minimum:"1" maximum:"200" doc:"how many records of each day are given"`
 }
 
-func (s *server) registerOverviews(api huma.API) {
-	operation(api, http.MethodGet, "/board", "get-board", "Records in columns by a state or another field, with the first of each column", s.board)
-	operation(api, http.MethodGet, "/calendar", "get-calendar", "Records by the day of one of their dates, with the first of each day", s.calendar)
+func (s *Server) registerOverviews(router huma.API) {
+	Handle(router, http.MethodGet, "/board", "get-board", "Records in columns by a state or another field, with the first of each column", s.board)
+	Handle(router, http.MethodGet, "/calendar", "get-calendar", "Records by the day of one of their dates, with the first of each day", s.calendar)
 }
 
-func (s *server) board(ctx context.Context, in *boardInput) (*body[Board], error) {
+func (s *Server) board(ctx context.Context, in *boardInput) (*Body[Board], error) {
 	const op = "api.board"
-	v, err := s.services(op)
+	v, err := s.Services(op)
 	if err != nil {
 		return nil, err
 	}
-	kind, q, leftOut, err := v.chosen(ctx, op, &in.RecordsChoice)
+	kind, q, leftOut, err := v.BuildQuery(ctx, op, &in.RecordsChoice)
 	if err != nil {
 		return nil, err
 	}
@@ -102,20 +102,20 @@ func (s *server) board(ctx context.Context, in *boardInput) (*body[Board], error
 		}
 		board.Columns = append(board.Columns, column)
 	}
-	return answer(board, nil)
+	return Respond(board, nil)
 }
 
-func (s *server) calendar(ctx context.Context, in *calendarInput) (*body[Calendar], error) {
+func (s *Server) calendar(ctx context.Context, in *calendarInput) (*Body[Calendar], error) {
 	const op = "api.calendar"
-	v, err := s.services(op)
+	v, err := s.Services(op)
 	if err != nil {
 		return nil, err
 	}
-	kind, q, leftOut, err := v.chosen(ctx, op, &in.RecordsChoice)
+	kind, q, leftOut, err := v.BuildQuery(ctx, op, &in.RecordsChoice)
 	if err != nil {
 		return nil, err
 	}
-	zone, err := v.zoneCalled(in.Zone)
+	zone, err := v.ZoneByName(in.Zone)
 	if err != nil {
 		return nil, err
 	}
@@ -147,5 +147,5 @@ func (s *server) calendar(ctx context.Context, in *calendarInput) (*body[Calenda
 		}
 		calendar.Days = append(calendar.Days, day)
 	}
-	return answer(calendar, nil)
+	return Respond(calendar, nil)
 }

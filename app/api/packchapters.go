@@ -19,9 +19,9 @@ import (
 
 // packing is an emergency pack that is being put together.
 type packing struct {
-	*reading
+	*Reading
 	order    emergencypack.Order
-	reader   speech
+	reader   Localizer
 	runbooks []Runbook
 	chapters []chapter
 }
@@ -45,25 +45,25 @@ func (p *packing) layOut(ctx context.Context, documents ...document) error {
 	p.addAssets()
 	titles := make([]string, len(p.chapters))
 	for i, one := range p.chapters {
-		titles[i] = joinFilled(": ", one.what, one.title)
+		titles[i] = JoinNonEmpty(": ", one.what, one.title)
 	}
 	role, _ := parseID(p.order.Role) // none is for all
 	for _, d := range documents {
-		d.Title(p.reader.fact("As of", p.reader.instant(p.now)), joinFilled(" · ", p.reader.say("Emergency pack"), p.siteName(p.order.Site), p.ref(role).name()))
-		d.Text(p.reader.say("Call people, choose the plan, note the time of each step."))
-		d.Heading(p.reader.say("Contents"))
+		d.Title(p.reader.Labelled("As of", p.reader.DateTimeWithZone(p.AsOf)), JoinNonEmpty(" · ", p.reader.Translate("Emergency pack"), p.siteName(p.order.Site), p.ref(role).TitleOrEmpty()))
+		d.Text(p.reader.Translate("Call people, choose the plan, note the time of each step."))
+		d.Heading(p.reader.Translate("Contents"))
 		d.Contents(titles)
 		for _, one := range p.chapters {
 			d.Chapter(one.what, one.title)
 			one.write(d)
 		}
 	}
-	return p.shelf.Err()
+	return p.Shelf.Err()
 }
 
 func (p *packing) addTable(title string, table pdf.Table) {
 	if len(table.Rows) > 0 {
-		p.chapters = append(p.chapters, chapter{title: p.reader.say(title), write: func(d document) { d.Table(table) }})
+		p.chapters = append(p.chapters, chapter{title: p.reader.Translate(title), write: func(d document) { d.Table(table) }})
 	}
 }
 
@@ -72,23 +72,23 @@ func (reach *Reach) onPaper(between string) string {
 	if reach == nil {
 		return ""
 	}
-	return joinFilled(between, reach.Person.Title, strings.ReplaceAll(reach.Phone, " ", "\u00a0"))
+	return JoinNonEmpty(between, reach.Person.Title, strings.ReplaceAll(reach.Phone, " ", "\u00a0"))
 }
 
 func (c *RoleContact) onPaper() string {
-	return c.Role.Title + " (" + cmp.Or(joinFilled(", ", c.Holder.onPaper(" "), c.Hotline), "–") + ")"
+	return c.Role.Title + " (" + cmp.Or(JoinNonEmpty(", ", c.Holder.onPaper(" "), c.Hotline), "–") + ")"
 }
 
 func (p *packing) addContacts() {
 	cell := func(reach *Reach) string {
 		if reach != nil && reach.Stale {
-			return reach.onPaper("\n") + "\n" + p.reader.say("(not confirmed)")
+			return reach.onPaper("\n") + "\n" + p.reader.Translate("(not confirmed)")
 		}
 		return reach.onPaper("\n")
 	}
-	table := p.reader.table("Role", "Who", "Deputy", "Is called by")
+	table := p.reader.NewTable("Role", "Who", "Deputy", "Is called by")
 	for _, one := range p.contacts() {
-		table.Rows = append(table.Rows, []string{one.Role.Title, joinFilled("\n", cell(one.Holder), one.Hotline), cell(one.Deputy), one.CalledBy.name()})
+		table.Rows = append(table.Rows, []string{one.Role.Title, JoinNonEmpty("\n", cell(one.Holder), one.Hotline), cell(one.Deputy), one.CalledBy.TitleOrEmpty()})
 	}
 	p.addTable("Call tree", table)
 }
@@ -101,7 +101,7 @@ func (p *packing) ordered(step CourseStep) bool {
 func (p *packing) addPlans() (runbooks []string) {
 	for _, state := range p.plansInUse() {
 		course, _ := p.planned(state)
-		elsewhere := p.order.Site != "" && !p.shelf.IsFor(state, plan.FieldSite, p.order.Site)
+		elsewhere := p.order.Site != "" && !p.Shelf.IsFor(state, plan.FieldSite, p.order.Site)
 		if len(course.Steps) == 0 || elsewhere || p.order.Role != "" && !slices.ContainsFunc(course.Steps, p.ordered) {
 			continue
 		}
@@ -110,7 +110,7 @@ func (p *packing) addPlans() (runbooks []string) {
 		}
 		what := p.numberOf(state)
 		if state.Shown(trait.FieldStatus).AsText() == plan.Draft {
-			what += " " + p.reader.say("(draft)")
+			what += " " + p.reader.Translate("(draft)")
 		}
 		p.chapters = append(p.chapters, chapter{what: what, title: state.Shown(trait.FieldTitle).AsText(), write: func(d document) {
 			d.Markdown(state.Shown(trait.FieldDescription).AsText(), true)
@@ -121,22 +121,22 @@ func (p *packing) addPlans() (runbooks []string) {
 }
 
 // planOnPaper writes the steps of a plan as a pack has them.
-func (r *reading) planOnPaper(ctx context.Context, d document, state *record.State, reader speech) error {
+func (r *Reading) planOnPaper(ctx context.Context, d document, state *record.State, reader Localizer) error {
 	all, err := r.planRunbooks(ctx, nil)
 	course, _ := r.planned(state)
-	(&packing{reading: r, reader: reader, runbooks: all.Runbooks}).writeCourse(d, course)
-	return cmp.Or(err, r.shelf.Err())
+	(&packing{Reading: r, reader: reader, runbooks: all.Runbooks}).writeCourse(d, course)
+	return cmp.Or(err, r.Shelf.Err())
 }
 
 func (p *packing) writeCourse(d document, course Course) {
-	d.Text(p.reader.fact("Back after", p.reader.minutes(course.Recovery)) + " · " + p.reader.fact("Objective", p.reader.span(int64(course.RTO))))
+	d.Text(p.reader.Labelled("Back after", p.reader.minutes(course.Recovery)) + " · " + p.reader.Labelled("Objective", p.reader.Duration(int64(course.RTO))))
 	for _, step := range course.Steps {
 		p.writeStep(d, step)
 	}
 }
 
 func (p *packing) writeStep(d document, step CourseStep) {
-	say, fact := p.reader.say, p.reader.fact
+	say, fact := p.reader.Translate, p.reader.Labelled
 	var after, marks, lines []string
 	for _, number := range step.After {
 		after = append(after, strconv.Itoa(number))
@@ -148,7 +148,7 @@ func (p *packing) writeStep(d document, step CourseStep) {
 	if step.Slack == 0 {
 		marks = append(marks, say("Critical path"))
 	}
-	lines = append(lines, joinFilled(" · ", marks...))
+	lines = append(lines, JoinNonEmpty(" · ", marks...))
 	if step.Role != nil {
 		lines = append(lines, fact("Who", step.Role.onPaper()), fact("Deputy", step.Role.Deputy.onPaper(" ")))
 	}
@@ -162,7 +162,7 @@ func (p *packing) writeStep(d document, step CourseStep) {
 		lines = append(lines, fact("Decide", "☐ "+strings.Join(step.Answers, "   ☐ ")))
 	}
 	d.Heading("☐ " + step.numbered())
-	d.Text(joinFilled("\n", append(lines, say("Begun ________   Done ________   By ________________"))...))
+	d.Text(JoinNonEmpty("\n", append(lines, say("Begun ________   Done ________   By ________________"))...))
 	d.Markdown(step.Text, true)
 }
 
@@ -177,7 +177,7 @@ func (p *packing) addRunbooks(named []string) {
 		if strings.HasPrefix(text, "# ") { // the chapter has its title
 			_, text, _ = strings.Cut(text, "\n")
 		}
-		p.chapters = append(p.chapters, chapter{what: p.reader.say("Runbook"), title: runbook.Title, write: func(d document) { d.Markdown(text, false) }})
+		p.chapters = append(p.chapters, chapter{what: p.reader.Translate("Runbook"), title: runbook.Title, write: func(d document) { d.Markdown(text, false) }})
 	}
 }
 
@@ -199,8 +199,8 @@ func (p *packing) addAssets() {
 	if p.order.Site != "" {
 		wanted[query.FacetSite] = []string{p.order.Site}
 	}
-	network, systems := p.reader.table("Name", "Address", "Place", "Model"), p.reader.table("Name", "Address", "Place", "Model")
-	for _, state := range p.shelf.All(asset.Asset, wanted) {
+	network, systems := p.reader.NewTable("Name", "Address", "Place", "Model"), p.reader.NewTable("Name", "Address", "Place", "Model")
+	for _, state := range p.Shelf.All(asset.Asset, wanted) {
 		said := func(field string) string { return state.Shown(field).AsText() }
 		class, table := said(asset.FieldClass), &systems
 		if slices.Contains(networkClasses, class) {
@@ -213,9 +213,9 @@ func (p *packing) addAssets() {
 		}
 		table.Rows = append(table.Rows, []string{
 			said(asset.FieldName) + "\n" + p.label(asset.Asset, asset.FieldClass, class),
-			joinFilled("\n", said(record.OwnPrefix+"ip_address"), said(record.OwnPrefix+"mac_address")),
-			joinFilled("\n", said(asset.FieldLocation), titlesOf(p.refsOf(hosts))),
-			joinFilled("\n", joinFilled(" ", maker, strings.TrimPrefix(said(asset.FieldModel), maker+" ")), said(asset.FieldSerial)),
+			JoinNonEmpty("\n", said(record.OwnPrefix+"ip_address"), said(record.OwnPrefix+"mac_address")),
+			JoinNonEmpty("\n", said(asset.FieldLocation), JoinTitles(p.Refs(hosts))),
+			JoinNonEmpty("\n", JoinNonEmpty(" ", maker, strings.TrimPrefix(said(asset.FieldModel), maker+" ")), said(asset.FieldSerial)),
 		})
 	}
 	slices.SortFunc(network.Rows, slices.Compare)

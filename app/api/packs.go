@@ -25,11 +25,11 @@ type PackOrder struct {
 	Trouble    string    `json:"trouble,omitempty" readOnly:"true" doc:"why it is not current"`
 }
 
-func (s *server) registerPacks(api huma.API) {
-	operation(api, http.MethodGet, "/continuity/pack", "get-pack-order", "What goes into the emergency pack", read(s, (*reading).packOrder))
-	operation(api, http.MethodPut, "/continuity/pack", "order-pack", "Say what goes into it, and where it is kept current", read(s, (*reading).orderPack))
-	fetching(api, "/continuity/pack/paper", "pack-paper", "The emergency pack to print, never encrypted", mediaPDF, laidOut(s, (*reading).packPaper))
-	fetching(api, "/continuity/pack/page", "pack-page", "The emergency pack as one file for any browser", mediaHTML, laidOut(s, (*reading).packPage))
+func (s *Server) registerPacks(router huma.API) {
+	Handle(router, http.MethodGet, "/continuity/pack", "get-pack-order", "What goes into the emergency pack", WithReading(s, (*Reading).packOrder))
+	Handle(router, http.MethodPut, "/continuity/pack", "order-pack", "Say what goes into it, and where it is kept current", WithReading(s, (*Reading).orderPack))
+	HandleDownload(router, "/continuity/pack/paper", "pack-paper", "The emergency pack to print, never encrypted", mediaPDF, WithDocument(s, (*Reading).packPaper))
+	HandleDownload(router, "/continuity/pack/page", "pack-page", "The emergency pack as one file for any browser", mediaHTML, WithDocument(s, (*Reading).packPage))
 }
 
 func (v *Services) packStanding() PackOrder {
@@ -40,9 +40,11 @@ func (v *Services) packStanding() PackOrder {
 	return PackOrder{Order: kept.Order, Encrypted: kept.Lock != nil, Written: kept.Written, Trouble: kept.Trouble}
 }
 
-func (r *reading) packOrder(context.Context, *none) (PackOrder, error) { return r.packStanding(), nil }
+func (r *Reading) packOrder(_ context.Context, _ *None) (PackOrder, error) {
+	return r.packStanding(), nil
+}
 
-func (r *reading) orderPack(ctx context.Context, in *body[PackOrder]) (PackOrder, error) {
+func (r *Reading) orderPack(ctx context.Context, in *Body[PackOrder]) (PackOrder, error) {
 	if err := r.checkOrder(ctx, in.Body.Order); err != nil {
 		return PackOrder{}, err
 	}
@@ -50,13 +52,13 @@ func (r *reading) orderPack(ctx context.Context, in *body[PackOrder]) (PackOrder
 	return r.packStanding(), err
 }
 
-func (r *reading) checkOrder(ctx context.Context, order emergencypack.Order) error {
-	site, err := r.siteCalled(order.Site)
+func (r *Reading) checkOrder(ctx context.Context, order emergencypack.Order) error {
+	site, err := r.SiteByCode(order.Site)
 	if err == nil && site == nil && order.Site != "" {
 		return fault.Newf(fault.Invalid, "api.checkOrder", "No site has the code %q.", order.Site)
 	}
 	if err == nil && order.Role != "" {
-		_, err = r.find(ctx, plan.KindRole, order.Role)
+		_, err = r.Find(ctx, plan.KindRole, order.Role)
 	}
 	return err
 }
@@ -68,38 +70,38 @@ type packInput struct {
 	Role string `query:"role" doc:"an emergency role's id; all when left out"`
 }
 
-func (r *reading) packPaper(ctx context.Context, in *packInput, reader speech) (*huma.StreamResponse, error) {
+func (r *Reading) packPaper(ctx context.Context, in *packInput, reader Localizer) (*huma.StreamResponse, error) {
 	files, err := r.packFiles(ctx, emergencypack.Kept{Order: emergencypack.Order{Site: in.Site, Role: in.Role}}, reader)
-	return downloadOf(mediaPDF, emergencypack.PaperName, files.Paper), err
+	return DownloadBytes(mediaPDF, emergencypack.PaperName, files.Paper), err
 }
 
-func (r *reading) packPage(ctx context.Context, in *packInput, reader speech) (*huma.StreamResponse, error) {
+func (r *Reading) packPage(ctx context.Context, in *packInput, reader Localizer) (*huma.StreamResponse, error) {
 	kept, err := r.Pack.Kept()
 	if err != nil {
 		return nil, err
 	}
 	kept.Site, kept.Role = in.Site, in.Role
 	files, err := r.packFiles(ctx, kept, reader)
-	return downloadOf(mediaHTML, emergencypack.PageName, files.Page), err
+	return DownloadBytes(mediaHTML, emergencypack.PageName, files.Page), err
 }
 
 // EmergencyPack makes the files of an order from what this device holds now.
 func (v *Services) EmergencyPack(ctx context.Context, kept emergencypack.Kept) (emergencypack.Files, error) {
-	reader, err := (&Reader{Language: kept.Language, Zone: kept.Zone}).speech(v)
+	reader, err := (&Reader{Language: kept.Language, Zone: kept.Zone}).Localizer(v)
 	if err != nil {
 		return emergencypack.Files{}, err
 	}
-	return v.reading().packFiles(ctx, kept, reader)
+	return v.NewReading().packFiles(ctx, kept, reader)
 }
 
-func (r *reading) packFiles(ctx context.Context, kept emergencypack.Kept, reader speech) (emergencypack.Files, error) {
-	letter, err := r.letter(reader.say("Emergency pack"), kept.Site, reader)
+func (r *Reading) packFiles(ctx context.Context, kept emergencypack.Kept, reader Localizer) (emergencypack.Files, error) {
+	letter, err := r.Letterhead(reader.Translate("Emergency pack"), kept.Site, reader)
 	if err := cmp.Or(err, r.checkOrder(ctx, kept.Order)); err != nil {
 		return emergencypack.Files{}, err
 	}
 	letter.Large = true
 	sheets, page := pdf.New(letter), htmldoc.New(letter)
-	if err := (&packing{reading: r, order: kept.Order, reader: reader}).layOut(ctx, sheets, page); err != nil {
+	if err := (&packing{Reading: r, order: kept.Order, reader: reader}).layOut(ctx, sheets, page); err != nil {
 		return emergencypack.Files{}, err
 	}
 	var pdf, html bytes.Buffer

@@ -7,8 +7,8 @@ import (
 	"holdfast/backend/itsm/knowledge"
 )
 
-// render gives Markdown as safe HTML.
-func (v *Services) render(text string) string { return v.linkNumbers(v.Markdown.HTML(text)) }
+// RenderMarkdown gives Markdown as safe HTML.
+func (v *Services) RenderMarkdown(text string) string { return v.linkNumbers(v.Markdown.HTML(text)) }
 
 // ServiceView is a service with what it still needs to go live.
 type ServiceView struct {
@@ -35,13 +35,13 @@ type ArticleView struct {
 	Approval  *ApprovalView `json:"approval,omitempty" doc:"who has to agree, and how it stands"`
 }
 
-func (s *server) getService(ctx context.Context, in *ByID) (*body[ServiceView], error) {
-	v, state, err := s.state(ctx, "api.getService", in.ID)
+func (s *Server) getService(ctx context.Context, in *ByID) (*Body[ServiceView], error) {
+	v, state, err := s.LoadRecord(ctx, "api.getService", in.ID)
 	if err != nil {
 		return nil, err
 	}
-	view := ServiceView{RecordView: v.record(state), Gate: Gate{Missing: []NamedID{}}, HTML: map[string]string{
-		"description": v.render(state.Shown(catalog.FieldDescription).AsText()), "features": v.render(state.Shown("features").AsText()),
+	view := ServiceView{RecordView: v.RecordView(state), Gate: Gate{Missing: []NamedID{}}, HTML: map[string]string{
+		"description": v.RenderMarkdown(state.Shown(catalog.FieldDescription).AsText()), "features": v.RenderMarkdown(state.Shown("features").AsText()),
 	}}
 	kind, _ := v.Kinds.Kind(catalog.Service)
 	for _, name := range catalog.Missing(func(field string) bool { return len(state.Shown(field)) > 0 }) {
@@ -50,12 +50,12 @@ func (s *server) getService(ctx context.Context, in *ByID) (*body[ServiceView], 
 	}
 	view.Gate.Ready = len(view.Gate.Missing) == 0
 	steps, err := v.Desk.Steps(state, catalog.FieldStage, v.Actor.Person)
-	view.Next = v.steps(state.Kind, steps)
-	return answer(view, err)
+	view.Next = v.StepViews(state.Kind, steps)
+	return Respond(view, err)
 }
 
-func (s *server) getArticle(ctx context.Context, in *ByID) (*body[ArticleView], error) {
-	v, state, err := s.state(ctx, "api.getArticle", in.ID)
+func (s *Server) getArticle(ctx context.Context, in *ByID) (*Body[ArticleView], error) {
+	v, state, err := s.LoadRecord(ctx, "api.getArticle", in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -64,9 +64,9 @@ func (s *server) getArticle(ctx context.Context, in *ByID) (*body[ArticleView], 
 		return nil, err
 	}
 	helped, err := v.helped(state)
-	return answer(ArticleView{
-		RecordView: v.record(state), HTML: v.render(state.Shown("body").AsText()), Next: v.steps(state.Kind, steps),
-		Helped: helped, ReviewDue: knowledge.ReviewDue(state, v.Now().In(v.Zone())), Remarks: v.remarks(state), Approval: v.approval(state),
+	return Respond(ArticleView{
+		RecordView: v.RecordView(state), HTML: v.RenderMarkdown(state.Shown("body").AsText()), Next: v.StepViews(state.Kind, steps),
+		Helped: helped, ReviewDue: knowledge.ReviewDue(state, v.Now().In(v.Zone())), Remarks: v.remarks(state), Approval: v.ApprovalView(state),
 	}, err)
 }
 
@@ -81,10 +81,10 @@ type Rendered struct {
 	HTML string `json:"html" doc:"sanitised"`
 }
 
-func (s *server) preview(_ context.Context, in *previewInput) (*body[Rendered], error) {
-	v, err := s.services("api.preview")
+func (s *Server) preview(_ context.Context, in *previewInput) (*Body[Rendered], error) {
+	v, err := s.Services("api.preview")
 	if err != nil {
 		return nil, err
 	}
-	return answer(Rendered{v.render(in.Body.Text)}, nil)
+	return Respond(Rendered{v.RenderMarkdown(in.Body.Text)}, nil)
 }

@@ -20,47 +20,47 @@ type NumberKeeper struct {
 	You    bool `json:"you"`
 }
 
-func (s *server) registerPaperNumbers(api huma.API) {
-	operation(api, http.MethodGet, "/continuity/numbers", "number-keeper", "Who gives out numbers on paper here", read(s, (*reading).numberKeeper))
-	fetching(api, "/continuity/numbers/labels", "paper-numbers", "A new sheet of numbers for reports on paper", mediaPDF, laidOut(s, (*reading).paperNumbers))
+func (s *Server) registerPaperNumbers(router huma.API) {
+	Handle(router, http.MethodGet, "/continuity/numbers", "number-keeper", "Who gives out numbers on paper here", WithReading(s, (*Reading).numberKeeper))
+	HandleDownload(router, "/continuity/numbers/labels", "paper-numbers", "A new sheet of numbers for reports on paper", mediaPDF, WithDocument(s, (*Reading).paperNumbers))
 }
 
-func (r *reading) numberKeeper(context.Context, *none) (NumberKeeper, error) {
+func (r *Reading) numberKeeper(_ context.Context, _ *None) (NumberKeeper, error) {
 	own := identity.DeviceRecord(r.Device)
 	desktops := []record.ID{own}
 	for _, peer := range r.Sync.Status().Peers {
 		id, _ := parseID(peer.Device) // any other names no record
-		device := r.shelf.One(id)
+		device := r.Shelf.One(id)
 		if peer.Connected && device != nil && device.Shown(identity.FieldSite).AsText() == r.Actor.Site && len(device.Shown(identity.FieldPerson)) > 0 {
 			desktops = append(desktops, id)
 		}
 	}
 	elected := plan.NumberKeeper(desktops)
 	keeper := NumberKeeper{Device: *r.ref(elected), You: elected == own}
-	if device := r.shelf.One(elected); device != nil {
+	if device := r.Shelf.One(elected); device != nil {
 		keeper.Person = r.ref(device.Shown(identity.FieldPerson).AsRef())
 	}
 	return keeper, nil
 }
 
 // paperNumbers prints each number three times in a row: for the caller, for the slip, and for the thing that is broken.
-func (r *reading) paperNumbers(_ context.Context, _ *Reader, reader speech) (*huma.StreamResponse, error) {
+func (r *Reading) paperNumbers(_ context.Context, _ *Reader, reader Localizer) (*huma.StreamResponse, error) {
 	const pages = 3
 	var lot [5]byte
 	if _, err := rand.Read(lot[:]); err != nil {
 		return nil, err
 	}
-	sheet := sheetCalled("L7160")
+	sheet := LabelSheet("L7160")
 	var labels []pdf.Label
 	for _, number := range plan.PaperNumbers(r.Actor.Site, lot, pages*sheet.Down) {
 		for _, name := range []string{"For the caller", "For the slip", "For the device"} {
-			labels = append(labels, pdf.Label{Code: number, Name: reader.say(name)})
+			labels = append(labels, pdf.Label{Code: number, Name: reader.Translate(name)})
 		}
 	}
-	letter := pdf.Letter{Title: reader.say("Labels"), German: reader.german, Printed: r.now.In(reader.zone)}
+	letter := pdf.Letter{Title: reader.Translate("Labels"), German: reader.german, Printed: r.AsOf.In(reader.Location)}
 	p, err := pdf.Labels(letter, sheet, 0, labels)
 	if err != nil {
 		return nil, err
 	}
-	return printed(letter.Title, p)
+	return DownloadPDF(letter.Title, p)
 }

@@ -24,7 +24,7 @@ import (
 
 const mediaPDF = "application/pdf"
 
-type paperInput struct {
+type PDFInput struct {
 	ByID
 	Reader
 	Notes bool `query:"notes" doc:"with internal notes, for colleagues"`
@@ -35,29 +35,29 @@ type runbookPaperInput struct {
 	Path string `query:"path" required:"true" doc:"of the runbook's file, such as runbooks/restore.md"`
 }
 
-func (s *server) registerPapers(api huma.API) {
-	fetching(api, "/records/{id}/paper", "record-paper", "A record as a document to hand over", mediaPDF, s.recordPaper)
-	fetching(api, "/records/{id}/visits/report", "visit-report", "What was done for a record on site, with times, parts, photos and signatures", mediaPDF, s.visitReport)
-	fetching(api, "/assets/labels", "asset-labels", "Labels with a QR code and a barcode for devices, on sheets that stick", mediaPDF, s.assetLabels)
-	fetching(api, "/runbooks/paper", "runbook-paper", "A runbook as a document to hand over", mediaPDF, s.runbookPaper)
+func (s *Server) registerPapers(router huma.API) {
+	HandleDownload(router, "/records/{id}/paper", "record-paper", "A record as a document to hand over", mediaPDF, s.recordPaper)
+	HandleDownload(router, "/records/{id}/visits/report", "visit-report", "What was done for a record on site, with times, parts, photos and signatures", mediaPDF, s.visitReport)
+	HandleDownload(router, "/assets/labels", "asset-labels", "Labels with a QR code and a barcode for devices, on sheets that stick", mediaPDF, s.assetLabels)
+	HandleDownload(router, "/runbooks/paper", "runbook-paper", "A runbook as a document to hand over", mediaPDF, s.runbookPaper)
 }
 
-// printed answers with a document. It is laid out before the answer begins, so that what is wrong can still be said.
-func printed(name string, p *pdf.Paper) (*huma.StreamResponse, error) {
+// DownloadPDF answers with a document. It is laid out before the answer begins, so that what is wrong can still be said.
+func DownloadPDF(name string, p *pdf.Paper) (*huma.StreamResponse, error) {
 	var file bytes.Buffer
 	if err := p.Write(&file); err != nil {
-		return nil, problemOf(fault.Wrap(err, fault.Internal, "api.printed", "The document could not be laid out. Print it from the screen instead."))
+		return nil, ProblemFrom(fault.Wrap(err, fault.Internal, "api.printed", "The document could not be laid out. Print it from the screen instead."))
 	}
-	return downloadOf(mediaPDF, attachment.Name(strings.TrimSpace(strings.ReplaceAll(name, "~", ""))+".pdf"), file.Bytes()), nil
+	return DownloadBytes(mediaPDF, attachment.Name(strings.TrimSpace(strings.ReplaceAll(name, "~", ""))+".pdf"), file.Bytes()), nil
 }
 
-// letter gives what stands on a document about something of a site.
-func (v *Services) letter(title, site string, reader speech) (pdf.Letter, error) {
-	letter := pdf.Letter{Title: title, German: reader.german, Printed: v.Now().In(reader.zone)}
+// Letterhead gives what stands on a document about something of a site.
+func (v *Services) Letterhead(title, site string, reader Localizer) (pdf.Letter, error) {
+	letter := pdf.Letter{Title: title, German: reader.german, Printed: v.Now().In(reader.Location)}
 	if letter.Organisation, letter.Address = v.Config.Words().Letterhead(); letter.Organisation != "" && len(letter.Address) > 0 {
 		return letter, nil
 	}
-	state, err := v.siteCalled(cmp.Or(site, v.Actor.Site))
+	state, err := v.SiteByCode(cmp.Or(site, v.Actor.Site))
 	if err != nil || state == nil {
 		return letter, err
 	}
@@ -70,18 +70,18 @@ func (v *Services) letter(title, site string, reader speech) (pdf.Letter, error)
 	return letter, nil
 }
 
-// paperFor finds a record and begins its document.
-func (s *server) paperFor(ctx context.Context, op string, in *paperInput) (*Services, *record.State, speech, *pdf.Paper, error) {
-	v, state, err := s.state(ctx, op, in.ID)
+// BeginPDF finds a record and begins its document.
+func (s *Server) BeginPDF(ctx context.Context, op string, in *PDFInput) (*Services, *record.State, Localizer, *pdf.Paper, error) {
+	v, state, err := s.LoadRecord(ctx, op, in.ID)
 	if err != nil {
-		return nil, nil, speech{}, nil, err
+		return nil, nil, Localizer{}, nil, err
 	}
-	reader, err := in.speech(v)
+	reader, err := in.Localizer(v)
 	if err != nil {
 		return nil, nil, reader, nil, err
 	}
-	view := v.record(state)
-	letter, err := v.letter(strings.TrimSpace(v.numberOf(state)+" "+view.Title), state.Space.Site(), reader)
+	view := v.RecordView(state)
+	letter, err := v.Letterhead(strings.TrimSpace(v.numberOf(state)+" "+view.Title), state.Space.Site(), reader)
 	if err != nil {
 		return nil, nil, reader, nil, err
 	}
@@ -92,20 +92,20 @@ func (v *Services) numberOf(state *record.State) string {
 	return cmp.Or(state.Shown(trait.FieldNumber).AsText(), v.Provisional(state))
 }
 
-func (s *server) recordPaper(ctx context.Context, in *paperInput) (*huma.StreamResponse, error) {
-	v, state, reader, p, err := s.paperFor(ctx, "api.recordPaper", in)
+func (s *Server) recordPaper(ctx context.Context, in *PDFInput) (*huma.StreamResponse, error) {
+	v, state, reader, p, err := s.BeginPDF(ctx, "api.recordPaper", in)
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
 	if state.Kind == plan.KindEvent {
-		return laidOut(s, (*reading).eventReport)(ctx, &eventReportInput{ByID: in.ByID, Reader: in.Reader})
+		return WithDocument(s, (*Reading).eventReport)(ctx, &eventReportInput{ByID: in.ByID, Reader: in.Reader})
 	}
-	view := v.record(state)
+	view := v.RecordView(state)
 	kind, known := v.Kinds.Kind(state.Kind)
 	if !known {
 		kind = &record.Kind{Name: state.Kind, Label: state.Kind}
 	}
-	p.Title(strings.TrimSpace(reader.say(kind.Label)+" "+v.numberOf(state)), view.Title)
+	p.Title(strings.TrimSpace(reader.Translate(kind.Label)+" "+v.numberOf(state)), view.Title)
 	if !in.Notes { // people are mentioned mostly in notes
 		view.Fields = slices.DeleteFunc(view.Fields, func(field FieldView) bool { return field.Name == trait.FieldMentioned })
 	}
@@ -118,16 +118,16 @@ func (s *server) recordPaper(ctx context.Context, in *paperInput) (*huma.StreamR
 		p.Markdown(text.Value, true)
 	}
 	if state.Kind == plan.KindPlan {
-		if err := v.reading().planOnPaper(ctx, p, state, reader); err != nil {
-			return nil, problemOf(err)
+		if err := v.NewReading().planOnPaper(ctx, p, state, reader); err != nil {
+			return nil, ProblemFrom(err)
 		}
 	}
-	if err := v.tasksOnPaper(p, state, reader); err != nil {
-		return nil, problemOf(err)
+	if err := v.PrintTasks(p, state, reader); err != nil {
+		return nil, ProblemFrom(err)
 	}
 	merged, err := v.Desk.Merged(state)
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
 	v.conversationOnPaper(p, state, merged, reader, in.Notes)
 	var files []attachment.File
@@ -139,12 +139,12 @@ func (s *server) recordPaper(ctx context.Context, in *paperInput) (*huma.StreamR
 		}
 	}
 	if len(files) > 0 {
-		p.Heading(reader.say("Files"))
+		p.Heading(reader.Translate("Files"))
 		for _, file := range files {
 			p.Note(file.Name)
 		}
 	}
-	return printed(v.numberOf(state)+" "+view.Title, p)
+	return DownloadPDF(v.numberOf(state)+" "+view.Title, p)
 }
 
 // inHouse are the fields that matter to whoever works on a record, and to nobody who is handed it.
@@ -155,7 +155,7 @@ var inHouse = []string{
 }
 
 // onPaper gives the short facts of a record and its texts, as far as somebody who is handed it wants them.
-func (v *Services) onPaper(kind *record.Kind, view *RecordView, reader speech) (facts, texts []pdf.Field) {
+func (v *Services) onPaper(kind *record.Kind, view *RecordView, reader Localizer) (facts, texts []pdf.Field) {
 	for _, field := range view.Fields {
 		definition, defined := kind.Field(field.Name)
 		value := v.shownTo(reader, definition, &field)
@@ -163,53 +163,53 @@ func (v *Services) onPaper(kind *record.Kind, view *RecordView, reader speech) (
 			definition.Type == record.TypeEntry || definition.Type == record.TypeLink {
 			continue
 		}
-		said := pdf.Field{Name: reader.say(field.Label), Value: value}
+		said := pdf.Field{Name: reader.Translate(field.Label), Value: value}
 		if definition.Type == record.TypeMarkdown {
 			texts = append(texts, said)
 		} else {
 			facts = append(facts, said)
 		}
 	}
-	facts = append(facts, pdf.Field{Name: reader.say("Created"), Value: reader.moment(view.CreatedAt)})
+	facts = append(facts, pdf.Field{Name: reader.Translate("Created"), Value: reader.DateTime(view.CreatedAt)})
 	if id, err := parseID(view.ID); err == nil {
 		if row, listed := v.Tables.Row(id); listed && row.Due != 0 {
-			facts = append(facts, pdf.Field{Name: reader.say("Due"), Value: reader.moment(row.Due.Time())})
+			facts = append(facts, pdf.Field{Name: reader.Translate("Due"), Value: reader.DateTime(row.Due.Time())})
 		}
 	}
 	return facts, texts
 }
 
 // shownTo gives a field's value in the reader's words.
-func (v *Services) shownTo(reader speech, definition record.Definition, field *FieldView) string {
+func (v *Services) shownTo(reader Localizer, definition record.Definition, field *FieldView) string {
 	switch definition.Type {
 	case record.TypeInstant:
 		at, err := time.Parse(time.RFC3339, field.Display)
-		switch local := at.In(reader.zone); {
+		switch local := at.In(reader.Location); {
 		case err != nil:
 			return field.Display
 		case definition.Day:
-			return reader.dateOnly(at)
+			return reader.StoredDate(at)
 		case local.Hour() == 0 && local.Minute() == 0:
-			return reader.day(at)
+			return reader.Date(at)
 		}
-		return reader.moment(at)
+		return reader.DateTime(at)
 	case record.TypeFlag:
 		if field.Value == true {
-			return reader.say("Yes")
+			return reader.Translate("Yes")
 		}
 		return ""
 	case record.TypeChoice:
-		return reader.say(field.Display)
+		return reader.Translate(field.Display)
 	}
 	return field.Display
 }
 
-func (v *Services) tasksOnPaper(p *pdf.Paper, state *record.State, reader speech) error {
+func (v *Services) PrintTasks(p *pdf.Paper, state *record.State, reader Localizer) error {
 	list, err := v.tasks(state.ID)
 	if err != nil || len(list.Tasks) == 0 {
 		return err
 	}
-	p.Heading(reader.say("Tasks"))
+	p.Heading(reader.Translate("Tasks"))
 	var text strings.Builder
 	for _, task := range list.Tasks {
 		box := "[ ]"
@@ -225,16 +225,16 @@ func (v *Services) tasksOnPaper(p *pdf.Paper, state *record.State, reader speech
 // escaping keeps what somebody typed into one line from being taken for Markdown.
 var escaping = strings.NewReplacer(`\`, `\\`, "*", `\*`, "_", `\_`, "`", "\\`", "[", `\[`, "<", `\<`, "~", `\~`)
 
-func (v *Services) conversationOnPaper(p *pdf.Paper, state *record.State, merged []*record.State, reader speech, notes bool) {
-	said := append(v.conversation(state), v.saidOnMerged(merged)...)
-	slices.SortStableFunc(said, byTime)
+func (v *Services) conversationOnPaper(p *pdf.Paper, state *record.State, merged []*record.State, reader Localizer, notes bool) {
+	said := append(v.conversation(state), v.MergedConversation(merged)...)
+	slices.SortStableFunc(said, CompareEntryTimes)
 	begun := false
 	for _, entry := range said {
 		if (entry.Kind == "note" || entry.TakenBack) && !notes || entry.Text == "" {
 			continue
 		}
 		if !begun {
-			p.Heading(reader.say("Conversation"))
+			p.Heading(reader.Translate("Conversation"))
 			begun = true
 		}
 		who := ""
@@ -242,40 +242,40 @@ func (v *Services) conversationOnPaper(p *pdf.Paper, state *record.State, merged
 			who = entry.By.Title
 		}
 		if entry.Kind == "note" {
-			who = strings.TrimSpace(who + " · " + reader.say("Internal note"))
+			who = strings.TrimSpace(who + " · " + reader.Translate("Internal note"))
 		}
 		if entry.On != nil {
 			who += " · " + entry.On.Number
 		}
-		p.Said(who, reader.moment(entry.At))
+		p.Said(who, reader.DateTime(entry.At))
 		p.Markdown(entry.Text, true)
 	}
 }
 
-func (s *server) runbookPaper(ctx context.Context, in *runbookPaperInput) (*huma.StreamResponse, error) {
+func (s *Server) runbookPaper(ctx context.Context, in *runbookPaperInput) (*huma.StreamResponse, error) {
 	const op = "api.runbookPaper"
-	v, err := s.services(op)
+	v, err := s.Services(op)
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
-	reader, err := in.speech(v)
+	reader, err := in.Localizer(v)
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
 	runbooks, err := v.Config.Runbooks(ctx)
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
 	at := slices.IndexFunc(runbooks, func(r Runbook) bool { return r.Path == in.Path })
 	if at < 0 {
-		return nil, problemOf(fault.Newf(fault.NotFound, op, "There is no published runbook at %s.", in.Path))
+		return nil, ProblemFrom(fault.Newf(fault.NotFound, op, "There is no published runbook at %s.", in.Path))
 	}
-	letter, err := v.letter(runbooks[at].Title, "", reader)
+	letter, err := v.Letterhead(runbooks[at].Title, "", reader)
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
 	p := pdf.New(letter)
-	p.Title(reader.say("Runbook"), runbooks[at].Title)
+	p.Title(reader.Translate("Runbook"), runbooks[at].Title)
 	p.Markdown(runbooks[at].Text, false)
-	return printed(runbooks[at].Title, p)
+	return DownloadPDF(runbooks[at].Title, p)
 }

@@ -32,14 +32,14 @@ type answerPartsInput struct {
 	}
 }
 
-func (s *server) registerParts(api huma.API) {
-	operation(api, http.MethodGet, "/tickets/{id}/parts", "list-parts", "The tickets that are part of one", s.listParts)
-	operation(api, http.MethodPost, "/tickets/{id}/parts/answer", "answer-parts",
+func (s *Server) registerParts(router huma.API) {
+	Handle(router, http.MethodGet, "/tickets/{id}/parts", "list-parts", "The tickets that are part of one", s.listParts)
+	Handle(router, http.MethodPost, "/tickets/{id}/parts/answer", "answer-parts",
 		"Write to the callers of all open parts of a ticket in one step, and resolve them; undo-changes takes it back", s.answerParts)
 }
 
-func (s *server) listParts(ctx context.Context, in *ByID) (*body[PartList], error) {
-	v, state, err := s.state(ctx, "api.listParts", in.ID)
+func (s *Server) listParts(ctx context.Context, in *ByID) (*Body[PartList], error) {
+	v, state, err := s.LoadRecord(ctx, "api.listParts", in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -49,17 +49,17 @@ func (s *server) listParts(ctx context.Context, in *ByID) (*body[PartList], erro
 	}
 	list := PartList{Parts: []PartView{}}
 	for _, part := range parts {
-		view := PartView{LinkedView: v.linked(part.ID), Caller: v.callerOf(part), Place: part.Shown(ticket.FieldLocation).AsText()}
+		view := PartView{LinkedView: v.LinkedView(part.ID), Caller: v.callerOf(part), Place: part.Shown(ticket.FieldLocation).AsText()}
 		if view.Place == "" {
 			view.Place = part.Space.Site()
 		}
 		list.Parts = append(list.Parts, view)
 	}
-	return answer(list, nil)
+	return Respond(list, nil)
 }
 
-func (s *server) answerParts(ctx context.Context, in *answerPartsInput) (*body[ManyChanged], error) {
-	v, state, err := s.state(ctx, "api.answerParts", in.ID)
+func (s *Server) answerParts(ctx context.Context, in *answerPartsInput) (*Body[ManyChanged], error) {
+	v, state, err := s.LoadRecord(ctx, "api.answerParts", in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -68,5 +68,5 @@ func (s *server) answerParts(ctx context.Context, in *answerPartsInput) (*body[M
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.together(result), nil)
+	return Respond(v.BulkResult(result), nil)
 }

@@ -22,7 +22,7 @@ type fromRunbookInput struct {
 	}
 }
 
-func (r *reading) planRunbooks(ctx context.Context, _ *none) (Runbooks, error) {
+func (r *Reading) planRunbooks(ctx context.Context, _ *None) (Runbooks, error) {
 	published, err := r.Config.Runbooks(ctx)
 	if err != nil {
 		return Runbooks{}, err
@@ -42,7 +42,7 @@ func (r *reading) planRunbooks(ctx context.Context, _ *none) (Runbooks, error) {
 	return Runbooks{Runbooks: all}, nil
 }
 
-func (r *reading) planFromRunbook(ctx context.Context, in *fromRunbookInput) (RecordView, error) {
+func (r *Reading) planFromRunbook(ctx context.Context, in *fromRunbookInput) (RecordView, error) {
 	runbook := Runbook{Title: cmp.Or(in.Body.Title, "Runbook"), Text: in.Body.Text}
 	if in.Body.Path != "" {
 		all, err := r.planRunbooks(ctx, nil)
@@ -55,5 +55,5 @@ func (r *reading) planFromRunbook(ctx context.Context, in *fromRunbookInput) (Re
 		}
 		runbook = all.Runbooks[at]
 	}
-	return r.made(r.Desk.PlanFromRunbook(ctx, r.Actor, runbook.Title, runbook.Text))
+	return r.RecordResponse(r.Desk.PlanFromRunbook(ctx, r.Actor, runbook.Title, runbook.Text))
 }

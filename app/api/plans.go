@@ -83,14 +83,14 @@ type PlanFinding struct {
 	About    *Ref   `json:"about,omitempty"`
 }
 
-func (s *server) registerPlans(api huma.API) {
-	operation(api, http.MethodGet, "/plans/{id}/course", "plan-course", "A plan's steps, critical path and faults", read(s, (*reading).planCourse))
-	operation(api, http.MethodGet, "/plans/runbooks", "plan-runbooks", "The organisation's runbooks, and Holdfast's own", read(s, (*reading).planRunbooks))
-	operation(api, http.MethodPost, "/plans/from-runbook", "plan-from-runbook", "Make a plan of a runbook", read(s, (*reading).planFromRunbook))
+func (s *Server) registerPlans(router huma.API) {
+	Handle(router, http.MethodGet, "/plans/{id}/course", "plan-course", "A plan's steps, critical path and faults", WithReading(s, (*Reading).planCourse))
+	Handle(router, http.MethodGet, "/plans/runbooks", "plan-runbooks", "The organisation's runbooks, and Holdfast's own", WithReading(s, (*Reading).planRunbooks))
+	Handle(router, http.MethodPost, "/plans/from-runbook", "plan-from-runbook", "Make a plan of a runbook", WithReading(s, (*Reading).planFromRunbook))
 }
 
-func (r *reading) planCourse(ctx context.Context, in *ByID) (PlanView, error) {
-	state, err := r.find(ctx, plan.KindPlan, in.ID)
+func (r *Reading) planCourse(ctx context.Context, in *ByID) (PlanView, error) {
+	state, err := r.Find(ctx, plan.KindPlan, in.ID)
 	if err != nil {
 		return PlanView{}, err
 	}
@@ -99,20 +99,20 @@ func (r *reading) planCourse(ctx context.Context, in *ByID) (PlanView, error) {
 	for _, finding := range findings {
 		view.Findings = append(view.Findings, PlanFinding{Sentence: finding.Sentence, Blocks: finding.Blocks, About: r.ref(finding.About)})
 	}
-	for _, step := range r.shelf.Naming(plan.KindStep, plan.FieldPlan, state.ID) {
+	for _, step := range r.Shelf.Naming(plan.KindStep, plan.FieldPlan, state.ID) {
 		view.Own = append(view.Own, OwnStep{ID: step.ID.String(), Title: step.Shown(trait.FieldTitle).AsText(), Answers: append([]string{}, plan.Answers(step)...)})
 	}
 	return view, nil
 }
 
 // planned gives a plan's course as it is written.
-func (r *reading) planned(state *record.State) (Course, []plan.Finding) {
-	forecast, findings := plan.Check(r.shelf, state)
-	objectives := r.shelf.Objectives()
+func (r *Reading) planned(state *record.State) (Course, []plan.Finding) {
+	forecast, findings := plan.Check(r.Shelf, state)
+	objectives := r.Shelf.Objectives()
 	return r.course(forecast, plan.RTO(state, slices.Collect(maps.Keys(forecast.Back)), objectives), objectives), findings
 }
 
-func (r *reading) course(forecast *plan.Forecast, rto int, objectives map[record.ID]bia.Objective) Course {
+func (r *Reading) course(forecast *plan.Forecast, rto int, objectives map[record.ID]bia.Objective) Course {
 	course := Course{Steps: []CourseStep{}, Services: []ServiceBack{}, Recovery: forecast.Recovery(), RTO: rto}
 	numbers := map[string]int{}
 	for i := range forecast.Steps {
@@ -130,14 +130,14 @@ func (r *reading) course(forecast *plan.Forecast, rto int, objectives map[record
 	return course
 }
 
-func (r *reading) courseStep(p *plan.Progress, start time.Time, numbers map[string]int) CourseStep {
+func (r *Reading) courseStep(p *plan.Progress, start time.Time, numbers map[string]int) CourseStep {
 	own, _, _ := strings.Cut(p.Key, "/")
 	people := p.By
 	if len(people) == 0 && p.Open() {
 		people = []record.ID{p.Person}
 	}
 	step := CourseStep{
-		Key: p.Key, Number: numbers[p.Key], Own: own, Title: p.Title, From: p.From, Contacts: []RoleContact{}, Role: r.contactOf(p.Role), People: r.refsOf(people),
+		Key: p.Key, Number: numbers[p.Key], Own: own, Title: p.Title, From: p.From, Contacts: []RoleContact{}, Role: r.contactOf(p.Role), People: r.Refs(people),
 		After: []int{}, Answers: append([]string{}, p.Answers...), Given: append([]string{}, p.Given...), OnlyIf: []string{}, Standing: string(p.Standing),
 		Minutes: p.Minutes, Ready: plan.Minutes(p.Ready.Sub(start)), Begin: plan.Minutes(p.Begin.Sub(start)), End: plan.Minutes(p.End.Sub(start)),
 		Late: max(plan.Minutes(p.Delay), 0), Slack: plan.Minutes(p.Slack), ToDeputy: p.ToDeputy, Mine: slices.Contains(people, r.Actor.Person),
@@ -152,7 +152,7 @@ func (r *reading) courseStep(p *plan.Progress, start time.Time, numbers map[stri
 	for _, condition := range p.OnlyIf {
 		step.OnlyIf = append(step.OnlyIf, condition.Answer)
 	}
-	if state := r.shelf.One(p.Record()); state != nil {
+	if state := r.Shelf.One(p.Record()); state != nil {
 		row, _ := r.Tables.Row(state.ID)
 		step.Text, step.Runbook, step.Contested = state.Shown(trait.FieldDescription).AsText(), state.Shown(plan.FieldRunbook).AsText(), row.Conflicts > 0
 		for _, id := range state.Refs(plan.FieldContacts) {
@@ -165,7 +165,7 @@ func (r *reading) courseStep(p *plan.Progress, start time.Time, numbers map[stri
 }
 
 // rendered gives a course with its instructions as a screen shows them.
-func (r *reading) rendered(course Course) Course {
+func (r *Reading) rendered(course Course) Course {
 	for i := range course.Steps {
 		if step := &course.Steps[i]; step.Text != "" {
 			step.HTML = r.Markdown.HTML(step.Text)

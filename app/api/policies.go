@@ -49,22 +49,22 @@ type policyReadInput struct {
 	}
 }
 
-func (s *server) registerPolicies(api huma.API) {
-	operation(api, http.MethodGet, "/policies/{id}", "get-policy", "The versions and readers of a policy", read(s, (*reading).policy))
-	operation(api, http.MethodPost, "/policies/{id}/versions", "publish-policy", "Put the draft in force", read(s, (*reading).publishPolicy))
-	operation(api, http.MethodPost, "/policies/{id}/readings", "read-policy", "Confirm that you have read a version", read(s, (*reading).confirmPolicy))
+func (s *Server) registerPolicies(router huma.API) {
+	Handle(router, http.MethodGet, "/policies/{id}", "get-policy", "The versions and readers of a policy", WithReading(s, (*Reading).getPolicy))
+	Handle(router, http.MethodPost, "/policies/{id}/versions", "publish-policy", "Put the draft in force", WithReading(s, (*Reading).publishPolicy))
+	Handle(router, http.MethodPost, "/policies/{id}/readings", "read-policy", "Confirm that you have read a version", WithReading(s, (*Reading).confirmPolicy))
 }
 
-func (r *reading) yetToRead(policy *record.State) (readers []record.ID) {
+func (r *Reading) yetToRead(policy *record.State) (readers []record.ID) {
 	all, settled := policy.Refs(governance.FieldReaders), governance.Readings(policy)
 	for _, id := range policy.Refs(governance.FieldTeams) {
-		if team := r.shelf.One(id); team != nil {
+		if team := r.Shelf.One(id); team != nil {
 			all = slices.Concat(all, team.Refs(identity.FieldMembers), r.Tables.For(identity.Person).Having(map[string][]string{identity.FieldTeam: {id.String()}}))
 		}
 	}
 	for _, id := range all {
-		if person := r.shelf.One(id); settled[id].IsZero() && person != nil && identity.Works(person) {
-			readers, settled[id] = append(readers, id), r.now
+		if person := r.Shelf.One(id); settled[id].IsZero() && person != nil && identity.Works(person) {
+			readers, settled[id] = append(readers, id), r.AsOf
 		}
 	}
 	return readers
@@ -76,8 +76,8 @@ func hasUnpublished(policy *record.State) bool {
 	return draft != "" && draft != published
 }
 
-func (r *reading) policy(ctx context.Context, in *ByID) (PolicyView, error) {
-	state, err := r.find(ctx, governance.KindPolicy, in.ID)
+func (r *Reading) getPolicy(ctx context.Context, in *ByID) (PolicyView, error) {
+	state, err := r.Find(ctx, governance.KindPolicy, in.ID)
 	if err != nil {
 		return PolicyView{}, err
 	}
@@ -85,7 +85,7 @@ func (r *reading) policy(ctx context.Context, in *ByID) (PolicyView, error) {
 	view := PolicyView{Versions: []PolicyVersion{}, Readers: []PolicyReader{}, Unpublished: hasUnpublished(state), Read: !read[r.Actor.Person].IsZero()}
 	for i, item := range slices.Backward(state.Fields[governance.FieldVersions].Items) {
 		text, _ := trait.Said(item.Value)
-		view.Versions = append(view.Versions, PolicyVersion{item.ID.String(), i + 1, item.When().Time(), r.Desk.NameOf(item.Author), r.render(text)})
+		view.Versions = append(view.Versions, PolicyVersion{item.ID.String(), i + 1, item.When().Time(), r.Desk.NameOf(item.Author), r.RenderMarkdown(text)})
 	}
 	for _, id := range slices.AppendSeq(r.yetToRead(state), maps.Keys(read)) {
 		view.Readers = append(view.Readers, PolicyReader{id.String(), r.Desk.NameOf(id), read[id]})
@@ -94,18 +94,18 @@ func (r *reading) policy(ctx context.Context, in *ByID) (PolicyView, error) {
 	return view, nil
 }
 
-func (r *reading) publishPolicy(ctx context.Context, in *ByID) (RecordView, error) {
-	state, err := r.find(ctx, governance.KindPolicy, in.ID)
+func (r *Reading) publishPolicy(ctx context.Context, in *ByID) (RecordView, error) {
+	state, err := r.Find(ctx, governance.KindPolicy, in.ID)
 	if err != nil || !hasUnpublished(state) {
 		return RecordView{}, cmp.Or[error](err, fault.New(fault.Invalid, "api.publishPolicy", "The draft has nothing new to publish."))
 	}
-	return r.made(r.Desk.Append(ctx, r.Actor, state, governance.FieldVersions, record.Named(map[string]record.Value{trait.ItemText: state.Shown(governance.FieldText)})))
+	return r.RecordResponse(r.Desk.Append(ctx, r.Actor, state, governance.FieldVersions, record.Named(map[string]record.Value{trait.ItemText: state.Shown(governance.FieldText)})))
 }
 
-func (r *reading) confirmPolicy(ctx context.Context, in *policyReadInput) (RecordView, error) {
-	state, err := r.find(ctx, governance.KindPolicy, in.ID)
+func (r *Reading) confirmPolicy(ctx context.Context, in *policyReadInput) (RecordView, error) {
+	state, err := r.Find(ctx, governance.KindPolicy, in.ID)
 	if err != nil || governance.InForceOf(state).ID.String() != in.Body.Version {
 		return RecordView{}, cmp.Or[error](err, fault.New(fault.Conflict, "api.confirmPolicy", "Another version is in force. Read that one."))
 	}
-	return r.made(r.Desk.Append(ctx, r.Actor, state, governance.FieldReadings, governance.ReadingEntry(governance.InForceOf(state).ID)))
+	return r.RecordResponse(r.Desk.Append(ctx, r.Actor, state, governance.FieldReadings, governance.ReadingEntry(governance.InForceOf(state).ID)))
 }

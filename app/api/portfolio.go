@@ -41,13 +41,13 @@ type TeamLoad struct {
 	Pipeline int64 `json:"pipeline"`
 }
 
-func (s *server) registerPortfolio(api huma.API) {
-	operation(api, http.MethodGet, "/portfolio", "portfolio", "Services from demand to retired", read(s, worded((*reading).portfolio)))
+func (s *Server) registerPortfolio(router huma.API) {
+	Handle(router, http.MethodGet, "/portfolio", "portfolio", "Services from demand to retired", WithReading(s, Localized((*Reading).portfolio)))
 }
 
-func (r *reading) portfolio(ctx context.Context, _ *Reader, reader speech) (Portfolio, error) {
+func (r *Reading) portfolio(ctx context.Context, _ *Reader, reader Localizer) (Portfolio, error) {
 	board := Portfolio{Teams: []TeamLoad{}}
-	spent, err := r.reckon(ctx, "cost", Asking{Period: "12m", By: trait.FieldService}, Tracing{}, reader)
+	spent, err := r.computeReport(ctx, "cost", Asking{Period: "12m", By: trait.FieldService}, Tracing{}, reader)
 	costs, efforts := map[string]string{}, map[string]int64{}
 	for _, row := range spent.Rows {
 		costs[row.Key] = row.Text
@@ -55,7 +55,7 @@ func (r *reading) portfolio(ctx context.Context, _ *Reader, reader speech) (Port
 	for _, stage := range r.choices(catalog.Service, catalog.FieldStage) {
 		column := PortfolioStage{stage.Label, []PortfolioService{}}
 		for _, value := range append(r.choices(catalog.Service, catalog.FieldValue), Choice{Key: query.None}) {
-			for _, one := range r.shelf.All(catalog.Service, map[string][]string{catalog.FieldStage: {stage.Key}, catalog.FieldValue: {value.Key}}) {
+			for _, one := range r.Shelf.All(catalog.Service, map[string][]string{catalog.FieldStage: {stage.Key}, catalog.FieldValue: {value.Key}}) {
 				risk, effort := r.label(one.Kind, catalog.FieldRisk, one.Text(catalog.FieldRisk)), one.Integer(catalog.FieldEffort)
 				efforts[stage.Key+one.Ref(catalog.FieldTeam).String()] += effort
 				column.Services = append(column.Services, PortfolioService{*r.ref(one.ID), value.Label, risk, costs[one.ID.String()], effort})
@@ -63,7 +63,7 @@ func (r *reading) portfolio(ctx context.Context, _ *Reader, reader speech) (Port
 		}
 		board.Stages = append(board.Stages, column)
 	}
-	for _, team := range r.shelf.All(identity.Team, nil) {
+	for _, team := range r.Shelf.All(identity.Team, nil) {
 		load := TeamLoad{*r.ref(team.ID), team.Integer(identity.FieldCapacity), efforts[catalog.StageLive+team.ID.String()], efforts[catalog.StagePipeline+team.ID.String()]}
 		if load.Capacity+load.Live+load.Pipeline > 0 {
 			board.Teams = append(board.Teams, load)

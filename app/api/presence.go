@@ -42,13 +42,13 @@ type presenceInput struct {
 
 var presenceWords = map[string]presence.Word{"open": presence.Opened, "writes": presence.Writes, "left": presence.Left}
 
-func (s *server) registerPresence(api huma.API) {
-	operation(api, http.MethodPost, "/records/{id}/presence", "say-presence",
+func (s *Server) registerPresence(router huma.API) {
+	Handle(router, http.MethodPost, "/records/{id}/presence", "say-presence",
 		"Say that a record is open here, and who else has it open; nothing of it is stored", s.sayPresence)
 }
 
-func (s *server) sayPresence(ctx context.Context, in *presenceInput) (*body[PresentPeople], error) {
-	v, state, err := s.state(ctx, "api.sayPresence", in.ID)
+func (s *Server) sayPresence(ctx context.Context, in *presenceInput) (*Body[PresentPeople], error) {
+	v, state, err := s.LoadRecord(ctx, "api.sayPresence", in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -58,5 +58,5 @@ func (s *server) sayPresence(ctx context.Context, in *presenceInput) (*body[Pres
 			all.People = append(all.People, PresentPerson{*ref, present.Writes})
 		}
 	}
-	return answer(all, nil)
+	return Respond(all, nil)
 }

@@ -51,16 +51,16 @@ type personalInput struct {
 
 const placesShown = 2000
 
-func (s *server) registerPrivacy(api huma.API) {
-	operation(api, http.MethodGet, "/personal-data", "personal-data", "Find a person in all records and files", read(s, worded((*reading).personalData)))
-	fetching(api, "/personal-data/file", "personal-data-file", "The same as one page with the files, to be given out", "text/html", laidOut(s, (*reading).givenOut))
-	operation(api, http.MethodPost, "/removals", "remove-places", "Remove texts and files for good, up to the first that is refused", read(s, (*reading).removePlaces))
+func (s *Server) registerPrivacy(router huma.API) {
+	Handle(router, http.MethodGet, "/personal-data", "personal-data", "Find a person in all records and files", WithReading(s, Localized((*Reading).personalData)))
+	HandleDownload(router, "/personal-data/file", "personal-data-file", "The same as one page with the files, to be given out", "text/html", WithDocument(s, (*Reading).givenOut))
+	Handle(router, http.MethodPost, "/removals", "remove-places", "Remove texts and files for good, up to the first that is refused", WithReading(s, (*Reading).removePlaces))
 }
 
 // seeking goes through all records for one person.
 type seeking struct {
-	*reading
-	reader   speech
+	*Reading
+	reader   Localizer
 	person   record.ID
 	names    governance.Names
 	found    PersonalData
@@ -70,14 +70,14 @@ type seeking struct {
 	former   map[record.ID][]record.Change // changes that overwrote a text with the person
 }
 
-func (r *reading) seek(ctx context.Context, in *personalInput, reader speech) (s *seeking, err error) {
+func (r *Reading) seek(ctx context.Context, in *personalInput, reader Localizer) (s *seeking, err error) {
 	person := &record.State{}
 	if id := cmp.Or(in.Person, r.onlyOneCalled(in.Also)); id != "" {
-		if person, err = r.find(ctx, identity.Person, id); err != nil {
+		if person, err = r.Find(ctx, identity.Person, id); err != nil {
 			return nil, err
 		}
 	}
-	s = &seeking{reading: r, reader: reader, person: person.ID, names: governance.NamesOf(person, in.Also...)}
+	s = &seeking{Reading: r, reader: reader, person: person.ID, names: governance.NamesOf(person, in.Also...)}
 	s.searched, s.attached = map[record.Hash]searchedFile{}, map[record.Hash]int{}
 	if len(s.names.Written) == 0 && in.Person == "" {
 		return nil, fault.New(fault.Invalid, "api.seek", "Choose a person, or write a name of at least three letters.")
@@ -99,7 +99,7 @@ func (r *reading) seek(ctx context.Context, in *personalInput, reader speech) (s
 }
 
 // onlyOneCalled gives the id of the person whose whole name was typed, so that what points to their record is found too; "" for none or several.
-func (r *reading) onlyOneCalled(names []string) string {
+func (r *Reading) onlyOneCalled(names []string) string {
 	var ids []record.ID
 	for _, name := range names {
 		ids = append(ids, r.Tables.For(identity.Person).Called(strings.TrimSpace(name))...)
@@ -145,7 +145,7 @@ func (s *seeking) formerPlaces(kind *record.Kind, state *record.State, present [
 		}
 		if p := (governance.Passage{Field: &field, Value: change.From}); p.Text() != "" {
 			places = append(places, PersonalPlace{
-				Record: s.linked(state.ID), Field: field.Name, Label: field.Label, How: "former", Text: p.Text(), Removable: offered(kind.Name, &p),
+				Record: s.LinkedView(state.ID), Field: field.Name, Label: field.Label, How: "former", Text: p.Text(), Removable: offered(kind.Name, &p),
 			})
 		}
 	}
@@ -163,7 +163,7 @@ func (s *seeking) lookInto(ctx context.Context, state *record.State) {
 		if how != "" {
 			if text := s.passageWords(kind, &p, s.reader); text != "" && text != record.Removed {
 				places = append(places, PersonalPlace{
-					Record: s.linked(state.ID), Field: p.Field.Name, Label: p.Field.Label, Item: keyOfRecord(p.Item),
+					Record: s.LinkedView(state.ID), Field: p.Field.Name, Label: p.Field.Label, Item: IDOrEmpty(p.Item),
 					How: how, Text: text, Removable: offered(kind.Name, &p), file: file,
 				})
 			}
@@ -226,7 +226,7 @@ func (s *seeking) how(ctx context.Context, state *record.State, p *governance.Pa
 	return how, file
 }
 
-func (r *reading) personalData(ctx context.Context, in *personalInput, reader speech) (PersonalData, error) {
+func (r *Reading) personalData(ctx context.Context, in *personalInput, reader Localizer) (PersonalData, error) {
 	s, err := r.seek(ctx, in, reader)
 	if err != nil {
 		return PersonalData{}, err

@@ -89,13 +89,13 @@ type behindInput struct {
 	}
 }
 
-func (s *server) registerProblems(api huma.API) {
-	operation(api, http.MethodGet, "/problems/candidates", "problem-candidates", "Similar incidents behind which a problem is likely", s.candidates)
-	operation(api, http.MethodGet, "/problems/known-errors", "known-errors", "Problems with a workaround, by service and by what is being typed", s.knownErrors)
-	operation(api, http.MethodPost, "/problems/behind", "make-problem", "Make a problem of incidents and link them with it", s.makeProblem)
-	operation(api, http.MethodGet, "/problems/{id}/workaround", "see-workaround", "Whom a problem's workaround would reach, and how it reads", s.seeWorkaround)
-	operation(
-		api,
+func (s *Server) registerProblems(router huma.API) {
+	Handle(router, http.MethodGet, "/problems/candidates", "problem-candidates", "Similar incidents behind which a problem is likely", s.candidates)
+	Handle(router, http.MethodGet, "/problems/known-errors", "known-errors", "Problems with a workaround, by service and by what is being typed", s.knownErrors)
+	Handle(router, http.MethodPost, "/problems/behind", "make-problem", "Make a problem of incidents and link them with it", s.makeProblem)
+	Handle(router, http.MethodGet, "/problems/{id}/workaround", "see-workaround", "Whom a problem's workaround would reach, and how it reads", s.seeWorkaround)
+	Handle(
+		router,
 		http.MethodPost,
 		"/problems/{id}/workaround",
 		"send-workaround",
@@ -110,8 +110,8 @@ const (
 	candidateReports = 2000
 )
 
-func (s *server) candidates(_ context.Context, _ *none) (*body[CandidateList], error) {
-	v, err := s.services("api.candidates")
+func (s *Server) candidates(_ context.Context, _ *None) (*Body[CandidateList], error) {
+	v, err := s.Services("api.candidates")
 	if err != nil {
 		return nil, err
 	}
@@ -123,7 +123,7 @@ func (s *server) candidates(_ context.Context, _ *none) (*body[CandidateList], e
 	for _, group := range problem.Groups(reports) {
 		list.Candidates = append(list.Candidates, v.candidate(group))
 	}
-	return answer(list, nil)
+	return Respond(list, nil)
 }
 
 // recentReports gives the incidents since an instant that no problem is known to have caused.
@@ -188,7 +188,7 @@ func (v *Services) candidate(group []problem.Report) Candidate {
 	first, last := group[0], group[len(group)-1]
 	view := Candidate{Incidents: []LinkedView{}, Service: v.ref(first.Service), From: first.At, To: last.At, Words: problem.Words(first.Title)}
 	for _, report := range group {
-		view.Incidents = append(view.Incidents, v.linked(report.ID))
+		view.Incidents = append(view.Incidents, v.LinkedView(report.ID))
 		view.Words = problem.Common(view.Words, problem.Words(report.Title))
 	}
 	view.Words = append([]string{}, view.Words...)
@@ -203,8 +203,8 @@ func (v *Services) candidate(group []problem.Report) Candidate {
 	return view
 }
 
-func (s *server) knownErrors(_ context.Context, in *knownErrorsInput) (*body[KnownErrorList], error) {
-	v, err := s.services("api.knownErrors")
+func (s *Server) knownErrors(_ context.Context, in *knownErrorsInput) (*Body[KnownErrorList], error) {
+	v, err := s.Services("api.knownErrors")
 	if err != nil {
 		return nil, err
 	}
@@ -233,19 +233,19 @@ func (s *server) knownErrors(_ context.Context, in *knownErrorsInput) (*body[Kno
 		text := state.Shown(problem.FieldWorkaround).AsText()
 		list.Errors = append(
 			list.Errors,
-			KnownError{Problem: v.linked(id), Workaround: v.render(text), Text: text, Service: v.ref(service), Likeness: likeness},
+			KnownError{Problem: v.LinkedView(id), Workaround: v.RenderMarkdown(text), Text: text, Service: v.ref(service), Likeness: likeness},
 		)
 	}
 	slices.SortStableFunc(list.Errors, func(a, b KnownError) int {
 		return cmp.Or(cmp.Compare(b.Likeness, a.Likeness), cmp.Compare(a.Problem.Title, b.Problem.Title))
 	})
 	list.Errors = list.Errors[:min(in.Limit, len(list.Errors))]
-	return answer(list, nil)
+	return Respond(list, nil)
 }
 
-func (s *server) makeProblem(ctx context.Context, in *behindInput) (*body[RecordView], error) {
+func (s *Server) makeProblem(ctx context.Context, in *behindInput) (*Body[RecordView], error) {
 	const op = "api.makeProblem"
-	v, err := s.services(op)
+	v, err := s.Services(op)
 	if err != nil {
 		return nil, err
 	}
@@ -254,7 +254,7 @@ func (s *server) makeProblem(ctx context.Context, in *behindInput) (*body[Record
 		return nil, err
 	}
 	kind, _ := v.Kinds.Kind(problem.Problem)
-	pairs, err := v.pairsOf(kind, in.Body.Fields)
+	pairs, err := v.ParseFieldValues(kind, in.Body.Fields)
 	if err != nil {
 		return nil, err
 	}
@@ -266,11 +266,11 @@ func (s *server) makeProblem(ctx context.Context, in *behindInput) (*body[Record
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.record(state), nil)
+	return Respond(v.RecordView(state), nil)
 }
 
-func (s *server) seeWorkaround(ctx context.Context, in *ByID) (*body[WorkaroundView], error) {
-	v, state, err := s.state(ctx, "api.seeWorkaround", in.ID)
+func (s *Server) seeWorkaround(ctx context.Context, in *ByID) (*Body[WorkaroundView], error) {
+	v, state, err := s.LoadRecord(ctx, "api.seeWorkaround", in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -278,11 +278,11 @@ func (s *server) seeWorkaround(ctx context.Context, in *ByID) (*body[WorkaroundV
 	if err != nil {
 		return nil, err
 	}
-	view := WorkaroundView{HTML: v.render(sending.Text), To: []WorkaroundGoes{}, Told: len(sending.Told)}
+	view := WorkaroundView{HTML: v.RenderMarkdown(sending.Text), To: []WorkaroundGoes{}, Told: len(sending.Told)}
 	for _, incident := range sending.To {
 		view.To = append(view.To, v.goesTo(incident))
 	}
-	return answer(view, nil)
+	return Respond(view, nil)
 }
 
 func (v *Services) goesTo(incident *record.State) WorkaroundGoes {
@@ -290,10 +290,10 @@ func (v *Services) goesTo(incident *record.State) WorkaroundGoes {
 	if person := v.ref(incident.Shown(trait.FieldCaller).AsRef()); person != nil {
 		caller = person.Title
 	}
-	return WorkaroundGoes{Incident: v.linked(incident.ID), Caller: caller}
+	return WorkaroundGoes{Incident: v.LinkedView(incident.ID), Caller: caller}
 }
 
-func (v *Services) freed(freed *desk.Freed) *Freed {
+func (v *Services) freedView(freed *desk.Freed) *Freed {
 	if freed == nil {
 		return nil
 	}
@@ -304,13 +304,13 @@ func (v *Services) freed(freed *desk.Freed) *Freed {
 		view.Solved = append(view.Solved, v.goesTo(incident))
 	}
 	for _, incident := range freed.Open {
-		view.Open = append(view.Open, v.linked(incident.ID))
+		view.Open = append(view.Open, v.LinkedView(incident.ID))
 	}
 	return view
 }
 
-func (s *server) sendWorkaround(ctx context.Context, in *workaroundInput) (*body[Told], error) {
-	v, state, err := s.state(ctx, "api.sendWorkaround", in.ID)
+func (s *Server) sendWorkaround(ctx context.Context, in *workaroundInput) (*Body[Told], error) {
+	v, state, err := s.LoadRecord(ctx, "api.sendWorkaround", in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -319,5 +319,5 @@ func (s *server) sendWorkaround(ctx context.Context, in *workaroundInput) (*body
 		return nil, err
 	}
 	told, err := v.Desk.SendWorkaround(ctx, v.Actor, state.ID, in.Body.Text, only...)
-	return answer(Told{told}, err)
+	return Respond(Told{told}, err)
 }

@@ -44,29 +44,34 @@ const (
 	sameCause    = 5
 )
 
-func (s *server) registerProposals(api huma.API) {
-	operation(api, http.MethodGet, "/improvements/proposals", "propose-improvements", "What the trends suggest", read(s, worded((*reading).improvementProposals)))
+func (s *Server) registerProposals(router huma.API) {
+	Handle(router, http.MethodGet, "/improvements/proposals", "propose-improvements", "What the trends suggest", WithReading(s, Localized((*Reading).improvementProposals)))
 }
 
-// proposing gathers those of one kind.
-type proposing struct {
-	*reading
-	speech
+// proposer gathers those of one kind.
+type proposer struct {
+	*Reading
+	Localizer
 	scope string // in which a proposal is made once
 	all   Proposals
 }
 
-func (p *proposing) add(key, title, reason string, fields map[string]any) {
-	id := uuid.NewSHA1(uuid.NameSpaceURL, fmt.Append(nil, "holdfast:proposal:", p.scope, p.now.Year(), key))
-	if p.shelf.One(id) == nil {
+// newProposer starts an empty list of proposals. The same proposal is made once a year within a scope.
+func newProposer(r *Reading, reader Localizer, scope string) *proposer {
+	return &proposer{Reading: r, Localizer: reader, scope: scope, all: Proposals{Proposals: []Proposal{}}}
+}
+
+func (p *proposer) add(key, title, reason string, fields map[string]any) {
+	id := uuid.NewSHA1(uuid.NameSpaceURL, fmt.Append(nil, "holdfast:proposal:", p.scope, p.AsOf.Year(), key))
+	if p.Shelf.One(id) == nil {
 		maps.DeleteFunc(fields, func(_ string, value any) bool { return value == "" })
 		fields[trait.FieldTitle], fields[trait.FieldDescription] = title, reason
 		p.all.Proposals = append(p.all.Proposals, Proposal{id.String(), title, reason, fields})
 	}
 }
 
-func (r *reading) improvementProposals(ctx context.Context, _ *Reader, reader speech) (Proposals, error) {
-	p := &proposing{r, reader, r.Actor.Site, Proposals{[]Proposal{}}}
+func (r *Reading) improvementProposals(ctx context.Context, _ *Reader, reader Localizer) (Proposals, error) {
+	p := newProposer(r, reader, r.Actor.Site)
 	p.missedTargets(ctx)
 	p.sameCauses()
 	err := cmp.Or(p.missedLevels(ctx), p.slowCategories(ctx))
@@ -80,50 +85,50 @@ func improving(report *Report, baseline, target string, where ...string) map[str
 	}
 }
 
-func (p *proposing) missedTargets(ctx context.Context) {
-	for _, state := range p.shelf.All(reporting.KindTarget, nil) {
-		g := p.gauge(ctx, state, askedBy(state), p.speech)
+func (p *proposer) missedTargets(ctx context.Context) {
+	for _, state := range p.Shelf.All(reporting.KindTarget, nil) {
+		g := p.computeGauge(ctx, state, questionOf(state), p.Localizer)
 		if !g.missed() {
 			continue
 		}
 		fields := improving(g.Report, g.Report.Text, g.Target, state.Texts(reporting.FieldWhere)...)
 		fields[reporting.FieldPeriod], fields[reporting.FieldStatistic] = g.Period, g.Statistic
 		for _, field := range []string{trait.FieldService, customer.FieldCustomer, trait.FieldTeam} {
-			fields[field] = keyOfRecord(state.Ref(field))
+			fields[field] = IDOrEmpty(state.Ref(field))
 		}
-		p.add(g.Record.ID, p.sayf("Reach the target: %s", g.Record.Title), p.sayf("It is at %s, and should be at %s.", g.Report.Text, g.Target), fields)
+		p.add(g.Record.ID, p.Translatef("Reach the target: %s", g.Record.Title), p.Translatef("It is at %s, and should be at %s.", g.Report.Text, g.Target), fields)
 	}
 }
 
-func (p *proposing) missedLevels(ctx context.Context) error {
-	levels, err := p.reckon(ctx, "sla", Asking{Period: trendPeriod, By: trait.FieldService}, Tracing{}, p.speech)
+func (p *proposer) missedLevels(ctx context.Context) error {
+	levels, err := p.computeReport(ctx, "sla", Asking{Period: trendPeriod, By: trait.FieldService}, Tracing{}, p.Localizer)
 	for _, row := range levels.Rows {
 		if row.Key != metrics.None && row.Count >= trendTickets && *row.Value < levelLeast {
 			fields := improving(&levels, row.Text, strconv.Itoa(levelLeast)+" %")
 			fields[trait.FieldService] = row.Key
-			p.add(row.Key, p.sayf("Keep the service levels: %s", row.Label), p.sayf("In 90 days, %s of %d clocks were kept.", row.Text, row.Count), fields)
+			p.add(row.Key, p.Translatef("Keep the service levels: %s", row.Label), p.Translatef("In 90 days, %s of %d clocks were kept.", row.Text, row.Count), fields)
 		}
 	}
 	return err
 }
 
-func (p *proposing) slowCategories(ctx context.Context) error {
-	times, err := p.reckon(ctx, "resolution", Asking{Period: trendPeriod, By: ticket.FieldCategory}, Tracing{}, p.speech)
+func (p *proposer) slowCategories(ctx context.Context) error {
+	times, err := p.computeReport(ctx, "resolution", Asking{Period: trendPeriod, By: ticket.FieldCategory}, Tracing{}, p.Localizer)
 	for _, row := range times.Rows {
 		if row.Key != metrics.None && row.Count >= trendTickets && *row.Value > *times.Total*slowFactor {
-			reason := p.sayf("Half of its tickets take more than %s; of all tickets, %s.", row.Text, times.Text)
-			p.add(row.Key, p.sayf("Resolve sooner: %s", row.Label), reason, improving(&times, row.Text, times.Text, "category="+row.Key))
+			reason := p.Translatef("Half of its tickets take more than %s; of all tickets, %s.", row.Text, times.Text)
+			p.add(row.Key, p.Translatef("Resolve sooner: %s", row.Label), reason, improving(&times, row.Text, times.Text, "category="+row.Key))
 		}
 	}
 	return err
 }
 
-func (p *proposing) sameCauses() {
-	for _, cause := range p.shelf.All(problem.Problem, map[string][]string{query.FacetPhase: {string(workflow.Open), string(workflow.Paused)}}) {
-		if count := len(p.shelf.LinkedAs(link.Causes, cause.ID)); count >= sameCause {
-			fields := map[string]any{reporting.FieldFigure: "created", trait.FieldService: keyOfRecord(cause.Ref(trait.FieldService))}
-			reason := p.sayf("%d incidents have the same cause, %s.", count, cause.Text(trait.FieldNumber))
-			p.add(cause.ID.String(), p.sayf("Remove the cause: %s", cause.Text(trait.FieldTitle)), reason, fields)
+func (p *proposer) sameCauses() {
+	for _, cause := range p.Shelf.All(problem.Problem, map[string][]string{query.FacetPhase: {string(workflow.Open), string(workflow.Paused)}}) {
+		if count := len(p.Shelf.LinkedAs(link.Causes, cause.ID)); count >= sameCause {
+			fields := map[string]any{reporting.FieldFigure: "created", trait.FieldService: IDOrEmpty(cause.Ref(trait.FieldService))}
+			reason := p.Translatef("%d incidents have the same cause, %s.", count, cause.Text(trait.FieldNumber))
+			p.add(cause.ID.String(), p.Translatef("Remove the cause: %s", cause.Text(trait.FieldTitle)), reason, fields)
 		}
 	}
 }

@@ -44,37 +44,37 @@ type Unproven struct {
 	Planned bool `json:"planned" doc:"there is a plan for it"`
 }
 
-func (s *server) registerReadiness(api huma.API) {
-	operation(api, http.MethodGet, "/continuity/readiness", "readiness", "Plans, exercises that are due, and what was never exercised", read(s, (*reading).readiness))
+func (s *Server) registerReadiness(router huma.API) {
+	Handle(router, http.MethodGet, "/continuity/readiness", "readiness", "Plans, exercises that are due, and what was never exercised", WithReading(s, (*Reading).computeReadiness))
 }
 
-func (r *reading) plansInUse() []*record.State {
-	return slices.DeleteFunc(r.shelf.All(plan.KindPlan, nil), func(state *record.State) bool { return !plan.InUse(state) })
+func (r *Reading) plansInUse() []*record.State {
+	return slices.DeleteFunc(r.Shelf.All(plan.KindPlan, nil), func(state *record.State) bool { return !plan.InUse(state) })
 }
 
-func (r *reading) servicesInUse() []*record.State {
-	return slices.DeleteFunc(r.shelf.All(catalog.Service, nil), func(state *record.State) bool {
+func (r *Reading) servicesInUse() []*record.State {
+	return slices.DeleteFunc(r.Shelf.All(catalog.Service, nil), func(state *record.State) bool {
 		return state.Shown(catalog.FieldStage).AsText() == catalog.StageRetired
 	})
 }
 
-func (r *reading) readiness(context.Context, *none) (Readiness, error) {
+func (r *Reading) computeReadiness(_ context.Context, _ *None) (Readiness, error) {
 	view := Readiness{Plans: []PlanReadiness{}, Unproven: []Unproven{}, Contradictions: []Contradiction{}, StaleContacts: r.staleContacts()}
 	planned, proven := map[record.ID]bool{}, map[record.ID]bool{}
 	var elsewhere []PlanReadiness
 	for _, state := range r.plansInUse() {
-		forecast, findings := plan.Check(r.shelf, state)
+		forecast, findings := plan.Check(r.Shelf, state)
 		services := slices.Collect(maps.Keys(forecast.Back))
 		for _, service := range services {
 			planned[service] = true
 		}
-		last, back := plan.Exercised(r.shelf, state.ID)
+		last, back := plan.Exercised(r.Shelf, state.ID)
 		for _, service := range back {
 			proven[service] = true
 		}
 		one := PlanReadiness{
-			Plan: r.linked(state.ID), Site: r.ref(state.Shown(plan.FieldSite).AsRef()), Here: r.shelf.IsFor(state, plan.FieldSite, r.Actor.Site), Steps: len(forecast.Steps),
-			Recovery: forecast.Recovery(), RTO: plan.RTO(state, services, r.shelf.Objectives()), Findings: len(findings), Exercised: last, Due: plan.ExerciseDue(state, last),
+			Plan: r.LinkedView(state.ID), Site: r.ref(state.Shown(plan.FieldSite).AsRef()), Here: r.Shelf.IsFor(state, plan.FieldSite, r.Actor.Site), Steps: len(forecast.Steps),
+			Recovery: forecast.Recovery(), RTO: plan.RTO(state, services, r.Shelf.Objectives()), Findings: len(findings), Exercised: last, Due: plan.ExerciseDue(state, last),
 		}
 		if one.Here && one.Plan.Status == plan.InForce {
 			view.Plans = append(view.Plans, one)
@@ -84,18 +84,18 @@ func (r *reading) readiness(context.Context, *none) (Readiness, error) {
 	}
 	view.Plans = append(view.Plans, elsewhere...)
 	for _, service := range r.servicesInUse() {
-		if rto := r.shelf.Objectives()[service.ID].RTO; rto > 0 && !proven[service.ID] {
+		if rto := r.Shelf.Objectives()[service.ID].RTO; rto > 0 && !proven[service.ID] {
 			view.Unproven = append(view.Unproven, Unproven{Service: *r.ref(service.ID), RTO: rto, Planned: planned[service.ID]})
 		}
 	}
 	slices.SortStableFunc(view.Unproven, func(a, b Unproven) int { return cmp.Compare(a.RTO, b.RTO) })
-	for _, analysis := range r.shelf.All(bia.Kind, nil) {
+	for _, analysis := range r.Shelf.All(bia.Kind, nil) {
 		view.Contradictions = append(view.Contradictions, r.contradictions(analysis, bia.Needs(analysis, r.Tables.Relations))...)
 	}
 	return view, nil
 }
 
-func (r *reading) staleContacts() int {
+func (r *Reading) staleContacts() int {
 	stale := map[string]bool{}
 	for _, contact := range r.contacts() {
 		for _, reach := range []*Reach{contact.Holder, contact.Deputy} {

@@ -3,6 +3,7 @@ package api
 import (
 	"cmp"
 	"context"
+	"reflect"
 	"strings"
 	"time"
 
@@ -11,40 +12,50 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// reading is one look at many records that hang together, at one instant.
-type reading struct {
+// Reading is one look at many records that hang together, at one instant.
+type Reading struct {
 	*Services
-	shelf *desk.Shelf
-	now   time.Time
-	// sites are those whose records count in figures; none: all that are here.
-	sites     []string
-	customers map[string]string // see customersOf
-	archived  []*record.State   // see withArchived
-	proofs    map[string]Proof  // by indicator
-	controls  map[record.ID]ControlView
+	Shelf *desk.Shelf
+	AsOf  time.Time
+	// Sites are those whose records count in figures; none: all that are here.
+	Sites    []string
+	Archived []*record.State      // see AllWithArchived
+	memos    map[reflect.Type]any // see memo
 }
 
-func (v *Services) reading() *reading {
-	return &reading{Services: v, shelf: v.Desk.Shelf(), now: v.Now(), proofs: map[string]Proof{}, controls: map[record.ID]ControlView{}}
+func (v *Services) NewReading() *Reading {
+	return &Reading{Services: v, Shelf: v.Desk.Shelf(), AsOf: v.Now(), memos: map[reflect.Type]any{}}
 }
 
-// read makes an operation of what answers from a reading.
-func read[I, O any](s *server, answers func(*reading, context.Context, *I) (O, error)) func(context.Context, *I) (*body[O], error) {
-	return func(ctx context.Context, in *I) (*body[O], error) {
-		v, err := s.services("api.read")
+// memo returns the reading's one value of type T, which create makes on first use. An area caches what it has computed
+// during one request in a type of its own.
+func memo[T any](r *Reading, create func() T) T {
+	key := reflect.TypeFor[T]()
+	value, known := r.memos[key].(T)
+	if !known {
+		value = create()
+		r.memos[key] = value
+	}
+	return value
+}
+
+// WithReading makes an operation of what answers from a reading.
+func WithReading[I, O any](s *Server, answers func(*Reading, context.Context, *I) (O, error)) func(context.Context, *I) (*Body[O], error) {
+	return func(ctx context.Context, in *I) (*Body[O], error) {
+		v, err := s.Services("api.read")
 		if err != nil {
 			return nil, err
 		}
-		r := v.reading()
+		r := v.NewReading()
 		out, err := answers(r, ctx, in)
-		return answer(out, cmp.Or(r.shelf.Err(), err))
+		return Respond(out, cmp.Or(r.Shelf.Err(), err))
 	}
 }
 
-// find gives the record of a kind that a request names.
-func (r *reading) find(ctx context.Context, kind, text string) (*record.State, error) {
+// Find gives the record of a kind that a request names.
+func (r *Reading) Find(ctx context.Context, kind, text string) (*record.State, error) {
 	const op = "api.find"
-	state, err := r.named(ctx, text)
+	state, err := r.FindAny(ctx, text)
 	if err != nil {
 		return nil, err
 	}
@@ -54,27 +65,27 @@ func (r *reading) find(ctx context.Context, kind, text string) (*record.State, e
 	return state, nil
 }
 
-// made answers with a record that was just written.
-func (r *reading) made(state *record.State, err error) (RecordView, error) {
+// RecordResponse answers with a record that was just written.
+func (r *Reading) RecordResponse(state *record.State, err error) (RecordView, error) {
 	if err != nil {
 		return RecordView{}, err
 	}
-	return r.record(state), nil
+	return r.RecordView(state), nil
 }
 
-func (r *reading) allLinked(states []*record.State) []LinkedView {
+func (r *Reading) LinkedViews(states []*record.State) []LinkedView {
 	views := make([]LinkedView, len(states))
 	for i, state := range states {
-		views[i] = r.linked(state.ID)
+		views[i] = r.LinkedView(state.ID)
 	}
 	return views
 }
 
-// named gives the record that a request names, of whichever kind.
-func (r *reading) named(ctx context.Context, text string) (*record.State, error) {
+// FindAny gives the record that a request names, of whichever kind.
+func (r *Reading) FindAny(ctx context.Context, text string) (*record.State, error) {
 	id, err := parseID(text)
-	if err == nil && r.shelf.One(id) == nil {
-		err = r.missing(ctx, "api.find", id)
+	if err == nil && r.Shelf.One(id) == nil {
+		err = r.NotFoundError(ctx, "api.find", id)
 	}
-	return r.shelf.One(id), err
+	return r.Shelf.One(id), err
 }

@@ -31,17 +31,17 @@ type handOverInput struct {
 	}
 }
 
-func (s *server) registerReceipts(api huma.API) {
-	operation(
-		api,
+func (s *Server) registerReceipts(router huma.API) {
+	Handle(
+		router,
 		http.MethodPost,
 		"/assets/hand-over",
 		"hand-over",
 		"Hand devices out to a person, for good or as a loan, or take them back. Gives the receipt, which a signature can be attached to",
 		s.handOver,
 	)
-	fetching(
-		api,
+	HandleDownload(
+		router,
 		"/records/{id}/receipt",
 		"receipt-paper",
 		"A receipt as a document: who got which devices, or gave them back, and the signature",
@@ -50,9 +50,9 @@ func (s *server) registerReceipts(api huma.API) {
 	)
 }
 
-func (s *server) handOver(ctx context.Context, in *handOverInput) (*body[RecordView], error) {
+func (s *Server) handOver(ctx context.Context, in *handOverInput) (*Body[RecordView], error) {
 	const op = "api.handOver"
-	v, err := s.services(op)
+	v, err := s.Services(op)
 	if err != nil {
 		return nil, err
 	}
@@ -62,10 +62,10 @@ func (s *server) handOver(ctx context.Context, in *handOverInput) (*body[RecordV
 			return nil, err
 		}
 		if made, err := v.Store.View(receipt.ID); err != nil || made != nil {
-			return answer(v.record(made), err)
+			return Respond(v.RecordView(made), err)
 		}
 	}
-	_, person, err := s.state(ctx, op, in.Body.Person)
+	_, person, err := s.LoadRecord(ctx, op, in.Body.Person)
 	if err != nil {
 		return nil, err
 	}
@@ -84,20 +84,20 @@ func (s *server) handOver(ctx context.Context, in *handOverInput) (*body[RecordV
 		intents = append(intents, desk.Intent{Record: id, Mutations: v.changingHands(in, person.ID)})
 		handed = append(handed, record.Ref(id))
 	}
-	if err := v.allOrNone(ctx, intents); err != nil {
+	if err := v.EditAtomically(ctx, intents); err != nil {
 		return nil, err
 	}
 	receipt.Elements = map[string][]record.Value{supply.FieldDevices: handed}
 	receipt.Fields[trait.FieldTitle] = record.Text(strings.Join(names, ", "))
 	receipt.Fields[supply.FieldPerson] = record.Ref(person.ID)
 	if in.Body.Until != nil {
-		receipt.Fields[supply.FieldBackOn] = v.dayValueFrom(*in.Body.Until)
+		receipt.Fields[supply.FieldBackOn] = v.DateValueFrom(*in.Body.Until)
 	}
 	made, err := v.Desk.Create(ctx, v.Actor, receipt)
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.record(made), nil)
+	return Respond(v.RecordView(made), nil)
 }
 
 // changingHands gives what a device says once a person has it or has given it back.
@@ -110,7 +110,7 @@ func (v *Services) changingHands(in *handOverInput, person record.ID) []record.M
 	if in.Body.Direction == supply.Out {
 		status, user = asset.InUse, record.Ref(person)
 		if in.Body.Until != nil {
-			until, by = v.dayValueFrom(*in.Body.Until), record.Ref(v.Actor.Person)
+			until, by = v.DateValueFrom(*in.Body.Until), record.Ref(v.Actor.Person)
 		}
 	}
 	changes := []record.Mutation{
@@ -123,48 +123,48 @@ func (v *Services) changingHands(in *handOverInput, person record.ID) []record.M
 	return changes
 }
 
-func (s *server) receiptPaper(ctx context.Context, in *paperInput) (*huma.StreamResponse, error) {
-	v, state, reader, p, err := s.paperFor(ctx, "api.receiptPaper", in)
+func (s *Server) receiptPaper(ctx context.Context, in *PDFInput) (*huma.StreamResponse, error) {
+	v, state, reader, p, err := s.BeginPDF(ctx, "api.receiptPaper", in)
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
 	if state.Kind != supply.Receipt {
-		return nil, problemOf(fault.New(fault.Invalid, "api.receiptPaper", "This record is no receipt."))
+		return nil, ProblemFrom(fault.New(fault.Invalid, "api.receiptPaper", "This record is no receipt."))
 	}
 	what, confirmed := "Handed out", "I have received these devices."
 	if state.Shown(supply.FieldDirection).AsText() == supply.Back {
 		what, confirmed = "Given back", "I have given back these devices."
 	}
-	person := titleOf(v.ref(state.Shown(supply.FieldPerson).AsRef()))
-	p.Title(reader.say(what), person)
+	person := v.ref(state.Shown(supply.FieldPerson).AsRef()).TitleOrEmpty()
+	p.Title(reader.Translate(what), person)
 	facts := []pdf.Field{
-		{Name: reader.say("Date"), Value: reader.day(moment(state.Created))}, {Name: reader.say("By"), Value: titleOf(v.ref(state.Created.Author))},
+		{Name: reader.Translate("Date"), Value: reader.Date(OriginTime(state.Created))}, {Name: reader.Translate("By"), Value: v.ref(state.Created.Author).TitleOrEmpty()},
 	}
 	if until := state.Shown(supply.FieldBackOn).AsInstant(); until != 0 {
-		facts = append(facts, pdf.Field{Name: reader.say("Back on"), Value: reader.dateOnly(until.Time())})
+		facts = append(facts, pdf.Field{Name: reader.Translate("Back on"), Value: reader.StoredDate(until.Time())})
 	}
 	p.Fields(facts)
 	table, err := v.handed(state, reader)
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
 	p.Table(table)
-	p.Markdown(reader.say(confirmed), false)
+	p.Markdown(reader.Translate(confirmed), false)
 	signed := slices.DeleteFunc(attachment.Of(state), func(f attachment.File) bool { return f.Signer == "" })
 	for _, file := range signed {
-		p.Signature(v.picture(&file, file.Signer+", "+reader.moment(moment(file.Origin)), reader))
+		p.Signature(v.picture(&file, file.Signer+", "+reader.DateTime(OriginTime(file.Origin)), reader))
 	}
 	if len(signed) == 0 {
 		p.SignHere(person)
 	}
-	return printed(reader.say(what)+" "+person, p)
+	return DownloadPDF(reader.Translate(what)+" "+person, p)
 }
 
 // handed lists the devices of a receipt.
-func (v *Services) handed(receipt *record.State, reader speech) (pdf.Table, error) {
+func (v *Services) handed(receipt *record.State, reader Localizer) (pdf.Table, error) {
 	table := pdf.Table{}
 	for _, heading := range []string{"Name", "Model", "Asset tag", "Serial number"} {
-		table.Headings = append(table.Headings, reader.say(heading))
+		table.Headings = append(table.Headings, reader.Translate(heading))
 	}
 	for _, element := range receipt.Fields[supply.FieldDevices].Elements {
 		device, err := v.Store.View(element.Value.AsRef())

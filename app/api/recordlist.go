@@ -56,13 +56,13 @@ type RecordsChoice struct {
 	Q      string   `query:"q" doc:"only what a search for this finds"`
 }
 
-func (s *server) listRecords(ctx context.Context, in *recordsInput) (*body[RecordList], error) {
+func (s *Server) listRecords(ctx context.Context, in *recordsInput) (*Body[RecordList], error) {
 	const op = "api.listRecords"
-	v, err := s.services(op)
+	v, err := s.Services(op)
 	if err != nil {
 		return nil, err
 	}
-	kind, q, leftOut, err := v.chosen(ctx, op, &in.RecordsChoice)
+	kind, q, leftOut, err := v.BuildQuery(ctx, op, &in.RecordsChoice)
 	if err != nil {
 		return nil, err
 	}
@@ -91,7 +91,7 @@ func (s *server) listRecords(ctx context.Context, in *recordsInput) (*body[Recor
 		delete(shown.Facets, query.FacetKind)
 	}
 	v.importOf(in.Filter, shown.Total, shown.Facets)
-	zone, err := v.zoneCalled(in.Zone)
+	zone, err := v.ZoneByName(in.Zone)
 	if err != nil {
 		return nil, err
 	}
@@ -109,11 +109,11 @@ func (s *server) listRecords(ctx context.Context, in *recordsInput) (*body[Recor
 		}
 		list.Records = append(list.Records, full)
 	}
-	return answer(list, nil)
+	return Respond(list, nil)
 }
 
-// chosen gives the first of the kinds that are meant, a request that keeps to what was chosen, and the filters that were left out.
-func (v *Services) chosen(ctx context.Context, op string, in *RecordsChoice) (first *record.Kind, q query.Request, leftOut []string, err error) {
+// BuildQuery gives the first of the kinds that are meant, a request that keeps to what was chosen, and the filters that were left out.
+func (v *Services) BuildQuery(ctx context.Context, op string, in *RecordsChoice) (first *record.Kind, q query.Request, leftOut []string, err error) {
 	for _, name := range in.Kind {
 		kind, known := v.Kinds.Kind(name)
 		if !known {
@@ -126,7 +126,7 @@ func (v *Services) chosen(ctx context.Context, op string, in *RecordsChoice) (fi
 			return nil, q, nil, fault.Newf(fault.Invalid, op, "%s and %s have no list together. Ask for one after the other.", first.Label, kind.Label)
 		}
 	}
-	zone, err := v.zoneCalled(in.Zone)
+	zone, err := v.ZoneByName(in.Zone)
 	if err != nil {
 		return nil, q, nil, err
 	}
@@ -301,7 +301,7 @@ func (v *Services) addFilter(q *query.Request, kind *record.Kind, filter string,
 	date := dateCalled(table, name)
 	switch {
 	case separated && slices.Contains(facets, name):
-		keys, err := v.keysOf(kind, name, word)
+		keys, err := v.FacetKeys(kind, name, word)
 		q.Filters[name] = append(q.Filters[name], keys...)
 		return err
 	case separated && slices.Contains(dates, date):
@@ -328,8 +328,8 @@ func (v *Services) addFilter(q *query.Request, kind *record.Kind, filter string,
 	)
 }
 
-// keysOf gives the keys of a facet that a word means: the key itself, or all that people call so; of states also those of a phase, such as open.
-func (v *Services) keysOf(kind *record.Kind, facet, word string) ([]string, error) {
+// FacetKeys gives the keys of a facet that a word means: the key itself, or all that people call so; of states also those of a phase, such as open.
+func (v *Services) FacetKeys(kind *record.Kind, facet, word string) ([]string, error) {
 	definition, _ := kind.Field(facet)
 	if word == "me" && definition.Target == identity.Person {
 		return []string{v.Actor.Person.String()}, nil
@@ -340,7 +340,7 @@ func (v *Services) keysOf(kind *record.Kind, facet, word string) ([]string, erro
 	flag := definition.Type == record.TypeFlag && (word == query.Yes || word == query.No)
 	refers := definition.Type == record.TypeRef || definition.Type == record.TypeLink
 	phase := facet == query.FacetPhase && slices.Contains([]workflow.Phase{workflow.Open, workflow.Paused, workflow.Resolved, workflow.Closed}, workflow.Phase(word))
-	if flag || phase || v.Tables.For(kind.Name).Has(facet, word) || refers && v.isHere(word) {
+	if flag || phase || v.Tables.For(kind.Name).Has(facet, word) || refers && v.HasRecord(word) {
 		return []string{word}, nil
 	}
 	page, err := v.Tables.For(kind.Name).List(query.Request{Order: query.OrderChanged, Limit: 1})
@@ -367,13 +367,13 @@ func (v *Services) keysOf(kind *record.Kind, facet, word string) ([]string, erro
 		return nil, fault.Newf(fault.Invalid, "api.keysOf", cameFromThere, word)
 	}
 	if len(keys) == 0 && word != query.None {
-		return nil, fault.Newf(fault.Invalid, "api.keysOf", "No %s is called %q. There are: %s.", facet, word, enumerated(labels))
+		return nil, fault.Newf(fault.Invalid, "api.keysOf", "No %s is called %q. There are: %s.", facet, word, Enumerate(labels))
 	}
 	return append(keys, word), nil
 }
 
-// isHere reports whether a word is the id of a record that this device holds.
-func (v *Services) isHere(word string) bool {
+// HasRecord reports whether a word is the id of a record that this device holds.
+func (v *Services) HasRecord(word string) bool {
 	id, err := parseID(word)
 	if err != nil {
 		return false
@@ -385,7 +385,7 @@ func (v *Services) isHere(word string) bool {
 // namedMax is how many words a sentence lists.
 const namedMax = 12
 
-func enumerated(words []string) string {
+func Enumerate(words []string) string {
 	if len(words) == 0 {
 		return "none yet"
 	}

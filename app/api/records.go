@@ -59,29 +59,29 @@ type changeInput struct {
 	}
 }
 
-func (s *server) registerRecords(api huma.API) {
-	operation(api, http.MethodGet, "/kinds", "list-kinds", "All kinds of records: fields, life cycles, and what may be done with them", s.listKinds)
-	operation(api, http.MethodGet, "/records", "list-records", "Records of any kind with their values, filters, sort and counts", s.listRecords)
-	fetching(api, "/records/export", "export-records", "A list of records as a table, with all its pages", "text/csv", s.exportRecords)
-	operation(api, http.MethodPost, "/records/{id}", "create-record", "Make a record", s.createRecord)
-	operation(api, http.MethodGet, "/records/{id}", "get-record", "One record with all its fields", s.getRecord)
-	operation(
-		api,
+func (s *Server) registerRecords(router huma.API) {
+	Handle(router, http.MethodGet, "/kinds", "list-kinds", "All kinds of records: fields, life cycles, and what may be done with them", s.listKinds)
+	Handle(router, http.MethodGet, "/records", "list-records", "Records of any kind with their values, filters, sort and counts", s.listRecords)
+	HandleDownload(router, "/records/export", "export-records", "A list of records as a table, with all its pages", "text/csv", s.exportRecords)
+	Handle(router, http.MethodPost, "/records/{id}", "create-record", "Make a record", s.createRecord)
+	Handle(router, http.MethodGet, "/records/{id}", "get-record", "One record with all its fields", s.getRecord)
+	Handle(
+		router,
 		http.MethodPost,
 		"/records/{id}/changes",
 		"change-record",
 		"Change a record in one step; the change says what its author saw",
 		s.changeRecord,
 	)
-	operation(
-		api,
+	Handle(
+		router,
 		http.MethodPost,
 		"/records/{id}/remove",
 		"remove-content",
 		"Remove a text or an entry with its file for good, everywhere and from the history",
 		s.removeContent,
 	)
-	operation(api, http.MethodGet, "/records/{id}/history", "record-history", "Who changed what, when, on which device", s.recordHistory)
+	Handle(router, http.MethodGet, "/records/{id}/history", "record-history", "Who changed what, when, on which device", s.recordHistory)
 }
 
 // RemovalWish names what to remove for good.
@@ -96,8 +96,8 @@ type removalInput struct {
 	Body RemovalWish
 }
 
-func (s *server) removeContent(ctx context.Context, in *removalInput) (*body[RecordView], error) {
-	v, state, err := s.state(ctx, "api.removeContent", in.ID)
+func (s *Server) removeContent(ctx context.Context, in *removalInput) (*Body[RecordView], error) {
+	v, state, err := s.LoadRecord(ctx, "api.removeContent", in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -110,11 +110,11 @@ func (s *server) removeContent(ctx context.Context, in *removalInput) (*body[Rec
 	if state, err = v.Desk.Redact(ctx, v.Actor, state.ID, r); err != nil {
 		return nil, err
 	}
-	return answer(v.record(state), nil)
+	return Respond(v.RecordView(state), nil)
 }
 
-func (s *server) createRecord(ctx context.Context, in *createInput) (*body[RecordView], error) {
-	v, err := s.services("api.createRecord")
+func (s *Server) createRecord(ctx context.Context, in *createInput) (*Body[RecordView], error) {
+	v, err := s.Services("api.createRecord")
 	if err != nil {
 		return nil, err
 	}
@@ -151,7 +151,7 @@ func (s *server) createRecord(ctx context.Context, in *createInput) (*body[Recor
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.record(state), nil)
+	return Respond(v.RecordView(state), nil)
 }
 
 // byTemplate fills in what nobody did, as a template has it.
@@ -212,19 +212,19 @@ type RecordDetail struct {
 	SinceDecided []DifferenceView    `json:"sinceDecided,omitempty" doc:"what changed after the last decision on it"`
 }
 
-func (s *server) getRecord(ctx context.Context, in *ByID) (*body[RecordDetail], error) {
-	v, state, err := s.state(ctx, "api.getRecord", in.ID)
+func (s *Server) getRecord(ctx context.Context, in *ByID) (*Body[RecordDetail], error) {
+	v, state, err := s.LoadRecord(ctx, "api.getRecord", in.ID)
 	if err != nil {
 		return nil, err
 	}
-	detail := RecordDetail{RecordView: v.record(state), Next: []Step{}, HTML: map[string]string{}, Conversation: v.conversation(state)}
+	detail := RecordDetail{RecordView: v.RecordView(state), Next: []Step{}, HTML: map[string]string{}, Conversation: v.conversation(state)}
 	kind, known := v.Kinds.Kind(state.Kind)
 	if !known {
-		return answer(detail, nil)
+		return Respond(detail, nil)
 	}
 	for _, definition := range kind.Fields {
 		if text := state.Shown(definition.Name).AsText(); definition.Type == record.TypeMarkdown && text != "" {
-			detail.HTML[definition.Name] = v.render(text)
+			detail.HTML[definition.Name] = v.RenderMarkdown(text)
 		}
 	}
 	if field := lifeCycle(kind); field != "" {
@@ -232,25 +232,25 @@ func (s *server) getRecord(ctx context.Context, in *ByID) (*body[RecordDetail], 
 		if err != nil {
 			return nil, err
 		}
-		detail.Next = v.steps(state.Kind, steps)
+		detail.Next = v.StepViews(state.Kind, steps)
 	}
 	if kind.Has(trait.Approved) {
-		detail.Approval = v.approval(state)
-		if detail.SinceDecided, err = v.differences(ctx, state.ID, state.Kind, nil); err != nil {
+		detail.Approval = v.ApprovalView(state)
+		if detail.SinceDecided, err = v.EditsSinceDecision(ctx, state.ID, state.Kind, nil); err != nil {
 			return nil, err
 		}
 	}
 	if kind.Has(trait.Prioritised) {
-		priority := v.priority(state)
+		priority := v.PriorityView(state)
 		detail.Priority = &priority
 	}
-	detail.Parked, err = v.parkedOn(ctx, state.ID)
-	return answer(detail, err)
+	detail.Parked, err = v.ParkedEdits(ctx, state.ID)
+	return Respond(detail, err)
 }
 
-// state finds a record by the id in a path.
-func (s *server) state(ctx context.Context, op, text string) (*Services, *record.State, error) {
-	v, err := s.services(op)
+// LoadRecord finds a record by the id in a path.
+func (s *Server) LoadRecord(ctx context.Context, op, text string) (*Services, *record.State, error) {
+	v, err := s.Services(op)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -260,14 +260,14 @@ func (s *server) state(ctx context.Context, op, text string) (*Services, *record
 	}
 	state, err := v.Store.View(id)
 	if err == nil && state == nil {
-		err = v.missing(ctx, op, id)
+		err = v.NotFoundError(ctx, op, id)
 	}
 	return v, state, err
 }
 
-// missing tells why there is no page for a record.
-func (v *Services) missing(ctx context.Context, op string, id record.ID) error {
-	parked, err := v.parkedOn(ctx, id)
+// NotFoundError tells why there is no page for a record.
+func (v *Services) NotFoundError(ctx context.Context, op string, id record.ID) error {
+	parked, err := v.ParkedEdits(ctx, id)
 	if err != nil {
 		return err
 	}
@@ -281,8 +281,8 @@ func (v *Services) missing(ctx context.Context, op string, id record.ID) error {
 	)
 }
 
-func (s *server) changeRecord(ctx context.Context, in *changeInput) (*body[RecordView], error) {
-	v, state, err := s.state(ctx, "api.changeRecord", in.ID)
+func (s *Server) changeRecord(ctx context.Context, in *changeInput) (*Body[RecordView], error) {
+	v, state, err := s.LoadRecord(ctx, "api.changeRecord", in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -290,7 +290,7 @@ func (s *server) changeRecord(ctx context.Context, in *changeInput) (*body[Recor
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.record(state), nil)
+	return Respond(v.RecordView(state), nil)
 }
 
 // change makes one edit of the wished steps.
@@ -377,7 +377,7 @@ func (v *Services) mutationOf(kind *record.Kind, wish *ChangeWish) (record.Mutat
 				"What was shown to the author of this step cannot be read. Hand back the record's sight as it came, or leave it out.",
 			)
 		}
-		m.With, err = v.pairsOf(kind, wish.With)
+		m.With, err = v.ParseFieldValues(kind, wish.With)
 	case record.OpClaim:
 		if wish.Expected != nil {
 			m.Base, err = v.textValue(definition, *wish.Expected)
@@ -414,8 +414,8 @@ func lifeCycle(kind *record.Kind) string {
 	return ""
 }
 
-// pairsOf orders the fields of a step as the kind does, so that equal wishes give equal edits.
-func (v *Services) pairsOf(kind *record.Kind, with map[string]any) ([]record.Pair, error) {
+// ParseFieldValues orders the fields of a step as the kind does, so that equal wishes give equal edits.
+func (v *Services) ParseFieldValues(kind *record.Kind, with map[string]any) ([]record.Pair, error) {
 	called := make(map[string]any, len(with))
 	for name, given := range with {
 		called[kind.Called(name)] = given
@@ -443,8 +443,8 @@ type History struct {
 	Changes []ChangeView `json:"changes"`
 }
 
-func (s *server) recordHistory(ctx context.Context, in *ByID) (*body[History], error) {
-	v, state, err := s.state(ctx, "api.recordHistory", in.ID)
+func (s *Server) recordHistory(ctx context.Context, in *ByID) (*Body[History], error) {
+	v, state, err := s.LoadRecord(ctx, "api.recordHistory", in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -456,7 +456,7 @@ func (s *server) recordHistory(ctx context.Context, in *ByID) (*body[History], e
 	for i := range changes {
 		history.Changes = append(history.Changes, v.changeView(state.Kind, &changes[i]))
 	}
-	return answer(history, nil)
+	return Respond(history, nil)
 }
 
 func (v *Services) changeView(kindName string, change *record.Change) ChangeView {

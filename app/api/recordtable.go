@@ -44,30 +44,30 @@ var besideFields = []tableColumn{
 	{query.FacetSite, "Site"},
 }
 
-func (s *server) exportRecords(ctx context.Context, in *exportRecordsInput) (*huma.StreamResponse, error) {
+func (s *Server) exportRecords(ctx context.Context, in *exportRecordsInput) (*huma.StreamResponse, error) {
 	const op = "api.exportRecords"
-	v, err := s.services(op)
+	v, err := s.Services(op)
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
-	kind, q, _, err := v.chosen(ctx, op, &in.RecordsChoice)
+	kind, q, _, err := v.BuildQuery(ctx, op, &in.RecordsChoice)
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
 	columns, err := tableColumns(op, kind, in.Columns, in.Headings)
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
-	zone, err := v.zoneCalled(in.Zone)
+	zone, err := v.ZoneByName(in.Zone)
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
 	q.Order, q.Descending = orderCalled(v.Tables.For(kind.Name), in.Sort)
-	ids, err := allOf(v.Tables.For(kind.Name), q)
+	ids, err := AllIDs(v.Tables.For(kind.Name), q)
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
-	reader := speech{german: in.Language == "de", zone: zone, words: spoken(in.Words)}
+	reader := Localizer{german: in.Language == "de", Location: zone, Overrides: ParseOverrides(in.Words)}
 	if in.Format == "pdf" {
 		return v.listPaper(ctx, kind, in, columns, ids, reader)
 	}
@@ -88,8 +88,8 @@ func (s *server) exportRecords(ctx context.Context, in *exportRecordsInput) (*hu
 	})), nil
 }
 
-// allOf gives the records of a whole list in its order, each once: it may change while it is read.
-func allOf(table *query.Table, q query.Request) ([]record.ID, error) {
+// AllIDs gives the records of a whole list in its order, each once: it may change while it is read.
+func AllIDs(table *query.Table, q query.Request) ([]record.ID, error) {
 	var ids []record.ID
 	seen := map[record.ID]bool{}
 	for q.Limit = limit.PageRowsMax; ; q.Offset += q.Limit {
@@ -149,7 +149,7 @@ func tableColumns(op string, kind *record.Kind, wanted, headings []string) ([]ta
 }
 
 // writeTable writes the headings and a row for each record that is still there.
-func (v *Services) writeTable(ctx context.Context, table tabular.Writer, columns []tableColumn, ids []record.ID, reader speech) error {
+func (v *Services) writeTable(ctx context.Context, table tabular.Writer, columns []tableColumn, ids []record.ID, reader Localizer) error {
 	cells := make([]tabular.Cell, len(columns))
 	for i, column := range columns {
 		cells[i] = tabular.Cell{Text: column.heading}
@@ -183,11 +183,11 @@ func (v *Services) writeTable(ctx context.Context, table tabular.Writer, columns
 }
 
 // tableCell gives what a record has in a column, as an import reads it back.
-func (v *Services) tableCell(kind *record.Kind, state *record.State, column string, reader speech) tabular.Cell {
-	zone := reader.zone
+func (v *Services) tableCell(kind *record.Kind, state *record.State, column string, reader Localizer) tabular.Cell {
+	zone := reader.Location
 	switch column {
 	case query.OrderCreated:
-		return tabular.Cell{At: moment(state.Created).In(zone)}
+		return tabular.Cell{At: OriginTime(state.Created).In(zone)}
 	case query.OrderChanged:
 		return tabular.Cell{At: state.LastChange(ticket.NotedByClocks...).Time().In(zone)}
 	case "due":
@@ -196,7 +196,7 @@ func (v *Services) tableCell(kind *record.Kind, state *record.State, column stri
 		}
 		return tabular.Cell{}
 	case query.FacetKind:
-		return tabular.Cell{Text: reader.own(kind.Label)}
+		return tabular.Cell{Text: reader.Override(kind.Label)}
 	}
 	for i := range kind.Counted {
 		if kind.Counted[i].Name == column {
@@ -231,16 +231,16 @@ func (v *Services) tableCell(kind *record.Kind, state *record.State, column stri
 }
 
 // saidTo gives a value in the reader's words. What somebody typed stays as it is.
-func (v *Services) saidTo(reader speech, kind *record.Kind, definition record.Definition, value record.Value) string {
-	words := v.said(kind, definition, value)
+func (v *Services) saidTo(reader Localizer, kind *record.Kind, definition record.Definition, value record.Value) string {
+	words := v.ExportValue(kind, definition, value)
 	if definition.Type == record.TypeChoice || definition.Type == record.TypeFlag {
-		return reader.own(words)
+		return reader.Override(words)
 	}
 	return words
 }
 
-// said gives a value in words that name one record: people and services by name, tickets and their like by number.
-func (v *Services) said(kind *record.Kind, definition record.Definition, value record.Value) string {
+// ExportValue gives a value in words that name one record: people and services by name, tickets and their like by number.
+func (v *Services) ExportValue(kind *record.Kind, definition record.Definition, value record.Value) string {
 	target, known := v.Kinds.Kind(definition.Target)
 	isNumbered := known && target.Prefix != "" && target.Name != catalog.Service
 	if definition.Type == record.TypeRef && (isNumbered || definition.Target == "") {

@@ -30,7 +30,7 @@ func (v *Services) ref(id record.ID) *Ref {
 	if id == (record.ID{}) {
 		return nil
 	}
-	row, ok := v.naming(id)
+	row, ok := v.LookupRow(id)
 	if !ok && id == v.Actor.Person { // a database that was begun anew does not know them yet
 		return &Ref{ID: id.String(), Title: v.Desk.NameOf(id), Kind: identity.Person}
 	}
@@ -40,8 +40,8 @@ func (v *Services) ref(id record.ID) *Ref {
 	return &Ref{ID: id.String(), Title: row.Title, Number: cmp.Or(row.Number, row.Provisional), Kind: row.Kind}
 }
 
-// naming gives what a record is called. An archived one is in no list, and keeps its name wherever others refer to it.
-func (v *Services) naming(id record.ID) (query.Row, bool) {
+// LookupRow gives what a record is called. An archived one is in no list, and keeps its name wherever others refer to it.
+func (v *Services) LookupRow(id record.ID) (query.Row, bool) {
 	if row, listed := v.Tables.Row(id); listed {
 		return row, true
 	}
@@ -61,14 +61,14 @@ func (v *Services) naming(id record.ID) (query.Row, bool) {
 // device names a device as its record does.
 func (v *Services) device(id record.DeviceID) NamedID {
 	name := ""
-	if row, ok := v.naming(record.ID(id)); ok {
+	if row, ok := v.LookupRow(record.ID(id)); ok {
 		name = row.Title
 	}
 	return NamedID{ID: id.String(), Name: name}
 }
 
-// record shows a record whole.
-func (v *Services) record(state *record.State) RecordView {
+// RecordView shows a record whole.
+func (v *Services) RecordView(state *record.State) RecordView {
 	kind, known := v.Kinds.Kind(state.Kind)
 	if !known {
 		kind = &record.Kind{Name: state.Kind, Label: state.Kind}
@@ -76,7 +76,7 @@ func (v *Services) record(state *record.State) RecordView {
 	view := RecordView{
 		ID: state.ID.String(), Kind: state.Kind, Space: string(state.Space), Site: state.Space.Site(),
 		Provisional: v.Provisional(state), Title: state.Shown(kind.Title).AsText(), Archived: state.Archived, Pending: state.Pending,
-		CreatedAt: moment(state.Created), CreatedBy: v.ref(openedBy(state)), ChangedAt: state.LastChange(ticket.NotedByClocks...).Time(),
+		CreatedAt: OriginTime(state.Created), CreatedBy: v.ref(openedBy(state)), ChangedAt: state.LastChange(ticket.NotedByClocks...).Time(),
 		Fields: make([]FieldView, 0, len(kind.Fields)), DuplicateOf: []Ref{}, Newer: !known || v.holdsNewer(kind, state),
 		Sight: base64.RawURLEncoding.EncodeToString(v.Desk.Sight(state)),
 	}
@@ -134,7 +134,7 @@ func (v *Services) field(kind string, definition record.Definition, field *recor
 			return view
 		}
 		shown := field.Values[0]
-		at := moment(shown.Origin)
+		at := OriginTime(shown.Origin)
 		view.Value, view.Display = plain(definition.Type, shown.Value), v.display(kind, definition, shown.Value)
 		view.By, view.At = v.ref(shown.Author), &at
 		if definition.Type == record.TypeText && definition.Target != "" {
@@ -164,7 +164,7 @@ func (v *Services) held(kind string, definition record.Definition, held record.H
 	return Held{
 		Base: v.baseOf(definition, held),
 		Edit: held.Edit.String(), Value: plain(definition.Type, held.Value), Display: v.display(kind, definition, held.Value),
-		By: v.ref(held.Author), At: moment(held.Origin), Device: cmp.Or(v.device(held.Edit.Device).Name, held.Edit.Device.String()),
+		By: v.ref(held.Author), At: OriginTime(held.Origin), Device: cmp.Or(v.device(held.Edit.Device).Name, held.Edit.Device.String()),
 	}
 }
 
@@ -198,8 +198,8 @@ func (v *Services) baseOf(definition record.Definition, held record.Held) *strin
 	return nil
 }
 
-// moment is when something happened: as an import says, or when the edit took effect.
-func moment(origin record.Origin) time.Time {
+// OriginTime is when something happened: as an import says, or when the edit took effect.
+func OriginTime(origin record.Origin) time.Time {
 	if origin.On != 0 {
 		return origin.On.Time()
 	}

@@ -20,8 +20,8 @@ type RefusedEdit struct {
 	Reason  ReasonView `json:"reason"`
 }
 
-func (s *server) editMark(ctx context.Context, _ *struct{}) (*body[EditMark], error) {
-	v, err := s.services("api.editMark")
+func (s *Server) editMark(ctx context.Context, _ *struct{}) (*Body[EditMark], error) {
+	v, err := s.Services("api.editMark")
 	if err != nil {
 		return nil, err
 	}
@@ -46,7 +46,7 @@ func (s *server) editMark(ctx context.Context, _ *struct{}) (*body[EditMark], er
 		mark.After = append(mark.After, id.String())
 	}
 	slices.Sort(mark.After)
-	return answer(mark, err)
+	return Respond(mark, err)
 }
 
 // refusedAfter gives the parked edits that the actor made on this device after a mark.

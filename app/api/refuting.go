@@ -19,7 +19,7 @@ import (
 )
 
 // inspectedFindings evaluates an indicator that no list filter can decide, record by record.
-func (r *reading) inspectedFindings(ctx context.Context, indicator governance.Indicator, reader speech) (found findings, err error) {
+func (r *Reading) inspectedFindings(ctx context.Context, indicator governance.Indicator, reader Localizer) (found findings, err error) {
 	ids, err := r.allWritten(ctx, indicator.Of, reader)
 	if err != nil || len(ids) == 0 {
 		return found, err
@@ -29,7 +29,7 @@ func (r *reading) inspectedFindings(ctx context.Context, indicator governance.In
 		return found, err
 	}
 	for _, id := range ids {
-		verdict, err := inspect(cmp.Or(r.shelf.One(id), &record.State{}))
+		verdict, err := inspect(cmp.Or(r.Shelf.One(id), &record.State{}))
 		switch {
 		case err != nil:
 			return found, err
@@ -46,17 +46,17 @@ func (r *reading) inspectedFindings(ctx context.Context, indicator governance.In
 }
 
 // inspector reads what all records of an indicator are compared with, and returns the function that judges one of them.
-func (r *reading) inspector(ctx context.Context, indicator string, reader speech) (func(*record.State) (governance.Verdict, error), error) {
+func (r *Reading) inspector(ctx context.Context, indicator string, reader Localizer) (func(*record.State) (governance.Verdict, error), error) {
 	switch indicator {
 	case "plans_exercised":
-		all, err := r.readiness(ctx, nil)
+		all, err := r.computeReadiness(ctx, nil)
 		return func(state *record.State) (governance.Verdict, error) {
 			at := slices.IndexFunc(all.Plans, func(p PlanReadiness) bool { return p.Plan.ID == state.ID.String() })
-			overdue := at >= 0 && (all.Plans[at].Exercised.IsZero() || governance.IsOver(all.Plans[at].Due, r.now))
+			overdue := at >= 0 && (all.Plans[at].Exercised.IsZero() || governance.IsOver(all.Plans[at].Due, r.AsOf))
 			return governance.VerdictOf(overdue, at >= 0), nil
 		}, err
 	case "budgets_kept":
-		all, err := r.budgetList(ctx, &budgetsInput{On: "today"}, reader)
+		all, err := r.listBudgets(ctx, &budgetsInput{On: "today"}, reader)
 		return func(state *record.State) (governance.Verdict, error) {
 			at := slices.IndexFunc(all.Budgets, func(b BudgetLine) bool { return b.Budget.ID == state.ID.String() })
 			if at < 0 {
@@ -68,7 +68,7 @@ func (r *reading) inspector(ctx context.Context, indicator string, reader speech
 		installed := r.Tables.For(asset.Asset).Keys(asset.FieldSoftware)
 		inventoried := slices.ContainsFunc(installed, func(key string) bool { return key != query.None })
 		return func(state *record.State) (governance.Verdict, error) {
-			position, err := r.positionOf(state, Zoned{})
+			position, err := r.computeLicencePosition(state, Zoned{})
 			return governance.VerdictOf(position.Short > 0, position.Used > 0 || inventoried), err
 		}, nil
 	case "suppliers_reliable":
@@ -77,11 +77,11 @@ func (r *reading) inspector(ctx context.Context, indicator string, reader speech
 			return governance.VerdictOf(governance.LightOf(missed, all) == governance.Red, all > 0), err
 		}, nil
 	case "duties_apart":
-		defined := slices.ContainsFunc(r.shelf.All(governance.KindRight, nil), func(right *record.State) bool {
+		defined := slices.ContainsFunc(r.Shelf.All(governance.KindRight, nil), func(right *record.State) bool {
 			return len(right.Refs(governance.FieldExcludes)) > 0
 		})
 		return func(state *record.State) (governance.Verdict, error) {
-			return governance.VerdictOf(r.shelf.Clashes(state.Ref(governance.FieldHolder), state.Ref(governance.FieldRight)), defined), nil
+			return governance.VerdictOf(r.Shelf.Clashes(state.Ref(governance.FieldHolder), state.Ref(governance.FieldRight)), defined), nil
 		}, nil
 	}
 	return func(state *record.State) (governance.Verdict, error) {
@@ -89,21 +89,21 @@ func (r *reading) inspector(ctx context.Context, indicator string, reader speech
 	}, nil
 }
 
-func (r *reading) verdict(ctx context.Context, indicator string, state *record.State, reader speech) governance.Verdict {
+func (r *Reading) verdict(ctx context.Context, indicator string, state *record.State, reader Localizer) governance.Verdict {
 	fails, hasData := true, true
 	switch indicator {
 	case "changes_approved":
-		decided := r.approval(state)
+		decided := r.ApprovalView(state)
 		fails = state.Text(change.FieldType) != change.Standard && (decided == nil || decided.Outcome != string(approval.Approved))
 	case "access_reviewed":
-		fails = r.shelf.Grant(state).Confirmed().Before(r.now.AddDate(-1, 0, 0))
+		fails = r.Shelf.Grant(state).Confirmed().Before(r.AsOf.AddDate(-1, 0, 0))
 	case "access_removed":
 		since := state.Origin(trait.FieldStatus).When().Time()
-		fails = state.Text(trait.FieldStatus) == governance.Revoking && since.Before(r.now.AddDate(0, 0, -2))
+		fails = state.Text(trait.FieldStatus) == governance.Revoking && since.Before(r.AsOf.AddDate(0, 0, -2))
 	case "services_valued":
 		fails = len(state.Shown(catalog.FieldValue)) == 0
 	case "targets_reached":
-		g := r.gauge(ctx, state, askedBy(state), reader)
+		g := r.computeGauge(ctx, state, questionOf(state), reader)
 		fails, hasData = g.missed() || g.Mistake != "", g.Reached != nil
 	case "controls_tested":
 		light := r.lastTest(state, reader).Light
@@ -116,20 +116,20 @@ func (r *reading) verdict(ctx context.Context, indicator string, state *record.S
 		fails = governance.InForceOf(state).ID == (record.ID{}) || len(r.yetToRead(state)) > 0
 		hasData = len(governance.Readings(state)) > 0
 	case "breaches_reported":
-		fails = governance.ReportedLate(state, r.now)
+		fails = governance.ReportedLate(state, r.AsOf)
 	}
 	return governance.VerdictOf(fails, hasData)
 }
 
 // missedBy counts a supplier's targets and deliveries, as its score does.
-func (r *reading) missedBy(ctx context.Context, of *record.State, reader speech) (missed, all int, err error) {
+func (r *Reading) missedBy(ctx context.Context, of *record.State, reader Localizer) (missed, all int, err error) {
 	var score ScoreView
-	today := sla.DateOf(r.now.In(reader.zone))
-	since := today.Add(-scoredDays).Midnight(reader.zone)
+	today := sla.DateOf(r.AsOf.In(reader.Location))
+	since := today.Add(-scoredDays).Midnight(reader.Location)
 	if team := of.Ref(supplier.FieldTeam); team != (record.ID{}) {
 		err = r.scoreTickets(&score, team, since)
 	}
-	err = cmp.Or(err, r.scoreDeliveries(ctx, &score, of.Text(trait.FieldTitle), since, today, reader.zone))
+	err = cmp.Or(err, r.scoreDeliveries(ctx, &score, of.Text(trait.FieldTitle), since, today, reader.Location))
 	missed = score.Broken + score.Late
 	return missed, missed + score.Kept + score.OnTime, err
 }

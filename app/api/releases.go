@@ -22,12 +22,12 @@ type notesInput struct {
 	Language string `query:"language" enum:"en,de" default:"en"`
 }
 
-func (s *server) registerReleases(api huma.API) {
-	operation(api, http.MethodGet, "/releases/{id}/notes", "draft-release-notes", "Notes written from what a release contains. Nothing is saved", s.draftNotes)
+func (s *Server) registerReleases(router huma.API) {
+	Handle(router, http.MethodGet, "/releases/{id}/notes", "draft-release-notes", "Notes written from what a release contains. Nothing is saved", s.draftNotes)
 }
 
-func (s *server) draftNotes(ctx context.Context, in *notesInput) (*body[NotesDraft], error) {
-	v, state, err := s.state(ctx, "api.draftNotes", in.ID)
+func (s *Server) draftNotes(ctx context.Context, in *notesInput) (*Body[NotesDraft], error) {
+	v, state, err := s.LoadRecord(ctx, "api.draftNotes", in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -58,7 +58,7 @@ func (s *server) draftNotes(ctx context.Context, in *notesInput) (*body[NotesDra
 	for _, one := range fixes {
 		content.Fixes = append(content.Fixes, v.item(one))
 	}
-	return answer(NotesDraft{Notes: release.Notes(content, words)}, nil)
+	return Respond(NotesDraft{Notes: release.Notes(content, words)}, nil)
 }
 
 // contained gives the records that a field names, without those of sites that this device does not share.

@@ -38,17 +38,17 @@ func offered(kind string, p *governance.Passage) bool {
 	return desk.Removable(kind, p.Field) && p.Field.Name != identity.FieldSite && p.Text() != ""
 }
 
-func (r *reading) mayRemove() (bool, error) {
+func (r *Reading) mayRemove() (bool, error) {
 	may, err := r.Desk.May(r.Actor.Person, []string{policy.RecordRedact})
 	return may[policy.RecordRedact], err
 }
 
-func (r *reading) removePlaces(ctx context.Context, in *removalsInput) (Removals, error) {
+func (r *Reading) removePlaces(ctx context.Context, in *removalsInput) (Removals, error) {
 	return r.removeAll(ctx, in.Body.Places, in.Body.Why)
 }
 
 // removeAll removes places in their order. A file goes from the disk with the last record that has it.
-func (r *reading) removeAll(ctx context.Context, places []RemovedPlace, why string) (done Removals, err error) {
+func (r *Reading) removeAll(ctx context.Context, places []RemovedPlace, why string) (done Removals, err error) {
 	places = slices.Compact(places)
 	shared, err := r.sharedFiles(ctx, places)
 	if err != nil {
@@ -79,7 +79,7 @@ func (p RemovedPlace) entry() (entry listEntry, err error) {
 }
 
 // sharedFiles tells which of some places have a file that stays attached somewhere else.
-func (r *reading) sharedFiles(ctx context.Context, places []RemovedPlace) (map[listEntry]bool, error) {
+func (r *Reading) sharedFiles(ctx context.Context, places []RemovedPlace) (map[listEntry]bool, error) {
 	if !slices.ContainsFunc(places, func(place RemovedPlace) bool { return place.Field == attachment.Field }) {
 		return nil, nil
 	}
@@ -110,7 +110,7 @@ func (r *reading) sharedFiles(ctx context.Context, places []RemovedPlace) (map[l
 }
 
 // beingRemoved gives the entries whose removal is not agreed yet. Were they counted as staying, two records could each leave a file to the other.
-func (r *reading) beingRemoved() map[listEntry]bool {
+func (r *Reading) beingRemoved() map[listEntry]bool {
 	entries := map[listEntry]bool{}
 	for _, space := range r.Store.Spaces() {
 		for _, edit := range r.Store.PendingAfter(space, store.PendingCursor{}, r.Store.PendingIn(space)) {

@@ -31,12 +31,12 @@ type ReadyReplies struct {
 	Replies []ReadyReply `json:"replies"`
 }
 
-func (s *server) registerReplies(api huma.API) {
-	operation(api, http.MethodGet, "/records/{id}/replies", "ready-replies", "Texts that people send often, filled in for a record", s.readyReplies)
+func (s *Server) registerReplies(router huma.API) {
+	Handle(router, http.MethodGet, "/records/{id}/replies", "ready-replies", "Texts that people send often, filled in for a record", s.readyReplies)
 }
 
-func (s *server) readyReplies(ctx context.Context, in *ByID) (*body[ReadyReplies], error) {
-	v, state, err := s.state(ctx, "api.readyReplies", in.ID)
+func (s *Server) readyReplies(ctx context.Context, in *ByID) (*Body[ReadyReplies], error) {
+	v, state, err := s.LoadRecord(ctx, "api.readyReplies", in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -46,7 +46,7 @@ func (s *server) readyReplies(ctx context.Context, in *ByID) (*body[ReadyReplies
 		reply.Text, reply.Says = automation.Fill(strings.TrimSpace(reply.Text), said), v.changesSaid(state.Kind, reply.Changes)
 		all.Replies = append(all.Replies, reply)
 	}
-	return answer(all, nil)
+	return Respond(all, nil)
 }
 
 // sending gives what a ready text says on a record, and what it changes there.
@@ -81,7 +81,7 @@ func (v *Services) wordFor(state *record.State) func(placeholder string) string 
 	return func(placeholder string) string {
 		switch placeholder {
 		case "number":
-			return cmp.Or(words(placeholder), v.record(state).Provisional)
+			return cmp.Or(words(placeholder), v.RecordView(state).Provisional)
 		case "me":
 			if me := v.ref(v.Actor.Person); me != nil {
 				return me.Title

@@ -27,11 +27,11 @@ func (k *reckoning) factsFor(q *metrics.Question, kept *metrics.Facts) *metrics.
 
 // uptimes says nothing of a service for the months before it was written down or first failed.
 func (k *reckoning) uptimes(q *metrics.Question) (facts []metrics.Fact) {
-	outages, parts := k.fillOutages(&StatusBoard{At: k.now}, q.From), q.Parts
+	outages, parts := k.fillOutages(&StatusBoard{At: k.AsOf}, q.From), q.Parts
 	if parts == nil {
 		parts = []metrics.Part{{Period: q.Period}}
 	}
-	for _, service := range k.shelf.All(catalog.Service, nil) {
+	for _, service := range k.Shelf.All(catalog.Service, nil) {
 		own, since := outages[service.ID], service.Created.When().Time()
 		for _, one := range own {
 			since = slices.MinFunc([]time.Time{since, one.From}, time.Time.Compare)
@@ -41,10 +41,10 @@ func (k *reckoning) uptimes(q *metrics.Question) (facts []metrics.Fact) {
 		}
 		fact, hours := metrics.FactOf(service), k.Config.Words().Calendar(service.Text(catalog.FieldHours))
 		fact.Keys[metrics.Service] = service.ID.String()
-		since = finance.FirstOfMonth(sla.DateOf(since.In(k.reader.zone))).Midnight(k.reader.zone)
+		since = finance.FirstOfMonth(sla.DateOf(since.In(k.reader.Location))).Midnight(k.reader.Location)
 		k.recordedSince[service.ID] = since
 		for _, part := range parts {
-			from, to := slices.MaxFunc([]time.Time{part.From, since}, time.Time.Compare), slices.MinFunc([]time.Time{part.To, k.now}, time.Time.Compare)
+			from, to := slices.MaxFunc([]time.Time{part.From, since}, time.Time.Compare), slices.MinFunc([]time.Time{part.To, k.AsOf}, time.Time.Compare)
 			if a := outage.AvailabilityIn(hours, from, to, own); a.Agreed >= time.Millisecond {
 				fact.Add(metrics.Point{What: metrics.Up, At: from.UnixMilli(), Value: (a.Agreed - a.Down).Milliseconds(), Weight: a.Agreed.Milliseconds()})
 			}
@@ -54,7 +54,7 @@ func (k *reckoning) uptimes(q *metrics.Question) (facts []metrics.Fact) {
 	return facts
 }
 
-func keyOfRecord(id record.ID) string {
+func IDOrEmpty(id record.ID) string {
 	if id == (record.ID{}) {
 		return ""
 	}
@@ -63,8 +63,8 @@ func keyOfRecord(id record.ID) string {
 
 // entries gives the lines of the ledger whose day has begun within a period.
 func (k *reckoning) entries(q *metrics.Question) []finance.Entry {
-	after := func(at time.Time) sla.Date { return sla.DateOf(at.Add(-time.Millisecond).In(k.reader.zone)).Add(1) }
-	entries, notes := k.ledger(after(q.From), after(slices.MinFunc([]time.Time{q.To, k.now}, time.Time.Compare)), k.reader)
+	after := func(at time.Time) sla.Date { return sla.DateOf(at.Add(-time.Millisecond).In(k.reader.Location)).Add(1) }
+	entries, notes := k.ledger(after(q.From), after(slices.MinFunc([]time.Time{q.To, k.AsOf}, time.Time.Compare)), k.reader)
 	if q == &k.q {
 		k.report.Notes = notes
 	}
@@ -74,8 +74,8 @@ func (k *reckoning) entries(q *metrics.Question) []finance.Entry {
 func (k *reckoning) costs(q *metrics.Question) (facts []metrics.Fact) {
 	for _, e := range k.entries(q) {
 		fact := metrics.Fact{ID: e.Of.ID}
-		fact.Keys[metrics.Service], fact.Keys[metrics.Category], fact.Keys[metrics.Site] = keyOfRecord(e.Service), e.Source, e.Of.Space.Site()
-		fact.Note(metrics.Spent, e.Day.Midnight(k.reader.zone), e.Cost)
+		fact.Keys[metrics.Service], fact.Keys[metrics.Category], fact.Keys[metrics.Site] = IDOrEmpty(e.Service), e.Source, e.Of.Space.Site()
+		fact.Note(metrics.Spent, e.Day.Midnight(k.reader.Location), e.Cost)
 		facts = append(facts, fact)
 	}
 	return facts

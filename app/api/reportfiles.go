@@ -34,50 +34,50 @@ type reportFileInput struct {
 	Asking
 }
 
-func (s *server) registerReportFiles(api huma.API) {
-	fetching(api, "/reports/{name}/file", "report-file", "A figure, or the service report, as a file", mediaPDF, laidOut(s, (*reading).reportFile))
+func (s *Server) registerReportFiles(router huma.API) {
+	HandleDownload(router, "/reports/{name}/file", "report-file", "A figure, or the service report, as a file", mediaPDF, WithDocument(s, (*Reading).reportFile))
 }
 
-func (r *reading) reportFile(ctx context.Context, in *reportFileInput, reader speech) (*huma.StreamResponse, error) {
+func (r *Reading) reportFile(ctx context.Context, in *reportFileInput, reader Localizer) (*huma.StreamResponse, error) {
 	if err := checkReportOptions(in.Name, in.Asking, Tracing{}); err != nil {
 		return nil, err
 	}
 	file, err := r.writeReport(ctx, in, reader)
-	return downloadOf(file.Media, file.Name, file.Content), err
+	return DownloadBytes(file.Media, file.Name, file.Content), err
 }
 
 // Issue gives the file of a saved report as of now. It has the sites of the device that scheduled it, so that a node tells nobody more than they hold.
 func (v *Services) Issue(ctx context.Context, report *record.State) (mail.File, error) {
-	r := v.reading()
-	if device := r.shelf.One(identity.DeviceRecord(report.Origin(reporting.FieldSchedule).Edit.Device)); device == nil || device.Text(identity.FieldRole) != identity.RoleNode {
-		r.sites = append(identity.SitesOf(device), report.Space.Site())
+	r := v.NewReading()
+	if device := r.Shelf.One(identity.DeviceRecord(report.Origin(reporting.FieldSchedule).Edit.Device)); device == nil || device.Text(identity.FieldRole) != identity.RoleNode {
+		r.Sites = append(identity.SitesOf(device), report.Space.Site())
 	}
 	return r.writeReport(ctx, &reportFileInput{
 		Name: cmp.Or(report.Text(reporting.FieldFigure), serviceReport), Format: cmp.Or(report.Text(reporting.FieldFormat), "pdf"),
-		Title: report.Text(trait.FieldTitle), Asking: askedBy(report),
-	}, speech{german: report.Text(identity.FieldLanguage) == identity.German, zone: v.ZoneOfSite(report.Space.Site())})
+		Title: report.Text(trait.FieldTitle), Asking: questionOf(report),
+	}, Localizer{german: report.Text(identity.FieldLanguage) == identity.German, Location: v.ZoneOfSite(report.Space.Site())})
 }
 
-func (r *reading) writeReport(ctx context.Context, in *reportFileInput, reader speech) (file mail.File, err error) {
+func (r *Reading) writeReport(ctx context.Context, in *reportFileInput, reader Localizer) (file mail.File, err error) {
 	reports, err := r.reportsFor(ctx, in, reader)
 	if err != nil {
 		return file, err
 	}
 	title := cmp.Or(in.Title, reports[0].Label)
 	if in.Name == serviceReport {
-		title = cmp.Or(in.Title, reader.say("Service report"))
+		title = cmp.Or(in.Title, reader.Translate("Service report"))
 	}
 	file.Name = attachment.Name(strings.ReplaceAll(title, "/", "-") + " " + reports[0].To.Add(-time.Millisecond).Format(time.DateOnly) + "." + in.Format)
 	var out bytes.Buffer
 	if table := (TableFile{Format: in.Format}); in.Format != "pdf" {
-		headings := reader.table("Figure", "Period", "Group", "Value", "Unit", "Count", "Filters", "Notes", "Time zone").Headings
+		headings := reader.NewTable("Figure", "Period", "Group", "Value", "Unit", "Count", "Filters", "Notes", "Time zone").Headings
 		rows := r.reportCells(reports, reader)
 		if in.Name == serviceReport && in.Format == "xlsx" { // scripts read a CSV file as one table
 			for _, section := range r.happenings(ctx, &reports[0], reader) {
 				rows = append(rows, section.cells(reader)...)
 			}
 		}
-		file.Media, err = table.media(), table.write(&out, in.Name, headings, rows)
+		file.Media, err = table.MediaType(), table.write(&out, in.Name, headings, rows)
 	} else {
 		file.Media, err = mediaPDF, r.printReports(ctx, &out, title, reports, reader)
 	}
@@ -86,7 +86,7 @@ func (r *reading) writeReport(ctx context.Context, in *reportFileInput, reader s
 }
 
 // reportsFor returns the metrics of a file. The first one notes which parts of a service report its filters do not fit.
-func (r *reading) reportsFor(ctx context.Context, in *reportFileInput, reader speech) (reports []Report, err error) {
+func (r *Reading) reportsFor(ctx context.Context, in *reportFileInput, reader Localizer) (reports []Report, err error) {
 	tiles := []metrics.Tile{{Figure: in.Name, By: in.By}}
 	if in.Name == serviceReport {
 		tiles = []metrics.Tile{
@@ -101,39 +101,39 @@ func (r *reading) reportsFor(ctx context.Context, in *reportFileInput, reader sp
 	for _, tile := range tiles {
 		asking := in.Asking
 		asking.By = tile.By
-		if report, err := r.reckon(ctx, tile.Figure, asking, Tracing{}, reader); err == nil {
+		if report, err := r.computeReport(ctx, tile.Figure, asking, Tracing{}, reader); err == nil {
 			reports = append(reports, report)
 		} else if len(reports) == 0 || !fault.Is(err, fault.Invalid) {
 			return nil, err
 		} else if f, err := metrics.Called(tile.Figure); err == nil {
 			reports[0].Notes = append(reports[0].Notes,
-				reader.sayf("Left out: %s, to which these filters do not apply.", reader.say(f.Label)))
+				reader.Translatef("Left out: %s, to which these filters do not apply.", reader.Translate(f.Label)))
 		}
 	}
 	unapplied := func(f metrics.Filter) bool {
-		return f.Dimension != metrics.Service && f.Dimension != metrics.Customer && (f.Dimension != metrics.Site || len(r.sites) == 0)
+		return f.Dimension != metrics.Service && f.Dimension != metrics.Customer && (f.Dimension != metrics.Site || len(r.Sites) == 0)
 	}
 	if in.Name == serviceReport && in.Format != "csv" && slices.ContainsFunc(reports[0].asked.Where, unapplied) {
 		reports[0].Notes = append(reports[0].Notes,
-			reader.say("Targets, outages, changes and improvements are filtered by service and customer only."))
+			reader.Translate("Targets, outages, changes and improvements are filtered by service and customer only."))
 	}
 	return reports, nil
 }
 
 // selection describes the filters of a report, and its statistic if one was chosen.
-func (r *Report) selection(reader speech) []string {
+func (r *Report) selection(reader Localizer) []string {
 	if !r.asked.Timed() || r.asked.Statistic == "" {
 		return r.Where
 	}
-	return append(slices.Clip(r.Where), reader.fact("Statistic", r.asked.Statistic))
+	return append(slices.Clip(r.Where), reader.Labelled("Statistic", r.asked.Statistic))
 }
 
 // reportCells repeats filters, notes and time zone in each row, so that the file stays one table that scripts can read.
-func (r *reading) reportCells(reports []Report, reader speech) (rows [][]tabular.Cell) {
+func (r *Reading) reportCells(reports []Report, reader Localizer) (rows [][]tabular.Cell) {
 	for _, report := range reports {
 		filters := tabular.Cell{Text: strings.Join(report.selection(reader), "; ")}
 		notes := tabular.Cell{Text: strings.Join(report.Notes, " ")}
-		for _, row := range append(report.Rows, ReportRow{Label: reader.say("Total"), Value: report.Total, Count: report.Count}) {
+		for _, row := range append(report.Rows, ReportRow{Label: reader.Translate("Total"), Value: report.Total, Count: report.Count}) {
 			value, unit := tabular.Cell{}, report.Unit
 			if row.Value != nil {
 				value = tabular.Cell{Text: strconv.FormatFloat(*row.Value, 'f', -1, 64), Number: true}

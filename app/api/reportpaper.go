@@ -13,13 +13,13 @@ import (
 // barsMax bounds a chart among others, which has the largest or worst first.
 const barsMax = 10
 
-func (r *reading) printReports(ctx context.Context, to io.Writer, title string, reports []Report, reader speech) error {
-	letter, err := r.letter(title, "", reader)
+func (r *Reading) printReports(ctx context.Context, to io.Writer, title string, reports []Report, reader Localizer) error {
+	letter, err := r.Letterhead(title, "", reader)
 	if err != nil {
 		return err
 	}
 	p := pdf.New(letter)
-	p.Title(joinFilled(" · ", append([]string{reports[0].Period}, reports[0].selection(reader)...)...), title)
+	p.Title(JoinNonEmpty(" · ", append([]string{reports[0].Period}, reports[0].selection(reader)...)...), title)
 	var tiles []pdf.Tile
 	for _, report := range reports {
 		tiles = append(tiles, report.tile(reader))
@@ -33,26 +33,26 @@ func (r *reading) printReports(ctx context.Context, to io.Writer, title string, 
 	for _, report := range reports {
 		report.print(p, reader, len(reports) == 1)
 	}
-	p.Note(reader.say(lateWork))
+	p.Note(reader.Translate(lateWork))
 	return p.Write(to)
 }
 
-func (r *Report) tile(reader speech) pdf.Tile {
+func (r *Report) tile(reader Localizer) pdf.Tile {
 	tile := pdf.Tile{Label: r.Label, Value: r.Text}
 	if r.Before != nil && r.Before.Value != nil {
-		tile.Below = reader.fact("Before", r.Before.Text)
+		tile.Below = reader.Labelled("Before", r.Before.Text)
 	}
 	if r.asked.Of == metrics.Rated || r.asked.Of == metrics.Recommended {
-		tile.Below = joinFilled(" · ", reader.fact("Answers", strconv.Itoa(r.Count)), tile.Below)
+		tile.Below = JoinNonEmpty(" · ", reader.Labelled("Answers", strconv.Itoa(r.Count)), tile.Below)
 	}
 	return tile
 }
 
-func (r *Report) print(p *pdf.Paper, reader speech, alone bool) {
+func (r *Report) print(p *pdf.Paper, reader Localizer, alone bool) {
 	if r.Count+len(r.Notes) == 0 && !alone {
 		return
 	}
-	p.Heading(joinFilled(" · ", r.Label, r.By))
+	p.Heading(JoinNonEmpty(" · ", r.Label, r.By))
 	var bars []pdf.ChartRow
 	for _, row := range r.Rows {
 		if alone || r.Ordered || len(bars) < barsMax {
@@ -61,7 +61,7 @@ func (r *Report) print(p *pdf.Paper, reader speech, alone bool) {
 	}
 	p.Chart(bars, map[string]float64{metrics.Percent: 100}[r.RowUnit])
 	if more := len(r.Rows) - len(bars); more > 0 {
-		p.Note(reader.fact("Further rows", strconv.Itoa(more)))
+		p.Note(reader.Labelled("Further rows", strconv.Itoa(more)))
 	}
-	p.Note(joinFilled(" ", append([]string{reader.fact("Total", joinFilled(" · ", r.Text, r.Detail)) + ".", reader.say(r.asked.Definition)}, r.Notes...)...))
+	p.Note(JoinNonEmpty(" ", append([]string{reader.Labelled("Total", JoinNonEmpty(" · ", r.Text, r.Detail)) + ".", reader.Translate(r.asked.Definition)}, r.Notes...)...))
 }

@@ -22,18 +22,18 @@ import (
 const opReport = "api.report"
 
 func (k *reckoning) choosePeriod(asking Asking) (err error) {
-	zone := k.reader.zone
+	zone := k.reader.Location
 	if k.q.Ahead() {
 		asking = Asking{Period: "today"}
 	}
-	if k.q.Period, err = metrics.PeriodCalled(cmp.Or(asking.Period, "all"), k.now.In(zone)); err != nil {
+	if k.q.Period, err = metrics.PeriodCalled(cmp.Or(asking.Period, "all"), k.AsOf.In(zone)); err != nil {
 		return err
 	}
 	for end, word := range map[*time.Time]string{&k.q.From: asking.From, &k.q.To: asking.To} {
 		if word == "" {
 			continue
 		}
-		if *end, err = boundIn(word, k.now, zone); err != nil {
+		if *end, err = ParsePeriodBound(word, k.AsOf, zone); err != nil {
 			return err
 		}
 	}
@@ -44,7 +44,7 @@ func (k *reckoning) choosePeriod(asking Asking) (err error) {
 	return nil
 }
 
-func boundIn(word string, now time.Time, zone *time.Location) (time.Time, error) {
+func ParsePeriodBound(word string, now time.Time, zone *time.Location) (time.Time, error) {
 	for _, layout := range []string{time.DateOnly, time.RFC3339, "2006-01", "2.1.2006", "2006-01-02 15:04", "2006-01-02T15:04", "2006-01-02T15:04:05"} {
 		if at, err := time.ParseInLocation(layout, word, zone); err == nil {
 			return at.In(zone), nil
@@ -52,7 +52,7 @@ func boundIn(word string, now time.Time, zone *time.Location) (time.Time, error)
 	}
 	at, _, err := instantOf(word, now.In(zone), midnightIn(zone))
 	if err != nil {
-		return time.Time{}, fault.Newf(fault.Invalid, opReport, "%q is no day. Write 2026-03-01, today-7, or 2026-03-01 14:00.", word)
+		return time.Time{}, fault.Newf(fault.Invalid, "api.report", "%q is no day. Write 2026-03-01, today-7, or 2026-03-01 14:00.", word)
 	}
 	return at.Time().In(zone), nil
 }
@@ -64,7 +64,7 @@ func (k *reckoning) chooseRows(kept *metrics.Facts, by string) (err error) {
 		if k.q.From.IsZero() {
 			k.q.From = metrics.Beginning(k.factsFor(&k.q, kept), k.q.Of, k.q.To)
 		}
-		k.report.By, k.report.Ordered = k.reader.say("Period"), true
+		k.report.By, k.report.Ordered = k.reader.Translate("Period"), true
 		k.q.Parts, err = k.q.Period.Parts(by)
 	default:
 		d, err := k.q.Dimension(by)
@@ -74,7 +74,7 @@ func (k *reckoning) chooseRows(kept *metrics.Facts, by string) (err error) {
 		if d == metrics.Customer && k.ofServices() {
 			return fault.New(fault.Invalid, opReport, "Customers share their services. Filter by one customer, and group by service.")
 		}
-		k.q.By, k.report.By, k.report.Ordered = &d, k.reader.say(d.Label()), d == metrics.Mark
+		k.q.By, k.report.By, k.report.Ordered = &d, k.reader.Translate(d.Label()), d == metrics.Mark
 		if d == metrics.Customer {
 			k.q.Customers = k.customerKeys()
 		}
@@ -113,8 +113,8 @@ func (k *reckoning) chooseFilters(facts *metrics.Facts, conditions []string) err
 		}
 		k.q.Where = append(k.q.Where, metrics.Filter{Dimension: d, Keys: keys})
 	}
-	if len(k.sites) > 0 {
-		k.q.Where = append(k.q.Where, metrics.Filter{Dimension: metrics.Site, Keys: append([]string{metrics.None}, k.sites...)})
+	if len(k.Sites) > 0 {
+		k.q.Where = append(k.q.Where, metrics.Filter{Dimension: metrics.Site, Keys: append([]string{metrics.None}, k.Sites...)})
 	}
 	return nil
 }
@@ -127,7 +127,7 @@ var kindsNamed = map[metrics.Dimension]string{
 // keysMeant takes a key or what people call it. A word that means nothing is refused: a slip of the keys must not look like a figure of 0.
 func (k *reckoning) keysMeant(facts *metrics.Facts, d metrics.Dimension, word string) (keys []string, err error) {
 	switch kind := kindsNamed[d]; {
-	case word == metrics.None || k.isHere(word):
+	case word == metrics.None || k.HasRecord(word):
 		return []string{word}, nil
 	case word == "me" && kind == identity.Person:
 		return []string{k.Actor.Person.String()}, nil
@@ -138,7 +138,7 @@ func (k *reckoning) keysMeant(facts *metrics.Facts, d metrics.Dimension, word st
 			return keys, nil
 		}
 	}
-	for _, former := range k.archived {
+	for _, former := range k.Archived {
 		if former.Kind == kindsNamed[d] && (former.ID.String() == word || strings.EqualFold(former.Text(trait.FieldTitle), word)) {
 			return []string{former.ID.String()}, nil
 		}
@@ -159,13 +159,13 @@ func (k *reckoning) keysMeant(facts *metrics.Facts, d metrics.Dimension, word st
 	}
 	if len(keys) == 0 {
 		slices.Sort(labels)
-		return nil, fault.Newf(fault.Invalid, opReport, "No %s is called %q. There are: %s.", d.Name(), word, enumerated(slices.Compact(labels)))
+		return nil, fault.Newf(fault.Invalid, opReport, "No %s is called %q. There are: %s.", d.Name(), word, Enumerate(slices.Compact(labels)))
 	}
 	return keys, nil
 }
 
-func (r *reading) servicesOf(customers []string) (services []string) {
-	for _, candidate := range r.shelf.All(customer.Customer, nil) {
+func (r *Reading) servicesOf(customers []string) (services []string) {
+	for _, candidate := range r.Shelf.All(customer.Customer, nil) {
 		if slices.Contains(customers, candidate.ID.String()) {
 			services = append(services, uuid.UUIDs(candidate.Refs(customer.FieldServices)).Strings()...)
 		}
@@ -176,26 +176,28 @@ func (r *reading) servicesOf(customers []string) (services []string) {
 // customerKeys maps the caller of a fact to its customer. A charge names the customer itself, which may be archived by now.
 func (k *reckoning) customerKeys() map[string]string {
 	if k.q.Of == metrics.Charged {
-		return customer.CustomersOf(k.withArchived(customer.Customer), nil)
+		return customer.CustomersOf(k.AllWithArchived(customer.Customer), nil)
 	}
 	return k.customersOf()
 }
 
 // customersOf gives each person's customer. People are read only where a customer goes by department or domain.
-func (r *reading) customersOf() map[string]string {
-	if r.customers == nil {
-		customers := r.shelf.All(customer.Customer, nil)
+func (r *Reading) customersOf() map[string]string {
+	return memo(r, func() customerByPerson {
+		customers := r.Shelf.All(customer.Customer, nil)
 		var persons []*record.State
 		if slices.ContainsFunc(customers, func(one *record.State) bool { return len(one.Texts(customer.FieldGroups)) > 0 }) {
-			persons = r.shelf.All(identity.Person, nil)
+			persons = r.Shelf.All(identity.Person, nil)
 		}
-		r.customers = customer.CustomersOf(customers, persons)
-	}
-	return r.customers
+		return customer.CustomersOf(customers, persons)
+	})
 }
 
-// askedBy gives the question that a record asks of a figure.
-func askedBy(state *record.State) Asking {
+// customerByPerson maps the id of a person to the id of their customer.
+type customerByPerson map[string]string
+
+// questionOf gives the question that a record asks of a figure.
+func questionOf(state *record.State) Asking {
 	asking := Asking{
 		Period: cmp.Or(state.Text(reporting.FieldPeriod), state.Text(reporting.FieldSchedule), "30d"), By: state.Text(reporting.FieldBy),
 		Statistic: state.Text(reporting.FieldStatistic), Where: state.Texts(reporting.FieldWhere),

@@ -101,15 +101,15 @@ type FigureView struct {
 	Periodic   bool     `json:"periodic" doc:"it takes a period"`
 }
 
-func (s *server) registerReports(api huma.API) {
-	operation(api, http.MethodGet, "/reports", "list-figures", "The figures with their definitions", read(s, worded((*reading).figures)))
-	operation(api, http.MethodGet, "/reports/{name}", "report", "A figure. Days are those of the site unless zone says otherwise", read(s, worded((*reading).report)))
+func (s *Server) registerReports(router huma.API) {
+	Handle(router, http.MethodGet, "/reports", "list-figures", "The figures with their definitions", WithReading(s, Localized((*Reading).figures)))
+	Handle(router, http.MethodGet, "/reports/{name}", "report", "A figure. Days are those of the site unless zone says otherwise", WithReading(s, Localized((*Reading).report)))
 }
 
-// worded hands an operation its reader, whose days are the site's unless they say otherwise: colleagues get the same figures wherever they are.
-func worded[I addressed, O any](answers func(*reading, context.Context, I, speech) (O, error)) func(*reading, context.Context, I) (O, error) {
-	return func(r *reading, ctx context.Context, in I) (out O, err error) {
-		reader, err := in.speech(r.Services)
+// Localized hands an operation its reader, whose days are the site's unless they say otherwise: colleagues get the same figures wherever they are.
+func Localized[I addressed, O any](answers func(*Reading, context.Context, I, Localizer) (O, error)) func(*Reading, context.Context, I) (O, error) {
+	return func(r *Reading, ctx context.Context, in I) (out O, err error) {
+		reader, err := in.Localizer(r.Services)
 		if err != nil {
 			return out, err
 		}
@@ -117,49 +117,49 @@ func worded[I addressed, O any](answers func(*reading, context.Context, I, speec
 	}
 }
 
-func (r *reading) figures(_ context.Context, _ *Reader, reader speech) (list FigureList, err error) {
+func (r *Reading) figures(_ context.Context, _ *Reader, reader Localizer) (list FigureList, err error) {
 	for _, f := range metrics.All() {
-		view := FigureView{Name: f.Name, Label: reader.say(f.Label), Unit: f.Unit, Definition: reader.say(f.Definition)}
+		view := FigureView{Name: f.Name, Label: reader.Translate(f.Label), Unit: f.Unit, Definition: reader.Translate(f.Definition)}
 		view.Timed, view.Periodic = f.Timed(), !f.Ahead()
 		for _, d := range f.Dimensions {
-			view.Fields = append(view.Fields, Choice{Key: d.Name(), Label: reader.say(d.Label())})
+			view.Fields = append(view.Fields, Choice{Key: d.Name(), Label: reader.Translate(d.Label())})
 		}
 		list.Figures = append(list.Figures, view)
 	}
 	for _, period := range metrics.Periods() {
-		list.Periods = append(list.Periods, Choice{Key: period.Key, Label: reader.say(period.Label)})
+		list.Periods = append(list.Periods, Choice{Key: period.Key, Label: reader.Translate(period.Label)})
 	}
 	return list, nil
 }
 
-func (r *reading) report(ctx context.Context, in *reportInput, reader speech) (Report, error) {
+func (r *Reading) report(ctx context.Context, in *reportInput, reader Localizer) (Report, error) {
 	if err := checkReportOptions(in.Name, in.Asking, in.Tracing); err != nil {
 		return Report{}, err
 	}
-	return r.reckon(ctx, in.Name, in.Asking, in.Tracing, reader)
+	return r.computeReport(ctx, in.Name, in.Asking, in.Tracing, reader)
 }
 
 // reckoning is one figure on its way from question to report.
 type reckoning struct {
-	*reading
+	*Reading
 	q      metrics.Question
-	reader speech
+	reader Localizer
 	report Report
 	// recordedSince is the instant from which each service has availability data.
 	recordedSince map[record.ID]time.Time
 	unread        error // the first history that could not be read
 }
 
-// reckon is the one way to a figure, for screens, scripts, papers and targets.
-func (r *reading) reckon(ctx context.Context, name string, asking Asking, tracing Tracing, reader speech) (Report, error) {
+// computeReport is the one way to a figure, for screens, scripts, papers and targets.
+func (r *Reading) computeReport(ctx context.Context, name string, asking Asking, tracing Tracing, reader Localizer) (Report, error) {
 	f, err := metrics.Called(name)
 	if err != nil {
 		return Report{}, err
 	}
-	k := &reckoning{reading: r, reader: reader, q: metrics.Question{Figure: f, Now: r.now, Statistic: asking.Statistic}}
+	k := &reckoning{Reading: r, reader: reader, q: metrics.Question{Figure: f, Now: r.AsOf, Statistic: asking.Statistic}}
 	k.recordedSince = map[record.ID]time.Time{}
-	k.report = Report{Name: f.Name, Label: reader.say(f.Label), Unit: f.Unit, Better: f.Better, Where: []string{}, Rows: []ReportRow{}, asked: &k.q}
-	k.report.Zone = reader.zone.String()
+	k.report = Report{Name: f.Name, Label: reader.Translate(f.Label), Unit: f.Unit, Better: f.Better, Where: []string{}, Rows: []ReportRow{}, asked: &k.q}
+	k.report.Zone = reader.Location.String()
 	if err := k.choosePeriod(asking); err != nil {
 		return Report{}, err
 	}
@@ -169,7 +169,7 @@ func (r *reading) reckon(ctx context.Context, name string, asking Asking, tracin
 
 func (k *reckoning) answer(kept *metrics.Facts, asking Asking, tracing Tracing) error {
 	if k.q.Unit == metrics.Money {
-		k.archived = k.archivedAmong(kept, metrics.InputArchived)
+		k.Archived = k.ArchivedAmong(kept, metrics.InputArchived)
 	}
 	if err := k.chooseRows(kept, strings.ToLower(strings.TrimSpace(asking.By))); err != nil {
 		return err
@@ -200,11 +200,11 @@ func (k *reckoning) answer(kept *metrics.Facts, asking Asking, tracing Tracing) 
 		r.Before = &ReportRow{"before", k.reader.period(earlier.Period), before.Value, k.text(before.Value, k.q.Unit), before.Count}
 	}
 	if tracing.Explain {
-		r.Definition = k.reader.say(k.q.Definition) + " " + k.reader.say(lateWork)
+		r.Definition = k.reader.Translate(k.q.Definition) + " " + k.reader.Translate(lateWork)
 		traces := k.q.Traces(facts, tracing.Row)
 		traces = traces[min(tracing.Offset, len(traces)):]
 		for _, one := range traces[:min(cmp.Or(tracing.Limit, len(traces)), len(traces))] {
-			r.Records = append(r.Records, ReportRecord{k.linked(one.ID), time.UnixMilli(one.At).UTC(), k.traceText(one)})
+			r.Records = append(r.Records, ReportRecord{k.LinkedView(one.ID), time.UnixMilli(one.At).UTC(), k.traceText(one)})
 		}
 	}
 	return nil

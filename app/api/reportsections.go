@@ -24,20 +24,20 @@ type reportSection struct {
 	table   pdf.Table
 }
 
-func (s reportSection) print(p *pdf.Paper, reader speech) {
-	p.Heading(reader.say(s.heading))
+func (s reportSection) print(p *pdf.Paper, reader Localizer) {
+	p.Heading(reader.Translate(s.heading))
 	if len(s.table.Rows) == 0 {
-		p.Text(reader.say("None in this period."))
+		p.Text(reader.Translate("None in this period."))
 		return
 	}
 	p.Table(s.table)
 }
 
 // cells gives it as rows that follow another table on a sheet.
-func (s reportSection) cells(reader speech) [][]tabular.Cell {
-	rows := [][]tabular.Cell{nil, {{Text: reader.say(s.heading)}}}
+func (s reportSection) cells(reader Localizer) [][]tabular.Cell {
+	rows := [][]tabular.Cell{nil, {{Text: reader.Translate(s.heading)}}}
 	if len(s.table.Rows) == 0 {
-		return append(rows, []tabular.Cell{{Text: reader.say("None in this period.")}})
+		return append(rows, []tabular.Cell{{Text: reader.Translate("None in this period.")}})
 	}
 	for _, texts := range append([][]string{s.table.Headings}, s.table.Rows...) {
 		row := make([]tabular.Cell, len(texts))
@@ -50,7 +50,7 @@ func (s reportSection) cells(reader speech) [][]tabular.Cell {
 }
 
 // concerning gives what tells whether something about some services, for a customer or for nobody, belongs into a report. No customer reads of another.
-func (r *reading) concerning(q *metrics.Question) func(customer record.ID, services ...record.ID) bool {
+func (r *Reading) concerning(q *metrics.Question) func(customer record.ID, services ...record.ID) bool {
 	return func(customer record.ID, services ...record.ID) bool {
 		return !slices.ContainsFunc(q.Where, func(f metrics.Filter) bool {
 			switch {
@@ -67,31 +67,31 @@ func (r *reading) concerning(q *metrics.Question) func(customer record.ID, servi
 }
 
 // happenings gives the targets, outages, changes and improvements of a report's period.
-func (r *reading) happenings(ctx context.Context, of *Report, reader speech) []reportSection {
+func (r *Reading) happenings(ctx context.Context, of *Report, reader Localizer) []reportSection {
 	concerns, period := r.concerning(of.asked), of.asked.Period
-	targets := reader.table("Agreed", "Target", "Value", "Result")
-	for _, state := range r.shelf.All(reporting.KindTarget, nil) {
+	targets := reader.NewTable("Agreed", "Target", "Value", "Result")
+	for _, state := range r.Shelf.All(reporting.KindTarget, nil) {
 		if concerns(state.Ref(customer.FieldCustomer), state.Ref(trait.FieldService)) {
 			targets.Rows = append(targets.Rows, r.targetLine(ctx, state, period, reader))
 		}
 	}
-	outages, board := reader.table("Outage", "Services", "Start", "End"), &StatusBoard{At: r.now}
+	outages, board := reader.NewTable("Outage", "Services", "Start", "End"), &StatusBoard{At: r.AsOf}
 	r.fillOutages(board, period.From)
 	for _, one := range slices.Concat(board.Current, board.Past) {
 		hit := slices.DeleteFunc(one.Services, func(service Ref) bool { return !concerns(record.ID{}, uuid.MustParse(service.ID)) })
-		if len(hit) > 0 && one.Start.Before(period.To) && r.inSites(r.shelf.One(uuid.MustParse(one.Outage.ID))) {
-			outages.Rows = append(outages.Rows, []string{one.Outage.Title, titlesOf(hit), reader.moment(one.Start), reader.clock(&one.End, one.Start)})
+		if len(hit) > 0 && one.Start.Before(period.To) && r.InSites(r.Shelf.One(uuid.MustParse(one.Outage.ID))) {
+			outages.Rows = append(outages.Rows, []string{one.Outage.Title, JoinTitles(hit), reader.DateTime(one.Start), reader.TimeOfDay(&one.End, one.Start)})
 		}
 	}
-	changes := reader.table("Number", "Title", "Result")
-	for _, state := range r.within(change.Change, trait.FieldClosedAt, period) {
+	changes := reader.NewTable("Number", "Title", "Result")
+	for _, state := range r.DatedWithin(change.Change, trait.FieldClosedAt, period) {
 		if code := state.Text(change.FieldCloseCode); code != "" && concerns(record.ID{}, state.Refs(change.FieldServices)...) {
-			result := reader.say(r.label(state.Kind, change.FieldCloseCode, code))
+			result := reader.Translate(r.label(state.Kind, change.FieldCloseCode, code))
 			changes.Rows = append(changes.Rows, []string{state.Text(trait.FieldNumber), state.Text(trait.FieldTitle), result})
 		}
 	}
-	improved := reader.table("Title", "Before", "Target", "Result")
-	for _, state := range r.within(reporting.KindImprovement, trait.FieldClosedAt, period) {
+	improved := reader.NewTable("Title", "Before", "Target", "Result")
+	for _, state := range r.DatedWithin(reporting.KindImprovement, trait.FieldClosedAt, period) {
 		if state.Text(trait.FieldStatus) == reporting.Done && concerns(state.Ref(customer.FieldCustomer), state.Ref(trait.FieldService)) {
 			improved.Rows = append(improved.Rows, []string{
 				state.Text(trait.FieldTitle), state.Text(reporting.FieldBaseline), state.Text(reporting.FieldTarget), state.Text(reporting.FieldResult),
@@ -101,15 +101,15 @@ func (r *reading) happenings(ctx context.Context, of *Report, reader speech) []r
 	return []reportSection{{"Targets", targets}, {"Outages", outages}, {"Changes", changes}, {"Improvements", improved}}
 }
 
-func (r *reading) targetLine(ctx context.Context, target *record.State, period metrics.Period, reader speech) []string {
-	asking := askedBy(target)
+func (r *Reading) targetLine(ctx context.Context, target *record.State, period metrics.Period, reader Localizer) []string {
+	asking := questionOf(target)
 	asking.From, asking.To = period.From.Format(time.RFC3339), period.To.Format(time.RFC3339)
-	g, verdict := r.gauge(ctx, target, asking, reader), "–"
+	g, verdict := r.computeGauge(ctx, target, asking, reader), "–"
 	if g.missed() {
-		verdict = "✗ " + reader.say("missed")
+		verdict = "✗ " + reader.Translate("missed")
 	} else if g.Reached != nil {
-		verdict = "✓ " + reader.say("reached")
+		verdict = "✓ " + reader.Translate("reached")
 	}
 	report := cmp.Or(g.Report, &Report{})
-	return []string{joinFilled(" · ", append([]string{g.Record.Title, report.Label}, report.Where...)...), g.Target, report.Text, verdict}
+	return []string{JoinNonEmpty(" · ", append([]string{g.Record.Title, report.Label}, report.Where...)...), g.Target, report.Text, verdict}
 }

@@ -16,7 +16,7 @@ import (
 	"holdfast/backend/service/metrics"
 )
 
-func (s speech) number(value float64, decimals int) string {
+func (s Localizer) number(value float64, decimals int) string {
 	tongue := language.English
 	if s.german {
 		tongue = language.German
@@ -24,16 +24,18 @@ func (s speech) number(value float64, decimals int) string {
 	return message.NewPrinter(tongue).Sprintf("%.*f", decimals, value)
 }
 
-// sayf is say for words with facts in them.
-func (s speech) sayf(words string, facts ...any) string { return fmt.Sprintf(s.say(words), facts...) }
+// Translatef is say for words with facts in them.
+func (s Localizer) Translatef(words string, facts ...any) string {
+	return fmt.Sprintf(s.Translate(words), facts...)
+}
 
 // period names the last day that is in it.
-func (s speech) period(p metrics.Period) string {
-	last := s.day(p.To.Add(-time.Millisecond))
+func (s Localizer) period(p metrics.Period) string {
+	last := s.Date(p.To.Add(-time.Millisecond))
 	if p.From.IsZero() {
-		return s.say("until") + " " + last
+		return s.Translate("until") + " " + last
 	}
-	return strings.Join(slices.Compact([]string{s.day(p.From), last}), " – ")
+	return strings.Join(slices.Compact([]string{s.Date(p.From), last}), " – ")
 }
 
 func (k *reckoning) text(value *float64, unit string) string {
@@ -48,7 +50,7 @@ func (k *reckoning) text(value *float64, unit string) string {
 		return number(*value, 1) + " %"
 	case unit == metrics.Money:
 		books, _ := k.Config.Words().Books()
-		return joinFilled(" ", number(*value, 2), books.Currency)
+		return JoinNonEmpty(" ", number(*value, 2), books.Currency)
 	case unit == metrics.Score && *value > 0:
 		return "+" + number(*value, 0)
 	case unit == metrics.Minutes && *value >= 3*day && !inOpenHours:
@@ -62,7 +64,7 @@ func (k *reckoning) text(value *float64, unit string) string {
 
 // detail keeps a share or a time from standing alone.
 func (k *reckoning) detail(total metrics.Result, facts *metrics.Facts) string {
-	say, count := k.reader.say, k.reader.number(float64(total.Count), 0)
+	say, count := k.reader.Translate, k.reader.number(float64(total.Count), 0)
 	statistic := func(label, key string) string { return say(label) + " " + k.text(new(total.Statistics[key]), k.q.Unit) }
 	switch {
 	case k.q.Of == metrics.Rated || k.q.Of == metrics.Recommended:
@@ -70,7 +72,7 @@ func (k *reckoning) detail(total metrics.Result, facts *metrics.Facts) string {
 		asked.Figure, asked.By, asked.Parts = &metrics.Figure{Of: metrics.Solved, Unit: metrics.Count}, nil, nil
 		asked.Where = slices.DeleteFunc(slices.Clone(asked.Where), func(f metrics.Filter) bool { return f.Dimension == metrics.Mark })
 		resolved, _ := asked.Answer(facts)
-		parts := []string{k.reader.sayf("Answers: %s, tickets resolved: %s", count, k.text(resolved.Value, metrics.Count))}
+		parts := []string{k.reader.Translatef("Answers: %s, tickets resolved: %s", count, k.text(resolved.Value, metrics.Count))}
 		if total.Value != nil {
 			spread := strings.ReplaceAll(strings.Trim(fmt.Sprint(total.Spread), "[]"), " ", "/")
 			parts = append(parts, say("mean")+" "+k.reader.number(total.Statistics[metrics.Mean], 2), say("worst to best")+" "+spread)
@@ -78,7 +80,7 @@ func (k *reckoning) detail(total metrics.Result, facts *metrics.Facts) string {
 		return strings.Join(parts, " · ")
 	case total.Count == 0 || k.q.Of == metrics.Up:
 	case k.q.Timed():
-		return joinFilled(" · ", statistic("median", metrics.Median), statistic("mean", metrics.Mean), statistic("90 % within", metrics.Ninety), say("of")+" "+count)
+		return JoinNonEmpty(" · ", statistic("median", metrics.Median), statistic("mean", metrics.Mean), statistic("90 % within", metrics.Ninety), say("of")+" "+count)
 	case k.q.Unit == metrics.Percent:
 		return say("of") + " " + count
 	}
@@ -100,30 +102,30 @@ func (k *reckoning) filterLabel(d metrics.Dimension, keys []string) string {
 			labels = append(labels, label)
 		}
 	}
-	return k.reader.say(d.Label()) + ": " + cmp.Or(strings.Join(labels, ", "), k.keyLabel(d, metrics.None))
+	return k.reader.Translate(d.Label()) + ": " + cmp.Or(strings.Join(labels, ", "), k.keyLabel(d, metrics.None))
 }
 
 func (k *reckoning) keyLabel(d metrics.Dimension, key string) string {
 	id, _ := uuid.Parse(key) // only some dimensions have ids
 	switch kind, isKind := k.Kinds.Kind(key); {
 	case key == metrics.None && d == metrics.Customer && k.q.Of == metrics.Charged:
-		return k.reader.say("Not charged")
+		return k.reader.Translate("Not charged")
 	case key == metrics.None:
-		return k.reader.say("None")
+		return k.reader.Translate("None")
 	case kindsNamed[d] != "":
-		return k.ref(id).name()
+		return k.ref(id).TitleOrEmpty()
 	case d == metrics.Clock:
-		return k.reader.say(cmp.Or(clockLabels[key], key))
+		return k.reader.Translate(cmp.Or(clockLabels[key], key))
 	case d == metrics.Kind && isKind:
-		return k.reader.say(kind.Label)
+		return k.reader.Translate(kind.Label)
 	case d == metrics.Category && k.q.Of == metrics.Changed:
-		return k.reader.say(k.label(change.Change, change.FieldType, key))
+		return k.reader.Translate(k.label(change.Change, change.FieldType, key))
 	}
 	label := k.label(ticket.Incident, d.Name(), key)
 	if label == key {
 		label = k.label(ticket.Request, d.Name(), key)
 	}
-	return k.reader.say(label)
+	return k.reader.Translate(label)
 }
 
 func (k *reckoning) traceText(one metrics.Trace) string {
@@ -135,10 +137,10 @@ func (k *reckoning) traceText(one metrics.Trace) string {
 	case k.q.Unit == metrics.Money:
 		return k.text(new(value/100), k.q.Unit)
 	case k.q.Of == metrics.Up:
-		return k.reader.fact("Down", k.text(new(float64(one.Weight-one.Value)/60_000), metrics.Minutes))
+		return k.reader.Labelled("Down", k.text(new(float64(one.Weight-one.Value)/60_000), metrics.Minutes))
 	case k.q.Unit != metrics.Percent || k.q.Of == metrics.Rated:
 		return k.text(&value, metrics.Count)
 	default:
-		return joinFilled(": ", clock, k.reader.say([]string{"missed", "reached"}[one.Value]))
+		return JoinNonEmpty(": ", clock, k.reader.Translate([]string{"missed", "reached"}[one.Value]))
 	}
 }

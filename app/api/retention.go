@@ -40,13 +40,13 @@ type retentionInput struct {
 
 const recordsInOneRun = 100
 
-func (s *server) registerRetention(api huma.API) {
-	operation(api, http.MethodGet, "/retention-rules/{id}/run", "retention-dry-run", "What a retention rule would remove", read(s, worded((*reading).dryRun)))
-	operation(api, http.MethodPost, "/retention-rules/{id}/run", "retention-run", "Remove that for good", read(s, worded((*reading).runRetention)))
+func (s *Server) registerRetention(router huma.API) {
+	Handle(router, http.MethodGet, "/retention-rules/{id}/run", "retention-dry-run", "What a retention rule would remove", WithReading(s, Localized((*Reading).dryRun)))
+	Handle(router, http.MethodPost, "/retention-rules/{id}/run", "retention-run", "Remove that for good", WithReading(s, Localized((*Reading).runRetention)))
 }
 
 // endOf gives when a record ceased to be in use; zero: it has not.
-func (r *reading) endOf(state *record.State) time.Time {
+func (r *Reading) endOf(state *record.State) time.Time {
 	switch {
 	case r.Desk.PhaseOf(state) == string(workflow.Closed):
 		return cmp.Or(state.Time(trait.FieldClosedAt), state.Time(trait.FieldResolvedAt), state.Origin(trait.FieldStatus).When().Time())
@@ -58,8 +58,8 @@ func (r *reading) endOf(state *record.State) time.Time {
 	return time.Time{}
 }
 
-func (r *reading) dryRun(ctx context.Context, in *readerInput, reader speech) (run DryRun, err error) {
-	rule, err := r.find(ctx, governance.KindRetention, in.ID)
+func (r *Reading) dryRun(ctx context.Context, in *LocalizedByID, reader Localizer) (run DryRun, err error) {
+	rule, err := r.Find(ctx, governance.KindRetention, in.ID)
 	if err != nil {
 		return run, err
 	}
@@ -67,7 +67,7 @@ func (r *reading) dryRun(ctx context.Context, in *readerInput, reader speech) (r
 	if months < 1 || months > 1200 {
 		return run, fault.New(fault.Invalid, "api.dryRun", "Records are kept for 1 to 1,200 months.")
 	}
-	run.Before, run.Records = r.now.In(reader.zone).AddDate(0, -int(months), 0), []LinkedView{}
+	run.Before, run.Records = r.AsOf.In(reader.Location).AddDate(0, -int(months), 0), []LinkedView{}
 	ids, err := r.allWritten(ctx, rule.Text(governance.FieldRecords), reader)
 	if err != nil {
 		return run, err
@@ -78,7 +78,7 @@ func (r *reading) dryRun(ctx context.Context, in *readerInput, reader speech) (r
 	}
 	run.Total = len(due)
 	for _, one := range due[:min(len(due), recordsInOneRun)] {
-		run.Records = append(run.Records, r.linked(one.id))
+		run.Records = append(run.Records, r.LinkedView(one.id))
 		run.places = append(run.places, one.places...)
 	}
 	run.Texts = len(run.places)
@@ -93,7 +93,7 @@ type outlivedRecord struct {
 }
 
 // outlivedAmong gives those of some records that ended before an instant, in their order.
-func (r *reading) outlivedAmong(ctx context.Context, ids []record.ID, before time.Time) ([]outlivedRecord, error) {
+func (r *Reading) outlivedAmong(ctx context.Context, ids []record.ID, before time.Time) ([]outlivedRecord, error) {
 	all, order := make([]outlivedRecord, len(ids)), make(map[record.ID]int, len(ids))
 	for i, id := range ids {
 		order[id] = i
@@ -108,23 +108,23 @@ func (r *reading) outlivedAmong(ctx context.Context, ids []record.ID, before tim
 }
 
 // writtenIn gives what people wrote in a record, and attached to it.
-func (r *reading) writtenIn(state *record.State) (places []RemovedPlace) {
+func (r *Reading) writtenIn(state *record.State) (places []RemovedPlace) {
 	kind, _ := r.Kinds.Kind(state.Kind)
 	for _, p := range governance.Passages(kind, state) {
 		if p.Written(kind.Name) && offered(kind.Name, &p) {
-			places = append(places, RemovedPlace{Record: state.ID.String(), Field: p.Field.Name, Item: keyOfRecord(p.Item)})
+			places = append(places, RemovedPlace{Record: state.ID.String(), Field: p.Field.Name, Item: IDOrEmpty(p.Item)})
 		}
 	}
 	return places
 }
 
-func (r *reading) runRetention(ctx context.Context, in *retentionInput, reader speech) (Removals, error) {
-	run, err := r.dryRun(ctx, &readerInput{ByID: in.ByID}, reader)
+func (r *Reading) runRetention(ctx context.Context, in *retentionInput, reader Localizer) (Removals, error) {
+	run, err := r.dryRun(ctx, &LocalizedByID{ByID: in.ByID}, reader)
 	if err != nil {
 		return Removals{}, err
 	}
 	seen := slices.DeleteFunc(run.places, func(p RemovedPlace) bool { return !slices.Contains(in.Body.Records, p.Record) })
-	why := reader.sayf("Retention rule: ended before %s", reader.day(run.Before))
+	why := reader.Translatef("Retention rule: ended before %s", reader.Date(run.Before))
 	done, err := r.removeAll(ctx, seen, why)
 	if done.Removed > 0 {
 		err = cmp.Or(err, r.noteRun(ctx, in.ID, seen[:done.Removed], reader))
@@ -133,8 +133,8 @@ func (r *reading) runRetention(ctx context.Context, in *retentionInput, reader s
 }
 
 // noteRun writes on a rule which records a run took: an auditor asks for that. It names them by their numbers, or ids, as their titles are what went.
-func (r *reading) noteRun(ctx context.Context, rule string, removed []RemovedPlace, reader speech) error {
-	state, err := r.find(ctx, governance.KindRetention, rule)
+func (r *Reading) noteRun(ctx context.Context, rule string, removed []RemovedPlace, reader Localizer) error {
+	state, err := r.Find(ctx, governance.KindRetention, rule)
 	if err != nil {
 		return err
 	}
@@ -144,9 +144,9 @@ func (r *reading) noteRun(ctx context.Context, rule string, removed []RemovedPla
 		if err != nil {
 			return err
 		}
-		numbers = append(numbers, cmp.Or(r.linked(entry.record).Number, place.Record))
+		numbers = append(numbers, cmp.Or(r.LinkedView(entry.record).Number, place.Record))
 	}
-	note := reader.sayf("Texts and files removed for good: %d, of %s", len(removed), strings.Join(slices.Compact(numbers), ", "))
+	note := reader.Translatef("Texts and files removed for good: %d, of %s", len(removed), strings.Join(slices.Compact(numbers), ", "))
 	_, err = r.Desk.Append(ctx, r.Actor, state, trait.FieldNotes, record.Named(map[string]record.Value{trait.ItemText: record.Text(note)}))
 	return err
 }

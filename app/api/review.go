@@ -43,13 +43,13 @@ type reviewInput struct {
 	Mine bool `query:"mine"`
 }
 
-func (s *server) registerReview(api huma.API) {
-	operation(api, http.MethodGet, "/conflicts", "list-conflicts", "Fields with several values and edits that could not be applied", s.review)
-	operation(api, http.MethodGet, "/history", "history", "The newest changes over all records", s.newest)
+func (s *Server) registerReview(router huma.API) {
+	Handle(router, http.MethodGet, "/conflicts", "list-conflicts", "Fields with several values and edits that could not be applied", s.review)
+	Handle(router, http.MethodGet, "/history", "history", "The newest changes over all records", s.newest)
 }
 
-func (s *server) review(ctx context.Context, in *reviewInput) (*body[Review], error) {
-	v, err := s.services("api.review")
+func (s *Server) review(ctx context.Context, in *reviewInput) (*Body[Review], error) {
+	v, err := s.Services("api.review")
 	if err != nil {
 		return nil, err
 	}
@@ -69,7 +69,7 @@ func (s *server) review(ctx context.Context, in *reviewInput) (*body[Review], er
 		review.Parked = slices.DeleteFunc(review.Parked, func(p Parked) bool { return !p.Mine })
 	}
 	review.Total = len(review.Conflicts) + len(review.Parked)
-	return answer(review, nil)
+	return Respond(review, nil)
 }
 
 // conflictedField is a field of a record that holds more than one value.
@@ -120,7 +120,7 @@ func (v *Services) conflictView(one conflictedField) ConflictView {
 	return view
 }
 
-func (v *Services) parkedOn(ctx context.Context, id record.ID) ([]Parked, error) {
+func (v *Services) ParkedEdits(ctx context.Context, id record.ID) ([]Parked, error) {
 	return v.parked(ctx, func(p store.ParkedEdit) bool {
 		return !quarantined(p) && slices.ContainsFunc(p.Edit.Mutations, func(m record.Mutation) bool { return m.Record == id })
 	})
@@ -154,7 +154,7 @@ func (v *Services) parked(ctx context.Context, keep func(store.ParkedEdit) bool)
 					return nil, err
 				}
 				if view.Reason.Code == string(desk.JudgedChanged) || view.Reason.Code == string(desk.RoundClosed) {
-					if view.Changed, err = v.differences(ctx, parked.Edit.Mutations[0].Record, view.Record.Kind, parked.Edit); err != nil {
+					if view.Changed, err = v.EditsSinceDecision(ctx, parked.Edit.Mutations[0].Record, view.Record.Kind, parked.Edit); err != nil {
 						return nil, err
 					}
 				}
@@ -197,8 +197,8 @@ type Newest struct {
 var quiet = append(desk.Kinds().Having(trait.Clerical), desk.Repository, identity.Device, identity.Invite, alert.Kind, reporting.KindMeasurement)
 
 // newest looks into the histories of the records that changed last.
-func (s *server) newest(ctx context.Context, in *newestInput) (*body[Newest], error) {
-	v, err := s.services("api.newest")
+func (s *Server) newest(ctx context.Context, in *newestInput) (*Body[Newest], error) {
+	v, err := s.Services("api.newest")
 	if err != nil {
 		return nil, err
 	}
@@ -214,5 +214,5 @@ func (s *server) newest(ctx context.Context, in *newestInput) (*body[Newest], er
 	}
 	slices.SortStableFunc(newest.Changes, func(a, b NewestChange) int { return b.At.Compare(a.At) })
 	newest.Changes = newest.Changes[:min(len(newest.Changes), in.Limit)]
-	return answer(newest, nil)
+	return Respond(newest, nil)
 }

@@ -60,9 +60,9 @@ type scheduleInput struct {
 
 const scheduleMost = 100 * 24 * time.Hour
 
-func (s *server) schedule(_ context.Context, in *scheduleInput) (*body[Schedule], error) {
+func (s *Server) schedule(_ context.Context, in *scheduleInput) (*Body[Schedule], error) {
 	const op = "api.schedule"
-	v, err := s.services(op)
+	v, err := s.Services(op)
 	if err != nil {
 		return nil, err
 	}
@@ -85,7 +85,7 @@ func (s *server) schedule(_ context.Context, in *scheduleInput) (*body[Schedule]
 		}
 		schedule.Periods = append(schedule.Periods, shown)
 	}
-	return answer(schedule, nil)
+	return Respond(schedule, nil)
 }
 
 // changesBetween gives the changes that are planned for some of [from, to), cancelled ones too.
@@ -97,7 +97,7 @@ func (v *Services) changesBetween(from, to time.Time) iter.Seq2[*query.Row, *cha
 			if !listed {
 				continue
 			}
-			start, end := planTime(table.Date(&row, trait.FieldStart)), planTime(table.Date(&row, trait.FieldEnd))
+			start, end := TimeOrZero(table.Date(&row, trait.FieldStart)), TimeOrZero(table.Date(&row, trait.FieldEnd))
 			if start.IsZero() || !start.Before(to) || !end.After(from) || end.Before(start) {
 				continue
 			}
@@ -117,7 +117,7 @@ func (v *Services) scheduleRows(in *scheduleInput, around *change.Surroundings) 
 	byKey := map[string]*ScheduleRow{}
 	for row, planned := range v.changesBetween(in.From, in.To) {
 		scheduled := ScheduledChange{
-			LinkedView: v.linked(row.ID), Start: planned.Start, End: planned.End, Outage: slices.Contains(table.Values(row, change.FieldOutage), query.Yes),
+			LinkedView: v.LinkedView(row.ID), Start: planned.Start, End: planned.End, Outage: slices.Contains(table.Values(row, change.FieldOutage), query.Yes),
 			Clashes: clashing[row.ID],
 		}
 		if scheduled.Status == change.Cancelled {

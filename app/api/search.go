@@ -44,12 +44,12 @@ type searchInput struct {
 	Limit int      `query:"limit" default:"20" minimum:"1" maximum:"100"`
 }
 
-func (s *server) registerSearch(api huma.API) {
-	operation(api, http.MethodGet, "/search", "search", "Full text over all records, numbers and addresses", s.search)
+func (s *Server) registerSearch(router huma.API) {
+	Handle(router, http.MethodGet, "/search", "search", "Full text over all records, numbers and addresses", s.search)
 }
 
-func (s *server) search(ctx context.Context, in *searchInput) (*body[SearchResult], error) {
-	v, err := s.services("api.search")
+func (s *Server) search(ctx context.Context, in *searchInput) (*Body[SearchResult], error) {
+	v, err := s.Services("api.search")
 	if err != nil {
 		return nil, err
 	}
@@ -75,7 +75,7 @@ func (s *server) search(ctx context.Context, in *searchInput) (*body[SearchResul
 		}
 	}
 	result.Took = v.Now().Sub(start).Round(100 * time.Microsecond).String()
-	return answer(result, nil)
+	return Respond(result, nil)
 }
 
 // ticketsFirst puts tickets before what is found as well: whoever types nothing but a number means one.

@@ -19,7 +19,7 @@ func (v *Services) As(person record.ID) *Services {
 
 // Numbered gives the record with a number; nil: it is not here.
 func (v *Services) Numbered(number string) *record.State {
-	row, _ := v.numbered(number)
+	row, _ := v.RowByNumber(number)
 	return v.Desk.Shelf().One(row.ID)
 }
 
@@ -41,11 +41,11 @@ const statusDays = 30
 
 // StatusHTML gives the status page as a part of another one, and the titles of the outages that last.
 func (v *Services) StatusHTML(german bool, zone *time.Location) (html string, current []string, err error) {
-	r, page := v.reading(), htmldoc.New(pdf.Letter{German: german})
+	r, page := v.NewReading(), htmldoc.New(pdf.Letter{German: german})
 	board := r.statusBoard(statusDays)
-	board.layOut(page, speech{german: german, zone: zone}, true)
+	board.layOut(page, Localizer{german: german, Location: zone}, true)
 	for _, one := range board.Current {
 		current = append(current, one.Outage.Title)
 	}
-	return page.Body(), current, r.shelf.Err()
+	return page.Body(), current, r.Shelf.Err()
 }

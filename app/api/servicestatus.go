@@ -60,32 +60,32 @@ type statusInput struct {
 	Days int `query:"days" default:"30" minimum:"1" maximum:"366"`
 }
 
-func (s *server) registerServiceStatus(api huma.API) {
-	operation(api, http.MethodGet, "/continuity/status", "service-status", "What works, what does not, and availability", read(s, (*reading).serviceStatus))
-	fetching(api, "/continuity/status/page", "status-page", "The status as one file for any web server", mediaHTML, laidOut(s, (*reading).statusPage))
-	fetching(api, "/continuity/status/paper", "status-paper", "The status in large type, for the door", mediaPDF, laidOut(s, (*reading).statusPaper))
+func (s *Server) registerServiceStatus(router huma.API) {
+	Handle(router, http.MethodGet, "/continuity/status", "service-status", "What works, what does not, and availability", WithReading(s, (*Reading).serviceStatus))
+	HandleDownload(router, "/continuity/status/page", "status-page", "The status as one file for any web server", mediaHTML, WithDocument(s, (*Reading).statusPage))
+	HandleDownload(router, "/continuity/status/paper", "status-paper", "The status in large type, for the door", mediaPDF, WithDocument(s, (*Reading).statusPaper))
 }
 
-func (r *reading) serviceStatus(_ context.Context, in *statusInput) (StatusBoard, error) {
-	reader, err := in.speech(r.Services)
+func (r *Reading) serviceStatus(_ context.Context, in *statusInput) (StatusBoard, error) {
+	reader, err := in.Localizer(r.Services)
 	if err != nil {
 		return StatusBoard{}, err
 	}
 	board := r.statusBoard(in.Days)
-	board.Text, board.Zone = board.toReadOut(reader), reader.zone.String()
+	board.Text, board.Zone = board.toReadOut(reader), reader.Location.String()
 	return *board, nil
 }
 
-func (r *reading) statusBoard(days int) *StatusBoard {
-	board := &StatusBoard{At: r.now, Days: days, Current: []OutageView{}, Coming: []OutageView{}, Past: []OutageView{}}
-	from := r.now.AddDate(0, 0, -days)
+func (r *Reading) statusBoard(days int) *StatusBoard {
+	board := &StatusBoard{At: r.AsOf, Days: days, Current: []OutageView{}, Coming: []OutageView{}, Past: []OutageView{}}
+	from := r.AsOf.AddDate(0, 0, -days)
 	board.Services = r.serviceStatuses(from, r.fillOutages(board, from))
 	return board
 }
 
 // fillOutages lists those on a board that were not over at an instant, and gives them by the services that they hit.
-func (r *reading) fillOutages(board *StatusBoard, from time.Time) map[record.ID][]outage.Outage {
-	hitWith, outages := remembering(r.servicesHitWith), map[record.ID][]outage.Outage{}
+func (r *Reading) fillOutages(board *StatusBoard, from time.Time) map[record.ID][]outage.Outage {
+	hitWith, outages := MemoizeByID(r.servicesHitWith), map[record.ID][]outage.Outage{}
 	for _, one := range slices.Concat(r.reportedOutages(from), r.eventOutages(from), r.alertedOutages(from)) {
 		var hit []record.ID
 		for _, named := range one.services {
@@ -96,7 +96,7 @@ func (r *reading) fillOutages(board *StatusBoard, from time.Time) map[record.ID]
 				}
 			}
 		}
-		one.view.Extent, one.view.Services, one.view.Start, one.view.End = one.Extent, r.refsOf(hit), one.From, one.To
+		one.view.Extent, one.view.Services, one.view.Start, one.view.End = one.Extent, r.Refs(hit), one.From, one.To
 		if one.view.Message != "" {
 			one.view.HTML = r.Markdown.HTML(one.view.Message)
 		}
@@ -123,7 +123,7 @@ func (b *StatusBoard) add(one outage.Outage, view OutageView) {
 }
 
 // servicesHitWith gives a service and all that do not work without it.
-func (r *reading) servicesHitWith(service record.ID) (hit []record.ID) {
+func (r *Reading) servicesHitWith(service record.ID) (hit []record.ID) {
 	for _, id := range impact.Reach([]record.ID{service}, impact.Breaks, r.Tables.Relations) {
 		if row, _ := r.Tables.Row(id); row.Kind == catalog.Service && (id == service || r.isLive(id)) {
 			hit = append(hit, id)
@@ -132,12 +132,12 @@ func (r *reading) servicesHitWith(service record.ID) (hit []record.ID) {
 	return hit
 }
 
-func (r *reading) isLive(service record.ID) bool {
-	state := r.shelf.One(service)
+func (r *Reading) isLive(service record.ID) bool {
+	state := r.Shelf.One(service)
 	return state != nil && state.Shown(catalog.FieldStage).AsText() == catalog.StageLive
 }
 
-func (r *reading) serviceStatuses(from time.Time, outages map[record.ID][]outage.Outage) []ServiceStatus {
+func (r *Reading) serviceStatuses(from time.Time, outages map[record.ID][]outage.Outage) []ServiceStatus {
 	services := r.servicesInUse()
 	slices.SortStableFunc(services, func(a, b *record.State) int {
 		return cmp.Compare(a.Shown(trait.FieldTitle).AsText(), b.Shown(trait.FieldTitle).AsText())
@@ -148,10 +148,10 @@ func (r *reading) serviceStatuses(from time.Time, outages map[record.ID][]outage
 		if len(own) == 0 && !r.isLive(service.ID) {
 			continue
 		}
-		a := outage.AvailabilityIn(r.Config.Words().Calendar(service.Shown(catalog.FieldHours).AsText()), from, r.now, own)
+		a := outage.AvailabilityIn(r.Config.Words().Calendar(service.Shown(catalog.FieldHours).AsText()), from, r.AsOf, own)
 		mttr, mtbf := a.Means()
 		status := ServiceStatus{
-			Service: *r.ref(service.ID), Extent: cmp.Or(outage.ExtentAt(own, r.now), works),
+			Service: *r.ref(service.ID), Extent: cmp.Or(outage.ExtentAt(own, r.AsOf), works),
 			Down: plan.Minutes(a.Down), Failures: a.Failures, MTTR: plan.Minutes(mttr), MTBF: plan.Minutes(mtbf),
 		}
 		if share, agreed := a.Thousandths(); agreed {

@@ -34,13 +34,13 @@ const (
 	settleLap = 25 * time.Millisecond
 )
 
-func (s *server) registerSettling(api huma.API) {
-	operation(api, http.MethodPost, "/sync/settle", "settle", "Wait until what this device has changed is agreed", s.settle)
-	operation(api, http.MethodGet, "/sync/edit-mark", "edit-mark", "Mark the edits that this device has made so far", s.editMark)
+func (s *Server) registerSettling(router huma.API) {
+	Handle(router, http.MethodPost, "/sync/settle", "settle", "Wait until what this device has changed is agreed", s.settle)
+	Handle(router, http.MethodGet, "/sync/edit-mark", "edit-mark", "Mark the edits that this device has made so far", s.editMark)
 }
 
-func (s *server) settle(ctx context.Context, in *settleInput) (*body[Settled], error) {
-	v, err := s.services("api.settle")
+func (s *Server) settle(ctx context.Context, in *settleInput) (*Body[Settled], error) {
+	v, err := s.Services("api.settle")
 	if err != nil {
 		return nil, err
 	}
@@ -54,7 +54,7 @@ func (s *server) settle(ctx context.Context, in *settleInput) (*body[Settled], e
 	if err == nil && in.Body.Mark != nil {
 		settled.Refused, err = v.refusedAfter(ctx, in.Body.Mark)
 	}
-	return answer(settled, err)
+	return Respond(settled, err)
 }
 
 // settle waits for the last change of this device in each space: those before it are decided first.

@@ -75,20 +75,20 @@ type unlockInput struct {
 	}
 }
 
-func (s *server) registerSetup(api huma.API) {
-	operation(api, http.MethodGet, "/setup", "setup", "Whether this device has a site", s.setup)
-	operation(api, http.MethodPost, "/setup/site", "found-site", "Start a new site", s.found)
-	operation(api, http.MethodPost, "/setup/join", "join-site", "Join a site with an invite", s.join)
-	operation(api, http.MethodPost, "/setup/unlock", "unlock", "Open the encrypted data folder; without a body's fields, ask the keyring again", s.unlock)
-	operation(api, http.MethodGet, "/setup/secrets", "unwritten-secrets", "The secrets that nobody has said to have written down", s.unwritten)
-	operation(api, http.MethodPost, "/setup/secrets/written", "secrets-written", "Say that the secrets are written down: they are forgotten here", s.written)
+func (s *Server) registerSetup(router huma.API) {
+	Handle(router, http.MethodGet, "/setup", "setup", "Whether this device has a site", s.setup)
+	Handle(router, http.MethodPost, "/setup/site", "found-site", "Start a new site", s.found)
+	Handle(router, http.MethodPost, "/setup/join", "join-site", "Join a site with an invite", s.join)
+	Handle(router, http.MethodPost, "/setup/unlock", "unlock", "Open the encrypted data folder; without a body's fields, ask the keyring again", s.unlock)
+	Handle(router, http.MethodGet, "/setup/secrets", "unwritten-secrets", "The secrets that nobody has said to have written down", s.unwritten)
+	Handle(router, http.MethodPost, "/setup/secrets/written", "secrets-written", "Say that the secrets are written down: they are forgotten here", s.written)
 }
 
-func (s *server) setup(_ context.Context, _ *none) (*body[Setup], error) {
-	return answer(s.setupNow())
+func (s *Server) setup(_ context.Context, _ *None) (*Body[Setup], error) {
+	return Respond(s.setupNow())
 }
 
-func (s *server) setupNow() (Setup, error) {
+func (s *Server) setupNow() (Setup, error) {
 	setup := Setup{Version: s.program.Version(), DataFolder: s.program.DataFolder(), Wiped: s.program.Wiped(), Locked: string(s.program.Locked())}
 	setup.Zone = s.program.ComputerZone().String()
 	if v := s.program.Services(); v != nil {
@@ -103,16 +103,16 @@ func (s *server) setupNow() (Setup, error) {
 	return setup, err
 }
 
-func (s *server) unwritten(context.Context, *none) (*body[Secrets], error) {
+func (s *Server) unwritten(context.Context, *None) (*Body[Secrets], error) {
 	kept, err := s.program.Unwritten()
-	return answer(Secrets(kept), err)
+	return Respond(Secrets(kept), err)
 }
 
-func (s *server) written(context.Context, *none) (*body[nothing], error) {
-	return answer(nothing{}, s.program.Drafts().Written())
+func (s *Server) written(context.Context, *None) (*Body[nothing], error) {
+	return Respond(nothing{}, s.program.Drafts().Written())
 }
 
-func (s *server) found(ctx context.Context, in *firstSiteInput) (*body[Setup], error) {
+func (s *Server) found(ctx context.Context, in *firstSiteInput) (*Body[Setup], error) {
 	recovery, err := s.program.Found(ctx, FirstSite{
 		Name: in.Body.Name, Code: in.Body.Code, Person: in.Body.Person, Device: in.Body.Device, Starter: in.Body.Starter, Sample: in.Body.Sample,
 		Tickets: in.Body.Tickets, Seed: in.Body.Seed, Zone: in.Body.Zone, BerlinCalendar: in.Body.BerlinCalendar,
@@ -124,20 +124,20 @@ func (s *server) found(ctx context.Context, in *firstSiteInput) (*body[Setup], e
 	return s.settled(recovery)
 }
 
-func (s *server) unlock(ctx context.Context, in *unlockInput) (*body[Setup], error) {
+func (s *Server) unlock(ctx context.Context, in *unlockInput) (*Body[Setup], error) {
 	if err := s.program.Unlock(ctx, Unlocking(in.Body)); err != nil {
 		return nil, err
 	}
-	return answer(s.setupNow())
+	return Respond(s.setupNow())
 }
 
-func (s *server) settled(recovery string) (*body[Setup], error) {
+func (s *Server) settled(recovery string) (*Body[Setup], error) {
 	setup, err := s.setupNow()
 	setup.Recovery = recovery
-	return answer(setup, err)
+	return Respond(setup, err)
 }
 
-func (s *server) join(ctx context.Context, in *joinInput) (*body[Setup], error) {
+func (s *Server) join(ctx context.Context, in *joinInput) (*Body[Setup], error) {
 	recovery, err := s.program.Join(ctx, Joining{
 		Invite: in.Body.Invite, Person: in.Body.Person, Device: in.Body.Device, Encrypt: in.Body.Encrypt, Passphrase: in.Body.Passphrase, Keep: in.Keep,
 		AskAlike: in.Body.New != nil && !*in.Body.New,

@@ -16,21 +16,21 @@ type Reader struct {
 	Words    []string `query:"words,explode" doc:"what stands in place of the program's own words, such as In progress=In Bearbeitung"`
 }
 
-// speech is how a document talks to its reader.
-type speech struct {
-	german bool
-	zone   *time.Location
-	words  map[string]string
+// Localizer is how a document talks to its reader.
+type Localizer struct {
+	german    bool
+	Location  *time.Location
+	Overrides map[string]string
 }
 
-func (in *Reader) speech(v *Services) (speech, error) {
-	zone, err := v.zoneCalled(in.Zone)
-	s := speech{german: in.Language == "de", zone: zone, words: spoken(in.Words)}
+func (in *Reader) Localizer(v *Services) (Localizer, error) {
+	zone, err := v.ZoneByName(in.Zone)
+	s := Localizer{german: in.Language == "de", Location: zone, Overrides: ParseOverrides(in.Words)}
 	return s, err
 }
 
-// spoken reads pairs such as In progress=In Bearbeitung.
-func spoken(pairs []string) map[string]string {
+// ParseOverrides reads pairs such as In progress=In Bearbeitung.
+func ParseOverrides(pairs []string) map[string]string {
 	words := map[string]string{}
 	for _, pair := range pairs {
 		if from, to, is := strings.Cut(pair, "="); is {
@@ -40,9 +40,9 @@ func spoken(pairs []string) map[string]string {
 	return words
 }
 
-// say gives one of the program's words as the reader knows it.
-func (s speech) say(word string) string {
-	if own := s.words[word]; own != "" {
+// Translate gives one of the program's words as the reader knows it.
+func (s Localizer) Translate(word string) string {
+	if own := s.Overrides[word]; own != "" {
 		return own
 	}
 	if s.german {
@@ -51,26 +51,26 @@ func (s speech) say(word string) string {
 	return word
 }
 
-// own gives a word as the reader asked for it, and nothing else: tables are read back by programs.
-func (s speech) own(word string) string { return cmp.Or(s.words[word], word) }
+// Override gives a word as the reader asked for it, and nothing else: tables are read back by programs.
+func (s Localizer) Override(word string) string { return cmp.Or(s.Overrides[word], word) }
 
-func (s speech) moment(at time.Time) string { return pdf.Moment(at.In(s.zone), s.german) }
+func (s Localizer) DateTime(at time.Time) string { return pdf.Moment(at.In(s.Location), s.german) }
 
-func (s speech) day(at time.Time) string { return pdf.Day(at.In(s.zone), s.german) }
+func (s Localizer) Date(at time.Time) string { return pdf.Day(at.In(s.Location), s.german) }
 
-// clock gives the time of a day, and its date where it is another day than the one given.
-func (s speech) clock(at *time.Time, day time.Time) string {
+// TimeOfDay gives the time of a day, and its date where it is another day than the one given.
+func (s Localizer) TimeOfDay(at *time.Time, day time.Time) string {
 	switch {
 	case at == nil || at.IsZero():
 		return "–"
-	case s.day(*at) != s.day(day):
-		return s.moment(*at)
+	case s.Date(*at) != s.Date(day):
+		return s.DateTime(*at)
 	}
-	return at.In(s.zone).Format("15:04")
+	return at.In(s.Location).Format("15:04")
 }
 
-// span gives minutes as people say them.
-func (s speech) span(minutes int64) string {
+// Duration gives minutes as people say them.
+func (s Localizer) Duration(minutes int64) string {
 	if minutes == 0 {
 		return "–"
 	}

@@ -23,17 +23,17 @@ type NameWish struct {
 	Name string `json:"name" minLength:"1" maxLength:"64"`
 }
 
-func (s *server) registerStanding(api huma.API) {
-	operation(
-		api,
+func (s *Server) registerStanding(router huma.API) {
+	Handle(
+		router,
 		http.MethodPut,
 		"/sync/devices/{id}/sites",
 		"set-device-sites",
 		"Say for which sites a device is; it joins and leaves them while it runs",
 		s.setSites,
 	)
-	operation(api, http.MethodPut, "/sync/devices/{id}/name", "rename-device", "Say what a device is called", s.rename)
-	operation(api, http.MethodPut, "/sync/members/{id}/address", "set-member-address", "Say where a node of the group is reached from now on", s.setAddress)
+	Handle(router, http.MethodPut, "/sync/devices/{id}/name", "rename-device", "Say what a device is called", s.rename)
+	Handle(router, http.MethodPut, "/sync/members/{id}/address", "set-member-address", "Say where a node of the group is reached from now on", s.setAddress)
 }
 
 type sitesInput struct {
@@ -41,8 +41,8 @@ type sitesInput struct {
 	Body SitesWish
 }
 
-func (s *server) setSites(ctx context.Context, in *sitesInput) (*body[Devices], error) {
-	v, err := s.services("api.setSites")
+func (s *Server) setSites(ctx context.Context, in *sitesInput) (*Body[Devices], error) {
+	v, err := s.Services("api.setSites")
 	if err != nil {
 		return nil, err
 	}
@@ -50,7 +50,7 @@ func (s *server) setSites(ctx context.Context, in *sitesInput) (*body[Devices], 
 		return nil, err
 	}
 	devices, err := v.Sync.Devices(ctx)
-	return answer(Devices{devices}, err)
+	return Respond(Devices{devices}, err)
 }
 
 type nameInput struct {
@@ -58,8 +58,8 @@ type nameInput struct {
 	Body NameWish
 }
 
-func (s *server) rename(ctx context.Context, in *nameInput) (*body[Devices], error) {
-	v, err := s.services("api.rename")
+func (s *Server) rename(ctx context.Context, in *nameInput) (*Body[Devices], error) {
+	v, err := s.Services("api.rename")
 	if err != nil {
 		return nil, err
 	}
@@ -67,7 +67,7 @@ func (s *server) rename(ctx context.Context, in *nameInput) (*body[Devices], err
 		return nil, err
 	}
 	devices, err := v.Sync.Devices(ctx)
-	return answer(Devices{devices}, err)
+	return Respond(Devices{devices}, err)
 }
 
 type addressInput struct {
@@ -75,13 +75,13 @@ type addressInput struct {
 	Body AddressWish
 }
 
-func (s *server) setAddress(ctx context.Context, in *addressInput) (*body[Members], error) {
-	v, err := s.services("api.setAddress")
+func (s *Server) setAddress(ctx context.Context, in *addressInput) (*Body[Members], error) {
+	v, err := s.Services("api.setAddress")
 	if err != nil {
 		return nil, err
 	}
 	if err := v.Sync.SetAddress(ctx, in.ID, in.Body.Address); err != nil {
 		return nil, err
 	}
-	return answer(v.Sync.Members(ctx))
+	return Respond(v.Sync.Members(ctx))
 }

@@ -82,25 +82,25 @@ type scanInput struct {
 	}
 }
 
-func (s *server) registerStocktake(api huma.API) {
-	operation(
-		api,
+func (s *Server) registerStocktake(router huma.API) {
+	Handle(
+		router,
 		http.MethodGet,
 		"/records/{id}/stocktake",
 		"see-stocktake",
 		"What a stock-take found, with the rounds of others at the same place",
 		s.seeStocktake,
 	)
-	operation(
-		api,
+	Handle(
+		router,
 		http.MethodPost,
 		"/records/{id}/scans",
 		"scan-asset",
 		"Note that a device was seen in a stock-take. In somebody else's round it goes to one of one's own",
 		s.scanAsset,
 	)
-	operation(api, http.MethodGet, "/stocktakes", "list-stocktakes", "The stock-takes, each once however many took part", s.listStocktakes)
-	fetching(api, "/records/{id}/stocktake/export", "export-stocktake", "All that a stock-take found, as a table", "text/csv", s.exportStocktake)
+	Handle(router, http.MethodGet, "/stocktakes", "list-stocktakes", "The stock-takes, each once however many took part", s.listStocktakes)
+	HandleDownload(router, "/records/{id}/stocktake/export", "export-stocktake", "All that a stock-take found, as a table", "text/csv", s.exportStocktake)
 }
 
 // countedMax bounds how many devices of one outcome are shown.
@@ -183,7 +183,7 @@ func (v *Services) assetWith(code string) record.ID {
 				})
 			}
 		}
-		if row, there := v.numbered(strings.ToUpper(spelling)); there && row.Kind == asset.Asset {
+		if row, there := v.RowByNumber(strings.ToUpper(spelling)); there && row.Kind == asset.Asset {
 			return row.ID
 		}
 	}
@@ -192,7 +192,7 @@ func (v *Services) assetWith(code string) record.ID {
 
 // unused gives 1 for a device that is retired or disposed of, and 0 for all others.
 func (v *Services) unused(id record.ID) int {
-	if v.linked(id).StatusPhase == string(workflow.Closed) {
+	if v.LinkedView(id).StatusPhase == string(workflow.Closed) {
 		return 1
 	}
 	return 0
@@ -226,7 +226,7 @@ func (c *count) expected() []record.ID {
 		return nil
 	}
 	here := table.Having(map[string][]string{asset.FieldLocation: places, query.FacetPhase: {string(workflow.Open)}})
-	return slices.DeleteFunc(here, func(id record.ID) bool { return c.linked(id).Status == asset.Ordered })
+	return slices.DeleteFunc(here, func(id record.ID) bool { return c.LinkedView(id).Status == asset.Ordered })
 }
 
 // outcome says what became of a device that was seen.
@@ -242,7 +242,7 @@ func (c *count) outcome(one *CountedAsset) string {
 
 // counted shows a device as the lists know it.
 func (v *Services) counted(id record.ID, by []string) CountedAsset {
-	one := CountedAsset{LinkedView: v.linked(id), By: append([]string{}, by...)}
+	one := CountedAsset{LinkedView: v.LinkedView(id), By: append([]string{}, by...)}
 	row, listed := v.Tables.Row(id)
 	if !listed {
 		return one
@@ -263,8 +263,8 @@ func (v *Services) counted(id record.ID, by []string) CountedAsset {
 	return one
 }
 
-func (s *server) seeStocktake(ctx context.Context, in *ByID) (*body[Stocktake], error) {
-	v, state, err := s.state(ctx, "api.seeStocktake", in.ID)
+func (s *Server) seeStocktake(ctx context.Context, in *ByID) (*Body[Stocktake], error) {
+	v, state, err := s.LoadRecord(ctx, "api.seeStocktake", in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -272,14 +272,14 @@ func (s *server) seeStocktake(ctx context.Context, in *ByID) (*body[Stocktake], 
 	if err != nil {
 		return nil, err
 	}
-	return answer(c.view(countedMax), nil)
+	return Respond(c.view(countedMax), nil)
 }
 
 func (c *count) view(most int) Stocktake {
 	view := Stocktake{Place: c.place, Rounds: []RoundView{}, Unknown: append([]UnknownCode{}, c.unknown...)}
 	for _, round := range c.rounds {
 		view.Rounds = append(view.Rounds, RoundView{
-			ID: round.ID.String(), By: c.ref(round.Created.Author), Begun: moment(round.Created), Open: c.isOpen(round), Seen: len(c.seenBy(round.ID)),
+			ID: round.ID.String(), By: c.ref(round.Created.Author), Begun: OriginTime(round.Created), Open: c.isOpen(round), Seen: len(c.seenBy(round.ID)),
 		})
 	}
 	seen, expected := c.seen(), c.expected()
@@ -325,9 +325,9 @@ func (v *Services) isOpen(round *record.State) bool {
 	return round.Shown(trait.FieldStatus).AsText() != stocktake.Finished
 }
 
-func (s *server) scanAsset(ctx context.Context, in *scanInput) (*body[Scanned], error) {
+func (s *Server) scanAsset(ctx context.Context, in *scanInput) (*Body[Scanned], error) {
 	const op = "api.scanAsset"
-	v, state, err := s.state(ctx, op, in.ID)
+	v, state, err := s.LoadRecord(ctx, op, in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -349,7 +349,7 @@ func (s *server) scanAsset(ctx context.Context, in *scanInput) (*body[Scanned], 
 	if err != nil {
 		return nil, err
 	}
-	return answer(c.note(ctx, round, code, seen))
+	return Respond(c.note(ctx, round, code, seen))
 }
 
 // own gives the open round of whoever works here at this place, and begins one where there is none.

@@ -22,8 +22,8 @@ type StocktakeList struct {
 	Stocktakes []ListedStocktake `json:"stocktakes"`
 }
 
-func (s *server) listStocktakes(_ context.Context, _ *none) (*body[StocktakeList], error) {
-	v, err := s.services("api.listStocktakes")
+func (s *Server) listStocktakes(_ context.Context, _ *None) (*Body[StocktakeList], error) {
+	v, err := s.Services("api.listStocktakes")
 	if err != nil {
 		return nil, err
 	}
@@ -44,12 +44,12 @@ func (s *server) listStocktakes(_ context.Context, _ *none) (*body[StocktakeList
 		one := ListedStocktake{ID: first.ID.String(), Place: first.Place, Begun: first.Begun}
 		for _, round := range stocktake.Together(first.ID, walks) {
 			listed[round.ID] = true
-			if v.linked(round.ID).Status != stocktake.Finished {
+			if v.LinkedView(round.ID).Status != stocktake.Finished {
 				one.ID, one.Open = round.ID.String(), true
 			}
 		}
 		list.Stocktakes = append(list.Stocktakes, one)
 	}
 	slices.Reverse(list.Stocktakes)
-	return answer(list, nil)
+	return Respond(list, nil)
 }

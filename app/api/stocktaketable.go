@@ -15,22 +15,22 @@ type stocktakeFile struct {
 	TableFile
 }
 
-func (s *server) exportStocktake(ctx context.Context, in *stocktakeFile) (*huma.StreamResponse, error) {
-	v, state, err := s.state(ctx, "api.exportStocktake", in.ID)
+func (s *Server) exportStocktake(ctx context.Context, in *stocktakeFile) (*huma.StreamResponse, error) {
+	v, state, err := s.LoadRecord(ctx, "api.exportStocktake", in.ID)
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
 	c, err := v.counting(state)
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
 	take := c.view(math.MaxInt)
-	reader := speech{words: spoken(in.Words)}
+	reader := Localizer{Overrides: ParseOverrides(in.Words)}
 	var rows [][]tabular.Cell
 	add := func(outcome string, devices ...CountedAsset) {
 		for _, one := range devices {
 			rows = append(rows, []tabular.Cell{
-				{Text: reader.own(outcome)}, {Text: one.Number}, {Text: one.Title}, {Text: one.Tag}, {Text: one.Location}, {Text: one.User},
+				{Text: reader.Override(outcome)}, {Text: one.Number}, {Text: one.Title}, {Text: one.Tag}, {Text: one.Location}, {Text: one.User},
 				{Text: strings.Join(one.By, ", ")},
 			})
 		}
@@ -43,5 +43,5 @@ func (s *server) exportStocktake(ctx context.Context, in *stocktakeFile) (*huma.
 	}
 	add("On loan", take.Lent.Assets...)
 	add("Found", take.Found.Assets...)
-	return in.figures("stock-take", []string{"Outcome", "Number", "Name", "Asset tag", "Location", "User", "Seen by"}, rows), nil
+	return in.Download("stock-take", []string{"Outcome", "Number", "Name", "Asset tag", "Location", "User", "Seen by"}, rows), nil
 }

@@ -57,9 +57,9 @@ const (
 	scoredMax  = 1000
 )
 
-func (s *server) registerSuppliers(api huma.API) {
-	operation(
-		api,
+func (s *Server) registerSuppliers(router huma.API) {
+	Handle(
+		router,
 		http.MethodGet,
 		"/suppliers/{id}/score",
 		"get-score",
@@ -68,9 +68,9 @@ func (s *server) registerSuppliers(api huma.API) {
 	)
 }
 
-func (s *server) score(ctx context.Context, in *termsInput) (*body[ScoreView], error) {
+func (s *Server) score(ctx context.Context, in *termsInput) (*Body[ScoreView], error) {
 	const op = "api.score"
-	v, state, err := s.state(ctx, op, in.ID)
+	v, state, err := s.LoadRecord(ctx, op, in.ID)
 	if err == nil && state.Kind != supplier.Supplier {
 		err = fault.New(fault.Invalid, op, "This is no supplier.")
 	}
@@ -104,7 +104,7 @@ func (s *server) score(ctx context.Context, in *termsInput) (*body[ScoreView], e
 	if err := v.scoreDeliveries(ctx, &view, state.Shown(trait.FieldTitle).AsText(), since, today, zone); err != nil {
 		return nil, err
 	}
-	return answer(view, v.scoreContracts(&view, state.ID))
+	return Respond(view, v.scoreContracts(&view, state.ID))
 }
 
 // scoreTickets looks at the tickets that the team of a supplier had.
@@ -133,7 +133,7 @@ func (v *Services) scoreTickets(view *ScoreView, team record.ID, since time.Time
 			if state == nil {
 				continue
 			}
-			if v.phaseIs(state, workflow.Open) || v.phaseIs(state, workflow.Paused) {
+			if v.InPhase(state, workflow.Open) || v.InPhase(state, workflow.Paused) {
 				view.OpenTickets++
 			}
 			for _, c := range v.Desk.Clocks(state, v.Now()) {
@@ -180,7 +180,7 @@ func (v *Services) scoreDeliveries(ctx context.Context, view *ScoreView, name st
 	if len(called) == 0 || name == "" {
 		return nil
 	}
-	ids, err := allOf(table, query.Request{Filters: map[string][]string{asset.FieldSupplier: called}, Order: query.OrderCreated, Descending: true})
+	ids, err := AllIDs(table, query.Request{Filters: map[string][]string{asset.FieldSupplier: called}, Order: query.OrderCreated, Descending: true})
 	if err != nil {
 		return err
 	}
@@ -193,10 +193,10 @@ func (v *Services) scoreDeliveries(ctx context.Context, view *ScoreView, name st
 		if state == nil || state.Archived {
 			continue
 		}
-		if !v.phaseIs(state, workflow.Closed) {
+		if !v.InPhase(state, workflow.Closed) {
 			view.Assets++
 		}
-		expected := dayOf(state, asset.FieldExpectedOn, zone)
+		expected := DateOf(state, asset.FieldExpectedOn, zone)
 		if state.Shown(asset.FieldStatus).AsText() == asset.Ordered {
 			view.Assets--
 			view.Awaited++
@@ -262,11 +262,11 @@ func (v *Services) scoreContracts(view *ScoreView, id record.ID) error {
 		if state == nil || state.Archived {
 			continue
 		}
-		if v.phaseIs(state, workflow.Closed) {
-			over = append(over, v.linked(one))
+		if v.InPhase(state, workflow.Closed) {
+			over = append(over, v.LinkedView(one))
 			continue
 		}
-		view.Contracts = append(view.Contracts, v.linked(one))
+		view.Contracts = append(view.Contracts, v.LinkedView(one))
 		if state.Shown(trait.FieldStatus).AsText() == contract.Active {
 			view.Yearly += state.Shown(contract.FieldYearly).AsInteger()
 		}

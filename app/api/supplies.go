@@ -41,10 +41,10 @@ type bookInput struct {
 	}
 }
 
-func (s *server) registerSupplies(api huma.API) {
-	operation(api, http.MethodGet, "/supplies", "list-supplies", "What the stores keep by the piece, and how much of it", s.listSupplies)
-	operation(
-		api,
+func (s *Server) registerSupplies(router huma.API) {
+	Handle(router, http.MethodGet, "/supplies", "list-supplies", "What the stores keep by the piece, and how much of it", s.listSupplies)
+	Handle(
+		router,
 		http.MethodPost,
 		"/supplies/{id}/book",
 		"book-supply",
@@ -53,8 +53,8 @@ func (s *server) registerSupplies(api huma.API) {
 	)
 }
 
-func (s *server) listSupplies(_ context.Context, _ *none) (*body[SupplyList], error) {
-	v, err := s.services("api.listSupplies")
+func (s *Server) listSupplies(_ context.Context, _ *None) (*Body[SupplyList], error) {
+	v, err := s.Services("api.listSupplies")
 	if err != nil {
 		return nil, err
 	}
@@ -65,7 +65,7 @@ func (s *server) listSupplies(_ context.Context, _ *none) (*body[SupplyList], er
 			return nil, err
 		}
 		if state != nil && !state.Archived {
-			list.Supplies = append(list.Supplies, v.supply(state))
+			list.Supplies = append(list.Supplies, v.supplyView(state))
 		}
 	}
 	slices.SortFunc(list.Supplies, func(a, b SupplyView) int {
@@ -77,10 +77,10 @@ func (s *server) listSupplies(_ context.Context, _ *none) (*body[SupplyList], er
 		}
 		return cmp.Or(cmp.Compare(strings.ToLower(a.Title), strings.ToLower(b.Title)), cmp.Compare(a.Store, b.Store), cmp.Compare(a.ID, b.ID))
 	})
-	return answer(list, nil)
+	return Respond(list, nil)
 }
 
-func (v *Services) supply(state *record.State) SupplyView {
+func (v *Services) supplyView(state *record.State) SupplyView {
 	quantity, minimum := state.Fields[supply.FieldQuantity].Sum, state.Shown(supply.FieldMinimum).AsInteger()
 	return SupplyView{
 		LinkedView: LinkedView{ID: state.ID.String(), Kind: state.Kind, Title: state.Shown(trait.FieldTitle).AsText()},
@@ -90,9 +90,9 @@ func (v *Services) supply(state *record.State) SupplyView {
 	}
 }
 
-func (s *server) bookSupply(ctx context.Context, in *bookInput) (*body[SupplyView], error) {
+func (s *Server) bookSupply(ctx context.Context, in *bookInput) (*Body[SupplyView], error) {
 	const op = "api.bookSupply"
-	v, state, err := s.state(ctx, op, in.ID)
+	v, state, err := s.LoadRecord(ctx, op, in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -101,7 +101,7 @@ func (s *server) bookSupply(ctx context.Context, in *bookInput) (*body[SupplyVie
 	}
 	intents := []desk.Intent{{Record: state.ID, Mutations: []record.Mutation{{Op: record.OpCount, Field: supply.FieldQuantity, Delta: in.Body.Amount}}}}
 	if in.Body.For != "" {
-		_, user, err := s.state(ctx, op, in.Body.For)
+		_, user, err := s.LoadRecord(ctx, op, in.Body.For)
 		if err != nil {
 			return nil, err
 		}
@@ -111,13 +111,13 @@ func (s *server) bookSupply(ctx context.Context, in *bookInput) (*body[SupplyVie
 		}
 		intents = append(intents, used)
 	}
-	if err := v.allOrNone(ctx, intents); err != nil {
+	if err := v.EditAtomically(ctx, intents); err != nil {
 		return nil, err
 	}
 	if state, err = v.Store.View(state.ID); err != nil {
 		return nil, err
 	}
-	return answer(v.supply(state), nil)
+	return Respond(v.supplyView(state), nil)
 }
 
 // used notes on a record what was taken out of a store for it: a visit lists its parts, others get a note.
@@ -154,8 +154,8 @@ func (v *Services) used(user, from *record.State, amount int64) (desk.Intent, er
 	return intent, nil
 }
 
-// allOrNone makes changes of several records in one step, or gives the reason why one of them cannot be.
-func (v *Services) allOrNone(ctx context.Context, intents []desk.Intent) error {
+// EditAtomically makes changes of several records in one step, or gives the reason why one of them cannot be.
+func (v *Services) EditAtomically(ctx context.Context, intents []desk.Intent) error {
 	for _, dry := range []bool{true, false} {
 		result, err := v.Desk.ChangeTogether(ctx, v.Actor, intents, dry)
 		if err != nil {

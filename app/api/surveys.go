@@ -21,13 +21,13 @@ type ratingInput struct {
 	Body ticket.Rating
 }
 
-func (s *server) registerSurveys(api huma.API) {
-	operation(api, http.MethodGet, "/tickets/{id}/survey", "survey", "What the caller said of a ticket", read(s, (*reading).survey))
-	operation(api, http.MethodPost, "/tickets/{id}/survey", "answer-survey", "Record the requester's rating", read(s, (*reading).answerSurvey))
+func (s *Server) registerSurveys(router huma.API) {
+	Handle(router, http.MethodGet, "/tickets/{id}/survey", "survey", "What the caller said of a ticket", WithReading(s, (*Reading).survey))
+	Handle(router, http.MethodPost, "/tickets/{id}/survey", "answer-survey", "Record the requester's rating", WithReading(s, (*Reading).answerSurvey))
 }
 
-func (r *reading) survey(ctx context.Context, in *ByID) (Survey, error) {
-	state, err := r.named(ctx, in.ID)
+func (r *Reading) survey(ctx context.Context, in *ByID) (Survey, error) {
+	state, err := r.FindAny(ctx, in.ID)
 	if err != nil {
 		return Survey{}, err
 	}
@@ -35,8 +35,8 @@ func (r *reading) survey(ctx context.Context, in *ByID) (Survey, error) {
 	return Survey{r.Desk.Rateable(state), rating, r.ref(given.Author)}, nil
 }
 
-func (r *reading) answerSurvey(ctx context.Context, in *ratingInput) (Survey, error) {
-	state, err := r.named(ctx, in.ID)
+func (r *Reading) answerSurvey(ctx context.Context, in *ratingInput) (Survey, error) {
+	state, err := r.FindAny(ctx, in.ID)
 	if err != nil {
 		return Survey{}, err
 	}

@@ -137,52 +137,52 @@ type Invites struct {
 	Invites []Invite `json:"invites"`
 }
 
-func (s *server) registerSync(api huma.API) {
-	operation(api, http.MethodGet, "/sync", "sync-status", "How sharing goes", s.syncStatus)
-	operation(api, http.MethodPost, "/sync/pause", "sync-pause", "Work offline: share nothing until resumed", s.syncPause)
-	operation(api, http.MethodPost, "/sync/resume", "sync-resume", "Share again", s.syncResume)
-	operation(api, http.MethodGet, "/sync/waiting", "sync-waiting", "Changes that are not agreed yet", s.waiting)
-	operation(
-		api,
+func (s *Server) registerSync(router huma.API) {
+	Handle(router, http.MethodGet, "/sync", "sync-status", "How sharing goes", s.syncStatus)
+	Handle(router, http.MethodPost, "/sync/pause", "sync-pause", "Work offline: share nothing until resumed", s.syncPause)
+	Handle(router, http.MethodPost, "/sync/resume", "sync-resume", "Share again", s.syncResume)
+	Handle(router, http.MethodGet, "/sync/waiting", "sync-waiting", "Changes that are not agreed yet", s.waiting)
+	Handle(
+		router,
 		http.MethodPost,
 		"/sync/give-up",
 		"give-up-changes",
 		"Give up changes that wait for a record which is gone, or that are parked because of one",
 		s.giveUp,
 	)
-	operation(api, http.MethodPost, "/sync/retry", "retry-change", "Make a change that could not be applied anew, against the record as it is now", s.retry)
-	operation(api, http.MethodGet, "/sync/members", "sync-members", "Nodes that agree on the order of changes", s.members)
-	operation(api, http.MethodPost, "/sync/members/{id}/promote", "promote-member", "Give a node a vote", s.promote)
-	operation(api, http.MethodPost, "/sync/members/{id}/remove", "remove-member", "Take a node out of the group", s.remove)
-	operation(api, http.MethodGet, "/sync/renumbered", "sync-renumbered", "Records that had other numbers before the cluster was recovered", s.renumbered)
-	operation(api, http.MethodGet, "/sync/care", "sync-care", "What makes the cluster recoverable, and what needs a person", s.care)
-	operation(
-		api,
+	Handle(router, http.MethodPost, "/sync/retry", "retry-change", "Make a change that could not be applied anew, against the record as it is now", s.retry)
+	Handle(router, http.MethodGet, "/sync/members", "sync-members", "Nodes that agree on the order of changes", s.members)
+	Handle(router, http.MethodPost, "/sync/members/{id}/promote", "promote-member", "Give a node a vote", s.promote)
+	Handle(router, http.MethodPost, "/sync/members/{id}/remove", "remove-member", "Take a node out of the group", s.remove)
+	Handle(router, http.MethodGet, "/sync/renumbered", "sync-renumbered", "Records that had other numbers before the cluster was recovered", s.renumbered)
+	Handle(router, http.MethodGet, "/sync/care", "sync-care", "What makes the cluster recoverable, and what needs a person", s.care)
+	Handle(
+		router,
 		http.MethodPost,
 		"/sync/backup",
 		"make-backup",
 		"Write everything that this device holds into an encrypted file, and prove it by restoring it",
 		s.backup,
 	)
-	operation(
-		api,
+	Handle(
+		router,
 		http.MethodPost,
 		"/sync/recovery-key",
 		"make-recovery-key",
 		"Make the key with which the cluster is recovered; the one before is void",
 		s.recoveryKey,
 	)
-	operation(api, http.MethodPost, "/sync/invites", "create-invite", "Invite a device", s.invite)
-	operation(api, http.MethodGet, "/sync/invites", "list-invites", "Invites and whether they were used", s.invites)
-	operation(api, http.MethodPost, "/sync/invites/{id}/withdraw", "withdraw-invite", "Take back an invite that nobody has used", s.withdrawInvite)
+	Handle(router, http.MethodPost, "/sync/invites", "create-invite", "Invite a device", s.invite)
+	Handle(router, http.MethodGet, "/sync/invites", "list-invites", "Invites and whether they were used", s.invites)
+	Handle(router, http.MethodPost, "/sync/invites/{id}/withdraw", "withdraw-invite", "Take back an invite that nobody has used", s.withdrawInvite)
 }
 
-func (s *server) syncStatus(ctx context.Context, _ *none) (*body[SyncStatus], error) {
-	v, err := s.services("api.syncStatus")
+func (s *Server) syncStatus(ctx context.Context, _ *None) (*Body[SyncStatus], error) {
+	v, err := s.Services("api.syncStatus")
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.syncStatus(ctx))
+	return Respond(v.syncStatus(ctx))
 }
 
 // syncStatus completes what the syncer says with what the store and the tables know.
@@ -260,102 +260,102 @@ type Backup struct {
 	DamagedFiles int `json:"damagedFiles,omitempty" doc:"attachments that are left out because this device's copy is damaged"`
 }
 
-func (s *server) backup(ctx context.Context, in *backupInput) (*body[Backup], error) {
-	v, err := s.services("api.backup")
+func (s *Server) backup(ctx context.Context, in *backupInput) (*Body[Backup], error) {
+	v, err := s.Services("api.backup")
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.Sync.Backup(ctx, in.Body.File))
+	return Respond(v.Sync.Backup(ctx, in.Body.File))
 }
 
 type recoveryKeyInput struct {
 	Keep bool `query:"keep" doc:"keep it until it is written down: see /setup/secrets"`
 }
 
-func (s *server) recoveryKey(ctx context.Context, in *recoveryKeyInput) (*body[RecoveryKey], error) {
-	v, err := s.services("api.recoveryKey")
+func (s *Server) recoveryKey(ctx context.Context, in *recoveryKeyInput) (*Body[RecoveryKey], error) {
+	v, err := s.Services("api.recoveryKey")
 	if err != nil {
 		return nil, err
 	}
 	key, err := v.Sync.RecoveryKey(ctx, in.Keep)
-	return answer(RecoveryKey{key}, err)
+	return Respond(RecoveryKey{key}, err)
 }
 
-func (s *server) syncPause(ctx context.Context, _ *none) (*body[SyncStatus], error) {
+func (s *Server) syncPause(ctx context.Context, _ *None) (*Body[SyncStatus], error) {
 	return s.switchSync(ctx, "api.syncPause", Sync.Pause)
 }
 
-func (s *server) syncResume(ctx context.Context, _ *none) (*body[SyncStatus], error) {
+func (s *Server) syncResume(ctx context.Context, _ *None) (*Body[SyncStatus], error) {
 	return s.switchSync(ctx, "api.syncResume", Sync.Resume)
 }
 
-func (s *server) switchSync(ctx context.Context, op string, act func(Sync) error) (*body[SyncStatus], error) {
-	v, err := s.services(op)
+func (s *Server) switchSync(ctx context.Context, op string, act func(Sync) error) (*Body[SyncStatus], error) {
+	v, err := s.Services(op)
 	if err != nil {
 		return nil, err
 	}
 	if err := act(v.Sync); err != nil {
 		return nil, err
 	}
-	return answer(v.syncStatus(ctx))
+	return Respond(v.syncStatus(ctx))
 }
 
-func (s *server) members(ctx context.Context, _ *none) (*body[Members], error) {
-	v, err := s.services("api.members")
+func (s *Server) members(ctx context.Context, _ *None) (*Body[Members], error) {
+	v, err := s.Services("api.members")
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.Sync.Members(ctx))
+	return Respond(v.Sync.Members(ctx))
 }
 
 type memberInput struct {
 	ID string `path:"id"`
 }
 
-func (s *server) promote(ctx context.Context, in *memberInput) (*body[Members], error) {
+func (s *Server) promote(ctx context.Context, in *memberInput) (*Body[Members], error) {
 	return s.changeMember(ctx, in.ID, Sync.Promote)
 }
 
-func (s *server) remove(ctx context.Context, in *memberInput) (*body[Members], error) {
+func (s *Server) remove(ctx context.Context, in *memberInput) (*Body[Members], error) {
 	return s.changeMember(ctx, in.ID, Sync.Remove)
 }
 
-func (s *server) changeMember(ctx context.Context, id string, act func(Sync, context.Context, string) error) (*body[Members], error) {
-	v, err := s.services("api.changeMember")
+func (s *Server) changeMember(ctx context.Context, id string, act func(Sync, context.Context, string) error) (*Body[Members], error) {
+	v, err := s.Services("api.changeMember")
 	if err != nil {
 		return nil, err
 	}
 	if err := act(v.Sync, ctx, id); err != nil {
 		return nil, err
 	}
-	return answer(v.Sync.Members(ctx))
+	return Respond(v.Sync.Members(ctx))
 }
 
 type inviteInput struct{ Body InviteWish }
 
-func (s *server) invite(ctx context.Context, in *inviteInput) (*body[Invite], error) {
-	v, err := s.services("api.invite")
+func (s *Server) invite(ctx context.Context, in *inviteInput) (*Body[Invite], error) {
+	v, err := s.Services("api.invite")
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.Sync.Invite(ctx, in.Body))
+	return Respond(v.Sync.Invite(ctx, in.Body))
 }
 
-func (s *server) withdrawInvite(ctx context.Context, in *struct {
+func (s *Server) withdrawInvite(ctx context.Context, in *struct {
 	ID string `path:"id"`
-}) (*body[nothing], error) {
-	v, err := s.services("api.withdrawInvite")
+}) (*Body[nothing], error) {
+	v, err := s.Services("api.withdrawInvite")
 	if err != nil {
 		return nil, err
 	}
-	return answer(nothing{}, v.Sync.WithdrawInvite(ctx, in.ID))
+	return Respond(nothing{}, v.Sync.WithdrawInvite(ctx, in.ID))
 }
 
-func (s *server) invites(ctx context.Context, _ *none) (*body[Invites], error) {
-	v, err := s.services("api.invites")
+func (s *Server) invites(ctx context.Context, _ *None) (*Body[Invites], error) {
+	v, err := s.Services("api.invites")
 	if err != nil {
 		return nil, err
 	}
 	invites, err := v.Sync.Invites(ctx)
-	return answer(Invites{invites}, err)
+	return Respond(Invites{invites}, err)
 }

@@ -42,28 +42,28 @@ type moveTaskInput struct {
 	}
 }
 
-func (s *server) registerTasks(api huma.API) {
-	operation(
-		api,
+func (s *Server) registerTasks(router huma.API) {
+	Handle(
+		router,
 		http.MethodGet,
 		"/records/{id}/tasks",
 		"list-tasks",
 		"What has to be done for a record, in its order. A new task is a record of the kind task with the record in task_for",
 		s.listTasks,
 	)
-	operation(api, http.MethodPost, "/tasks/{id}/move", "move-task", "Put a task before another one of the same record", s.moveTask)
+	Handle(router, http.MethodPost, "/tasks/{id}/move", "move-task", "Put a task before another one of the same record", s.moveTask)
 }
 
-func (s *server) listTasks(ctx context.Context, in *ByID) (*body[TaskList], error) {
-	v, state, err := s.state(ctx, "api.listTasks", in.ID)
+func (s *Server) listTasks(ctx context.Context, in *ByID) (*Body[TaskList], error) {
+	v, state, err := s.LoadRecord(ctx, "api.listTasks", in.ID)
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.tasks(state.ID))
+	return Respond(v.tasks(state.ID))
 }
 
-func (s *server) moveTask(ctx context.Context, in *moveTaskInput) (*body[none], error) {
-	v, state, err := s.state(ctx, "api.moveTask", in.ID)
+func (s *Server) moveTask(ctx context.Context, in *moveTaskInput) (*Body[None], error) {
+	v, state, err := s.LoadRecord(ctx, "api.moveTask", in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -73,7 +73,7 @@ func (s *server) moveTask(ctx context.Context, in *moveTaskInput) (*body[none], 
 			return nil, err
 		}
 	}
-	return answer(none{}, v.Desk.MoveTask(ctx, v.Actor, state.ID, before))
+	return Respond(None{}, v.Desk.MoveTask(ctx, v.Actor, state.ID, before))
 }
 
 func (v *Services) tasks(of record.ID) (TaskList, error) {

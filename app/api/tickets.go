@@ -146,32 +146,34 @@ type FormTemplate struct {
 	Tasks  []string       `json:"tasks,omitempty" doc:"what has to be done for a record that is made by it"`
 }
 
-func (s *server) registerTickets(api huma.API) {
-	operation(api, http.MethodGet, "/tickets", "list-tickets", "Incidents and requests with filters, sort and counts",
-		func(ctx context.Context, in *listInput) (*body[Page], error) { return s.list(ctx, ticket.Incident, in) })
-	operation(api, http.MethodGet, "/tickets/form", "ticket-form", "The form of a new ticket, with templates", s.ticketForm)
-	operation(api, http.MethodGet, "/tickets/{id}", "get-ticket", "One ticket with conversation, steps and clocks", s.getTicket)
-	operation(api, http.MethodPost, "/tickets/{id}/take", "take-ticket", "Claim a ticket; the first claim that is agreed wins", s.takeTicket)
-	operation(api, http.MethodPost, "/tickets/{id}/reply", "reply-ticket", "Write to the caller",
-		func(ctx context.Context, in *sayInput) (*body[TicketView], error) {
+func (s *Server) registerTickets(router huma.API) {
+	Handle(router, http.MethodGet, "/tickets", "list-tickets", "Incidents and requests with filters, sort and counts",
+		func(ctx context.Context, in *listInput) (*Body[Page], error) {
+			return s.ListPage(ctx, ticket.Incident, in)
+		})
+	Handle(router, http.MethodGet, "/tickets/form", "ticket-form", "The form of a new ticket, with templates", s.ticketForm)
+	Handle(router, http.MethodGet, "/tickets/{id}", "get-ticket", "One ticket with conversation, steps and clocks", s.getTicket)
+	Handle(router, http.MethodPost, "/tickets/{id}/take", "take-ticket", "Claim a ticket; the first claim that is agreed wins", s.takeTicket)
+	Handle(router, http.MethodPost, "/tickets/{id}/reply", "reply-ticket", "Write to the caller",
+		func(ctx context.Context, in *sayInput) (*Body[TicketView], error) {
 			return s.say(ctx, trait.FieldReplies, in)
 		})
-	operation(api, http.MethodPost, "/tickets/{id}/note", "note-ticket", "Write an internal note",
-		func(ctx context.Context, in *sayInput) (*body[TicketView], error) {
+	Handle(router, http.MethodPost, "/tickets/{id}/note", "note-ticket", "Write an internal note",
+		func(ctx context.Context, in *sayInput) (*Body[TicketView], error) {
 			return s.say(ctx, trait.FieldNotes, in)
 		})
 }
 
-func (s *server) getTicket(ctx context.Context, in *ByID) (*body[TicketView], error) {
-	v, state, err := s.state(ctx, "api.getTicket", in.ID)
+func (s *Server) getTicket(ctx context.Context, in *ByID) (*Body[TicketView], error) {
+	v, state, err := s.LoadRecord(ctx, "api.getTicket", in.ID)
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.ticket(ctx, state))
+	return Respond(v.buildTicketView(ctx, state))
 }
 
-func (s *server) takeTicket(ctx context.Context, in *takeInput) (*body[TicketView], error) {
-	v, state, err := s.state(ctx, "api.takeTicket", in.ID)
+func (s *Server) takeTicket(ctx context.Context, in *takeInput) (*Body[TicketView], error) {
+	v, state, err := s.LoadRecord(ctx, "api.takeTicket", in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -184,11 +186,11 @@ func (s *server) takeTicket(ctx context.Context, in *takeInput) (*body[TicketVie
 	if state, err = v.Desk.Take(ctx, v.Actor, state.ID, expected); err != nil {
 		return nil, err
 	}
-	return answer(v.ticket(ctx, state))
+	return Respond(v.buildTicketView(ctx, state))
 }
 
-func (s *server) say(ctx context.Context, field string, in *sayInput) (*body[TicketView], error) {
-	v, state, err := s.state(ctx, "api.say", in.ID)
+func (s *Server) say(ctx context.Context, field string, in *sayInput) (*Body[TicketView], error) {
+	v, state, err := s.LoadRecord(ctx, "api.say", in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -205,23 +207,23 @@ func (s *server) say(ctx context.Context, field string, in *sayInput) (*body[Tic
 	if state, err = v.Desk.Say(ctx, v.Actor, state.ID, field, in.Body.Text, item, files...); err != nil {
 		return nil, err
 	}
-	return answer(v.ticket(ctx, state))
+	return Respond(v.buildTicketView(ctx, state))
 }
 
-func (v *Services) ticket(ctx context.Context, state *record.State) (TicketView, error) {
+func (v *Services) buildTicketView(ctx context.Context, state *record.State) (TicketView, error) {
 	status := state.Shown(trait.FieldStatus).AsText()
 	view := TicketView{
-		RecordView: v.record(state),
+		RecordView: v.RecordView(state),
 		Status:     StatusView{status, v.label(state.Kind, trait.FieldStatus, status), v.Desk.PhaseOf(state)},
-		Priority:   v.priority(state),
+		Priority:   v.PriorityView(state),
 		Clocks:     v.clocks(state),
 	}
 	steps, err := v.Desk.StepsAt(state, trait.FieldStatus, v.Actor.Person, v.Now())
 	if err != nil {
 		return view, err
 	}
-	view.Next = v.steps(state.Kind, steps)
-	view.Approval = v.approval(state)
+	view.Next = v.StepViews(state.Kind, steps)
+	view.Approval = v.ApprovalView(state)
 	view.Conversation = v.conversation(state)
 	if err := v.merging(state, &view); err != nil {
 		return view, err
@@ -235,15 +237,15 @@ func (v *Services) ticket(ctx context.Context, state *record.State) (TicketView,
 	if view.MovedFrom, err = v.movedFrom(state); err != nil {
 		return view, err
 	}
-	if view.SinceDecided, err = v.differences(ctx, state.ID, state.Kind, nil); err != nil {
+	if view.SinceDecided, err = v.EditsSinceDecision(ctx, state.ID, state.Kind, nil); err != nil {
 		return view, err
 	}
-	view.Parked, err = v.parkedOn(ctx, state.ID)
+	view.Parked, err = v.ParkedEdits(ctx, state.ID)
 	return view, err
 }
 
-// differences gives what a decision on a record did not see: the given one, or the last that was applied.
-func (v *Services) differences(ctx context.Context, id record.ID, kind string, decision *record.Edit) ([]DifferenceView, error) {
+// EditsSinceDecision gives what a decision on a record did not see: the given one, or the last that was applied.
+func (v *Services) EditsSinceDecision(ctx context.Context, id record.ID, kind string, decision *record.Edit) ([]DifferenceView, error) {
 	if !v.Desk.Judged(kind) {
 		return nil, nil
 	}
@@ -264,7 +266,7 @@ func (v *Services) differences(ctx context.Context, id record.ID, kind string, d
 	return views, nil
 }
 
-func (v *Services) steps(kind string, steps []desk.Step) []Step {
+func (v *Services) StepViews(kind string, steps []desk.Step) []Step {
 	views := make([]Step, 0, len(steps))
 	for _, step := range steps {
 		view := Step{
@@ -288,7 +290,7 @@ func (v *Services) steps(kind string, steps []desk.Step) []Step {
 			}
 			view.Required = append(view.Required, field)
 		}
-		view.Frees = v.freed(step.Frees)
+		view.Frees = v.freedView(step.Frees)
 		for _, definition := range step.Offered {
 			view.Offered = append(view.Offered, v.formField(kind, definition, false))
 		}
@@ -322,17 +324,17 @@ func (v *Services) conversation(state *record.State) []ConversationEntry {
 			text, quoted := trait.Said(item.Value)
 			entries = append(entries, ConversationEntry{
 				Files: entryFiles(files.Files(item.ID)),
-				Item:  item.ID.String(), Kind: list.kind, Text: text, HTML: v.render(text), By: v.ref(item.Author), At: moment(item.Origin),
+				Item:  item.ID.String(), Kind: list.kind, Text: text, HTML: v.RenderMarkdown(text), By: v.ref(item.Author), At: OriginTime(item.Origin),
 				Pending: tentative[item.Edit], Device: v.device(item.Edit.Device).Name, TakenBack: takenBack,
-				Quoted: markdown.Unescape(quoted), QuotedHTML: v.render(quoted),
+				Quoted: markdown.Unescape(quoted), QuotedHTML: v.RenderMarkdown(quoted),
 			})
 		}
 	}
-	slices.SortStableFunc(entries, byTime)
+	slices.SortStableFunc(entries, CompareEntryTimes)
 	return entries
 }
 
-func byTime(a, b ConversationEntry) int { return a.At.Compare(b.At) }
+func CompareEntryTimes(a, b ConversationEntry) int { return a.At.Compare(b.At) }
 
 // formFields are the fields of a new ticket, in the order in which they are asked for.
 var formFields = []string{
@@ -343,15 +345,15 @@ var formFields = []string{
 // usualChannel is how people who write a ticket down by hand mostly heard of it.
 const usualChannel = "phone"
 
-func (s *server) ticketForm(_ context.Context, in *formInput) (*body[TicketForm], error) {
-	v, err := s.services("api.ticketForm")
+func (s *Server) ticketForm(_ context.Context, in *formInput) (*Body[TicketForm], error) {
+	v, err := s.Services("api.ticketForm")
 	if err != nil {
 		return nil, err
 	}
 	form := TicketForm{Fields: []FormField{}, Templates: []FormTemplate{}}
 	kind, known := v.Kinds.Kind(in.Kind)
 	if !known || !ticket.Is(in.Kind) {
-		return answer(form, nil)
+		return Respond(form, nil)
 	}
 	var needed []string
 	if machine, ok := v.Desk.Machine(in.Kind); ok {
@@ -376,11 +378,11 @@ func (s *server) ticketForm(_ context.Context, in *formInput) (*body[TicketForm]
 		}
 	}
 	form.Templates = v.templates(in.Kind)
-	return answer(form, nil)
+	return Respond(form, nil)
 }
 
-// priority gives a ticket's priority with how it came about.
-func (v *Services) priority(state *record.State) PriorityView {
+// PriorityView gives a ticket's priority with how it came about.
+func (v *Services) PriorityView(state *record.State) PriorityView {
 	key := state.Shown(trait.FieldPriority).AsText()
 	view := PriorityView{Key: key, Label: v.label(state.Kind, trait.FieldPriority, key), Reason: state.Shown(trait.FieldPriorityReason).AsText()}
 	if view.Overridden = view.Reason != ""; !view.Overridden {

@@ -47,17 +47,17 @@ type mergeAssetInput struct {
 	}
 }
 
-func (s *server) registerTidying(api huma.API) {
-	operation(
-		api,
+func (s *Server) registerDataQuality(router huma.API) {
+	Handle(
+		router,
 		http.MethodGet,
 		"/assets/untidy",
 		"untidy-assets",
 		"Devices that are written down twice, were seen though retired, or belong to people who left",
 		s.untidyAssets,
 	)
-	operation(
-		api,
+	Handle(
+		router,
 		http.MethodPost,
 		"/assets/{id}/merge",
 		"merge-asset",
@@ -69,8 +69,8 @@ func (s *server) registerTidying(api huma.API) {
 // untidyMax bounds how many devices are shown.
 const untidyMax = 200
 
-func (s *server) untidyAssets(_ context.Context, _ *none) (*body[UntidyList], error) {
-	v, err := s.services("api.untidyAssets")
+func (s *Server) untidyAssets(_ context.Context, _ *None) (*Body[UntidyList], error) {
+	v, err := s.Services("api.untidyAssets")
 	if err != nil {
 		return nil, err
 	}
@@ -90,7 +90,7 @@ func (s *server) untidyAssets(_ context.Context, _ *none) (*body[UntidyList], er
 	slices.SortStableFunc(found, func(a, b Untidy) int {
 		return cmp.Or(cmp.Compare(a.What, b.What), cmp.Compare(a.Asset.Title, b.Asset.Title), cmp.Compare(a.Asset.ID, b.Asset.ID))
 	})
-	return answer(UntidyList{Total: len(found), Found: append([]Untidy{}, found[:min(len(found), untidyMax)]...)}, nil)
+	return Respond(UntidyList{Total: len(found), Found: append([]Untidy{}, found[:min(len(found), untidyMax)]...)}, nil)
 }
 
 // writtenTwice gives the devices with the tag or serial number of an older one, also of another site.
@@ -99,11 +99,11 @@ func (v *Services) writtenTwice() []Untidy {
 	known := map[record.ID]bool{}
 	table := v.Tables.For(asset.Asset)
 	for _, ids := range append(table.Shared(asset.FieldSerial), table.Shared(asset.FieldTag)...) {
-		oldest := slices.MinFunc(ids, v.older)
+		oldest := slices.MinFunc(ids, v.CompareCreated)
 		for _, id := range ids {
 			if id != oldest && !known[id] {
 				known[id] = true
-				other := v.linked(oldest)
+				other := v.LinkedView(oldest)
 				found = append(found, Untidy{What: "duplicate", Asset: v.counted(id, nil), Other: &other})
 			}
 		}
@@ -111,7 +111,7 @@ func (v *Services) writtenTwice() []Untidy {
 	return found
 }
 
-func (v *Services) older(a, b record.ID) int {
+func (v *Services) CompareCreated(a, b record.ID) int {
 	x, _ := v.Tables.Row(a)
 	y, _ := v.Tables.Row(b)
 	return cmp.Or(cmp.Compare(x.Created, y.Created), bytes.Compare(a[:], b[:]))
@@ -123,10 +123,10 @@ func (v *Services) leftBehind() []Untidy {
 	left := v.Tables.For(identity.Person).Having(map[string][]string{identity.FieldActive: {query.No}})
 	for _, key := range v.Tables.For(asset.Asset).Keys(asset.FieldUser) {
 		person, err := parseID(key)
-		if err != nil || v.isHere(key) {
+		if err != nil || v.HasRecord(key) {
 			continue
 		}
-		if _, archived := v.naming(person); archived {
+		if _, archived := v.LookupRow(person); archived {
 			left = append(left, person)
 		}
 	}
@@ -134,7 +134,7 @@ func (v *Services) leftBehind() []Untidy {
 		for _, id := range v.Tables.For(asset.Asset).Having(map[string][]string{
 			asset.FieldUser: {person.String()}, query.FacetPhase: {string(workflow.Open), string(workflow.Paused)},
 		}) {
-			who := v.linked(person)
+			who := v.LinkedView(person)
 			found = append(found, Untidy{What: "left", Asset: v.counted(id, nil), Other: &who})
 		}
 	}
@@ -151,7 +151,7 @@ func (v *Services) seenAgain() ([]Untidy, error) {
 	if len(rounds) > 0 {
 		ids = append(ids, table.Having(map[string][]string{asset.FieldSeenIn: rounds, query.FacetPhase: closed})...)
 	}
-	slices.SortFunc(ids, v.older)
+	slices.SortFunc(ids, v.CompareCreated)
 	for _, id := range slices.Compact(ids) {
 		state, err := v.Store.View(id)
 		if err != nil {
@@ -217,13 +217,13 @@ func (v *Services) takenOver(gone, stays *record.State) (free, fill []record.Mut
 	return free, fill
 }
 
-func (s *server) mergeAsset(ctx context.Context, in *mergeAssetInput) (*body[RecordView], error) {
+func (s *Server) mergeAsset(ctx context.Context, in *mergeAssetInput) (*Body[RecordView], error) {
 	const op = "api.mergeAsset"
-	v, gone, err := s.state(ctx, op, in.ID)
+	v, gone, err := s.LoadRecord(ctx, op, in.ID)
 	if err != nil {
 		return nil, err
 	}
-	_, stays, err := s.state(ctx, op, in.Body.Into)
+	_, stays, err := s.LoadRecord(ctx, op, in.Body.Into)
 	if err != nil {
 		return nil, err
 	}
@@ -235,8 +235,8 @@ func (s *server) mergeAsset(ctx context.Context, in *mergeAssetInput) (*body[Rec
 		return nil, err
 	}
 	free, fill := v.takenOver(gone, stays)
-	reader := speech{german: in.Language == "de"}
-	note := reader.say("Merged with a second record of this device") + ": " + v.calledOf(gone)
+	reader := Localizer{german: in.Language == "de"}
+	note := reader.Translate("Merged with a second record of this device") + ": " + v.calledOf(gone)
 	fill = append(
 		fill,
 		record.Mutation{
@@ -261,13 +261,13 @@ func (s *server) mergeAsset(ctx context.Context, in *mergeAssetInput) (*body[Rec
 			return nil, err
 		}
 	}
-	if err := v.allOrNone(ctx, intents); err != nil {
+	if err := v.EditAtomically(ctx, intents); err != nil {
 		return nil, err
 	}
 	if stays, err = v.Store.View(stays.ID); err != nil {
 		return nil, err
 	}
-	return answer(v.record(stays), nil)
+	return Respond(v.RecordView(stays), nil)
 }
 
 // calledOf names a device by all that it was known by, so that a search for it finds the note.

@@ -75,18 +75,18 @@ type takeBackInput struct {
 	}
 }
 
-func (s *server) registerTogether(api huma.API) {
-	operation(api, http.MethodPost, "/records/changes", "change-records", "Make one change on many records at once, or see what it would do", s.changeMany)
-	operation(api, http.MethodPost, "/records/changes/undo", "undo-changes", "Take changes of many records back, but for what somebody changed since", s.undoMany)
+func (s *Server) registerTogether(router huma.API) {
+	Handle(router, http.MethodPost, "/records/changes", "change-records", "Make one change on many records at once, or see what it would do", s.changeMany)
+	Handle(router, http.MethodPost, "/records/changes/undo", "undo-changes", "Take changes of many records back, but for what somebody changed since", s.undoMany)
 }
 
-func (s *server) changeMany(ctx context.Context, in *changeManyInput) (*body[ManyChanged], error) {
+func (s *Server) changeMany(ctx context.Context, in *changeManyInput) (*Body[ManyChanged], error) {
 	const op = "api.changeMany"
-	v, err := s.services(op)
+	v, err := s.Services(op)
 	if err != nil {
 		return nil, err
 	}
-	ids, err := v.meant(ctx, op, in.Body.Records, in.Body.List)
+	ids, err := v.SelectedIDs(ctx, op, in.Body.Records, in.Body.List)
 	if err != nil {
 		return nil, err
 	}
@@ -145,11 +145,11 @@ func (s *server) changeMany(ctx context.Context, in *changeManyInput) (*body[Man
 		}
 	}
 	result.Refused = append(result.Refused, unfit...)
-	return answer(v.together(result), nil)
+	return Respond(v.BulkResult(result), nil)
 }
 
-// meant gives the records that a change of many is for.
-func (v *Services) meant(ctx context.Context, op string, named []string, list *ManyChoice) ([]record.ID, error) {
+// SelectedIDs gives the records that a change of many is for.
+func (v *Services) SelectedIDs(ctx context.Context, op string, named []string, list *ManyChoice) ([]record.ID, error) {
 	if (len(named) > 0) == (list != nil) {
 		return nil, fault.New(fault.Invalid, op, "Say which records are meant: either by their ids, or by a list that holds them.")
 	}
@@ -157,12 +157,12 @@ func (v *Services) meant(ctx context.Context, op string, named []string, list *M
 		return parseIDs(named)
 	}
 	choice := RecordsChoice{Kind: list.Kind, View: list.View, Filter: list.Filter, Q: list.Q, Zone: list.Zone}
-	kind, q, _, err := v.chosen(ctx, op, &choice)
+	kind, q, _, err := v.BuildQuery(ctx, op, &choice)
 	if err != nil {
 		return nil, err
 	}
 	q.Order = "changedAt"
-	return allOf(v.Tables.For(kind.Name), q)
+	return AllIDs(v.Tables.For(kind.Name), q)
 }
 
 func parseIDs(texts []string) ([]record.ID, error) {
@@ -179,7 +179,7 @@ func parseIDs(texts []string) ([]record.ID, error) {
 // refusedShown is how many records are named for one reason.
 const refusedShown = 20
 
-func (v *Services) together(result *desk.Together) ManyChanged {
+func (v *Services) BulkResult(result *desk.Together) ManyChanged {
 	view := ManyChanged{Changed: len(result.Changed), Same: result.Same, Refused: len(result.Refused), Reasons: []Refusal{}, Edits: []MadeOn{}}
 	view.Fields = v.fieldEffects(result.Fields)
 	places := map[string]int{}
@@ -222,9 +222,9 @@ func (v *Services) fieldEffects(effects []desk.FieldEffect) []FieldEffect {
 	return views
 }
 
-func (s *server) undoMany(ctx context.Context, in *takeBackInput) (*body[ManyChanged], error) {
+func (s *Server) undoMany(ctx context.Context, in *takeBackInput) (*Body[ManyChanged], error) {
 	const op = "api.undoMany"
-	v, err := s.services(op)
+	v, err := s.Services(op)
 	if err != nil {
 		return nil, err
 	}
@@ -262,5 +262,5 @@ func (s *server) undoMany(ctx context.Context, in *takeBackInput) (*body[ManyCha
 		}
 	}
 	result.Refused = append(result.Refused, since...)
-	return answer(v.together(result), nil)
+	return Respond(v.BulkResult(result), nil)
 }

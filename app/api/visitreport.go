@@ -20,14 +20,14 @@ import (
 // photosMax bounds how many photos a report holds.
 const photosMax = 24
 
-func (s *server) visitReport(ctx context.Context, in *paperInput) (*huma.StreamResponse, error) {
-	v, state, reader, p, err := s.paperFor(ctx, "api.visitReport", in)
+func (s *Server) visitReport(ctx context.Context, in *PDFInput) (*huma.StreamResponse, error) {
+	v, state, reader, p, err := s.BeginPDF(ctx, "api.visitReport", in)
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
 	visits, err := v.jobVisits(state)
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, ProblemFrom(err)
 	}
 	day := v.Now()
 	if len(visits.Visits) > 0 {
@@ -35,17 +35,17 @@ func (s *server) visitReport(ctx context.Context, in *paperInput) (*huma.StreamR
 			day = *begun(&first)
 		}
 	}
-	p.Title(strings.TrimSpace(reader.say("Visit report")+" "+v.numberOf(state)), visits.Job.Title)
+	p.Title(strings.TrimSpace(reader.Translate("Visit report")+" "+v.numberOf(state)), visits.Job.Title)
 	p.Fields(jobFacts(&visits, reader, day))
 	if text := state.Shown(trait.FieldDescription).AsText(); text != "" {
-		p.Heading(reader.say("What was reported"))
+		p.Heading(reader.Translate("What was reported"))
 		p.Markdown(text, true)
 	}
 	timesOnPaper(p, &visits, reader, day)
 	v.workOnPaper(p, state, &visits, reader)
 	if len(visits.Parts) > 0 {
-		p.Heading(reader.say("Parts used"))
-		table := pdf.Table{Headings: []string{reader.say("Amount"), reader.say("Part")}}
+		p.Heading(reader.Translate("Parts used"))
+		table := pdf.Table{Headings: []string{reader.Translate("Amount"), reader.Translate("Part")}}
 		for _, text := range visits.Parts {
 			amount, name, _ := strings.Cut(text, " × ")
 			if reader.german {
@@ -57,7 +57,7 @@ func (s *server) visitReport(ctx context.Context, in *paperInput) (*huma.StreamR
 	}
 	v.photosOnPaper(p, state, &visits, reader)
 	v.signaturesOnPaper(p, state, &visits, reader)
-	return printed(v.numberOf(state)+" "+visits.Job.Title+" "+day.In(reader.zone).Format(time.DateOnly), p)
+	return DownloadPDF(v.numberOf(state)+" "+visits.Job.Title+" "+day.In(reader.Location).Format(time.DateOnly), p)
 }
 
 func begun(one *VisitView) *time.Time {
@@ -69,11 +69,11 @@ func begun(one *VisitView) *time.Time {
 	return nil
 }
 
-func jobFacts(visits *JobVisits, reader speech, day time.Time) []pdf.Field {
+func jobFacts(visits *JobVisits, reader Localizer, day time.Time) []pdf.Field {
 	var facts []pdf.Field
 	add := func(name, value string) {
 		if value != "" {
-			facts = append(facts, pdf.Field{Name: reader.say(name), Value: value})
+			facts = append(facts, pdf.Field{Name: reader.Translate(name), Value: value})
 		}
 	}
 	job := &visits.Job
@@ -93,64 +93,57 @@ func jobFacts(visits *JobVisits, reader speech, day time.Time) []pdf.Field {
 		}
 	}
 	add("Device", strings.Join(devices, ", "))
-	add("Date", reader.day(day))
+	add("Date", reader.Date(day))
 	return facts
 }
 
-func timesOnPaper(p *pdf.Paper, visits *JobVisits, reader speech, day time.Time) {
-	p.Heading(reader.say("Time on site"))
+func timesOnPaper(p *pdf.Paper, visits *JobVisits, reader Localizer, day time.Time) {
+	p.Heading(reader.Translate("Time on site"))
 	if len(visits.Visits) == 0 {
-		p.Note(reader.say("Nobody was there yet."))
+		p.Note(reader.Translate("Nobody was there yet."))
 		return
 	}
 	table := pdf.Table{}
 	for _, heading := range []string{"Technician", "Set off", "Arrived", "Left", "Travel", "Work"} {
-		table.Headings = append(table.Headings, reader.say(heading))
+		table.Headings = append(table.Headings, reader.Translate(heading))
 	}
 	for i := range visits.Visits {
 		one := &visits.Visits[i]
 		table.Rows = append(table.Rows, []string{
-			titleOf(one.Technician), reader.clock(one.SetOff, day), reader.clock(one.Arrived, day), reader.clock(one.Left, day), reader.span(one.Travel), reader.span(one.Work),
+			one.Technician.TitleOrEmpty(), reader.TimeOfDay(one.SetOff, day), reader.TimeOfDay(one.Arrived, day), reader.TimeOfDay(one.Left, day), reader.Duration(one.Travel), reader.Duration(one.Work),
 		})
 	}
 	if len(visits.Visits) > 1 {
-		table.Rows = append(table.Rows, []string{reader.say("Together"), "", "", "", reader.span(visits.Travel), reader.span(visits.Work)})
+		table.Rows = append(table.Rows, []string{reader.Translate("Together"), "", "", "", reader.Duration(visits.Travel), reader.Duration(visits.Work)})
 	}
 	p.Table(table)
 }
 
-func titleOf(ref *Ref) string {
-	if ref == nil {
-		return ""
-	}
-	return ref.Title
-}
-
 // workOnPaper says what was done: in the words of each technician, or else how the ticket was resolved.
-func (v *Services) workOnPaper(p *pdf.Paper, state *record.State, visits *JobVisits, reader speech) {
+func (v *Services) workOnPaper(p *pdf.Paper, state *record.State, visits *JobVisits, reader Localizer) {
 	told := slices.DeleteFunc(slices.Clone(visits.Visits), func(one VisitView) bool { return strings.TrimSpace(one.Done) == "" })
 	resolution := state.Shown(trait.FieldResolutionText).AsText()
 	if len(told) == 0 && resolution == "" {
 		return
 	}
-	p.Heading(reader.say("What was done"))
+	p.Heading(reader.Translate("What was done"))
 	if len(told) == 0 {
 		p.Markdown(resolution, true)
 	}
 	for _, one := range told {
 		if len(told) > 1 {
-			p.Said(titleOf(one.Technician), "")
+			p.Said(one.Technician.TitleOrEmpty(), "")
 		}
 		p.Markdown(one.Done, true)
 	}
 }
 
 // photosOnPaper shows the pictures that the technicians attached since they set off. What callers sent is theirs.
-func (v *Services) photosOnPaper(p *pdf.Paper, state *record.State, visits *JobVisits, reader speech) {
+func (v *Services) photosOnPaper(p *pdf.Paper, state *record.State, visits *JobVisits, reader Localizer) {
 	taken := func(f attachment.File) bool {
 		return f.Signer == "" && attachment.Picture(f.Media) && slices.ContainsFunc(visits.Visits, func(one VisitView) bool {
 			at := begun(&one)
-			return at != nil && one.Technician != nil && one.Technician.ID == f.Origin.Author.String() && !moment(f.Origin).Before(at.Truncate(time.Minute))
+			return at != nil && one.Technician != nil && one.Technician.ID == f.Origin.Author.String() && !OriginTime(f.Origin).Before(at.Truncate(time.Minute))
 		})
 	}
 	var photos []pdf.Picture
@@ -161,13 +154,13 @@ func (v *Services) photosOnPaper(p *pdf.Paper, state *record.State, visits *JobV
 		}
 	}
 	if len(photos) > 0 {
-		p.Heading(reader.say("Photos"))
+		p.Heading(reader.Translate("Photos"))
 		p.Pictures(photos)
 	}
 }
 
 // picture reads an attached picture; one that is not here leaves its caption, which says so.
-func (v *Services) picture(file *attachment.File, caption string, reader speech) pdf.Picture {
+func (v *Services) picture(file *attachment.File, caption string, reader Localizer) pdf.Picture {
 	content, err := v.Files.Open(file.Blob)
 	if err == nil {
 		defer content.Close()
@@ -175,42 +168,42 @@ func (v *Services) picture(file *attachment.File, caption string, reader speech)
 			return pdf.Picture{Content: all, Caption: caption}
 		}
 	}
-	return pdf.Picture{Caption: caption + " (" + reader.say("not on this device") + ")"}
+	return pdf.Picture{Caption: caption + " (" + reader.Translate("not on this device") + ")"}
 }
 
-func (v *Services) signaturesOnPaper(p *pdf.Paper, state *record.State, visits *JobVisits, reader speech) {
+func (v *Services) signaturesOnPaper(p *pdf.Paper, state *record.State, visits *JobVisits, reader Localizer) {
 	for i, signature := range visits.Signatures {
 		if i == 0 {
-			p.Heading(reader.say("Signature"))
+			p.Heading(reader.Translate("Signature"))
 		}
 		id, err := parseID(signature.Item)
 		file, there := attachment.Find(state, id)
 		if err != nil || !there {
 			continue
 		}
-		p.Signature(v.picture(&file, signature.Signer+", "+reader.moment(signature.At), reader))
+		p.Signature(v.picture(&file, signature.Signer+", "+reader.DateTime(signature.At), reader))
 		if signature.Holds {
 			continue
 		}
-		p.Note(reader.say("Times or parts were changed after this signature. Signed were:"))
+		p.Note(reader.Translate("Times or parts were changed after this signature. Signed were:"))
 		for _, line := range visit.Signed(file.Signed) {
 			p.Note(signedLine(line, reader))
 		}
 	}
 }
 
-func signedLine(line visit.Line, reader speech) string {
+func signedLine(line visit.Line, reader Localizer) string {
 	day := line.SetOff
 	if day.IsZero() {
 		day = line.Arrived
 	}
-	parts := []string{line.Technician, reader.day(day)}
+	parts := []string{line.Technician, reader.Date(day)}
 	for _, one := range []struct {
 		word string
 		at   time.Time
 	}{{"Set off", line.SetOff}, {"Arrived", line.Arrived}, {"Left", line.Left}} {
 		if !one.at.IsZero() {
-			parts = append(parts, reader.say(one.word)+" "+reader.clock(&one.at, day))
+			parts = append(parts, reader.Translate(one.word)+" "+reader.TimeOfDay(&one.at, day))
 		}
 	}
 	return strings.Join(append(parts, line.Parts...), " · ")

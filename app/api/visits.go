@@ -99,10 +99,10 @@ type dayInput struct {
 	Zone string `query:"zone" doc:"where the day ends, such as Europe/Berlin; the site's zone when it is left out"`
 }
 
-func (s *server) registerVisits(api huma.API) {
-	operation(api, http.MethodGet, "/jobs", "list-jobs", "The open tickets and tasks of whoever works here, as a technician goes to them today", s.listJobs)
-	operation(
-		api,
+func (s *Server) registerVisits(router huma.API) {
+	Handle(router, http.MethodGet, "/jobs", "list-jobs", "The open tickets and tasks of whoever works here, as a technician goes to them today", s.listJobs)
+	Handle(
+		router,
 		http.MethodGet,
 		"/records/{id}/visits",
 		"list-visits",
@@ -114,16 +114,16 @@ func (s *server) registerVisits(api huma.API) {
 // othersMax bounds how many jobs are shown that are not for today.
 const othersMax = 50
 
-func (s *server) listJobs(_ context.Context, in *dayInput) (*body[DayOfJobs], error) {
-	v, err := s.services("api.listJobs")
+func (s *Server) listJobs(_ context.Context, in *dayInput) (*Body[DayOfJobs], error) {
+	v, err := s.Services("api.listJobs")
 	if err != nil {
 		return nil, err
 	}
-	zone, err := v.zoneCalled(in.Zone)
+	zone, err := v.ZoneByName(in.Zone)
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.day(v.Now().In(zone)))
+	return Respond(v.day(v.Now().In(zone)))
 }
 
 // day sorts the open jobs of whoever works here into those for the day of now and all others.
@@ -190,7 +190,7 @@ func inOrder(jobs []JobView) []JobView {
 
 // job tells of a record what a technician needs to get there.
 func (v *Services) job(state *record.State) (JobView, error) {
-	job := JobView{LinkedView: v.linked(state.ID), Pending: state.Pending > 0}
+	job := JobView{LinkedView: v.LinkedView(state.ID), Pending: state.Pending > 0}
 	about := state // where place and caller stand
 	if parent := state.Shown(task.FieldFor).AsRef(); parent != (record.ID{}) {
 		other, err := v.Store.View(parent)
@@ -198,15 +198,15 @@ func (v *Services) job(state *record.State) (JobView, error) {
 			return job, err
 		}
 		if other != nil {
-			linked := v.linked(parent)
+			linked := v.LinkedView(parent)
 			job.About, about = &linked, other
 		}
 	}
-	job.Start = timeOf(state.Shown(trait.FieldStart).AsInstant())
+	job.Start = TimeOrNil(state.Shown(trait.FieldStart).AsInstant())
 	if row, listed := v.Tables.Row(state.ID); listed {
-		job.Due = timeOf(row.Due)
+		job.Due = TimeOrNil(row.Due)
 	}
-	if due := timeOf(state.Shown(trait.FieldDueOn).AsInstant()); due != nil {
+	if due := TimeOrNil(state.Shown(trait.FieldDueOn).AsInstant()); due != nil {
 		job.Due = due
 	}
 	job.Place = about.Shown(ticket.FieldLocation).AsText()
@@ -231,7 +231,7 @@ func (v *Services) job(state *record.State) (JobView, error) {
 	return job, nil
 }
 
-func timeOf(at clock.Stamp) *time.Time {
+func TimeOrNil(at clock.Stamp) *time.Time {
 	if at == 0 {
 		return nil
 	}
@@ -262,8 +262,8 @@ func (v *Services) contact(about *record.State, site string) (*Contact, string, 
 	return contact, cmp.Or(person.Shown(identity.FieldSite).AsText(), site), nil
 }
 
-// siteCalled gives the record of a site by its code; nil where there is none here.
-func (v *Services) siteCalled(code string) (*record.State, error) {
+// SiteByCode gives the record of a site by its code; nil where there is none here.
+func (v *Services) SiteByCode(code string) (*record.State, error) {
 	for _, id := range v.Tables.For(identity.Site).Having(nil) {
 		state, err := v.Store.View(id)
 		if err != nil || state != nil && state.Shown(identity.FieldCode).AsText() == code {
@@ -274,7 +274,7 @@ func (v *Services) siteCalled(code string) (*record.State, error) {
 }
 
 func (v *Services) addressOf(site string) (string, error) {
-	state, err := v.siteCalled(site)
+	state, err := v.SiteByCode(site)
 	if state == nil {
 		return "", err
 	}
@@ -309,19 +309,19 @@ func (v *Services) visits(reports []visit.Report, pending map[record.ID]bool) []
 	for _, r := range reports {
 		views = append(views, VisitView{
 			ID: r.ID.String(), Technician: v.ref(r.Technician), Mine: r.Technician == v.Actor.Person,
-			SetOff: timeOf(r.SetOff), Arrived: timeOf(r.Arrived), Left: timeOf(r.Left), Travel: r.Travel(), Work: r.Work(), Misordered: r.Misordered(),
+			SetOff: TimeOrNil(r.SetOff), Arrived: TimeOrNil(r.Arrived), Left: TimeOrNil(r.Left), Travel: r.Travel(), Work: r.Work(), Misordered: r.Misordered(),
 			Parts: append([]string{}, r.Parts...), Done: r.Done, Pending: pending[r.ID],
 		})
 	}
 	return views
 }
 
-func (s *server) listVisits(ctx context.Context, in *ByID) (*body[JobVisits], error) {
-	v, state, err := s.state(ctx, "api.listVisits", in.ID)
+func (s *Server) listVisits(ctx context.Context, in *ByID) (*Body[JobVisits], error) {
+	v, state, err := s.LoadRecord(ctx, "api.listVisits", in.ID)
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.jobVisits(state))
+	return Respond(v.jobVisits(state))
 }
 
 // allReports gives the visits for a record, for the tickets merged into it, and for the tasks of all of them.
@@ -376,7 +376,7 @@ func (v *Services) jobVisits(state *record.State) (JobVisits, error) {
 	for _, f := range attachment.Of(state) {
 		if f.Signer != "" && !signedElsewhere(state, f.Origin) {
 			view.Signatures = append(view.Signatures, Signature{
-				Item: f.ID.String(), Signer: f.Signer, At: moment(f.Origin), Holds: visit.Holds(f.Signed, reports),
+				Item: f.ID.String(), Signer: f.Signer, At: OriginTime(f.Origin), Holds: visit.Holds(f.Signed, reports),
 			})
 		}
 	}
@@ -446,7 +446,7 @@ func (v *Services) devicesAt(state *record.State) ([]DeviceAtJob, error) {
 
 // lastAbout gives a device with the newest ticket about it that is none of those given.
 func (v *Services) lastAbout(id record.ID, but ...record.ID) (DeviceAtJob, error) {
-	device := DeviceAtJob{Device: v.linked(id)}
+	device := DeviceAtJob{Device: v.LinkedView(id)}
 	state, err := v.Store.View(id)
 	if err != nil || state == nil {
 		return device, err
@@ -469,7 +469,7 @@ func (v *Services) lastAbout(id record.ID, but ...record.ID) (DeviceAtJob, error
 	if err != nil || last == nil {
 		return device, err
 	}
-	linked := v.linked(newest.ID)
-	device.Last, device.At, device.Resolution = &linked, timeOf(newest.Created), last.Shown(trait.FieldResolutionText).AsText()
+	linked := v.LinkedView(newest.ID)
+	device.Last, device.At, device.Resolution = &linked, TimeOrNil(newest.Created), last.Shown(trait.FieldResolutionText).AsText()
 	return device, nil
 }

@@ -34,12 +34,12 @@ type waitingInput struct {
 	Limit int `query:"limit" default:"100" minimum:"1" maximum:"1000"`
 }
 
-func (s *server) waiting(_ context.Context, in *waitingInput) (*body[Waiting], error) {
-	v, err := s.services("api.waiting")
+func (s *Server) waiting(_ context.Context, in *waitingInput) (*Body[Waiting], error) {
+	v, err := s.Services("api.waiting")
 	if err != nil {
 		return nil, err
 	}
-	return answer(v.waiting(in.Limit))
+	return Respond(v.waiting(in.Limit))
 }
 
 func (v *Services) waiting(most int) (Waiting, error) {
@@ -96,9 +96,9 @@ type giveUpInput struct {
 	}
 }
 
-func (s *server) giveUp(ctx context.Context, in *giveUpInput) (*body[Waiting], error) {
+func (s *Server) giveUp(ctx context.Context, in *giveUpInput) (*Body[Waiting], error) {
 	const op = "api.giveUp"
-	v, err := s.services(op)
+	v, err := s.Services(op)
 	if err != nil {
 		return nil, err
 	}
@@ -127,7 +127,7 @@ func (s *server) giveUp(ctx context.Context, in *giveUpInput) (*body[Waiting], e
 	if err := v.Desk.GiveUp(ctx, v.Actor, edits); err != nil {
 		return nil, err
 	}
-	return answer(v.waiting(waitingShown))
+	return Respond(v.waiting(waitingShown))
 }
 
 // waitingShown is how many waiting changes an answer to giving some up shows.
@@ -140,9 +140,9 @@ type retryInput struct {
 }
 
 // retry makes a parked change anew.
-func (s *server) retry(ctx context.Context, in *retryInput) (*body[Ref], error) {
+func (s *Server) retry(ctx context.Context, in *retryInput) (*Body[Ref], error) {
 	const op = "api.retry"
-	v, err := s.services(op)
+	v, err := s.Services(op)
 	if err != nil {
 		return nil, err
 	}
@@ -161,5 +161,5 @@ func (s *server) retry(ctx context.Context, in *retryInput) (*body[Ref], error) 
 	if err != nil {
 		return nil, err
 	}
-	return answer(*v.ref(id), nil)
+	return Respond(*v.ref(id), nil)
 }

@@ -25,8 +25,8 @@ func (v *Services) ZoneOfSite(code string) *time.Location {
 	return v.ComputerZone
 }
 
-// zoneCalled returns the zone that a request names, or the site's if it names none.
-func (v *Services) zoneCalled(name string) (*time.Location, error) {
+// ZoneByName returns the zone that a request names, or the site's if it names none.
+func (v *Services) ZoneByName(name string) (*time.Location, error) {
 	switch name {
 	case "":
 		return v.Zone(), nil
@@ -43,7 +43,7 @@ func (v *Services) instantValue(definition record.Definition, text string) (reco
 	}
 	if day, err := sla.ParseDate(text); err == nil {
 		if definition.Day {
-			return dayValue(day, v.Zone()), nil
+			return DateValue(day, v.Zone()), nil
 		}
 		return record.Instant(clock.At(day.Midnight(v.Zone()))), nil
 	}
@@ -52,7 +52,7 @@ func (v *Services) instantValue(definition record.Definition, text string) (reco
 	case err != nil:
 		return nil, fault.Newf(fault.Invalid, "api.valueOf", "%s takes a date and time such as 2026-03-10T14:00:00Z.", definition.Label)
 	case definition.Day:
-		return v.dayValueFrom(at), nil
+		return v.DateValueFrom(at), nil
 	}
 	return record.Instant(clock.At(at)), nil
 }
@@ -64,8 +64,8 @@ func isBefore1970(text string) bool {
 	return err == nil && !day.IsZero() && day.Year() < 1970
 }
 
-// dayValueFrom returns the value of a date-only field for which a client sent an instant.
-func (v *Services) dayValueFrom(at time.Time) record.Value {
+// DateValueFrom returns the value of a date-only field for which a client sent an instant.
+func (v *Services) DateValueFrom(at time.Time) record.Value {
 	return record.Instant(clock.At(sla.StoredFrom(at, v.Zone())))
 }
 
@@ -99,7 +99,7 @@ func inZone(zone *time.Location, file *huma.StreamResponse) *huma.StreamResponse
 	}}
 }
 
-// dateOnly formats the stored value of a date-only field.
-func (s speech) dateOnly(stored time.Time) string {
-	return s.day(sla.DateMeant(stored, s.zone).Midnight(s.zone))
+// StoredDate formats the stored value of a date-only field.
+func (s Localizer) StoredDate(stored time.Time) string {
+	return s.Date(sla.DateMeant(stored, s.Location).Midnight(s.Location))
 }
