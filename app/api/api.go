@@ -1,5 +1,6 @@
-// Package api is the one API of Holdfast: HTTP and JSON, described by OpenAPI 3.1. The UI, scripts and self-service use the same operations; each
-// area has a file of its own.
+// Package api is Holdfast's HTTP and JSON API, described by OpenAPI 3.1. The interface, scripts and the self-service portal use the
+// same operations. This package holds the server and the routes that work for every kind of record; each ITSM area adds its own
+// through a Module.
 package api
 
 import (
@@ -21,6 +22,8 @@ type Config struct {
 	Version string
 	// Program is the running program: what works before a site is set up, and the way to its services once it is.
 	Program Program
+	// Modules add the routes of the ITSM areas, and of import and export.
+	Modules []Module
 	Log     *slog.Logger
 }
 
@@ -29,6 +32,14 @@ type Server struct {
 	program Program
 	log     *slog.Logger
 }
+
+// The handlers that are not about records are grouped by subject.
+type (
+	attachmentRoutes struct{ *Server }
+	configRoutes     struct{ *Server }
+	deviceRoutes     struct{ *Server }
+	syncRoutes       struct{ *Server }
+)
 
 // New gives the handler of all operations under Base. Who may call it is its host's concern.
 func New(c Config) http.Handler {
@@ -41,6 +52,11 @@ func New(c Config) http.Handler {
 	s := &Server{program: c.Program, log: c.Log}
 	operations := humago.New(mux, settings)
 	s.register(operations)
+	for _, module := range c.Modules {
+		if module.Routes != nil {
+			module.Routes(operations, s)
+		}
+	}
 	describe(operations.OpenAPI())
 	mux.HandleFunc("GET "+Base+"/events", s.events)
 	return unstored(mux)
@@ -55,96 +71,36 @@ func unstored(next http.Handler) http.Handler {
 }
 
 func (s *Server) register(router huma.API) {
-	s.registerSetup(router)
+	deviceRoutes{s}.registerSetup(router)
 	s.registerRecords(router)
 	s.registerTogether(router)
 	s.registerReplies(router)
 	s.registerMacros(router)
 	s.registerPresence(router)
-	s.registerAutomation(router)
+	configRoutes{s}.registerAutomation(router)
 	s.registerApprovals(router)
-	s.registerForms(router)
-	s.registerChanges(router)
-	s.registerAftermath(router)
-	s.registerNotices(router)
-	s.registerChangeCalendar(router)
-	s.registerMeetings(router)
-	s.registerReleases(router)
-	s.registerAnalyses(router)
-	s.registerPlans(router)
-	s.registerContacts(router)
-	s.registerEvents(router)
-	s.registerReadiness(router)
-	s.registerEmergencies(router)
-	s.registerMajors(router)
-	s.registerServiceStatus(router)
-	s.registerPacks(router)
-	s.registerPaperNumbers(router)
-	s.registerAlerts(router)
-	s.registerChecks(router)
-	s.registerConnections(router)
-	s.registerNotifications(router)
-	s.registerOnCall(router)
-	s.registerReports(router)
-	s.registerDashboards(router)
-	s.registerReportFiles(router)
-	s.registerTargets(router)
-	s.registerProposals(router)
-	s.registerBudgets(router)
-	s.registerBillingHistory(router)
-	s.registerPortfolio(router)
-	s.registerSurveys(router)
-	s.registerDue(router)
-	s.registerRisks(router)
-	s.registerControls(router)
-	s.registerCoverage(router)
-	s.registerAccessReviews(router)
-	s.registerAudits(router)
-	s.registerPolicies(router)
-	s.registerPrivacy(router)
-	s.registerRetention(router)
-	s.registerSuggestions(router)
-	s.registerFeedback(router)
 	s.registerLinks(router)
-	s.registerImpact(router)
 	s.registerTasks(router)
-	s.registerParts(router)
-	s.registerVisits(router)
-	s.registerStocktake(router)
-	s.registerSupplies(router)
-	s.registerReceipts(router)
-	s.registerDataQuality(router)
 	s.registerPapers(router)
 	s.registerMentioned(router)
-	s.registerHandover(router)
-	s.registerProblems(router)
-	s.registerContracts(router)
-	s.registerLicences(router)
-	s.registerSuppliers(router)
-	s.registerExpiries(router)
-	s.registerDepreciation(router)
-	s.registerTickets(router)
 	s.registerOverviews(router)
-	s.registerSiteMoves(router)
-	s.registerAttachments(router)
+	attachmentRoutes{s}.registerAttachments(router)
 	s.registerLists(router)
 	s.registerSearch(router)
 	s.registerReview(router)
-	s.registerSync(router)
-	s.registerSettling(router)
-	s.registerDevices(router)
-	s.registerDiagnostics(router)
-	s.registerManual(router)
+	syncRoutes{s}.registerSync(router)
+	syncRoutes{s}.registerSettling(router)
+	syncRoutes{s}.registerDevices(router)
+	deviceRoutes{s}.registerDiagnostics(router)
+	deviceRoutes{s}.registerManual(router)
 	s.registerNumbers(router)
-	s.registerStanding(router)
-	s.registerConfig(router)
-	s.registerLevels(router)
-	s.registerSLANotices(router)
-	s.registerImports(router)
+	syncRoutes{s}.registerStanding(router)
+	configRoutes{s}.registerConfig(router)
+	configRoutes{s}.registerLevels(router)
 	s.registerAudit(router)
-	s.registerBundles(router)
-	s.registerDevice(router)
-	s.registerDrafts(router)
+	syncRoutes{s}.registerBundles(router)
+	deviceRoutes{s}.registerDevice(router)
+	deviceRoutes{s}.registerDrafts(router)
 }
 
 // Handle registers one operation: method and path below Base, an id for clients and a summary for people.

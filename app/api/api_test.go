@@ -9,10 +9,11 @@ import (
 	"testing"
 
 	"holdfast/app/api"
+	"holdfast/app/program"
 )
 
 func handler() http.Handler {
-	return api.New(api.Config{Version: "test", Log: slog.New(slog.DiscardHandler)})
+	return api.New(api.Config{Modules: program.APIModules(), Version: "test", Log: slog.New(slog.DiscardHandler)})
 }
 
 func TestTheAPIDescribesItself(t *testing.T) {

@@ -17,8 +17,6 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/engine/workflow"
-	"holdfast/backend/itsm/change"
 	"holdfast/backend/service/approval"
 )
 
@@ -101,11 +99,11 @@ func (s *Server) reassignApproval(ctx context.Context, in *reassignInput) (*Body
 	}
 	var from record.ID
 	if in.Body.From != "" {
-		if from, err = parseID(in.Body.From); err != nil {
+		if from, err = ParseID(in.Body.From); err != nil {
 			return nil, err
 		}
 	}
-	to, err := parseID(in.Body.To)
+	to, err := ParseID(in.Body.To)
 	if err != nil {
 		return nil, err
 	}
@@ -126,7 +124,7 @@ func (s *Server) approvals(_ context.Context, _ *struct{}) (*Body[AskedOfYou], e
 // Approvals gives what waits for the actor's decision.
 func (v *Services) Approvals() (AskedOfYou, error) {
 	all := AskedOfYou{Records: []AskedOf{}}
-	around := v.surroundings()
+	r := v.NewReading()
 	var asked []*query.Table
 	for _, kind := range v.Kinds {
 		if table := v.Tables.For(kind.Name); kind.Has(trait.Approved) && table != nil && !slices.Contains(asked, table) {
@@ -134,7 +132,7 @@ func (v *Services) Approvals() (AskedOfYou, error) {
 		}
 	}
 	for _, table := range asked {
-		for _, id := range undecided(table) {
+		for _, id := range undecided(v, table) {
 			state, err := v.Store.View(id)
 			if err != nil {
 				return all, err
@@ -143,7 +141,11 @@ func (v *Services) Approvals() (AskedOfYou, error) {
 				continue
 			}
 			if view := v.ApprovalView(state); view != nil && view.May && (view.Escalated || view.waitsFor(v.Actor.Person.String())) {
-				all.Records = append(all.Records, AskedOf{*v.ref(id), *view, v.briefOf(state, around)})
+				pending := AskedOf{Record: *v.Ref(id), Approval: *view}
+				if brief := v.presenter(state.Kind).ApprovalBrief; brief != nil {
+					pending.Change = brief(r, state)
+				}
+				all.Records = append(all.Records, pending)
 			}
 		}
 	}
@@ -153,14 +155,17 @@ func (v *Services) Approvals() (AskedOfYou, error) {
 	return all, nil
 }
 
-// undecided gives the records for which anybody is waited for, since their time may be over, and the emergencies of which no leader has heard yet.
-func undecided(table *query.Table) []record.ID {
+// undecided gives the records for which anybody is waited for, since their time may be over, and those that no leader has routed yet.
+func undecided(v *Services, table *query.Table) []record.ID {
 	var ids []record.ID
 	if people := slices.DeleteFunc(table.Keys(trait.FieldDeciders), func(key string) bool { return key == query.None }); len(people) > 0 {
 		ids = table.Having(map[string][]string{trait.FieldDeciders: people})
 	}
-	if table.Holds(change.Change) {
-		for _, id := range table.Having(map[string][]string{change.FieldType: {change.Emergency}, query.FacetPhase: {string(workflow.Open)}}) {
+	for kind, presenter := range v.Extensions.kinds {
+		if presenter.UnroutedApprovals == nil || !table.Holds(kind) {
+			continue
+		}
+		for _, id := range table.Having(presenter.UnroutedApprovals) {
 			if !slices.Contains(ids, id) {
 				ids = append(ids, id)
 			}
@@ -199,14 +204,17 @@ func (s *Server) vote(ctx context.Context, in *voteInput) (*Body[RecordView], er
 	}
 	ballot := desk.Ballot{Yes: in.Body.Approve, Reason: in.Body.Reason}
 	if in.Body.Round != "" {
-		if ballot.Round, err = parseID(in.Body.Round); err != nil {
+		if ballot.Round, err = ParseID(in.Body.Round); err != nil {
 			return nil, err
 		}
 	}
 	if in.Body.Meeting != "" {
-		_, held, err := s.meeting(ctx, "api.vote", in.Body.Meeting)
+		_, held, err := s.LoadRecord(ctx, "api.vote", in.Body.Meeting)
 		if err != nil {
 			return nil, err
+		}
+		if !v.presenter(held.Kind).HostsVotes {
+			return nil, fault.New(fault.NotFound, "api.vote", "This is no meeting.")
 		}
 		ballot.Meeting = held.ID
 		// The link keeps it on the agenda once it is decided. A member who may not edit answers all the same.
@@ -265,7 +273,7 @@ func (v *Services) ApprovalView(state *record.State) *ApprovalView {
 	if stands.Seat != (record.ID{}) && voted(stands.Seat) == nil {
 		view.May = true
 		if stands.Seat != v.Actor.Person {
-			view.For = v.ref(stands.Seat)
+			view.For = v.Ref(stands.Seat)
 		}
 	}
 	if stands.Open && stands.Result.Outcome == approval.Waiting && v.Desk.Escalated(state, v.Actor.Person, v.Now()) {
@@ -286,7 +294,7 @@ func (v *Services) ApprovalView(state *record.State) *ApprovalView {
 			Label: group.Label, Needed: group.Needed, Yes: group.Yes, Outcome: string(group.Outcome), Advisory: group.Advisory, People: []Voter{},
 		}
 		for _, seat := range group.Seats {
-			voter := Voter{Person: *v.ref(seat)}
+			voter := Voter{Person: *v.Ref(seat)}
 			if vote := voted(seat); vote != nil {
 				at := vote.At.Time()
 				voter.Vote, voter.Reason, voter.At, voter.Pending = "no", vote.Reason, &at, tentative[vote.Tie]
@@ -294,7 +302,7 @@ func (v *Services) ApprovalView(state *record.State) *ApprovalView {
 					voter.Vote = "yes"
 				}
 				if vote.By != seat {
-					voter.By = v.ref(vote.By)
+					voter.By = v.Ref(vote.By)
 				}
 			}
 			one.People = append(one.People, voter)
@@ -302,4 +310,12 @@ func (v *Services) ApprovalView(state *record.State) *ApprovalView {
 		view.Groups = append(view.Groups, one)
 	}
 	return view
+}
+
+// ChangeBrief is what somebody has to know of a change who decides on it in a list.
+type ChangeBrief struct {
+	Risk      string     `json:"risk"`
+	Emergency bool       `json:"emergency"`
+	Start     *time.Time `json:"start"`
+	Clashes   int        `json:"clashes" doc:"while it waits for approval"`
 }

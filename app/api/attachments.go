@@ -127,7 +127,7 @@ type attachInput struct {
 	}
 }
 
-func (s *Server) registerAttachments(router huma.API) {
+func (s attachmentRoutes) registerAttachments(router huma.API) {
 	const one = "/records/{id}/attachments/{item}"
 	Handle(router, http.MethodGet, "/records/{id}/attachments", "list-attachments", "The files of a record and how far they are here", s.listAttachments)
 	Handle(router, http.MethodPut, one+"/upload", "begin-upload", "Announce a file, or ask how much of it is here", s.beginUpload)
@@ -143,7 +143,7 @@ func (s *Server) registerAttachments(router huma.API) {
 	Handle(router, http.MethodPut, "/prefs/files", "put-file-policy", "Choose which attached files this device keeps", s.putFilePolicy)
 }
 
-func (s *Server) listAttachments(ctx context.Context, in *ByID) (*Body[Attachments], error) {
+func (s attachmentRoutes) listAttachments(ctx context.Context, in *ByID) (*Body[Attachments], error) {
 	v, state, err := s.LoadRecord(ctx, "api.listAttachments", in.ID)
 	if err != nil {
 		return nil, err
@@ -154,7 +154,7 @@ func (s *Server) listAttachments(ctx context.Context, in *ByID) (*Body[Attachmen
 		return nil, err
 	}
 	for _, other := range merged {
-		on := v.ref(other.ID)
+		on := v.Ref(other.ID)
 		for _, file := range v.attachments(other).Attachments {
 			file.On = on
 			view.Attachments = append(view.Attachments, file)
@@ -173,7 +173,7 @@ func (v *Services) attachments(state *record.State) Attachments {
 	for _, f := range attachment.Of(state) {
 		standing := v.Files.Standing(f.Blob)
 		view.Attachments = append(view.Attachments, Attachment{
-			Item: f.ID.String(), Name: f.Name, Media: f.Media, Size: f.Size, By: v.ref(f.Origin.Author), At: OriginTime(f.Origin),
+			Item: f.ID.String(), Name: f.Name, Media: f.Media, Size: f.Size, By: v.Ref(f.Origin.Author), At: OriginTime(f.Origin),
 			Device: v.device(f.Origin.Edit.Device), Pending: tentative[f.Origin.Edit],
 			State: standing.State, Received: standing.Received, Picture: attachment.Picture(f.Media), Signer: f.Signer,
 			Internal: entries.Internal(f.ID),
@@ -183,12 +183,12 @@ func (v *Services) attachments(state *record.State) Attachments {
 }
 
 // uploading finds record and item of a path.
-func (s *Server) uploading(ctx context.Context, op string, in *ByItem) (*Services, *record.State, record.ID, error) {
+func (s attachmentRoutes) uploading(ctx context.Context, op string, in *ByItem) (*Services, *record.State, record.ID, error) {
 	v, state, err := s.LoadRecord(ctx, op, in.ID)
 	if err != nil {
 		return nil, nil, record.ID{}, err
 	}
-	item, err := parseID(in.Item)
+	item, err := ParseID(in.Item)
 	if err == nil && item == (record.ID{}) {
 		err = fault.New(fault.Invalid, op, "The file needs an id of its own.")
 	}
@@ -200,7 +200,7 @@ func (w *FileWish) file(item record.ID) attachment.File {
 	return attachment.File{ID: item, Name: attachment.Name(w.Name), Size: w.Size, Media: attachment.Media(w.Media)}
 }
 
-func (s *Server) beginUpload(ctx context.Context, in *uploadInput) (*Body[Upload], error) {
+func (s attachmentRoutes) beginUpload(ctx context.Context, in *uploadInput) (*Body[Upload], error) {
 	v, state, item, err := s.uploading(ctx, "api.beginUpload", &in.ByItem)
 	if err != nil {
 		return nil, err
@@ -217,7 +217,7 @@ func (s *Server) beginUpload(ctx context.Context, in *uploadInput) (*Body[Upload
 	return Respond(view, v.Files.Room(f.Size-view.Received))
 }
 
-func (s *Server) uploadBytes(ctx context.Context, in *bytesInput) (*Body[Upload], error) {
+func (s attachmentRoutes) uploadBytes(ctx context.Context, in *bytesInput) (*Body[Upload], error) {
 	v, _, item, err := s.uploading(ctx, "api.uploadBytes", &in.ByItem)
 	if err != nil {
 		return nil, err
@@ -226,7 +226,7 @@ func (s *Server) uploadBytes(ctx context.Context, in *bytesInput) (*Body[Upload]
 	return Respond(Upload{Item: in.Item, Received: received}, err)
 }
 
-func (s *Server) attach(ctx context.Context, in *attachInput) (*Body[Attachments], error) {
+func (s attachmentRoutes) attach(ctx context.Context, in *attachInput) (*Body[Attachments], error) {
 	const op = "api.attach"
 	v, state, item, err := s.uploading(ctx, op, &in.ByItem)
 	if err != nil {
@@ -257,7 +257,7 @@ func (s *Server) attach(ctx context.Context, in *attachInput) (*Body[Attachments
 	return Respond(v.attachments(state), nil)
 }
 
-func (s *Server) cancelUpload(ctx context.Context, in *ByItem) (*Body[Upload], error) {
+func (s attachmentRoutes) cancelUpload(ctx context.Context, in *ByItem) (*Body[Upload], error) {
 	v, _, item, err := s.uploading(ctx, "api.cancelUpload", in)
 	if err != nil {
 		return nil, err
@@ -266,7 +266,7 @@ func (s *Server) cancelUpload(ctx context.Context, in *ByItem) (*Body[Upload], e
 }
 
 // attached finds a file of a record.
-func (s *Server) attached(ctx context.Context, op string, in *ByItem) (*Services, *record.State, attachment.File, error) {
+func (s attachmentRoutes) attached(ctx context.Context, op string, in *ByItem) (*Services, *record.State, attachment.File, error) {
 	v, state, item, err := s.uploading(ctx, op, in)
 	if err != nil {
 		return nil, nil, attachment.File{}, err
@@ -278,7 +278,7 @@ func (s *Server) attached(ctx context.Context, op string, in *ByItem) (*Services
 	return v, state, f, err
 }
 
-func (s *Server) fetchAttachment(ctx context.Context, in *ByItem) (*Body[Attachments], error) {
+func (s attachmentRoutes) fetchAttachment(ctx context.Context, in *ByItem) (*Body[Attachments], error) {
 	v, state, f, err := s.attached(ctx, "api.fetchAttachment", in)
 	if err != nil {
 		return nil, err
@@ -289,7 +289,7 @@ func (s *Server) fetchAttachment(ctx context.Context, in *ByItem) (*Body[Attachm
 	return Respond(v.attachments(state), nil)
 }
 
-func (s *Server) attachmentContent(ctx context.Context, in *ByItem) (*huma.StreamResponse, error) {
+func (s attachmentRoutes) attachmentContent(ctx context.Context, in *ByItem) (*huma.StreamResponse, error) {
 	v, _, f, err := s.attached(ctx, "api.attachmentContent", in)
 	if err != nil {
 		return nil, ProblemFrom(err)
@@ -368,7 +368,7 @@ func (v *Services) filePolicy() (FilePolicy, error) {
 	return view, err
 }
 
-func (s *Server) getFilePolicy(_ context.Context, _ *None) (*Body[FilePolicy], error) {
+func (s attachmentRoutes) getFilePolicy(_ context.Context, _ *None) (*Body[FilePolicy], error) {
 	v, err := s.Services("api.getFilePolicy")
 	if err != nil {
 		return nil, err
@@ -376,7 +376,7 @@ func (s *Server) getFilePolicy(_ context.Context, _ *None) (*Body[FilePolicy], e
 	return Respond(v.filePolicy())
 }
 
-func (s *Server) putFilePolicy(_ context.Context, in *filePolicyInput) (*Body[FilePolicy], error) {
+func (s attachmentRoutes) putFilePolicy(_ context.Context, in *filePolicyInput) (*Body[FilePolicy], error) {
 	v, err := s.Services("api.putFilePolicy")
 	if err != nil {
 		return nil, err

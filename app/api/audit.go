@@ -30,7 +30,7 @@ func (s *Server) history(_ context.Context, _ *None) (*huma.StreamResponse, erro
 	if err != nil {
 		return nil, ProblemFrom(err)
 	}
-	return download("application/x-ndjson", "holdfast-history.jsonl", v.Audit.History), nil
+	return Download("application/x-ndjson", "holdfast-history.jsonl", v.Audit.History), nil
 }
 
 // HandleExport registers an operation that answers with a file.
@@ -60,8 +60,8 @@ func disposition(name string) string {
 	return `attachment; filename="` + name + `"`
 }
 
-// download answers with what write writes, as a file of that name.
-func download(media, name string, write func(ctx context.Context, w io.Writer) error) *huma.StreamResponse {
+// Download answers with what write writes, as a file of that name.
+func Download(media, name string, write func(ctx context.Context, w io.Writer) error) *huma.StreamResponse {
 	return &huma.StreamResponse{Body: func(answer huma.Context) {
 		answer.SetHeader("Content-Type", media)
 		answer.SetHeader("Content-Disposition", disposition(name))

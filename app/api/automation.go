@@ -28,13 +28,13 @@ type Rehearsed struct {
 	Times  int       `json:"times"`
 }
 
-func (s *Server) registerAutomation(router huma.API) {
+func (s configRoutes) registerAutomation(router huma.API) {
 	Handle(router, http.MethodPost, "/config/rehearsal", "config-rehearsal", "What a rule would have done to past records, from its file as it is typed",
 		s.configRehearsal)
 }
 
-func (s *Server) configRehearsal(ctx context.Context, in *configEffectsInput) (*Body[Rehearsal], error) {
-	return configuration(s, "api.configRehearsal", func(c Configuration) (Rehearsal, error) {
+func (s configRoutes) configRehearsal(ctx context.Context, in *configEffectsInput) (*Body[Rehearsal], error) {
+	return configuration(s.Server, "api.configRehearsal", func(c Configuration) (Rehearsal, error) {
 		return c.Rehearse(ctx, in.Body.Path, in.Body.Text, in.Body.All)
 	})
 }

@@ -26,8 +26,8 @@ type Zoned struct {
 	Zone string `query:"zone" doc:"where days begin and end, such as Europe/Berlin; the site's zone when it is left out"`
 }
 
-// today gives the date in a zone, and that zone.
-func (v *Services) today(in Zoned) (sla.Date, *time.Location, error) {
+// Today gives the date in a zone, and that zone.
+func (v *Services) Today(in Zoned) (sla.Date, *time.Location, error) {
 	zone, err := v.ZoneByName(in.Zone)
 	if err != nil {
 		return sla.Date{}, nil, err
@@ -58,7 +58,7 @@ func DateValue(day sla.Date, zone *time.Location) record.Value {
 
 // MoneyCell gives an amount as a cell that a spreadsheet reckons with.
 func MoneyCell(cents int64) tabular.Cell {
-	return tabular.Cell{Text: strconv.FormatFloat(float64(cents)/moneyScale, 'f', 2, 64), Number: true}
+	return tabular.Cell{Text: strconv.FormatFloat(float64(cents)/MoneyScale, 'f', 2, 64), Number: true}
 }
 
 func DateCell(day sla.Date) tabular.Cell {
@@ -77,7 +77,7 @@ type TableFile struct {
 
 // Download answers with a table of figures.
 func (in *TableFile) Download(name string, headings []string, rows [][]tabular.Cell) *huma.StreamResponse {
-	return download(in.MediaType(), name+"."+in.Format, func(_ context.Context, w io.Writer) error { return in.write(w, name, headings, rows) })
+	return Download(in.MediaType(), name+"."+in.Format, func(_ context.Context, w io.Writer) error { return in.Write(w, name, headings, rows) })
 }
 
 func (in *TableFile) MediaType() string {
@@ -87,7 +87,7 @@ func (in *TableFile) MediaType() string {
 	return "text/csv; charset=utf-8"
 }
 
-func (in *TableFile) write(to io.Writer, name string, headings []string, rows [][]tabular.Cell) error {
+func (in *TableFile) Write(to io.Writer, name string, headings []string, rows [][]tabular.Cell) error {
 	begin := tabular.WriteSeparated
 	if in.Format == "xlsx" {
 		begin = func(to io.Writer) (tabular.Writer, error) { return tabular.WriteWorkbook(to, name) }

@@ -163,7 +163,7 @@ type bundleChunkInput struct {
 
 type readBundleInput struct{ Body BundleReading }
 
-func (s *Server) registerBundles(router huma.API) {
+func (s syncRoutes) registerBundles(router huma.API) {
 	Handle(router, http.MethodPost, "/bundles", "write-bundle", "Begin to write a bundle", s.writeBundle)
 	Handle(router, http.MethodGet, "/bundles/jobs/{id}", "get-bundle-job", "Progress of writing or reading a bundle", s.bundleJob)
 	Handle(
@@ -185,7 +185,7 @@ func (s *Server) registerBundles(router huma.API) {
 	}, s.bundlePart)
 }
 
-func (s *Server) writeBundle(ctx context.Context, in *writeBundleInput) (*Body[BundleJob], error) {
+func (s syncRoutes) writeBundle(ctx context.Context, in *writeBundleInput) (*Body[BundleJob], error) {
 	v, err := s.Services("api.writeBundle")
 	if err != nil {
 		return nil, err
@@ -193,7 +193,7 @@ func (s *Server) writeBundle(ctx context.Context, in *writeBundleInput) (*Body[B
 	return Respond(v.Bundles.Write(ctx, in.Body))
 }
 
-func (s *Server) bundleJob(_ context.Context, in *BundlePath) (*Body[BundleJob], error) {
+func (s syncRoutes) bundleJob(_ context.Context, in *BundlePath) (*Body[BundleJob], error) {
 	v, err := s.Services("api.bundleJob")
 	if err != nil {
 		return nil, err
@@ -201,7 +201,7 @@ func (s *Server) bundleJob(_ context.Context, in *BundlePath) (*Body[BundleJob],
 	return Respond(v.Bundles.Job(in.ID))
 }
 
-func (s *Server) cancelBundle(_ context.Context, in *BundlePath) (*Body[BundleJob], error) {
+func (s syncRoutes) cancelBundle(_ context.Context, in *BundlePath) (*Body[BundleJob], error) {
 	v, err := s.Services("api.cancelBundle")
 	if err != nil {
 		return nil, err
@@ -212,7 +212,7 @@ func (s *Server) cancelBundle(_ context.Context, in *BundlePath) (*Body[BundleJo
 	return Respond(v.Bundles.Job(in.ID))
 }
 
-func (s *Server) announceBundle(ctx context.Context, in *bundleFileInput) (*Body[BundleFile], error) {
+func (s syncRoutes) announceBundle(ctx context.Context, in *bundleFileInput) (*Body[BundleFile], error) {
 	v, err := s.Services("api.announceBundle")
 	if err != nil {
 		return nil, err
@@ -220,7 +220,7 @@ func (s *Server) announceBundle(ctx context.Context, in *bundleFileInput) (*Body
 	return Respond(v.Bundles.Announce(ctx, in.Body))
 }
 
-func (s *Server) bundleChunk(ctx context.Context, in *bundleChunkInput) (*Body[BundleFile], error) {
+func (s syncRoutes) bundleChunk(ctx context.Context, in *bundleChunkInput) (*Body[BundleFile], error) {
 	v, err := s.Services("api.bundleChunk")
 	if err != nil {
 		return nil, err
@@ -228,7 +228,7 @@ func (s *Server) bundleChunk(ctx context.Context, in *bundleChunkInput) (*Body[B
 	return Respond(BundleFile{ID: in.ID}, v.Bundles.Chunk(ctx, in.ID, in.Number, in.Body.Data))
 }
 
-func (s *Server) readBundle(ctx context.Context, in *readBundleInput) (*Body[BundleJob], error) {
+func (s syncRoutes) readBundle(ctx context.Context, in *readBundleInput) (*Body[BundleJob], error) {
 	v, err := s.Services("api.readBundle")
 	if err != nil {
 		return nil, err
@@ -236,7 +236,7 @@ func (s *Server) readBundle(ctx context.Context, in *readBundleInput) (*Body[Bun
 	return Respond(v.Bundles.Read(ctx, in.Body))
 }
 
-func (s *Server) waitingBundles(context.Context, *None) (*Body[BundlesWaiting], error) {
+func (s syncRoutes) waitingBundles(context.Context, *None) (*Body[BundlesWaiting], error) {
 	v, err := s.Services("api.waitingBundles")
 	if err != nil {
 		return nil, err
@@ -245,7 +245,7 @@ func (s *Server) waitingBundles(context.Context, *None) (*Body[BundlesWaiting], 
 	return Respond(BundlesWaiting{waiting}, err)
 }
 
-func (s *Server) forgetBundle(_ context.Context, in *BundlePath) (*Body[BundlesWaiting], error) {
+func (s syncRoutes) forgetBundle(_ context.Context, in *BundlePath) (*Body[BundlesWaiting], error) {
 	v, err := s.Services("api.forgetBundle")
 	if err != nil {
 		return nil, err
@@ -257,7 +257,7 @@ func (s *Server) forgetBundle(_ context.Context, in *BundlePath) (*Body[BundlesW
 	return Respond(BundlesWaiting{waiting}, err)
 }
 
-func (s *Server) bundlePart(_ context.Context, in *bundlePartInput) (*huma.StreamResponse, error) {
+func (s syncRoutes) bundlePart(_ context.Context, in *bundlePartInput) (*huma.StreamResponse, error) {
 	v, err := s.Services("api.bundlePart")
 	if err != nil {
 		return nil, ProblemFrom(err)

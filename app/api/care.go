@@ -42,7 +42,7 @@ type Renumbered struct {
 	Records []Renumbering `json:"records"`
 }
 
-func (s *Server) renumbered(_ context.Context, _ *None) (*Body[Renumbered], error) {
+func (s syncRoutes) renumbered(_ context.Context, _ *None) (*Body[Renumbered], error) {
 	v, err := s.Services("api.renumbered")
 	if err != nil {
 		return nil, err
@@ -50,7 +50,7 @@ func (s *Server) renumbered(_ context.Context, _ *None) (*Body[Renumbered], erro
 	list := Renumbered{Records: []Renumbering{}}
 	for _, one := range v.Tables.Renumbered() {
 		if former := sameSite(one.Row.Space.Site(), one.Former); len(former) > 0 {
-			list.Records = append(list.Records, Renumbering{*v.ref(one.Row.ID), former})
+			list.Records = append(list.Records, Renumbering{*v.Ref(one.Row.ID), former})
 		}
 	}
 	return Respond(list, nil)
@@ -91,7 +91,7 @@ const (
 // backupDaysMax is how old the newest backup may be.
 const backupDaysMax = 7
 
-func (s *Server) care(ctx context.Context, _ *None) (*Body[Care], error) {
+func (s syncRoutes) care(ctx context.Context, _ *None) (*Body[Care], error) {
 	v, err := s.Services("api.care")
 	if err != nil {
 		return nil, err

@@ -133,7 +133,7 @@ type Runbooks struct {
 	Runbooks []Runbook `json:"runbooks"`
 }
 
-func (s *Server) registerConfig(router huma.API) {
+func (s configRoutes) registerConfig(router huma.API) {
 	Handle(router, http.MethodGet, "/config", "config-status", "The published configuration and the draft", s.configStatus)
 	Handle(router, http.MethodGet, "/config/file", "get-config-file", "One file of the draft, or of a version", s.configFile)
 	Handle(router, http.MethodGet, "/config/shape", "config-shape", "What a file may contain, also one that is not there yet", s.configShape)
@@ -158,16 +158,16 @@ func configuration[T any](s *Server, op string, act func(Configuration) (T, erro
 	return Respond(act(v.Config))
 }
 
-func (s *Server) configStatus(ctx context.Context, _ *None) (*Body[ConfigStatus], error) {
-	return configuration(s, "api.configStatus", func(c Configuration) (ConfigStatus, error) { return c.Status(ctx) })
+func (s configRoutes) configStatus(ctx context.Context, _ *None) (*Body[ConfigStatus], error) {
+	return configuration(s.Server, "api.configStatus", func(c Configuration) (ConfigStatus, error) { return c.Status(ctx) })
 }
 
-func (s *Server) starterNews(ctx context.Context, _ *None) (*Body[StarterNews], error) {
-	return configuration(s, "api.starterNews", func(c Configuration) (StarterNews, error) { return c.StarterNews(ctx) })
+func (s configRoutes) starterNews(ctx context.Context, _ *None) (*Body[StarterNews], error) {
+	return configuration(s.Server, "api.starterNews", func(c Configuration) (StarterNews, error) { return c.StarterNews(ctx) })
 }
 
-func (s *Server) takeStarterNews(ctx context.Context, _ *None) (*Body[ConfigEdited], error) {
-	return configuration(s, "api.takeStarterNews", func(c Configuration) (ConfigEdited, error) { return c.TakeStarterNews(ctx) })
+func (s configRoutes) takeStarterNews(ctx context.Context, _ *None) (*Body[ConfigEdited], error) {
+	return configuration(s.Server, "api.takeStarterNews", func(c Configuration) (ConfigEdited, error) { return c.TakeStarterNews(ctx) })
 }
 
 type configFileInput struct {
@@ -175,16 +175,16 @@ type configFileInput struct {
 	Commit string `query:"commit"`
 }
 
-func (s *Server) configFile(ctx context.Context, in *configFileInput) (*Body[ConfigFile], error) {
-	return configuration(s, "api.configFile", func(c Configuration) (ConfigFile, error) { return c.File(ctx, in.Path, in.Commit) })
+func (s configRoutes) configFile(ctx context.Context, in *configFileInput) (*Body[ConfigFile], error) {
+	return configuration(s.Server, "api.configFile", func(c Configuration) (ConfigFile, error) { return c.File(ctx, in.Path, in.Commit) })
 }
 
 type configShapeInput struct {
 	Path string `query:"path" required:"true"`
 }
 
-func (s *Server) configShape(_ context.Context, in *configShapeInput) (*Body[ConfigShape], error) {
-	return configuration(s, "api.configShape", func(c Configuration) (ConfigShape, error) { return c.Shape(in.Path), nil })
+func (s configRoutes) configShape(_ context.Context, in *configShapeInput) (*Body[ConfigShape], error) {
+	return configuration(s.Server, "api.configShape", func(c Configuration) (ConfigShape, error) { return c.Shape(in.Path), nil })
 }
 
 type editConfigInput struct {
@@ -195,8 +195,8 @@ type editConfigInput struct {
 	}
 }
 
-func (s *Server) editConfig(ctx context.Context, in *editConfigInput) (*Body[ConfigEdited], error) {
-	return configuration(s, "api.editConfig", func(c Configuration) (ConfigEdited, error) {
+func (s configRoutes) editConfig(ctx context.Context, in *editConfigInput) (*Body[ConfigEdited], error) {
+	return configuration(s.Server, "api.editConfig", func(c Configuration) (ConfigEdited, error) {
 		return c.Edit(ctx, in.Path, in.Body.Text, in.Body.Base)
 	})
 }
@@ -205,8 +205,8 @@ type configLogInput struct {
 	Limit int `query:"limit" default:"50" minimum:"1" maximum:"200"`
 }
 
-func (s *Server) configLog(ctx context.Context, in *configLogInput) (*Body[ConfigLog], error) {
-	return configuration(s, "api.configLog", func(c Configuration) (ConfigLog, error) {
+func (s configRoutes) configLog(ctx context.Context, in *configLogInput) (*Body[ConfigLog], error) {
+	return configuration(s.Server, "api.configLog", func(c Configuration) (ConfigLog, error) {
 		commits, err := c.Log(ctx, in.Limit)
 		return ConfigLog{commits}, err
 	})
@@ -217,8 +217,8 @@ type configDiffInput struct {
 	To   string `query:"to"`
 }
 
-func (s *Server) configDiff(ctx context.Context, in *configDiffInput) (*Body[ConfigDiff], error) {
-	return configuration(s, "api.configDiff", func(c Configuration) (ConfigDiff, error) {
+func (s configRoutes) configDiff(ctx context.Context, in *configDiffInput) (*Body[ConfigDiff], error) {
+	return configuration(s.Server, "api.configDiff", func(c Configuration) (ConfigDiff, error) {
 		files, err := c.Diff(ctx, in.From, in.To)
 		return ConfigDiff{files}, err
 	})
@@ -230,8 +230,8 @@ type publishInput struct {
 	}
 }
 
-func (s *Server) publish(ctx context.Context, in *publishInput) (*Body[Publication], error) {
-	return configuration(s, "api.publish", func(c Configuration) (Publication, error) { return c.Publish(ctx, in.Body.Message) })
+func (s configRoutes) publish(ctx context.Context, in *publishInput) (*Body[Publication], error) {
+	return configuration(s.Server, "api.publish", func(c Configuration) (Publication, error) { return c.Publish(ctx, in.Body.Message) })
 }
 
 type versionInput struct {
@@ -240,16 +240,16 @@ type versionInput struct {
 	}
 }
 
-func (s *Server) revertConfig(ctx context.Context, in *versionInput) (*Body[ConfigEdited], error) {
-	return configuration(s, "api.revertConfig", func(c Configuration) (ConfigEdited, error) { return c.Revert(ctx, in.Body.Commit) })
+func (s configRoutes) revertConfig(ctx context.Context, in *versionInput) (*Body[ConfigEdited], error) {
+	return configuration(s.Server, "api.revertConfig", func(c Configuration) (ConfigEdited, error) { return c.Revert(ctx, in.Body.Commit) })
 }
 
-func (s *Server) mergeConfig(ctx context.Context, in *versionInput) (*Body[Publication], error) {
-	return configuration(s, "api.mergeConfig", func(c Configuration) (Publication, error) { return c.Merge(ctx, in.Body.Commit) })
+func (s configRoutes) mergeConfig(ctx context.Context, in *versionInput) (*Body[Publication], error) {
+	return configuration(s.Server, "api.mergeConfig", func(c Configuration) (Publication, error) { return c.Merge(ctx, in.Body.Commit) })
 }
 
-func (s *Server) discardConfig(ctx context.Context, _ *None) (*Body[ConfigStatus], error) {
-	return configuration(s, "api.discardConfig", func(c Configuration) (ConfigStatus, error) {
+func (s configRoutes) discardConfig(ctx context.Context, _ *None) (*Body[ConfigStatus], error) {
+	return configuration(s.Server, "api.discardConfig", func(c Configuration) (ConfigStatus, error) {
 		if err := c.Discard(ctx); err != nil {
 			return ConfigStatus{}, err
 		}
@@ -257,8 +257,8 @@ func (s *Server) discardConfig(ctx context.Context, _ *None) (*Body[ConfigStatus
 	})
 }
 
-func (s *Server) runbooks(ctx context.Context, _ *None) (*Body[Runbooks], error) {
-	return configuration(s, "api.runbooks", func(c Configuration) (Runbooks, error) {
+func (s configRoutes) runbooks(ctx context.Context, _ *None) (*Body[Runbooks], error) {
+	return configuration(s.Server, "api.runbooks", func(c Configuration) (Runbooks, error) {
 		runbooks, err := c.Runbooks(ctx)
 		return Runbooks{runbooks}, err
 	})

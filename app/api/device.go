@@ -50,7 +50,7 @@ type Checkup struct {
 	Checks []Check `json:"checks"`
 }
 
-func (s *Server) registerDevice(router huma.API) {
+func (s deviceRoutes) registerDevice(router huma.API) {
 	Handle(router, http.MethodGet, "/me", "me", "Who works here and may do what", s.me)
 	Handle(router, http.MethodGet, "/prefs", "get-prefs", "This device's own settings", s.getPrefs)
 	Handle(router, http.MethodPut, "/prefs", "put-prefs", "Change this device's own settings", s.putPrefs)
@@ -59,7 +59,7 @@ func (s *Server) registerDevice(router huma.API) {
 	Handle(router, http.MethodPost, "/doctor", "doctor", "Read and check everything on this device", s.doctor)
 }
 
-func (s *Server) me(_ context.Context, _ *None) (*Body[Me], error) {
+func (s deviceRoutes) me(_ context.Context, _ *None) (*Body[Me], error) {
 	v, err := s.Services("api.me")
 	if err != nil {
 		return nil, err
@@ -69,7 +69,7 @@ func (s *Server) me(_ context.Context, _ *None) (*Body[Me], error) {
 		actions = append(actions, action.Name)
 	}
 	may, err := v.Desk.May(v.Actor.Person, actions)
-	return Respond(Me{Person: v.ref(v.Actor.Person), Site: v.Actor.Site, May: may}, err)
+	return Respond(Me{Person: v.Ref(v.Actor.Person), Site: v.Actor.Site, May: may}, err)
 }
 
 // systemLanguage stands for the language that the computer speaks, which the settings' file keeps as none.
@@ -81,13 +81,13 @@ func settingsOf(p prefs.Settings) Settings {
 	}
 }
 
-func (s *Server) getPrefs(_ context.Context, _ *None) (*Body[Settings], error) {
+func (s deviceRoutes) getPrefs(_ context.Context, _ *None) (*Body[Settings], error) {
 	return Respond(settingsOf(s.program.Prefs().Get()), nil)
 }
 
 type prefsInput struct{ Body Settings }
 
-func (s *Server) putPrefs(_ context.Context, in *prefsInput) (*Body[Settings], error) {
+func (s deviceRoutes) putPrefs(_ context.Context, in *prefsInput) (*Body[Settings], error) {
 	err := s.program.Prefs().Update(func(p *prefs.Settings) {
 		p.Theme, p.Density, p.Language, p.Nearby = in.Body.Theme, in.Body.Density, in.Body.Language, in.Body.Nearby
 		if p.Language == systemLanguage {
@@ -97,7 +97,7 @@ func (s *Server) putPrefs(_ context.Context, in *prefsInput) (*Body[Settings], e
 	return Respond(settingsOf(s.program.Prefs().Get()), err)
 }
 
-func (s *Server) status(ctx context.Context, _ *None) (*Body[Status], error) {
+func (s deviceRoutes) status(ctx context.Context, _ *None) (*Body[Status], error) {
 	v, err := s.Services("api.status")
 	if err != nil {
 		return nil, err
@@ -110,7 +110,7 @@ func (s *Server) status(ctx context.Context, _ *None) (*Body[Status], error) {
 	return Respond(Status{sync, v.Tables.Counts(), care.Backup, care.Checks}, err)
 }
 
-func (s *Server) doctor(ctx context.Context, _ *None) (*Body[Checkup], error) {
+func (s deviceRoutes) doctor(ctx context.Context, _ *None) (*Body[Checkup], error) {
 	v, err := s.Services("api.doctor")
 	if err != nil {
 		return nil, err

@@ -39,13 +39,13 @@ type ShutOutWish struct {
 	Wipe bool   `json:"wipe,omitempty" doc:"remove its data the next time it reaches a node"`
 }
 
-func (s *Server) registerDevices(router huma.API) {
+func (s syncRoutes) registerDevices(router huma.API) {
 	Handle(router, http.MethodGet, "/sync/devices", "sync-devices", "Enrolled devices", s.devices)
 	Handle(router, http.MethodPost, "/sync/devices/{id}/shut-out", "shut-out-device", "Shut a device out of the cluster", s.shutOut)
 	Handle(router, http.MethodPost, "/sync/devices/{id}/let-in", "let-device-in", "Let a device that was shut out take part again", s.letIn)
 }
 
-func (s *Server) devices(ctx context.Context, _ *None) (*Body[Devices], error) {
+func (s syncRoutes) devices(ctx context.Context, _ *None) (*Body[Devices], error) {
 	v, err := s.Services("api.devices")
 	if err != nil {
 		return nil, err
@@ -59,7 +59,7 @@ type shutOutInput struct {
 	Body ShutOutWish
 }
 
-func (s *Server) shutOut(ctx context.Context, in *shutOutInput) (*Body[Devices], error) {
+func (s syncRoutes) shutOut(ctx context.Context, in *shutOutInput) (*Body[Devices], error) {
 	v, err := s.Services("api.shutOut")
 	if err != nil {
 		return nil, err
@@ -71,7 +71,7 @@ func (s *Server) shutOut(ctx context.Context, in *shutOutInput) (*Body[Devices],
 	return Respond(Devices{devices}, err)
 }
 
-func (s *Server) letIn(ctx context.Context, in *struct {
+func (s syncRoutes) letIn(ctx context.Context, in *struct {
 	ID string `path:"id"`
 }) (*Body[Devices], error) {
 	v, err := s.Services("api.letIn")

@@ -25,11 +25,11 @@ const (
 	diagnosedPlaces = 40
 )
 
-func (s *Server) registerDiagnostics(router huma.API) {
+func (s deviceRoutes) registerDiagnostics(router huma.API) {
 	Handle(router, http.MethodGet, "/diagnostics", "diagnostics", "How this device is doing, without personal data", s.diagnostics)
 }
 
-func (s *Server) diagnostics(ctx context.Context, _ *None) (*Body[Diagnostics], error) {
+func (s deviceRoutes) diagnostics(ctx context.Context, _ *None) (*Body[Diagnostics], error) {
 	standing, err := s.impersonalStatus(ctx)
 	return Respond(Diagnose(s.program.Version(), s.program.DataFolder(), standing, err), nil)
 }
@@ -51,12 +51,12 @@ func Diagnose(version, data string, standing []string, failed error) Diagnostics
 }
 
 // impersonalStatus names each value that it takes, so that nothing that the status learns later gets in unseen.
-func (s *Server) impersonalStatus(ctx context.Context) (lines []string, err error) {
+func (s deviceRoutes) impersonalStatus(ctx context.Context) (lines []string, err error) {
 	answered, err := s.status(ctx, nil)
 	if err != nil {
 		return nil, err
 	}
-	devices, err := s.devices(ctx, nil)
+	devices, err := syncRoutes(s).devices(ctx, nil)
 	if err != nil {
 		return nil, err
 	}

@@ -12,10 +12,10 @@ import (
 	"holdfast/backend/format/pdf"
 )
 
-const mediaHTML = "text/html"
+const MediaHTML = "text/html"
 
-// document is paper, or a page for a browser.
-type document interface {
+// Document is paper, or a page for a browser.
+type Document interface {
 	Title(what, title string)
 	Contents(titles []string)
 	Chapter(what, title string)
@@ -33,7 +33,7 @@ type addressed interface {
 
 // WithDocument makes an operation of what writes a file from a reading.
 func WithDocument[I addressed](
-	s *Server, writes func(*Reading, context.Context, I, Localizer) (*huma.StreamResponse, error),
+	s *Server, writes func(context.Context, *Reading, I, Localizer) (*huma.StreamResponse, error),
 ) func(context.Context, I) (*huma.StreamResponse, error) {
 	return func(ctx context.Context, in I) (*huma.StreamResponse, error) {
 		v, err := s.Services("api.laidOut")
@@ -45,7 +45,7 @@ func WithDocument[I addressed](
 			return nil, ProblemFrom(err)
 		}
 		r := v.NewReading()
-		file, err := writes(r, ctx, in, reader)
+		file, err := writes(ctx, r, in, reader)
 		if err := cmp.Or(r.Shelf.Err(), err); err != nil {
 			return nil, ProblemFrom(err)
 		}
@@ -54,7 +54,7 @@ func WithDocument[I addressed](
 }
 
 func DownloadBytes(media, name string, content []byte) *huma.StreamResponse {
-	return download(media, name, func(_ context.Context, w io.Writer) error {
+	return Download(media, name, func(_ context.Context, w io.Writer) error {
 		_, err := w.Write(content)
 		return err
 	})
@@ -95,4 +95,20 @@ func (ref *Ref) TitleOrEmpty() string {
 		return ""
 	}
 	return ref.Title
+}
+
+// Localized hands an operation its reader, whose days are the site's unless they say otherwise: colleagues get the same figures wherever they are.
+func Localized[I addressed, O any](answers func(context.Context, *Reading, I, Localizer) (O, error)) func(context.Context, *Reading, I) (O, error) {
+	return func(ctx context.Context, r *Reading, in I) (out O, err error) {
+		reader, err := in.Localizer(r.Services)
+		if err != nil {
+			return out, err
+		}
+		return answers(ctx, r, in, reader)
+	}
+}
+
+type LocalizedByID struct {
+	ByID
+	Reader
 }

@@ -29,14 +29,14 @@ type Opened struct {
 	Records []Ref `json:"records"`
 }
 
-func (s *Server) registerDrafts(router huma.API) {
+func (s deviceRoutes) registerDrafts(router huma.API) {
 	Handle(router, http.MethodGet, "/drafts", "drafts", "What was typed on this device and is not saved yet", s.drafts)
 	Handle(router, http.MethodPut, "/drafts", "keep-draft", "Keep what is being typed, or forget it", s.keepDraft)
 	Handle(router, http.MethodGet, "/opened", "opened", "The records opened last on this device", s.opened)
 	Handle(router, http.MethodPost, "/opened", "note-opened", "Remember that a record was opened", s.noteOpened)
 }
 
-func (s *Server) drafts(context.Context, *None) (*Body[Drafts], error) {
+func (s deviceRoutes) drafts(context.Context, *None) (*Body[Drafts], error) {
 	kept, err := s.program.Drafts().All()
 	all := Drafts{Drafts: make([]Draft, 0, len(kept))}
 	for _, one := range kept {
@@ -53,7 +53,7 @@ type draftInput struct {
 	}
 }
 
-func (s *Server) keepDraft(_ context.Context, in *draftInput) (*Body[nothing], error) {
+func (s deviceRoutes) keepDraft(_ context.Context, in *draftInput) (*Body[nothing], error) {
 	kept, turn := s.program.Drafts(), drafts.Turn{Page: in.Body.Page, Number: in.Body.Turn}
 	if in.Body.Value == nil {
 		return Respond(nothing{}, kept.Drop(in.Body.Key, turn))
@@ -66,7 +66,7 @@ func (s *Server) keepDraft(_ context.Context, in *draftInput) (*Body[nothing], e
 }
 
 // opened gives the records as they are called now. One that is gone is left out.
-func (s *Server) opened(context.Context, *None) (*Body[Opened], error) {
+func (s deviceRoutes) opened(context.Context, *None) (*Body[Opened], error) {
 	found := Opened{Records: []Ref{}}
 	v := s.program.Services()
 	if v == nil {
@@ -74,8 +74,8 @@ func (s *Server) opened(context.Context, *None) (*Body[Opened], error) {
 	}
 	ids, err := s.program.Drafts().Opened()
 	for _, text := range ids {
-		if id, err := parseID(text); err == nil {
-			if ref := v.ref(id); ref != nil && ref.Kind != "" && v.HasRecord(text) {
+		if id, err := ParseID(text); err == nil {
+			if ref := v.Ref(id); ref != nil && ref.Kind != "" && v.HasRecord(text) {
 				found.Records = append(found.Records, *ref)
 			}
 		}
@@ -89,12 +89,12 @@ type openedInput struct {
 	}
 }
 
-func (s *Server) noteOpened(_ context.Context, in *openedInput) (*Body[nothing], error) {
+func (s deviceRoutes) noteOpened(_ context.Context, in *openedInput) (*Body[nothing], error) {
 	v, err := s.Services("api.noteOpened")
 	if err != nil {
 		return nil, err
 	}
-	id, err := parseID(in.Body.ID)
+	id, err := ParseID(in.Body.ID)
 	if err != nil {
 		return nil, err
 	}

@@ -19,14 +19,14 @@ func entryFiles(files []attachment.File) (views []EntryFile) {
 	return views
 }
 
-// parseFileList preserves the difference between no list and an empty one.
-func parseFileList(items []string) (ids []record.ID, err error) {
+// ParseFileList preserves the difference between no list and an empty one.
+func ParseFileList(items []string) (ids []record.ID, err error) {
 	if items == nil {
 		return nil, nil
 	}
 	ids = make([]record.ID, len(items))
 	for i, item := range items {
-		if ids[i], err = parseID(item); err != nil {
+		if ids[i], err = ParseID(item); err != nil {
 			return nil, err
 		}
 	}

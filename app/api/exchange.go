@@ -1,16 +1,5 @@
 package api
 
-import (
-	"context"
-	"io"
-	"net/http"
-
-	"github.com/danielgtaylor/huma/v2"
-
-	"holdfast/backend/core/fault"
-	"holdfast/backend/core/limit"
-)
-
 // ImportWish announces a file to import.
 type ImportWish struct {
 	As   string `json:"as" enum:"auto,servicenow-log,csv,jsonl" doc:"auto: what the file shows; csv: a table, a workbook too"`
@@ -145,92 +134,4 @@ type Import struct {
 	Columns []string     `json:"columns,omitempty" doc:"csv: the columns of the file"`
 	Mapping string       `json:"mapping,omitempty" doc:"the mapping in use, as YAML"`
 	Table   *ImportTable `json:"table,omitempty" doc:"csv: what was found out about the table"`
-}
-
-// ImportPath names an import in a path.
-type ImportPath struct {
-	ID string `path:"id"`
-}
-
-type beginImportInput struct{ Body ImportWish }
-
-type chunkInput struct {
-	ImportPath
-	Number int `path:"number" minimum:"0"`
-	Body   struct {
-		Data []byte `json:"data" doc:"at most 256 KiB, base64" maxLength:"349528"`
-	}
-}
-
-type planInput struct {
-	ImportPath
-	Body struct {
-		Mapping string `json:"mapping,omitempty" doc:"YAML or JSON; the one in use, or the shipped one, when left out"`
-		ImportCorrections
-	}
-}
-
-func (s *Server) registerImports(router huma.API) {
-	Handle(router, http.MethodPost, "/imports", "begin-import", "Announce a file to import", s.beginImport)
-	HandleChunk(router, http.MethodPut, "/imports/{id}/chunks/{number}", "import-chunk", "Hand in a piece of the file, in order", s.importChunk)
-	Handle(router, http.MethodPost, "/imports/{id}/dry-run", "plan-import", "Say what the import would do, and change nothing", s.planImport)
-	Handle(router, http.MethodPost, "/imports/{id}/run", "run-import", "Import", s.runImport)
-	Handle(router, http.MethodPost, "/imports/{id}/cancel", "cancel-import", "Stop; what is imported stays", s.cancelImport)
-	Handle(router, http.MethodGet, "/imports/{id}", "get-import", "Progress of an import", s.getImport)
-	HandleExport(router, "/exports", "export", "Everything as JSON Lines", "application/x-ndjson", s.export)
-}
-
-// importing runs act and answers with the import as it is then.
-func (s *Server) importing(op, id string, act func(Exchange) error) (*Body[Import], error) {
-	v, err := s.Services(op)
-	if err != nil {
-		return nil, err
-	}
-	if err := act(v.Exchange); err != nil {
-		return nil, err
-	}
-	return Respond(v.Exchange.Import(id))
-}
-
-func (s *Server) beginImport(ctx context.Context, in *beginImportInput) (*Body[Import], error) {
-	v, err := s.Services("api.beginImport")
-	if err != nil {
-		return nil, err
-	}
-	return Respond(v.Exchange.Begin(ctx, in.Body))
-}
-
-func (s *Server) importChunk(ctx context.Context, in *chunkInput) (*Body[Import], error) {
-	if len(in.Body.Data) > limit.BlobChunkBytes {
-		return nil, fault.Newf(fault.Invalid, "api.importChunk", "A piece of a file has at most %d KiB.", limit.BlobChunkBytes>>10)
-	}
-	return s.importing("api.importChunk", in.ID, func(x Exchange) error { return x.Chunk(ctx, in.ID, in.Number, in.Body.Data) })
-}
-
-func (s *Server) planImport(ctx context.Context, in *planInput) (*Body[Import], error) {
-	return s.importing("api.planImport", in.ID, func(x Exchange) error { return x.Plan(ctx, in.ID, in.Body.Mapping, in.Body.ImportCorrections) })
-}
-
-func (s *Server) runImport(ctx context.Context, in *ImportPath) (*Body[Import], error) {
-	return s.importing("api.runImport", in.ID, func(x Exchange) error { return x.Run(ctx, in.ID) })
-}
-
-func (s *Server) cancelImport(_ context.Context, in *ImportPath) (*Body[Import], error) {
-	return s.importing("api.cancelImport", in.ID, func(x Exchange) error { return x.Cancel(in.ID) })
-}
-
-func (s *Server) getImport(_ context.Context, in *ImportPath) (*Body[Import], error) {
-	return s.importing("api.getImport", in.ID, func(Exchange) error { return nil })
-}
-
-type exportInput struct {
-	Files bool `query:"files" default:"true" doc:"with the content of the attached files, in lines of kind file behind the records"`
-}
-
-func (s *Server) export(_ context.Context, in *exportInput) (*huma.StreamResponse, error) {
-	v, err := s.Services("api.export")
-	if err != nil {
-		return nil, ProblemFrom(err)
-	}
-	return download("application/x-ndjson", "holdfast.jsonl", func(ctx context.Context, w io.Writer) error { return v.Exchange.Export(ctx, w, in.Files) }), nil
 }

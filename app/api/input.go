@@ -47,7 +47,7 @@ func (v *Services) textValue(definition record.Definition, text string) (record.
 	}
 	switch definition.Type {
 	case record.TypeRef:
-		id, err := parseID(text)
+		id, err := ParseID(text)
 		return record.Ref(id), err
 	case record.TypeInstant:
 		return v.instantValue(definition, text)
@@ -75,7 +75,7 @@ func entryOf(definition record.Definition, given any) (record.Value, error) {
 				for i, one := range part {
 					texts[i], _ = one.(string) // anything else is refused as no id
 				}
-				files, err := parseFileList(texts)
+				files, err := ParseFileList(texts)
 				if err != nil {
 					return nil, err
 				}
@@ -86,7 +86,7 @@ func entryOf(definition record.Definition, given any) (record.Value, error) {
 	return record.Named(named), nil
 }
 
-func parseID(text string) (record.ID, error) {
+func ParseID(text string) (record.ID, error) {
 	id, err := uuid.Parse(text)
 	if err != nil {
 		return record.ID{}, fault.Newf(fault.Invalid, "api.parseID", "%q is not the id of a record.", text)

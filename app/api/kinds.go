@@ -8,7 +8,6 @@ import (
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/exchange"
 )
 
 // KindDetail is a kind of record with the way through its states, and what can be asked of its lists.
@@ -81,9 +80,9 @@ func (s *Server) listKinds(_ context.Context, _ *None) (*Body[KindList], error) 
 			Dates:     promisedOnly(kind, table.Dates()),
 			Figures:   append([]string{}, table.Figures()...),
 			Count:     counts[kind.Name],
-			May:       KindRights{Create: may.Create, Edit: may.Edit, Import: may.Create && exchange.IsImported(kind)},
+			May:       KindRights{Create: may.Create, Edit: may.Edit, Import: may.Create && v.Extensions.importable(kind)},
 			Traits:    traitsOf(kind),
-			Templates: v.templates(kind.Name),
+			Templates: v.Templates(kind.Name),
 		})
 	}
 	return Respond(list, nil)
@@ -229,7 +228,7 @@ func (v *Services) kind(kind *record.Kind) KindView {
 	for _, field := range kind.Fields {
 		view.Fields = append(view.Fields, FieldMeta{
 			Name: field.Name, Label: field.Label, Type: string(field.Type), Rule: string(field.Rule), Target: field.Target,
-			Required: field.Required, ReadOnly: v.derived(kind.Name, field), Choices: v.choices(kind.Name, field.Name),
+			Required: field.Required, ReadOnly: v.derived(kind.Name, field), Choices: v.Choices(kind.Name, field.Name),
 			Aside: !field.Facet && !field.Filter, Day: field.Day, Own: strings.HasPrefix(field.Name, record.OwnPrefix), ShownWhen: shownWhen(field),
 		})
 	}

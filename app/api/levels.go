@@ -60,7 +60,7 @@ type LevelEffect struct {
 	After  *time.Time `json:"after"`
 }
 
-func (s *Server) registerLevels(router huma.API) {
+func (s configRoutes) registerLevels(router huma.API) {
 	Handle(router, http.MethodPost, "/config/form", "config-form", "Read a file for a form, or write a form's value into its text; nothing is saved",
 		s.configForm)
 	Handle(router, http.MethodPost, "/config/holidays", "read-holidays", "Read the days of an iCalendar file", s.readHolidays)
@@ -76,8 +76,8 @@ type configFormInput struct {
 	}
 }
 
-func (s *Server) configForm(ctx context.Context, in *configFormInput) (*Body[ConfigForm], error) {
-	return configuration(s, "api.configForm", func(c Configuration) (ConfigForm, error) {
+func (s configRoutes) configForm(ctx context.Context, in *configFormInput) (*Body[ConfigForm], error) {
+	return configuration(s.Server, "api.configForm", func(c Configuration) (ConfigForm, error) {
 		return c.Form(ctx, in.Body.Path, in.Body.Text, in.Body.Value)
 	})
 }
@@ -88,8 +88,8 @@ type holidaysInput struct {
 	}
 }
 
-func (s *Server) readHolidays(_ context.Context, in *holidaysInput) (*Body[Holidays], error) {
-	return configuration(s, "api.readHolidays", func(c Configuration) (Holidays, error) { return c.Holidays(in.Body.Text) })
+func (s configRoutes) readHolidays(_ context.Context, in *holidaysInput) (*Body[Holidays], error) {
+	return configuration(s.Server, "api.readHolidays", func(c Configuration) (Holidays, error) { return c.Holidays(in.Body.Text) })
 }
 
 type configEffectsInput struct {
@@ -100,8 +100,8 @@ type configEffectsInput struct {
 	}
 }
 
-func (s *Server) configEffects(ctx context.Context, in *configEffectsInput) (*Body[LevelEffects], error) {
-	return configuration(s, "api.configEffects", func(c Configuration) (LevelEffects, error) {
+func (s configRoutes) configEffects(ctx context.Context, in *configEffectsInput) (*Body[LevelEffects], error) {
+	return configuration(s.Server, "api.configEffects", func(c Configuration) (LevelEffects, error) {
 		return c.Effects(ctx, in.Body.Path, in.Body.Text, in.Body.All)
 	})
 }
@@ -112,4 +112,12 @@ type PastLevels struct {
 	Left    int      `json:"left"`
 	Kept    *float64 `json:"kept,omitempty"`
 	Would   *float64 `json:"would,omitempty"`
+}
+
+// AgreedTarget is within which time a supplier or a team has agreed to be done with a ticket.
+type AgreedTarget struct {
+	Level      string   `json:"level" doc:"the service level that it is part of"`
+	Within     string   `json:"within" doc:"such as 4 hours"`
+	Calendar   string   `json:"calendar" doc:"in whose open time"`
+	Priorities []string `json:"priorities"`
 }

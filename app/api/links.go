@@ -12,7 +12,6 @@ import (
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/asset"
 )
 
 // LinkView is another record and what it is to the one that was asked about.
@@ -76,7 +75,7 @@ func (s *Server) addLink(ctx context.Context, in *linkInput) (*Body[LinkList], e
 	if err != nil {
 		return nil, err
 	}
-	to, err := parseID(in.Body.To)
+	to, err := ParseID(in.Body.To)
 	if err != nil {
 		return nil, err
 	}
@@ -91,7 +90,7 @@ func (s *Server) removeLink(ctx context.Context, in *linkInput) (*Body[LinkList]
 	if err != nil {
 		return nil, err
 	}
-	to, err := parseID(in.Body.To)
+	to, err := ParseID(in.Body.To)
 	if err != nil {
 		return nil, err
 	}
@@ -154,10 +153,10 @@ func (v *Services) LinkedView(id record.ID) LinkedView {
 	}
 	view.Status, view.StatusPhase = cmp.Or(first("status"), first("stage")), first(query.FacetPhase)
 	if view.Status != "" {
-		view.StatusLabel = v.label(row.Kind, "status", view.Status)
+		view.StatusLabel = v.Label(row.Kind, "status", view.Status)
 	}
-	if class := first(asset.FieldClass); class != "" {
-		view.Icon = v.icon(row.Kind, asset.FieldClass, class)
+	if field := v.presenter(row.Kind).IconField; field != "" && first(field) != "" {
+		view.Icon = v.icon(row.Kind, field, first(field))
 	}
 	return view
 }
@@ -169,7 +168,7 @@ func (v *Services) linkWords(value record.Value) string {
 		return ""
 	}
 	meaning, _ := link.Of(held.As)
-	other := v.ref(held.To)
+	other := v.Ref(held.To)
 	return meaning.Label + " " + cmp.Or(other.Number, other.Title, other.ID)
 }
 
@@ -178,7 +177,7 @@ func linkOf(definition record.Definition, given any) (record.Value, error) {
 	parts, _ := given.(map[string]any)
 	as, _ := parts["as"].(string)
 	to, _ := parts["to"].(string)
-	id, err := parseID(to)
+	id, err := ParseID(to)
 	if err != nil || as == "" {
 		return nil, fault.Newf(
 			fault.Invalid,

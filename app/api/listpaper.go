@@ -32,7 +32,7 @@ func (s *sheet) Write(cells []tabular.Cell) error {
 		switch {
 		case cell.At.IsZero():
 			row[i] = cell.Text
-			if cell.Number && s.reader.german {
+			if cell.Number && s.reader.German {
 				row[i] = strings.Replace(cell.Text, ".", ",", 1)
 			}
 		case cell.At.Hour() == 0 && cell.At.Minute() == 0:

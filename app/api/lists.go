@@ -18,13 +18,10 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/search"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/asset"
-	"holdfast/backend/itsm/catalog"
-	"holdfast/backend/itsm/ticket"
 )
 
-// listInput are the parameters of every list. Filters repeat their parameter for several keys.
-type listInput struct {
+// ListInput are the parameters of every list. Filters repeat their parameter for several keys.
+type ListInput struct {
 	View     string   `query:"view" doc:"tickets: open, all, mine, team, overdue, unassigned, pending, conflicts"`
 	Kind     []string `query:"kind,explode"`
 	Status   []string `query:"status,explode"`
@@ -52,7 +49,7 @@ type listInput struct {
 }
 
 // filters gives the filters by the names of the table's facets.
-func (in *listInput) filters() map[string][]string {
+func (in *ListInput) filters() map[string][]string {
 	all := map[string][]string{
 		"kind": in.Kind, "status": in.Status, "stage": in.Stage, "priority": in.Priority, "team": in.Team, "assignee": in.Assignee,
 		"owner": in.Owner, trait.FieldCaller: in.Caller, "site": in.Site, "category": in.Category, "tags": in.Tag, "service": in.Service, "roles": in.Role, identity.FieldActive: in.Active,
@@ -67,23 +64,23 @@ func (in *listInput) filters() map[string][]string {
 }
 
 func (s *Server) registerLists(router huma.API) {
-	for _, list := range []struct{ path, kind, label string }{
-		{"services", "service", "Services"}, {"articles", "article", "Articles"}, {"people", "person", "People"},
-		{"teams", "team", "Teams"}, {"sites", "site", "Sites"},
-	} {
-		Handle(router, http.MethodGet, "/"+list.path, "list-"+list.path, list.label+" with filters, sort and counts",
-			func(ctx context.Context, in *listInput) (*Body[Page], error) { return s.ListPage(ctx, list.kind, in) })
-	}
-	Handle(router, http.MethodGet, "/services/{id}", "get-service", "One service with what it needs to go live", s.getService)
-	Handle(router, http.MethodGet, "/articles/{id}", "get-article", "One article, rendered", s.getArticle)
+	s.HandleList(router, "people", "People", identity.Person)
+	s.HandleList(router, "teams", "Teams", identity.Team)
+	s.HandleList(router, "sites", "Sites", identity.Site)
 	for _, single := range []struct{ path, id string }{{"people", "get-person"}, {"teams", "get-team"}, {"sites", "get-site"}} {
 		Handle(router, http.MethodGet, "/"+single.path+"/{id}", single.id, "One record with all its fields", s.getRecord)
 	}
 	Handle(router, http.MethodPost, "/markdown/preview", "preview-markdown", "Render Markdown as it will be shown", s.preview)
 }
 
-// ListPage answers a list of the table that holds kind.
-func (s *Server) ListPage(ctx context.Context, kind string, in *listInput) (*Body[Page], error) {
+// HandleList registers GET /path as the list of a kind. label is the plural that begins the operation's summary.
+func (s *Server) HandleList(router huma.API, path, label, kind string) {
+	Handle(router, http.MethodGet, "/"+path, "list-"+path, label+" with filters, sort and counts",
+		func(ctx context.Context, in *ListInput) (*Body[Page], error) { return s.ListPage(ctx, in, kind) })
+}
+
+// ListPage answers with a page of the table that holds kind. A search within the list also covers the other kinds in that table.
+func (s *Server) ListPage(ctx context.Context, in *ListInput, kind string, others ...string) (*Body[Page], error) {
 	v, err := s.Services("api.list")
 	if err != nil {
 		return nil, err
@@ -102,16 +99,13 @@ func (s *Server) ListPage(ctx context.Context, kind string, in *listInput) (*Bod
 		}
 	}
 	if in.Around != "" {
-		if q.Around, err = parseID(in.Around); err != nil {
+		if q.Around, err = ParseID(in.Around); err != nil {
 			return nil, err
 		}
 	}
 	v.applyView(table, in.View, &q)
 	if strings.TrimSpace(in.Q) != "" {
-		kinds := []string{kind}
-		if kind == ticket.Incident {
-			kinds = append(kinds, ticket.Request)
-		}
+		kinds := append([]string{kind}, others...)
 		if q.Only, err = v.found(ctx, in.Q, kinds...); err != nil {
 			return nil, err
 		}
@@ -193,7 +187,7 @@ func (v *Services) applyView(table *query.Table, view string, q *query.Request) 
 	facets, filters := table.Facets(), q.Filters
 	whose := trait.FieldAssignee
 	if !slices.Contains(facets, whose) {
-		whose = catalog.FieldOwner
+		whose = trait.FieldOwner
 	}
 	open := func() {
 		if slices.Contains(facets, query.FacetPhase) {
@@ -208,7 +202,7 @@ func (v *Services) applyView(table *query.Table, view string, q *query.Request) 
 		filters[whose] = []string{v.Actor.Person.String()}
 	case "team":
 		open()
-		filters[trait.FieldTeam] = v.myTeams()
+		filters[trait.FieldTeam] = v.MyTeams()
 	case "overdue":
 		open()
 		if slices.Contains(table.Dates(), query.OrderDue) {
@@ -227,8 +221,8 @@ func (v *Services) applyView(table *query.Table, view string, q *query.Request) 
 	}
 }
 
-// myTeams gives the teams that whoever works here is in; where there are none, a key that no record has.
-func (v *Services) myTeams() []string {
+// MyTeams gives the teams that whoever works here is in; where there are none, a key that no record has.
+func (v *Services) MyTeams() []string {
 	mine := []string{}
 	if me, err := v.Store.View(v.Actor.Person); err == nil && me != nil {
 		if team := me.Shown("team").AsRef(); team != (record.ID{}) {
@@ -280,31 +274,34 @@ func (v *Services) row(table *query.Table, row *query.Row) Row {
 		return ""
 	}
 	refTo := func(facet string) *Ref {
-		id, err := parseID(first(facet))
+		id, err := ParseID(first(facet))
 		if err != nil {
 			return nil
 		}
-		return v.ref(id)
+		return v.Ref(id)
 	}
 	view := Row{
 		ID: row.ID.String(), Kind: row.Kind, Provisional: row.Provisional, Title: row.Title, Site: cmp.Or(row.Space.Site(), first("site")),
 		Status: cmp.Or(first("status"), first("stage")), StatusPhase: first(query.FacetPhase), Category: first("category"),
 		Assignee: refTo("assignee"), Team: refTo("team"), Service: refTo("service"), Owner: refTo("owner"),
-		User: refTo(asset.FieldUser), Tags: tagsOf(table.Values(row, "tags")),
+		Tags:      tagsOf(table.Values(row, "tags")),
 		CreatedAt: row.Created.Time(), ChangedAt: row.Changed.Time(), Pending: row.Pending, Conflicts: row.Conflicts, Parked: row.Parked,
+	}
+	if field := v.presenter(row.Kind).UserField; field != "" {
+		view.User = refTo(field)
 	}
 	if row.Number != "" {
 		view.Number = &row.Number
 	}
 	if priority := first("priority"); priority != "" {
-		view.Priority, view.PriorityLabel = &priority, v.label(row.Kind, "priority", priority)
+		view.Priority, view.PriorityLabel = &priority, v.Label(row.Kind, "priority", priority)
 	}
 	if view.Status != "" {
-		view.StatusLabel = v.label(row.Kind, "status", view.Status)
+		view.StatusLabel = v.Label(row.Kind, "status", view.Status)
 	}
 	view.Inactive = first(identity.FieldActive) == query.No
 	for _, role := range tagsOf(table.Values(row, "roles")) {
-		view.Roles = append(view.Roles, cmp.Or(v.label(row.Kind, "roles", role), role))
+		view.Roles = append(view.Roles, cmp.Or(v.Label(row.Kind, "roles", role), role))
 	}
 	if row.Due != 0 {
 		due := row.Due.Time()
@@ -322,13 +319,13 @@ func (v *Services) facetLabel(kind, facet, key string) string {
 	if key == query.None {
 		return "None"
 	}
-	if id, err := parseID(key); err == nil {
-		return cmp.Or(v.ref(id).Title, key)
+	if id, err := ParseID(key); err == nil {
+		return cmp.Or(v.Ref(id).Title, key)
 	}
 	if facet == "kind" {
 		if definition, ok := v.Kinds.Kind(key); ok {
 			return definition.Label
 		}
 	}
-	return v.label(kind, facet, key)
+	return v.Label(kind, facet, key)
 }

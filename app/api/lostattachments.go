@@ -25,7 +25,7 @@ func (v *Services) attachmentLabel(blob store.Missing) string {
 	if state, err := v.Store.View(blob.Record); err == nil && state != nil {
 		for _, file := range attachment.Of(state) {
 			if file.Blob == blob.Hash {
-				ref := v.ref(state.ID)
+				ref := v.Ref(state.ID)
 				return fmt.Sprintf("The attachment %q of %s", file.Name, cmp.Or(ref.Number, ref.Title, ref.ID))
 			}
 		}

@@ -61,14 +61,14 @@ func (v *Services) actionSaid(kindName string, do *automation.Action) []string {
 	}
 	say := func(field, key string) {
 		definition, _ := kind.Field(field)
-		said = append(said, definition.Label+": "+v.label(kindName, field, key))
+		said = append(said, definition.Label+": "+v.Label(kindName, field, key))
 	}
 	if do.Status != "" {
 		say(lifeCycle(kind), do.Status)
 	}
 	for _, field := range slices.Sorted(maps.Keys(do.Fields)) {
 		word := do.Fields[field]
-		if me := v.ref(v.Actor.Person); word == automation.Me && me != nil {
+		if me := v.Ref(v.Actor.Person); word == automation.Me && me != nil {
 			word = me.Title
 		} else if id, found := v.referencedIn(kindName, do.File, field, word); found {
 			word = v.Desk.NameOf(id)

@@ -39,7 +39,7 @@ type manualPictureInput struct {
 	Name string `path:"name"`
 }
 
-func (s *Server) registerManual(router huma.API) {
+func (s deviceRoutes) registerManual(router huma.API) {
 	Handle(router, http.MethodGet, "/manual", "manual", "The pages of the manual", manual)
 	Handle(router, http.MethodGet, "/manual/{name}", "manual-page", "A page of the manual", manualPage)
 	HandleDownload(router, "/manual/pictures/{name}", "manual-picture", "A picture of the manual", "image/png", manualPicture)

@@ -69,7 +69,7 @@ func (v *Services) mention(state *record.State) MentionView {
 		for _, item := range state.Fields[field].Items {
 			at := OriginTime(item.Origin)
 			if slices.Contains(by, item.Edit) && (view.At == nil || at.After(*view.At)) {
-				view.Text, view.By, view.At = markdown.Unescape(item.Value.AsNamed()[trait.ItemText].AsText()), v.ref(item.Author), &at
+				view.Text, view.By, view.At = markdown.Unescape(item.Value.AsNamed()[trait.ItemText].AsText()), v.Ref(item.Author), &at
 			}
 		}
 	}

@@ -1,4 +1,128 @@
 package api
 
-// Module is what an ITSM area adds to the API.
-type Module struct{}
+import (
+	"context"
+	"maps"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
+)
+
+// Module is what an ITSM area adds to the API: its own routes, and what the generic record routes must know of its records.
+// Every part is optional.
+type Module struct {
+	// Routes registers the area's operations, using Handle, HandleDownload and their like.
+	Routes func(router huma.API, s *Server)
+
+	// Kinds holds a presenter for each of the area's kinds that needs one.
+	Kinds map[string]Presenter
+
+	// Fields sets options for the fields with these names, in every kind that has them.
+	Fields map[string]FieldOptions
+
+	// DescribeEntry returns the display text of a structured value. It returns false for a value that the area does not know.
+	DescribeEntry func(v *Services, field string, value record.Value) (string, bool)
+
+	// Importable reports whether the module can import a table as records of a kind.
+	Importable func(kind *record.Kind) bool
+}
+
+// FieldOptions is a set of flags that change how the generic routes treat a field.
+type FieldOptions uint8
+
+const (
+	// Computed marks a field that the program maintains. It is shown as read-only.
+	Computed FieldOptions = 1 << iota
+	// Internal marks a field that only agents need. It is left out of a record's PDF.
+	Internal
+	// Itemised marks a list whose entries are shown part by part when an edit is reviewed, instead of by their text.
+	Itemised
+)
+
+// Presenter adapts the generic routes to one kind of record. The zero value suits most kinds.
+type Presenter struct {
+	// ComputedFields names the fields that the program maintains in this kind only.
+	ComputedFields []string
+	// MachineWritten says that a tool writes the records, so that people can edit only their status and end.
+	MachineWritten bool
+	// IconField names the choice field whose value gives a record its icon.
+	IconField string
+	// UserField names the reference field that lists show as the record's user.
+	UserField string
+	// TemplateField names the field in which a new record may name the template that fills its other fields.
+	TemplateField string
+	// ChoiceKinds maps a choice field to the kind whose record titles are offered after the configured choices.
+	ChoiceKinds map[string]string
+
+	// ExportedByTitle says that exports refer to the records by title although they have numbers.
+	ExportedByTitle bool
+	// HiddenFromActivity leaves the records out of the history of recent edits.
+	HiddenFromActivity bool
+	// HiddenFromSearch leaves the records out of a search that does not ask for their kind.
+	HiddenFromSearch bool
+	// PreferredByNumber ranks the records before equally good hits when somebody searches for a bare number.
+	PreferredByNumber bool
+
+	// DescribeStep adds the consequences of a workflow step to its view.
+	DescribeStep func(v *Services, step *desk.Step, view *Step)
+
+	// UnroutedApprovals is a list filter for records that can be approved before the leader has named their approvers.
+	UnroutedApprovals map[string][]string
+	// ApprovalBrief summarises a record in the list of pending approvals.
+	ApprovalBrief func(r *Reading, state *record.State) *ChangeBrief
+	// HostsVotes says that the records are meetings in which votes can be cast.
+	HostsVotes bool
+
+	// PDF replaces the generic PDF of a record.
+	PDF func(ctx context.Context, r *Reading, in *PDFInput, reader Localizer) (*huma.StreamResponse, error)
+	// PDFSection adds to the generic PDF of a record, after its fields and texts.
+	PDFSection func(ctx context.Context, r *Reading, d Document, state *record.State, reader Localizer) error
+}
+
+// Extensions is what all modules add to the generic routes, indexed for look-up. The zero value adds nothing.
+type Extensions struct {
+	modules []Module
+	kinds   map[string]Presenter
+	fields  map[string]FieldOptions
+}
+
+// NewExtensions indexes modules. A kind belongs to one module; the options of a field are combined.
+func NewExtensions(modules []Module) Extensions {
+	e := Extensions{modules: modules, kinds: map[string]Presenter{}, fields: map[string]FieldOptions{}}
+	for _, module := range modules {
+		maps.Copy(e.kinds, module.Kinds)
+		for name, options := range module.Fields {
+			e.fields[name] |= options
+		}
+	}
+	return e
+}
+
+func (e *Extensions) fieldHas(name string, option FieldOptions) bool {
+	return e.fields[name]&option != 0
+}
+
+func (e *Extensions) describeEntry(v *Services, field string, value record.Value) (string, bool) {
+	for i := range e.modules {
+		if describe := e.modules[i].DescribeEntry; describe != nil {
+			if text, known := describe(v, field, value); known {
+				return text, true
+			}
+		}
+	}
+	return "", false
+}
+
+func (e *Extensions) importable(kind *record.Kind) bool {
+	for i := range e.modules {
+		if importable := e.modules[i].Importable; importable != nil && importable(kind) {
+			return true
+		}
+	}
+	return false
+}
+
+// presenter returns the presenter of a kind, or the zero value if it has none.
+func (v *Services) presenter(kind string) Presenter { return v.Extensions.kinds[kind] }

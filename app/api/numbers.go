@@ -27,5 +27,5 @@ func (s *Server) numbered(_ context.Context, in *numberInput) (*Body[Numbered], 
 		return nil, err
 	}
 	row, _ := v.RowByNumber(strings.ToUpper(in.Number))
-	return Respond(Numbered{v.ref(row.ID)}, nil)
+	return Respond(Numbered{v.Ref(row.ID)}, nil)
 }

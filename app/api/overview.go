@@ -81,7 +81,7 @@ func (s *Server) board(ctx context.Context, in *boardInput) (*Body[Board], error
 	q.Order, q.Descending, q.Limit = strings.TrimPrefix(in.Sort, "-"), strings.HasPrefix(in.Sort, "-"), in.Limit
 	table := v.Tables.For(kind.Name)
 	phases := map[string]string{}
-	for _, choice := range v.choices(kind.Name, in.By) {
+	for _, choice := range v.Choices(kind.Name, in.By) {
 		phases[choice.Key] = choice.Phase
 	}
 	groups, err := table.Board(q, in.By, v.groupsOf(kind.Name, in.By))

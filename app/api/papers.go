@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"io"
 	"slices"
 	"strings"
 	"time"
@@ -18,11 +19,9 @@ import (
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/pdf"
-	"holdfast/backend/itsm/continuity/plan"
-	"holdfast/backend/itsm/ticket"
 )
 
-const mediaPDF = "application/pdf"
+const MediaPDF = "application/pdf"
 
 type PDFInput struct {
 	ByID
@@ -36,10 +35,8 @@ type runbookPaperInput struct {
 }
 
 func (s *Server) registerPapers(router huma.API) {
-	HandleDownload(router, "/records/{id}/paper", "record-paper", "A record as a document to hand over", mediaPDF, s.recordPaper)
-	HandleDownload(router, "/records/{id}/visits/report", "visit-report", "What was done for a record on site, with times, parts, photos and signatures", mediaPDF, s.visitReport)
-	HandleDownload(router, "/assets/labels", "asset-labels", "Labels with a QR code and a barcode for devices, on sheets that stick", mediaPDF, s.assetLabels)
-	HandleDownload(router, "/runbooks/paper", "runbook-paper", "A runbook as a document to hand over", mediaPDF, s.runbookPaper)
+	HandleDownload(router, "/records/{id}/paper", "record-paper", "A record as a document to hand over", MediaPDF, s.recordPaper)
+	HandleDownload(router, "/runbooks/paper", "runbook-paper", "A runbook as a document to hand over", MediaPDF, s.runbookPaper)
 }
 
 // DownloadPDF answers with a document. It is laid out before the answer begins, so that what is wrong can still be said.
@@ -48,12 +45,12 @@ func DownloadPDF(name string, p *pdf.Paper) (*huma.StreamResponse, error) {
 	if err := p.Write(&file); err != nil {
 		return nil, ProblemFrom(fault.Wrap(err, fault.Internal, "api.printed", "The document could not be laid out. Print it from the screen instead."))
 	}
-	return DownloadBytes(mediaPDF, attachment.Name(strings.TrimSpace(strings.ReplaceAll(name, "~", ""))+".pdf"), file.Bytes()), nil
+	return DownloadBytes(MediaPDF, attachment.Name(strings.TrimSpace(strings.ReplaceAll(name, "~", ""))+".pdf"), file.Bytes()), nil
 }
 
 // Letterhead gives what stands on a document about something of a site.
 func (v *Services) Letterhead(title, site string, reader Localizer) (pdf.Letter, error) {
-	letter := pdf.Letter{Title: title, German: reader.german, Printed: v.Now().In(reader.Location)}
+	letter := pdf.Letter{Title: title, German: reader.German, Printed: v.Now().In(reader.Location)}
 	if letter.Organisation, letter.Address = v.Config.Words().Letterhead(); letter.Organisation != "" && len(letter.Address) > 0 {
 		return letter, nil
 	}
@@ -81,15 +78,11 @@ func (s *Server) BeginPDF(ctx context.Context, op string, in *PDFInput) (*Servic
 		return nil, nil, reader, nil, err
 	}
 	view := v.RecordView(state)
-	letter, err := v.Letterhead(strings.TrimSpace(v.numberOf(state)+" "+view.Title), state.Space.Site(), reader)
+	letter, err := v.Letterhead(strings.TrimSpace(v.NumberOf(state)+" "+view.Title), state.Space.Site(), reader)
 	if err != nil {
 		return nil, nil, reader, nil, err
 	}
 	return v, state, reader, pdf.New(letter), nil
-}
-
-func (v *Services) numberOf(state *record.State) string {
-	return cmp.Or(state.Shown(trait.FieldNumber).AsText(), v.Provisional(state))
 }
 
 func (s *Server) recordPaper(ctx context.Context, in *PDFInput) (*huma.StreamResponse, error) {
@@ -97,15 +90,16 @@ func (s *Server) recordPaper(ctx context.Context, in *PDFInput) (*huma.StreamRes
 	if err != nil {
 		return nil, ProblemFrom(err)
 	}
-	if state.Kind == plan.KindEvent {
-		return WithDocument(s, (*Reading).eventReport)(ctx, &eventReportInput{ByID: in.ByID, Reader: in.Reader})
+	presenter := v.presenter(state.Kind)
+	if presenter.PDF != nil {
+		return WithDocument(s, presenter.PDF)(ctx, in)
 	}
 	view := v.RecordView(state)
 	kind, known := v.Kinds.Kind(state.Kind)
 	if !known {
 		kind = &record.Kind{Name: state.Kind, Label: state.Kind}
 	}
-	p.Title(strings.TrimSpace(reader.Translate(kind.Label)+" "+v.numberOf(state)), view.Title)
+	p.Title(strings.TrimSpace(reader.Translate(kind.Label)+" "+v.NumberOf(state)), view.Title)
 	if !in.Notes { // people are mentioned mostly in notes
 		view.Fields = slices.DeleteFunc(view.Fields, func(field FieldView) bool { return field.Name == trait.FieldMentioned })
 	}
@@ -117,8 +111,8 @@ func (s *Server) recordPaper(ctx context.Context, in *PDFInput) (*huma.StreamRes
 		}
 		p.Markdown(text.Value, true)
 	}
-	if state.Kind == plan.KindPlan {
-		if err := v.NewReading().planOnPaper(ctx, p, state, reader); err != nil {
+	if presenter.PDFSection != nil {
+		if err := presenter.PDFSection(ctx, v.NewReading(), p, state, reader); err != nil {
 			return nil, ProblemFrom(err)
 		}
 	}
@@ -144,13 +138,13 @@ func (s *Server) recordPaper(ctx context.Context, in *PDFInput) (*huma.StreamRes
 			p.Note(file.Name)
 		}
 	}
-	return DownloadPDF(v.numberOf(state)+" "+view.Title, p)
+	return DownloadPDF(v.NumberOf(state)+" "+view.Title, p)
 }
 
 // inHouse are the fields that matter to whoever works on a record, and to nobody who is handed it.
 var inHouse = []string{
 	trait.FieldWatchers, trait.FieldImpact, trait.FieldUrgency, trait.FieldPriorityReason, trait.FieldReopenCount, trait.FieldForm, trait.FieldDeciders,
-	trait.FieldSourceNumber, record.FieldFormerNumbers, ticket.FieldChannel, ticket.FieldDueReason, ticket.FieldDueSet, sitemove.FieldMovedAs, trait.FieldHeldUntil,
+	trait.FieldSourceNumber, record.FieldFormerNumbers, sitemove.FieldMovedAs, trait.FieldHeldUntil,
 	trait.FieldCallerName, "task_place",
 }
 
@@ -160,7 +154,7 @@ func (v *Services) onPaper(kind *record.Kind, view *RecordView, reader Localizer
 		definition, defined := kind.Field(field.Name)
 		value := v.shownTo(reader, definition, &field)
 		if !defined || value == "" || field.Name == kind.Title || slices.Contains(inHouse, field.Name) ||
-			definition.Type == record.TypeEntry || definition.Type == record.TypeLink {
+			v.Extensions.fieldHas(field.Name, Internal) || definition.Type == record.TypeEntry || definition.Type == record.TypeLink {
 			continue
 		}
 		said := pdf.Field{Name: reader.Translate(field.Label), Value: value}
@@ -171,7 +165,7 @@ func (v *Services) onPaper(kind *record.Kind, view *RecordView, reader Localizer
 		}
 	}
 	facts = append(facts, pdf.Field{Name: reader.Translate("Created"), Value: reader.DateTime(view.CreatedAt)})
-	if id, err := parseID(view.ID); err == nil {
+	if id, err := ParseID(view.ID); err == nil {
 		if row, listed := v.Tables.Row(id); listed && row.Due != 0 {
 			facts = append(facts, pdf.Field{Name: reader.Translate("Due"), Value: reader.DateTime(row.Due.Time())})
 		}
@@ -226,7 +220,7 @@ func (v *Services) PrintTasks(p *pdf.Paper, state *record.State, reader Localize
 var escaping = strings.NewReplacer(`\`, `\\`, "*", `\*`, "_", `\_`, "`", "\\`", "[", `\[`, "<", `\<`, "~", `\~`)
 
 func (v *Services) conversationOnPaper(p *pdf.Paper, state *record.State, merged []*record.State, reader Localizer, notes bool) {
-	said := append(v.conversation(state), v.MergedConversation(merged)...)
+	said := append(v.Conversation(state), v.MergedConversation(merged)...)
 	slices.SortStableFunc(said, CompareEntryTimes)
 	begun := false
 	for _, entry := range said {
@@ -278,4 +272,22 @@ func (s *Server) runbookPaper(ctx context.Context, in *runbookPaperInput) (*huma
 	p.Title(reader.Translate("Runbook"), runbooks[at].Title)
 	p.Markdown(runbooks[at].Text, false)
 	return DownloadPDF(runbooks[at].Title, p)
+}
+
+// LabelSheet gives one of paper.Sheets by its key.
+func LabelSheet(key string) pdf.Sheet {
+	sheets := pdf.Sheets()
+	return sheets[slices.IndexFunc(sheets, func(s pdf.Sheet) bool { return s.Key == key })]
+}
+
+// Picture reads an attached picture; one that is not here leaves its caption, which says so.
+func (v *Services) Picture(file *attachment.File, caption string, reader Localizer) pdf.Picture {
+	content, err := v.Files.Open(file.Blob)
+	if err == nil {
+		defer content.Close()
+		if all, err := io.ReadAll(content); err == nil {
+			return pdf.Picture{Content: all, Caption: caption}
+		}
+	}
+	return pdf.Picture{Caption: caption + " (" + reader.Translate("not on this device") + ")"}
 }

@@ -101,7 +101,9 @@ type Services struct {
 	Now         func() time.Time
 	// ComputerZone is this computer's time zone under its IANA name. Use Zone for showing and reading times.
 	ComputerZone *time.Location
-	Markdown     *markdown.Renderer
+	// Extensions is what the ITSM areas add to the generic views.
+	Extensions Extensions
+	Markdown   *markdown.Renderer
 }
 
 // Store is what the API reads from the replica's store.

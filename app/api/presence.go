@@ -54,7 +54,7 @@ func (s *Server) sayPresence(ctx context.Context, in *presenceInput) (*Body[Pres
 	}
 	all := PresentPeople{People: []PresentPerson{}}
 	for _, present := range v.Company.Say(state, presenceWords[in.Body.Says]) {
-		if ref := v.ref(present.Person); ref != nil {
+		if ref := v.Ref(present.Person); ref != nil {
 			all.People = append(all.People, PresentPerson{*ref, present.Writes})
 		}
 	}

@@ -10,7 +10,6 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/approval"
 )
 
@@ -69,7 +68,7 @@ func (v *Services) proposedValues(edit *record.Edit) ([]ProposedValue, error) {
 			Current: v.valueWords(p, p.current), Proposed: v.valueWords(p, p.proposed),
 		}
 		if p.record != edit.Mutations[0].Record {
-			view.Record = v.ref(p.record)
+			view.Record = v.Ref(p.record)
 		}
 		views = append(views, view)
 	}
@@ -171,7 +170,7 @@ func (v *Services) valueWords(p *fieldProposal, values []record.Value) []string 
 		switch {
 		case p.definition.Type == record.TypeEntry:
 			words = append(words, v.entryDetails(p, value)...)
-		case p.definition.Type == record.TypeRef && v.ref(value.AsRef()) != nil:
+		case p.definition.Type == record.TypeRef && v.Ref(value.AsRef()) != nil:
 			words = append(words, v.titleOrID(value.AsRef()))
 		case p.definition.Type != record.TypeRef:
 			words = append(words, v.display(p.kind, p.definition, value))
@@ -181,7 +180,7 @@ func (v *Services) valueWords(p *fieldProposal, values []record.Value) []string 
 }
 
 func (v *Services) titleOrID(id record.ID) string {
-	if ref := v.ref(id); ref != nil {
+	if ref := v.Ref(id); ref != nil {
 		return cmp.Or(ref.Title, ref.Number, ref.ID)
 	}
 	return ""
@@ -201,7 +200,7 @@ func (v *Services) entryDetails(p *fieldProposal, value record.Value) (words []s
 	case trait.FieldVotes:
 		return []string{strconv.FormatBool(approval.VoteIn(value, record.ID{}, 0).Yes), text}
 	}
-	if summary := cmp.Or(v.display(p.kind, p.definition, value), text); summary != "" && p.definition.Name != ticket.FieldRatings {
+	if summary := cmp.Or(v.display(p.kind, p.definition, value), text); summary != "" && !v.Extensions.fieldHas(p.definition.Name, Itemised) {
 		return []string{summary}
 	}
 	parts := plainEntry(value)

@@ -1,15 +1,18 @@
 package api
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"reflect"
+	"slices"
 	"strings"
 	"time"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/service/metrics"
 )
 
 // Reading is one look at many records that hang together, at one instant.
@@ -20,16 +23,16 @@ type Reading struct {
 	// Sites are those whose records count in figures; none: all that are here.
 	Sites    []string
 	Archived []*record.State      // see AllWithArchived
-	memos    map[reflect.Type]any // see memo
+	memos    map[reflect.Type]any // see Memo
 }
 
 func (v *Services) NewReading() *Reading {
 	return &Reading{Services: v, Shelf: v.Desk.Shelf(), AsOf: v.Now(), memos: map[reflect.Type]any{}}
 }
 
-// memo returns the reading's one value of type T, which create makes on first use. An area caches what it has computed
+// Memo returns the reading's one value of type T, which create makes on first use. An area caches what it has computed
 // during one request in a type of its own.
-func memo[T any](r *Reading, create func() T) T {
+func Memo[T any](r *Reading, create func() T) T {
 	key := reflect.TypeFor[T]()
 	value, known := r.memos[key].(T)
 	if !known {
@@ -40,14 +43,14 @@ func memo[T any](r *Reading, create func() T) T {
 }
 
 // WithReading makes an operation of what answers from a reading.
-func WithReading[I, O any](s *Server, answers func(*Reading, context.Context, *I) (O, error)) func(context.Context, *I) (*Body[O], error) {
+func WithReading[I, O any](s *Server, answers func(context.Context, *Reading, *I) (O, error)) func(context.Context, *I) (*Body[O], error) {
 	return func(ctx context.Context, in *I) (*Body[O], error) {
 		v, err := s.Services("api.read")
 		if err != nil {
 			return nil, err
 		}
 		r := v.NewReading()
-		out, err := answers(r, ctx, in)
+		out, err := answers(ctx, r, in)
 		return Respond(out, cmp.Or(r.Shelf.Err(), err))
 	}
 }
@@ -83,9 +86,53 @@ func (r *Reading) LinkedViews(states []*record.State) []LinkedView {
 
 // FindAny gives the record that a request names, of whichever kind.
 func (r *Reading) FindAny(ctx context.Context, text string) (*record.State, error) {
-	id, err := parseID(text)
+	id, err := ParseID(text)
 	if err == nil && r.Shelf.One(id) == nil {
 		err = r.NotFoundError(ctx, "api.find", id)
 	}
 	return r.Shelf.One(id), err
+}
+
+// ArchivedAmong returns the archived records that the facts mark with a happening. No list holds them, but past months depend on them.
+func (r *Reading) ArchivedAmong(kept *metrics.Facts, marked metrics.Happening) (states []*record.State) {
+	for i := range kept.Packed {
+		if f := &kept.Packed[i]; f.Tells&(1<<marked) != 0 && r.Shelf.One(f.ID) != nil {
+			states = append(states, r.Shelf.One(f.ID))
+		}
+	}
+	return states
+}
+
+// AllWithArchived is Shelf.All followed by the archived records of the kind, whose timelines end when they were archived.
+func (r *Reading) AllWithArchived(kind string) []*record.State {
+	states := r.Shelf.All(kind, nil)
+	for _, state := range r.Archived {
+		if state.Kind == kind && !slices.Contains(states, state) {
+			states = append(states, state)
+		}
+	}
+	return states
+}
+
+// InSites reports whether a record is of the sites that figures are asked of.
+func (r *Reading) InSites(state *record.State) bool {
+	return state != nil && (len(r.Sites) == 0 || state.Space == record.Organisation || slices.Contains(r.Sites, state.Space.Site()))
+}
+
+// DatedWithin gives the records of a kind whose date lies in a period.
+func (r *Reading) DatedWithin(kind, date string, p metrics.Period) (states []*record.State) {
+	table := r.Tables.For(kind)
+	for _, id := range table.Dated(date, nil) {
+		row, listed := table.Row(id)
+		if !listed {
+			continue
+		}
+		if at := table.Date(&row, date).Time(); !at.Before(p.From) && at.Before(p.To) && r.InSites(r.Shelf.One(id)) {
+			states = append(states, r.Shelf.One(id))
+		}
+	}
+	slices.SortFunc(states, func(a, b *record.State) int {
+		return cmp.Or(a.Time(date).Compare(b.Time(date)), bytes.Compare(a.ID[:], b.ID[:]))
+	})
+	return states
 }

@@ -78,7 +78,7 @@ func (s *Server) listRecords(ctx context.Context, in *recordsInput) (*Body[Recor
 		}
 	}
 	if in.Around != "" {
-		if q.Around, err = parseID(in.Around); err != nil {
+		if q.Around, err = ParseID(in.Around); err != nil {
 			return nil, err
 		}
 	}
@@ -185,7 +185,7 @@ func (v *Services) importOf(filters []string, total int, counts map[string][]Fac
 // last.
 func (v *Services) groupsOf(kind, field string) []string {
 	var keys []string
-	for _, choice := range v.choices(kind, field) {
+	for _, choice := range v.Choices(kind, field) {
 		keys = append(keys, choice.Key)
 	}
 	var others []string
@@ -230,7 +230,7 @@ func (v *Services) withValues(row Row, id record.ID, fields []string) (RecordRow
 	if err != nil || state == nil {
 		return full, err
 	}
-	full.CreatedBy = v.ref(state.Created.Author)
+	full.CreatedBy = v.Ref(state.Created.Author)
 	kind, known := v.Kinds.Kind(state.Kind)
 	if !known {
 		return full, nil
@@ -335,7 +335,7 @@ func (v *Services) FacetKeys(kind *record.Kind, facet, word string) ([]string, e
 		return []string{v.Actor.Person.String()}, nil
 	}
 	if word == "me" && definition.Target == identity.Team {
-		return v.myTeams(), nil
+		return v.MyTeams(), nil
 	}
 	flag := definition.Type == record.TypeFlag && (word == query.Yes || word == query.No)
 	refers := definition.Type == record.TypeRef || definition.Type == record.TypeLink
@@ -347,7 +347,7 @@ func (v *Services) FacetKeys(kind *record.Kind, facet, word string) ([]string, e
 	if err != nil {
 		return nil, err
 	}
-	choices := v.choices(kind.Name, facet)
+	choices := v.Choices(kind.Name, facet)
 	for _, count := range page.Facets[facet] {
 		choices = append(choices, Choice{Key: count.Key, Label: v.facetLabel(kind.Name, facet, count.Key)})
 	}
@@ -370,16 +370,6 @@ func (v *Services) FacetKeys(kind *record.Kind, facet, word string) ([]string, e
 		return nil, fault.Newf(fault.Invalid, "api.keysOf", "No %s is called %q. There are: %s.", facet, word, Enumerate(labels))
 	}
 	return append(keys, word), nil
-}
-
-// HasRecord reports whether a word is the id of a record that this device holds.
-func (v *Services) HasRecord(word string) bool {
-	id, err := parseID(word)
-	if err != nil {
-		return false
-	}
-	_, there := v.Tables.Row(id)
-	return there
 }
 
 // namedMax is how many words a sentence lists.

@@ -14,7 +14,6 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/change"
 )
 
 // ByID names a record in a path.
@@ -103,7 +102,7 @@ func (s *Server) removeContent(ctx context.Context, in *removalInput) (*Body[Rec
 	}
 	r := desk.Removal{Field: in.Body.Field, Why: in.Body.Why}
 	if in.Body.Item != "" {
-		if r.Item, err = parseID(in.Body.Item); err != nil {
+		if r.Item, err = ParseID(in.Body.Item); err != nil {
 			return nil, err
 		}
 	}
@@ -123,7 +122,7 @@ func (s *Server) createRecord(ctx context.Context, in *createInput) (*Body[Recor
 		Fields: map[string]record.Value{}, Elements: map[string][]record.Value{},
 	}
 	if in.Body.ID != "" {
-		if creation.ID, err = parseID(in.Body.ID); err != nil {
+		if creation.ID, err = ParseID(in.Body.ID); err != nil {
 			return nil, err
 		}
 	}
@@ -137,8 +136,9 @@ func (s *Server) createRecord(ctx context.Context, in *createInput) (*Body[Recor
 		}
 	}
 	template := in.Body.Template
-	if procedure := creation.Fields[change.FieldProcedure].AsText(); template == "" && procedure != "" { // a template that is named instead of filled in
-		template = procedure
+	// The record may name its template instead of bringing the template's values.
+	if named := creation.Fields[v.presenter(kind.Name).TemplateField].AsText(); template == "" && named != "" {
+		template = named
 		if err := v.byTemplate(kind, &creation, template); err != nil {
 			return nil, err
 		}
@@ -156,7 +156,7 @@ func (s *Server) createRecord(ctx context.Context, in *createInput) (*Body[Recor
 
 // byTemplate fills in what nobody did, as a template has it.
 func (v *Services) byTemplate(kind *record.Kind, creation *desk.Creation, key string) error {
-	for _, template := range v.templates(kind.Name) {
+	for _, template := range v.Templates(kind.Name) {
 		if template.Key != key {
 			continue
 		}
@@ -217,7 +217,7 @@ func (s *Server) getRecord(ctx context.Context, in *ByID) (*Body[RecordDetail], 
 	if err != nil {
 		return nil, err
 	}
-	detail := RecordDetail{RecordView: v.RecordView(state), Next: []Step{}, HTML: map[string]string{}, Conversation: v.conversation(state)}
+	detail := RecordDetail{RecordView: v.RecordView(state), Next: []Step{}, HTML: map[string]string{}, Conversation: v.Conversation(state)}
 	kind, known := v.Kinds.Kind(state.Kind)
 	if !known {
 		return Respond(detail, nil)
@@ -254,7 +254,7 @@ func (s *Server) LoadRecord(ctx context.Context, op, text string) (*Services, *r
 	if err != nil {
 		return nil, nil, err
 	}
-	id, err := parseID(text)
+	id, err := ParseID(text)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -384,7 +384,7 @@ func (v *Services) mutationOf(kind *record.Kind, wish *ChangeWish) (record.Mutat
 		}
 	case record.OpAppend:
 		if wish.Item != "" {
-			m.Item, err = parseID(wish.Item)
+			m.Item, err = ParseID(wish.Item)
 		}
 	case record.OpSettle:
 		m.Seen, err = parseEdits([]string{wish.Edit})
@@ -461,7 +461,7 @@ func (s *Server) recordHistory(ctx context.Context, in *ByID) (*Body[History], e
 
 func (v *Services) changeView(kindName string, change *record.Change) ChangeView {
 	view := ChangeView{
-		Edit: change.Edit.String(), At: change.At.Time(), By: v.ref(change.Author), Device: v.device(change.Edit.Device),
+		Edit: change.Edit.String(), At: change.At.Time(), By: v.Ref(change.Author), Device: v.device(change.Edit.Device),
 		Action: change.Action, Field: change.Field,
 	}
 	if change.Commit > 0 {
@@ -480,4 +480,27 @@ func (v *Services) changeView(kindName string, change *record.Change) ChangeView
 		}
 	}
 	return view
+}
+
+// Edit makes one edit and answers with the record.
+func (v *Services) Edit(ctx context.Context, id record.ID, action string, mutations ...record.Mutation) (*Body[RecordView], error) {
+	state, err := v.Desk.Change(ctx, v.Actor, desk.Intent{Record: id, Action: action, Mutations: mutations})
+	if err != nil {
+		return nil, err
+	}
+	return Respond(v.RecordView(state), nil)
+}
+
+// EditAtomically makes changes of several records in one step, or gives the reason why one of them cannot be.
+func (v *Services) EditAtomically(ctx context.Context, intents []desk.Intent) error {
+	for _, dry := range []bool{true, false} {
+		result, err := v.Desk.ChangeTogether(ctx, v.Actor, intents, dry)
+		if err != nil {
+			return err
+		}
+		if len(result.Refused) > 0 {
+			return result.Refused[0].Why
+		}
+	}
+	return nil
 }

@@ -16,7 +16,6 @@ import (
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/tabular"
-	"holdfast/backend/itsm/catalog"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/sla"
 )
@@ -67,7 +66,7 @@ func (s *Server) exportRecords(ctx context.Context, in *exportRecordsInput) (*hu
 	if err != nil {
 		return nil, ProblemFrom(err)
 	}
-	reader := Localizer{german: in.Language == "de", Location: zone, Overrides: ParseOverrides(in.Words)}
+	reader := Localizer{German: in.Language == "de", Location: zone, Overrides: ParseOverrides(in.Words)}
 	if in.Format == "pdf" {
 		return v.listPaper(ctx, kind, in, columns, ids, reader)
 	}
@@ -76,7 +75,7 @@ func (s *Server) exportRecords(ctx context.Context, in *exportRecordsInput) (*hu
 		begin = func(to io.Writer) (tabular.Writer, error) { return tabular.WriteWorkbook(to, kind.Label) }
 		media = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 	}
-	return inZone(zone, download(media, attachment.Name(cmp.Or(in.Title, kind.Name)+"."+in.Format), func(ctx context.Context, w io.Writer) error {
+	return inZone(zone, Download(media, attachment.Name(cmp.Or(in.Title, kind.Name)+"."+in.Format), func(ctx context.Context, w io.Writer) error {
 		table, err := begin(w)
 		if err != nil {
 			return err
@@ -242,9 +241,9 @@ func (v *Services) saidTo(reader Localizer, kind *record.Kind, definition record
 // ExportValue gives a value in words that name one record: people and services by name, tickets and their like by number.
 func (v *Services) ExportValue(kind *record.Kind, definition record.Definition, value record.Value) string {
 	target, known := v.Kinds.Kind(definition.Target)
-	isNumbered := known && target.Prefix != "" && target.Name != catalog.Service
+	isNumbered := known && target.Prefix != "" && !v.presenter(target.Name).ExportedByTitle
 	if definition.Type == record.TypeRef && (isNumbered || definition.Target == "") {
-		if other := v.ref(value.AsRef()); other != nil && other.Number != "" {
+		if other := v.Ref(value.AsRef()); other != nil && other.Number != "" {
 			return other.Number
 		}
 	}

@@ -14,19 +14,12 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/asset"
-	"holdfast/backend/itsm/contract"
-	"holdfast/backend/itsm/governance"
-	"holdfast/backend/itsm/monitoring/alert"
-	"holdfast/backend/itsm/people/rota"
-	"holdfast/backend/itsm/problem"
 	"holdfast/backend/itsm/ticket"
-	"holdfast/backend/itsm/ticket/visit"
 	"holdfast/backend/service/automation"
 )
 
-// ref names a record by id; nil for the zero id. A record that is not here (yet) is named by its id alone.
-func (v *Services) ref(id record.ID) *Ref {
+// Ref names a record by id; nil for the zero id. A record that is not here (yet) is named by its id alone.
+func (v *Services) Ref(id record.ID) *Ref {
 	if id == (record.ID{}) {
 		return nil
 	}
@@ -76,7 +69,7 @@ func (v *Services) RecordView(state *record.State) RecordView {
 	view := RecordView{
 		ID: state.ID.String(), Kind: state.Kind, Space: string(state.Space), Site: state.Space.Site(),
 		Provisional: v.Provisional(state), Title: state.Shown(kind.Title).AsText(), Archived: state.Archived, Pending: state.Pending,
-		CreatedAt: OriginTime(state.Created), CreatedBy: v.ref(openedBy(state)), ChangedAt: state.LastChange(ticket.NotedByClocks...).Time(),
+		CreatedAt: OriginTime(state.Created), CreatedBy: v.Ref(openedBy(state)), ChangedAt: state.LastChange(ticket.NotedByClocks...).Time(),
 		Fields: make([]FieldView, 0, len(kind.Fields)), DuplicateOf: []Ref{}, Newer: !known || v.holdsNewer(kind, state),
 		Sight: base64.RawURLEncoding.EncodeToString(v.Desk.Sight(state)),
 	}
@@ -90,7 +83,7 @@ func (v *Services) RecordView(state *record.State) RecordView {
 		field := state.Fields[definition.Name]
 		view.Fields = append(view.Fields, v.field(state.Kind, definition, &field))
 		for _, held := range field.Values {
-			if other := v.ref(held.Duplicate); other != nil {
+			if other := v.Ref(held.Duplicate); other != nil {
 				view.DuplicateOf = append(view.DuplicateOf, *other)
 			}
 		}
@@ -136,7 +129,7 @@ func (v *Services) field(kind string, definition record.Definition, field *recor
 		shown := field.Values[0]
 		at := OriginTime(shown.Origin)
 		view.Value, view.Display = plain(definition.Type, shown.Value), v.display(kind, definition, shown.Value)
-		view.By, view.At = v.ref(shown.Author), &at
+		view.By, view.At = v.Ref(shown.Author), &at
 		if definition.Type == record.TypeText && definition.Target != "" {
 			view.Names = v.called(definition.Target, shown.Value.AsText())
 		}
@@ -154,7 +147,7 @@ func (v *Services) called(kind, title string) *Ref {
 		return nil
 	}
 	if found := table.Called(title); len(found) == 1 {
-		return v.ref(found[0])
+		return v.Ref(found[0])
 	}
 	return nil
 }
@@ -164,7 +157,7 @@ func (v *Services) held(kind string, definition record.Definition, held record.H
 	return Held{
 		Base: v.baseOf(definition, held),
 		Edit: held.Edit.String(), Value: plain(definition.Type, held.Value), Display: v.display(kind, definition, held.Value),
-		By: v.ref(held.Author), At: OriginTime(held.Origin), Device: cmp.Or(v.device(held.Edit.Device).Name, held.Edit.Device.String()),
+		By: v.Ref(held.Author), At: OriginTime(held.Origin), Device: cmp.Or(v.device(held.Edit.Device).Name, held.Edit.Device.String()),
 	}
 }
 
@@ -208,12 +201,15 @@ func OriginTime(origin record.Origin) time.Time {
 
 // derived tells fields that nobody sets by hand.
 func (v *Services) derived(kind string, definition record.Definition) bool {
-	if kind == alert.Kind || v.Kinds.Has(kind, trait.Clerical) { // they say what a tool or a node found
+	presenter := v.presenter(kind)
+	if presenter.MachineWritten || v.Kinds.Has(kind, trait.Clerical) { // they say what a tool or a node found
 		return definition.Name != trait.FieldStatus && definition.Name != trait.FieldEnd
 	}
+	if v.Extensions.fieldHas(definition.Name, Computed) || slices.Contains(presenter.ComputedFields, definition.Name) {
+		return true
+	}
 	switch definition.Name {
-	case record.FieldFormerNumbers, trait.FieldMentioned, asset.FieldSeenIn, asset.FieldLentBy, visit.FieldFromStock, visit.FieldTravel, visit.FieldWork,
-		asset.FieldReportedAt, sitemove.FieldMovedTo, sitemove.FieldMovedAs, sitemove.FieldMovedFrom:
+	case record.FieldFormerNumbers, trait.FieldMentioned, sitemove.FieldMovedTo, sitemove.FieldMovedAs, sitemove.FieldMovedFrom:
 		return true
 	case trait.FieldPriority:
 		return v.Kinds.Has(kind, trait.Prioritised)
@@ -223,14 +219,6 @@ func (v *Services) derived(kind string, definition record.Definition) bool {
 		return v.Kinds.Has(kind, trait.Brought)
 	case trait.FieldForm, trait.FieldDeciders:
 		return v.Kinds.Has(kind, trait.Approved)
-	case governance.FieldReportBy:
-		return kind == governance.KindBreach
-	case rota.FieldSchedule:
-		return kind == rota.Kind
-	case problem.FieldKnownError:
-		return kind == problem.Problem
-	case contract.FieldNoticeUntil, contract.FieldYearly, contract.FieldReminded:
-		return kind == contract.Contract
 	case "key", "certificate", "role":
 		return kind == "device"
 	}
@@ -282,40 +270,30 @@ func (v *Services) display(kind string, definition record.Definition, value reco
 	}
 	switch definition.Type {
 	case record.TypeRef:
-		return v.ref(value.AsRef()).Title
+		return v.Ref(value.AsRef()).Title
 	case record.TypeChoice:
-		return v.label(kind, definition.Name, value.AsText())
+		return v.Label(kind, definition.Name, value.AsText())
 	case record.TypeInteger:
 		return strconv.FormatInt(value.AsInteger(), 10)
 	case record.TypeMoney:
-		return strconv.FormatFloat(float64(value.AsInteger())/moneyScale, 'f', 2, 64)
+		return strconv.FormatFloat(float64(value.AsInteger())/MoneyScale, 'f', 2, 64)
 	case record.TypeFlag:
 		return strconv.FormatBool(value.AsFlag())
 	case record.TypeInstant:
 		return value.AsInstant().Time().Format(time.RFC3339)
 	case record.TypeEntry:
-		if definition.Name == rota.FieldOrder {
-			return v.rotationOrder(value)
+		if text, known := v.Extensions.describeEntry(v, definition.Name, value); known {
+			return text
 		}
 		return entryWords(value)
 	case record.TypeLink:
 		return v.linkWords(value)
 	}
-	return v.label(kind, definition.Name, value.AsText())
+	return v.Label(kind, definition.Name, value.AsText())
 }
 
-// entryWords says what an entry is about: a file's name, a site, a promise that was broken, a step on the way of a clock, or a rule.
+// entryWords says what an entry is about: a file's name, a site or an automation rule.
 func entryWords(value record.Value) string {
-	if reminder, ok := ticket.ReminderIn(value); ok {
-		return cmp.Or(reminder.Party, clockLabels[reminder.Metric], reminder.Metric) + ": " + reminder.Step
-	}
-	if breach, untrue, ok := ticket.BreachIn(value); ok {
-		words := cmp.Or(breach.Party, clockLabels[breach.Metric], breach.Metric) + ": " + breach.Target
-		if untrue {
-			words = "✓ " + words
-		}
-		return words
-	}
 	if run := automation.ReadRun(record.ID{}, value); run.Done != (record.ID{}) || run.Trouble != "" {
 		return strings.TrimSpace(run.Label + ". " + run.Trouble)
 	}
@@ -323,8 +301,8 @@ func entryWords(value record.Value) string {
 	return cmp.Or(file.Name, sitemove.SiteIn(value))
 }
 
-// moneyScale is how many of the smallest unit make one of the currency.
-const moneyScale = 100
+// MoneyScale is how many of the smallest unit make one of the currency.
+const MoneyScale = 100
 
 func editIDs(ids []record.EditID) []string {
 	texts := make([]string, 0, len(ids))
@@ -333,4 +311,17 @@ func editIDs(ids []record.EditID) []string {
 	}
 	slices.Sort(texts)
 	return texts
+}
+
+// openedBy gives who opened a record. Whoever brought it in from another tool did not: that was its caller, if anybody is known.
+func openedBy(state *record.State) record.ID {
+	facts := state.Fields[trait.FieldSource].Values
+	if len(facts) == 0 {
+		return state.Created.Author
+	}
+	tellsSteps := facts[0].Value.AsNamed()["steps"] != nil // a log names who opened each ticket, as a rule
+	if !tellsSteps || facts[0].Author == state.Created.Author {
+		return state.Shown(trait.FieldCaller).AsRef()
+	}
+	return state.Created.Author
 }

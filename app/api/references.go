@@ -1,7 +1,14 @@
 package api
 
 import (
+	"bytes"
+	"cmp"
+	"time"
+
+	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
 )
 
 // withRecordIDs replaces the names of records among the values of a template or canned response by their ids. A name that does not mean
@@ -45,4 +52,78 @@ func (v *Services) replies(kind string) []ReadyReply {
 		}
 	}
 	return replies
+}
+
+// MemoizeByID finds out once for each asset what takes a walk through its relations.
+func MemoizeByID[T any](find func(record.ID) T) func(record.ID) T {
+	found := map[record.ID]T{}
+	return func(id record.ID) T {
+		if _, known := found[id]; !known {
+			found[id] = find(id)
+		}
+		return found[id]
+	}
+}
+
+// TimeOrZero gives an instant as rules reckon with it; the zero time where there is none.
+func TimeOrZero(at clock.Stamp) time.Time {
+	if at == 0 {
+		return time.Time{}
+	}
+	return at.Time()
+}
+
+func (v *Services) InPhase(state *record.State, phase workflow.Phase) bool {
+	return v.Desk.PhaseOf(state) == string(phase)
+}
+
+// Refs gives records as people know them.
+func (v *Services) Refs(ids []record.ID) []Ref {
+	refs := []Ref{}
+	for _, id := range ids {
+		if ref := v.Ref(id); ref != nil {
+			refs = append(refs, *ref)
+		}
+	}
+	return refs
+}
+
+func (v *Services) NumberOf(state *record.State) string {
+	return cmp.Or(state.Shown(trait.FieldNumber).AsText(), v.Provisional(state))
+}
+
+// HasRecord reports whether a word is the id of a record that this device holds.
+func (v *Services) HasRecord(word string) bool {
+	id, err := ParseID(word)
+	if err != nil {
+		return false
+	}
+	_, there := v.Tables.Row(id)
+	return there
+}
+
+func IDOrEmpty(id record.ID) string {
+	if id == (record.ID{}) {
+		return ""
+	}
+	return id.String()
+}
+
+func (v *Services) KindOf(id record.ID) string {
+	row, _ := v.Tables.Row(id)
+	return row.Kind
+}
+
+func (v *Services) CompareCreated(a, b record.ID) int {
+	x, _ := v.Tables.Row(a)
+	y, _ := v.Tables.Row(b)
+	return cmp.Or(cmp.Compare(x.Created, y.Created), bytes.Compare(a[:], b[:]))
+}
+
+func TimeOrNil(at clock.Stamp) *time.Time {
+	if at == 0 {
+		return nil
+	}
+	moment := at.Time()
+	return &moment
 }

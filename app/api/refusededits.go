@@ -20,7 +20,7 @@ type RefusedEdit struct {
 	Reason  ReasonView `json:"reason"`
 }
 
-func (s *Server) editMark(ctx context.Context, _ *struct{}) (*Body[EditMark], error) {
+func (s syncRoutes) editMark(ctx context.Context, _ *struct{}) (*Body[EditMark], error) {
 	v, err := s.Services("api.editMark")
 	if err != nil {
 		return nil, err

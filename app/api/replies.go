@@ -83,7 +83,7 @@ func (v *Services) wordFor(state *record.State) func(placeholder string) string 
 		case "number":
 			return cmp.Or(words(placeholder), v.RecordView(state).Provisional)
 		case "me":
-			if me := v.ref(v.Actor.Person); me != nil {
+			if me := v.Ref(v.Actor.Person); me != nil {
 				return me.Title
 			}
 		}
@@ -108,7 +108,7 @@ func (v *Services) changesSaid(kindName string, changes []ChangeWish) []string {
 		if id, found := v.referencedIn(kindName, "", name, text); found {
 			text = v.Desk.NameOf(id)
 		}
-		said = append(said, definition.Label+": "+v.label(kindName, name, text))
+		said = append(said, definition.Label+": "+v.Label(kindName, name, text))
 	}
 	return said
 }

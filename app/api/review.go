@@ -15,8 +15,6 @@ import (
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/store"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/monitoring/alert"
-	"holdfast/backend/itsm/reporting"
 )
 
 // ConflictView is a field that holds more than one value.
@@ -108,7 +106,7 @@ func (v *Services) conflictView(one conflictedField) ConflictView {
 	state, definition := one.state, one.definition
 	field := state.Fields[definition.Name]
 	view := ConflictView{
-		Record: *v.ref(state.ID), Field: definition.Name, Label: definition.Label, Type: string(definition.Type), Rule: string(definition.Rule),
+		Record: *v.Ref(state.ID), Field: definition.Name, Label: definition.Label, Type: string(definition.Type), Rule: string(definition.Rule),
 		Shown: v.held(state.Kind, definition, field.Values[0]), Seen: editIDs(field.Seen()),
 	}
 	for _, held := range field.Values {
@@ -167,8 +165,8 @@ func (v *Services) parked(ctx context.Context, keep func(store.ParkedEdit) bool)
 
 func (v *Services) parkedView(parked store.ParkedEdit) Parked {
 	view := Parked{
-		Edit: parked.Edit.ID.String(), Record: *v.ref(parked.Edit.Mutations[0].Record), Action: parked.Edit.Action,
-		By: v.ref(parked.Edit.Author), At: parked.Edit.Time.Time(), Device: v.device(parked.Edit.ID.Device).Name,
+		Edit: parked.Edit.ID.String(), Record: *v.Ref(parked.Edit.Mutations[0].Record), Action: parked.Edit.Action,
+		By: v.Ref(parked.Edit.Author), At: parked.Edit.Time.Time(), Device: v.device(parked.Edit.ID.Device).Name,
 		Texts: v.textsOf(parked.Edit), Mine: parked.Edit.Author == v.Actor.Person,
 	}
 	view.Kept = slices.ContainsFunc(parked.Outcome.Writes, func(w record.Write) bool { return w.Field == record.FieldNotes })
@@ -193,8 +191,16 @@ type Newest struct {
 	Changes []NewestChange `json:"changes"`
 }
 
-// quiet are the kinds whose changes tell people nothing.
-var quiet = append(desk.Kinds().Having(trait.Clerical), desk.Repository, identity.Device, identity.Invite, alert.Kind, reporting.KindMeasurement)
+// quietKinds returns the kinds whose edits tell people nothing.
+func quietKinds(v *Services) []string {
+	kinds := append(v.Kinds.Having(trait.Clerical), desk.Repository, identity.Device, identity.Invite)
+	for kind, presenter := range v.Extensions.kinds {
+		if presenter.HiddenFromActivity {
+			kinds = append(kinds, kind)
+		}
+	}
+	return kinds
+}
 
 // newest looks into the histories of the records that changed last.
 func (s *Server) newest(ctx context.Context, in *newestInput) (*Body[Newest], error) {
@@ -203,16 +209,38 @@ func (s *Server) newest(ctx context.Context, in *newestInput) (*Body[Newest], er
 		return nil, err
 	}
 	newest := Newest{Changes: []NewestChange{}}
-	for _, row := range v.Tables.Newest(min(in.Limit, limit.PageRowsMax), quiet...) {
+	for _, row := range v.Tables.Newest(min(in.Limit, limit.PageRowsMax), quietKinds(v)...) {
 		changes, err := v.Store.History(ctx, row.ID)
 		if err != nil {
 			return nil, err
 		}
 		for i := range changes {
-			newest.Changes = append(newest.Changes, NewestChange{v.changeView(row.Kind, &changes[i]), *v.ref(row.ID)})
+			newest.Changes = append(newest.Changes, NewestChange{v.changeView(row.Kind, &changes[i]), *v.Ref(row.ID)})
 		}
 	}
 	slices.SortStableFunc(newest.Changes, func(a, b NewestChange) int { return b.At.Compare(a.At) })
 	newest.Changes = newest.Changes[:min(len(newest.Changes), in.Limit)]
 	return Respond(newest, nil)
+}
+
+// EditsSinceDecision gives what a decision on a record did not see: the given one, or the last that was applied.
+func (v *Services) EditsSinceDecision(ctx context.Context, id record.ID, kind string, decision *record.Edit) ([]DifferenceView, error) {
+	if !v.Desk.Judged(kind) {
+		return nil, nil
+	}
+	changes, err := v.Store.History(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	var views []DifferenceView
+	for _, one := range v.Desk.Differences(kind, changes, decision) {
+		views = append(
+			views,
+			DifferenceView{
+				Field: one.Field.Name, Label: one.Field.Label, Day: one.Field.Day,
+				Then: v.display(kind, one.Field, one.Then), Now: v.display(kind, one.Field, one.Now),
+			},
+		)
+	}
+	return views, nil
 }

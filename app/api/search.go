@@ -14,8 +14,6 @@ import (
 
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/search"
-	"holdfast/backend/itsm/monitoring/alert"
-	"holdfast/backend/itsm/ticket"
 )
 
 // SearchHit is one record found.
@@ -54,12 +52,8 @@ func (s *Server) search(ctx context.Context, in *searchInput) (*Body[SearchResul
 		return nil, err
 	}
 	start := v.Now()
-	if len(in.Kind) == 0 && v.Tables.For(alert.Kind).Len() > 0 { // a storm of alerts would hide all else; their incidents are found
-		for i := range v.Kinds {
-			if name := v.Kinds[i].Name; name != alert.Kind {
-				in.Kind = append(in.Kind, name)
-			}
-		}
+	if len(in.Kind) == 0 {
+		in.Kind = defaultSearchKinds(v)
 	}
 	hits, err := v.Search.Search(ctx, search.Request{Text: v.Desk.Sought(in.Q), Kinds: in.Kind, Limit: in.Limit})
 	if err != nil {
@@ -67,7 +61,7 @@ func (s *Server) search(ctx context.Context, in *searchInput) (*Body[SearchResul
 	}
 	result := SearchResult{Hits: make([]SearchHit, 0, len(hits))}
 	if strings.Trim(in.Q, " #0123456789") == "" {
-		ticketsFirst(hits, v.kindOf)
+		sortPreferredFirst(hits, func(id record.ID) bool { return v.presenter(v.KindOf(id)).PreferredByNumber })
 	}
 	for _, hit := range hits {
 		if view, ok := v.hit(hit, in.Q); ok {
@@ -78,25 +72,38 @@ func (s *Server) search(ctx context.Context, in *searchInput) (*Body[SearchResul
 	return Respond(result, nil)
 }
 
-// ticketsFirst puts tickets before what is found as well: whoever types nothing but a number means one.
-func ticketsFirst(hits []search.Hit, kindOf func(record.ID) string) {
+// defaultSearchKinds returns the kinds that a search covers when it names none. It returns nil, which stands for all kinds and
+// spares the index a filter, unless there are records to hide.
+func defaultSearchKinds(v *Services) []string {
+	var kinds []string
+	hides := false
+	for i := range v.Kinds {
+		if name := v.Kinds[i].Name; !v.presenter(name).HiddenFromSearch {
+			kinds = append(kinds, name)
+		} else if v.Tables.For(name).Len() > 0 {
+			hides = true
+		}
+	}
+	if !hides {
+		return nil
+	}
+	return kinds
+}
+
+// sortPreferredFirst sorts hits by score, and the preferred ones first among those with the same score.
+func sortPreferredFirst(hits []search.Hit, preferred func(record.ID) bool) {
 	slices.SortStableFunc(hits, func(a, b search.Hit) int {
 		if a.Score != b.Score {
 			return cmp.Compare(b.Score, a.Score)
 		}
 		rank := func(hit search.Hit) int {
-			if ticket.Is(kindOf(hit.ID)) {
+			if preferred(hit.ID) {
 				return 0
 			}
 			return 1
 		}
 		return cmp.Compare(rank(a), rank(b))
 	})
-}
-
-func (v *Services) kindOf(id record.ID) string {
-	row, _ := v.Tables.Row(id)
-	return row.Kind
 }
 
 func (v *Services) hit(hit search.Hit, text string) (SearchHit, bool) {
@@ -113,7 +120,7 @@ func (v *Services) hit(hit search.Hit, text string) (SearchHit, bool) {
 		view.Snippet = snippet(document.Text, text)
 		view.Formerly = slices.DeleteFunc(document.Names, func(name string) bool { return name == row.Number || name == row.Provisional })
 		if status := cmp.Or(state.Shown("status").AsText(), state.Shown("stage").AsText()); status != "" {
-			view.Status = v.label(row.Kind, "status", status)
+			view.Status = v.Label(row.Kind, "status", status)
 		}
 	}
 	return view, true

@@ -30,7 +30,7 @@ func TestSnippetShowsWhatWasFound(t *testing.T) {
 func TestANumberMeansATicket(t *testing.T) {
 	kinds := map[record.ID]string{{1}: "service", {2}: "incident", {3}: "request", {4}: "incident"}
 	hits := []search.Hit{{ID: record.ID{1}, Score: 22}, {ID: record.ID{2}, Score: 22}, {ID: record.ID{3}, Score: 22}, {ID: record.ID{4}, Score: 3}}
-	ticketsFirst(hits, func(id record.ID) string { return kinds[id] })
+	sortPreferredFirst(hits, func(id record.ID) bool { return kinds[id] != "service" })
 	var order []byte
 	for _, hit := range hits {
 		order = append(order, hit.ID[0])

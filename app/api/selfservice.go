@@ -1,13 +1,9 @@
 package api
 
 import (
-	"time"
-
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/format/htmldoc"
-	"holdfast/backend/format/pdf"
 )
 
 // As gives the services for somebody who has signed in to a node. On other devices the leader refuses what is written through them.
@@ -33,19 +29,5 @@ func (v *Services) Templated(kind, key string) (desk.Creation, error) {
 
 // StatusOf gives what people call the state of a record.
 func (v *Services) StatusOf(state *record.State) string {
-	return v.label(state.Kind, trait.FieldStatus, state.Text(trait.FieldStatus))
-}
-
-// statusDays is how far the portal's status page looks back.
-const statusDays = 30
-
-// StatusHTML gives the status page as a part of another one, and the titles of the outages that last.
-func (v *Services) StatusHTML(german bool, zone *time.Location) (html string, current []string, err error) {
-	r, page := v.NewReading(), htmldoc.New(pdf.Letter{German: german})
-	board := r.statusBoard(statusDays)
-	board.layOut(page, Localizer{german: german, Location: zone}, true)
-	for _, one := range board.Current {
-		current = append(current, one.Outage.Title)
-	}
-	return page.Body(), current, r.Shelf.Err()
+	return v.Label(state.Kind, trait.FieldStatus, state.Text(trait.FieldStatus))
 }

@@ -34,12 +34,12 @@ const (
 	settleLap = 25 * time.Millisecond
 )
 
-func (s *Server) registerSettling(router huma.API) {
+func (s syncRoutes) registerSettling(router huma.API) {
 	Handle(router, http.MethodPost, "/sync/settle", "settle", "Wait until what this device has changed is agreed", s.settle)
 	Handle(router, http.MethodGet, "/sync/edit-mark", "edit-mark", "Mark the edits that this device has made so far", s.editMark)
 }
 
-func (s *Server) settle(ctx context.Context, in *settleInput) (*Body[Settled], error) {
+func (s syncRoutes) settle(ctx context.Context, in *settleInput) (*Body[Settled], error) {
 	v, err := s.Services("api.settle")
 	if err != nil {
 		return nil, err

@@ -75,7 +75,7 @@ type unlockInput struct {
 	}
 }
 
-func (s *Server) registerSetup(router huma.API) {
+func (s deviceRoutes) registerSetup(router huma.API) {
 	Handle(router, http.MethodGet, "/setup", "setup", "Whether this device has a site", s.setup)
 	Handle(router, http.MethodPost, "/setup/site", "found-site", "Start a new site", s.found)
 	Handle(router, http.MethodPost, "/setup/join", "join-site", "Join a site with an invite", s.join)
@@ -84,16 +84,16 @@ func (s *Server) registerSetup(router huma.API) {
 	Handle(router, http.MethodPost, "/setup/secrets/written", "secrets-written", "Say that the secrets are written down: they are forgotten here", s.written)
 }
 
-func (s *Server) setup(_ context.Context, _ *None) (*Body[Setup], error) {
+func (s deviceRoutes) setup(_ context.Context, _ *None) (*Body[Setup], error) {
 	return Respond(s.setupNow())
 }
 
-func (s *Server) setupNow() (Setup, error) {
+func (s deviceRoutes) setupNow() (Setup, error) {
 	setup := Setup{Version: s.program.Version(), DataFolder: s.program.DataFolder(), Wiped: s.program.Wiped(), Locked: string(s.program.Locked())}
 	setup.Zone = s.program.ComputerZone().String()
 	if v := s.program.Services(); v != nil {
-		setup.Ready, setup.Person = true, v.ref(v.Actor.Person)
-		setup.Site = &SiteName{Code: v.Actor.Site, Name: v.siteName(v.Actor.Site)}
+		setup.Ready, setup.Person = true, v.Ref(v.Actor.Person)
+		setup.Site = &SiteName{Code: v.Actor.Site, Name: v.SiteName(v.Actor.Site)}
 		if zone, set := v.Desk.SiteZone(v.Actor.Site); set {
 			setup.Zone, setup.Site.Zone = zone.String(), zone.String()
 		}
@@ -103,16 +103,16 @@ func (s *Server) setupNow() (Setup, error) {
 	return setup, err
 }
 
-func (s *Server) unwritten(context.Context, *None) (*Body[Secrets], error) {
+func (s deviceRoutes) unwritten(context.Context, *None) (*Body[Secrets], error) {
 	kept, err := s.program.Unwritten()
 	return Respond(Secrets(kept), err)
 }
 
-func (s *Server) written(context.Context, *None) (*Body[nothing], error) {
+func (s deviceRoutes) written(context.Context, *None) (*Body[nothing], error) {
 	return Respond(nothing{}, s.program.Drafts().Written())
 }
 
-func (s *Server) found(ctx context.Context, in *firstSiteInput) (*Body[Setup], error) {
+func (s deviceRoutes) found(ctx context.Context, in *firstSiteInput) (*Body[Setup], error) {
 	recovery, err := s.program.Found(ctx, FirstSite{
 		Name: in.Body.Name, Code: in.Body.Code, Person: in.Body.Person, Device: in.Body.Device, Starter: in.Body.Starter, Sample: in.Body.Sample,
 		Tickets: in.Body.Tickets, Seed: in.Body.Seed, Zone: in.Body.Zone, BerlinCalendar: in.Body.BerlinCalendar,
@@ -124,20 +124,20 @@ func (s *Server) found(ctx context.Context, in *firstSiteInput) (*Body[Setup], e
 	return s.settled(recovery)
 }
 
-func (s *Server) unlock(ctx context.Context, in *unlockInput) (*Body[Setup], error) {
+func (s deviceRoutes) unlock(ctx context.Context, in *unlockInput) (*Body[Setup], error) {
 	if err := s.program.Unlock(ctx, Unlocking(in.Body)); err != nil {
 		return nil, err
 	}
 	return Respond(s.setupNow())
 }
 
-func (s *Server) settled(recovery string) (*Body[Setup], error) {
+func (s deviceRoutes) settled(recovery string) (*Body[Setup], error) {
 	setup, err := s.setupNow()
 	setup.Recovery = recovery
 	return Respond(setup, err)
 }
 
-func (s *Server) join(ctx context.Context, in *joinInput) (*Body[Setup], error) {
+func (s deviceRoutes) join(ctx context.Context, in *joinInput) (*Body[Setup], error) {
 	recovery, err := s.program.Join(ctx, Joining{
 		Invite: in.Body.Invite, Person: in.Body.Person, Device: in.Body.Device, Encrypt: in.Body.Encrypt, Passphrase: in.Body.Passphrase, Keep: in.Keep,
 		AskAlike: in.Body.New != nil && !*in.Body.New,

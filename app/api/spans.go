@@ -115,3 +115,16 @@ func figureCalled(word string, money bool) (number int64, ok bool) {
 func notANumber(word string) error {
 	return fault.Newf(fault.Invalid, "api.figuresOf", "%q is no number. Write it as 12, 10..20, 10.. or ..20; - is none.", word)
 }
+
+func ParsePeriodBound(word string, now time.Time, zone *time.Location) (time.Time, error) {
+	for _, layout := range []string{time.DateOnly, time.RFC3339, "2006-01", "2.1.2006", "2006-01-02 15:04", "2006-01-02T15:04", "2006-01-02T15:04:05"} {
+		if at, err := time.ParseInLocation(layout, word, zone); err == nil {
+			return at.In(zone), nil
+		}
+	}
+	at, _, err := instantOf(word, now.In(zone), midnightIn(zone))
+	if err != nil {
+		return time.Time{}, fault.Newf(fault.Invalid, "api.report", "%q is no day. Write 2026-03-01, today-7, or 2026-03-01 14:00.", word)
+	}
+	return at.Time().In(zone), nil
+}

@@ -23,7 +23,7 @@ type NameWish struct {
 	Name string `json:"name" minLength:"1" maxLength:"64"`
 }
 
-func (s *Server) registerStanding(router huma.API) {
+func (s syncRoutes) registerStanding(router huma.API) {
 	Handle(
 		router,
 		http.MethodPut,
@@ -41,7 +41,7 @@ type sitesInput struct {
 	Body SitesWish
 }
 
-func (s *Server) setSites(ctx context.Context, in *sitesInput) (*Body[Devices], error) {
+func (s syncRoutes) setSites(ctx context.Context, in *sitesInput) (*Body[Devices], error) {
 	v, err := s.Services("api.setSites")
 	if err != nil {
 		return nil, err
@@ -58,7 +58,7 @@ type nameInput struct {
 	Body NameWish
 }
 
-func (s *Server) rename(ctx context.Context, in *nameInput) (*Body[Devices], error) {
+func (s syncRoutes) rename(ctx context.Context, in *nameInput) (*Body[Devices], error) {
 	v, err := s.Services("api.rename")
 	if err != nil {
 		return nil, err
@@ -75,7 +75,7 @@ type addressInput struct {
 	Body AddressWish
 }
 
-func (s *Server) setAddress(ctx context.Context, in *addressInput) (*Body[Members], error) {
+func (s syncRoutes) setAddress(ctx context.Context, in *addressInput) (*Body[Members], error) {
 	v, err := s.Services("api.setAddress")
 	if err != nil {
 		return nil, err

@@ -137,7 +137,7 @@ type Invites struct {
 	Invites []Invite `json:"invites"`
 }
 
-func (s *Server) registerSync(router huma.API) {
+func (s syncRoutes) registerSync(router huma.API) {
 	Handle(router, http.MethodGet, "/sync", "sync-status", "How sharing goes", s.syncStatus)
 	Handle(router, http.MethodPost, "/sync/pause", "sync-pause", "Work offline: share nothing until resumed", s.syncPause)
 	Handle(router, http.MethodPost, "/sync/resume", "sync-resume", "Share again", s.syncResume)
@@ -177,7 +177,7 @@ func (s *Server) registerSync(router huma.API) {
 	Handle(router, http.MethodPost, "/sync/invites/{id}/withdraw", "withdraw-invite", "Take back an invite that nobody has used", s.withdrawInvite)
 }
 
-func (s *Server) syncStatus(ctx context.Context, _ *None) (*Body[SyncStatus], error) {
+func (s syncRoutes) syncStatus(ctx context.Context, _ *None) (*Body[SyncStatus], error) {
 	v, err := s.Services("api.syncStatus")
 	if err != nil {
 		return nil, err
@@ -189,7 +189,7 @@ func (s *Server) syncStatus(ctx context.Context, _ *None) (*Body[SyncStatus], er
 func (v *Services) syncStatus(ctx context.Context) (SyncStatus, error) {
 	status := v.Sync.Status()
 	status.Waiting = v.Store.PendingCount()
-	status.Device.Person, status.Device.Site = v.ref(v.Actor.Person), v.Actor.Site
+	status.Device.Person, status.Device.Site = v.Ref(v.Actor.Person), v.Actor.Site
 	if known := v.device(v.Device); known.Name != "" { // one that was just restored has no record yet
 		status.Device.NamedID = known
 	}
@@ -260,7 +260,7 @@ type Backup struct {
 	DamagedFiles int `json:"damagedFiles,omitempty" doc:"attachments that are left out because this device's copy is damaged"`
 }
 
-func (s *Server) backup(ctx context.Context, in *backupInput) (*Body[Backup], error) {
+func (s syncRoutes) backup(ctx context.Context, in *backupInput) (*Body[Backup], error) {
 	v, err := s.Services("api.backup")
 	if err != nil {
 		return nil, err
@@ -272,7 +272,7 @@ type recoveryKeyInput struct {
 	Keep bool `query:"keep" doc:"keep it until it is written down: see /setup/secrets"`
 }
 
-func (s *Server) recoveryKey(ctx context.Context, in *recoveryKeyInput) (*Body[RecoveryKey], error) {
+func (s syncRoutes) recoveryKey(ctx context.Context, in *recoveryKeyInput) (*Body[RecoveryKey], error) {
 	v, err := s.Services("api.recoveryKey")
 	if err != nil {
 		return nil, err
@@ -281,15 +281,15 @@ func (s *Server) recoveryKey(ctx context.Context, in *recoveryKeyInput) (*Body[R
 	return Respond(RecoveryKey{key}, err)
 }
 
-func (s *Server) syncPause(ctx context.Context, _ *None) (*Body[SyncStatus], error) {
+func (s syncRoutes) syncPause(ctx context.Context, _ *None) (*Body[SyncStatus], error) {
 	return s.switchSync(ctx, "api.syncPause", Sync.Pause)
 }
 
-func (s *Server) syncResume(ctx context.Context, _ *None) (*Body[SyncStatus], error) {
+func (s syncRoutes) syncResume(ctx context.Context, _ *None) (*Body[SyncStatus], error) {
 	return s.switchSync(ctx, "api.syncResume", Sync.Resume)
 }
 
-func (s *Server) switchSync(ctx context.Context, op string, act func(Sync) error) (*Body[SyncStatus], error) {
+func (s syncRoutes) switchSync(ctx context.Context, op string, act func(Sync) error) (*Body[SyncStatus], error) {
 	v, err := s.Services(op)
 	if err != nil {
 		return nil, err
@@ -300,7 +300,7 @@ func (s *Server) switchSync(ctx context.Context, op string, act func(Sync) error
 	return Respond(v.syncStatus(ctx))
 }
 
-func (s *Server) members(ctx context.Context, _ *None) (*Body[Members], error) {
+func (s syncRoutes) members(ctx context.Context, _ *None) (*Body[Members], error) {
 	v, err := s.Services("api.members")
 	if err != nil {
 		return nil, err
@@ -312,15 +312,15 @@ type memberInput struct {
 	ID string `path:"id"`
 }
 
-func (s *Server) promote(ctx context.Context, in *memberInput) (*Body[Members], error) {
+func (s syncRoutes) promote(ctx context.Context, in *memberInput) (*Body[Members], error) {
 	return s.changeMember(ctx, in.ID, Sync.Promote)
 }
 
-func (s *Server) remove(ctx context.Context, in *memberInput) (*Body[Members], error) {
+func (s syncRoutes) remove(ctx context.Context, in *memberInput) (*Body[Members], error) {
 	return s.changeMember(ctx, in.ID, Sync.Remove)
 }
 
-func (s *Server) changeMember(ctx context.Context, id string, act func(Sync, context.Context, string) error) (*Body[Members], error) {
+func (s syncRoutes) changeMember(ctx context.Context, id string, act func(Sync, context.Context, string) error) (*Body[Members], error) {
 	v, err := s.Services("api.changeMember")
 	if err != nil {
 		return nil, err
@@ -333,7 +333,7 @@ func (s *Server) changeMember(ctx context.Context, id string, act func(Sync, con
 
 type inviteInput struct{ Body InviteWish }
 
-func (s *Server) invite(ctx context.Context, in *inviteInput) (*Body[Invite], error) {
+func (s syncRoutes) invite(ctx context.Context, in *inviteInput) (*Body[Invite], error) {
 	v, err := s.Services("api.invite")
 	if err != nil {
 		return nil, err
@@ -341,7 +341,7 @@ func (s *Server) invite(ctx context.Context, in *inviteInput) (*Body[Invite], er
 	return Respond(v.Sync.Invite(ctx, in.Body))
 }
 
-func (s *Server) withdrawInvite(ctx context.Context, in *struct {
+func (s syncRoutes) withdrawInvite(ctx context.Context, in *struct {
 	ID string `path:"id"`
 }) (*Body[nothing], error) {
 	v, err := s.Services("api.withdrawInvite")
@@ -351,7 +351,7 @@ func (s *Server) withdrawInvite(ctx context.Context, in *struct {
 	return Respond(nothing{}, v.Sync.WithdrawInvite(ctx, in.ID))
 }
 
-func (s *Server) invites(ctx context.Context, _ *None) (*Body[Invites], error) {
+func (s syncRoutes) invites(ctx context.Context, _ *None) (*Body[Invites], error) {
 	v, err := s.Services("api.invites")
 	if err != nil {
 		return nil, err

@@ -69,7 +69,7 @@ func (s *Server) moveTask(ctx context.Context, in *moveTaskInput) (*Body[None], 
 	}
 	var before record.ID
 	if in.Body.Before != "" {
-		if before, err = parseID(in.Body.Before); err != nil {
+		if before, err = ParseID(in.Body.Before); err != nil {
 			return nil, err
 		}
 	}
@@ -92,18 +92,18 @@ func (v *Services) tasks(of record.ID) (TaskList, error) {
 				ID: state.ID.String(), Kind: state.Kind, Number: state.Shown(trait.FieldNumber).AsText(), Provisional: v.Provisional(state),
 				Title: state.Shown(trait.FieldTitle).
 					AsText(),
-				Status: status, StatusLabel: v.label(state.Kind, trait.FieldStatus, status), StatusPhase: v.Desk.PhaseOf(state),
+				Status: status, StatusLabel: v.Label(state.Kind, trait.FieldStatus, status), StatusPhase: v.Desk.PhaseOf(state),
 			},
-			Assignee: v.ref(state.Shown(trait.FieldAssignee).AsRef()), Team: v.ref(state.Shown(trait.FieldTeam).AsRef()), Pending: state.Pending > 0,
+			Assignee: v.Ref(state.Shown(trait.FieldAssignee).AsRef()), Team: v.Ref(state.Shown(trait.FieldTeam).AsRef()), Pending: state.Pending > 0,
 			After: []string{}, Part: state.Shown(task.FieldPart).AsText(), Compulsory: state.Shown(task.FieldCompulsory).AsFlag(),
 		}
 		if owner := state.Shown(task.FieldFor).AsRef(); owner != of {
-			view.On = v.ref(owner)
+			view.On = v.Ref(owner)
 		}
 		if held := state.Fields[trait.FieldStatus].Values; len(held) > 0 {
 			at := held[0].When().Time()
 			view.SteppedAt = &at
-			if by := v.ref(held[0].Author); by != nil {
+			if by := v.Ref(held[0].Author); by != nil {
 				view.SteppedBy = by.Title
 			}
 		}

@@ -154,7 +154,7 @@ func (v *Services) SelectedIDs(ctx context.Context, op string, named []string, l
 		return nil, fault.New(fault.Invalid, op, "Say which records are meant: either by their ids, or by a list that holds them.")
 	}
 	if list == nil {
-		return parseIDs(named)
+		return ParseIDs(named)
 	}
 	choice := RecordsChoice{Kind: list.Kind, View: list.View, Filter: list.Filter, Q: list.Q, Zone: list.Zone}
 	kind, q, _, err := v.BuildQuery(ctx, op, &choice)
@@ -165,11 +165,11 @@ func (v *Services) SelectedIDs(ctx context.Context, op string, named []string, l
 	return AllIDs(v.Tables.For(kind.Name), q)
 }
 
-func parseIDs(texts []string) ([]record.ID, error) {
+func ParseIDs(texts []string) ([]record.ID, error) {
 	ids := make([]record.ID, len(texts))
 	for i, text := range texts {
 		var err error
-		if ids[i], err = parseID(text); err != nil {
+		if ids[i], err = ParseID(text); err != nil {
 			return nil, err
 		}
 	}
@@ -193,7 +193,7 @@ func (v *Services) BulkResult(result *desk.Together) ManyChanged {
 		}
 		reason := &view.Reasons[at]
 		reason.Count++
-		if ref := v.ref(unfit.Record); ref != nil && len(reason.Records) < refusedShown {
+		if ref := v.Ref(unfit.Record); ref != nil && len(reason.Records) < refusedShown {
 			reason.Records = append(reason.Records, *ref)
 		}
 	}
@@ -231,7 +231,7 @@ func (s *Server) undoMany(ctx context.Context, in *takeBackInput) (*Body[ManyCha
 	var intents []desk.Intent
 	var since []desk.Unfit
 	for _, made := range in.Body.Edits {
-		id, err := parseID(made.Record)
+		id, err := ParseID(made.Record)
 		if err != nil {
 			return nil, err
 		}

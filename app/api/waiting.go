@@ -34,7 +34,7 @@ type waitingInput struct {
 	Limit int `query:"limit" default:"100" minimum:"1" maximum:"1000"`
 }
 
-func (s *Server) waiting(_ context.Context, in *waitingInput) (*Body[Waiting], error) {
+func (s syncRoutes) waiting(_ context.Context, in *waitingInput) (*Body[Waiting], error) {
 	v, err := s.Services("api.waiting")
 	if err != nil {
 		return nil, err
@@ -64,11 +64,11 @@ func (v *Services) waiting(most int) (Waiting, error) {
 
 func (v *Services) waitingEdit(edit *record.Edit) (WaitingEdit, error) {
 	view := WaitingEdit{
-		Edit: edit.ID.String(), Action: edit.Action, At: edit.Time.Time(), By: v.ref(edit.Author), Device: v.device(edit.ID.Device).Name,
+		Edit: edit.ID.String(), Action: edit.Action, At: edit.Time.Time(), By: v.Ref(edit.Author), Device: v.device(edit.ID.Device).Name,
 		Newer: v.newer(edit), Texts: v.textsOf(edit), Lacks: []string{},
 	}
 	if len(edit.Mutations) > 0 {
-		view.Record = *v.ref(edit.Mutations[0].Record)
+		view.Record = *v.Ref(edit.Mutations[0].Record)
 	}
 	lacked, err := v.lacks(edit)
 	for _, id := range lacked {
@@ -96,7 +96,7 @@ type giveUpInput struct {
 	}
 }
 
-func (s *Server) giveUp(ctx context.Context, in *giveUpInput) (*Body[Waiting], error) {
+func (s syncRoutes) giveUp(ctx context.Context, in *giveUpInput) (*Body[Waiting], error) {
 	const op = "api.giveUp"
 	v, err := s.Services(op)
 	if err != nil {
@@ -140,7 +140,7 @@ type retryInput struct {
 }
 
 // retry makes a parked change anew.
-func (s *Server) retry(ctx context.Context, in *retryInput) (*Body[Ref], error) {
+func (s syncRoutes) retry(ctx context.Context, in *retryInput) (*Body[Ref], error) {
 	const op = "api.retry"
 	v, err := s.Services(op)
 	if err != nil {
@@ -161,5 +161,5 @@ func (s *Server) retry(ctx context.Context, in *retryInput) (*Body[Ref], error) 
 	if err != nil {
 		return nil, err
 	}
-	return Respond(*v.ref(id), nil)
+	return Respond(*v.Ref(id), nil)
 }

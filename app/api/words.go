@@ -6,12 +6,10 @@ import (
 
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/catalog"
 	"holdfast/backend/itsm/change"
 	"holdfast/backend/itsm/continuity/major"
 	"holdfast/backend/itsm/governance"
 	"holdfast/backend/itsm/people/notification"
-	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/automation"
 	"holdfast/backend/service/form"
 	"holdfast/backend/service/metrics"
@@ -56,14 +54,14 @@ type Words interface {
 	Agreements(isTeam func(file, name string) bool) []AgreedTarget
 }
 
-// choices gives the keys of a field; categories that the site keeps itself come after those of the configuration.
-func (v *Services) choices(kind, field string) []Choice {
+// Choices gives the keys of a field; categories that the site keeps itself come after those of the configuration.
+func (v *Services) Choices(kind, field string) []Choice {
 	choices := slices.Clone(v.Config.Words().Choices(kind, field))
 	if states, ok := v.states(kind, field); ok {
 		return states
 	}
-	if field == ticket.FieldCategory && ticket.Is(kind) {
-		for _, title := range v.titles(ticket.Category) {
+	if source := v.presenter(kind).ChoiceKinds[field]; source != "" {
+		for _, title := range v.titles(source) {
 			if !slices.ContainsFunc(choices, func(c Choice) bool { return c.Key == title }) {
 				choices = append(choices, Choice{Key: title, Label: title})
 			}
@@ -72,9 +70,18 @@ func (v *Services) choices(kind, field string) []Choice {
 	return choices
 }
 
+// holdsState reports whether a field holds the workflow state of a kind. "status" stands for that field in every kind.
+func holdsState(v *Services, kind, field string) bool {
+	if field == trait.FieldStatus {
+		return true
+	}
+	definition, known := v.Kinds.Kind(kind)
+	return known && field != "" && field == lifeCycle(definition)
+}
+
 // states gives the states of a life cycle as choices.
 func (v *Services) states(kind, field string) ([]Choice, bool) {
-	if field != trait.FieldStatus && field != catalog.FieldStage {
+	if !holdsState(v, kind, field) {
 		return nil, false
 	}
 	machine, ok := v.Desk.Machine(kind)
@@ -100,9 +107,9 @@ func (v *Services) titles(kind string) []string {
 	return titles
 }
 
-// label gives the words for a key; the key itself when nothing says otherwise.
-func (v *Services) label(kind, field, key string) string {
-	if machine, ok := v.Desk.Machine(kind); ok && (field == trait.FieldStatus || field == catalog.FieldStage) {
+// Label gives the words for a key; the key itself when nothing says otherwise.
+func (v *Services) Label(kind, field, key string) string {
+	if machine, ok := v.Desk.Machine(kind); ok && holdsState(v, kind, field) {
 		return cmp.Or(machine.Label(key), key)
 	}
 	for _, choice := range v.Config.Words().Choices(kind, field) {
@@ -113,7 +120,7 @@ func (v *Services) label(kind, field, key string) string {
 	return key
 }
 
-func (v *Services) templates(kind string) []FormTemplate {
+func (v *Services) Templates(kind string) []FormTemplate {
 	templates := append([]FormTemplate{}, v.Config.Words().Templates(kind)...)
 	for _, template := range templates {
 		v.withRecordIDs(kind, template.File, template.Fields)
@@ -121,7 +128,7 @@ func (v *Services) templates(kind string) []FormTemplate {
 	return templates
 }
 
-func (v *Services) siteName(code string) string {
+func (v *Services) SiteName(code string) string {
 	page, err := v.Tables.For("site").List(query.Request{Order: query.OrderTitle, Limit: 200})
 	if err != nil {
 		return code

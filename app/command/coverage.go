@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"holdfast/app/api"
+	governanceapi "holdfast/backend/itsm/governance/httpapi"
 )
 
 func (e *environment) coverageCommand() *cobra.Command {
@@ -19,7 +19,7 @@ func (e *environment) coverageCommand() *cobra.Command {
 		Use: "coverage itil|cobit|iso27001", Short: "The entries of a framework, with what serves each", Args: oneArg("a framework: itil, cobit or iso27001"),
 		RunE: func(c *cobra.Command, args []string) error {
 			return e.using(c.Context(), func(to *client) error {
-				var coverage api.FrameworkCoverage
+				var coverage governanceapi.FrameworkCoverage
 				if err := to.call(c.Context(), http.MethodGet, "/coverage/"+url.PathEscape(args[0]), nil, &coverage); err != nil {
 					return err
 				}
@@ -29,7 +29,7 @@ func (e *environment) coverageCommand() *cobra.Command {
 	}
 }
 
-func writeCoverage(w io.Writer, coverage *api.FrameworkCoverage) {
+func writeCoverage(w io.Writer, coverage *governanceapi.FrameworkCoverage) {
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	defer table.Flush()
 	for _, entry := range coverage.Entries {

@@ -8,10 +8,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"holdfast/app/api"
 	"holdfast/app/gateway"
 	"holdfast/app/portal"
 	"holdfast/app/program"
+	peopleapi "holdfast/backend/itsm/people/httpapi"
 )
 
 // gatewayFlags say how other programs reach a running Holdfast; without them none does.
@@ -26,7 +26,9 @@ var doors = []struct {
 }{
 	{"inventory", "Agents post inventories to", func(p *program.Program) http.Handler { return gateway.Agents(p.TakeInventories) }},
 	{"changes.ics", "Calendars subscribe to changes at", func(p *program.Program) http.Handler { return gateway.ChangeCalendar(p.Handler()) }},
-	{"on-call.ics", "Calendars subscribe to who is on call at", func(p *program.Program) http.Handler { return gateway.Calendar(p.Handler(), api.OnCallCalendarPath) }},
+	{"on-call.ics", "Calendars subscribe to who is on call at", func(p *program.Program) http.Handler {
+		return gateway.Calendar(p.Handler(), peopleapi.OnCallCalendarPath)
+	}},
 }
 
 func (g *gatewayFlags) addTo(c *cobra.Command) {

@@ -14,6 +14,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/engine/impact"
+	assetapi "holdfast/backend/itsm/asset/httpapi"
 )
 
 func (e *environment) impactCommand() *cobra.Command {
@@ -42,7 +43,7 @@ func (e *environment) printImpact(ctx context.Context, to *client, word string, 
 	if err != nil {
 		return err
 	}
-	var graph api.ImpactView
+	var graph assetapi.ImpactView
 	query := url.Values{"direction": {string(direction)}, "depth": {strconv.Itoa(depth)}, "limit": {"2000"}}
 	if err := to.call(ctx, http.MethodGet, "/records/"+id+"/impact?"+query.Encode(), nil, &graph); err != nil {
 		return err
@@ -51,14 +52,14 @@ func (e *environment) printImpact(ctx context.Context, to *client, word string, 
 }
 
 // writeImpact writes the graph as a list: below each record what was reached from it, each once.
-func writeImpact(w io.Writer, graph *api.ImpactView) {
-	nodes := map[string]*api.ImpactNode{}
+func writeImpact(w io.Writer, graph *assetapi.ImpactView) {
+	nodes := map[string]*assetapi.ImpactNode{}
 	reached := map[string]bool{}
 	for i := range graph.Nodes {
 		nodes[graph.Nodes[i].Record.ID] = &graph.Nodes[i]
 	}
-	var write func(node *api.ImpactNode, indent int)
-	write = func(node *api.ImpactNode, indent int) {
+	var write func(node *assetapi.ImpactNode, indent int)
+	write = func(node *assetapi.ImpactNode, indent int) {
 		reached[node.Record.ID] = true
 		for _, edge := range graph.Edges {
 			if edge.From != node.Record.ID {
@@ -102,7 +103,7 @@ func called(one api.LinkedView) string {
 }
 
 // underWay names what is being done about a record.
-func underWay(node *api.ImpactNode) string {
+func underWay(node *assetapi.ImpactNode) string {
 	if node.WorkCount == 0 {
 		return ""
 	}

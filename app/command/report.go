@@ -16,9 +16,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/format/tabular"
+	reportingapi "holdfast/backend/itsm/reporting/httpapi"
 	"holdfast/backend/service/metrics"
 	"holdfast/backend/service/sla"
 )
@@ -99,7 +99,7 @@ func checkReportFlags(c *cobra.Command, named bool, file string, twoFormats bool
 }
 
 func (e *environment) printFigures(ctx context.Context, to *client, path string) error {
-	var list api.FigureList
+	var list reportingapi.FigureList
 	if err := to.call(ctx, http.MethodGet, path, nil, &list); err != nil {
 		return err
 	}
@@ -111,7 +111,7 @@ func (e *environment) printFigures(ctx context.Context, to *client, path string)
 }
 
 func (e *environment) printFigure(ctx context.Context, to *client, path string, asCSV bool) error {
-	var report api.Report
+	var report reportingapi.Report
 	if err := to.call(ctx, http.MethodGet, path, nil, &report); err != nil {
 		return err
 	}
@@ -144,7 +144,7 @@ func (e *environment) printFigure(ctx context.Context, to *client, path string, 
 	})
 }
 
-func reportLines(report *api.Report) [][]string {
+func reportLines(report *reportingapi.Report) [][]string {
 	if report.Definition != "" {
 		lines := [][]string{{"number", "title", "at", "value"}}
 		for _, one := range report.Records {
@@ -154,7 +154,7 @@ func reportLines(report *api.Report) [][]string {
 	}
 	lines, rows := [][]string{{"key", "label", "value"}}, report.Rows
 	if report.By == "" {
-		rows = []api.ReportRow{{Key: "total", Label: report.Label, Value: report.Total}}
+		rows = []reportingapi.ReportRow{{Key: "total", Label: report.Label, Value: report.Total}}
 	}
 	for _, row := range rows {
 		value := ""

@@ -17,6 +17,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"holdfast/app/api"
+	"holdfast/app/program"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/engine/identity"
 )
@@ -279,7 +280,7 @@ func (e *environment) openapiCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "openapi", Short: "Print the description of the API", Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			to := &client{http: &http.Client{Transport: direct{api.New(api.Config{Version: e.Version, Log: e.logger()})}}}
+			to := &client{http: &http.Client{Transport: direct{api.New(api.Config{Modules: program.APIModules(), Version: e.Version, Log: e.logger()})}}}
 			var description json.RawMessage
 			if err := to.call(c.Context(), http.MethodGet, "/openapi.json", nil, &description); err != nil {
 				return err

@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
+	governanceapi "holdfast/backend/itsm/governance/httpapi"
 )
 
 // governedEvery is how soon what hangs on the day or on figures is noticed. In every zone a day begins on such a quarter of an hour.
@@ -49,7 +50,7 @@ func (c *Connector) followAccess(ctx context.Context) error {
 
 // noteControls writes down when a control begins or ceases to hold, which tells later when it last did.
 func (c *Connector) noteControls(ctx context.Context) error {
-	turned, err := c.Services.TurnedControls(ctx)
+	turned, err := governanceapi.TurnedControls(ctx, c.Services)
 	if err != nil || len(turned) == 0 {
 		return err
 	}

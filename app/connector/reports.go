@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/reporting"
+	reportingapi "holdfast/backend/itsm/reporting/httpapi"
 	"holdfast/backend/service/metrics"
 )
 
@@ -28,7 +29,7 @@ func (c *Connector) issueReports(ctx context.Context) error {
 		if unscheduled != nil || issued || refused && report.Changed.Author == (record.ID{}) {
 			continue
 		}
-		switch file, err := c.Services.Issue(ctx, report); {
+		switch file, err := reportingapi.Issue(ctx, c.Services, report); {
 		case fault.Is(err, fault.Invalid): // it asks wrongly, and is tried again once it is changed
 			m.ID, m.Text, m.Note = uuid.NewSHA1(m.ID, []byte(report.Changed.Edit.String())), fault.SentenceOf(err), true
 		case err != nil:

@@ -5,6 +5,7 @@ import (
 	"net/url"
 
 	"holdfast/app/api"
+	changeapi "holdfast/backend/itsm/change/httpapi"
 )
 
 // Calendar is a door for calendar programs. Whatever they ask, they get the one operation of the API that has a path.
@@ -17,5 +18,5 @@ func Calendar(operations http.Handler, path string) http.Handler {
 
 // ChangeCalendar is Calendar for changes.
 func ChangeCalendar(operations http.Handler) http.Handler {
-	return Calendar(operations, api.ChangeCalendarPath)
+	return Calendar(operations, changeapi.ChangeCalendarPath)
 }

@@ -17,6 +17,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
+	continuityapi "holdfast/backend/itsm/continuity/httpapi"
 	"holdfast/backend/itsm/ticket"
 )
 
@@ -93,7 +94,7 @@ func (v *visit) home() (err error) {
 		Lines   []line
 	}
 	if v.Member() {
-		if _, page.Outages, err = v.services.StatusHTML(false, time.UTC); err != nil {
+		if _, page.Outages, err = continuityapi.StatusHTML(v.services, false, time.UTC); err != nil {
 			return err
 		}
 	}
@@ -116,7 +117,7 @@ func (v *visit) tickets() error {
 }
 
 func (v *visit) status() error {
-	html, _, err := v.services.StatusHTML(v.Language == identity.German, v.zone())
+	html, _, err := continuityapi.StatusHTML(v.services, v.Language == identity.German, v.zone())
 	if err != nil {
 		return err
 	}

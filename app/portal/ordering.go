@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"holdfast/app/api"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/catalog"
+	catalogapi "holdfast/backend/itsm/catalog/httpapi"
 	"holdfast/backend/service/form"
 )
 
@@ -14,13 +14,13 @@ import (
 type offer struct {
 	ID    record.ID
 	Title string
-	Forms []api.RequestForm
+	Forms []catalogapi.RequestForm
 }
 
 func (v *visit) catalogue() error {
 	var offers []offer
 	for _, service := range v.shelf.All(catalog.Service, nil) {
-		if forms := v.services.FormsOf(service); len(forms) > 0 {
+		if forms := catalogapi.FormsOf(v.services, service); len(forms) > 0 {
 			offers = append(offers, offer{service.ID, service.Text(catalog.FieldTitle), forms})
 		}
 	}
@@ -30,7 +30,7 @@ func (v *visit) catalogue() error {
 
 // question is one of a form, as it stands with the answers so far.
 type question struct {
-	api.FormQuestion
+	catalogapi.FormQuestion
 	Name, Answer, Wrong string
 	Asked               bool
 }
@@ -47,8 +47,8 @@ var wrongs = map[string]string{
 // order shows a form, and sends it once nothing is wrong and the visitor has seen the price that holds.
 func (v *visit) order() error {
 	service := cmp.Or(v.named(), &record.State{})
-	forms := v.services.FormsOf(service)
-	at := slices.IndexFunc(forms, func(f api.RequestForm) bool { return f.Key == v.r.PathValue("form") })
+	forms := catalogapi.FormsOf(v.services, service)
+	at := slices.IndexFunc(forms, func(f catalogapi.RequestForm) bool { return f.Key == v.r.PathValue("form") })
 	if at < 0 {
 		return errNotHere
 	}
@@ -57,7 +57,7 @@ func (v *visit) order() error {
 		answers[q.Key] = v.Typed("answer-" + q.Key)
 	}
 	answers[form.Caller] = cmp.Or(answers[form.Caller], v.Name())
-	stands, err := v.services.CheckForm(chosen.Key, answers)
+	stands, err := catalogapi.CheckForm(v.services, chosen.Key, answers)
 	switch {
 	case err != nil:
 		return err
@@ -68,7 +68,7 @@ func (v *visit) order() error {
 	case stands.Price != v.Typed("price"):
 		v.Mistake = "Nothing was sent yet. Look at the price, then send it."
 	default:
-		request, err := v.services.Order(service, chosen.Key, v.me.ID, answers)
+		request, err := catalogapi.Order(v.services, service, chosen.Key, v.me.ID, answers)
 		if err != nil {
 			return err
 		}

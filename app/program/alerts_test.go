@@ -19,17 +19,19 @@ import (
 	"holdfast/app/gateway"
 	"holdfast/backend/core/testinput"
 	"holdfast/backend/engine/record"
+	continuityapi "holdfast/backend/itsm/continuity/httpapi"
 	"holdfast/backend/itsm/monitoring/alert"
+	monitoringapi "holdfast/backend/itsm/monitoring/httpapi"
 )
 
-func newSource(t testing.TB, p *Program) api.SourceToken {
+func newSource(t testing.TB, p *Program) monitoringapi.SourceToken {
 	t.Helper()
 	id := asked[api.RecordView](t, p, "POST", "/records/alert_source", facts{"fields": facts{"title": "Prometheus"}}).ID
 	defer agreed(t, p)
-	return asked[api.SourceToken](t, p, "POST", "/alert-sources/"+id+"/token", nil)
+	return asked[monitoringapi.SourceToken](t, p, "POST", "/alert-sources/"+id+"/token", nil)
 }
 
-func postAlert(p *Program, source api.SourceToken, body string) int {
+func postAlert(p *Program, source monitoringapi.SourceToken, body string) int {
 	call, answer := httptest.NewRequest("POST", source.Path, strings.NewReader(body)), httptest.NewRecorder()
 	call.Header.Set("Authorization", "Bearer "+source.Token)
 	gateway.Alerts(p.AlertsOf).ServeHTTP(answer, call)
@@ -46,7 +48,7 @@ func sampleAlert(t *testing.T, name string) string {
 }
 
 // alerted posts calls, waits until the leader has dealt with all alerts, and gives the incidents.
-func alerted(t testing.TB, p *Program, source api.SourceToken, bodies ...string) []*record.State {
+func alerted(t testing.TB, p *Program, source monitoringapi.SourceToken, bodies ...string) []*record.State {
 	t.Helper()
 	for _, body := range bodies {
 		if status := postAlert(p, source, body); status != http.StatusOK {
@@ -67,9 +69,9 @@ func alerted(t testing.TB, p *Program, source api.SourceToken, bodies ...string)
 	return p.site.desk.Shelf().All("incident", nil)
 }
 
-func alertsBehind(t *testing.T, p *Program, incident *record.State) api.IncidentAlerts {
+func alertsBehind(t *testing.T, p *Program, incident *record.State) monitoringapi.IncidentAlerts {
 	t.Helper()
-	return shownBy[api.IncidentAlerts](t, p, "/tickets/"+incident.ID.String()+"/alerts")
+	return shownBy[monitoringapi.IncidentAlerts](t, p, "/tickets/"+incident.ID.String()+"/alerts")
 }
 
 func sweepAlerts(t *testing.T, p *Program) {
@@ -90,7 +92,7 @@ func TestAlertsMakeOneIncidentAndEndIt(t *testing.T) {
 	sample := func(name string) string {
 		return strings.ReplaceAll(sampleAlert(t, name), "2026-12-08", p.config.Wall().AddDate(0, 0, -1).UTC().Format(time.DateOnly))
 	}
-	if status := postAlert(p, api.SourceToken{Path: source.Path, Token: "guess"}, "title=x"); status != http.StatusUnauthorized {
+	if status := postAlert(p, monitoringapi.SourceToken{Path: source.Path, Token: "guess"}, "title=x"); status != http.StatusUnauthorized {
 		t.Errorf("a wrong token gets %d", status)
 	}
 	p.site.feed.catchUp(t.Context())
@@ -100,7 +102,7 @@ func TestAlertsMakeOneIncidentAndEndIt(t *testing.T) {
 		t.Fatalf("%d incidents, the first %+v", len(all), cmp.Or(all...))
 	}
 	all = alerted(t, p, source, sample("alertmanager-resolved"), sample("alertmanager-firing"))
-	past := shownBy[api.StatusBoard](t, p, "/continuity/status").Past
+	past := shownBy[continuityapi.StatusBoard](t, p, "/continuity/status").Past
 	if len(all) != 1 || all[0].Shown("status").AsText() != "resolved" || len(past) != 1 || past[0].End.Sub(past[0].Start) != 27*time.Minute+30*time.Second {
 		t.Fatalf("%d incidents, the first %s, outages %+v", len(all), all[0].Shown("status").AsText(), past)
 	}
@@ -233,20 +235,20 @@ func TestAFailingCheckIsAnOutage(t *testing.T) {
 	service := made(t, p, "service", facts{"title": "Portal"})
 	made(t, p, "check", facts{"title": "Portal", "check_method": "http", "check_target": portal.URL, "severity": "critical", "service": service})
 	lookAfter := func(passed time.Duration) []*record.State {
-		alerted(t, p, api.SourceToken{})
+		alerted(t, p, monitoringapi.SourceToken{})
 		now.now.Add(passed.Milliseconds())
 		if err := p.site.sharing.runChecks(t.Context()); err != nil {
 			t.Fatal(err)
 		}
-		return alerted(t, p, api.SourceToken{})
+		return alerted(t, p, monitoringapi.SourceToken{})
 	}
 	if once, twice := lookAfter(0), lookAfter(time.Minute); len(once) != 0 || len(twice) != 1 {
 		t.Fatalf("%d incidents after one failure, %d after two", len(once), len(twice))
 	}
-	saysAll(t, shownBy[api.CheckBoard](t, p, "/checks").Checks[0].Sites[0].Why, "status 502")
+	saysAll(t, shownBy[monitoringapi.CheckBoard](t, p, "/checks").Checks[0].Sites[0].Why, "status 502")
 	status.Store(http.StatusOK)
-	if after := lookAfter(9 * time.Minute)[0].Shown("status").AsText(); after != "resolved" || shownBy[api.StatusBoard](t, p, "/continuity/status").Services[0].Down != 10 {
-		t.Errorf("it is %s, with %+v", after, shownBy[api.StatusBoard](t, p, "/continuity/status"))
+	if after := lookAfter(9 * time.Minute)[0].Shown("status").AsText(); after != "resolved" || shownBy[continuityapi.StatusBoard](t, p, "/continuity/status").Services[0].Down != 10 {
+		t.Errorf("it is %s, with %+v", after, shownBy[continuityapi.StatusBoard](t, p, "/continuity/status"))
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/itsm/asset"
+	assetapi "holdfast/backend/itsm/asset/httpapi"
 )
 
 func changeRecord(t *testing.T, p *Program, id string, changes ...map[string]any) {
@@ -15,9 +16,9 @@ func changeRecord(t *testing.T, p *Program, id string, changes ...map[string]any
 	agreed(t, p)
 }
 
-func untidyAs(t *testing.T, p *Program, what string) []api.Untidy {
+func untidyAs(t *testing.T, p *Program, what string) []assetapi.Untidy {
 	t.Helper()
-	return slices.DeleteFunc(asked[api.UntidyList](t, p, "GET", "/assets/untidy", nil).Found, func(one api.Untidy) bool { return one.What != what })
+	return slices.DeleteFunc(asked[assetapi.UntidyList](t, p, "GET", "/assets/untidy", nil).Found, func(one assetapi.Untidy) bool { return one.What != what })
 }
 
 func TestAssetsOfSeveralSourcesTakeOnlyNews(t *testing.T) {

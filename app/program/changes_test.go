@@ -18,6 +18,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
+	changeapi "holdfast/backend/itsm/change/httpapi"
 	"holdfast/backend/itsm/change/release"
 )
 
@@ -82,7 +83,9 @@ func TestABoardDecidesInItsMeetingForThoseWhoAreThere(t *testing.T) {
 	takeSteps(t, ben, grave, "assess", "authorize")
 	agreed(t, ben)
 	untilIn(t, grave, "authorize", ana)
-	agenda := func() api.Agenda { return asked[api.Agenda](t, ana, "GET", "/meetings/"+held+"/agenda", nil) }
+	agenda := func() changeapi.Agenda {
+		return asked[changeapi.Agenda](t, ana, "GET", "/meetings/"+held+"/agenda", nil)
+	}
 	if items := agenda().Items; len(items) != 1 || items[0].Change.ID != grave || items[0].Part != "decide" || len(items[0].SpeakFor) > 0 {
 		t.Fatalf("the agenda is %+v", items)
 	}
@@ -179,7 +182,7 @@ func TestWhatFollowsAChangeCountsAgainstTheNextOne(t *testing.T) {
 	id := disk()
 	for _, step := range [][2]string{{"scheduled", "Not available meanwhile: Files.\n\nWhy: One has failed"}, {"implement", "has begun"}, {"review", "is done"}} {
 		takeSteps(t, p, id, step[0])
-		notice := asked[api.ChangeNotice](t, p, "GET", "/changes/"+id+"/notice", nil)
+		notice := asked[changeapi.ChangeNotice](t, p, "GET", "/changes/"+id+"/notice", nil)
 		if notice.Sent || !strings.Contains(notice.Text, step[1]) || !slices.Equal(notice.Addresses, []string{"mia@example.org"}) {
 			t.Errorf("the notice in %s is %+v", step[0], notice)
 		}
@@ -189,11 +192,11 @@ func TestWhatFollowsAChangeCountsAgainstTheNextOne(t *testing.T) {
 	if tasks, _ := p.site.desk.Tasks(uuid.MustParse(id)); len(tasks) != 1 {
 		t.Errorf("its procedure brought %d tasks", len(tasks))
 	}
-	if found := asked[api.Aftermath](t, p, "GET", "/changes/"+id+"/aftermath", nil).Suspects; len(found) != 1 || found[0].ID != soon {
+	if found := asked[changeapi.Aftermath](t, p, "GET", "/changes/"+id+"/aftermath", nil).Suspects; len(found) != 1 || found[0].ID != soon {
 		t.Errorf("proposed are %+v", found)
 	}
 	for ticket, want := range map[string]int{soon: 1, late: 0} {
-		if got := asked[api.RecentChanges](t, p, "GET", "/tickets/"+ticket+"/recent-changes", nil).Changes; len(got) != want {
+		if got := asked[changeapi.RecentChanges](t, p, "GET", "/tickets/"+ticket+"/recent-changes", nil).Changes; len(got) != want {
 			t.Errorf("a ticket is offered %+v, want %d", got, want)
 		}
 	}
@@ -201,10 +204,10 @@ func TestWhatFollowsAChangeCountsAgainstTheNextOne(t *testing.T) {
 		takeSteps(t, p, disk(), "scheduled", "implement", "review")
 	}
 	link(soon, "caused_by", id)
-	if got := asked[api.TrackRecordView](t, p, "GET", "/changes/success", nil); got != (api.TrackRecordView{Done: 3, Successful: 2}) {
+	if got := asked[changeapi.TrackRecordView](t, p, "GET", "/changes/success", nil); got != (changeapi.TrackRecordView{Done: 3, Successful: 2}) {
 		t.Errorf("the success rate is %+v", got)
 	}
-	risk := asked[api.RiskView](t, p, "POST", "/changes/"+disk()+"/risk", map[string]any{"answers": map[string]int{"history": 0}})
+	risk := asked[changeapi.RiskView](t, p, "POST", "/changes/"+disk()+"/risk", map[string]any{"answers": map[string]int{"history": 0}})
 	if history := risk.Questions[4]; *history.Answer != 2 || history.Past.By != "procedure" {
 		t.Errorf("two of three count as %d: %+v", *history.Answer, history.Past)
 	}
@@ -249,7 +252,7 @@ func TestNothingIsDoneAtATimeOrWithAChangeThatNobodyApproved(t *testing.T) {
 	}
 	refused("/records/change", fields("title", "x", "type", "normal", "start", "2026-12-30T00:00:00Z", "end", "2026-12-28T00:00:00Z"), "before the start")
 	id := changeFor(t, p, "normal", made(t, p, "service", map[string]any{"title": "Files"}), nil)
-	if mine := asked[api.ClashList](t, p, "GET", "/changes/"+id+"/clashes", nil); len(mine.Clashes) > 0 {
+	if mine := asked[changeapi.ClashList](t, p, "GET", "/changes/"+id+"/clashes", nil); len(mine.Clashes) > 0 {
 		t.Fatalf("it is planned into %+v", mine)
 	}
 	rollout := made(t, p, "release", map[string]any{"title": "5.2", "changes": []string{id}, "start": now.wall(), "end": now.wall(), "backout_plan": "5.1"})
@@ -322,7 +325,7 @@ func TestTwoOfAnEmergencyBoardApproveWithoutANodeAndTheReviewIsDueInFiveWorkingD
 	if detail := asked[api.RecordDetail](t, ben, "GET", "/records/"+id, nil); len(detail.Parked) > 0 || detail.Approval.Outcome != "approved" {
 		t.Errorf("the node comes to %+v, and parks %+v", detail.Approval, detail.Parked)
 	}
-	if due := asked[api.DueReviews](t, ben, "GET", "/changes/reviews", nil).Reviews; len(due) != 1 || due[0].By.Format(time.DateOnly) != "2026-10-30" {
+	if due := asked[changeapi.DueReviews](t, ben, "GET", "/changes/reviews", nil).Reviews; len(due) != 1 || due[0].By.Format(time.DateOnly) != "2026-10-30" {
 		t.Errorf("to be reviewed are %+v", due)
 	}
 }
@@ -347,7 +350,7 @@ func BenchmarkChanges(b *testing.B) {
 		p.site.feed.catchUp(b.Context())
 		b.Run(fmt.Sprint(count, "/quarter"), timing(p, "/changes/schedule?by=assets&"+quarter))
 		b.Run(fmt.Sprint(count, "/clashes"), timing(p, "/changes/"+p.site.tables.For("change").Having(nil)[0].String()+"/clashes"))
-		b.Run(fmt.Sprint(count, "/calendar"), timing(p, api.ChangeCalendarPath))
+		b.Run(fmt.Sprint(count, "/calendar"), timing(p, changeapi.ChangeCalendarPath))
 	}
 }
 

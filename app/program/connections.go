@@ -56,7 +56,7 @@ func (p *Program) ScriptOf(token string) (gateway.Script, error) {
 func (p *Program) HandlerAs(person record.ID) http.Handler {
 	operations, made := p.scripts.Load(person)
 	if !made {
-		operations, _ = p.scripts.LoadOrStore(person, api.New(api.Config{Version: p.config.Version, Program: actingAs{p, person}, Log: p.config.Log}))
+		operations, _ = p.scripts.LoadOrStore(person, api.New(api.Config{Modules: APIModules(), Version: p.config.Version, Program: actingAs{p, person}, Log: p.config.Log}))
 	}
 	return operations.(http.Handler)
 }

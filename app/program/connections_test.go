@@ -18,6 +18,7 @@ import (
 	"holdfast/app/remote/remotetest"
 	"holdfast/backend/core/testinput"
 	"holdfast/backend/engine/record"
+	integrationapi "holdfast/backend/itsm/integration/httpapi"
 )
 
 func connectDirectory(t *testing.T, p *Program, people int) string {
@@ -79,7 +80,7 @@ func TestATokenHasItsRightsAndItsTime(t *testing.T) {
 	p, now := dated(t)
 	robot := made(t, p, "person", facts{"title": "Backup script", "roles": []string{"technician"}})
 	id := made(t, p, "script_token", facts{"title": "Backup", "acts_as": robot, "token_rights": "write", "token_until": p.config.Wall().Add(time.Hour)})
-	token := asked[api.ConnectionSecret](t, p, "POST", "/connections/"+id+"/secret", facts{}).Secret
+	token := asked[integrationapi.ConnectionSecret](t, p, "POST", "/connections/"+id+"/secret", facts{}).Secret
 	agreed(t, p)
 	door := httptest.NewServer(gateway.Scripts(p.ScriptOf))
 	defer door.Close()

@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	changeapi "holdfast/backend/itsm/change/httpapi"
 	"holdfast/backend/itsm/finance"
 	"holdfast/backend/itsm/governance"
 	"holdfast/backend/itsm/ticket"
@@ -221,9 +222,9 @@ func TestAnswersAboutARiskAreNoConflict(t *testing.T) {
 	defer shutAt(t, p)
 	c := &clients{kinds: asked[api.KindList](t, p, http.MethodGet, "/kinds", nil).Kinds, made: map[string][2]string{}}
 	id := c.make(t, p, "change", 0)
-	risk := asked[api.RiskView](t, p, http.MethodGet, "/changes/"+id+"/risk", nil)
+	risk := asked[changeapi.RiskView](t, p, http.MethodGet, "/changes/"+id+"/risk", nil)
 	for _, question := range risk.Questions {
-		risk = asked[api.RiskView](t, p, http.MethodPost, "/changes/"+id+"/risk", map[string]any{"answers": map[string]int{question.Key: 1}})
+		risk = asked[changeapi.RiskView](t, p, http.MethodPost, "/changes/"+id+"/risk", map[string]any{"answers": map[string]int{question.Key: 1}})
 	}
 	if open := conflictsOf(t, p, record.ID(uuid.MustParse(id))); len(open) > 0 || risk.Risk == "" {
 		t.Errorf("the risk is %q, and these wait for a decision: %v", risk.Risk, open)

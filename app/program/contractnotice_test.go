@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	contractapi "holdfast/backend/itsm/contract/httpapi"
 )
 
 // renewedContract returns a contract whose first term of three years ended with 2026 and was renewed by a year on 1 October.
@@ -30,7 +31,7 @@ func renewAutomatically(t *testing.T, leader *Program, id string) {
 
 func endOfContract(t *testing.T, p *Program, id string) string {
 	t.Helper()
-	terms := shownBy[api.TermsView](t, p, "/contracts/"+id+"/terms?zone=UTC")
+	terms := shownBy[contractapi.TermsView](t, p, "/contracts/"+id+"/terms?zone=UTC")
 	return terms.End + " " + terms.NoticeUntil
 }
 

@@ -10,6 +10,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
+	reportingapi "holdfast/backend/itsm/reporting/httpapi"
 )
 
 // billed is a site whose service costs 100.00 a month from January on and is charged to Ward. Today is 10 March.
@@ -51,7 +52,7 @@ func (b billed) months(question, want string) {
 func monthsOf(t *testing.T, p *Program, question string) string {
 	t.Helper()
 	var amounts []string
-	for _, row := range shownBy[api.Report](t, p, "/reports/"+question+"&by=month&from=2026-01-01&to=2026-04-01").Rows {
+	for _, row := range shownBy[reportingapi.Report](t, p, "/reports/"+question+"&by=month&from=2026-01-01&to=2026-04-01").Rows {
 		amounts = append(amounts, strings.TrimSuffix(row.Text, ".00 EUR"))
 	}
 	return strings.Join(amounts, " ")

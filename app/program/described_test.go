@@ -139,7 +139,7 @@ func TestAnswersAreAsTheyAreDescribed(t *testing.T) {
 	p := founded(t, t.TempDir())
 	defer shutAt(t, p)
 	id := reportOnly(t, p).String()
-	handler := api.New(api.Config{Program: p, Log: slog.New(slog.DiscardHandler)})
+	handler := api.New(api.Config{Modules: APIModules(), Program: p, Log: slog.New(slog.DiscardHandler)})
 	call := func(method, path, body string) *httptest.ResponseRecorder {
 		answer := httptest.NewRecorder()
 		request := httptest.NewRequest(method, api.Base+path, strings.NewReader(body))

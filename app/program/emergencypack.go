@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"holdfast/app/emergencypack"
+	continuityapi "holdfast/backend/itsm/continuity/httpapi"
 )
 
 // packTick is short enough for a stick that is plugged in over a coffee, and lets a start catch up with its peers first.
@@ -19,7 +20,7 @@ func (s *site) packKeeper() *emergencypack.Keeper {
 			if ctx.Err() != nil {
 				return emergencypack.Files{}, ctx.Err()
 			}
-			return s.services.EmergencyPack(ctx, kept)
+			return continuityapi.EmergencyPack(ctx, s.services, kept)
 		},
 	}
 }

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/app/emergencypack"
 	"holdfast/backend/format/pdf/pdftest"
+	continuityapi "holdfast/backend/itsm/continuity/httpapi"
 )
 
 func TestAnEmergencyPackKeepsItselfCurrent(t *testing.T) {
@@ -22,7 +22,7 @@ func TestAnEmergencyPackKeepsItselfCurrent(t *testing.T) {
 	planStep(t, p, made(t, p, "plan", facts{"title": "Press"}), "Of another role", 5, nil)
 	made(t, p, "asset", facts{"name": "sw-01", "class": "network_device", "own_ip_address": "192.0.2.7"})
 	order := facts{"site": p.site.actor().Site, "role": role, "folder": stick}
-	asked[api.PackOrder](t, p, "PUT", "/continuity/pack", order)
+	asked[continuityapi.PackOrder](t, p, "PUT", "/continuity/pack", order)
 	fileAfter := func(days time.Duration, name string) string {
 		now.now.Add((days * 24 * time.Hour).Milliseconds())
 		p.site.services.Pack.Renew(t.Context())
@@ -37,7 +37,7 @@ func TestAnEmergencyPackKeepsItselfCurrent(t *testing.T) {
 	saysAll(t, fileAfter(1, emergencypack.PageName), "Open the window")
 
 	order["encrypted"], order["passphrase"] = true, "four words open it"
-	asked[api.PackOrder](t, p, "PUT", "/continuity/pack", order)
+	asked[continuityapi.PackOrder](t, p, "PUT", "/continuity/pack", order)
 	first, next := fileAfter(0, emergencypack.PageName), fileAfter(7, emergencypack.PageName)
 	if next == first || strings.Contains(first+next, "Pull the lever") || fileAfter(0, emergencypack.PaperName) != "" {
 		t.Error("an encrypted pack is not renewed, or lies open")
@@ -46,5 +46,5 @@ func TestAnEmergencyPackKeepsItselfCurrent(t *testing.T) {
 		t.Fatal(err)
 	}
 	fileAfter(7, emergencypack.PageName)
-	saysAll(t, shownBy[api.Emergencies](t, p, "/continuity/now").Pack, "Plug the stick in")
+	saysAll(t, shownBy[continuityapi.Emergencies](t, p, "/continuity/now").Pack, "Plug the stick in")
 }

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
+	knowledgeapi "holdfast/backend/itsm/knowledge/httpapi"
 )
 
 func TestReviewsAndFeedbackReachTheOwner(t *testing.T) {
@@ -29,9 +29,9 @@ func TestReviewsAndFeedbackReachTheOwner(t *testing.T) {
 		t.Helper()
 		read("POST", "/records/"+article.ID+"/changes", map[string]any{"changes": changes}, &struct{}{})
 	}
-	waiting := func() []api.WaitingArticle {
+	waiting := func() []knowledgeapi.WaitingArticle {
 		t.Helper()
-		var list api.WaitingArticles
+		var list knowledgeapi.WaitingArticles
 		read("GET", "/articles/waiting", nil, &list)
 		return list.Articles
 	}
@@ -49,7 +49,7 @@ func TestReviewsAndFeedbackReachTheOwner(t *testing.T) {
 	if all := waiting(); len(all) != 1 || len(all[0].Remarks) != 0 {
 		t.Errorf("after the answer %+v waits", all)
 	}
-	var view api.ArticleView
+	var view knowledgeapi.ArticleView
 	read("GET", "/articles/"+article.ID, nil, &view)
 	if !view.ReviewDue || len(view.Remarks) != 1 || !view.Remarks[0].Answered || view.Remarks[0].Answer != "Added" {
 		t.Errorf("the article says %+v, review due %v", view.Remarks, view.ReviewDue)

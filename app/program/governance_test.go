@@ -9,9 +9,10 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/backend/engine/audit"
 	"holdfast/backend/itsm/governance"
+	governanceapi "holdfast/backend/itsm/governance/httpapi"
+	reportingapi "holdfast/backend/itsm/reporting/httpapi"
 	"holdfast/sync/node/nodetest"
 )
 
@@ -37,10 +38,12 @@ func TestARiskUnderItsControlsAndAlternatives(t *testing.T) {
 	risk := made(t, p, "risk", facts{
 		"title": "Ransom", "likelihood": "4", "risk_impact": "5", "controls": []string{backup, patching}, "risk_loss": 4000000, "risk_rate": "0,3",
 	})
-	rated := func() api.RatedRisk { return shownBy[api.RatedRisk](t, p, "/risks/"+risk+"?zone=UTC") }
+	rated := func() governanceapi.RatedRisk {
+		return shownBy[governanceapi.RatedRisk](t, p, "/risks/"+risk+"?zone=UTC")
+	}
 	saysAll(t, fmt.Sprint(rated().Before, rated().Now), "{4 5 20 critical} {4 3 12 high}")
-	saysAll(t, shownBy[api.ControlView](t, p, "/controls/"+patching+"?zone=UTC").LastHeld.Format(time.RFC3339), dayFrom(now, -1))
-	saysAll(t, fmt.Sprint(shownBy[api.Proposals](t, p, "/risks/proposals")), "A control fails: Patching")
+	saysAll(t, shownBy[governanceapi.ControlView](t, p, "/controls/"+patching+"?zone=UTC").LastHeld.Format(time.RFC3339), dayFrom(now, -1))
+	saysAll(t, fmt.Sprint(shownBy[reportingapi.Proposals](t, p, "/risks/proposals")), "A control fails: Patching")
 	tested(patching, "passed", -1, 90)
 	saysAll(t, fmt.Sprint(rated().Now), "9 moderate")
 	tested(backup, "failed", 0, 90)
@@ -69,7 +72,7 @@ func TestLiveEvidenceKnowsWhenItLastHeld(t *testing.T) {
 	now.now.Add(3 * 24 * time.Hour.Milliseconds())
 	untilSays(t, p, "/records/"+control, `"value":"failed"`)
 	now.now.Add(5 * 24 * time.Hour.Milliseconds())
-	view := shownBy[api.ControlView](t, p, "/controls/"+control)
+	view := shownBy[governanceapi.ControlView](t, p, "/controls/"+control)
 	saysAll(t, fmt.Sprint(view, view.LastHeld.UTC()), " red ", "LT-1", dayFrom(now, -5)[:10], "COBIT 2019 DSS05", "A.8.8: Management of technical")
 }
 
@@ -77,7 +80,7 @@ func TestCoverageAddsUpAndEveryIndicatorCanBeJudged(t *testing.T) {
 	t.Parallel()
 	p, _ := dated(t)
 	for name, want := range map[string]string{"itil": "34 20 10 4", "cobit": "40 25 13 2", "iso27001": "93 17 76"} {
-		coverage := shownBy[api.FrameworkCoverage](t, p, "/coverage/"+name)
+		coverage := shownBy[governanceapi.FrameworkCoverage](t, p, "/coverage/"+name)
 		got := strconv.Itoa(len(coverage.Entries))
 		for _, tier := range coverage.Tiers {
 			got += " " + strconv.Itoa(tier.Count)
@@ -152,7 +155,7 @@ func TestAccessesFromATableShowTheirClashes(t *testing.T) {
 	for range 2 {
 		broughtIn(t, p, "Person,Right,Status\nEva Lund,Enter,Granted\nEva Lund,Release,Granted\nFinn Berg,Enter,Granted\n")
 	}
-	saysAll(t, fmt.Sprint(shownBy[api.FrameworkCoverage](t, p, "/coverage/iso27001").Entries[2].Proof), "true of 1 of 3", "Release · Eva Lund")
+	saysAll(t, fmt.Sprint(shownBy[governanceapi.FrameworkCoverage](t, p, "/coverage/iso27001").Entries[2].Proof), "true of 1 of 3", "Release · Eva Lund")
 }
 
 func TestAnAuditPackNamesAnyChangedByte(t *testing.T) {
@@ -199,7 +202,7 @@ func TestEachVersionOfAPolicyIsReadAnew(t *testing.T) {
 		changeOn(t, p, id, facts{"op": "text", "field": "policy_text", "value": text})
 		asked[any](t, p, "POST", "/policies/"+id+"/versions", nil)
 		untilSays(t, ben, "/due", "To be read")
-		versions := shownBy[api.PolicyView](t, ben, "/policies/"+id).Versions
+		versions := shownBy[governanceapi.PolicyView](t, ben, "/policies/"+id).Versions
 		saysAll(t, versions[0].HTML+versions[i].HTML, text, "Twelve")
 		asked[any](t, ben, "POST", "/policies/"+id+"/readings", facts{"version": versions[0].ID})
 		untilSays(t, p, "/policies/"+id, `"name":"Ben","at"`)
@@ -210,7 +213,7 @@ func TestARiskRegisterAsPeopleKeepIt(t *testing.T) {
 	t.Parallel()
 	p, _ := dated(t)
 	broughtIn(t, p, "Risk ID;Risk;Risk Owner;Likelihood;Impact;Status;Review date\nR-1;Ransomware;Ana;4 - Likely;Major;Open;31.03.2027\n")
-	saysAll(t, fmt.Sprint(shownBy[api.HeatMap](t, p, "/risks").Risks), "Ransomware identified", "Ana {4 4 16 critical}")
+	saysAll(t, fmt.Sprint(shownBy[governanceapi.HeatMap](t, p, "/risks").Risks), "Ransomware identified", "Ana {4 4 16 critical}")
 }
 
 func TestRisksAreProposedAtTheThirdTime(t *testing.T) {
@@ -219,7 +222,7 @@ func TestRisksAreProposedAtTheThirdTime(t *testing.T) {
 	service := made(t, p, "service", facts{"title": "Billing"})
 	made(t, p, "supplier", facts{"title": "Slowpost"})
 	for round := range 3 {
-		if early := shownBy[api.Proposals](t, p, "/risks/proposals").Proposals; len(early) > 0 {
+		if early := shownBy[reportingapi.Proposals](t, p, "/risks/proposals").Proposals; len(early) > 0 {
 			t.Errorf("after %d times: %+v", round, early)
 		}
 		made(t, p, "outage", facts{"title": "Down", "services": []string{service}, "extent": "down", "start": dayFrom(now, -9+2*round), "end": dayFrom(now, -8+2*round)})
@@ -227,5 +230,5 @@ func TestRisksAreProposedAtTheThirdTime(t *testing.T) {
 		takeSteps(t, p, laptop, "ordered")
 		agreed(t, p)
 	}
-	saysAll(t, fmt.Sprint(shownBy[api.Proposals](t, p, "/risks/proposals")), "Repeated outages: Billing", "unreliable: Slowpost", "It missed 3 of 3")
+	saysAll(t, fmt.Sprint(shownBy[reportingapi.Proposals](t, p, "/risks/proposals")), "Repeated outages: Billing", "unreliable: Slowpost", "It missed 3 of 3")
 }

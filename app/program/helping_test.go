@@ -5,7 +5,7 @@ import (
 	"net/url"
 	"testing"
 
-	"holdfast/app/api"
+	knowledgeapi "holdfast/backend/itsm/knowledge/httpapi"
 )
 
 func TestArticlesThatFitAreOfferedWithHowOftenTheyHelped(t *testing.T) {
@@ -29,16 +29,16 @@ func TestArticlesThatFitAreOfferedWithHowOftenTheyHelped(t *testing.T) {
 	vpn := made("VPN: when it drops", "Turn the Wi-Fi off and on. Pages load again after a second.", true)
 	made("VPN for guests", "Not finished yet.", false)
 	made("Printers", "A printer needs no VPN.", true)
-	fittingTo := func(text string) []api.FittingArticle {
+	fittingTo := func(text string) []knowledgeapi.FittingArticle {
 		t.Helper()
-		var list api.FittingArticles
+		var list knowledgeapi.FittingArticles
 		answer := ask(t, p, "GET", "/articles/fitting?text="+url.QueryEscape(text), nil)
 		if err := json.Unmarshal(answer.Body.Bytes(), &list); err != nil || answer.Code != 200 {
 			t.Fatal(answer.Code, answer.Body)
 		}
 		return list.Articles
 	}
-	fitting := func() []api.FittingArticle { return fittingTo("VPN drops again") }
+	fitting := func() []knowledgeapi.FittingArticle { return fittingTo("VPN drops again") }
 	until(t, p, func() bool { return len(fitting()) > 0 })
 	if found := fitting(); len(found) != 1 || found[0].Article.ID != vpn || found[0].Helped != 0 {
 		t.Errorf("offered are %+v, want the published article about it alone", found)

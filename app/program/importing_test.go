@@ -100,7 +100,7 @@ func TestPiecesOfAFileAreBounded(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	handler := api.New(api.Config{Program: p, Log: slog.New(slog.DiscardHandler)})
+	handler := api.New(api.Config{Modules: APIModules(), Program: p, Log: slog.New(slog.DiscardHandler)})
 	for name, c := range map[string]struct {
 		body  string
 		taken bool

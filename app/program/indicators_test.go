@@ -8,6 +8,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/itsm/governance"
+	governanceapi "holdfast/backend/itsm/governance/httpapi"
 )
 
 // audited is a site with one control, which goes by an indicator.
@@ -37,7 +38,7 @@ func (a audited) me() any { return a.p.Services().Actor.Person }
 func (a audited) shows(light governance.Light, words ...string) {
 	a.Helper()
 	agreed(a.T, a.p)
-	proof := shownBy[api.ControlView](a.T, a.p, "/controls/"+a.control+"?zone=UTC").Proofs[0]
+	proof := shownBy[governanceapi.ControlView](a.T, a.p, "/controls/"+a.control+"?zone=UTC").Proofs[0]
 	if proof.Light != light {
 		a.Errorf("it is not %s: %+v", light, proof)
 	}
@@ -279,7 +280,7 @@ var stories = map[string]func(audited){
 		a.fails("Passwords")
 		asked[any](a.T, a.p, "POST", "/policies/"+policy+"/versions", nil)
 		a.fails("Passwords")
-		version := shownBy[api.PolicyView](a.T, a.p, "/policies/"+policy).Versions[0].ID
+		version := shownBy[governanceapi.PolicyView](a.T, a.p, "/policies/"+policy).Versions[0].ID
 		asked[any](a.T, a.p, "POST", "/policies/"+policy+"/readings", facts{"version": version})
 		a.holds()
 	},

@@ -8,6 +8,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
+	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
 // asks makes a request for something at a price, up for approval.
@@ -96,7 +97,7 @@ func TestARequestThatChangedIsApprovedAgain(t *testing.T) {
 		t.Fatal(err)
 	}
 	come(t, func() bool { return q.site.store.PendingCount() == 0 })
-	ticket := asked[api.TicketView](t, q, http.MethodGet, "/tickets/"+id.String(), nil)
+	ticket := asked[ticketapi.TicketView](t, q, http.MethodGet, "/tickets/"+id.String(), nil)
 	if ticket.Status.Key != "awaiting_approval" || len(ticket.Parked) != 1 {
 		t.Fatalf("the request is %s with %d parked changes", ticket.Status.Key, len(ticket.Parked))
 	}
@@ -108,7 +109,7 @@ func TestARequestThatChangedIsApprovedAgain(t *testing.T) {
 	come(t, func() bool { return statusAt(t, p, id) == "approved" && p.site.store.PendingCount() == 0 })
 	reprice(t, p, id, "90,000")
 	come(t, func() bool { return statusAt(t, q, id) == "awaiting_approval" })
-	if changed := asked[api.TicketView](t, q, http.MethodGet, "/tickets/"+id.String(), nil).SinceDecided; len(changed) != 1 || changed[0].Then != "9,000" ||
+	if changed := asked[ticketapi.TicketView](t, q, http.MethodGet, "/tickets/"+id.String(), nil).SinceDecided; len(changed) != 1 || changed[0].Then != "9,000" ||
 		changed[0].Now != "90,000" {
 		t.Errorf("since the approval, it says, this changed: %+v", changed)
 	}
@@ -119,7 +120,7 @@ func TestAnApprovalIsBoundToWhatThePageShowed(t *testing.T) {
 	p := founded(t, t.TempDir())
 	defer shutAt(t, p)
 	id := asks(t, p, "900")
-	page := asked[api.TicketView](t, p, http.MethodGet, "/tickets/"+id.String(), nil)
+	page := asked[ticketapi.TicketView](t, p, http.MethodGet, "/tickets/"+id.String(), nil)
 	approve := func(sight string) map[string]any {
 		return map[string]any{"changes": []map[string]any{{"op": "transition", "to": "approved", "sight": sight}}}
 	}
@@ -132,7 +133,7 @@ func TestAnApprovalIsBoundToWhatThePageShowed(t *testing.T) {
 	if answer := ask(t, p, http.MethodPost, path, approve("nonsense")); answer.Code != http.StatusUnprocessableEntity {
 		t.Errorf("something else than a sight gave %d %s", answer.Code, answer.Body)
 	}
-	ask(t, p, http.MethodPost, path, approve(asked[api.TicketView](t, p, http.MethodGet, "/tickets/"+id.String(), nil).Sight))
+	ask(t, p, http.MethodPost, path, approve(asked[ticketapi.TicketView](t, p, http.MethodGet, "/tickets/"+id.String(), nil).Sight))
 	come(t, func() bool { return statusAt(t, p, id) == "approved" && p.site.store.PendingCount() == 0 })
 
 	earlier := asks(t, p, "900") // clients that know of no sight go on working

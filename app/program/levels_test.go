@@ -8,11 +8,11 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/ticket"
+	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 	"holdfast/backend/service/sla"
 )
 
@@ -103,7 +103,7 @@ func TestStepsOfAServiceLevelAreNotedOnce(t *testing.T) {
 	look(1)
 	told := func(want string) {
 		t.Helper()
-		var notices api.ClockNotices
+		var notices ticketapi.ClockNotices
 		asker(t, p)(http.MethodGet, "/clock-notices", "", &notices)
 		got := ""
 		for _, one := range notices.Notices {

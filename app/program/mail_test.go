@@ -20,6 +20,8 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/mail"
+	integrationapi "holdfast/backend/itsm/integration/httpapi"
+	peopleapi "holdfast/backend/itsm/people/httpapi"
 	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/service/sla"
 )
@@ -39,7 +41,7 @@ func connect(t testing.TB, p *Program, kind string, fields facts) string {
 	fields["trusted_certificate"], _ = remotetest.Certificate()
 	id := asked[api.RecordView](t, p, "POST", "/records/"+kind, facts{"fields": fields}).ID
 	agreed(t, p)
-	asked[api.ConnectionSecret](t, p, "POST", "/connections/"+id+"/secret", facts{"secret": remotetest.Password})
+	asked[integrationapi.ConnectionSecret](t, p, "POST", "/connections/"+id+"/secret", facts{"secret": remotetest.Password})
 	agreed(t, p)
 	return id
 }
@@ -188,7 +190,7 @@ func TestQuietHoursHoldAllButACall(t *testing.T) {
 	asked[notification.Wishes](t, p, "PUT", "/notifications/wishes", notification.Wishes{QuietFrom: now.Format("15:04"), QuietUntil: now.Add(time.Hour).Format("15:04")})
 	made(t, p, "rota", facts{"title": "Nights", "members": []string{me, ben}, "first_hand_over": now.Add(-3 * time.Hour), "zone": "Europe/Berlin"})
 	agreed(t, p)
-	asBen := &Program{handler: api.New(api.Config{Program: actingAs{p, uuid.MustParse(ben)}}), site: p.site}
+	asBen := &Program{handler: api.New(api.Config{Modules: APIModules(), Program: actingAs{p, uuid.MustParse(ben)}}), site: p.site}
 	for i := range 5 {
 		fields := facts{"title": fmt.Sprint("Job ", i), "caller_name": "Eva", "channel": "phone", "assignee": me}
 		asked[api.RecordView](t, asBen, "POST", "/records/incident", facts{"fields": fields})
@@ -202,7 +204,7 @@ func TestQuietHoursHoldAllButACall(t *testing.T) {
 		call = out[0].ID
 		saysAll(t, fmt.Sprintln(out[0].Others, out[0].Text, len(out), "mail"), want, " 1 mail")
 	}
-	if got := shownBy[api.Notifications](t, p, "/notifications"); !got.Quiet || len(got.News) != 6 || got.News[0].Occasion != notification.CallOut {
+	if got := shownBy[peopleapi.Notifications](t, p, "/notifications"); !got.Quiet || len(got.News) != 6 || got.News[0].Occasion != notification.CallOut {
 		t.Errorf("%+v", got)
 	}
 	o.receive(t, letterFrom("ben@northlake.example", "In-Reply-To: <"+call+">", "On it"))

@@ -8,9 +8,9 @@ import (
 
 	"github.com/emersion/go-imap/v2"
 
-	"holdfast/app/api"
 	"holdfast/app/remote/remotetest"
 	"holdfast/backend/engine/identity"
+	integrationapi "holdfast/backend/itsm/integration/httpapi"
 )
 
 // readThroughProxy starts a site whose mailbox is read through a proxy that imitates a provider.
@@ -19,7 +19,7 @@ func readThroughProxy(t *testing.T, server *remotetest.IMAP, respond func(comman
 	p, _ := dated(t)
 	id := made(t, p, "mailbox", facts{"title": "IT", "email": "help@northlake.example", "imap_server": server.Proxy(t, respond)})
 	agreed(t, p)
-	asked[api.ConnectionSecret](t, p, "POST", "/connections/"+id+"/secret", facts{"secret": remotetest.Password})
+	asked[integrationapi.ConnectionSecret](t, p, "POST", "/connections/"+id+"/secret", facts{"secret": remotetest.Password})
 	return p
 }
 

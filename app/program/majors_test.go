@@ -9,6 +9,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
+	continuityapi "holdfast/backend/itsm/continuity/httpapi"
 )
 
 func TestAMajorIncidentFromItsRuleToItsReview(t *testing.T) {
@@ -23,8 +24,8 @@ func TestAMajorIncidentFromItsRuleToItsReview(t *testing.T) {
 	for range 2 {
 		asked[any](t, p, "POST", "/records/"+reported()+"/links", facts{"as": "part_of", "to": incident})
 	}
-	candidates := func() []api.MajorCandidate {
-		return shownBy[api.MajorCandidates](t, p, "/majors/candidates").Candidates
+	candidates := func() []continuityapi.MajorCandidate {
+		return shownBy[continuityapi.MajorCandidates](t, p, "/majors/candidates").Candidates
 	}
 	if found := candidates(); len(found) != 3 || !slices.Equal(found[2].Reasons, []string{"priority", "service", "parts"}) {
 		t.Fatalf("proposed are %+v", found)
@@ -38,9 +39,9 @@ func TestAMajorIncidentFromItsRuleToItsReview(t *testing.T) {
 	if ticket, _ := p.site.store.View(uuid.MustParse(incident)); !ticket.Shown("major").AsFlag() {
 		t.Error("its ticket would close by itself")
 	}
-	tell := func(text string) api.MajorView {
+	tell := func(text string) continuityapi.MajorView {
 		asked[api.RecordView](t, p, "POST", "/majors/"+id+"/updates", facts{"text": text, "callers": true, "public": true, "heading": "<b>No mail"})
-		return shownBy[api.MajorView](t, p, "/majors/"+id)
+		return shownBy[continuityapi.MajorView](t, p, "/majors/"+id)
 	}
 	if view := tell("<script>x</script>\n\nWe are at it"); view.Updates[0].Tickets != 3 || view.UpdateDue.Sub(view.Updates[0].At) != 30*time.Minute || !view.Yours {
 		t.Errorf("%+v", view)
@@ -57,7 +58,7 @@ func TestAMajorIncidentFromItsRuleToItsReview(t *testing.T) {
 	if view := tell("It works"); view.Public || view.ReviewDue.IsZero() || !view.UpdateDue.IsZero() {
 		t.Errorf("%+v", view)
 	}
-	if board := shownBy[api.StatusBoard](t, p, "/continuity/status"); len(board.Past) != 1 || *board.Services[0].Availability != 99.861 {
+	if board := shownBy[continuityapi.StatusBoard](t, p, "/continuity/status"); len(board.Past) != 1 || *board.Services[0].Availability != 99.861 {
 		t.Errorf("%+v", board)
 	}
 	changeOn(t, p, id, facts{"op": "transition", "to": "reviewed", "with": facts{"result": "The disk was full"}})

@@ -9,11 +9,12 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/ticket"
+	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
-func pageOf(t *testing.T, p *Program, id record.ID) api.TicketView {
+func pageOf(t *testing.T, p *Program, id record.ID) ticketapi.TicketView {
 	t.Helper()
-	var view api.TicketView
+	var view ticketapi.TicketView
 	answer := ask(t, p, "GET", "/tickets/"+id.String(), nil)
 	if err := json.Unmarshal(answer.Body.Bytes(), &view); err != nil || answer.Code != 200 {
 		t.Fatalf("the ticket's page answered %d: %s", answer.Code, answer.Body)
@@ -29,7 +30,7 @@ func mergeInto(t *testing.T, p *Program, id record.ID, into any) api.ManyChanged
 	})
 }
 
-func said(page api.TicketView) (texts []string) {
+func said(page ticketapi.TicketView) (texts []string) {
 	for _, entry := range page.Conversation {
 		texts = append(texts, entry.Text)
 	}
@@ -141,7 +142,7 @@ func TestTheWorkOfAMergedTicketGoesOnInTheOneThatStays(t *testing.T) {
 	mergeInto(t, p, merged, stays.String())
 	path := "/records/" + stays.String()
 	come(t, func() bool {
-		return slices.Equal(asked[api.JobVisits](t, p, "GET", path+"/visits", nil).Parts, []string{"2 × Bulb"})
+		return slices.Equal(asked[ticketapi.JobVisits](t, p, "GET", path+"/visits", nil).Parts, []string{"2 × Bulb"})
 	})
 	if tasks := asked[api.TaskList](t, p, "GET", path+"/tasks", nil).Tasks; len(tasks) != 1 || tasks[0].On.ID != merged.String() {
 		t.Errorf("the tasks are %+v", tasks)

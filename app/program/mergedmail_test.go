@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/backend/format/mail"
+	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
 // sentTo lets the time of so many waiting deliveries come, and returns the raw mails by recipient.
@@ -34,7 +34,7 @@ func TestEveryRequesterOfMergedTicketsIsAnsweredSeparately(t *testing.T) {
 
 	mergeInto(t, p, merged, target.String())
 	guide := attachedItem(t, p, target.String(), "guide.txt", "text/plain", []byte("Restart"))
-	asked[api.TicketView](t, p, "POST", "/tickets/"+target.String()+"/reply", facts{"text": "We are on it", "files": []string{guide}})
+	asked[ticketapi.TicketView](t, p, "POST", "/tickets/"+target.String()+"/reply", facts{"text": "We are on it", "files": []string{guide}})
 	out := o.sentTo(t, 3)
 	saysAll(t, out[eva], "We are on it", "[INC-LYO-00001] No network", "guide.txt")
 	saysAll(t, out[tom], "We are on it", "[INC-LYO-00002] Drive is gone", "guide.txt")

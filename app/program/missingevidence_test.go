@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/backend/itsm/governance"
+	governanceapi "holdfast/backend/itsm/governance/httpapi"
 )
 
 func auditedSite(t *testing.T) audited {
@@ -23,7 +23,7 @@ func (a audited) testedControl(fields facts) string {
 }
 
 func (a audited) lightOf(control string) governance.Light {
-	return shownBy[api.ControlView](a.T, a.p, "/controls/"+control+"?zone=UTC").Light
+	return shownBy[governanceapi.ControlView](a.T, a.p, "/controls/"+control+"?zone=UTC").Light
 }
 
 func TestRecordsWithoutDataDoNotPassAnIndicator(t *testing.T) {
@@ -88,8 +88,8 @@ func TestTheWorstEvidenceWins(t *testing.T) {
 	a := auditedSite(t)
 	a.make("asset", facts{"name": "LT-1", "class": "laptop", "patched_on": a.day(-90), "user": a.me()}, "in_use")
 	a.testedControl(facts{"title": "Patch policy", "serves": []string{"A.8.8"}})
-	entries := shownBy[api.FrameworkCoverage](t, a.p, "/coverage/iso27001").Entries
-	entry := entries[slices.IndexFunc(entries, func(one api.CoveredEntry) bool { return one.Number == "A.8.8" })]
+	entries := shownBy[governanceapi.FrameworkCoverage](t, a.p, "/coverage/iso27001").Entries
+	entry := entries[slices.IndexFunc(entries, func(one governanceapi.CoveredEntry) bool { return one.Number == "A.8.8" })]
 	if entry.Light != governance.Red || entry.Controls[0].Light != governance.Green {
 		t.Errorf("a green control and red live evidence give %+v", entry)
 	}

@@ -9,6 +9,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/engine/record"
+	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
 // What a newer program wrote is kept, and people are told that they need it: on the record, on what waits, and on the Sync screen.
@@ -29,8 +30,8 @@ func TestPeopleAreToldWhatNeedsANewerVersion(t *testing.T) {
 		record.Mutation{Op: record.OpTransition, Record: id, Field: "status", Value: record.Text("new")},
 	)
 	until(t, p, func() bool { return p.site.store.PendingCount() == 0 })
-	shown := func() api.TicketView {
-		return asked[api.TicketView](t, p, http.MethodGet, "/tickets/"+id.String(), nil)
+	shown := func() ticketapi.TicketView {
+		return asked[ticketapi.TicketView](t, p, http.MethodGet, "/tickets/"+id.String(), nil)
 	}
 	waits := func() (found api.Check) {
 		checks := asked[api.Care](t, p, http.MethodGet, "/sync/care", nil).Checks

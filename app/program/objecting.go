@@ -4,11 +4,11 @@ import (
 	"strings"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/change"
+	changeapi "holdfast/backend/itsm/change/httpapi"
 	"holdfast/backend/itsm/change/release"
 	"holdfast/backend/itsm/governance"
 )
@@ -36,7 +36,7 @@ func (s *site) objectToPlan(planned *change.Planned) (lacking []string, why stri
 	if !planned.End.IsZero() && planned.End.Before(planned.Start) {
 		return nil, desk.EndsBeforeItBegins
 	}
-	around := api.SurroundingsOf(s.desk, s.tables, &s.config.force.Load().value.Changes, planned.Start.Add(-time.Hour))
+	around := changeapi.SurroundingsOf(s.desk, s.tables, &s.config.force.Load().value.Changes, planned.Start.Add(-time.Hour))
 	for _, clash := range around.Clashes(planned) {
 		if clash.Reason == change.InBlackout && !clash.Overrides {
 			return nil, change.BlackoutRefusal(clash.Label)
@@ -51,7 +51,7 @@ func (s *site) changeWindows() []change.Window {
 	if s.tables == nil || s.config == nil {
 		return nil
 	}
-	return api.WindowsOf(s.desk, s.tables, &s.config.force.Load().value.Changes)
+	return changeapi.WindowsOf(s.desk, s.tables, &s.config.force.Load().value.Changes)
 }
 
 // readyAhead is how long before its start people may get ready for a change.

@@ -4,13 +4,13 @@ import (
 	"encoding/json"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/backend/engine/record"
+	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
-func partsOf(t *testing.T, p *Program, id record.ID) []api.PartView {
+func partsOf(t *testing.T, p *Program, id record.ID) []ticketapi.PartView {
 	t.Helper()
-	var list api.PartList
+	var list ticketapi.PartList
 	answer := ask(t, p, "GET", "/tickets/"+id.String()+"/parts", nil)
 	if err := json.Unmarshal(answer.Body.Bytes(), &list); err != nil || answer.Code != 200 {
 		t.Fatalf("the parts answered %d: %s", answer.Code, answer.Body)

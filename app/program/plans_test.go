@@ -12,6 +12,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/format/pdf/pdftest"
+	continuityapi "holdfast/backend/itsm/continuity/httpapi"
 )
 
 type facts = map[string]any
@@ -73,20 +74,20 @@ func TestAPlanSaysWhatIsWrongWithIt(t *testing.T) {
 	refusedWith(t, p, "/records/"+outer+"/changes", oneChange(facts{"op": "transition", "to": "in_force"}), "holds the role “Servers”")
 	changeOn(t, p, role, facts{"op": "set", "field": "held_by", "value": me})
 	takeSteps(t, p, outer, "in_force")
-	view := shownBy[api.PlanView](t, p, "/plans/"+outer+"/course")
+	view := shownBy[continuityapi.PlanView](t, p, "/plans/"+outer+"/course")
 	if view.Recovery != 260 || len(view.Findings) != 2 || !slices.Equal(view.Steps[3].After, []int{2, 3}) {
 		t.Fatalf("%+v", view)
 	}
 	saysAll(t, view.Findings[1].Sentence, "has both “Network” and “Storage”, which waits 60 min")
 
 	changeOn(t, p, basics, facts{"op": "archive"})
-	if view = shownBy[api.PlanView](t, p, "/plans/"+outer+"/course"); view.Recovery != 155 || !slices.Equal(view.Steps[1].After, []int{1}) {
+	if view = shownBy[continuityapi.PlanView](t, p, "/plans/"+outer+"/course"); view.Recovery != 155 || !slices.Equal(view.Steps[1].After, []int{1}) {
 		t.Errorf("without the step between: %+v", view)
 	}
 
 	for _, runbook := range shownBy[api.Runbooks](t, p, "/plans/runbooks").Runbooks {
 		id := asked[api.RecordView](t, p, "POST", "/plans/from-runbook", facts{"path": runbook.Path}).ID
-		steps := shownBy[api.PlanView](t, p, "/plans/"+id+"/course").Steps
+		steps := shownBy[continuityapi.PlanView](t, p, "/plans/"+id+"/course").Steps
 		if len(steps) == 0 || steps[len(steps)-1].HTML == "" || runbook.Path == "holdfast/lost-majority.md" && len(steps) != 5 {
 			t.Errorf("%s gives %+v", runbook.Path, steps)
 		}
@@ -99,7 +100,7 @@ func TestAPlanStartedApartIsOneEvent(t *testing.T) {
 	role := made(t, ana, "plan_role", facts{"title": "Servers", "held_by": ben.site.actor().Person})
 	plan := made(t, ana, "plan", facts{"title": "Power", "owner": ana.site.actor().Person, "lead_role": role, "restores": []string{service}})
 	call, boot := planStep(t, ana, plan, "Call", 10, nil), planStep(t, ana, plan, "Boot", 30, nil)
-	if unproven := shownBy[api.Readiness](t, ana, "/continuity/readiness").Unproven; len(unproven) != 1 || !unproven[0].Planned {
+	if unproven := shownBy[continuityapi.Readiness](t, ana, "/continuity/readiness").Unproven; len(unproven) != 1 || !unproven[0].Planned {
 		t.Errorf("never exercised: %+v", unproven)
 	}
 	takeSteps(t, ana, plan, "in_force")
@@ -115,7 +116,7 @@ func TestAPlanStartedApartIsOneEvent(t *testing.T) {
 	extra := planStep(t, cem, plan, "Air the room", 70, nil)
 	tick := func(p *Program, event, step, text string, after time.Duration) {
 		now.now.Add(after.Milliseconds())
-		asked[api.EventView](t, p, "POST", "/continuity/events/"+event+"/ticks", facts{"step": step, "what": "done", "text": text})
+		asked[continuityapi.EventView](t, p, "POST", "/continuity/events/"+event+"/ticks", facts{"step": step, "what": "done", "text": text})
 	}
 	bens := started(t, ben, plan)
 	tick(ben, bens, call, "", 10*time.Minute)
@@ -127,12 +128,12 @@ func TestAPlanStartedApartIsOneEvent(t *testing.T) {
 	agreed(t, ben)
 	agreed(t, cem)
 
-	view := shownBy[api.EventView](t, ana, "/continuity/events/"+cems)
+	view := shownBy[continuityapi.EventView](t, ana, "/continuity/events/"+cems)
 	if len(view.Records) != 2 || len(view.Timeline) != 6 || view.Open != 0 || len(view.Steps[0].People) != 2 || started(t, ana, plan) != bens {
 		t.Fatalf("%+v", view)
 	}
 	takeSteps(t, ana, bens, "cancelled")
-	if left := shownBy[api.EventView](t, ana, "/continuity/events/"+cems); !left.Ended.IsZero() || len(left.Timeline) != 6 {
+	if left := shownBy[continuityapi.EventView](t, ana, "/continuity/events/"+cems); !left.Ended.IsZero() || len(left.Timeline) != 6 {
 		t.Errorf("after a double was called off: %+v", left)
 	}
 	takeSteps(t, ana, bens, "active")
@@ -142,19 +143,19 @@ func TestAPlanStartedApartIsOneEvent(t *testing.T) {
 	untilIn(t, bens, "closed", ana)
 	saysAll(t, pdftest.Text(ask(t, ana, "GET", "/continuity/events/"+bens+"/report", nil).Body.Bytes()),
 		"1 h 5 min", "1 h, missed by 5 min", "2. Boot Ben 25 min", "No key for the rack", "Hang a key by the door")
-	if ready := shownBy[api.Readiness](t, ana, "/continuity/readiness"); len(ready.Unproven) > 0 || ready.Plans[0].Due.Year() != ana.config.Wall().Year()+1 {
+	if ready := shownBy[continuityapi.Readiness](t, ana, "/continuity/readiness"); len(ready.Unproven) > 0 || ready.Plans[0].Due.Year() != ana.config.Wall().Year()+1 {
 		t.Errorf("after the exercise: %+v", ready)
 	}
 
 	// The circle that both closed is named, and stops nobody.
-	saysAll(t, shownBy[api.PlanView](t, ana, "/plans/"+plan+"/course").Findings[0].Sentence, "wait for each other")
+	saysAll(t, shownBy[continuityapi.PlanView](t, ana, "/plans/"+plan+"/course").Findings[0].Sentence, "wait for each other")
 	now.now.Add(time.Hour.Milliseconds())
-	if next := shownBy[api.EventView](t, ana, "/continuity/events/"+started(t, ana, plan)); len(next.Records) != 1 || next.Open != 3 {
+	if next := shownBy[continuityapi.EventView](t, ana, "/continuity/events/"+started(t, ana, plan)); len(next.Records) != 1 || next.Open != 3 {
 		t.Errorf("the next event: %+v", next)
 	}
 
 	asked[api.RecordView](t, ana, "POST", "/plans/"+plan+"/start", facts{"occasion": "real"})
-	if current := shownBy[api.StatusBoard](t, ana, "/continuity/status").Current; len(current) != 1 || current[0].Expected.Sub(current[0].Start) != 110*time.Minute {
+	if current := shownBy[continuityapi.StatusBoard](t, ana, "/continuity/status").Current; len(current) != 1 || current[0].Expected.Sub(current[0].Start) != 110*time.Minute {
 		t.Errorf("the status in an exercise and an emergency: %+v", current)
 	}
 
@@ -164,13 +165,13 @@ func TestAPlanStartedApartIsOneEvent(t *testing.T) {
 	agreed(t, ana)
 	caughtUp(t, cem, ana)
 	fromPaper := facts{"step": extra, "what": "done", "by": ben.site.actor().Person}
-	view = asked[api.EventView](t, cem, "POST", "/continuity/events/"+started(t, cem, plan)+"/ticks", fromPaper)
+	view = asked[continuityapi.EventView](t, cem, "POST", "/continuity/events/"+started(t, cem, plan)+"/ticks", fromPaper)
 	if line := view.Timeline[1]; line.By.Title != "Ben" || line.EnteredBy.Title != "Cem" {
 		t.Errorf("a requester enters what Ben did: %+v", line)
 	}
 	refusedWith(t, cem, "/records/plan_step", facts{"fields": facts{"title": "Go home", "of_plan": plan}}, "forbidden")
 
-	asksBen := func() bool { return shownBy[api.Emergencies](t, ben, "/continuity/now").Confirm != nil }
+	asksBen := func() bool { return shownBy[continuityapi.Emergencies](t, ben, "/continuity/now").Confirm != nil }
 	before := asksBen()
 	asked[api.RecordView](t, ben, "POST", "/continuity/contacts/confirm", facts{"phone": "0170 555"})
 	agreed(t, ben)
@@ -190,7 +191,7 @@ func TestAnAnalysisNamesWhatContradictsIt(t *testing.T) {
 	made(t, p, "bia", facts{"title": "Stock", "service": stock, "rpo_minutes": 30})
 	id := made(t, p, "bia", facts{"title": "Shop", "service": shop, "rto_minutes": 60, "rpo_minutes": 0, "law_unbearable": "15"})
 	var got []string
-	for _, one := range shownBy[api.Analysis](t, p, "/continuity/analyses/"+id).Contradictions {
+	for _, one := range shownBy[continuityapi.Analysis](t, p, "/continuity/analyses/"+id).Contradictions {
 		got = append(got, fmt.Sprintf("%s %s %d %d", one.Kind, cmp.Or(one.On, &one.Analysis).Title, one.Wanted, one.Promised))
 	}
 	if want := []string{"harm Shop 15 60", "rpo Stock 0 30", "rto Database 60 480"}; !slices.Equal(got, want) {

@@ -19,6 +19,7 @@ import (
 	"holdfast/backend/engine/audit"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/governance"
+	governanceapi "holdfast/backend/itsm/governance/httpapi"
 )
 
 func TestAPersonIsFoundGivenOutAndRemoved(t *testing.T) {
@@ -46,11 +47,11 @@ func TestAPersonIsFoundGivenOutAndRemoved(t *testing.T) {
 		"attachments named", "attachments filed", "attachments unread", "attachments named|title former")
 	saysAll(t, ask(t, p, "GET", "/personal-data/file?person="+eva, nil).Body.String(), "My salary slip", `download="staff.csv"`, `download="letter.pdf"`, `scan.png"`,
 		"Helping staff", "Three years", "Title, formerly")
-	saysAll(t, fmt.Sprint(shownBy[api.PersonalData](t, p, "/personal-data?also=eva+lünd").Places), "My salary slip")
-	saysAll(t, fmt.Sprint(shownBy[api.PersonalData](t, p, "/personal-data?also=Finn").Places), "caller_name")
+	saysAll(t, fmt.Sprint(shownBy[governanceapi.PersonalData](t, p, "/personal-data?also=eva+lünd").Places), "My salary slip")
+	saysAll(t, fmt.Sprint(shownBy[governanceapi.PersonalData](t, p, "/personal-data?also=Finn").Places), "caller_name")
 	asked[any](t, p, "POST", "/removals", facts{"places": places, "why": "Asked for"})
 	agreed(t, p)
-	left := shownBy[api.PersonalData](t, p, "/personal-data?also=Eva+Lünd&also=eva@n.example&also=elund77")
+	left := shownBy[governanceapi.PersonalData](t, p, "/personal-data?also=Eva+Lünd&also=eva@n.example&also=elund77")
 	if len(left.Places) > 0 || len(shownBy[api.Attachments](t, p, "/records/"+hers+"/attachments").Attachments) > 0 {
 		t.Errorf("%+v", left)
 	}
@@ -66,11 +67,11 @@ func TestAPersonIsFoundGivenOutAndRemoved(t *testing.T) {
 }
 
 // placesOf finds somebody, and gives the places in words and those that can be removed.
-func placesOf(t *testing.T, p *Program, query string) (said string, places []api.RemovedPlace) {
+func placesOf(t *testing.T, p *Program, query string) (said string, places []governanceapi.RemovedPlace) {
 	t.Helper()
-	for _, place := range shownBy[api.PersonalData](t, p, "/personal-data?"+query).Places {
+	for _, place := range shownBy[governanceapi.PersonalData](t, p, "/personal-data?"+query).Places {
 		if said += place.Field + " " + place.How + "|"; place.Removable {
-			places = append(places, api.RemovedPlace{Record: place.Record.ID, Field: place.Field, Item: place.Item, Former: place.How == "former"})
+			places = append(places, governanceapi.RemovedPlace{Record: place.Record.ID, Field: place.Field, Item: place.Item, Former: place.How == "former"})
 		}
 	}
 	return said, places
@@ -89,7 +90,7 @@ func TestAFileGoesWithTheLastRecordThatHasIt(t *testing.T) {
 	_, places := placesOf(t, ben, "also=Eva+Lund")
 	asked[any](t, ben, "POST", "/sync/pause", nil)
 	for _, place := range places {
-		asked[any](t, ben, "POST", "/removals", facts{"places": []api.RemovedPlace{place}, "why": "Asked for"})
+		asked[any](t, ben, "POST", "/removals", facts{"places": []governanceapi.RemovedPlace{place}, "why": "Asked for"})
 	}
 	asked[any](t, ben, "POST", "/sync/resume", nil)
 	until(t, ben, func() bool { return len(places) == 2 && !ben.site.store.Blobs().Has(sha256.Sum256(staff)) })
@@ -122,7 +123,7 @@ func TestRetentionTakesWhatItsDryRunShowed(t *testing.T) {
 	refusedWith(t, p, "/records/retention_rule", facts{"fields": facts{"title": "All", "retained_list": "Tickets", "retained_months": 1}}, "such as incident")
 	path := "/retention-rules/" + made(t, p, "retention_rule", facts{"title": "Year", "retained_list": "incident", "retained_months": 12}) + "/run"
 	asked[any](t, p, "POST", path, facts{"records": []string{}})
-	run := shownBy[api.DryRun](t, p, path)
+	run := shownBy[governanceapi.DryRun](t, p, path)
 	if run.Total != 1 || run.Records[0].Title != "Old" {
 		t.Fatalf("%+v", run)
 	}
@@ -153,9 +154,9 @@ func TestTheHistoryHoldsAfterRemovalsAllAlongALongLog(t *testing.T) {
 	p, _ := dated(t)
 	broughtIn(t, p, "Title\n"+strings.ReplaceAll(fmt.Sprint(rand.Perm(300)), " ", " jams\n"))
 	p.site.feed.catchUp(t.Context())
-	var places []api.RemovedPlace
+	var places []governanceapi.RemovedPlace
 	for some := range slices.Chunk(p.site.tables.For("incident").Having(nil), 30) {
-		places = append(places, api.RemovedPlace{Record: some[0].String(), Field: "title"})
+		places = append(places, governanceapi.RemovedPlace{Record: some[0].String(), Field: "title"})
 	}
 	asked[any](t, p, "POST", "/removals", facts{"places": places, "why": "Old"})
 	agreed(t, p)
@@ -172,7 +173,7 @@ func TestWhatIsOfferedForRemovalCanBeRemovedInEveryArea(t *testing.T) {
 		t.Fatal(err)
 	}
 	agreed(t, p)
-	services, places := p.Services(), map[string]api.RemovedPlace{}
+	services, places := p.Services(), map[string]governanceapi.RemovedPlace{}
 	err := services.Store.EachView(t.Context(), func(state *record.State) error {
 		kind, known := services.Kinds.Kind(state.Kind)
 		if !known {
@@ -182,7 +183,7 @@ func TestWhatIsOfferedForRemovalCanBeRemovedInEveryArea(t *testing.T) {
 			if !desk.Removable(kind.Name, passage.Field) || passage.Text() == "" {
 				continue
 			}
-			place := api.RemovedPlace{Record: state.ID.String(), Field: passage.Field.Name}
+			place := governanceapi.RemovedPlace{Record: state.ID.String(), Field: passage.Field.Name}
 			if passage.Item != (record.ID{}) {
 				place.Item = passage.Item.String()
 			}
@@ -194,7 +195,7 @@ func TestWhatIsOfferedForRemovalCanBeRemovedInEveryArea(t *testing.T) {
 		t.Fatal(len(places), err)
 	}
 	for name, place := range places {
-		if answer := ask(t, p, "POST", "/removals", facts{"places": []api.RemovedPlace{place}, "why": "Asked for"}); answer.Code != http.StatusOK {
+		if answer := ask(t, p, "POST", "/removals", facts{"places": []governanceapi.RemovedPlace{place}, "why": "Asked for"}); answer.Code != http.StatusOK {
 			t.Errorf("%s: %s", name, answer.Body)
 		}
 	}

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"holdfast/app/api"
+	problemapi "holdfast/backend/itsm/problem/httpapi"
+	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
 // Two incidents of a day that say the same are proposed, become a problem with one step, and their callers hear of the workaround; who types the same again is
@@ -19,8 +21,8 @@ func TestFromSimilarIncidentsToAKnownError(t *testing.T) {
 	for _, title := range []string{"VPN drops every hour", "VPN drops when moving office", "Printer jam"} {
 		asked[api.RecordView](t, p, http.MethodPost, "/records/incident", fields("title", title, "caller", me, "channel", "phone", "service", service.ID))
 	}
-	candidates := func() []api.Candidate {
-		return asked[api.CandidateList](t, p, http.MethodGet, "/problems/candidates", nil).Candidates
+	candidates := func() []problemapi.Candidate {
+		return asked[problemapi.CandidateList](t, p, http.MethodGet, "/problems/candidates", nil).Candidates
 	}
 	come(t, func() bool { return len(candidates()) == 1 })
 	found := candidates()[0]
@@ -50,8 +52,8 @@ func TestFromSimilarIncidentsToAKnownError(t *testing.T) {
 			map[string]any{"changes": []any{map[string]any{"op": "text", "field": field, "value": value}}},
 		)
 	}
-	known := func(text, service string) []api.KnownError {
-		return asked[api.KnownErrorList](t, p, http.MethodGet, "/problems/known-errors?service="+service+"&text="+url.QueryEscape(text), nil).Errors
+	known := func(text, service string) []problemapi.KnownError {
+		return asked[problemapi.KnownErrorList](t, p, http.MethodGet, "/problems/known-errors?service="+service+"&text="+url.QueryEscape(text), nil).Errors
 	}
 	come(t, func() bool { return len(known("my VPN drops again", "")) == 1 })
 	if shown := known("", service.ID); len(shown) != 1 || !strings.Contains(shown[0].Workaround, "<strong>again</strong>") || shown[0].Problem.ID != made.ID {
@@ -60,13 +62,13 @@ func TestFromSimilarIncidentsToAKnownError(t *testing.T) {
 	if others := known("The coffee machine is broken", ""); len(others) != 0 {
 		t.Errorf("shown for something else: %+v", others)
 	}
-	sending := func() api.WorkaroundView {
-		return asked[api.WorkaroundView](t, p, http.MethodGet, "/problems/"+made.ID+"/workaround", nil)
+	sending := func() problemapi.WorkaroundView {
+		return asked[problemapi.WorkaroundView](t, p, http.MethodGet, "/problems/"+made.ID+"/workaround", nil)
 	}
 	if seen := sending(); len(seen.To) != 2 || seen.To[0].Caller == "" || seen.Told != 0 || !strings.Contains(seen.HTML, "<strong>again</strong>") {
 		t.Errorf("before it is sent, it reads %+v", seen)
 	}
-	if told := asked[api.Told](t, p, http.MethodPost, "/problems/"+made.ID+"/workaround", map[string]any{}); told.Told != 2 {
+	if told := asked[problemapi.Told](t, p, http.MethodPost, "/problems/"+made.ID+"/workaround", map[string]any{}); told.Told != 2 {
 		t.Errorf("%d callers were told", told.Told)
 	}
 	if seen := sending(); len(seen.To) != 0 || seen.Told != 2 {
@@ -75,10 +77,10 @@ func TestFromSimilarIncidentsToAKnownError(t *testing.T) {
 	later := asked[api.RecordView](t, p, http.MethodPost, "/records/incident", fields("title", "VPN down", "caller", me, "channel", "phone"))
 	asked[api.LinkList](t, p, http.MethodPost, "/records/"+later.ID+"/links", map[string]string{"as": "caused_by", "to": made.ID})
 	come(t, func() bool { return len(sending().To) == 1 })
-	if told := asked[api.Told](t, p, http.MethodPost, "/problems/"+made.ID+"/workaround", map[string]any{}); told.Told != 1 {
+	if told := asked[problemapi.Told](t, p, http.MethodPost, "/problems/"+made.ID+"/workaround", map[string]any{}); told.Told != 1 {
 		t.Errorf("%d callers were told, only the later one had not been", told.Told)
 	}
-	if said := asked[api.TicketView](t, p, http.MethodGet, "/tickets/"+found.Incidents[1].ID, nil).Conversation; len(said) != 1 ||
+	if said := asked[ticketapi.TicketView](t, p, http.MethodGet, "/tickets/"+found.Incidents[1].ID, nil).Conversation; len(said) != 1 ||
 		!strings.Contains(said[0].HTML, "again") {
 		t.Errorf("the caller reads %+v", said)
 	}

@@ -177,7 +177,7 @@ func (p *Program) open(ctx context.Context) error {
 	}
 	membership, err := enrol.LoadMembership(p.path("device", "membership.json"))
 	first := fault.Is(err, fault.NotFound)
-	p.handler = api.New(api.Config{Version: p.config.Version, Program: p, Log: p.config.Log})
+	p.handler = api.New(api.Config{Modules: APIModules(), Version: p.config.Version, Program: p, Log: p.config.Log})
 	if err == nil {
 		err = p.unlock(p.config.Keys)
 		if p.config.Ask && canBeAsked(err) {

@@ -16,7 +16,7 @@ import (
 
 // asker calls the API of a program as the interface does.
 func asker(t *testing.T, p *Program) func(method, path, body string, into any) {
-	handler := api.New(api.Config{Program: p, Log: slog.New(slog.DiscardHandler)})
+	handler := api.New(api.Config{Modules: APIModules(), Program: p, Log: slog.New(slog.DiscardHandler)})
 	return func(method, path, body string, into any) {
 		t.Helper()
 		answer := httptest.NewRecorder()

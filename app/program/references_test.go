@@ -7,11 +7,14 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	catalogapi "holdfast/backend/itsm/catalog/httpapi"
+	changeapi "holdfast/backend/itsm/change/httpapi"
+	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
 func formKeys(t *testing.T, p *Program, service string) (keys []string) {
 	t.Helper()
-	for _, form := range shownBy[api.RequestForms](t, p, "/forms?service="+service).Forms {
+	for _, form := range shownBy[catalogapi.RequestForms](t, p, "/forms?service="+service).Forms {
 		if form.Key != "something-else" { // every service offers it
 			keys = append(keys, form.Key)
 		}
@@ -56,7 +59,7 @@ func TestFormsAndTheirApproversSurviveRenames(t *testing.T) {
 			t.Errorf("%s offers %v, want %v", stateWithID(p, id).Text("title"), got, want)
 		}
 	}
-	request := asked[api.TicketView](t, p, "POST", "/forms/badge/request", facts{"service": service, "answers": facts{"why": "New"}})
+	request := asked[ticketapi.TicketView](t, p, "POST", "/forms/badge/request", facts{"service": service, "answers": facts{"why": "New"}})
 	until(t, p, func() bool {
 		return stateWithID(p, request.ID).Text("status") == "awaiting_approval" && p.site.store.PendingCount() == 0
 	})
@@ -110,13 +113,13 @@ func TestRulesMacrosTemplatesAgreementsAndBlackoutsSurviveRenames(t *testing.T) 
 		t.Errorf("the template's task is not with the renamed team")
 	}
 	for ticket, want := range map[string]bool{id: true, incidentWith(t, p, facts{"team": otherTeam}): false} {
-		clocks := shownBy[api.TicketView](t, p, "/tickets/"+ticket).Clocks
-		at := slices.IndexFunc(clocks, func(c api.Clock) bool { return c.Name == "agreement Network" })
+		clocks := shownBy[ticketapi.TicketView](t, p, "/tickets/"+ticket).Clocks
+		at := slices.IndexFunc(clocks, func(c ticketapi.Clock) bool { return c.Name == "agreement Network" })
 		if want != (at >= 0) || want && clocks[at].Label != "Connectivity" {
 			t.Errorf("want an agreement: %t; the clocks are %+v", want, clocks)
 		}
 	}
-	freeze := api.WindowsOf(p.site.desk, p.site.tables, p.site.config.Words().Changes())[0]
+	freeze := changeapi.WindowsOf(p.site.desk, p.site.tables, p.site.config.Words().Changes())[0]
 	if !freeze.Fits(stateWithID(p, router).ID) || freeze.Fits(stateWithID(p, otherRouter).ID) {
 		t.Error("the blackout did not stay with the renamed asset")
 	}

@@ -13,10 +13,10 @@ import (
 	"github.com/google/uuid"
 	"github.com/jhillyerd/enmime/v2"
 
-	"holdfast/app/api"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
+	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
 // attachedItem attaches a file and returns its id.
@@ -69,7 +69,7 @@ func TestAReplySendsItsFilesAndNeverThoseOfANote(t *testing.T) {
 	shot, guide := attachedItem(t, p, id, "shot.png", "image/png", png), attachedItem(t, p, id, "guide.txt", "text/plain", []byte("Open it"))
 	secret := attachedItem(t, p, id, "passwords.png", "image/png", png)
 	attachedItem(t, p, id, "unsent.txt", "text/plain", []byte("x"))
-	asked[api.TicketView](t, p, "POST", "/tickets/"+id+"/note", facts{"text": "For us", "files": []string{secret}})
+	asked[ticketapi.TicketView](t, p, "POST", "/tickets/"+id+"/note", facts{"text": "For us", "files": []string{secret}})
 
 	huge := announceFile(t, p, id, attachment.File{Name: "huge.bin", Size: 26 << 20})
 	for file, why := range map[string]string{secret: "internal note", huge: "at most 25 MiB", uuid.NewString(): "not attached"} {
@@ -107,7 +107,7 @@ func TestAReplyWaitsForAFileThatHasNotArrived(t *testing.T) {
 	o.sent(t, 1)
 	content := []byte("The driver")
 	late := announceFile(t, p, id, attachment.File{Name: "driver.bin", Size: int64(len(content)), Blob: sha256.Sum256(content)})
-	asked[api.TicketView](t, p, "POST", "/tickets/"+id+"/reply", facts{"text": "Install this", "files": []string{late}})
+	asked[ticketapi.TicketView](t, p, "POST", "/tickets/"+id+"/reply", facts{"text": "Install this", "files": []string{late}})
 	until(t, p, func() bool { return o.deliveries("waiting") == 1 })
 	o.now.pass(2 * time.Hour)
 	untilSays(t, p, "/records/"+id+"/traffic", "has not reached the node yet")

@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/testinput"
+	reportingapi "holdfast/backend/itsm/reporting/httpapi"
 )
 
 // promisedInTheLog is the time to resolution that the test publishes for all priorities, around the clock.
@@ -137,8 +137,8 @@ func compareFigures(t *testing.T, p *Program, incidents [][]map[string]string, f
 	to := from.AddDate(0, 0, days)
 	for name, byPriority := range straightFrom(incidents, from, to) {
 		path := "/reports/" + name + "?zone=UTC&by=priority&from=" + from.Format(time.DateOnly) + "&to=" + to.Format(time.DateOnly)
-		report := shownBy[api.Report](t, p, path+"&explain=true")
-		for _, row := range append(report.Rows, api.ReportRow{Value: report.Total, Count: len(report.Records)}) {
+		report := shownBy[reportingapi.Report](t, p, path+"&explain=true")
+		for _, row := range append(report.Rows, reportingapi.ReportRow{Value: report.Total, Count: len(report.Records)}) {
 			values := slices.Sorted(slices.Values(byPriority[row.Key]))
 			n, want := len(values), 0.0
 			for _, value := range values {

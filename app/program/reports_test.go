@@ -18,6 +18,8 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/itsm/finance"
+	financeapi "holdfast/backend/itsm/finance/httpapi"
+	reportingapi "holdfast/backend/itsm/reporting/httpapi"
 	"holdfast/backend/service/metrics"
 )
 
@@ -25,7 +27,7 @@ import (
 func figured(t *testing.T, p *Program, question string) string {
 	t.Helper()
 	agreed(t, p)
-	report := shownBy[api.Report](t, p, "/reports/"+question)
+	report := shownBy[reportingapi.Report](t, p, "/reports/"+question)
 	said := "|" + report.Text + "|"
 	for _, row := range report.Rows {
 		said += row.Label + " " + row.Text + "|"
@@ -60,7 +62,7 @@ func TestABudgetAgainstWhatWasSpent(t *testing.T) {
 	made(t, p, "exchange_rate", facts{"currency": "USD", "unit_worth": "0,8", "valid_from": on("01-01")})
 	made(t, p, "exchange_rate", facts{"currency": "USD", "unit_worth": "2", "valid_from": on("03-01")})
 	made(t, p, "budget", facts{"title": "Year", "service": service, "amount": 1200000, "valid_from": on("01-01"), "hourly_rate": 5500})
-	got := shownBy[api.BudgetList](t, p, "/budgets?on=2025-09-30").Budgets[0].Spending
+	got := shownBy[financeapi.BudgetList](t, p, "/budgets?on=2025-09-30").Budgets[0].Spending
 	if got != (finance.Spending{Amount: 1200000, Due: 900000, Actual: 920000, Paid: 1000000, Forecast: 1233333}) {
 		t.Errorf("%+v", got)
 	}
@@ -101,7 +103,7 @@ func TestFiguresOfClocksTargetsAndImprovements(t *testing.T) {
 	}
 
 	made(t, p, "service_target", facts{"title": "In time", "figure": "sla", "target": "95 %"})
-	proposed := shownBy[api.Proposals](t, p, "/improvements/proposals").Proposals[0]
+	proposed := shownBy[reportingapi.Proposals](t, p, "/improvements/proposals").Proposals[0]
 	proposed.Fields["owner"] = p.site.actor().Person
 	asked[any](t, p, "POST", "/records/improvement", facts{"id": proposed.ID, "fields": proposed.Fields})
 	takeSteps(t, p, proposed.ID, "under_way")
@@ -110,7 +112,7 @@ func TestFiguresOfClocksTargetsAndImprovements(t *testing.T) {
 	refusedWith(t, p, "/records/"+proposed.ID+"/changes", oneChange(facts{"op": "transition", "to": "done"}), "a value of the figure")
 	saysAll(t, ask(t, p, "POST", "/improvements/"+proposed.ID+"/measure", facts{"as": "measured_result"}).Body.String(), `"value":"66.7 % (`)
 	takeSteps(t, p, proposed.ID, "done")
-	if again := shownBy[api.Proposals](t, p, "/improvements/proposals"); len(again.Proposals) > 0 {
+	if again := shownBy[reportingapi.Proposals](t, p, "/improvements/proposals"); len(again.Proposals) > 0 {
 		t.Error(again)
 	}
 	workbook := ask(t, p, "GET", "/reports/service/file?format=xlsx&from=2026-04-01&to=2026-11-01", nil).Body.Bytes()
@@ -223,7 +225,7 @@ func BenchmarkDashboards(b *testing.B) {
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
 				p.site.services.Tally = p.site.newTally()
-				asked[api.Report](b, p, "GET", "/reports/created", nil)
+				asked[reportingapi.Report](b, p, "GET", "/reports/created", nil)
 			}
 		})
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	peopleapi "holdfast/backend/itsm/people/httpapi"
 )
 
 func titlesOfRefs(refs []api.Ref) string {
@@ -31,7 +32,7 @@ func TestEditingARotaKeepsWhoIsOnCallAndNotifiesThoseAffected(t *testing.T) {
 		"first_hand_over": first, "zone": "UTC", "called_last": ids["Cem"],
 	})
 	agreed(t, p)
-	view := func() api.RotaView { return shownBy[api.OnCall](t, p, "/on-call").Rotas[0] }
+	view := func() peopleapi.RotaView { return shownBy[peopleapi.OnCall](t, p, "/on-call").Rotas[0] }
 	begun := func() string { // the calendar's shifts that have begun
 		var starts []string
 		now := "DTSTART:" + o.config.Wall().UTC().Format("20060102T150405Z")
@@ -67,8 +68,8 @@ func TestEditingARotaKeepsWhoIsOnCallAndNotifiesThoseAffected(t *testing.T) {
 		mails += fmt.Sprintln(mail.Others, mail.Text)
 	}
 	saysAll(t, mails, "abe@", "ben@", "cem@", "change from "+handOver.Format("2006-01-02 15:04"))
-	asAbe := &Program{handler: api.New(api.Config{Program: actingAs{p, stateWithID(p, ids["Abe"]).ID}}), site: p.site}
-	if news := shownBy[api.Notifications](t, asAbe, "/notifications").News; len(news) != 1 || news[0].Occasion != "shifts" {
+	asAbe := &Program{handler: api.New(api.Config{Modules: APIModules(), Program: actingAs{p, stateWithID(p, ids["Abe"]).ID}}), site: p.site}
+	if news := shownBy[peopleapi.Notifications](t, asAbe, "/notifications").News; len(news) != 1 || news[0].Occasion != "shifts" {
 		t.Errorf("the new member is told %+v", news)
 	}
 

@@ -9,7 +9,9 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	assetapi "holdfast/backend/itsm/asset/httpapi"
 	"holdfast/backend/itsm/problem"
+	reportingapi "holdfast/backend/itsm/reporting/httpapi"
 	"holdfast/backend/itsm/ticket"
 )
 
@@ -74,7 +76,7 @@ func TestTheSampleOrganisationTellsOneStory(t *testing.T) {
 // checkImpact asks what the sample's gateway takes with it, and what the incidents about it hang on.
 func checkImpact(t *testing.T, p *Program, list func(query string) api.RecordList) {
 	t.Helper()
-	impactOf := func(id, query string) (found api.ImpactView) {
+	impactOf := func(id, query string) (found assetapi.ImpactView) {
 		t.Helper()
 		status, body := answered(t, p, "/records/"+id+"/impact?"+query)
 		if err := json.Unmarshal(body, &found); err != nil || status != http.StatusOK {
@@ -121,7 +123,7 @@ func TestTheSamplesPastIsTheSameByItsSeed(t *testing.T) {
 			t.Errorf("there is no %s", kind)
 		}
 	}
-	if answers := shownBy[api.Report](t, p, "/reports/satisfaction?period=all"); answers.Total == nil {
+	if answers := shownBy[reportingapi.Report](t, p, "/reports/satisfaction?period=all"); answers.Total == nil {
 		t.Errorf("only %d callers have answered the survey", answers.Count)
 	}
 	saysAll(t, ask(t, p, "GET", "/conflicts", nil).Body.String(), `"conflicts":[]`, `"parked":[]`)

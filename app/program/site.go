@@ -299,7 +299,7 @@ func (s *site) offer() *api.Services {
 		Desk: s.desk, Kinds: s.desk.Kinds(), Store: s.store, Tables: s.tables, Search: s.index, Config: s.config, Sync: s.sharing, Exchange: s.imports, Audit: s, Bundles: s.bundles,
 		Files: s.files, Company: s.sharing.company, Pack: s.packKeeper(), Tally: s.tally,
 		Actor: s.actor(), Device: s.program.device.ID(), Provisional: s.provisional, Now: s.program.config.Wall, Markdown: markdown.NewForRecords(),
-		ComputerZone: s.program.ComputerZone(),
+		ComputerZone: s.program.ComputerZone(), Extensions: api.NewExtensions(APIModules()),
 	}
 }
 

@@ -5,19 +5,19 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/backend/engine/record"
+	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
-func resolutionClock(t *testing.T, p *Program, id record.ID) api.Clock {
+func resolutionClock(t *testing.T, p *Program, id record.ID) ticketapi.Clock {
 	t.Helper()
-	for _, clock := range shownBy[api.TicketView](t, p, "/tickets/"+id.String()).Clocks {
+	for _, clock := range shownBy[ticketapi.TicketView](t, p, "/tickets/"+id.String()).Clocks {
 		if clock.Name == "resolution" {
 			return clock
 		}
 	}
 	t.Fatal("the ticket has no resolution clock")
-	return api.Clock{}
+	return ticketapi.Clock{}
 }
 
 func TestABriefHoldIsExplainedAsBriefAndACancelledTicketIsNotMet(t *testing.T) {
@@ -32,7 +32,7 @@ func TestABriefHoldIsExplainedAsBriefAndACancelledTicketIsNotMet(t *testing.T) {
 	}
 	edited(t, p, id, goTo("on_hold", "cancelled", record.Pair{Field: "cancel_reason", Value: record.Text("Not needed")}))
 	now.now.Add(40 * 24 * time.Hour.Milliseconds())
-	for _, clock := range shownBy[api.TicketView](t, p, "/tickets/"+id.String()).Clocks {
+	for _, clock := range shownBy[ticketapi.TicketView](t, p, "/tickets/"+id.String()).Clocks {
 		if clock.State != "cancelled" || longPause.MatchString(clock.Explain) {
 			t.Errorf("cancelled: %+v", clock)
 		}

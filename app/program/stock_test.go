@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"holdfast/app/api"
+	assetapi "holdfast/backend/itsm/asset/httpapi"
 )
 
 // What is used on a visit leaves the store, and the visit lists each part once, however often somebody takes some.
@@ -22,7 +23,7 @@ func TestPartsOfAVisitAreTakenFromTheStore(t *testing.T) {
 	}{
 		{-1, 4, false, []string{"1 × Toner 26X"}}, {-2, 2, true, []string{"3 × Toner 26X"}}, {3, 5, false, nil},
 	} {
-		got := asked[api.SupplyView](t, p, "POST", "/supplies/"+toner+"/book", map[string]any{"amount": step.amount, "for": job})
+		got := asked[assetapi.SupplyView](t, p, "POST", "/supplies/"+toner+"/book", map[string]any{"amount": step.amount, "for": job})
 		view := asked[api.RecordView](t, p, "GET", "/records/"+job, nil)
 		var parts []string
 		for _, field := range view.Fields {
@@ -100,7 +101,7 @@ func TestADeviceThatIsThereTwiceIsMerged(t *testing.T) {
 	)
 	look := func() map[string]string {
 		found := map[string]string{}
-		for _, one := range asked[api.UntidyList](t, p, "GET", "/assets/untidy", nil).Found {
+		for _, one := range asked[assetapi.UntidyList](t, p, "GET", "/assets/untidy", nil).Found {
 			found[one.What] = one.Asset.Title
 		}
 		return found

@@ -7,9 +7,10 @@ import (
 	"testing"
 
 	"holdfast/app/api"
+	assetapi "holdfast/backend/itsm/asset/httpapi"
 )
 
-func titles(list api.CountedAssets) []string {
+func titles(list assetapi.CountedAssets) []string {
 	var titles []string
 	for _, one := range list.Assets {
 		titles = append(titles, one.Title)
@@ -39,14 +40,16 @@ func TestAStockTakeSortsWhatWasSeen(t *testing.T) {
 		})
 	}
 	first, second := made(t, p, "stocktake", map[string]any{"location": "Building 1"}), made(t, p, "stocktake", map[string]any{"location": "building 1"})
-	look := func() api.Stocktake { return asked[api.Stocktake](t, p, "GET", "/records/"+first+"/stocktake", nil) }
+	look := func() assetapi.Stocktake {
+		return asked[assetapi.Stocktake](t, p, "GET", "/records/"+first+"/stocktake", nil)
+	}
 	until(t, p, func() bool { view := look(); return view.Expected == 2 && len(view.Rounds) == 2 })
 
 	for _, scan := range []struct{ round, code, outcome string }{
 		{first, "A-1", "found"}, {second, " a-1\r\n", "found"}, {second, "sn-3", "elsewhere"}, {first, "Aß4", "elsewhere"}, {first, "A-5", "retired"},
 		{first, "X-9", "unknown"}, {second, "x-9", "unknown"},
 	} {
-		if got := asked[api.Scanned](t, p, "POST", "/records/"+scan.round+"/scans", map[string]any{"code": scan.code}); got.Outcome != scan.outcome {
+		if got := asked[assetapi.Scanned](t, p, "POST", "/records/"+scan.round+"/scans", map[string]any{"code": scan.code}); got.Outcome != scan.outcome {
 			t.Errorf("%q is %s, want %s", scan.code, got.Outcome, scan.outcome)
 		}
 		until(t, p, func() bool { view := look(); return view.Found.Total > 0 }) // the lists follow
@@ -69,7 +72,7 @@ func TestAStockTakeSortsWhatWasSeen(t *testing.T) {
 
 	// The unknown device is added at another desk, and a missing one is seen without its label.
 	made(t, p, "asset", map[string]any{"name": "new", "class": "laptop", "asset_tag": "X-9", "location": "Building 1"})
-	asked[api.Scanned](t, p, "POST", "/records/"+first+"/scans", map[string]any{"asset": ids["unseen"]})
+	asked[assetapi.Scanned](t, p, "POST", "/records/"+first+"/scans", map[string]any{"asset": ids["unseen"]})
 	until(t, p, func() bool {
 		view := look()
 		return len(view.Unknown) == 0 && view.Missing.Total == 0 && slices.Equal(titles(view.Found), []string{"new", "unseen", "here"})
@@ -91,10 +94,10 @@ func TestAStockTakeMissesNeitherLoansNorSecondRecords(t *testing.T) {
 	lent := made(t, p, "asset", map[string]any{"name": "lent", "class": "laptop", "location": "Lyon", "lent_until": "2027-01-15T00:00:00Z"})
 	changeRecord(t, p, lent, map[string]any{"op": "transition", "to": "in_use"})
 	until(t, p, func() bool {
-		view := asked[api.Stocktake](t, p, "GET", "/records/"+round+"/stocktake", nil)
+		view := asked[assetapi.Stocktake](t, p, "GET", "/records/"+round+"/stocktake", nil)
 		return view.Lent.Total == 1 && view.Found.Total == 1 && view.Missing.Total == 0 && view.Expected == 1
 	})
-	if all := asked[api.StocktakeList](t, p, "GET", "/stocktakes", nil).Stocktakes; len(all) != 1 || all[0].Open {
+	if all := asked[assetapi.StocktakeList](t, p, "GET", "/stocktakes", nil).Stocktakes; len(all) != 1 || all[0].Open {
 		t.Errorf("listed are %+v", all)
 	}
 	table := ask(t, p, "GET", "/records/"+round+"/stocktake/export", nil).Body.String()

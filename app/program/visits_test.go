@@ -18,6 +18,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/format/pdf/pdftest"
 	"holdfast/backend/itsm/asset"
+	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
 // made makes a record over the API and gives its id.
@@ -97,15 +98,15 @@ func TestADayInTheFieldEndsInASignedReport(t *testing.T) {
 	})
 
 	until(t, p, func() bool {
-		day := asked[api.DayOfJobs](t, p, http.MethodGet, "/jobs", nil)
+		day := asked[ticketapi.DayOfJobs](t, p, http.MethodGet, "/jobs", nil)
 		return len(day.Today) == 1 && len(day.Others) == 1 && day.Today[0].Visit != nil
 	})
-	day := asked[api.DayOfJobs](t, p, http.MethodGet, "/jobs", nil)
+	day := asked[ticketapi.DayOfJobs](t, p, http.MethodGet, "/jobs", nil)
 	here := day.Today[0]
 	if here.ID != job || here.Place != "Gate 2" || here.Address != "12 quai des Étroits\n69005 Lyon" || here.Contact == nil || here.Contact.Phone != "+33 4 55 50 01 17" {
 		t.Errorf("the job is %+v with %+v", here, here.Contact)
 	}
-	visits := asked[api.JobVisits](t, p, http.MethodGet, "/records/"+job+"/visits", nil)
+	visits := asked[ticketapi.JobVisits](t, p, http.MethodGet, "/records/"+job+"/visits", nil)
 	if visits.Travel != 25 || visits.Work != 125 || !slices.Equal(visits.Parts, []string{"3 × Toner 26X"}) || len(visits.Visits) != 2 || !visits.Visits[0].Mine {
 		t.Errorf("the visits come to %+v", visits)
 	}
@@ -125,7 +126,7 @@ func TestADayInTheFieldEndsInASignedReport(t *testing.T) {
 	asked[api.RecordView](t, p, http.MethodPost, "/records/"+mine+"/changes", map[string]any{"changes": []map[string]any{
 		{"op": "set", "field": "left_at", "value": clock(120)},
 	}})
-	visits = asked[api.JobVisits](t, p, http.MethodGet, "/records/"+job+"/visits", nil)
+	visits = asked[ticketapi.JobVisits](t, p, http.MethodGet, "/records/"+job+"/visits", nil)
 	if visits.Work != 155 || len(visits.Signatures) != 1 || visits.Signatures[0].Holds {
 		t.Errorf("after a later end the visits come to %d minutes of work, signed %+v", visits.Work, visits.Signatures)
 	}
@@ -161,7 +162,9 @@ func TestAVisitReportNamesOnlyLinkedDevices(t *testing.T) {
 	caller := made(t, p, "person", map[string]any{"title": "Zoë"})
 	laptop := made(t, p, "asset", map[string]any{"name": "Laptop 17", "class": "laptop", asset.FieldUser: caller})
 	job := "/records/" + made(t, p, "incident", map[string]any{"title": "No light", "caller": caller, "channel": "phone"})
-	come(t, func() bool { return len(asked[api.JobVisits](t, p, http.MethodGet, job+"/visits", nil).Devices) == 1 })
+	come(t, func() bool {
+		return len(asked[ticketapi.JobVisits](t, p, http.MethodGet, job+"/visits", nil).Devices) == 1
+	})
 	if strings.Contains(handedOver(t, p, job+"/visits/report", "unlinked"), "Laptop 17") {
 		t.Error("the report names a device that the ticket is not about")
 	}

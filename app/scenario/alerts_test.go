@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	monitoringapi "holdfast/backend/itsm/monitoring/httpapi"
 )
 
 // A tool sends one alert after the other, and each again until it is answered, while the program is killed twenty times.
@@ -18,7 +19,7 @@ func TestKilledWhileAlertsComeIn(t *testing.T) {
 	d.args = append(d.args, "--gateway", "127.0.0.1:0")
 	d.start(t)
 	var source api.RecordView
-	var secret api.SourceToken
+	var secret monitoringapi.SourceToken
 	d.call(t, http.MethodPost, "/records/alert_source", map[string]any{"fields": map[string]any{"title": "Script"}}, &source)
 	d.call(t, http.MethodPost, "/alert-sources/"+source.ID+"/token", nil, &secret)
 	const groups = 3

@@ -8,6 +8,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/remote/remotetest"
+	integrationapi "holdfast/backend/itsm/integration/httpapi"
 )
 
 // Each time that the node has begun to make tickets of a new heap of mail, it is killed.
@@ -19,7 +20,7 @@ func TestKilledWhileMailComesIn(t *testing.T) {
 	var mailbox api.RecordView
 	fields := map[string]any{"title": "IT", "email": "help@n.example", "imap_server": server.Address}
 	d.call(t, http.MethodPost, "/records/mailbox", map[string]any{"fields": fields}, &mailbox)
-	d.call(t, http.MethodPost, "/connections/"+mailbox.ID+"/secret", api.ConnectionSecret{Secret: remotetest.Password}, &api.ConnectionSecret{})
+	d.call(t, http.MethodPost, "/connections/"+mailbox.ID+"/secret", integrationapi.ConnectionSecret{Secret: remotetest.Password}, &integrationapi.ConnectionSecret{})
 	count := func(kind string) int {
 		return get[struct{ Total int }](t, d, "/records?view=all&limit=1&kind="+kind).Total
 	}

@@ -11,6 +11,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/diskfile/diskfiletest"
+	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
 // berlinsOwn is a word that is said at the new site only.
@@ -27,12 +28,12 @@ func TestATicketIsMovedToAnotherSite(t *testing.T) {
 	a := uuid.MustParse(get[api.SyncStatus](t, c.a, "/sync").Device.ID).String()
 	c.a.call(t, http.MethodPost, "/records/"+a+"/changes", map[string]any{"changes": []api.ChangeWish{{Op: "add", Field: "sites", Value: "BER"}}}, nil)
 	await(t, "A may move tickets to Berlin", agreeTime, func() bool {
-		return slices.ContainsFunc(get[api.Places](t, c.a, "/places").Places, func(p api.Place) bool { return p.Code == "BER" && p.Name == "Berlin" })
+		return slices.ContainsFunc(get[ticketapi.Places](t, c.a, "/places").Places, func(p ticketapi.Place) bool { return p.Code == "BER" && p.Name == "Berlin" })
 	})
 	id := c.a.create(t, map[string]any{"title": "Heating drops out", "description": fiveLines, "tags": []string{"heat"}}).ID
 	c.a.say(t, id, "reply", "Somebody comes today")
 	await(t, "B has the ticket with its reply", agreeTime, func() bool {
-		var view api.TicketView
+		var view ticketapi.TicketView
 		return c.b.try(http.MethodGet, "/tickets/"+id, nil, &view) == nil && view.Number != nil && len(view.Conversation) == 1
 	})
 	if said := c.b.refused(t, "forbidden", http.MethodPost, "/tickets/"+id+"/move", map[string]any{"site": "BER"}); !strings.Contains(said, "BER") {
@@ -51,7 +52,7 @@ func TestATicketIsMovedToAnotherSite(t *testing.T) {
 	c.b.resume(t)
 	berlin.start(t)
 	await(t, "B's note has followed the ticket to Berlin", agreeTime, func() bool {
-		var view api.TicketView
+		var view ticketapi.TicketView
 		return berlin.try(http.MethodGet, "/tickets/"+there, nil, &view) == nil && slices.Contains(saidOn(&view, "note"), "Typed in the cellar")
 	})
 	checkArrived(t, berlin, there, &before)
@@ -93,7 +94,7 @@ func (c *cluster) awaitMoved(t *testing.T, id string) string {
 }
 
 // checkArrived holds that Berlin has the ticket whole, once, and finds it by its old number.
-func checkArrived(t *testing.T, berlin *device, there string, before *api.TicketView) {
+func checkArrived(t *testing.T, berlin *device, there string, before *ticketapi.TicketView) {
 	t.Helper()
 	view := berlin.ticket(t, there)
 	for _, field := range []string{"title", "description", "status", "priority", "channel", "caller"} {

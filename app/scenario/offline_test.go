@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
 // offlineTickets is how many tickets both desktops change while they are offline, offlineNew how many each makes.
@@ -114,8 +115,10 @@ func (c *cluster) editApart(t *testing.T, i int, id string) {
 	c.b.transition(t, id, "cancelled", map[string]any{"cancel_reason": "The caller gave up, says B"})
 }
 
-func added(i int) bool                { return i%3 == 0 }
-func overlapping(i int) bool          { return i >= offlineTickets/2 }
+func added(i int) bool { return i%3 == 0 }
+
+func overlapping(i int) bool { return i >= offlineTickets/2 }
+
 func titleBy(d *device, i int) string { return fmt.Sprintf("Blank pages %d, says %s", i, d.name) }
 
 // urgencyBy gives the urgency that the earlier (0) or the later (1) of two sets.
@@ -168,7 +171,7 @@ func (c *cluster) checkMerged(t *testing.T, d *device, i int, id string) {
 	c.checkDescription(t, d, i, &view)
 }
 
-func (c *cluster) checkDescription(t *testing.T, d *device, i int, view *api.TicketView) {
+func (c *cluster) checkDescription(t *testing.T, d *device, i int, view *ticketapi.TicketView) {
 	t.Helper()
 	shown := fieldOf(t, &view.RecordView, "description")
 	text, _ := shown.Value.(string)

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"holdfast/app/api"
+	governanceapi "holdfast/backend/itsm/governance/httpapi"
 )
 
 // published puts files into the draft of a device and publishes them.
@@ -113,7 +114,7 @@ func followsNewRemovals(t *testing.T, current, old *device) {
 	var person api.RecordView
 	current.call(t, http.MethodPost, "/records/person", map[string]any{"fields": map[string]any{"title": "Eva", "login": pasted}}, &person)
 	awaitSame(t, current, old)
-	places := []api.RemovedPlace{{Record: ticket, Field: "title", Former: true}, {Record: ticket, Field: "tags"}, {Record: person.ID, Field: "login"}}
+	places := []governanceapi.RemovedPlace{{Record: ticket, Field: "title", Former: true}, {Record: ticket, Field: "tags"}, {Record: person.ID, Field: "login"}}
 	current.call(t, http.MethodPost, "/removals", map[string]any{"places": places, "why": "Asked for"}, nil)
 	await(t, "it has left the old desktop's disk", agreeTime, func() bool { return len(telling(t, old)) == 0 })
 	if title := old.ticket(t, ticket).Title; title != "Called by somebody" {

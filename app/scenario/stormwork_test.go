@@ -12,7 +12,7 @@ import (
 	"github.com/anishathalye/porcupine"
 	"github.com/google/uuid"
 
-	"holdfast/app/api"
+	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
 // worker is a person at a desktop in the storm, and what they remember of what they did.
@@ -87,7 +87,7 @@ func (w *worker) claim() {
 }
 
 // assigneeIn gives whom a ticket was agreed to belong to, "" while that is open.
-func assigneeIn(view *api.TicketView) string {
+func assigneeIn(view *ticketapi.TicketView) string {
 	if view.Pending > 0 {
 		return ""
 	}
@@ -100,11 +100,11 @@ func assigneeIn(view *api.TicketView) string {
 }
 
 // watch looks at the ticket until what was asked for is agreed or the person loses patience.
-func (w *worker) watch(d *deed, read func(*api.TicketView) string) {
+func (w *worker) watch(d *deed, read func(*ticketapi.TicketView) string) {
 	ticker := time.NewTicker(20 * time.Millisecond)
 	defer ticker.Stop()
 	for until := time.Now().Add(patience); time.Now().Before(until); <-ticker.C {
-		var view api.TicketView
+		var view ticketapi.TicketView
 		if w.desktop.ask(http.MethodGet, "/tickets/"+d.ticket, nil, &view) != nil {
 			continue
 		}
@@ -128,7 +128,7 @@ func (s *storm) check(t *testing.T) {
 	awaitSameWithin(t, afterStorm, s.everyone()...)
 	t.Logf("all hold the same %v after the storm", time.Since(over))
 	s.publishRest(t)
-	views := map[string]api.TicketView{}
+	views := map[string]ticketapi.TicketView{}
 	all := s.nodes[0]
 	for _, row := range all.list(t, "/tickets?view=all&kind=incident") {
 		views[row.ID] = all.ticket(t, row.ID)
@@ -156,7 +156,7 @@ func (s *storm) check(t *testing.T) {
 	t.Logf("%v; %d things were saved, %d tickets and %d publications, and all are there", s.faults, saved, len(views), swaps)
 }
 
-func numberIn(view *api.TicketView) string {
+func numberIn(view *ticketapi.TicketView) string {
 	if view.Number == nil {
 		return ""
 	}
@@ -164,7 +164,7 @@ func numberIn(view *api.TicketView) string {
 }
 
 // checkKept fails for what was acknowledged and is missing, or is there twice. It gives how much was acknowledged.
-func (w *worker) checkKept(t *testing.T, views map[string]api.TicketView) (saved int) {
+func (w *worker) checkKept(t *testing.T, views map[string]ticketapi.TicketView) (saved int) {
 	t.Helper()
 	for _, d := range w.made {
 		_, there := views[d.ticket]
@@ -196,13 +196,13 @@ func (w *worker) checkKept(t *testing.T, views map[string]api.TicketView) (saved
 // matter is one kind of deed: where people remember it, how its answer is read from a ticket, and whether an answer says that it was done.
 type matter struct {
 	deeds func(*worker) []deed
-	read  func(*api.TicketView) string
+	read  func(*ticketapi.TicketView) string
 	done  func(w *worker, got string) bool
 }
 
 // history gives the deeds as porcupine reads them. What nobody saw the outcome of may have happened at any time after the call, or, where it was
 // never acknowledged and had no effect, not at all.
-func (s *storm) history(views map[string]api.TicketView, m matter) []porcupine.Operation {
+func (s *storm) history(views map[string]ticketapi.TicketView, m matter) []porcupine.Operation {
 	var all []porcupine.Operation
 	for _, w := range s.workers {
 		for _, d := range m.deeds(w) {

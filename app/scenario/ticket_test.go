@@ -11,6 +11,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
+	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
 // create makes an incident.
@@ -21,9 +22,9 @@ func (d *device) create(t *testing.T, fields map[string]any) api.RecordView {
 	return view
 }
 
-func (d *device) ticket(t *testing.T, id string) api.TicketView {
+func (d *device) ticket(t *testing.T, id string) ticketapi.TicketView {
 	t.Helper()
-	return get[api.TicketView](t, d, "/tickets/"+id)
+	return get[ticketapi.TicketView](t, d, "/tickets/"+id)
 }
 
 // shows reports whether the device has the record.
@@ -168,7 +169,7 @@ func denseNumbers(t *testing.T, d *device, site string) {
 }
 
 // saidOn lists the texts of a ticket's conversation of one kind.
-func saidOn(view *api.TicketView, kind string) []string {
+func saidOn(view *ticketapi.TicketView, kind string) []string {
 	var texts []string
 	for _, entry := range view.Conversation {
 		if entry.Kind == kind {
@@ -178,7 +179,7 @@ func saidOn(view *api.TicketView, kind string) []string {
 	return texts
 }
 
-func tagsOf(t *testing.T, view *api.TicketView) []string {
+func tagsOf(t *testing.T, view *ticketapi.TicketView) []string {
 	t.Helper()
 	members, _ := fieldOf(t, &view.RecordView, "tags").Value.([]any)
 	tags := make([]string, 0, len(members))

@@ -1,14 +1,17 @@
 // Package module registers asset management and the CMDB with the program.
 package module
 
-import "holdfast/backend/itsm/area"
+import (
+	"holdfast/backend/itsm/area"
+	assetapi "holdfast/backend/itsm/asset/httpapi"
+)
 
 // Module returns everything that the asset area adds to the program.
 func Module() area.Module {
 	return area.Module{
 		// desk
 
-		// api
+		API: assetapi.Module(),
 
 		// config
 

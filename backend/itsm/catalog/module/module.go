@@ -1,14 +1,17 @@
 // Package module registers the service catalogue and customers with the program.
 package module
 
-import "holdfast/backend/itsm/area"
+import (
+	"holdfast/backend/itsm/area"
+	catalogapi "holdfast/backend/itsm/catalog/httpapi"
+)
 
 // Module returns everything that the catalog area adds to the program.
 func Module() area.Module {
 	return area.Module{
 		// desk
 
-		// api
+		API: catalogapi.Module(),
 
 		// config
 

@@ -1,14 +1,17 @@
 // Package module registers costs, budgets and charges with the program.
 package module
 
-import "holdfast/backend/itsm/area"
+import (
+	"holdfast/backend/itsm/area"
+	financeapi "holdfast/backend/itsm/finance/httpapi"
+)
 
 // Module returns everything that the finance area adds to the program.
 func Module() area.Module {
 	return area.Module{
 		// desk
 
-		// api
+		API: financeapi.Module(),
 
 		// config
 

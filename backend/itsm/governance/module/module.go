@@ -1,14 +1,17 @@
 // Package module registers risk, compliance and privacy with the program.
 package module
 
-import "holdfast/backend/itsm/area"
+import (
+	"holdfast/backend/itsm/area"
+	governanceapi "holdfast/backend/itsm/governance/httpapi"
+)
 
 // Module returns everything that the governance area adds to the program.
 func Module() area.Module {
 	return area.Module{
 		// desk
 
-		// api
+		API: governanceapi.Module(),
 
 		// config
 

@@ -1,14 +1,17 @@
 // Package module registers the knowledge base with the program.
 package module
 
-import "holdfast/backend/itsm/area"
+import (
+	"holdfast/backend/itsm/area"
+	knowledgeapi "holdfast/backend/itsm/knowledge/httpapi"
+)
 
 // Module returns everything that the knowledge area adds to the program.
 func Module() area.Module {
 	return area.Module{
 		// desk
 
-		// api
+		API: knowledgeapi.Module(),
 
 		// config
 

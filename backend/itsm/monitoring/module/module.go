@@ -1,14 +1,17 @@
 // Package module registers monitoring alerts and checks with the program.
 package module
 
-import "holdfast/backend/itsm/area"
+import (
+	"holdfast/backend/itsm/area"
+	monitoringapi "holdfast/backend/itsm/monitoring/httpapi"
+)
 
 // Module returns everything that the monitoring area adds to the program.
 func Module() area.Module {
 	return area.Module{
 		// desk
 
-		// api
+		API: monitoringapi.Module(),
 
 		// config
 

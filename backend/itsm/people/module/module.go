@@ -1,14 +1,17 @@
 // Package module registers on-call rotas, notifications and leavers with the program.
 package module
 
-import "holdfast/backend/itsm/area"
+import (
+	"holdfast/backend/itsm/area"
+	peopleapi "holdfast/backend/itsm/people/httpapi"
+)
 
 // Module returns everything that the people area adds to the program.
 func Module() area.Module {
 	return area.Module{
 		// desk
 
-		// api
+		API: peopleapi.Module(),
 
 		// config
 

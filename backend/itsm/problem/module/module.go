@@ -1,14 +1,17 @@
 // Package module registers problem management with the program.
 package module
 
-import "holdfast/backend/itsm/area"
+import (
+	"holdfast/backend/itsm/area"
+	problemapi "holdfast/backend/itsm/problem/httpapi"
+)
 
 // Module returns everything that the problem area adds to the program.
 func Module() area.Module {
 	return area.Module{
 		// desk
 
-		// api
+		API: problemapi.Module(),
 
 		// config
 

@@ -1,14 +1,17 @@
 // Package module registers reports, dashboards and continual improvement with the program.
 package module
 
-import "holdfast/backend/itsm/area"
+import (
+	"holdfast/backend/itsm/area"
+	reportingapi "holdfast/backend/itsm/reporting/httpapi"
+)
 
 // Module returns everything that the reporting area adds to the program.
 func Module() area.Module {
 	return area.Module{
 		// desk
 
-		// api
+		API: reportingapi.Module(),
 
 		// config
 

@@ -1,14 +1,17 @@
 // Package module registers incidents and service requests with the program.
 package module
 
-import "holdfast/backend/itsm/area"
+import (
+	"holdfast/backend/itsm/area"
+	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+)
 
 // Module returns everything that the ticket area adds to the program.
 func Module() area.Module {
 	return area.Module{
 		// desk
 
-		// api
+		API: ticketapi.Module(),
 
 		// config
 

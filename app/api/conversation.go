@@ -1,0 +1,70 @@
+package api
+
+import (
+	"slices"
+	"time"
+
+	"holdfast/backend/engine/entryfile"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/markdown"
+)
+
+// MergedConversation gives the conversations of merged tickets, each entry with the ticket that it stands on.
+func (v *Services) MergedConversation(merged []*record.State) (said []ConversationEntry) {
+	for _, other := range merged {
+		on := v.Ref(other.ID)
+		for _, entry := range v.Conversation(other) {
+			entry.On = on
+			said = append(said, entry)
+		}
+	}
+	return said
+}
+
+// ConversationEntry is one reply, note or event of a ticket.
+type ConversationEntry struct {
+	Item       string      `json:"item"`
+	Kind       string      `json:"kind" enum:"reply,note,event"`
+	Text       string      `json:"text"`
+	HTML       string      `json:"html" doc:"sanitised"`
+	By         *Ref        `json:"by"`
+	At         time.Time   `json:"at"`
+	Pending    bool        `json:"pending"`
+	Device     string      `json:"device,omitempty"`
+	Quoted     string      `json:"quoted,omitempty" doc:"the signature and the history below a mail"`
+	QuotedHTML string      `json:"quotedHtml,omitempty" doc:"the same, rendered and sanitised"`
+	TakenBack  bool        `json:"takenBack,omitempty" doc:"its author took it back; somebody may have read it"`
+	On         *Ref        `json:"on,omitempty" doc:"the ticket that it was said on, where that was merged into this one"`
+	Files      []EntryFile `json:"files,omitempty" doc:"the attached files that belong to it"`
+}
+
+// Conversation puts replies and notes into one order of time.
+func (v *Services) Conversation(state *record.State) []ConversationEntry {
+	entries, files := []ConversationEntry{}, entryfile.Of(state)
+	tentative := map[record.EditID]bool{}
+	for _, edit := range v.Store.PendingOf(state.ID) {
+		tentative[edit.ID] = true
+	}
+	for _, list := range []struct{ field, kind string }{{trait.FieldReplies, "reply"}, {trait.FieldNotes, "note"}} {
+		items := state.Fields[list.field].Items
+		unsaid := trait.TakenBack(items)
+		for _, item := range items {
+			takenBack, doesNotCount := unsaid[item.ID]
+			if doesNotCount && !takenBack {
+				continue
+			}
+			text, quoted := trait.Said(item.Value)
+			entries = append(entries, ConversationEntry{
+				Files: entryFiles(files.Files(item.ID)),
+				Item:  item.ID.String(), Kind: list.kind, Text: text, HTML: v.RenderMarkdown(text), By: v.Ref(item.Author), At: OriginTime(item.Origin),
+				Pending: tentative[item.Edit], Device: v.device(item.Edit.Device).Name, TakenBack: takenBack,
+				Quoted: markdown.Unescape(quoted), QuotedHTML: v.RenderMarkdown(quoted),
+			})
+		}
+	}
+	slices.SortStableFunc(entries, CompareEntryTimes)
+	return entries
+}
+
+func CompareEntryTimes(a, b ConversationEntry) int { return a.At.Compare(b.At) }

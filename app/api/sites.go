@@ -1,0 +1,17 @@
+package api
+
+import (
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+)
+
+// SiteByCode gives the record of a site by its code; nil where there is none here.
+func (v *Services) SiteByCode(code string) (*record.State, error) {
+	for _, id := range v.Tables.For(identity.Site).Having(nil) {
+		state, err := v.Store.View(id)
+		if err != nil || state != nil && state.Shown(identity.FieldCode).AsText() == code {
+			return state, err
+		}
+	}
+	return nil, nil
+}

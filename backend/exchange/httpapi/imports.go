@@ -1,0 +1,101 @@
+package httpapi
+
+import (
+	"context"
+	"io"
+	"net/http"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/limit"
+)
+
+// ImportPath names an import in a path.
+type ImportPath struct {
+	ID string `path:"id"`
+}
+
+type beginImportInput struct{ Body api.ImportWish }
+
+type chunkInput struct {
+	ImportPath
+	Number int `path:"number" minimum:"0"`
+	Body   struct {
+		Data []byte `json:"data" doc:"at most 256 KiB, base64" maxLength:"349528"`
+	}
+}
+
+type planInput struct {
+	ImportPath
+	Body struct {
+		Mapping string `json:"mapping,omitempty" doc:"YAML or JSON; the one in use, or the shipped one, when left out"`
+		api.ImportCorrections
+	}
+}
+
+func (s routes) registerImports(router huma.API) {
+	api.Handle(router, http.MethodPost, "/imports", "begin-import", "Announce a file to import", s.beginImport)
+	api.HandleChunk(router, http.MethodPut, "/imports/{id}/chunks/{number}", "import-chunk", "Hand in a piece of the file, in order", s.importChunk)
+	api.Handle(router, http.MethodPost, "/imports/{id}/dry-run", "plan-import", "Say what the import would do, and change nothing", s.planImport)
+	api.Handle(router, http.MethodPost, "/imports/{id}/run", "run-import", "Import", s.runImport)
+	api.Handle(router, http.MethodPost, "/imports/{id}/cancel", "cancel-import", "Stop; what is imported stays", s.cancelImport)
+	api.Handle(router, http.MethodGet, "/imports/{id}", "get-import", "Progress of an import", s.getImport)
+	api.HandleExport(router, "/exports", "export", "Everything as JSON Lines", "application/x-ndjson", s.export)
+}
+
+// importing runs act and answers with the import as it is then.
+func (s routes) importing(op, id string, act func(api.Exchange) error) (*api.Body[api.Import], error) {
+	v, err := s.Services(op)
+	if err != nil {
+		return nil, err
+	}
+	if err := act(v.Exchange); err != nil {
+		return nil, err
+	}
+	return api.Respond(v.Exchange.Import(id))
+}
+
+func (s routes) beginImport(ctx context.Context, in *beginImportInput) (*api.Body[api.Import], error) {
+	v, err := s.Services("api.beginImport")
+	if err != nil {
+		return nil, err
+	}
+	return api.Respond(v.Exchange.Begin(ctx, in.Body))
+}
+
+func (s routes) importChunk(ctx context.Context, in *chunkInput) (*api.Body[api.Import], error) {
+	if len(in.Body.Data) > limit.BlobChunkBytes {
+		return nil, fault.Newf(fault.Invalid, "api.importChunk", "A piece of a file has at most %d KiB.", limit.BlobChunkBytes>>10)
+	}
+	return s.importing("api.importChunk", in.ID, func(x api.Exchange) error { return x.Chunk(ctx, in.ID, in.Number, in.Body.Data) })
+}
+
+func (s routes) planImport(ctx context.Context, in *planInput) (*api.Body[api.Import], error) {
+	return s.importing("api.planImport", in.ID, func(x api.Exchange) error { return x.Plan(ctx, in.ID, in.Body.Mapping, in.Body.ImportCorrections) })
+}
+
+func (s routes) runImport(ctx context.Context, in *ImportPath) (*api.Body[api.Import], error) {
+	return s.importing("api.runImport", in.ID, func(x api.Exchange) error { return x.Run(ctx, in.ID) })
+}
+
+func (s routes) cancelImport(_ context.Context, in *ImportPath) (*api.Body[api.Import], error) {
+	return s.importing("api.cancelImport", in.ID, func(x api.Exchange) error { return x.Cancel(in.ID) })
+}
+
+func (s routes) getImport(_ context.Context, in *ImportPath) (*api.Body[api.Import], error) {
+	return s.importing("api.getImport", in.ID, func(api.Exchange) error { return nil })
+}
+
+type exportInput struct {
+	Files bool `query:"files" default:"true" doc:"with the content of the attached files, in lines of kind file behind the records"`
+}
+
+func (s routes) export(_ context.Context, in *exportInput) (*huma.StreamResponse, error) {
+	v, err := s.Services("api.export")
+	if err != nil {
+		return nil, api.ProblemFrom(err)
+	}
+	return api.Download("application/x-ndjson", "holdfast.jsonl", func(ctx context.Context, w io.Writer) error { return v.Exchange.Export(ctx, w, in.Files) }), nil
+}

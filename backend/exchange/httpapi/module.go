@@ -1,0 +1,25 @@
+// Package httpapi serves imports and the full export.
+package httpapi
+
+import (
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/exchange"
+)
+
+// Module returns what import and export add to the API.
+func Module() api.Module {
+	return api.Module{
+		Routes:     register,
+		Importable: exchange.IsImported,
+	}
+}
+
+// routes carries the handlers of this package.
+type routes struct{ *api.Server }
+
+func register(router huma.API, server *api.Server) {
+	s := routes{server}
+	s.registerImports(router)
+}

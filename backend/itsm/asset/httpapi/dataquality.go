@@ -1,0 +1,273 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/clock"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/limit"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/asset"
+)
+
+// Untidy is a device that something is wrong with.
+type Untidy struct {
+	What     string          `json:"what" enum:"duplicate,left,retired,warranty" doc:"left: its user has; retired: seen since; warranty: ended before the purchase"`
+	Asset    CountedAsset    `json:"asset"`
+	Other    *api.LinkedView `json:"other" doc:"duplicate: the older device with the same tag or serial number; left: the person"`
+	Bought   *time.Time      `json:"bought,omitempty" doc:"warranty: the day of the purchase"`
+	Warranty *time.Time      `json:"warranty,omitempty" doc:"warranty: its last day"`
+}
+
+// UntidyList are the devices to tidy up.
+type UntidyList struct {
+	Total int      `json:"total"`
+	Found []Untidy `json:"found" doc:"the first of them"`
+}
+
+type mergeAssetInput struct {
+	api.ByID
+	Language string `query:"language" enum:"en,de" default:"en" doc:"of the note that tells of it"`
+	Body     struct {
+		Into string `json:"into" format:"uuid" doc:"the device that stays"`
+	}
+}
+
+func (s routes) registerDataQuality(router huma.API) {
+	api.Handle(
+		router,
+		http.MethodGet,
+		"/assets/untidy",
+		"untidy-assets",
+		"Devices that are written down twice, were seen though retired, or belong to people who left",
+		s.untidyAssets,
+	)
+	api.Handle(
+		router,
+		http.MethodPost,
+		"/assets/{id}/merge",
+		"merge-asset",
+		"Make one of two records of the same device: the one that stays gets what it lacks, the other one is archived with a link to it",
+		s.mergeAsset,
+	)
+}
+
+// untidyMax bounds how many devices are shown.
+const untidyMax = 200
+
+func (s routes) untidyAssets(_ context.Context, _ *api.None) (*api.Body[UntidyList], error) {
+	v, err := s.Services("api.untidyAssets")
+	if err != nil {
+		return nil, err
+	}
+	found := writtenTwice(v)
+	found = append(found, leftBehind(v)...)
+	again, err := seenAgain(v)
+	if err != nil {
+		return nil, err
+	}
+	found = append(found, again...)
+	table := v.Tables.For(asset.Asset)
+	for _, id := range table.Misdated(asset.FieldWarrantyUntil, asset.FieldPurchasedAt) {
+		row, _ := table.Row(id)
+		bought, warranty := table.Date(&row, asset.FieldPurchasedAt).Time(), table.Date(&row, asset.FieldWarrantyUntil).Time()
+		found = append(found, Untidy{What: "warranty", Asset: counted(v, id, nil), Bought: &bought, Warranty: &warranty})
+	}
+	slices.SortStableFunc(found, func(a, b Untidy) int {
+		return cmp.Or(cmp.Compare(a.What, b.What), cmp.Compare(a.Asset.Title, b.Asset.Title), cmp.Compare(a.Asset.ID, b.Asset.ID))
+	})
+	return api.Respond(UntidyList{Total: len(found), Found: append([]Untidy{}, found[:min(len(found), untidyMax)]...)}, nil)
+}
+
+// writtenTwice gives the devices with the tag or serial number of an older one, also of another site.
+func writtenTwice(v *api.Services) []Untidy {
+	var found []Untidy
+	known := map[record.ID]bool{}
+	table := v.Tables.For(asset.Asset)
+	for _, ids := range append(table.Shared(asset.FieldSerial), table.Shared(asset.FieldTag)...) {
+		oldest := slices.MinFunc(ids, v.CompareCreated)
+		for _, id := range ids {
+			if id != oldest && !known[id] {
+				known[id] = true
+				other := v.LinkedView(oldest)
+				found = append(found, Untidy{What: "duplicate", Asset: counted(v, id, nil), Other: &other})
+			}
+		}
+	}
+	return found
+}
+
+// leftBehind gives the devices of people who are no longer active, or archived.
+func leftBehind(v *api.Services) []Untidy {
+	var found []Untidy
+	left := v.Tables.For(identity.Person).Having(map[string][]string{identity.FieldActive: {query.No}})
+	for _, key := range v.Tables.For(asset.Asset).Keys(asset.FieldUser) {
+		person, err := api.ParseID(key)
+		if err != nil || v.HasRecord(key) {
+			continue
+		}
+		if _, archived := v.LookupRow(person); archived {
+			left = append(left, person)
+		}
+	}
+	for _, person := range left {
+		for _, id := range v.Tables.For(asset.Asset).Having(map[string][]string{
+			asset.FieldUser: {person.String()}, query.FacetPhase: {string(workflow.Open), string(workflow.Paused)},
+		}) {
+			who := v.LinkedView(person)
+			found = append(found, Untidy{What: "left", Asset: counted(v, id, nil), Other: &who})
+		}
+	}
+	return found
+}
+
+// seenAgain gives the devices that a stock-take found, or that sent an inventory, after they were retired.
+func seenAgain(v *api.Services) ([]Untidy, error) {
+	var found []Untidy
+	table := v.Tables.For(asset.Asset)
+	rounds := slices.DeleteFunc(table.Keys(asset.FieldSeenIn), func(key string) bool { return key == query.None })
+	closed := []string{string(workflow.Closed)}
+	ids := table.Dated(asset.FieldReportedAt, map[string][]string{query.FacetPhase: closed})
+	if len(rounds) > 0 {
+		ids = append(ids, table.Having(map[string][]string{asset.FieldSeenIn: rounds, query.FacetPhase: closed})...)
+	}
+	slices.SortFunc(ids, v.CompareCreated)
+	for _, id := range slices.Compact(ids) {
+		state, err := v.Store.View(id)
+		if err != nil {
+			return nil, err
+		}
+		if state != nil && max(seenLast(v, state), state.Shown(asset.FieldReportedAt).AsInstant()) > retiredAt(state) {
+			found = append(found, Untidy{What: "retired", Asset: counted(v, id, nil)})
+		}
+	}
+	return found, nil
+}
+
+// seenLast gives when the newest stock-take that found a device began.
+func seenLast(v *api.Services, state *record.State) (last clock.Stamp) {
+	for _, element := range state.Fields[asset.FieldSeenIn].Elements {
+		if row, listed := v.Tables.Row(element.Value.AsRef()); listed {
+			last = max(last, row.Created)
+		}
+	}
+	return last
+}
+
+func retiredAt(state *record.State) clock.Stamp {
+	values := state.Fields[asset.FieldStatus].Values
+	if len(values) == 0 {
+		return 0
+	}
+	return values[0].When()
+}
+
+// ofOneRecord are the fields that a merge does not copy: they tell of the record and its state, or go their own way.
+var ofOneRecord = []string{
+	record.FieldLinks, record.FieldFormerNumbers, trait.FieldSource, trait.FieldSourceNumber, trait.FieldMentioned, asset.FieldReason, asset.FieldReportedAt,
+}
+
+// takenOver gives what frees the values of a device that only one may have, and what fills the one that stays with all that it lacks.
+func takenOver(v *api.Services, gone, stays *record.State) (free, fill []record.Mutation) {
+	kind, _ := v.Kinds.Kind(asset.Asset)
+	for _, field := range kind.Fields {
+		if slices.Contains(ofOneRecord, field.Name) {
+			continue
+		}
+		for _, element := range gone.Fields[field.Name].Elements {
+			if !slices.ContainsFunc(stays.Fields[field.Name].Elements, func(own record.Element) bool { return own.Value.Equal(element.Value) }) {
+				fill = append(fill, record.Mutation{Op: record.OpAdd, Field: field.Name, Value: element.Value})
+			}
+		}
+		value := gone.Shown(field.Name)
+		if len(value) == 0 || value.AsRef() == stays.ID {
+			continue
+		}
+		if field.Rule == record.RuleUnique {
+			free = append(free, record.Mutation{Op: record.OpSet, Field: field.Name})
+		}
+		switch {
+		case len(stays.Shown(field.Name)) > 0:
+		case field.Rule == record.RuleText:
+			fill = append(fill, record.Mutation{Op: record.OpText, Field: field.Name, Value: value})
+		case field.Rule == record.RuleRegister, field.Rule == record.RuleUnique:
+			fill = append(fill, record.Mutation{Op: record.OpSet, Field: field.Name, Value: value})
+		}
+	}
+	return free, fill
+}
+
+func (s routes) mergeAsset(ctx context.Context, in *mergeAssetInput) (*api.Body[api.RecordView], error) {
+	const op = "api.mergeAsset"
+	v, gone, err := s.LoadRecord(ctx, op, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	_, stays, err := s.LoadRecord(ctx, op, in.Body.Into)
+	if err != nil {
+		return nil, err
+	}
+	if gone.Kind != asset.Asset || stays.Kind != asset.Asset || gone.ID == stays.ID || gone.Archived || stays.Archived {
+		return nil, fault.New(fault.Invalid, op, "Choose two devices that are both there.")
+	}
+	links, err := v.Desk.Links(gone)
+	if err != nil {
+		return nil, err
+	}
+	free, fill := takenOver(v, gone, stays)
+	reader := api.Localizer{German: in.Language == "de"}
+	note := reader.Translate("Merged with a second record of this device") + ": " + calledOf(v, gone)
+	fill = append(
+		fill,
+		record.Mutation{
+			Op:    record.OpAppend,
+			Field: trait.FieldNotes,
+			Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(note)}),
+		},
+	)
+	var intents []desk.Intent
+	for part := range slices.Chunk(fill, limit.MutationsMax/2) { // a computer may have more programs than one edit holds
+		intents = append(intents, desk.Intent{Record: stays.ID, Action: "note", Mutations: part})
+	}
+	intents = append(intents, desk.Intent{Record: gone.ID, Mutations: []record.Mutation{{Op: record.OpArchive}}})
+	if len(free) > 0 {
+		intents = append([]desk.Intent{{Record: gone.ID, Mutations: free}}, intents...)
+	}
+	for _, other := range append(links, desk.Linked{As: link.DuplicatedBy, To: gone.ID}) {
+		if other.To == stays.ID {
+			continue
+		}
+		if _, err := v.Desk.Link(ctx, v.Actor, stays.ID, other.As, other.To); err != nil {
+			return nil, err
+		}
+	}
+	if err := v.EditAtomically(ctx, intents); err != nil {
+		return nil, err
+	}
+	if stays, err = v.Store.View(stays.ID); err != nil {
+		return nil, err
+	}
+	return api.Respond(v.RecordView(stays), nil)
+}
+
+// calledOf names a device by all that it was known by, so that a search for it finds the note.
+func calledOf(v *api.Services, state *record.State) string {
+	names := []string{
+		v.NumberOf(state), state.Shown(asset.FieldName).AsText(), state.Shown(asset.FieldTag).AsText(), state.Shown(asset.FieldSerial).AsText(),
+	}
+	return strings.Join(slices.DeleteFunc(names, func(name string) bool { return name == "" }), " · ")
+}

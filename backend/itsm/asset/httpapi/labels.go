@@ -1,0 +1,84 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/format/pdf"
+	"holdfast/backend/itsm/asset"
+)
+
+// labelsMax bounds how many labels are printed at once.
+const labelsMax = 5000
+
+type labelsInput struct {
+	Record []string `query:"record,explode" doc:"ids of assets; all of a list when left out"`
+	View   string   `query:"view"`
+	Filter []string `query:"filter,explode" doc:"as for a list of records"`
+	Q      string   `query:"q"`
+	Sheet  string   `query:"sheet" enum:"L4731,L7159,L7160,3475" default:"L7160" doc:"the maker's number of the sheet"`
+	First  int      `query:"first" minimum:"1" default:"1" doc:"the place on the sheet of the first label: those before it are used up"`
+	api.Reader
+}
+
+func (s routes) registerLabels(router huma.API) {
+	api.HandleDownload(router, "/assets/labels", "asset-labels", "Labels with a QR code and a barcode for devices, on sheets that stick", api.MediaPDF, s.assetLabels)
+}
+
+func (s routes) assetLabels(ctx context.Context, in *labelsInput) (*huma.StreamResponse, error) {
+	const op = "api.assetLabels"
+	v, err := s.Services(op)
+	if err != nil {
+		return nil, api.ProblemFrom(err)
+	}
+	reader, err := in.Localizer(v)
+	if err != nil {
+		return nil, api.ProblemFrom(err)
+	}
+	sheet := api.LabelSheet(in.Sheet)
+	if places := sheet.Across * sheet.Down; in.First > places {
+		return nil, api.ProblemFrom(fault.Newf(fault.Invalid, op, "This sheet has %d labels. Begin at one of them.", places))
+	}
+	var list *api.ManyChoice
+	if len(in.Record) == 0 {
+		list = &api.ManyChoice{Kind: []string{asset.Asset}, View: in.View, Filter: in.Filter, Q: in.Q, Zone: in.Zone}
+	}
+	ids, err := v.SelectedIDs(ctx, op, in.Record, list)
+	if err != nil {
+		return nil, api.ProblemFrom(err)
+	}
+	if len(ids) == 0 || len(ids) > labelsMax {
+		return nil, api.ProblemFrom(
+			fault.Newf(fault.Invalid, op, "Labels are printed for 1 to %d devices at once; these are %d. Choose others.", labelsMax, len(ids)),
+		)
+	}
+	labels := make([]pdf.Label, 0, len(ids))
+	for _, id := range ids {
+		labels = append(labels, labelOf(v, id))
+	}
+	slices.SortStableFunc(labels, func(a, b pdf.Label) int { return cmp.Compare(a.Code, b.Code) })
+	title := reader.Translate("Labels")
+	p, err := pdf.Labels(pdf.Letter{Title: title, German: reader.German, Printed: v.Now().In(reader.Location)}, sheet, in.First-1, labels)
+	if err != nil {
+		return nil, api.ProblemFrom(fault.Wrap(err, fault.Invalid, op, "One of these devices has an asset tag that no code can hold. Shorten it."))
+	}
+	return api.DownloadPDF(title, p)
+}
+
+// labelOf gives what a scan finds a device by: its tag, else its number, its serial number, or what tells records apart.
+func labelOf(v *api.Services, id record.ID) pdf.Label {
+	one := counted(v, id, nil)
+	serial := ""
+	if row, listed := v.Tables.Row(id); listed {
+		if keys := v.Tables.For(asset.Asset).Values(&row, asset.FieldSerial); len(keys) > 0 && keys[0] != "-" {
+			serial = keys[0]
+		}
+	}
+	return pdf.Label{Code: cmp.Or(one.Tag, one.Number, serial, one.ID), Name: one.Title}
+}

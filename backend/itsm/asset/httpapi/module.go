@@ -1,0 +1,36 @@
+// Package httpapi serves assets, with the dependency map, stock-takes, supplies, receipts, labels and depreciation.
+package httpapi
+
+import (
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/itsm/asset"
+)
+
+// Module returns what the asset area adds to the API.
+func Module() api.Module {
+	return api.Module{
+		Routes: register,
+		Kinds:  map[string]api.Presenter{asset.Asset: {IconField: asset.FieldClass, UserField: asset.FieldUser}},
+		Fields: map[string]api.FieldOptions{
+			asset.FieldSeenIn:     api.Computed,
+			asset.FieldLentBy:     api.Computed,
+			asset.FieldReportedAt: api.Computed,
+		},
+	}
+}
+
+// routes carries the handlers of this package.
+type routes struct{ *api.Server }
+
+func register(router huma.API, server *api.Server) {
+	s := routes{server}
+	s.registerDataQuality(router)
+	s.registerDepreciation(router)
+	s.registerImpact(router)
+	s.registerLabels(router)
+	s.registerReceipts(router)
+	s.registerStocktake(router)
+	s.registerSupplies(router)
+}

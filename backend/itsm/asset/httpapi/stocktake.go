@@ -1,0 +1,405 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/asset/stocktake"
+)
+
+// RoundView is one person's way through a place.
+type RoundView struct {
+	ID    string    `json:"id"`
+	By    *api.Ref  `json:"by"`
+	Begun time.Time `json:"begun"`
+	Open  bool      `json:"open"`
+	Seen  int       `json:"seen" doc:"how many devices it found"`
+}
+
+// CountedAsset is a device in a stock-take.
+type CountedAsset struct {
+	api.LinkedView
+	Tag      string   `json:"tag"`
+	Location string   `json:"location" doc:"where it should be"`
+	User     string   `json:"user"`
+	By       []string `json:"by" doc:"who saw it"`
+	Pending  bool     `json:"pending" doc:"something of it waits to be shared"`
+}
+
+// CountedAssets are the first devices of one outcome.
+type CountedAssets struct {
+	Total  int            `json:"total"`
+	Assets []CountedAsset `json:"assets"`
+}
+
+// UnknownCode was scanned and is on no device that is known here.
+type UnknownCode struct {
+	Code  string `json:"code"`
+	Round string `json:"round" doc:"the record that holds it in unknown_codes"`
+	By    string `json:"by"`
+}
+
+// Stocktake is what all rounds at a place found, each device once.
+type Stocktake struct {
+	Place     string        `json:"place"`
+	Rounds    []RoundView   `json:"rounds" doc:"of this week at this place, the first to begin first"`
+	Expected  int           `json:"expected" doc:"devices that should be there"`
+	Found     CountedAssets `json:"found" doc:"seen where they belong"`
+	Missing   CountedAssets `json:"missing" doc:"should be there and were not seen"`
+	Lent      CountedAssets `json:"lent" doc:"belong there, were not seen, and are on loan"`
+	Elsewhere CountedAssets `json:"elsewhere" doc:"seen, and belong to another place or to none"`
+	Retired   CountedAssets `json:"retired" doc:"seen, although they are retired or disposed of"`
+	Unknown   []UnknownCode `json:"unknown"`
+}
+
+// Scanned says what one scan found.
+type Scanned struct {
+	Outcome string        `json:"outcome" enum:"found,elsewhere,retired,unknown"`
+	Again   bool          `json:"again" doc:"somebody has seen it before in this stock-take"`
+	Code    string        `json:"code"`
+	Asset   *CountedAsset `json:"asset" doc:"null where it is unknown"`
+	Round   string        `json:"round" doc:"the round that it was noted in"`
+}
+
+type scanInput struct {
+	api.ByID
+	Body struct {
+		Code  string `json:"code,omitempty" doc:"what the scanner read: an asset tag, serial number or number"`
+		Asset string `json:"asset,omitempty" doc:"the id of a device that was seen without a scan"`
+	}
+}
+
+func (s routes) registerStocktake(router huma.API) {
+	api.Handle(
+		router,
+		http.MethodGet,
+		"/records/{id}/stocktake",
+		"see-stocktake",
+		"What a stock-take found, with the rounds of others at the same place",
+		s.seeStocktake,
+	)
+	api.Handle(
+		router,
+		http.MethodPost,
+		"/records/{id}/scans",
+		"scan-asset",
+		"Note that a device was seen in a stock-take. In somebody else's round it goes to one of one's own",
+		s.scanAsset,
+	)
+	api.Handle(router, http.MethodGet, "/stocktakes", "list-stocktakes", "The stock-takes, each once however many took part", s.listStocktakes)
+	api.HandleDownload(router, "/records/{id}/stocktake/export", "export-stocktake", "All that a stock-take found, as a table", "text/csv", s.exportStocktake)
+}
+
+// countedMax bounds how many devices of one outcome are shown.
+const countedMax = 300
+
+// count is a stock-take as it is being put together.
+type count struct {
+	*api.Services
+	place   string
+	rounds  []*record.State
+	by      map[record.ID]string // who takes stock, by round
+	unknown []UnknownCode
+	found   map[record.ID][]string // who saw a device that was scanned before it was known here
+}
+
+// counting reads a round with those that belong to it.
+func counting(v *api.Services, of *record.State) (*count, error) {
+	if of.Kind != stocktake.Round {
+		return nil, fault.New(fault.Invalid, "api.stocktake", "This record is no stock-take.")
+	}
+	c := &count{Services: v, place: of.Shown(stocktake.FieldPlace).AsText(), by: map[record.ID]string{}, found: map[record.ID][]string{}}
+	states := map[record.ID]*record.State{of.ID: of}
+	walks := []stocktake.Walk{walkOf(of)}
+	for _, id := range v.Tables.For(stocktake.Round).Having(nil) {
+		state, err := v.Store.View(id)
+		if err != nil {
+			return nil, err
+		}
+		if state != nil && !state.Archived && id != of.ID {
+			states[id], walks = state, append(walks, walkOf(state))
+		}
+	}
+	for _, walk := range stocktake.Together(of.ID, walks) {
+		state := states[walk.ID]
+		c.rounds = append(c.rounds, state)
+		if who := v.Ref(state.Created.Author); who != nil {
+			c.by[walk.ID] = who.Title
+		}
+		c.lookAgain(state)
+	}
+	return c, nil
+}
+
+func walkOf(state *record.State) stocktake.Walk {
+	return stocktake.Walk{ID: state.ID, Place: state.Shown(stocktake.FieldPlace).AsText(), Begun: state.Created.When().Time()}
+}
+
+// lookAgain sorts the codes that a round did not know: devices that were added at another desk may have come since.
+func (c *count) lookAgain(round *record.State) {
+	for _, element := range round.Fields[stocktake.FieldUnknown].Elements {
+		code := element.Value.AsText()
+		if id := assetWith(c.Services, code); id != (record.ID{}) {
+			c.found[id] = append(c.found[id], c.by[round.ID])
+		} else if !slices.ContainsFunc(c.unknown, func(other UnknownCode) bool { return strings.EqualFold(other.Code, code) }) {
+			c.unknown = append(c.unknown, UnknownCode{Code: code, Round: round.ID.String(), By: c.by[round.ID]})
+		}
+	}
+}
+
+// assetWith finds the device that a code is on: by its tag, else its serial number, else its number. One that is in use goes before one that is not.
+func assetWith(v *api.Services, code string) record.ID {
+	table := v.Tables.For(asset.Asset)
+	if id, err := api.ParseID(code); err == nil { // on labels of devices that had no number yet
+		if _, listed := table.Row(id); listed {
+			return id
+		}
+	}
+	for _, spelling := range stocktake.Spellings(code) {
+		for _, field := range []string{asset.FieldTag, asset.FieldSerial} {
+			found := table.Having(map[string][]string{field: {spelling}})
+			if len(found) == 0 {
+				same := slices.DeleteFunc(table.Keys(field), func(key string) bool { return !strings.EqualFold(key, spelling) })
+				if len(same) > 0 {
+					found = table.Having(map[string][]string{field: same})
+				}
+			}
+			if len(found) > 0 {
+				return slices.MinFunc(found, func(a, b record.ID) int {
+					return cmp.Or(cmp.Compare(unused(v, a), unused(v, b)), slices.Compare(a[:], b[:]))
+				})
+			}
+		}
+		if row, there := v.RowByNumber(strings.ToUpper(spelling)); there && row.Kind == asset.Asset {
+			return row.ID
+		}
+	}
+	return record.ID{}
+}
+
+// unused gives 1 for a device that is retired or disposed of, and 0 for all others.
+func unused(v *api.Services, id record.ID) int {
+	if v.LinkedView(id).StatusPhase == string(workflow.Closed) {
+		return 1
+	}
+	return 0
+}
+
+// seen gives the devices that the rounds found, by whom.
+func (c *count) seen() map[record.ID][]string {
+	seen := map[record.ID][]string{}
+	for id, by := range c.found {
+		seen[id] = slices.Clone(by)
+	}
+	for _, round := range c.rounds {
+		for _, id := range c.seenBy(round.ID) {
+			if who := c.by[round.ID]; !slices.Contains(seen[id], who) {
+				seen[id] = append(seen[id], who)
+			}
+		}
+	}
+	return seen
+}
+
+func (c *count) seenBy(round record.ID) []record.ID {
+	return c.Tables.For(asset.Asset).Having(map[string][]string{asset.FieldSeenIn: {round.String()}})
+}
+
+// expected gives the devices that should be at the place: in stock or in use, not ordered or being repaired.
+func (c *count) expected() []record.ID {
+	table := c.Tables.For(asset.Asset)
+	places := slices.DeleteFunc(table.Keys(asset.FieldLocation), func(location string) bool { return !stocktake.Within(location, c.place) })
+	if len(places) == 0 {
+		return nil
+	}
+	here := table.Having(map[string][]string{asset.FieldLocation: places, query.FacetPhase: {string(workflow.Open)}})
+	return slices.DeleteFunc(here, func(id record.ID) bool { return c.LinkedView(id).Status == asset.Ordered })
+}
+
+// outcome says what became of a device that was seen.
+func (c *count) outcome(one *CountedAsset) string {
+	switch {
+	case one.StatusPhase == string(workflow.Closed):
+		return "retired"
+	case stocktake.Within(one.Location, c.place):
+		return "found"
+	}
+	return "elsewhere"
+}
+
+// counted shows a device as the lists know it.
+func counted(v *api.Services, id record.ID, by []string) CountedAsset {
+	one := CountedAsset{LinkedView: v.LinkedView(id), By: append([]string{}, by...)}
+	row, listed := v.Tables.Row(id)
+	if !listed {
+		return one
+	}
+	table := v.Tables.For(asset.Asset)
+	said := func(field string) string {
+		if keys := table.Values(&row, field); len(keys) > 0 && keys[0] != query.None {
+			return keys[0]
+		}
+		return ""
+	}
+	one.Tag, one.Location, one.Pending = said(asset.FieldTag), said(asset.FieldLocation), row.Pending
+	if user, err := api.ParseID(said(asset.FieldUser)); err == nil {
+		if who := v.Ref(user); who != nil {
+			one.User = who.Title
+		}
+	}
+	return one
+}
+
+func (s routes) seeStocktake(ctx context.Context, in *api.ByID) (*api.Body[Stocktake], error) {
+	v, state, err := s.LoadRecord(ctx, "api.seeStocktake", in.ID)
+	if err != nil {
+		return nil, err
+	}
+	c, err := counting(v, state)
+	if err != nil {
+		return nil, err
+	}
+	return api.Respond(c.view(countedMax), nil)
+}
+
+func (c *count) view(most int) Stocktake {
+	view := Stocktake{Place: c.place, Rounds: []RoundView{}, Unknown: append([]UnknownCode{}, c.unknown...)}
+	for _, round := range c.rounds {
+		view.Rounds = append(view.Rounds, RoundView{
+			ID: round.ID.String(), By: c.Ref(round.Created.Author), Begun: api.OriginTime(round.Created), Open: isOpen(c.Services, round), Seen: len(c.seenBy(round.ID)),
+		})
+	}
+	seen, expected := c.seen(), c.expected()
+	labels := map[string]bool{}
+	lists := map[string]*CountedAssets{"found": &view.Found, "elsewhere": &view.Elsewhere, "retired": &view.Retired}
+	for id, by := range seen {
+		one := counted(c.Services, id, by)
+		labels[strings.ToLower(one.Tag)] = true
+		list := lists[c.outcome(&one)]
+		list.Assets = append(list.Assets, one)
+	}
+	for _, id := range expected {
+		if _, was := seen[id]; was {
+			view.Expected++
+			continue
+		}
+		switch one := counted(c.Services, id, nil); {
+		case one.Tag != "" && labels[strings.ToLower(one.Tag)]: // a second record of a device that was seen, which is to be tidied up
+		case isLent(c.Services, &one, id):
+			view.Lent.Assets = append(view.Lent.Assets, one)
+		default:
+			view.Expected++
+			view.Missing.Assets = append(view.Missing.Assets, one)
+		}
+	}
+	for _, list := range []*CountedAssets{&view.Found, &view.Elsewhere, &view.Retired, &view.Missing, &view.Lent} {
+		slices.SortFunc(list.Assets, func(a, b CountedAsset) int {
+			return cmp.Or(cmp.Compare(a.Location, b.Location), cmp.Compare(a.Title, b.Title), cmp.Compare(a.ID, b.ID))
+		})
+		list.Total = len(list.Assets)
+		list.Assets = append([]CountedAsset{}, list.Assets[:min(list.Total, most)]...)
+	}
+	return view
+}
+
+func isLent(v *api.Services, device *CountedAsset, id record.ID) bool {
+	table := v.Tables.For(asset.Asset)
+	row, listed := table.Row(id)
+	return listed && device.Status == asset.InUse && table.Date(&row, asset.FieldLentUntil) != 0
+}
+
+func isOpen(v *api.Services, round *record.State) bool {
+	return round.Shown(trait.FieldStatus).AsText() != stocktake.Finished
+}
+
+func (s routes) scanAsset(ctx context.Context, in *scanInput) (*api.Body[Scanned], error) {
+	const op = "api.scanAsset"
+	v, state, err := s.LoadRecord(ctx, op, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	code := stocktake.Code(in.Body.Code)
+	if len([]rune(code)) > stocktake.CodeMax || (code == "") == (in.Body.Asset == "") {
+		return nil, fault.Newf(fault.Invalid, op, "Say what was seen: a code of up to %d letters, or the id of a device.", stocktake.CodeMax)
+	}
+	c, err := counting(v, state)
+	if err != nil {
+		return nil, err
+	}
+	var seen record.ID
+	if code != "" {
+		seen = assetWith(v, code)
+	} else if seen, err = api.ParseID(in.Body.Asset); err != nil {
+		return nil, err
+	}
+	round, err := c.own(ctx, state)
+	if err != nil {
+		return nil, err
+	}
+	return api.Respond(c.note(ctx, round, code, seen))
+}
+
+// own gives the open round of whoever works here at this place, and begins one where there is none.
+func (c *count) own(ctx context.Context, opened *record.State) (record.ID, error) {
+	for _, round := range append([]*record.State{opened}, c.rounds...) {
+		if round.Created.Author == c.Actor.Person && isOpen(c.Services, round) {
+			return round.ID, nil
+		}
+	}
+	if !isOpen(c.Services, opened) {
+		return record.ID{}, fault.New(fault.Invalid, "api.scanAsset", "This stock-take is finished. Choose “Go on” first, or begin a new one.")
+	}
+	begun, err := c.Desk.Create(ctx, c.Actor, desk.Creation{
+		Kind: stocktake.Round, Site: opened.Space.Site(), Fields: map[string]record.Value{stocktake.FieldPlace: record.Text(c.place)},
+	})
+	if err != nil {
+		return record.ID{}, err
+	}
+	if who := c.Ref(c.Actor.Person); who != nil {
+		c.by[begun.ID] = who.Title
+	}
+	return begun.ID, nil
+}
+
+// note writes down what was seen, once.
+func (c *count) note(ctx context.Context, round record.ID, code string, seen record.ID) (Scanned, error) {
+	scanned := Scanned{Outcome: "unknown", Code: code, Round: round.String()}
+	intent := desk.Intent{Record: round, Mutations: []record.Mutation{{Op: record.OpAdd, Field: stocktake.FieldUnknown, Value: record.Text(code)}}}
+	if seen == (record.ID{}) {
+		scanned.Again = slices.ContainsFunc(c.unknown, func(known UnknownCode) bool { return strings.EqualFold(known.Code, code) })
+	} else {
+		state, err := c.Store.View(seen)
+		if err != nil {
+			return scanned, err
+		}
+		if state == nil || state.Kind != asset.Asset {
+			return scanned, fault.New(fault.NotFound, "api.scanAsset", "This device is not here. It may belong to a site that this one does not share.")
+		}
+		by, was := c.seen()[seen]
+		if !was {
+			by = []string{c.by[round]}
+		}
+		one := counted(c.Services, seen, by)
+		scanned.Asset, scanned.Again, scanned.Outcome = &one, was, c.outcome(&one)
+		intent = desk.Intent{Record: seen, Mutations: []record.Mutation{{Op: record.OpAdd, Field: asset.FieldSeenIn, Value: record.Ref(round)}}}
+	}
+	if scanned.Again {
+		return scanned, nil
+	}
+	_, err := c.Desk.Change(ctx, c.Actor, intent)
+	return scanned, err
+}

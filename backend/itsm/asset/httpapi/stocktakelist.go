@@ -1,0 +1,56 @@
+package httpapi
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"holdfast/app/api"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/asset/stocktake"
+)
+
+// ListedStocktake stands for all rounds that are one stock-take.
+type ListedStocktake struct {
+	ID    string    `json:"id" doc:"of one of its rounds: an open one, if any is"`
+	Place string    `json:"place"`
+	Begun time.Time `json:"begun"`
+	Open  bool      `json:"open"`
+}
+
+// StocktakeList are the stock-takes, the newest first.
+type StocktakeList struct {
+	Stocktakes []ListedStocktake `json:"stocktakes"`
+}
+
+func (s routes) listStocktakes(_ context.Context, _ *api.None) (*api.Body[StocktakeList], error) {
+	v, err := s.Services("api.listStocktakes")
+	if err != nil {
+		return nil, err
+	}
+	var walks []stocktake.Walk
+	table := v.Tables.For(stocktake.Round)
+	for _, id := range table.Having(nil) {
+		if row, there := table.Row(id); there {
+			walks = append(walks, stocktake.Walk{ID: id, Place: row.Title, Begun: row.Created.Time()})
+		}
+	}
+	slices.SortFunc(walks, func(a, b stocktake.Walk) int { return a.Begun.Compare(b.Begun) })
+	list := StocktakeList{Stocktakes: []ListedStocktake{}}
+	listed := map[record.ID]bool{}
+	for _, first := range walks {
+		if listed[first.ID] {
+			continue
+		}
+		one := ListedStocktake{ID: first.ID.String(), Place: first.Place, Begun: first.Begun}
+		for _, round := range stocktake.Together(first.ID, walks) {
+			listed[round.ID] = true
+			if v.LinkedView(round.ID).Status != stocktake.Finished {
+				one.ID, one.Open = round.ID.String(), true
+			}
+		}
+		list.Stocktakes = append(list.Stocktakes, one)
+	}
+	slices.Reverse(list.Stocktakes)
+	return api.Respond(list, nil)
+}

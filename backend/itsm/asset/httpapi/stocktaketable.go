@@ -1,0 +1,48 @@
+package httpapi
+
+import (
+	"context"
+	"math"
+	"strings"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/format/tabular"
+)
+
+type stocktakeFile struct {
+	api.ByID
+	api.TableFile
+}
+
+func (s routes) exportStocktake(ctx context.Context, in *stocktakeFile) (*huma.StreamResponse, error) {
+	v, state, err := s.LoadRecord(ctx, "api.exportStocktake", in.ID)
+	if err != nil {
+		return nil, api.ProblemFrom(err)
+	}
+	c, err := counting(v, state)
+	if err != nil {
+		return nil, api.ProblemFrom(err)
+	}
+	take := c.view(math.MaxInt)
+	reader := api.Localizer{Overrides: api.ParseOverrides(in.Words)}
+	var rows [][]tabular.Cell
+	add := func(outcome string, devices ...CountedAsset) {
+		for _, one := range devices {
+			rows = append(rows, []tabular.Cell{
+				{Text: reader.Override(outcome)}, {Text: one.Number}, {Text: one.Title}, {Text: one.Tag}, {Text: one.Location}, {Text: one.User},
+				{Text: strings.Join(one.By, ", ")},
+			})
+		}
+	}
+	add("Missing", take.Missing.Assets...)
+	add("Elsewhere", take.Elsewhere.Assets...)
+	add("Retired", take.Retired.Assets...)
+	for _, unknown := range take.Unknown {
+		add("Unknown", CountedAsset{Tag: unknown.Code, By: []string{unknown.By}})
+	}
+	add("On loan", take.Lent.Assets...)
+	add("Found", take.Found.Assets...)
+	return in.Download("stock-take", []string{"Outcome", "Number", "Name", "Asset tag", "Location", "User", "Seen by"}, rows), nil
+}

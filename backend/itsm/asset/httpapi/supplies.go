@@ -1,0 +1,156 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/asset/supply"
+	"holdfast/backend/itsm/ticket/visit"
+)
+
+// SupplyView is something that a store keeps by the piece.
+type SupplyView struct {
+	api.LinkedView
+	Store    string `json:"store"`
+	Quantity int64  `json:"quantity"`
+	Minimum  int64  `json:"minimum" doc:"0: nobody said"`
+	Low      bool   `json:"low" doc:"the minimum is reached: time to order"`
+	Pending  bool   `json:"pending" doc:"something of it waits to be shared"`
+}
+
+// SupplyList is all that the stores keep, what runs low first.
+type SupplyList struct {
+	Supplies []SupplyView `json:"supplies"`
+}
+
+type bookInput struct {
+	api.ByID
+	Body struct {
+		Amount int64  `json:"amount" minimum:"-1000000" maximum:"1000000" doc:"pieces that come in; below zero: that are taken out"`
+		For    string `json:"for,omitempty" doc:"the visit, ticket or other record that they are used for, or come back from"`
+	}
+}
+
+func (s routes) registerSupplies(router huma.API) {
+	api.Handle(router, http.MethodGet, "/supplies", "list-supplies", "What the stores keep by the piece, and how much of it", s.listSupplies)
+	api.Handle(
+		router,
+		http.MethodPost,
+		"/supplies/{id}/book",
+		"book-supply",
+		"Take pieces out of a store or put some in. What two people book without a network adds up",
+		s.bookSupply,
+	)
+}
+
+func (s routes) listSupplies(_ context.Context, _ *api.None) (*api.Body[SupplyList], error) {
+	v, err := s.Services("api.listSupplies")
+	if err != nil {
+		return nil, err
+	}
+	list := SupplyList{Supplies: []SupplyView{}}
+	for _, id := range v.Tables.For(supply.Supply).Having(nil) {
+		state, err := v.Store.View(id)
+		if err != nil {
+			return nil, err
+		}
+		if state != nil && !state.Archived {
+			list.Supplies = append(list.Supplies, supplyView(v, state))
+		}
+	}
+	slices.SortFunc(list.Supplies, func(a, b SupplyView) int {
+		if a.Low != b.Low {
+			if a.Low {
+				return -1
+			}
+			return 1
+		}
+		return cmp.Or(cmp.Compare(strings.ToLower(a.Title), strings.ToLower(b.Title)), cmp.Compare(a.Store, b.Store), cmp.Compare(a.ID, b.ID))
+	})
+	return api.Respond(list, nil)
+}
+
+func supplyView(v *api.Services, state *record.State) SupplyView {
+	quantity, minimum := state.Fields[supply.FieldQuantity].Sum, state.Shown(supply.FieldMinimum).AsInteger()
+	return SupplyView{
+		LinkedView: api.LinkedView{ID: state.ID.String(), Kind: state.Kind, Title: state.Shown(trait.FieldTitle).AsText()},
+		Store: state.Shown(supply.FieldStore).
+			AsText(),
+		Quantity: quantity, Minimum: minimum, Low: supply.Low(quantity, minimum), Pending: state.Pending > 0,
+	}
+}
+
+func (s routes) bookSupply(ctx context.Context, in *bookInput) (*api.Body[SupplyView], error) {
+	const op = "api.bookSupply"
+	v, state, err := s.LoadRecord(ctx, op, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	if state.Kind != supply.Supply || in.Body.Amount == 0 {
+		return nil, fault.New(fault.Invalid, op, "Say of which supply how many pieces come in or go out.")
+	}
+	intents := []desk.Intent{{Record: state.ID, Mutations: []record.Mutation{{Op: record.OpCount, Field: supply.FieldQuantity, Delta: in.Body.Amount}}}}
+	if in.Body.For != "" {
+		_, user, err := s.LoadRecord(ctx, op, in.Body.For)
+		if err != nil {
+			return nil, err
+		}
+		used, err := used(v, user, state, -in.Body.Amount)
+		if err != nil {
+			return nil, err
+		}
+		intents = append(intents, used)
+	}
+	if err := v.EditAtomically(ctx, intents); err != nil {
+		return nil, err
+	}
+	if state, err = v.Store.View(state.ID); err != nil {
+		return nil, err
+	}
+	return api.Respond(supplyView(v, state), nil)
+}
+
+// used notes on a record what was taken out of a store for it: a visit lists its parts, others get a note.
+func used(v *api.Services, user, from *record.State, amount int64) (desk.Intent, error) {
+	intent, name := desk.Intent{Record: user.ID}, from.Shown(trait.FieldTitle).AsText()
+	if user.Kind != visit.Visit {
+		if kind, known := v.Kinds.Kind(user.Kind); !known || !kind.Has(trait.Discussed) {
+			return intent, fault.New(fault.Invalid, "api.bookSupply", "Parts are used for a visit, a ticket or something else that notes can be written on.")
+		}
+		text := fmt.Sprintf("%+d × %s", amount, name)
+		if store := from.Shown(supply.FieldStore).AsText(); store != "" {
+			text += " (" + store + ")"
+		}
+		intent.Action = "note"
+		intent.Mutations = []record.Mutation{
+			{Op: record.OpAppend, Field: trait.FieldNotes, Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(text)})},
+		}
+		return intent, nil
+	}
+	gone, now := visit.Using(visit.Read(user).Parts, name, amount)
+	for _, part := range gone {
+		if part != now {
+			intent.Mutations = append(intent.Mutations, record.Mutation{Op: record.OpRemove, Field: visit.FieldParts, Value: record.Text(part)})
+		}
+	}
+	if now != "" {
+		intent.Mutations = append(intent.Mutations, record.Mutation{Op: record.OpAdd, Field: visit.FieldParts, Value: record.Text(now)})
+	}
+	source := record.Mutation{Op: record.OpAdd, Field: visit.FieldFromStock, Value: record.Ref(from.ID)}
+	if now == "" {
+		source.Op = record.OpRemove
+	}
+	intent.Mutations = append(intent.Mutations, source)
+	return intent, nil
+}

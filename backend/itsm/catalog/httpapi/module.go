@@ -1,0 +1,27 @@
+// Package httpapi serves the service catalogue, request forms and the service portfolio.
+package httpapi
+
+import (
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/itsm/catalog"
+)
+
+// Module returns what the catalog area adds to the API.
+func Module() api.Module {
+	return api.Module{
+		Routes: register,
+		Kinds:  map[string]api.Presenter{catalog.Service: {ExportedByTitle: true}},
+	}
+}
+
+// routes carries the handlers of this package.
+type routes struct{ *api.Server }
+
+func register(router huma.API, server *api.Server) {
+	s := routes{server}
+	s.registerForms(router)
+	s.registerPortfolio(router)
+	s.registerServices(router)
+}

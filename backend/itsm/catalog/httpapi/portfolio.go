@@ -1,0 +1,75 @@
+package httpapi
+
+import (
+	"context"
+	"net/http"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/catalog"
+	reportingapi "holdfast/backend/itsm/reporting/httpapi"
+)
+
+// Portfolio has all services by stage, and what they ask of their teams.
+type Portfolio struct {
+	Stages []PortfolioStage `json:"stages"`
+	Teams  []TeamLoad       `json:"teams"`
+}
+
+// PortfolioStage is a column of it.
+type PortfolioStage struct {
+	Label    string             `json:"label"`
+	Services []PortfolioService `json:"services" doc:"the most valuable first"`
+}
+
+// PortfolioService is a card of it, in words.
+type PortfolioService struct {
+	Service api.Ref `json:"service"`
+	Value   string  `json:"value"`
+	Risk    string  `json:"risk"`
+	Cost    string  `json:"cost" doc:"of the last 12 months"`
+	Effort  int64   `json:"effort" doc:"hours a month"`
+}
+
+// TeamLoad is in hours a month.
+type TeamLoad struct {
+	Team     api.Ref `json:"team"`
+	Capacity int64   `json:"capacity"`
+	Live     int64   `json:"live"`
+	Pipeline int64   `json:"pipeline"`
+}
+
+func (s routes) registerPortfolio(router huma.API) {
+	api.Handle(router, http.MethodGet, "/portfolio", "portfolio", "Services from demand to retired", api.WithReading(s.Server, api.Localized(portfolio)))
+}
+
+func portfolio(ctx context.Context, r *api.Reading, _ *api.Reader, reader api.Localizer) (Portfolio, error) {
+	board := Portfolio{Teams: []TeamLoad{}}
+	spent, err := reportingapi.ComputeReport(ctx, r, "cost", reportingapi.Asking{Period: "12m", By: trait.FieldService}, reportingapi.Tracing{}, reader)
+	costs, efforts := map[string]string{}, map[string]int64{}
+	for _, row := range spent.Rows {
+		costs[row.Key] = row.Text
+	}
+	for _, stage := range r.Choices(catalog.Service, catalog.FieldStage) {
+		column := PortfolioStage{stage.Label, []PortfolioService{}}
+		for _, value := range append(r.Choices(catalog.Service, catalog.FieldValue), api.Choice{Key: query.None}) {
+			for _, one := range r.Shelf.All(catalog.Service, map[string][]string{catalog.FieldStage: {stage.Key}, catalog.FieldValue: {value.Key}}) {
+				risk, effort := r.Label(one.Kind, catalog.FieldRisk, one.Text(catalog.FieldRisk)), one.Integer(catalog.FieldEffort)
+				efforts[stage.Key+one.Ref(catalog.FieldTeam).String()] += effort
+				column.Services = append(column.Services, PortfolioService{*r.Ref(one.ID), value.Label, risk, costs[one.ID.String()], effort})
+			}
+		}
+		board.Stages = append(board.Stages, column)
+	}
+	for _, team := range r.Shelf.All(identity.Team, nil) {
+		load := TeamLoad{*r.Ref(team.ID), team.Integer(identity.FieldCapacity), efforts[catalog.StageLive+team.ID.String()], efforts[catalog.StagePipeline+team.ID.String()]}
+		if load.Capacity+load.Live+load.Pipeline > 0 {
+			board.Teams = append(board.Teams, load)
+		}
+	}
+	return board, err
+}

@@ -1,0 +1,49 @@
+package httpapi
+
+import (
+	"context"
+	"net/http"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/itsm/catalog"
+)
+
+// ServiceView is a service with what it still needs to go live.
+type ServiceView struct {
+	api.RecordView
+	HTML map[string]string `json:"html" doc:"rendered fields, sanitised"`
+	Gate Gate              `json:"gate"`
+	Next []api.Step        `json:"next"`
+}
+
+// Gate says whether a service may go live.
+type Gate struct {
+	Ready   bool          `json:"ready"`
+	Missing []api.NamedID `json:"missing" doc:"field and its label"`
+}
+
+func (s routes) registerServices(router huma.API) {
+	s.HandleList(router, "services", "Services", catalog.Service)
+	api.Handle(router, http.MethodGet, "/services/{id}", "get-service", "One service with what it needs to go live", s.getService)
+}
+
+func (s routes) getService(ctx context.Context, in *api.ByID) (*api.Body[ServiceView], error) {
+	v, state, err := s.LoadRecord(ctx, "api.getService", in.ID)
+	if err != nil {
+		return nil, err
+	}
+	view := ServiceView{RecordView: v.RecordView(state), Gate: Gate{Missing: []api.NamedID{}}, HTML: map[string]string{
+		"description": v.RenderMarkdown(state.Shown(catalog.FieldDescription).AsText()), "features": v.RenderMarkdown(state.Shown("features").AsText()),
+	}}
+	kind, _ := v.Kinds.Kind(catalog.Service)
+	for _, name := range catalog.Missing(func(field string) bool { return len(state.Shown(field)) > 0 }) {
+		definition, _ := kind.Field(name)
+		view.Gate.Missing = append(view.Gate.Missing, api.NamedID{ID: name, Name: definition.Label})
+	}
+	view.Gate.Ready = len(view.Gate.Missing) == 0
+	steps, err := v.Desk.Steps(state, catalog.FieldStage, v.Actor.Person)
+	view.Next = v.StepViews(state.Kind, steps)
+	return api.Respond(view, err)
+}

@@ -1,0 +1,269 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/clock"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/impact"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/ticket"
+)
+
+// Aftermath is what followed a change.
+type Aftermath struct {
+	Suspects []api.LinkedView `json:"suspects" doc:"the first 20 incidents on what it touched, from its start until three days after its end"`
+	More     int              `json:"more" doc:"how many further ones there are"`
+	Caused   int              `json:"caused" doc:"incidents that are linked as caused by it"`
+	ReviewBy *time.Time       `json:"reviewBy,omitempty" doc:"of an emergency that waits for its review"`
+}
+
+// RecentChanges are those that may have caused a ticket.
+type RecentChanges struct {
+	Changes []api.LinkedView `json:"changes"`
+}
+
+// DueReview is an emergency change that has to be looked back on.
+type DueReview struct {
+	Change api.LinkedView `json:"change"`
+	By     *time.Time     `json:"by"`
+}
+
+// DueReviews are those that somebody answers for.
+type DueReviews struct {
+	Reviews []DueReview `json:"reviews" doc:"the first that is due first"`
+}
+
+// TrackRecordView is how changes went.
+type TrackRecordView struct {
+	Done       int `json:"done"`
+	Successful int `json:"successful" doc:"closed as successful, also with issues, and cause of no incident"`
+}
+
+type successInput struct {
+	Days int `query:"days" minimum:"1" maximum:"3660" default:"90" doc:"how far back their planned end may be"`
+}
+
+func (s routes) registerAftermath(router huma.API) {
+	api.Handle(router, http.MethodGet, "/changes/{id}/aftermath", "get-aftermath", "Incidents that a change may have caused", s.aftermath)
+	api.Handle(router, http.MethodGet, "/tickets/{id}/recent-changes", "list-recent-changes", "Changes that may have caused a ticket", s.recentChanges)
+	api.Handle(router, http.MethodGet, "/changes/reviews", "list-due-reviews", "Your emergency changes that wait for their review", s.dueReviews)
+	api.Handle(router, http.MethodGet, "/changes/success", "change-success", "How many changes were a success", s.changeSuccess)
+}
+
+// carriedOut gives when the work on a change began and ended: by its history, or as planned where it was done elsewhere. Zero: it has not begun.
+func carriedOut(ctx context.Context, v *api.Services, state *record.State) (began, ended clock.Stamp, err error) {
+	rows, err := v.Store.History(ctx, state.ID)
+	for _, row := range rows {
+		switch {
+		case row.Field != trait.FieldStatus || row.Result == record.Parked:
+		case row.To.AsText() == change.Implement:
+			began, ended = cmp.Or(began, row.At), clock.At(v.Now())
+		case row.From.AsText() == change.Implement:
+			ended = row.At
+		}
+	}
+	start := state.Shown(trait.FieldStart).AsInstant()
+	if began == 0 && len(state.Shown(change.FieldCloseCode)) > 0 {
+		return start, max(start, state.Shown(trait.FieldEnd).AsInstant()), err
+	}
+	if began != 0 && start != 0 {
+		began = min(began, start) // people press Begin late
+	}
+	return began, ended, err
+}
+
+// hitBy gives the assets and services of a change, with all that hangs on them.
+func hitBy(v *api.Services, state *record.State) []record.ID {
+	return impact.Reach(state.Refs(change.FieldAssets, change.FieldServices), impact.Breaks, v.Tables.Relations)
+}
+
+// troubled gives the service and the other records that a ticket is about; none once a change is known to have caused it.
+func troubled(v *api.Services, state *record.State) ([]record.ID, error) {
+	links, err := v.Desk.Links(state)
+	var about []record.ID
+	for _, one := range append(links, desk.Linked{To: state.Shown(trait.FieldService).AsRef()}) {
+		row, _ := v.Tables.Row(one.To)
+		if row.Kind == change.Change && one.As == link.CausedBy {
+			return nil, err
+		}
+		if v.Kinds.Has(row.Kind, trait.Related) {
+			about = append(about, one.To)
+		}
+	}
+	return about, err
+}
+
+// suspectsShown bounds the incidents that are proposed at once.
+const suspectsShown = 20
+
+func (s routes) aftermath(ctx context.Context, in *api.ByID) (*api.Body[Aftermath], error) {
+	v, state, err := s.change(ctx, "api.aftermath", in.ID)
+	if err != nil {
+		return nil, err
+	}
+	view := Aftermath{Suspects: []api.LinkedView{}, Caused: incidentsCausedBy(v, state.ID), ReviewBy: reviewBy(v, state)}
+	began, ended, err := carriedOut(ctx, v, state)
+	if err != nil || began == 0 {
+		return api.Respond(view, err)
+	}
+	incidents, err := api.AllIDs(v.Tables.For(ticket.Incident), query.Request{
+		Order: query.OrderCreated, Ranges: map[string][]query.Range{query.OrderCreated: {{From: began, To: ended.Add(change.Aftermath)}}},
+	})
+	if err != nil {
+		return nil, err
+	}
+	hit := map[record.ID]bool{}
+	for _, id := range hitBy(v, state) {
+		hit[id] = true
+	}
+	for _, id := range incidents {
+		one, err := v.Store.View(id)
+		var about []record.ID
+		if err == nil && one != nil && one.Kind == ticket.Incident {
+			about, err = troubled(v, one)
+		}
+		switch {
+		case err != nil:
+			return nil, err
+		case !slices.ContainsFunc(about, func(thing record.ID) bool { return hit[thing] }):
+		case len(view.Suspects) < suspectsShown:
+			view.Suspects = append(view.Suspects, v.LinkedView(id))
+		default:
+			view.More++
+		}
+	}
+	return api.Respond(view, nil)
+}
+
+func (s routes) recentChanges(ctx context.Context, in *api.ByID) (*api.Body[RecentChanges], error) {
+	v, state, err := s.LoadRecord(ctx, "api.recentChanges", in.ID)
+	if err != nil {
+		return nil, err
+	}
+	found := RecentChanges{Changes: []api.LinkedView{}}
+	about, err := troubled(v, state)
+	if err != nil || len(about) == 0 {
+		return api.Respond(found, err)
+	}
+	var needed []string
+	for _, id := range impact.Reach(about, impact.Needs, v.Tables.Relations) {
+		needed = append(needed, id.String())
+	}
+	reported, table := state.Created.When(), v.Tables.For(change.Change)
+	for _, id := range changesNaming(v, needed, []string{change.Implement, change.Review, change.Closed}, change.FieldAssets, change.FieldServices) {
+		row, _ := table.Row(id)
+		if row.Edited.Add(change.Aftermath) < reported && !slices.Contains(table.Values(&row, trait.FieldStatus), change.Implement) {
+			continue
+		}
+		one, err := v.Store.View(id)
+		var began, ended clock.Stamp
+		if err == nil && one != nil {
+			began, ended, err = carriedOut(ctx, v, one)
+		}
+		if err != nil {
+			return nil, err
+		}
+		if began != 0 && began <= reported && reported < ended.Add(change.Aftermath) {
+			found.Changes = append(found.Changes, v.LinkedView(id))
+		}
+	}
+	return api.Respond(found, nil)
+}
+
+// changesNaming gives the changes in some states that have one of some keys in any of some fields, each once, the newest first.
+func changesNaming(v *api.Services, keys, states []string, fields ...string) []record.ID {
+	var ids []record.ID
+	for _, field := range fields {
+		ids = append(ids, v.Tables.For(change.Change).Having(map[string][]string{field: keys, trait.FieldStatus: states})...)
+	}
+	slices.SortFunc(ids, func(a, b record.ID) int { return v.CompareCreated(b, a) })
+	return slices.Compact(ids)
+}
+
+// reviewBy gives by when a change has to be reviewed; nil but for an emergency that waits for that.
+func reviewBy(v *api.Services, state *record.State) *time.Time {
+	end := state.Shown(trait.FieldEnd).AsInstant()
+	if !change.IsEmergency(state.Shown) || state.Shown(trait.FieldStatus).AsText() != change.Review || end == 0 {
+		return nil
+	}
+	return new(v.Config.Words().Changes().ReviewDue(end.Time()))
+}
+
+func (s routes) dueReviews(_ context.Context, _ *api.None) (*api.Body[DueReviews], error) {
+	v, err := s.Services("api.dueReviews")
+	if err != nil {
+		return nil, err
+	}
+	due := DueReviews{Reviews: []DueReview{}}
+	for _, id := range changesNaming(v, []string{v.Actor.Person.String()}, []string{change.Review}, trait.FieldOwner, change.FieldImplementer) {
+		state, err := v.Store.View(id)
+		if err != nil {
+			return nil, err
+		}
+		if state != nil && change.IsEmergency(state.Shown) {
+			due.Reviews = append(due.Reviews, DueReview{Change: v.LinkedView(id), By: reviewBy(v, state)})
+		}
+	}
+	slices.SortStableFunc(due.Reviews, func(a, b DueReview) int { return api.CompareDeadlines(a.By, b.By) })
+	return api.Respond(due, nil)
+}
+
+func incidentsCausedBy(v *api.Services, id record.ID) int {
+	return v.Tables.For(change.Change).Counted(id, new(change.Incidents()))
+}
+
+// trackRecord counts how those of some changes went that say so.
+func trackRecord(v *api.Services, ids []record.ID) (past change.TrackRecord) {
+	table := v.Tables.For(change.Change)
+	for _, id := range ids {
+		if row, listed := table.Row(id); listed {
+			if codes := table.Values(&row, change.FieldCloseCode); len(codes) > 0 && codes[0] != query.None {
+				past.Count(codes[0], incidentsCausedBy(v, id))
+			}
+		}
+	}
+	return past
+}
+
+// pastOf gives how the last changes went that were done by the same procedure as one, or by the same team: of the two, what speaks more against it.
+func pastOf(v *api.Services, state *record.State) (past change.TrackRecord, by string) {
+	gravest := -1
+	for _, same := range [][2]string{
+		{change.FieldProcedure, state.Shown(change.FieldProcedure).AsText()}, {trait.FieldTeam, state.Shown(trait.FieldTeam).AsRef().String()},
+	} {
+		if len(state.Shown(same[0])) == 0 {
+			continue
+		}
+		ids := slices.DeleteFunc(changesNaming(v, same[1:], []string{change.Review, change.Closed}, same[0]), func(id record.ID) bool { return id == state.ID })
+		one := trackRecord(v, ids[:min(len(ids), change.PastMost)])
+		if answer, known := one.Answer(); known && answer > gravest {
+			past, by, gravest = one, same[0], answer
+		}
+	}
+	return past, by
+}
+
+func (s routes) changeSuccess(_ context.Context, in *successInput) (*api.Body[TrackRecordView], error) {
+	v, err := s.Services("api.changeSuccess")
+	if err != nil {
+		return nil, err
+	}
+	table, since := v.Tables.For(change.Change), v.Now().AddDate(0, 0, -in.Days)
+	ended := slices.DeleteFunc(table.Having(map[string][]string{trait.FieldStatus: {change.Review, change.Closed}}), func(id record.ID) bool {
+		row, listed := table.Row(id)
+		return !listed || api.TimeOrZero(table.Date(&row, trait.FieldEnd)).Before(since)
+	})
+	return api.Respond(TrackRecordView(trackRecord(v, ended)), nil)
+}

@@ -1,0 +1,129 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/format/icalendar"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/service/sla"
+)
+
+// ChangeCalendarPath is where the calendar of changes is read, below Base.
+const ChangeCalendarPath = "/changes/calendar.ics"
+
+// How far the calendar reaches from today, in days; how far a file's times are taken over.
+const (
+	calendarBack  = 90
+	calendarAhead = 366
+	timesAhead    = 2 * 366
+)
+
+// periodTimesMax is how many times are taken from one calendar file.
+const periodTimesMax = 1000
+
+// PeriodTimes are the times of a calendar file, as a file in changes/periods writes them.
+type PeriodTimes struct {
+	Times   []PeriodTime `json:"times" doc:"up to two years ahead"`
+	Zone    string       `json:"zone"`
+	Foreign string       `json:"foreign,omitempty" doc:"a zone of the file that is not known; its times were taken as those of zone"`
+	Omitted *PeriodTime  `json:"omitted,omitempty" doc:"the first future time that was left out because there are more than 1,000"`
+}
+
+// PeriodTime is one of them.
+type PeriodTime struct {
+	From string `json:"from" doc:"such as 2026-12-18 22:00"`
+	To   string `json:"to"`
+}
+
+type periodTimesInput struct {
+	Body struct {
+		Text string `json:"text"`
+		Zone string `json:"zone,omitempty" doc:"left out: that of the calendar office"`
+	}
+}
+
+func (s routes) registerChangeCalendar(router huma.API) {
+	api.HandleDownload(router, ChangeCalendarPath, "change-calendar", "Changes, times for maintenance and blackouts as iCalendar", "text/calendar", s.changeCalendar)
+	api.Handle(router, http.MethodPost, "/config/period-times", "read-period-times", "Read the times of an iCalendar file", s.periodTimes)
+}
+
+func (s routes) changeCalendar(_ context.Context, _ *api.None) (*huma.StreamResponse, error) {
+	v, err := s.Services("api.changeCalendar")
+	if err != nil {
+		return nil, api.ProblemFrom(err)
+	}
+	today := v.Now().Truncate(24 * time.Hour)
+	from, to := today.AddDate(0, 0, -calendarBack), today.AddDate(0, 0, calendarAhead)
+	var events []icalendar.Event
+	for row, planned := range changesBetween(v, from, to) {
+		events = append(events, eventOf(v, row, planned))
+	}
+	for _, period := range v.Config.Words().Changes().Periods {
+		for _, span := range period.Times.SpansBetween(from, to) {
+			events = append(events, icalendar.Event{
+				UID: fmt.Sprintf("%s-%d@holdfast", period.Key, span.From.Unix()), Summary: period.Label, Status: icalendar.Confirmed,
+				From: span.From, To: span.To, Changed: today,
+			})
+		}
+	}
+	return api.Download("text/calendar; charset=utf-8", "changes.ics", func(_ context.Context, w io.Writer) error {
+		return icalendar.Write(w, "Holdfast", events)
+	}), nil
+}
+
+// eventOf says of a change what its lists do; plans do not leave Holdfast.
+func eventOf(v *api.Services, row *query.Row, planned *change.Planned) icalendar.Event {
+	shown := v.LinkedView(row.ID)
+	lines := []string{shown.StatusLabel}
+	for _, touched := range v.Refs(planned.Assets) {
+		lines = append(lines, touched.Title)
+	}
+	certainty := icalendar.Confirmed
+	switch {
+	case change.Unapproved(shown.Status):
+		certainty = icalendar.Tentative
+	case shown.Status == change.Cancelled:
+		certainty = icalendar.Cancelled
+	}
+	return icalendar.Event{
+		UID: row.ID.String() + "@holdfast", Summary: cmp.Or(row.Number, row.Provisional) + " " + row.Title, Description: strings.Join(lines, "\n"),
+		Status: certainty, From: planned.Start, To: planned.End, Changed: row.Edited.Time(),
+		Sequence: max(int(row.Edited.Time().Sub(row.Created.Time())/time.Second), 0),
+	}
+}
+
+func (s routes) periodTimes(_ context.Context, in *periodTimesInput) (*api.Body[PeriodTimes], error) {
+	v, err := s.Services("api.periodTimes")
+	if err != nil {
+		return nil, err
+	}
+	zone, err := v.ZoneByName(cmp.Or(in.Body.Zone, v.Config.Words().Changes().Office.Zone().String()))
+	if err != nil {
+		return nil, err
+	}
+	times, foreign, err := icalendar.ReadTimes(in.Body.Text, zone, v.Now().AddDate(0, 0, timesAhead))
+	view := PeriodTimes{Zone: zone.String(), Foreign: foreign}
+	kept, omitted := icalendar.Nearest(change.Joined(times), v.Now(), periodTimesMax)
+	for _, span := range kept {
+		view.Times = append(view.Times, periodTimeOf(span, zone))
+	}
+	if len(omitted) > 0 {
+		view.Omitted = new(periodTimeOf(omitted[0], zone))
+	}
+	return api.Respond(view, err)
+}
+
+func periodTimeOf(span sla.Span, zone *time.Location) PeriodTime {
+	const layout = "2006-01-02 15:04"
+	return PeriodTime{From: span.From.In(zone).Format(layout), To: span.To.In(zone).Format(layout)}
+}

@@ -1,0 +1,153 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/change/meeting"
+)
+
+// Agenda is what a meeting of the change advisory board has before it.
+type Agenda struct {
+	Items     []AgendaItem `json:"items" doc:"the first to begin first"`
+	Present   []api.Ref    `json:"present" doc:"who has let the chair note their answers"`
+	InSession bool         `json:"inSession"`
+	Chairing  bool         `json:"chairing" doc:"you are its chair"`
+	Attending bool         `json:"attending" doc:"you are among those present"`
+}
+
+// AgendaItem is a change on an agenda.
+type AgendaItem struct {
+	Part   string         `json:"part" enum:"decide,review,preapproved,discussed"`
+	Change api.LinkedView `json:"change"`
+	api.ChangeBrief
+	ReviewBy *time.Time        `json:"reviewBy,omitempty" doc:"of an emergency"`
+	Approval *api.ApprovalView `json:"approval,omitempty"`
+	SpeakFor []api.Ref         `json:"speakFor" doc:"whose answer yours is as well"`
+	Minutes  []string          `json:"minutes" doc:"what was noted of it in this meeting"`
+}
+
+type minuteInput struct {
+	api.ByID
+	Body struct {
+		Change string `json:"change" format:"uuid"`
+		Text   string `json:"text" minLength:"1"`
+	}
+}
+
+type attendInput struct {
+	api.ByID
+	Body struct {
+		Present bool `json:"present"`
+	}
+}
+
+func (s routes) registerMeetings(router huma.API) {
+	api.Handle(router, http.MethodGet, "/meetings/{id}/agenda", "get-agenda", "The changes that a meeting of the board has before it", s.agenda)
+	api.Handle(router, http.MethodPost, "/meetings/{id}/minutes", "add-minute", "Note what was said of a change in a meeting", s.addMinute)
+	api.Handle(router, http.MethodPost, "/meetings/{id}/attendance", "attend", "Let the chair of a meeting note your answers, or leave it", s.attend)
+}
+
+func (s routes) meeting(ctx context.Context, op, id string) (*api.Services, *record.State, error) {
+	v, state, err := s.LoadRecord(ctx, op, id)
+	if err == nil && state.Kind != meeting.Meeting {
+		err = fault.New(fault.NotFound, op, "This is no meeting.")
+	}
+	return v, state, err
+}
+
+func (s routes) agenda(ctx context.Context, in *api.ByID) (*api.Body[Agenda], error) {
+	v, held, err := s.meeting(ctx, "api.agenda", in.ID)
+	if err != nil {
+		return nil, err
+	}
+	chair := held.Shown(meeting.FieldChair).AsRef()
+	present := meeting.Present(held, chair)
+	agenda := Agenda{
+		Present: v.Refs(present), InSession: held.Shown(trait.FieldStatus).AsText() == meeting.InSession,
+		Chairing: chair == v.Actor.Person, Attending: slices.Contains(present, v.Actor.Person),
+	}
+	agenda.Items, err = agendaItems(v, held)
+	return api.Respond(agenda, err)
+}
+
+func agendaItems(v *api.Services, held *record.State) ([]AgendaItem, error) {
+	links, err := v.Desk.Links(held)
+	if err != nil {
+		return nil, err
+	}
+	linked := map[record.ID]bool{}
+	for _, id := range v.Tables.For(change.Change).Having(map[string][]string{trait.FieldStatus: {change.Authorize, change.Scheduled, change.Review}}) {
+		linked[id] = false
+	}
+	for _, one := range links {
+		linked[one.To] = true
+	}
+	r := v.NewReading()
+	items := []AgendaItem{}
+	for id, pinned := range linked {
+		state, err := v.Store.View(id)
+		if err != nil {
+			return nil, err
+		}
+		if state == nil || state.Kind != change.Change {
+			continue
+		}
+		part := meeting.PartFor(held, meeting.TopicOf(state), pinned)
+		if part == "" {
+			continue
+		}
+		item := AgendaItem{
+			Part: part, Change: v.LinkedView(id), ChangeBrief: *briefOf(r, state),
+			ReviewBy: reviewBy(v, state), Approval: v.ApprovalView(state), SpeakFor: []api.Ref{}, Minutes: meeting.Minutes(held, id),
+		}
+		if part == meeting.ToDecide {
+			item.SpeakFor = v.Refs(v.Desk.SpeaksFor(state, held.ID, v.Actor.Person))
+		}
+		items = append(items, item)
+	}
+	slices.SortFunc(items, func(a, b AgendaItem) int {
+		return cmp.Or(api.CompareDeadlines(a.Start, b.Start), cmp.Compare(a.Change.ID, b.Change.ID))
+	})
+	return items, nil
+}
+
+func (s routes) addMinute(ctx context.Context, in *minuteInput) (*api.Body[api.RecordView], error) {
+	const op = "api.addMinute"
+	v, held, err := s.meeting(ctx, op, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	_, about, err := s.change(ctx, op, in.Body.Change)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := v.Desk.Link(ctx, v.Actor, held.ID, link.RelatesTo, about.ID); err != nil {
+		return nil, err
+	}
+	minute := meeting.Minute(about.ID, v.NumberOf(about), in.Body.Text)
+	return v.Edit(ctx, held.ID, "note", record.Mutation{Op: record.OpAppend, Field: trait.FieldNotes, Value: minute})
+}
+
+func (s routes) attend(ctx context.Context, in *attendInput) (*api.Body[api.RecordView], error) {
+	v, held, err := s.meeting(ctx, "api.attend", in.ID)
+	if err != nil {
+		return nil, err
+	}
+	chair, action := record.ID{}, "leave_meeting"
+	if in.Body.Present {
+		chair, action = held.Shown(meeting.FieldChair).AsRef(), "attend"
+	}
+	return v.Edit(ctx, held.ID, action, record.Mutation{Op: record.OpAppend, Field: meeting.FieldAttendance, Value: meeting.Attending(chair)})
+}

@@ -1,0 +1,40 @@
+// Package httpapi serves changes, with risk, schedule conflicts, CAB meetings and releases.
+package httpapi
+
+import (
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/change/meeting"
+)
+
+// Module returns what the change area adds to the API.
+func Module() api.Module {
+	return api.Module{
+		Routes: register,
+		Kinds: map[string]api.Presenter{
+			change.Change: {
+				TemplateField:     change.FieldProcedure,
+				ApprovalBrief:     briefOf,
+				UnroutedApprovals: map[string][]string{change.FieldType: {change.Emergency}, query.FacetPhase: {string(workflow.Open)}},
+			},
+			meeting.Meeting: {HostsVotes: true},
+		},
+	}
+}
+
+// routes carries the handlers of this package.
+type routes struct{ *api.Server }
+
+func register(router huma.API, server *api.Server) {
+	s := routes{server}
+	s.registerAftermath(router)
+	s.registerChangeCalendar(router)
+	s.registerChanges(router)
+	s.registerMeetings(router)
+	s.registerNotices(router)
+	s.registerReleases(router)
+}

@@ -1,0 +1,143 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/limit"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/change"
+)
+
+// ChangeNotice is what those whom a change affects could be told now.
+type ChangeNotice struct {
+	When      string    `json:"when" enum:",before,during,after" doc:"before, during or after; empty: there is nothing to tell yet"`
+	Text      string    `json:"text"`
+	People    []api.Ref `json:"people" doc:"who uses or owns what it touches, or what hangs on that, and who watches it"`
+	Addresses []string  `json:"addresses" doc:"their e-mail addresses"`
+	Sent      bool      `json:"sent" doc:"they were told since its state or its times last changed"`
+}
+
+type noticeInput struct {
+	api.ByID
+	api.Reader
+}
+
+type sendNoticeInput struct {
+	api.ByID
+	Body struct {
+		Text string `json:"text" minLength:"1"`
+	}
+}
+
+func (s routes) registerNotices(router huma.API) {
+	api.Handle(router, http.MethodGet, "/changes/{id}/notice", "draft-notice", "What to tell those whom a change affects. Nothing is saved", s.draftNotice)
+	api.Handle(router, http.MethodPost, "/changes/{id}/notice", "send-notice", "Tell those whom a change affects; they find it in My work", s.sendNotice)
+}
+
+func (s routes) draftNotice(ctx context.Context, in *noticeInput) (*api.Body[ChangeNotice], error) {
+	v, state, err := s.change(ctx, "api.draftNotice", in.ID)
+	if err != nil {
+		return nil, err
+	}
+	reader, err := in.Localizer(v)
+	view := ChangeNotice{When: change.NoticeDue(state.Shown(trait.FieldStatus).AsText()), People: []api.Ref{}, Addresses: []string{}, Sent: change.Told(state)}
+	if err != nil || view.When == "" {
+		return api.Respond(view, err)
+	}
+	affected, err := affectedBy(v, state)
+	for _, person := range affected {
+		view.People = append(view.People, *v.Ref(person.ID))
+		if address := person.Shown(identity.FieldEmail).AsText(); address != "" {
+			view.Addresses = append(view.Addresses, address)
+		}
+	}
+	view.Text = noticeOf(v, state, reader).Text(reader.Translate)
+	return api.Respond(view, err)
+}
+
+func noticeOf(v *api.Services, state *record.State, reader api.Localizer) *change.Notice {
+	at := func(field string) string {
+		instant := state.Shown(field).AsInstant().Time()
+		return reader.DateTimeWithZone(instant)
+	}
+	notice := &change.Notice{
+		State: state.Shown(trait.FieldStatus).AsText(), CloseCode: state.Shown(change.FieldCloseCode).AsText(),
+		Title: state.Shown(trait.FieldTitle).AsText(), Reason: state.Shown(change.FieldReason).AsText(),
+		Start: at(trait.FieldStart), End: at(trait.FieldEnd), Outage: state.Shown(change.FieldOutage).AsFlag(),
+		Contact: v.Desk.NameOf(cmp.Or(state.Shown(trait.FieldOwner).AsRef(), state.Shown(change.FieldImplementer).AsRef())),
+	}
+	named := state.Refs(change.FieldServices)
+	touched := v.Refs(slices.DeleteFunc(hitBy(v, state), func(id record.ID) bool {
+		hit := v.LinkedView(id)
+		return hit.Kind != catalog.Service || hit.Status != catalog.StageLive && !slices.Contains(named, id)
+	}))
+	if len(touched) == 0 {
+		touched = v.Refs(state.Refs(change.FieldAssets))
+	}
+	for _, one := range touched {
+		notice.Touched = append(notice.Touched, one.Title)
+	}
+	slices.Sort(notice.Touched)
+	return notice
+}
+
+// affectedBy gives the people who are to hear of a change, but for whoever tells them and those who have left.
+func affectedBy(v *api.Services, state *record.State) ([]*record.State, error) {
+	ids := state.Refs(trait.FieldWatchers)
+	for _, id := range hitBy(v, state) {
+		hit, err := v.Store.View(id)
+		if err != nil {
+			return nil, err
+		}
+		if hit != nil {
+			ids = append(ids, hit.Shown(asset.FieldUser).AsRef(), hit.Shown(trait.FieldOwner).AsRef(), hit.Shown(catalog.FieldDeputy).AsRef())
+		}
+	}
+	seen := map[record.ID]bool{{}: true, v.Actor.Person: true}
+	var affected []*record.State
+	for _, id := range ids {
+		if seen[id] {
+			continue
+		}
+		seen[id] = true
+		person, err := v.Store.View(id)
+		if err != nil {
+			return nil, err
+		}
+		if person != nil && identity.Works(person) {
+			affected = append(affected, person)
+		}
+	}
+	return affected, nil
+}
+
+func (s routes) sendNotice(ctx context.Context, in *sendNoticeInput) (*api.Body[api.RecordView], error) {
+	const op = "api.sendNotice"
+	v, state, err := s.change(ctx, op, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	affected, err := affectedBy(v, state)
+	if err != nil {
+		return nil, err
+	}
+	if len(affected) >= limit.MutationsMax {
+		return nil, fault.New(fault.Invalid, op, "Too many people are affected to tell each of them here. Copy the text into a mail.")
+	}
+	mutations := []record.Mutation{{Op: record.OpAppend, Field: trait.FieldReplies, Value: change.Telling(state, in.Body.Text)}}
+	for _, person := range affected {
+		mutations = append(mutations, record.Mutation{Op: record.OpAdd, Field: trait.FieldMentioned, Value: record.Ref(person.ID)})
+	}
+	return v.Edit(ctx, state.ID, "notice", mutations...)
+}

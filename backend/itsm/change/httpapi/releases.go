@@ -1,0 +1,83 @@
+package httpapi
+
+import (
+	"context"
+	"net/http"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/change/release"
+)
+
+// NotesDraft is what people could be told of a release.
+type NotesDraft struct {
+	Notes string `json:"notes" doc:"in Markdown; empty: the release contains nothing yet"`
+}
+
+type notesInput struct {
+	api.ByID
+	Language string `query:"language" enum:"en,de" default:"en"`
+}
+
+func (s routes) registerReleases(router huma.API) {
+	api.Handle(router, http.MethodGet, "/releases/{id}/notes", "draft-release-notes", "Notes written from what a release contains. Nothing is saved", s.draftNotes)
+}
+
+func (s routes) draftNotes(ctx context.Context, in *notesInput) (*api.Body[NotesDraft], error) {
+	v, state, err := s.LoadRecord(ctx, "api.draftNotes", in.ID)
+	if err != nil {
+		return nil, err
+	}
+	if state.Kind != release.Release {
+		return nil, fault.New(fault.NotFound, "api.draftNotes", "This is no release.")
+	}
+	words := release.Headings{New: "What is new", Solved: "What is solved", Outage: "What you may notice meanwhile"}
+	if in.Language == "de" {
+		words = release.Headings{New: "Was neu ist", Solved: "Was behoben ist", Outage: "Was Sie zwischendurch merken können"}
+	}
+	changes, err := contained(v, state, release.FieldChanges)
+	if err != nil {
+		return nil, err
+	}
+	fixes, err := contained(v, state, release.FieldFixes)
+	if err != nil {
+		return nil, err
+	}
+	var content release.Content
+	for _, one := range changes {
+		item := item(v, one)
+		if one.Shown(change.FieldOutage).AsFlag() {
+			content.Outage = append(content.Outage, item)
+		}
+		item.Reason = one.Shown(change.FieldReason).AsText()
+		content.Changes = append(content.Changes, item)
+	}
+	for _, one := range fixes {
+		content.Fixes = append(content.Fixes, item(v, one))
+	}
+	return api.Respond(NotesDraft{Notes: release.Notes(content, words)}, nil)
+}
+
+// contained gives the records that a field names, without those of sites that this device does not share.
+func contained(v *api.Services, state *record.State, field string) ([]*record.State, error) {
+	var all []*record.State
+	for _, element := range state.Fields[field].Elements {
+		one, err := v.Store.View(element.Value.AsRef())
+		if err != nil {
+			return nil, err
+		}
+		if one != nil {
+			all = append(all, one)
+		}
+	}
+	return all, nil
+}
+
+func item(v *api.Services, state *record.State) release.Item {
+	kind, _ := v.Kinds.Kind(state.Kind)
+	return release.Item{Number: state.Shown(record.FieldNumber).AsText(), Title: state.Shown(kind.Title).AsText()}
+}

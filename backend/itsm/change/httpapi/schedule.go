@@ -1,0 +1,160 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"iter"
+	"slices"
+	"strings"
+	"time"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/service/sla"
+)
+
+// Schedule shows which changes are done when.
+type Schedule struct {
+	Rows     []ScheduleRow     `json:"rows" doc:"by name; a change about several things is in several rows"`
+	Periods  []SchedulePeriod  `json:"periods" doc:"times for maintenance, and blackouts"`
+	Holidays []ScheduleHoliday `json:"holidays" doc:"of the calendar office"`
+}
+
+// ScheduleHoliday is a day on which the office is closed.
+type ScheduleHoliday struct {
+	Day  string `json:"day" doc:"such as 2026-12-25"`
+	Name string `json:"name"`
+}
+
+// ScheduleRow are the changes of one thing, team or person.
+type ScheduleRow struct {
+	About   *api.Ref          `json:"about" doc:"null: those about none"`
+	Changes []ScheduledChange `json:"changes" doc:"the first to begin first"`
+	Periods []int             `json:"periods" doc:"the places of the periods that hold for any of these changes"`
+}
+
+// ScheduledChange is a change with its time.
+type ScheduledChange struct {
+	api.LinkedView
+	Start   time.Time `json:"start"`
+	End     time.Time `json:"end"`
+	Outage  bool      `json:"outage" doc:"people notice it"`
+	Clashes int       `json:"clashes" doc:"how many things it gets in the way of"`
+}
+
+// SchedulePeriod is a time for maintenance, or one in which nothing is changed.
+type SchedulePeriod struct {
+	Label    string         `json:"label"`
+	Blackout bool           `json:"blackout"`
+	Spans    []api.OpenSpan `json:"spans"`
+}
+
+type scheduleInput struct {
+	From time.Time `query:"from" required:"true"`
+	To   time.Time `query:"to" required:"true" doc:"at most 100 days later"`
+	By   string    `query:"by" enum:"assets,services,team,implementer" default:"services"`
+}
+
+const scheduleMost = 100 * 24 * time.Hour
+
+func (s routes) schedule(_ context.Context, in *scheduleInput) (*api.Body[Schedule], error) {
+	const op = "api.schedule"
+	v, err := s.Services(op)
+	if err != nil {
+		return nil, err
+	}
+	if length := in.To.Sub(in.From); length <= 0 || length > scheduleMost {
+		return nil, fault.New(fault.Invalid, op, "A schedule covers up to 100 days, and ends after it begins.")
+	}
+	rules := v.Config.Words().Changes()
+	schedule := Schedule{Rows: scheduleRows(v, in, SurroundingsOf(v.Desk, v.Tables, rules, in.From)), Periods: []SchedulePeriod{}, Holidays: []ScheduleHoliday{}}
+	zone := v.Zone()
+	for noon := in.From.Add(12 * time.Hour); noon.Before(in.To); noon = noon.Add(24 * time.Hour) {
+		day := sla.DateOf(noon.In(zone))
+		if name := rules.Office.Holiday(day); name != "" {
+			schedule.Holidays = append(schedule.Holidays, ScheduleHoliday{Day: day.String(), Name: name})
+		}
+	}
+	for _, period := range rules.Periods {
+		shown := SchedulePeriod{Label: period.Label, Blackout: period.Blackout, Spans: []api.OpenSpan{}}
+		for _, span := range period.Times.SpansBetween(in.From, in.To) {
+			shown.Spans = append(shown.Spans, api.OpenSpan{From: span.From, To: span.To})
+		}
+		schedule.Periods = append(schedule.Periods, shown)
+	}
+	return api.Respond(schedule, nil)
+}
+
+// changesBetween gives the changes that are planned for some of [from, to), cancelled ones too.
+func changesBetween(v *api.Services, from, to time.Time) iter.Seq2[*query.Row, *change.Planned] {
+	return func(yield func(*query.Row, *change.Planned) bool) {
+		table := v.Tables.For(change.Change)
+		for _, id := range table.Having(nil) {
+			row, listed := table.Row(id)
+			if !listed {
+				continue
+			}
+			start, end := api.TimeOrZero(table.Date(&row, trait.FieldStart)), api.TimeOrZero(table.Date(&row, trait.FieldEnd))
+			if start.IsZero() || !start.Before(to) || !end.After(from) || end.Before(start) {
+				continue
+			}
+			if !yield(&row, new(plannedRow(table, &row))) {
+				return
+			}
+		}
+	}
+}
+
+func scheduleRows(v *api.Services, in *scheduleInput, around *change.Surroundings) []ScheduleRow {
+	clashing := map[record.ID]int{}
+	for planned, clashes := range around.Clashing(func(planned *change.Planned) bool { return planned.Start.Before(in.To) }) {
+		clashing[planned.ID] = len(clashes)
+	}
+	table := v.Tables.For(change.Change)
+	byKey := map[string]*ScheduleRow{}
+	for row, planned := range changesBetween(v, in.From, in.To) {
+		scheduled := ScheduledChange{
+			LinkedView: v.LinkedView(row.ID), Start: planned.Start, End: planned.End, Outage: slices.Contains(table.Values(row, change.FieldOutage), query.Yes),
+			Clashes: clashing[row.ID],
+		}
+		if scheduled.Status == change.Cancelled {
+			continue
+		}
+		keys := table.Values(row, in.By)
+		if len(keys) == 0 {
+			keys = []string{""}
+		}
+		for _, key := range keys {
+			if byKey[key] == nil {
+				id, _ := api.ParseID(key) // none where a change is about nothing
+				byKey[key] = &ScheduleRow{About: v.Ref(id), Periods: []int{}}
+			}
+			line := byKey[key]
+			line.Changes = append(line.Changes, scheduled)
+			for place, window := range around.Windows {
+				if !slices.Contains(line.Periods, place) && (window.Fits == nil || slices.ContainsFunc(planned.Assets, window.Fits)) {
+					line.Periods = append(line.Periods, place)
+				}
+			}
+		}
+	}
+	rows := make([]ScheduleRow, 0, len(byKey))
+	for _, row := range byKey {
+		slices.SortFunc(row.Changes, func(a, b ScheduledChange) int { return cmp.Or(a.Start.Compare(b.Start), cmp.Compare(a.ID, b.ID)) })
+		rows = append(rows, *row)
+	}
+	slices.SortFunc(rows, func(a, b ScheduleRow) int {
+		switch { // the one row of changes about nothing comes last
+		case a.About == nil:
+			return 1
+		case b.About == nil:
+			return -1
+		}
+		return cmp.Or(cmp.Compare(strings.ToLower(a.About.Title), strings.ToLower(b.About.Title)), cmp.Compare(a.About.ID, b.About.ID))
+	})
+	return rows
+}

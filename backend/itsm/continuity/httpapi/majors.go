@@ -1,0 +1,121 @@
+package httpapi
+
+import (
+	"context"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/continuity/major"
+	"holdfast/backend/itsm/continuity/outage"
+	"holdfast/backend/itsm/ticket"
+)
+
+// OpenMajor is a major incident with what is due next.
+type OpenMajor struct {
+	Major     api.LinkedView `json:"major"`
+	UpdateDue time.Time      `json:"updateDue,omitzero"`
+	ReviewDue time.Time      `json:"reviewDue,omitzero"`
+	Yours     bool           `json:"yours" doc:"you lead it, or tell people of it while it is active"`
+}
+
+// MajorView is a major incident with all that hangs on it.
+type MajorView struct {
+	OpenMajor
+	Incident api.LinkedView   `json:"incident"`
+	Reports  []api.LinkedView `json:"reports" doc:"the incident and its parts"`
+	Others   []api.LinkedView `json:"others" doc:"proposals for the same incident that were made on devices which were cut off"`
+	Public   bool             `json:"public" doc:"the status page shows an outage for it that is not over"`
+	Updates  []MajorUpdate    `json:"updates" doc:"oldest first, with those of the others"`
+}
+
+// MajorUpdate is who was told what, and when.
+type MajorUpdate struct {
+	At      time.Time `json:"at"`
+	By      *api.Ref  `json:"by,omitempty"`
+	Text    string    `json:"text"`
+	Tickets int       `json:"tickets" doc:"how many got it as a reply"`
+	Public  bool      `json:"public"`
+	Others  string    `json:"others"`
+}
+
+// NewUpdate is what people are to be told of a major incident.
+type NewUpdate struct {
+	Text    string `json:"text"`
+	Callers bool   `json:"callers,omitempty" doc:"as a reply on its ticket and on all open parts of that"`
+	Public  bool   `json:"public,omitempty" doc:"on the status page"`
+	Heading string `json:"heading,omitempty" doc:"of the outage that the first public update makes; its service when left out"`
+	Others  string `json:"others,omitempty" doc:"whom you have told yourself, and how"`
+}
+
+type tellInput struct {
+	api.ByID
+	Body NewUpdate
+}
+
+func (s routes) registerMajors(router huma.API) {
+	api.Handle(router, http.MethodGet, "/majors/candidates", "major-candidates", "Incidents that the rules propose as major", api.WithReading(s.Server, majorCandidates))
+	api.Handle(router, http.MethodGet, "/tickets/{id}/major", "ticket-major", "Whether an incident is a major one, or may be", api.WithReading(s.Server, ticketMajor))
+	api.Handle(router, http.MethodPost, "/tickets/{id}/major", "propose-major", "Propose an incident as a major one", api.WithReading(s.Server, proposeMajor))
+	api.Handle(router, http.MethodGet, "/majors/{id}", "get-major", "A major incident's clocks and updates", api.WithReading(s.Server, getMajor))
+	api.Handle(router, http.MethodPost, "/majors/{id}/updates", "tell", "Tell people how a major incident stands", api.WithReading(s.Server, tell))
+}
+
+func openMajor(r *api.Reading, state *record.State) OpenMajor {
+	words := r.Config.Words()
+	view := OpenMajor{Major: r.LinkedView(state.ID), UpdateDue: words.Majors().UpdateDue(state)}
+	if resolved := major.Since(state, major.Resolved); !resolved.IsZero() {
+		view.ReviewDue = words.Changes().ReviewDue(resolved)
+	}
+	holds := func(role string) bool { return state.Shown(role).AsRef() == r.Actor.Person }
+	view.Yours = holds(major.FieldLead) || holds(major.FieldCommunication) && !view.UpdateDue.IsZero()
+	return view
+}
+
+func getMajor(ctx context.Context, r *api.Reading, in *api.ByID) (MajorView, error) {
+	state, err := r.Find(ctx, major.Kind, in.ID)
+	if err != nil {
+		return MajorView{}, err
+	}
+	incident := state.Shown(major.FieldIncident).AsRef()
+	others := slices.DeleteFunc(r.Shelf.Naming(major.Kind, major.FieldIncident, incident), func(one *record.State) bool { return one.ID == state.ID })
+	view := MajorView{OpenMajor: openMajor(r, state), Incident: r.LinkedView(incident), Others: r.LinkedViews(others), Updates: []MajorUpdate{}}
+	view.Public = slices.ContainsFunc(r.Shelf.Linked(outage.Kind, state), func(one *record.State) bool { return !outage.Of(one).Over(r.AsOf) })
+	for _, one := range append(others, state) {
+		for _, u := range major.Updates(one) {
+			view.Updates = append(view.Updates, MajorUpdate{At: u.At, By: r.Ref(u.By), Text: u.Text, Tickets: u.Tickets, Public: u.Public, Others: u.Others})
+		}
+	}
+	slices.SortStableFunc(view.Updates, func(a, b MajorUpdate) int { return a.At.Compare(b.At) })
+	reports, err := r.Desk.Reports(state)
+	view.Reports = r.LinkedViews(reports)
+	return view, err
+}
+
+func proposeMajor(ctx context.Context, r *api.Reading, in *api.ByID) (api.RecordView, error) {
+	incident, err := r.Find(ctx, ticket.Incident, in.ID)
+	if err != nil {
+		return api.RecordView{}, err
+	}
+	return r.RecordResponse(r.Desk.ProposeMajor(ctx, r.Actor, incident))
+}
+
+func tell(ctx context.Context, r *api.Reading, in *tellInput) (api.RecordView, error) {
+	state, err := r.Find(ctx, major.Kind, in.ID)
+	if err != nil {
+		return api.RecordView{}, err
+	}
+	telling := desk.Telling{
+		Update:  major.Update{Text: in.Body.Text, Public: in.Body.Public, Others: in.Body.Others},
+		Callers: in.Body.Callers, Heading: in.Body.Heading, Next: r.AsOf.Add(r.Config.Words().Majors().Interval(state)),
+	}
+	if err := r.Desk.Tell(ctx, r.Actor, state, telling); err != nil {
+		return api.RecordView{}, err
+	}
+	return r.RecordResponse(r.Store.View(state.ID))
+}

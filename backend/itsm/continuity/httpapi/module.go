@@ -1,0 +1,37 @@
+// Package httpapi serves impact analyses, recovery plans, major incidents, the status page and the emergency pack.
+package httpapi
+
+import (
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/itsm/continuity/plan"
+)
+
+// Module returns what the continuity area adds to the API.
+func Module() api.Module {
+	return api.Module{
+		Routes: register,
+		Kinds: map[string]api.Presenter{
+			plan.KindEvent: {PDF: eventPDF},
+			plan.KindPlan:  {PDFSection: planOnPaper},
+		},
+	}
+}
+
+// routes carries the handlers of this package.
+type routes struct{ *api.Server }
+
+func register(router huma.API, server *api.Server) {
+	s := routes{server}
+	s.registerAnalyses(router)
+	s.registerContacts(router)
+	s.registerEmergencies(router)
+	s.registerEvents(router)
+	s.registerMajors(router)
+	s.registerPacks(router)
+	s.registerPaperNumbers(router)
+	s.registerPlans(router)
+	s.registerReadiness(router)
+	s.registerServiceStatus(router)
+}

@@ -1,0 +1,90 @@
+package httpapi
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"holdfast/app/api"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/continuity/outage"
+	"holdfast/backend/itsm/continuity/plan"
+	"holdfast/backend/itsm/monitoring/alert"
+)
+
+// knownOutage is an outage with the services that it names and what is said of it.
+type knownOutage struct {
+	outage.Outage
+	services []record.ID
+	view     OutageView
+}
+
+// reportedOutages gives those that people wrote down and that were not over at an instant.
+func reportedOutages(r *api.Reading, from time.Time) (known []knownOutage) {
+	table := r.Tables.For(outage.Kind)
+	for _, id := range table.Having(nil) {
+		row, listed := table.Row(id)
+		if !listed || (outage.Outage{To: api.TimeOrZero(table.Date(&row, trait.FieldEnd))}).Over(from) || r.Shelf.One(id) == nil {
+			continue
+		}
+		state := r.Shelf.One(id)
+		known = append(known, knownOutage{Outage: outage.Of(state), services: state.Refs(outage.FieldServices), view: OutageView{
+			Outage: *r.Ref(id), Message: state.Shown(outage.FieldMessage).AsText(),
+			Expected: cmp.Or(state.Time(trait.FieldEnd), state.Time(outage.FieldExpected)), NextUpdate: state.Time(outage.FieldNextUpdate),
+		}})
+	}
+	return known
+}
+
+// eventOutages gives those of the services that a real event brings back, each until it is, under the service's name.
+func eventOutages(r *api.Reading, from time.Time) (known []knownOutage) {
+	for _, state := range r.Shelf.All(plan.KindEvent, map[string][]string{plan.FieldOccasion: {plan.Real}}) {
+		records := plan.RecordsOf(r.Shelf, state)
+		if records[0] != state || plan.CalledOff(records) || (outage.Outage{To: plan.EndOf(records)}).Over(from) {
+			continue
+		}
+		event := plan.EventOf(records)
+		forecast := event.Forecast(plan.RolesOf(r.Shelf, event.Steps), cmp.Or(event.Ended, r.AsOf))
+		for _, service := range plan.Services(event.Steps) {
+			one := outage.Outage{Extent: outage.Down, From: event.Start}
+			back := forecast.Back[service]
+			if !event.Ended.IsZero() || back.Before(r.AsOf) {
+				one.To = back
+			}
+			named := api.Ref{ID: state.ID.String(), Kind: state.Kind, Title: r.Ref(service).TitleOrEmpty()}
+			known = append(known, knownOutage{Outage: one, services: []record.ID{service}, view: OutageView{Outage: named, Expected: back}})
+		}
+	}
+	return known
+}
+
+// alertedOutages gives those that critical alerts about a service tell of, one for all that overlap. They bear the service's name: what a tool wrote is not
+// meant for the public.
+func alertedOutages(r *api.Reading, from time.Time) (known []knownOutage) {
+	table := r.Tables.For(alert.Kind)
+	for _, service := range ServicesInUse(r) {
+		var own []knownOutage
+		for _, id := range table.Having(map[string][]string{alert.FieldService: {service.ID.String()}, alert.FieldSeverity: {alert.Critical}}) {
+			row, listed := table.Row(id)
+			if !listed {
+				continue
+			}
+			one := outage.Outage{Extent: outage.Down, From: api.TimeOrZero(table.Date(&row, trait.FieldStart)), To: api.TimeOrZero(table.Date(&row, trait.FieldEnd))}
+			if slices.Contains(table.Values(&row, alert.FieldHandling), alert.Silenced) {
+				one.Extent, one.Announced = outage.Maintenance, true
+			}
+			if !one.Over(from) && !one.From.Equal(one.To) {
+				named := api.Ref{ID: id.String(), Kind: alert.Kind, Title: service.Shown(trait.FieldTitle).AsText()}
+				own = append(own, knownOutage{Outage: one, services: []record.ID{service.ID}, view: OutageView{Outage: named}})
+			}
+		}
+		slices.SortFunc(own, func(a, b knownOutage) int { return cmp.Or(cmp.Compare(a.Extent, b.Extent), a.From.Compare(b.From)) })
+		for i, one := range own {
+			if i == 0 || !known[len(known)-1].Absorb(one.Outage) {
+				known = append(known, one)
+			}
+		}
+	}
+	return known
+}

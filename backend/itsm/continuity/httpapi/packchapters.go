@@ -1,0 +1,226 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strconv"
+	"strings"
+
+	"holdfast/app/api"
+	"holdfast/app/emergencypack"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/pdf"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/continuity/plan"
+)
+
+// packing is an emergency pack that is being put together.
+type packing struct {
+	*api.Reading
+	order    emergencypack.Order
+	reader   api.Localizer
+	runbooks []api.Runbook
+	chapters []chapter
+}
+
+type chapter struct {
+	what, title string
+	write       func(api.Document)
+}
+
+// rebuilding is the runbook that every pack has: whoever needs it has no Holdfast to ask.
+const rebuilding = ownRunbooks + "rebuild-from-a-laptop.md"
+
+func (p *packing) layOut(ctx context.Context, documents ...api.Document) error {
+	all, err := planRunbooks(ctx, p.Reading, nil)
+	if err != nil {
+		return err
+	}
+	p.runbooks = all.Runbooks
+	p.addContacts()
+	p.addRunbooks(p.addPlans())
+	p.addAssets()
+	titles := make([]string, len(p.chapters))
+	for i, one := range p.chapters {
+		titles[i] = api.JoinNonEmpty(": ", one.what, one.title)
+	}
+	role, _ := api.ParseID(p.order.Role) // none is for all
+	for _, d := range documents {
+		d.Title(p.reader.Labelled("As of", p.reader.DateTimeWithZone(p.AsOf)), api.JoinNonEmpty(" · ", p.reader.Translate("Emergency pack"), p.SiteName(p.order.Site), p.Ref(role).TitleOrEmpty()))
+		d.Text(p.reader.Translate("Call people, choose the plan, note the time of each step."))
+		d.Heading(p.reader.Translate("Contents"))
+		d.Contents(titles)
+		for _, one := range p.chapters {
+			d.Chapter(one.what, one.title)
+			one.write(d)
+		}
+	}
+	return p.Shelf.Err()
+}
+
+func (p *packing) addTable(title string, table pdf.Table) {
+	if len(table.Rows) > 0 {
+		p.chapters = append(p.chapters, chapter{title: p.reader.Translate(title), write: func(d api.Document) { d.Table(table) }})
+	}
+}
+
+// onPaper gives a name and a number that no line breaks in two.
+func (reach *Reach) onPaper(between string) string {
+	if reach == nil {
+		return ""
+	}
+	return api.JoinNonEmpty(between, reach.Person.Title, strings.ReplaceAll(reach.Phone, " ", "\u00a0"))
+}
+
+func (c *RoleContact) onPaper() string {
+	return c.Role.Title + " (" + cmp.Or(api.JoinNonEmpty(", ", c.Holder.onPaper(" "), c.Hotline), "–") + ")"
+}
+
+func (p *packing) addContacts() {
+	cell := func(reach *Reach) string {
+		if reach != nil && reach.Stale {
+			return reach.onPaper("\n") + "\n" + p.reader.Translate("(not confirmed)")
+		}
+		return reach.onPaper("\n")
+	}
+	table := p.reader.NewTable("Role", "Who", "Deputy", "Is called by")
+	for _, one := range contacts(p.Reading) {
+		table.Rows = append(table.Rows, []string{one.Role.Title, api.JoinNonEmpty("\n", cell(one.Holder), one.Hotline), cell(one.Deputy), one.CalledBy.TitleOrEmpty()})
+	}
+	p.addTable("Call tree", table)
+}
+
+func (p *packing) ordered(step CourseStep) bool {
+	return step.Role != nil && step.Role.Role.ID == p.order.Role
+}
+
+// addPlans gives the paths of the runbooks that their steps name. Drafts are among them, and say so: on that day one is better than none.
+func (p *packing) addPlans() (runbooks []string) {
+	for _, state := range plansInUse(p.Reading) {
+		course, _ := planned(p.Reading, state)
+		elsewhere := p.order.Site != "" && !p.Shelf.IsFor(state, plan.FieldSite, p.order.Site)
+		if len(course.Steps) == 0 || elsewhere || p.order.Role != "" && !slices.ContainsFunc(course.Steps, p.ordered) {
+			continue
+		}
+		for _, step := range course.Steps {
+			runbooks = append(runbooks, step.Runbook)
+		}
+		what := p.NumberOf(state)
+		if state.Shown(trait.FieldStatus).AsText() == plan.Draft {
+			what += " " + p.reader.Translate("(draft)")
+		}
+		p.chapters = append(p.chapters, chapter{what: what, title: state.Shown(trait.FieldTitle).AsText(), write: func(d api.Document) {
+			d.Markdown(state.Shown(trait.FieldDescription).AsText(), true)
+			p.writeCourse(d, course)
+		}})
+	}
+	return runbooks
+}
+
+// planOnPaper writes the steps of a plan as a pack has them.
+func planOnPaper(ctx context.Context, r *api.Reading, d api.Document, state *record.State, reader api.Localizer) error {
+	all, err := planRunbooks(ctx, r, nil)
+	course, _ := planned(r, state)
+	(&packing{Reading: r, reader: reader, runbooks: all.Runbooks}).writeCourse(d, course)
+	return cmp.Or(err, r.Shelf.Err())
+}
+
+func (p *packing) writeCourse(d api.Document, course Course) {
+	d.Text(p.reader.Labelled("Back after", p.reader.Minutes(course.Recovery)) + " · " + p.reader.Labelled("Objective", p.reader.Duration(int64(course.RTO))))
+	for _, step := range course.Steps {
+		p.writeStep(d, step)
+	}
+}
+
+func (p *packing) writeStep(d api.Document, step CourseStep) {
+	say, fact := p.reader.Translate, p.reader.Labelled
+	var after, marks, lines []string
+	for _, number := range step.After {
+		after = append(after, strconv.Itoa(number))
+	}
+	if p.ordered(step) {
+		marks = append(marks, say("YOUR STEP"))
+	}
+	marks = append(marks, p.reader.Minutes(step.Minutes), fact("After step", strings.Join(after, ", ")), fact("Only if", strings.Join(step.OnlyIf, ", ")))
+	if step.Slack == 0 {
+		marks = append(marks, say("Critical path"))
+	}
+	lines = append(lines, api.JoinNonEmpty(" · ", marks...))
+	if step.Role != nil {
+		lines = append(lines, fact("Who", step.Role.onPaper()), fact("Deputy", step.Role.Deputy.onPaper(" ")))
+	}
+	for _, contact := range step.Contacts {
+		lines = append(lines, fact("Whom to call", contact.onPaper()))
+	}
+	if at := slices.IndexFunc(p.runbooks, func(one api.Runbook) bool { return one.Path == step.Runbook }); at >= 0 {
+		lines = append(lines, fact("Runbook", p.runbooks[at].Title))
+	}
+	if len(step.Answers) > 0 {
+		lines = append(lines, fact("Decide", "☐ "+strings.Join(step.Answers, "   ☐ ")))
+	}
+	d.Heading("☐ " + step.numbered())
+	d.Text(api.JoinNonEmpty("\n", append(lines, say("Begun ________   Done ________   By ________________"))...))
+	d.Markdown(step.Text, true)
+}
+
+// addRunbooks adds those that are named, and to the pack for all roles every one of the organisation.
+func (p *packing) addRunbooks(named []string) {
+	for _, runbook := range p.runbooks {
+		general := p.order.Role == "" && !strings.HasPrefix(runbook.Path, ownRunbooks)
+		if !general && runbook.Path != rebuilding && !slices.Contains(named, runbook.Path) {
+			continue
+		}
+		text := strings.TrimSpace(runbook.Text)
+		if strings.HasPrefix(text, "# ") { // the chapter has its title
+			_, text, _ = strings.Cut(text, "\n")
+		}
+		p.chapters = append(p.chapters, chapter{what: p.reader.Translate("Runbook"), title: runbook.Title, write: func(d api.Document) { d.Markdown(text, false) }})
+	}
+}
+
+// Classes of assets, by what a recovery needs of them.
+var (
+	networkClasses   = []string{"network_device", "access_point", "internet_line", "domain"}
+	workplaceClasses = []string{"computer", "laptop", "desktop", "screen", "phone", "tablet", "printer", "software", "other", query.None}
+)
+
+// addAssets lists the network, and all else that does not stand on people's desks. Spares in stock are among it.
+func (p *packing) addAssets() {
+	wanted := map[string][]string{
+		asset.FieldClass:  slices.DeleteFunc(p.Tables.For(asset.Asset).Keys(asset.FieldClass), func(class string) bool { return slices.Contains(workplaceClasses, class) }),
+		asset.FieldStatus: {asset.InUse, asset.InStock, asset.InRepair},
+	}
+	if len(wanted[asset.FieldClass]) == 0 {
+		return
+	}
+	if p.order.Site != "" {
+		wanted[query.FacetSite] = []string{p.order.Site}
+	}
+	network, systems := p.reader.NewTable("Name", "Address", "Place", "Model"), p.reader.NewTable("Name", "Address", "Place", "Model")
+	for _, state := range p.Shelf.All(asset.Asset, wanted) {
+		said := func(field string) string { return state.Shown(field).AsText() }
+		class, table := said(asset.FieldClass), &systems
+		if slices.Contains(networkClasses, class) {
+			table = &network
+		}
+		maker := said(asset.FieldManufacturer)
+		var hosts []record.ID
+		for _, relation := range p.Tables.Relations(state.ID, []string{link.RunsOn, link.PartOf}) {
+			hosts = append(hosts, relation.To)
+		}
+		table.Rows = append(table.Rows, []string{
+			said(asset.FieldName) + "\n" + p.Label(asset.Asset, asset.FieldClass, class),
+			api.JoinNonEmpty("\n", said(record.OwnPrefix+"ip_address"), said(record.OwnPrefix+"mac_address")),
+			api.JoinNonEmpty("\n", said(asset.FieldLocation), api.JoinTitles(p.Refs(hosts))),
+			api.JoinNonEmpty("\n", api.JoinNonEmpty(" ", maker, strings.TrimPrefix(said(asset.FieldModel), maker+" ")), said(asset.FieldSerial)),
+		})
+	}
+	slices.SortFunc(network.Rows, slices.Compare)
+	slices.SortFunc(systems.Rows, slices.Compare)
+	p.addTable("Network", network)
+	p.addTable("Systems", systems)
+}

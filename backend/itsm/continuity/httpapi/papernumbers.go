@@ -1,0 +1,67 @@
+package httpapi
+
+import (
+	"context"
+	"crypto/rand"
+	"net/http"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/format/pdf"
+	"holdfast/backend/itsm/continuity/plan"
+)
+
+// NumberKeeper is the desktop at which numbers on paper are given out, among those of this site that reach each other.
+type NumberKeeper struct {
+	Device api.Ref  `json:"device"`
+	Person *api.Ref `json:"person,omitempty"`
+	You    bool     `json:"you"`
+}
+
+func (s routes) registerPaperNumbers(router huma.API) {
+	api.Handle(router, http.MethodGet, "/continuity/numbers", "number-keeper", "Who gives out numbers on paper here", api.WithReading(s.Server, numberKeeper))
+	api.HandleDownload(router, "/continuity/numbers/labels", "paper-numbers", "A new sheet of numbers for reports on paper", api.MediaPDF, api.WithDocument(s.Server, paperNumbers))
+}
+
+func numberKeeper(_ context.Context, r *api.Reading, _ *api.None) (NumberKeeper, error) {
+	own := identity.DeviceRecord(r.Device)
+	desktops := []record.ID{own}
+	for _, peer := range r.Sync.Status().Peers {
+		id, _ := api.ParseID(peer.Device) // any other names no record
+		device := r.Shelf.One(id)
+		if peer.Connected && device != nil && device.Shown(identity.FieldSite).AsText() == r.Actor.Site && len(device.Shown(identity.FieldPerson)) > 0 {
+			desktops = append(desktops, id)
+		}
+	}
+	elected := plan.NumberKeeper(desktops)
+	keeper := NumberKeeper{Device: *r.Ref(elected), You: elected == own}
+	if device := r.Shelf.One(elected); device != nil {
+		keeper.Person = r.Ref(device.Shown(identity.FieldPerson).AsRef())
+	}
+	return keeper, nil
+}
+
+// paperNumbers prints each number three times in a row: for the caller, for the slip, and for the thing that is broken.
+func paperNumbers(_ context.Context, r *api.Reading, _ *api.Reader, reader api.Localizer) (*huma.StreamResponse, error) {
+	const pages = 3
+	var lot [5]byte
+	if _, err := rand.Read(lot[:]); err != nil {
+		return nil, err
+	}
+	sheet := api.LabelSheet("L7160")
+	var labels []pdf.Label
+	for _, number := range plan.PaperNumbers(r.Actor.Site, lot, pages*sheet.Down) {
+		for _, name := range []string{"For the caller", "For the slip", "For the device"} {
+			labels = append(labels, pdf.Label{Code: number, Name: reader.Translate(name)})
+		}
+	}
+	letter := pdf.Letter{Title: reader.Translate("Labels"), German: reader.German, Printed: r.AsOf.In(reader.Location)}
+	p, err := pdf.Labels(letter, sheet, 0, labels)
+	if err != nil {
+		return nil, err
+	}
+	return api.DownloadPDF(letter.Title, p)
+}

@@ -1,0 +1,176 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/continuity/bia"
+	"holdfast/backend/itsm/continuity/plan"
+)
+
+// Course is the steps of a plan or of an event with their times, all in minutes from the start of the outage.
+type Course struct {
+	Steps    []CourseStep  `json:"steps" doc:"each behind those that it waits for"`
+	Services []ServiceBack `json:"services"`
+	Recovery int           `json:"recovery" doc:"when the last service is back"`
+	RTO      int           `json:"rto" doc:"0: there is no objective"`
+}
+
+// CourseStep is one step. Times are actual ones as far as there are any.
+type CourseStep struct {
+	Key       string        `json:"key"`
+	Number    int           `json:"number"`
+	Own       string        `json:"own" doc:"the plan's own step that it is, or that includes it"`
+	Title     string        `json:"title"`
+	From      string        `json:"from" doc:"the included plan that it comes from"`
+	HTML      string        `json:"html" doc:"how it is done, sanitised"`
+	Text      string        `json:"-"`
+	Runbook   string        `json:"runbook" doc:"its path"`
+	Contacts  []RoleContact `json:"contacts"`
+	Role      *RoleContact  `json:"role,omitempty"`
+	People    []api.Ref     `json:"people" doc:"all who began or did it, or else whose it is"`
+	After     []int         `json:"after" doc:"numbers of steps"`
+	Answers   []string      `json:"answers" doc:"of a decision"`
+	Given     []string      `json:"given" doc:"several where people decided apart"`
+	OnlyIf    []string      `json:"onlyIf" doc:"the answers with which it is needed"`
+	Standing  string        `json:"standing" enum:"waiting,ready,begun,done,left_out"`
+	Minutes   int           `json:"minutes" doc:"as planned"`
+	Ready     int           `json:"ready"`
+	Begin     int           `json:"begin"`
+	End       int           `json:"end"`
+	Late      int           `json:"late" doc:"its own delay: waiting for others does not count"`
+	Slack     int           `json:"slack" doc:"0 on the critical path"`
+	ToDeputy  bool          `json:"toDeputy" doc:"it was not taken up in time"`
+	Mine      bool          `json:"mine"`
+	Contested bool          `json:"contested" doc:"two people changed its record without seeing each other"`
+}
+
+// ServiceBack is when a service works again.
+type ServiceBack struct {
+	Service api.Ref `json:"service"`
+	Back    int     `json:"back"`
+	RTO     int     `json:"rto" doc:"0: there is no objective"`
+	RPO     *int    `json:"rpo,omitempty"`
+}
+
+// PlanView is a plan as it would run.
+type PlanView struct {
+	Course
+	Own      []OwnStep     `json:"own" doc:"its own steps, as they were written"`
+	Findings []PlanFinding `json:"findings"`
+}
+
+// OwnStep is a step that others of its plan can wait for.
+type OwnStep struct {
+	ID      string   `json:"id"`
+	Title   string   `json:"title"`
+	Answers []string `json:"answers"`
+}
+
+// PlanFinding is something that is wrong with a plan.
+type PlanFinding struct {
+	Sentence string   `json:"sentence"`
+	Blocks   bool     `json:"blocks" doc:"the plan is not put into force with it"`
+	About    *api.Ref `json:"about,omitempty"`
+}
+
+func (s routes) registerPlans(router huma.API) {
+	api.Handle(router, http.MethodGet, "/plans/{id}/course", "plan-course", "A plan's steps, critical path and faults", api.WithReading(s.Server, planCourse))
+	api.Handle(router, http.MethodGet, "/plans/runbooks", "plan-runbooks", "The organisation's runbooks, and Holdfast's own", api.WithReading(s.Server, planRunbooks))
+	api.Handle(router, http.MethodPost, "/plans/from-runbook", "plan-from-runbook", "Make a plan of a runbook", api.WithReading(s.Server, planFromRunbook))
+}
+
+func planCourse(ctx context.Context, r *api.Reading, in *api.ByID) (PlanView, error) {
+	state, err := r.Find(ctx, plan.KindPlan, in.ID)
+	if err != nil {
+		return PlanView{}, err
+	}
+	course, findings := planned(r, state)
+	view := PlanView{Course: rendered(r, course), Own: []OwnStep{}, Findings: []PlanFinding{}}
+	for _, finding := range findings {
+		view.Findings = append(view.Findings, PlanFinding{Sentence: finding.Sentence, Blocks: finding.Blocks, About: r.Ref(finding.About)})
+	}
+	for _, step := range r.Shelf.Naming(plan.KindStep, plan.FieldPlan, state.ID) {
+		view.Own = append(view.Own, OwnStep{ID: step.ID.String(), Title: step.Shown(trait.FieldTitle).AsText(), Answers: append([]string{}, plan.Answers(step)...)})
+	}
+	return view, nil
+}
+
+// planned gives a plan's course as it is written.
+func planned(r *api.Reading, state *record.State) (Course, []plan.Finding) {
+	forecast, findings := plan.Check(r.Shelf, state)
+	objectives := r.Shelf.Objectives()
+	return course(r, forecast, plan.RTO(state, slices.Collect(maps.Keys(forecast.Back)), objectives), objectives), findings
+}
+
+func course(r *api.Reading, forecast *plan.Forecast, rto int, objectives map[record.ID]bia.Objective) Course {
+	course := Course{Steps: []CourseStep{}, Services: []ServiceBack{}, Recovery: forecast.Recovery(), RTO: rto}
+	numbers := map[string]int{}
+	for i := range forecast.Steps {
+		numbers[forecast.Steps[i].Key] = i + 1
+		course.Steps = append(course.Steps, courseStep(r, &forecast.Steps[i], forecast.Start, numbers))
+	}
+	for id, at := range forecast.Back {
+		course.Services = append(course.Services, ServiceBack{
+			Service: *cmp.Or(r.Ref(id), &api.Ref{}), Back: plan.Minutes(at.Sub(forecast.Start)), RTO: objectives[id].RTO, RPO: rpoOf(objectives[id]),
+		})
+	}
+	slices.SortFunc(course.Services, func(a, b ServiceBack) int {
+		return cmp.Or(a.Back-b.Back, cmp.Compare(a.Service.Title, b.Service.Title))
+	})
+	return course
+}
+
+func courseStep(r *api.Reading, p *plan.Progress, start time.Time, numbers map[string]int) CourseStep {
+	own, _, _ := strings.Cut(p.Key, "/")
+	people := p.By
+	if len(people) == 0 && p.Open() {
+		people = []record.ID{p.Person}
+	}
+	step := CourseStep{
+		Key: p.Key, Number: numbers[p.Key], Own: own, Title: p.Title, From: p.From, Contacts: []RoleContact{}, Role: contactOf(r, p.Role), People: r.Refs(people),
+		After: []int{}, Answers: append([]string{}, p.Answers...), Given: append([]string{}, p.Given...), OnlyIf: []string{}, Standing: string(p.Standing),
+		Minutes: p.Minutes, Ready: plan.Minutes(p.Ready.Sub(start)), Begin: plan.Minutes(p.Begin.Sub(start)), End: plan.Minutes(p.End.Sub(start)),
+		Late: max(plan.Minutes(p.Delay), 0), Slack: plan.Minutes(p.Slack), ToDeputy: p.ToDeputy, Mine: slices.Contains(people, r.Actor.Person),
+	}
+	if p.ToDeputy && step.Role.Holder != nil { // whoever comes late may still take it
+		step.Mine = step.Mine || step.Role.Holder.Person.ID == r.Actor.Person.String()
+	}
+	for _, key := range p.After {
+		step.After = append(step.After, numbers[key])
+	}
+	slices.Sort(step.After)
+	for _, condition := range p.OnlyIf {
+		step.OnlyIf = append(step.OnlyIf, condition.Answer)
+	}
+	if state := r.Shelf.One(p.Record()); state != nil {
+		row, _ := r.Tables.Row(state.ID)
+		step.Text, step.Runbook, step.Contested = state.Shown(trait.FieldDescription).AsText(), state.Shown(plan.FieldRunbook).AsText(), row.Conflicts > 0
+		for _, id := range state.Refs(plan.FieldContacts) {
+			if contact := contactOf(r, id); contact != nil {
+				step.Contacts = append(step.Contacts, *contact)
+			}
+		}
+	}
+	return step
+}
+
+// rendered gives a course with its instructions as a screen shows them.
+func rendered(r *api.Reading, course Course) Course {
+	for i := range course.Steps {
+		if step := &course.Steps[i]; step.Text != "" {
+			step.HTML = r.Markdown.HTML(step.Text)
+		}
+	}
+	return course
+}

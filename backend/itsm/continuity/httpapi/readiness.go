@@ -1,0 +1,109 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/continuity/bia"
+	"holdfast/backend/itsm/continuity/plan"
+)
+
+// Readiness is how well the organisation is prepared.
+type Readiness struct {
+	Plans          []PlanReadiness `json:"plans" doc:"those that apply here first"`
+	Unproven       []Unproven      `json:"unproven" doc:"services with an objective that no event ever brought back, the most urgent first"`
+	Contradictions []Contradiction `json:"contradictions"`
+	StaleContacts  int             `json:"staleContacts" doc:"how many people have to confirm their number"`
+}
+
+// PlanReadiness is how it stands with one plan; times are minutes.
+type PlanReadiness struct {
+	Plan      api.LinkedView `json:"plan"`
+	Site      *api.Ref       `json:"site,omitempty"`
+	Here      bool           `json:"here" doc:"it applies at this device's site"`
+	Steps     int            `json:"steps"`
+	Recovery  int            `json:"recovery"`
+	RTO       int            `json:"rto"`
+	Findings  int            `json:"findings"`
+	Exercised time.Time      `json:"exercised,omitzero" doc:"when it was last carried out to its end"`
+	Due       time.Time      `json:"due,omitzero" doc:"the next exercise"`
+}
+
+// Unproven is a service of which nobody knows whether it can be brought back.
+type Unproven struct {
+	Service api.Ref `json:"service"`
+	RTO     int     `json:"rto"`
+	Planned bool    `json:"planned" doc:"there is a plan for it"`
+}
+
+func (s routes) registerReadiness(router huma.API) {
+	api.Handle(router, http.MethodGet, "/continuity/readiness", "readiness", "Plans, exercises that are due, and what was never exercised", api.WithReading(s.Server, ComputeReadiness))
+}
+
+func plansInUse(r *api.Reading) []*record.State {
+	return slices.DeleteFunc(r.Shelf.All(plan.KindPlan, nil), func(state *record.State) bool { return !plan.InUse(state) })
+}
+
+func ServicesInUse(r *api.Reading) []*record.State {
+	return slices.DeleteFunc(r.Shelf.All(catalog.Service, nil), func(state *record.State) bool {
+		return state.Shown(catalog.FieldStage).AsText() == catalog.StageRetired
+	})
+}
+
+func ComputeReadiness(_ context.Context, r *api.Reading, _ *api.None) (Readiness, error) {
+	view := Readiness{Plans: []PlanReadiness{}, Unproven: []Unproven{}, Contradictions: []Contradiction{}, StaleContacts: staleContacts(r)}
+	planned, proven := map[record.ID]bool{}, map[record.ID]bool{}
+	var elsewhere []PlanReadiness
+	for _, state := range plansInUse(r) {
+		forecast, findings := plan.Check(r.Shelf, state)
+		services := slices.Collect(maps.Keys(forecast.Back))
+		for _, service := range services {
+			planned[service] = true
+		}
+		last, back := plan.Exercised(r.Shelf, state.ID)
+		for _, service := range back {
+			proven[service] = true
+		}
+		one := PlanReadiness{
+			Plan: r.LinkedView(state.ID), Site: r.Ref(state.Shown(plan.FieldSite).AsRef()), Here: r.Shelf.IsFor(state, plan.FieldSite, r.Actor.Site), Steps: len(forecast.Steps),
+			Recovery: forecast.Recovery(), RTO: plan.RTO(state, services, r.Shelf.Objectives()), Findings: len(findings), Exercised: last, Due: plan.ExerciseDue(state, last),
+		}
+		if one.Here && one.Plan.Status == plan.InForce {
+			view.Plans = append(view.Plans, one)
+		} else {
+			elsewhere = append(elsewhere, one)
+		}
+	}
+	view.Plans = append(view.Plans, elsewhere...)
+	for _, service := range ServicesInUse(r) {
+		if rto := r.Shelf.Objectives()[service.ID].RTO; rto > 0 && !proven[service.ID] {
+			view.Unproven = append(view.Unproven, Unproven{Service: *r.Ref(service.ID), RTO: rto, Planned: planned[service.ID]})
+		}
+	}
+	slices.SortStableFunc(view.Unproven, func(a, b Unproven) int { return cmp.Compare(a.RTO, b.RTO) })
+	for _, analysis := range r.Shelf.All(bia.Kind, nil) {
+		view.Contradictions = append(view.Contradictions, contradictions(r, analysis, bia.Needs(analysis, r.Tables.Relations))...)
+	}
+	return view, nil
+}
+
+func staleContacts(r *api.Reading) int {
+	stale := map[string]bool{}
+	for _, contact := range contacts(r) {
+		for _, reach := range []*Reach{contact.Holder, contact.Deputy} {
+			if reach != nil && reach.Stale {
+				stale[reach.Person.ID] = true
+			}
+		}
+	}
+	return len(stale)
+}

@@ -1,0 +1,168 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/engine/impact"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/continuity/outage"
+	"holdfast/backend/itsm/continuity/plan"
+)
+
+// StatusBoard is what works and what does not, as far as this device knows.
+type StatusBoard struct {
+	At       time.Time       `json:"at"`
+	Zone     string          `json:"zone" doc:"the time zone of the times in the text"`
+	Days     int             `json:"days" doc:"how far availability and the past go back"`
+	Services []ServiceStatus `json:"services" doc:"live ones and all that an outage concerns; what does not work first"`
+	Current  []OutageView    `json:"current"`
+	Coming   []OutageView    `json:"coming"`
+	Past     []OutageView    `json:"past" doc:"the newest first"`
+	Text     string          `json:"text" doc:"to read out or to paste"`
+}
+
+// ServiceStatus is how one service does; times are minutes.
+type ServiceStatus struct {
+	Service      api.Ref  `json:"service"`
+	Extent       string   `json:"extent" enum:"works,impaired,maintenance,down"`
+	Availability *float64 `json:"availability,omitempty" doc:"percent of its agreed hours"`
+	Down         int      `json:"down"`
+	Failures     int      `json:"failures"`
+	MTTR         int      `json:"mttr" doc:"0 without a failure"`
+	MTBF         int      `json:"mtbf" doc:"0 without a failure"`
+}
+
+// OutageView is one outage.
+type OutageView struct {
+	Outage     api.Ref   `json:"outage"`
+	Extent     string    `json:"extent" enum:"impaired,maintenance,down"`
+	Services   []api.Ref `json:"services" doc:"with all that need them"`
+	Message    string    `json:"message" doc:"in Markdown"`
+	HTML       string    `json:"html" doc:"the same, sanitised"`
+	Start      time.Time `json:"start"`
+	End        time.Time `json:"end,omitzero"`
+	Expected   time.Time `json:"expected,omitzero"`
+	NextUpdate time.Time `json:"nextUpdate,omitzero"`
+}
+
+const works = "works"
+
+type statusInput struct {
+	api.Reader
+	Days int `query:"days" default:"30" minimum:"1" maximum:"366"`
+}
+
+func (s routes) registerServiceStatus(router huma.API) {
+	api.Handle(router, http.MethodGet, "/continuity/status", "service-status", "What works, what does not, and availability", api.WithReading(s.Server, serviceStatus))
+	api.HandleDownload(router, "/continuity/status/page", "status-page", "The status as one file for any web server", api.MediaHTML, api.WithDocument(s.Server, statusPage))
+	api.HandleDownload(router, "/continuity/status/paper", "status-paper", "The status in large type, for the door", api.MediaPDF, api.WithDocument(s.Server, statusPaper))
+}
+
+func serviceStatus(_ context.Context, r *api.Reading, in *statusInput) (StatusBoard, error) {
+	reader, err := in.Localizer(r.Services)
+	if err != nil {
+		return StatusBoard{}, err
+	}
+	board := statusBoard(r, in.Days)
+	board.Text, board.Zone = board.toReadOut(reader), reader.Location.String()
+	return *board, nil
+}
+
+func statusBoard(r *api.Reading, days int) *StatusBoard {
+	board := &StatusBoard{At: r.AsOf, Days: days, Current: []OutageView{}, Coming: []OutageView{}, Past: []OutageView{}}
+	from := r.AsOf.AddDate(0, 0, -days)
+	board.Services = serviceStatuses(r, from, FillOutages(r, board, from))
+	return board
+}
+
+// FillOutages lists those on a board that were not over at an instant, and gives them by the services that they hit.
+func FillOutages(r *api.Reading, board *StatusBoard, from time.Time) map[record.ID][]outage.Outage {
+	hitWith, outages := api.MemoizeByID(func(service record.ID) []record.ID { return servicesHitWith(r, service) }), map[record.ID][]outage.Outage{}
+	for _, one := range slices.Concat(reportedOutages(r, from), eventOutages(r, from), alertedOutages(r, from)) {
+		var hit []record.ID
+		for _, named := range one.services {
+			for _, service := range hitWith(named) {
+				if !slices.Contains(hit, service) {
+					hit = append(hit, service)
+					outages[service] = append(outages[service], one.Outage)
+				}
+			}
+		}
+		one.view.Extent, one.view.Services, one.view.Start, one.view.End = one.Extent, r.Refs(hit), one.From, one.To
+		if one.view.Message != "" {
+			one.view.HTML = r.Markdown.HTML(one.view.Message)
+		}
+		board.add(one.Outage, one.view)
+	}
+	for _, list := range [][]OutageView{board.Current, board.Coming, board.Past} {
+		slices.SortStableFunc(list, func(a, b OutageView) int {
+			return cmp.Or(a.Start.Compare(b.Start), cmp.Compare(a.Outage.ID, b.Outage.ID))
+		})
+	}
+	slices.Reverse(board.Past)
+	return outages
+}
+
+func (b *StatusBoard) add(one outage.Outage, view OutageView) {
+	switch {
+	case one.Lasts(b.At):
+		b.Current = append(b.Current, view)
+	case one.Over(b.At):
+		b.Past = append(b.Past, view)
+	default:
+		b.Coming = append(b.Coming, view)
+	}
+}
+
+// servicesHitWith gives a service and all that do not work without it.
+func servicesHitWith(r *api.Reading, service record.ID) (hit []record.ID) {
+	for _, id := range impact.Reach([]record.ID{service}, impact.Breaks, r.Tables.Relations) {
+		if row, _ := r.Tables.Row(id); row.Kind == catalog.Service && (id == service || IsLive(r, id)) {
+			hit = append(hit, id)
+		}
+	}
+	return hit
+}
+
+func IsLive(r *api.Reading, service record.ID) bool {
+	state := r.Shelf.One(service)
+	return state != nil && state.Shown(catalog.FieldStage).AsText() == catalog.StageLive
+}
+
+func serviceStatuses(r *api.Reading, from time.Time, outages map[record.ID][]outage.Outage) []ServiceStatus {
+	services := ServicesInUse(r)
+	slices.SortStableFunc(services, func(a, b *record.State) int {
+		return cmp.Compare(a.Shown(trait.FieldTitle).AsText(), b.Shown(trait.FieldTitle).AsText())
+	})
+	troubled, well := []ServiceStatus{}, []ServiceStatus{}
+	for _, service := range services {
+		own := outages[service.ID]
+		if len(own) == 0 && !IsLive(r, service.ID) {
+			continue
+		}
+		a := outage.AvailabilityIn(r.Config.Words().Calendar(service.Shown(catalog.FieldHours).AsText()), from, r.AsOf, own)
+		mttr, mtbf := a.Means()
+		status := ServiceStatus{
+			Service: *r.Ref(service.ID), Extent: cmp.Or(outage.ExtentAt(own, r.AsOf), works),
+			Down: plan.Minutes(a.Down), Failures: a.Failures, MTTR: plan.Minutes(mttr), MTBF: plan.Minutes(mtbf),
+		}
+		if share, agreed := a.Thousandths(); agreed {
+			status.Availability = new(float64(share) / 1000)
+		}
+		if status.Extent == works {
+			well = append(well, status)
+		} else {
+			troubled = append(troubled, status)
+		}
+	}
+	return append(troubled, well...)
+}

@@ -1,0 +1,310 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/contract"
+	"holdfast/backend/service/sla"
+)
+
+// TermsView is how a contract runs, by days such as 2026-12-31.
+type TermsView struct {
+	End         string           `json:"end" doc:"the last day of the term; empty where none is agreed"`
+	NoticeUntil string           `json:"noticeUntil" doc:"the last day on which notice can be given"`
+	SendBy      string           `json:"sendBy" doc:"the last working day before it"`
+	DaysLeft    int              `json:"daysLeft" doc:"until the last day for notice; below zero: it is too late"`
+	GoesOnUntil string           `json:"goesOnUntil,omitempty" doc:"until when it goes on if nobody gives notice; left out where it ends"`
+	NoticeGiven string           `json:"noticeGiven,omitempty"`
+	Yearly      int64            `json:"yearly" doc:"what it costs in a year, in the smallest unit of the currency"`
+	Currency    string           `json:"currency"`
+	Chain       []api.LinkedView `json:"chain" doc:"the contracts that renewed each other, the first one first, this one among them"`
+	MayRenew    bool             `json:"mayRenew" doc:"no other contract renews it yet"`
+}
+
+// ReminderView is a contract on which its owner has to decide.
+type ReminderView struct {
+	Contract api.Ref `json:"contract"`
+	TermsView
+	Step int `json:"step" doc:"how many days before the last day for notice it reminds: 90, 30 or 7"`
+}
+
+// ReminderList are those of whoever works here, the most urgent first.
+type ReminderList struct {
+	Reminders []ReminderView `json:"reminders"`
+}
+
+type termsInput struct {
+	api.ByID
+	api.Zoned
+}
+
+func (s routes) registerContracts(router huma.API) {
+	api.Handle(router, http.MethodGet, "/contracts/reminders", "list-contract-reminders", "Contracts of yours whose last day for notice is near", s.reminders)
+	api.Handle(
+		router,
+		http.MethodGet,
+		"/contracts/{id}/terms",
+		"get-terms",
+		"Until when a contract runs, by when notice has to be given, and what renewed it",
+		s.terms,
+	)
+	api.Handle(router, http.MethodPost, "/contracts/{id}/renew", "renew-contract",
+		"Make the contract that takes the place of one; where there is one already, that is given", s.renew)
+	api.Handle(router, http.MethodPost, "/contracts/{id}/noted", "note-reminder", "Have a reminder of a contract rest until its next step", s.noted)
+}
+
+// contract finds a contract by the id in a path.
+func (s routes) contract(ctx context.Context, op, id string) (*api.Services, *record.State, error) {
+	v, state, err := s.LoadRecord(ctx, op, id)
+	if err == nil && state.Kind != contract.Contract {
+		err = fault.New(fault.Invalid, op, "This is no contract.")
+	}
+	return v, state, err
+}
+
+func (s routes) terms(ctx context.Context, in *termsInput) (*api.Body[TermsView], error) {
+	v, state, err := s.contract(ctx, "api.terms", in.ID)
+	if err != nil {
+		return nil, err
+	}
+	today, zone, err := v.Today(in.Zoned)
+	if err != nil {
+		return nil, err
+	}
+	view := termsOf(v, state, today, zone)
+	view.Chain, view.MayRenew, err = renewals(v, state)
+	return api.Respond(view, err)
+}
+
+func termsOf(v *api.Services, state *record.State, today sla.Date, zone *time.Location) TermsView {
+	books, _ := v.Config.Words().Books()
+	terms := contract.TermsOf(state.Shown, zone)
+	if v.InPhase(state, workflow.Open) && len(state.Shown(contract.FieldNoticeGiven)) == 0 {
+		terms = terms.On(today) // the leader writes it down within a minute
+	}
+	notice := terms.NoticeUntil()
+	view := TermsView{
+		End: api.FormatDate(terms.End), NoticeUntil: api.FormatDate(notice), NoticeGiven: api.FormatDate(api.DateOf(state, contract.FieldNoticeGiven, zone)),
+		Yearly: state.Shown(contract.FieldYearly).AsInteger(), Currency: books.Currency, Chain: []api.LinkedView{},
+	}
+	if !notice.IsZero() {
+		view.SendBy, view.DaysLeft = api.FormatDate(contract.SendBy(notice, books.WorkDays)), today.DaysUntil(notice)
+	}
+	if terms.GoesOn() && view.NoticeGiven == "" {
+		view.GoesOnUntil = api.FormatDate(terms.Renewed().End)
+	}
+	return view
+}
+
+// renewals gives the contracts that renewed each other, and whether nothing renews this one yet.
+func renewals(v *api.Services, state *record.State) (chain []api.LinkedView, last bool, err error) {
+	seen := map[record.ID]bool{}
+	follow := func(as string) ([]api.LinkedView, error) {
+		var found []api.LinkedView
+		for at := state; at != nil; {
+			seen[at.ID] = true
+			next, err := renewalOf(v, at, as)
+			if err != nil {
+				return nil, err
+			}
+			if next == nil || seen[next.ID] {
+				break
+			}
+			found = append(found, v.LinkedView(next.ID))
+			at = next
+		}
+		return found, nil
+	}
+	before, err := follow(link.Renews)
+	if err != nil {
+		return nil, false, err
+	}
+	after, err := follow(link.RenewedBy)
+	slices.Reverse(before)
+	return slices.Concat(before, []api.LinkedView{v.LinkedView(state.ID)}, after), len(after) == 0, err
+}
+
+// renewalOf gives the contract that is linked so with one, as long as it was not called off; nil: there is none.
+func renewalOf(v *api.Services, state *record.State, as string) (*record.State, error) {
+	links, err := v.Desk.Links(state)
+	if err != nil {
+		return nil, err
+	}
+	for _, l := range links {
+		if l.As != as {
+			continue
+		}
+		other, err := v.Store.View(l.To)
+		if err != nil {
+			return nil, err
+		}
+		calledOff := other != nil && as == link.RenewedBy && other.Shown(trait.FieldStatus).AsText() == contract.Terminated
+		if other != nil && other.Kind == contract.Contract && !other.Archived && !calledOff {
+			return other, nil
+		}
+	}
+	return nil, nil
+}
+
+// copied are the fields that a renewal begins with.
+var copied = []string{
+	trait.FieldTitle, trait.FieldDescription, trait.FieldOwner, contract.FieldSupplier, contract.FieldCategory, contract.FieldNotice, contract.FieldNoticeUnit,
+	contract.FieldRenewal, contract.FieldRenewalMonths, contract.FieldPrice, contract.FieldPeriod,
+}
+
+func (s routes) renew(ctx context.Context, in *termsInput) (*api.Body[api.RecordView], error) {
+	v, state, err := s.contract(ctx, "api.renew", in.ID)
+	if err != nil {
+		return nil, err
+	}
+	today, zone, err := v.Today(in.Zoned)
+	if err != nil {
+		return nil, err
+	}
+	if next, err := renewalOf(v, state, link.RenewedBy); err != nil || next != nil {
+		if err != nil {
+			return nil, err
+		}
+		return api.Respond(v.RecordView(next), nil)
+	}
+	creation := desk.Creation{Kind: contract.Contract, Site: state.Space.Site(), Fields: map[string]record.Value{}, Elements: map[string][]record.Value{}}
+	for _, field := range copied {
+		if value := state.Shown(field); len(value) > 0 {
+			creation.Fields[field] = value
+		}
+	}
+	start, end := nextTerm(contract.TermsOf(state.Shown, zone), api.DateOf(state, contract.FieldStart, zone), today)
+	creation.Fields[contract.FieldStart] = api.DateValue(start, zone)
+	if !end.IsZero() {
+		creation.Fields[contract.FieldEnd] = api.DateValue(end, zone)
+	}
+	creation.Elements[record.FieldLinks] = []record.Value{record.Link{As: link.Renews, To: state.ID}.Value()}
+	links, err := v.Desk.Links(state)
+	if err != nil {
+		return nil, err
+	}
+	for _, l := range links {
+		if l.As == link.Covers {
+			creation.Elements[record.FieldLinks] = append(creation.Elements[record.FieldLinks], record.Link{As: l.As, To: l.To}.Value())
+		}
+	}
+	for _, tag := range state.Fields[trait.FieldTags].Elements {
+		creation.Elements[trait.FieldTags] = append(creation.Elements[trait.FieldTags], tag.Value)
+	}
+	made, err := v.Desk.Create(ctx, v.Actor, creation)
+	if err != nil {
+		return nil, err
+	}
+	return api.Respond(v.RecordView(made), nil)
+}
+
+// nextTerm gives when the contract after one begins and ends: it follows at once, and runs for as long.
+func nextTerm(terms contract.Terms, start, today sla.Date) (from, until sla.Date) {
+	if terms.End.IsZero() {
+		return today, sla.Date{}
+	}
+	from = terms.End.Add(1)
+	if terms.GoesOn() {
+		return from, terms.Renewed().End
+	}
+	if start.IsZero() || !start.Before(from) {
+		return from, sla.Date{}
+	}
+	const monthsOfYear = 12
+	if months := (from.Year-start.Year)*monthsOfYear + int(from.Month) - int(start.Month); months > 0 && start.AddMonths(months) == from {
+		return from, from.AddMonths(months).Add(-1)
+	}
+	return from, from.Add(start.DaysUntil(terms.End))
+}
+
+func (s routes) reminders(_ context.Context, in *api.Zoned) (*api.Body[ReminderList], error) {
+	v, err := s.Services("api.reminders")
+	if err != nil {
+		return nil, err
+	}
+	today, zone, err := v.Today(*in)
+	if err != nil {
+		return nil, err
+	}
+	list := ReminderList{Reminders: []ReminderView{}}
+	mine := map[string][]string{trait.FieldOwner: {v.Actor.Person.String()}, query.FacetPhase: {string(workflow.Open)}}
+	for _, id := range v.Tables.For(contract.Contract).Having(mine) {
+		state, err := v.Store.View(id)
+		if err != nil {
+			return nil, err
+		}
+		if state == nil {
+			continue
+		}
+		view, due, err := reminder(v, state, today, zone)
+		if err != nil {
+			return nil, err
+		}
+		if due && state.Shown(contract.FieldReminded).AsText() != view.key() {
+			list.Reminders = append(list.Reminders, view)
+		}
+	}
+	slices.SortFunc(list.Reminders, func(a, b ReminderView) int {
+		return cmp.Or(cmp.Compare(a.DaysLeft, b.DaysLeft), cmp.Compare(a.Contract.Title, b.Contract.Title))
+	})
+	return api.Respond(list, nil)
+}
+
+// reminder gives how it stands with a contract that runs, or will, and on which nobody has decided yet; false: there is nothing to be reminded of.
+func reminder(v *api.Services, state *record.State, today sla.Date, zone *time.Location) (ReminderView, bool, error) {
+	status := state.Shown(trait.FieldStatus).AsText()
+	if state.Archived || status != contract.Active && status != contract.Approved || len(state.Shown(contract.FieldNoticeGiven)) > 0 {
+		return ReminderView{}, false, nil
+	}
+	view := ReminderView{Contract: *v.Ref(state.ID), TermsView: termsOf(v, state, today, zone)}
+	notice, err := sla.ParseDate(view.NoticeUntil)
+	if err != nil {
+		return view, false, nil // it has no end
+	}
+	step, due := contract.StepOn(notice, today)
+	if !due {
+		return view, false, nil
+	}
+	view.Step = step
+	next, err := renewalOf(v, state, link.RenewedBy)
+	return view, next == nil, err
+}
+
+// key tells a step of one term from all others, as the contract keeps it.
+func (r *ReminderView) key() string { return fmt.Sprintf("%s %d", r.NoticeUntil, r.Step) }
+
+func (s routes) noted(ctx context.Context, in *termsInput) (*api.Body[api.RecordView], error) {
+	v, state, err := s.contract(ctx, "api.noted", in.ID)
+	if err != nil {
+		return nil, err
+	}
+	today, zone, err := v.Today(in.Zoned)
+	if err != nil {
+		return nil, err
+	}
+	view, due, err := reminder(v, state, today, zone)
+	if err != nil || !due {
+		return api.Respond(v.RecordView(state), err)
+	}
+	noted := record.Mutation{Op: record.OpSet, Field: contract.FieldReminded, Value: record.Text(view.key())}
+	state, err = v.Desk.Change(ctx, v.Actor, desk.Intent{Record: state.ID, Mutations: []record.Mutation{noted}})
+	if err != nil {
+		return nil, err
+	}
+	return api.Respond(v.RecordView(state), nil)
+}

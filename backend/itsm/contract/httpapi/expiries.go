@@ -1,0 +1,208 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/clock"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/format/tabular"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/contract"
+	"holdfast/backend/itsm/contract/licence"
+	"holdfast/backend/service/sla"
+)
+
+// Ending is something that ends soon.
+type Ending struct {
+	Record      api.LinkedView `json:"record"`
+	What        string         `json:"what" enum:"contract,licence,expiry,warranty"`
+	Class       string         `json:"class,omitempty" doc:"of an asset: what people call such"`
+	On          string         `json:"on" doc:"its last day"`
+	NoticeUntil string         `json:"noticeUntil,omitempty" doc:"of a contract"`
+	GoesOn      bool           `json:"goesOn,omitempty" doc:"of a contract: without notice it goes on"`
+	DaysLeft    int            `json:"daysLeft" doc:"until something has to be decided; below zero: it is over"`
+	Cost        int64          `json:"cost" doc:"of a contract in a year; otherwise the price. In the smallest unit of the currency"`
+	Owner       *api.Ref       `json:"owner"`
+}
+
+// EndingSum adds up what ends of one sort.
+type EndingSum struct {
+	What  string `json:"what" enum:"contract,licence,expiry,warranty"`
+	Count int    `json:"count"`
+	Cost  int64  `json:"cost"`
+}
+
+// EndingList is what ends soon, the most urgent first.
+type EndingList struct {
+	Days     int         `json:"days"`
+	Currency string      `json:"currency"`
+	Sums     []EndingSum `json:"sums"`
+	Endings  []Ending    `json:"endings"`
+}
+
+type endingInput struct {
+	api.Zoned
+	Days int `query:"days" doc:"how far ahead" default:"90" minimum:"1" maximum:"3660"`
+}
+
+type endingFile struct {
+	endingInput
+	api.TableFile
+}
+
+// fieldExpires is what the classes of certificates and domains call their last day.
+const fieldExpires = record.OwnPrefix + "expires_on"
+
+// overdueDays is how long ago something may have ended that is still shown: after that nobody misses it.
+const overdueDays = 30
+
+func (s routes) registerExpiries(router huma.API) {
+	api.Handle(
+		router,
+		http.MethodGet,
+		"/endings",
+		"list-endings",
+		"Contracts, licences, certificates, domains and warranties that end soon, with what they cost",
+		s.endings,
+	)
+	api.HandleDownload(router, "/endings/export", "export-endings", "The same as a table", "text/csv", s.exportEndings)
+}
+
+func (s routes) endings(_ context.Context, in *endingInput) (*api.Body[EndingList], error) {
+	v, err := s.Services("api.endings")
+	if err != nil {
+		return nil, err
+	}
+	return api.Respond(endingsIn(v, in))
+}
+
+func (s routes) exportEndings(_ context.Context, in *endingFile) (*huma.StreamResponse, error) {
+	v, err := s.Services("api.exportEndings")
+	if err != nil {
+		return nil, api.ProblemFrom(err)
+	}
+	list, err := endingsIn(v, &in.endingInput)
+	if err != nil {
+		return nil, api.ProblemFrom(err)
+	}
+	words := api.ParseOverrides(in.Words)
+	rows := make([][]tabular.Cell, len(list.Endings))
+	for i := range list.Endings {
+		one := &list.Endings[i]
+		on, _ := sla.ParseDate(one.On) // written by us, as the next one is
+		notice, _ := sla.ParseDate(one.NoticeUntil)
+		owner := ""
+		if one.Owner != nil {
+			owner = one.Owner.Title
+		}
+		what := cmp.Or(one.Class, endingWords[one.What])
+		rows[i] = []tabular.Cell{
+			{
+				Text: cmp.Or(words[what], what),
+			}, {Text: one.Record.Number}, {Text: one.Record.Title}, api.DateCell(on), api.DateCell(notice), {Text: owner}, api.MoneyCell(one.Cost),
+		}
+	}
+	return in.Download("ends-soon", []string{"What", "Number", "Name", "Last day", "Notice until", "Owner", "Cost"}, rows), nil
+}
+
+var endingWords = map[string]string{"contract": "Contract", "licence": "Licence", "expiry": "Expiry", "warranty": "Warranty"}
+
+func endingsIn(v *api.Services, in *endingInput) (EndingList, error) {
+	today, zone, err := v.Today(in.Zoned)
+	if err != nil {
+		return EndingList{}, err
+	}
+	books, _ := v.Config.Words().Books()
+	list := EndingList{Days: in.Days, Currency: books.Currency, Sums: []EndingSum{}, Endings: []Ending{}}
+	last := today.Add(in.Days)
+	until := query.Range{To: clock.At(last.Add(1).WindowStart(zone))}
+	recent := query.Range{From: clock.At(today.Add(-overdueDays).WindowStart(zone)), To: until.To}
+	ahead := query.Range{From: clock.At(today.WindowStart(zone)), To: until.To}
+	seen := map[string]bool{} // a contract has two dates
+	for _, sought := range []struct {
+		what, kind, date string
+		within           query.Range
+	}{
+		{"contract", contract.Contract, contract.FieldNoticeUntil, until},
+		{"contract", contract.Contract, contract.FieldEnd, until},
+		{"licence", licence.Licence, licence.FieldValidUntil, recent},
+		{"expiry", asset.Asset, fieldExpires, recent},
+		{"warranty", asset.Asset, asset.FieldWarrantyUntil, ahead},
+	} {
+		table := v.Tables.For(sought.kind)
+		if !slices.Contains(table.Dates(), sought.date) {
+			continue // the organisation's classes call it otherwise
+		}
+		ids, err := api.AllIDs(table, query.Request{Order: sought.date, Ranges: map[string][]query.Range{sought.date: {sought.within}}})
+		if err != nil {
+			return list, err
+		}
+		for _, id := range ids {
+			if seen[sought.what+id.String()] {
+				continue
+			}
+			seen[sought.what+id.String()] = true
+			state, err := v.Store.View(id)
+			if err != nil {
+				return list, err
+			}
+			if ending := ending(v, state, sought.what, sought.date, today, zone); ending != nil && ending.DaysLeft <= in.Days {
+				list.Endings = append(list.Endings, *ending)
+			}
+		}
+	}
+	slices.SortStableFunc(list.Endings, func(a, b Ending) int { return cmp.Compare(a.DaysLeft, b.DaysLeft) })
+	for _, what := range []string{"contract", "licence", "expiry", "warranty"} {
+		sum := EndingSum{What: what}
+		for i := range list.Endings {
+			if one := &list.Endings[i]; one.What == what {
+				sum.Count++
+				sum.Cost += one.Cost
+			}
+		}
+		if sum.Count > 0 {
+			list.Sums = append(list.Sums, sum)
+		}
+	}
+	return list, nil
+}
+
+// ending tells of a record that ends; nil: it is over and done with, or nobody has to decide anything about it.
+func ending(v *api.Services, state *record.State, what, date string, today sla.Date, zone *time.Location) *Ending {
+	if state == nil || state.Archived || v.InPhase(state, workflow.Closed) {
+		return nil
+	}
+	last := api.DateOf(state, date, zone)
+	one := &Ending{
+		Record: v.LinkedView(state.ID), What: what, On: api.FormatDate(last), DaysLeft: today.DaysUntil(last), Owner: v.Ref(state.Shown(trait.FieldOwner).AsRef()),
+		Cost: state.Shown("price").AsInteger(),
+	}
+	switch what {
+	case "contract":
+		status := state.Shown(trait.FieldStatus).AsText()
+		if status != contract.Active && status != contract.Approved {
+			return nil
+		}
+		terms := termsOf(v, state, today, zone)
+		one.On, one.NoticeUntil, one.GoesOn, one.Cost = terms.End, terms.NoticeUntil, terms.GoesOnUntil != "", terms.Yearly
+		if terms.NoticeGiven != "" || terms.DaysLeft < 0 { // all that is left to happen is its end
+			end, _ := sla.ParseDate(terms.End) // written by us
+			one.DaysLeft = today.DaysUntil(end)
+		} else {
+			one.DaysLeft = terms.DaysLeft
+		}
+	case "expiry", "warranty":
+		one.Class = v.Label(asset.Asset, asset.FieldClass, state.Shown(asset.FieldClass).AsText())
+	}
+	return one
+}

@@ -1,0 +1,342 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/contract/licence"
+)
+
+// LicenceUse is a device, a person or a server that needs seats.
+type LicenceUse struct {
+	Device  *api.Ref `json:"device"`
+	Person  *api.Ref `json:"person"`
+	Version string   `json:"version,omitempty"`
+	Edition string   `json:"edition,omitempty"`
+	Seats   int      `json:"seats"`
+	Lacking int      `json:"lacking" doc:"how many of these seats no licence covers"`
+}
+
+// LicencePart is one of the licences that are good for a program.
+type LicencePart struct {
+	Licence    api.Ref `json:"licence"`
+	Seats      int     `json:"seats"`
+	ValidUntil string  `json:"validUntil,omitempty"`
+	Counts     bool    `json:"counts" doc:"it is valid today"`
+}
+
+// LicencePosition is how all licences for a program stand against what is used.
+type LicencePosition struct {
+	Program string        `json:"program"`
+	Metric  string        `json:"metric" enum:"device,person,core"`
+	Owned   int           `json:"owned"`
+	Used    int           `json:"used"`
+	Covered int           `json:"covered"`
+	Spare   int           `json:"spare"`
+	Short   int           `json:"short" doc:"seats that are missing"`
+	Parts   []LicencePart `json:"parts"`
+	Uses    []LicenceUse  `json:"uses" doc:"those that lack seats first, at most 500"`
+}
+
+// LicencePositions are those of all programs, the shortest first.
+type LicencePositions struct {
+	Positions []LicencePosition `json:"positions" doc:"without parts and uses"`
+}
+
+// licenceUsesMax bounds the uses of an answer; the figures are of all.
+const licenceUsesMax = 500
+
+func (s routes) registerLicences(router huma.API) {
+	api.Handle(
+		router,
+		http.MethodGet,
+		"/licences/positions",
+		"list-licence-positions",
+		"For each licensed program how many seats are owned, used and missing",
+		s.licencePositions,
+	)
+	api.Handle(router, http.MethodGet, "/licences/{id}/position", "get-licence-position",
+		"How the licences for a program stand against its installations and named users, with a list of who", s.licencePosition)
+}
+
+func (s routes) licencePosition(ctx context.Context, in *termsInput) (*api.Body[LicencePosition], error) {
+	const op = "api.licencePosition"
+	v, state, err := s.LoadRecord(ctx, op, in.ID)
+	if err == nil && state.Kind != licence.Licence {
+		err = fault.New(fault.Invalid, op, "This is no licence.")
+	}
+	if err != nil {
+		return nil, err
+	}
+	return api.Respond(ComputeLicencePosition(v, state, in.Zoned))
+}
+
+func (s routes) licencePositions(_ context.Context, in *api.Zoned) (*api.Body[LicencePositions], error) {
+	v, err := s.Services("api.licencePositions")
+	if err != nil {
+		return nil, err
+	}
+	list := LicencePositions{Positions: []LicencePosition{}}
+	seen := map[string]bool{}
+	for _, id := range v.Tables.For(licence.Licence).Having(nil) {
+		state, err := v.Store.View(id)
+		if err != nil {
+			return nil, err
+		}
+		if state == nil || state.Archived || seen[poolOf(state)] {
+			continue
+		}
+		seen[poolOf(state)] = true
+		position, err := ComputeLicencePosition(v, state, *in)
+		if err != nil {
+			return nil, err
+		}
+		position.Uses = []LicenceUse{}
+		list.Positions = append(list.Positions, position)
+	}
+	slices.SortFunc(list.Positions, func(a, b LicencePosition) int {
+		return cmp.Or(cmp.Compare(b.Short, a.Short), strings.Compare(strings.ToLower(a.Program), strings.ToLower(b.Program)))
+	})
+	return api.Respond(list, nil)
+}
+
+// metricOf gives what the seats of a licence are counted by.
+func metricOf(state *record.State) string {
+	return cmp.Or(state.Shown(licence.FieldMetric).AsText(), licence.PerDevice)
+}
+
+// poolOf tells the licences that are counted together: those for the same program, by the same measure.
+func poolOf(state *record.State) string {
+	return metricOf(state) + " " + strings.ToLower(strings.TrimSpace(state.Shown(licence.FieldProgram).AsText()))
+}
+
+func ComputeLicencePosition(v *api.Services, state *record.State, in api.Zoned) (LicencePosition, error) {
+	today, zone, err := v.Today(in)
+	if err != nil {
+		return LicencePosition{}, err
+	}
+	position := LicencePosition{
+		Program: state.Shown(licence.FieldProgram).AsText(), Metric: metricOf(state), Parts: []LicencePart{}, Uses: []LicenceUse{},
+	}
+	pool, err := pool(v, state)
+	if err != nil {
+		return position, err
+	}
+	uses, err := usesOf(v, position.Program, position.Metric, pool)
+	if err != nil {
+		return position, err
+	}
+	owned := make([]licence.Owned, len(pool))
+	for i, one := range pool {
+		owned[i] = ownedIn(one, zone)
+		counts := !today.Before(owned[i].From) && (owned[i].Until.IsZero() || !owned[i].Until.Before(today))
+		position.Parts = append(position.Parts, LicencePart{*v.Ref(one.ID), owned[i].Seats, api.FormatDate(owned[i].Until), counts})
+	}
+	needs := make([]licence.Use, len(uses))
+	for i, use := range uses {
+		needs[i] = licence.Use{Seats: use.Seats, Edition: use.Edition, Version: use.Version}
+	}
+	count := licence.Count(owned, needs, today)
+	position.Owned, position.Used, position.Covered, position.Spare, position.Short = count.Owned, count.Used, count.Covered, count.Spare, count.Short
+	for i := range uses {
+		uses[i].Lacking = count.Lacking[i]
+	}
+	slices.SortStableFunc(uses, func(a, b LicenceUse) int { return cmp.Compare(min(b.Lacking, 1), min(a.Lacking, 1)) })
+	position.Uses = append(position.Uses, uses[:min(len(uses), licenceUsesMax)]...)
+	return position, nil
+}
+
+// seatsMax bounds what somebody types as a number of seats.
+const seatsMax = 1_000_000
+
+func ownedIn(state *record.State, zone *time.Location) licence.Owned {
+	return licence.Owned{
+		Seats: int(min(max(state.Shown(licence.FieldSeats).AsInteger(), 0), seatsMax)), Edition: strings.TrimSpace(state.Shown(licence.FieldEdition).AsText()),
+		Version: state.Shown(licence.FieldVersion).AsText(), Rule: licence.VersionRule(state.Shown(licence.FieldVersionRule).AsText()),
+		From: api.DateOf(state, licence.FieldValidFrom, zone), Until: api.DateOf(state, licence.FieldValidUntil, zone),
+	}
+}
+
+// pool gives all licences that are counted together with one, by what they are called.
+func pool(v *api.Services, state *record.State) ([]*record.State, error) {
+	var pool []*record.State
+	for _, id := range v.Tables.For(licence.Licence).Having(nil) {
+		other, err := v.Store.View(id)
+		if err != nil {
+			return nil, err
+		}
+		if other != nil && (!other.Archived || other.ID == state.ID) && poolOf(other) == poolOf(state) {
+			pool = append(pool, other)
+		}
+	}
+	slices.SortFunc(pool, func(a, b *record.State) int { return strings.Compare(a.ID.String(), b.ID.String()) })
+	return pool, nil
+}
+
+// usesOf gives who or what uses a program: named users first, then devices by name.
+func usesOf(v *api.Services, program, metric string, pool []*record.State) ([]LicenceUse, error) {
+	installed, err := installations(v, program)
+	if err != nil {
+		return nil, err
+	}
+	switch metric {
+	case licence.PerCore:
+		rule := coresOf(pool)
+		for i := range installed {
+			installed[i].Seats = rule.Seats(max(installed[i].processors, 1), installed[i].cores)
+		}
+	case licence.PerPerson:
+		return byPerson(v, installed, pool), nil
+	}
+	uses := make([]LicenceUse, len(installed))
+	for i := range installed {
+		uses[i] = installed[i].LicenceUse
+	}
+	return uses, nil
+}
+
+// coresOf gives how the maker of a program counts cores: as the first licence says that says anything.
+func coresOf(pool []*record.State) licence.Cores {
+	rule := licence.Cores{}
+	for _, one := range pool {
+		figure := func(field string) int { return int(min(max(one.Shown(field).AsInteger(), 0), seatsMax)) }
+		if rule == (licence.Cores{}) {
+			rule = licence.Cores{Pack: figure(licence.FieldPack), PerProcessor: figure(licence.FieldPerProcessor), PerServer: figure(licence.FieldPerServer)}
+		}
+	}
+	return rule
+}
+
+// byPerson counts each person once, however many devices they have it on. A device that nobody has counts as somebody.
+func byPerson(v *api.Services, installed []installation, pool []*record.State) []LicenceUse {
+	var uses []LicenceUse
+	at := map[string]int{}
+	for _, one := range pool {
+		for _, user := range one.Fields[licence.FieldUsers].Elements {
+			if person := v.Ref(user.Value.AsRef()); person != nil {
+				if _, listed := at[person.ID]; !listed {
+					at[person.ID] = len(uses)
+					uses = append(uses, LicenceUse{Person: person, Seats: 1})
+				}
+			}
+		}
+	}
+	for _, one := range installed {
+		if one.Person == nil {
+			uses = append(uses, one.LicenceUse)
+			continue
+		}
+		i, listed := at[one.Person.ID]
+		if !listed {
+			at[one.Person.ID] = len(uses)
+			uses = append(uses, one.LicenceUse)
+			continue
+		}
+		if licence.Newer(one.Version, uses[i].Version) { // who has several versions needs a seat that is good for the newest
+			uses[i].Version, uses[i].Edition = one.Version, one.Edition
+		}
+		if uses[i].Device == nil {
+			uses[i].Device = one.Device
+		}
+	}
+	return uses
+}
+
+// installation is a program on a device.
+type installation struct {
+	LicenceUse
+	processors, cores int
+}
+
+// Fields of the class of computers that cores are counted by.
+const (
+	fieldProcessors = record.OwnPrefix + "processors"
+	fieldCores      = record.OwnPrefix + "cores"
+	fieldVersion    = record.OwnPrefix + "version"
+)
+
+// classSoftware is the class of assets that are programs themselves.
+const classSoftware = "software"
+
+// installations gives the devices that have a program, by name: those whose inventory names it, and those that an asset for the program is a part of. What is
+// retired uses nothing.
+func installations(v *api.Services, program string) ([]installation, error) {
+	table := v.Tables.For(asset.Asset)
+	var named []string
+	for _, key := range table.Keys(asset.FieldSoftware) {
+		if licence.Fits(program, asset.ProgramIn(key).Name) {
+			named = append(named, key)
+		}
+	}
+	var found []installation
+	seen := map[record.ID]bool{}
+	add := func(device *record.State, one asset.Program) {
+		if device == nil || seen[device.ID] || device.Archived || v.InPhase(device, workflow.Closed) {
+			return
+		}
+		seen[device.ID] = true
+		found = append(found, installation{
+			LicenceUse: LicenceUse{
+				Device: v.Ref(device.ID), Person: v.Ref(device.Shown(asset.FieldUser).AsRef()), Version: one.Version, Edition: one.Edition, Seats: 1,
+			},
+			processors: int(device.Shown(fieldProcessors).AsInteger()), cores: int(device.Shown(fieldCores).AsInteger()),
+		})
+	}
+	if len(named) > 0 {
+		for _, id := range table.Having(map[string][]string{asset.FieldSoftware: named}) {
+			device, err := v.Store.View(id)
+			if err != nil {
+				return nil, err
+			}
+			if device != nil {
+				add(device, newestOf(program, asset.Installed(device)))
+			}
+		}
+	}
+	for _, id := range table.Having(map[string][]string{asset.FieldClass: {classSoftware}}) {
+		if row, listed := table.Row(id); !listed || !licence.Fits(program, row.Title) {
+			continue
+		}
+		software, err := v.Store.View(id)
+		if err != nil {
+			return nil, err
+		}
+		if software == nil || software.Archived || v.InPhase(software, workflow.Closed) {
+			continue
+		}
+		one := asset.Program{Version: software.Shown(fieldVersion).AsText()}
+		device := software
+		if parent := software.Shown(asset.FieldParent).AsRef(); parent != (record.ID{}) {
+			if device, err = v.Store.View(parent); err != nil {
+				return nil, err
+			}
+		}
+		add(device, one)
+	}
+	slices.SortFunc(found, func(a, b installation) int {
+		return cmp.Or(strings.Compare(strings.ToLower(a.Device.Title), strings.ToLower(b.Device.Title)), strings.Compare(a.Device.ID, b.Device.ID))
+	})
+	return found, nil
+}
+
+// newestOf gives the newest version of a program that a device has.
+func newestOf(program string, installed []asset.Program) asset.Program {
+	var newest asset.Program
+	for _, one := range installed {
+		if licence.Fits(program, one.Name) && (newest.Name == "" || licence.Newer(one.Version, newest.Version)) {
+			newest = one
+		}
+	}
+	return newest
+}

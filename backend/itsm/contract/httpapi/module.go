@@ -1,0 +1,30 @@
+// Package httpapi serves contracts, licences, suppliers and upcoming expiries.
+package httpapi
+
+import (
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/itsm/contract"
+)
+
+// Module returns what the contract area adds to the API.
+func Module() api.Module {
+	return api.Module{
+		Routes: register,
+		Kinds: map[string]api.Presenter{
+			contract.Contract: {ComputedFields: []string{contract.FieldNoticeUntil, contract.FieldYearly, contract.FieldReminded}},
+		},
+	}
+}
+
+// routes carries the handlers of this package.
+type routes struct{ *api.Server }
+
+func register(router huma.API, server *api.Server) {
+	s := routes{server}
+	s.registerContracts(router)
+	s.registerExpiries(router)
+	s.registerLicences(router)
+	s.registerSuppliers(router)
+}

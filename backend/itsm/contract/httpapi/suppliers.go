@@ -1,0 +1,273 @@
+package httpapi
+
+import (
+	"context"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/clock"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/contract"
+	"holdfast/backend/itsm/contract/supplier"
+	"holdfast/backend/itsm/ticket"
+	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	"holdfast/backend/service/sla"
+)
+
+// ScoreView is how a supplier has done in the last 365 days.
+type ScoreView struct {
+	Contacts    []ticketapi.Contact `json:"contacts"`
+	Targets     []api.AgreedTarget  `json:"targets" doc:"what was agreed with the team that stands for it"`
+	Tickets     int                 `json:"tickets" doc:"that the team had"`
+	OpenTickets int                 `json:"openTickets"`
+	Kept        int                 `json:"kept" doc:"how often it was done within the agreed time"`
+	Broken      int                 `json:"broken"`
+	Minutes     *int                `json:"minutes" doc:"open time until it was done with a ticket, in half of the cases at most; null: it never was"`
+	Deliveries  int                 `json:"deliveries" doc:"assets of it that were ordered and came"`
+	OnTime      int                 `json:"onTime" doc:"those that came by the day on which they were expected"`
+	Late        int                 `json:"late" doc:"those that came after it, and those that should be here"`
+	Days        *int                `json:"days" doc:"from order to arrival, in half of the cases at most"`
+	Awaited     int                 `json:"awaited" doc:"assets that are ordered"`
+	Assets      int                 `json:"assets" doc:"that came from it and are still here"`
+	Contracts   []api.LinkedView    `json:"contracts" doc:"those that run or will, then the others"`
+	Yearly      int64               `json:"yearly" doc:"what the running contracts cost in a year"`
+	Currency    string              `json:"currency"`
+}
+
+// ScoredDays is how far back a scorecard looks, scoredMax how many tickets or deliveries it reads, the newest first.
+const (
+	ScoredDays = 365
+	scoredMax  = 1000
+)
+
+func (s routes) registerSuppliers(router huma.API) {
+	api.Handle(
+		router,
+		http.MethodGet,
+		"/suppliers/{id}/score",
+		"get-score",
+		"What was agreed with a supplier, and how it did: from its tickets and deliveries",
+		s.score,
+	)
+}
+
+func (s routes) score(ctx context.Context, in *termsInput) (*api.Body[ScoreView], error) {
+	const op = "api.score"
+	v, state, err := s.LoadRecord(ctx, op, in.ID)
+	if err == nil && state.Kind != supplier.Supplier {
+		err = fault.New(fault.Invalid, op, "This is no supplier.")
+	}
+	if err != nil {
+		return nil, err
+	}
+	today, zone, err := v.Today(in.Zoned)
+	if err != nil {
+		return nil, err
+	}
+	books, _ := v.Config.Words().Books()
+	view := ScoreView{Contacts: []ticketapi.Contact{}, Targets: []api.AgreedTarget{}, Contracts: []api.LinkedView{}, Currency: books.Currency}
+	for _, element := range state.Fields[supplier.FieldContacts].Elements {
+		person, err := v.Store.View(element.Value.AsRef())
+		if err != nil {
+			return nil, err
+		}
+		if person != nil {
+			view.Contacts = append(view.Contacts, ticketapi.Contact{
+				Person: person.ID.String(), Name: person.Shown(identity.FieldTitle).AsText(), Phone: person.Shown(identity.FieldPhone).AsText(),
+				Email: person.Shown(identity.FieldEmail).AsText(),
+			})
+		}
+	}
+	since := today.Add(-ScoredDays).Midnight(zone)
+	if team := state.Shown(supplier.FieldTeam).AsRef(); team != (record.ID{}) {
+		if err := ScoreTickets(v, &view, team, since); err != nil {
+			return nil, err
+		}
+	}
+	if err := ScoreDeliveries(ctx, v, &view, state.Shown(trait.FieldTitle).AsText(), since, today, zone); err != nil {
+		return nil, err
+	}
+	return api.Respond(view, scoreContracts(v, &view, state.ID))
+}
+
+// ScoreTickets looks at the tickets that the team of a supplier had.
+func ScoreTickets(v *api.Services, view *ScoreView, team record.ID, since time.Time) error {
+	name := v.Ref(team).Title
+	itself := v.Desk.Shelf().One(team)
+	if agreed := v.Config.Words().Agreements(func(file, party string) bool { return v.Desk.Refers(itself, file, party) }); agreed != nil {
+		view.Targets = agreed
+	}
+	table := v.Tables.For(ticket.Incident)
+	var minutes []int
+	for offset := 0; offset < scoredMax; offset += pageOfScore {
+		page, err := table.List(query.Request{
+			Filters: map[string][]string{trait.FieldTeam: {team.String()}}, Ranges: map[string][]query.Range{query.OrderCreated: {{From: clock.At(since)}}},
+			Order: query.OrderCreated, Descending: true, Offset: offset, Limit: pageOfScore,
+		})
+		if err != nil {
+			return err
+		}
+		view.Tickets = page.Total
+		for i := range page.Rows {
+			state, err := v.Store.View(page.Rows[i].ID)
+			if err != nil {
+				return err
+			}
+			if state == nil {
+				continue
+			}
+			if v.InPhase(state, workflow.Open) || v.InPhase(state, workflow.Paused) {
+				view.OpenTickets++
+			}
+			for _, c := range v.Desk.Clocks(state, v.Now()) {
+				if c.Metric != sla.Agreement || c.PartyName != name {
+					continue
+				}
+				switch {
+				case len(c.Breaches) > 0:
+					view.Broken++
+				case c.Condition == sla.Met:
+					view.Kept++
+				}
+				if c.Condition == sla.Met {
+					minutes = append(minutes, int(c.Elapsed.Minutes()))
+				}
+			}
+		}
+		if offset+pageOfScore >= page.Total {
+			break
+		}
+	}
+	view.Minutes = median(minutes)
+	return nil
+}
+
+const pageOfScore = 200
+
+// median gives the value that half of all do not exceed; nil: there are none.
+func median(values []int) *int {
+	if len(values) == 0 {
+		return nil
+	}
+	slices.Sort(values)
+	return &values[(len(values)-1)/2]
+}
+
+// ScoreDeliveries looks at the assets that name a supplier: what was ordered, and when it came.
+func ScoreDeliveries(ctx context.Context, v *api.Services, view *ScoreView, name string, since time.Time, today sla.Date, zone *time.Location) error {
+	table := v.Tables.For(asset.Asset)
+	called := slices.DeleteFunc(
+		table.Keys(asset.FieldSupplier),
+		func(key string) bool { return !strings.EqualFold(strings.TrimSpace(key), strings.TrimSpace(name)) },
+	)
+	if len(called) == 0 || name == "" {
+		return nil
+	}
+	ids, err := api.AllIDs(table, query.Request{Filters: map[string][]string{asset.FieldSupplier: called}, Order: query.OrderCreated, Descending: true})
+	if err != nil {
+		return err
+	}
+	var days []int
+	for n, id := range ids {
+		state, err := v.Store.View(id)
+		if err != nil {
+			return err
+		}
+		if state == nil || state.Archived {
+			continue
+		}
+		if !v.InPhase(state, workflow.Closed) {
+			view.Assets++
+		}
+		expected := api.DateOf(state, asset.FieldExpectedOn, zone)
+		if state.Shown(asset.FieldStatus).AsText() == asset.Ordered {
+			view.Assets--
+			view.Awaited++
+			if !expected.IsZero() && expected.Before(today) {
+				view.Late++
+			}
+			continue
+		}
+		if n >= scoredMax {
+			continue
+		}
+		ordered, arrived, err := delivery(ctx, v, id)
+		if err != nil {
+			return err
+		}
+		if arrived.IsZero() || arrived.Before(since) {
+			continue
+		}
+		view.Deliveries++
+		came := sla.DateOf(arrived.In(zone))
+		days = append(days, sla.DateOf(ordered.In(zone)).DaysUntil(came))
+		switch {
+		case expected.IsZero():
+		case expected.Before(came):
+			view.Late++
+		default:
+			view.OnTime++
+		}
+	}
+	view.Days = median(days)
+	return nil
+}
+
+// delivery gives when an asset was ordered and when it came, by its history; zero: it was never ordered here.
+func delivery(ctx context.Context, v *api.Services, id record.ID) (ordered, arrived time.Time, err error) {
+	changes, err := v.Store.History(ctx, id)
+	if err != nil {
+		return ordered, arrived, err
+	}
+	for i := range changes {
+		c := &changes[i]
+		if c.Field != asset.FieldStatus || c.Result == record.Parked || c.Result == record.Poison {
+			continue
+		}
+		switch to := c.To.AsText(); {
+		case to == asset.Ordered:
+			ordered, arrived = c.At.Time(), time.Time{}
+		case !ordered.IsZero() && arrived.IsZero():
+			arrived = c.At.Time()
+		}
+	}
+	return ordered, arrived, nil
+}
+
+// scoreContracts lists the contracts with a supplier.
+func scoreContracts(v *api.Services, view *ScoreView, id record.ID) error {
+	var over []api.LinkedView
+	for _, one := range v.Tables.For(contract.Contract).Having(map[string][]string{contract.FieldSupplier: {id.String()}}) {
+		state, err := v.Store.View(one)
+		if err != nil {
+			return err
+		}
+		if state == nil || state.Archived {
+			continue
+		}
+		if v.InPhase(state, workflow.Closed) {
+			over = append(over, v.LinkedView(one))
+			continue
+		}
+		view.Contracts = append(view.Contracts, v.LinkedView(one))
+		if state.Shown(trait.FieldStatus).AsText() == contract.Active {
+			view.Yearly += state.Shown(contract.FieldYearly).AsInteger()
+		}
+	}
+	byNumber := func(a, b api.LinkedView) int { return strings.Compare(a.Number+a.ID, b.Number+b.ID) }
+	slices.SortFunc(view.Contracts, byNumber)
+	slices.SortFunc(over, byNumber)
+	view.Contracts = append(view.Contracts, over...)
+	return nil
+}

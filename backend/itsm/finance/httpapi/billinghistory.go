@@ -1,0 +1,97 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"strconv"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/itsm/catalog/customer"
+	"holdfast/backend/itsm/contract"
+	"holdfast/backend/itsm/finance"
+)
+
+// BillingHistory lists the effective-dated prices and shares of a record.
+type BillingHistory struct {
+	Inputs []BillingInput `json:"inputs"`
+}
+
+// BillingInput is one group of values over time.
+type BillingInput struct {
+	Field    string           `json:"field" doc:"the field that holds the effective date of the newest values"`
+	Versions []BillingVersion `json:"versions" doc:"the oldest first"`
+}
+
+// BillingVersion is the values that apply from a day on.
+type BillingVersion struct {
+	From string `json:"from" doc:"such as 2026-07-01; empty: from the beginning"`
+	// Value is what the date field is set to in order to replace this version.
+	Value time.Time `json:"value,omitzero" doc:"the same day as a value for the date field"`
+	Text  string    `json:"text"`
+}
+
+func (s routes) registerBillingHistory(router huma.API) {
+	api.Handle(router, http.MethodGet, "/records/{id}/billing-history", "get-billing-history",
+		"Prices, rates and shares of a contract, licence, supply, budget or customer over time", api.WithReading(s.Server, api.Localized(billingHistory)))
+}
+
+func billingHistory(ctx context.Context, r *api.Reading, in *api.LocalizedByID, reader api.Localizer) (BillingHistory, error) {
+	history := BillingHistory{Inputs: []BillingInput{}}
+	state, err := r.FindAny(ctx, in.ID)
+	if err != nil {
+		return history, err
+	}
+	for _, input := range finance.InputsOf(state.Kind) {
+		one := BillingInput{Field: input.Date, Versions: []BillingVersion{}}
+		for _, v := range r.Shelf.Timeline(state, input, r.AsOf) {
+			version := BillingVersion{From: api.FormatDate(v.From), Text: cmp.Or(versionText(r, state.Kind, input, v, reader), "–")}
+			if !v.From.IsZero() {
+				version.Value = v.From.Stored(r.Desk.ZoneOf(state.Space))
+			}
+			one.Versions = append(one.Versions, version)
+		}
+		history.Inputs = append(history.Inputs, one)
+	}
+	return history, nil
+}
+
+func versionText(r *api.Reading, kind string, input finance.Input, v finance.Version, reader api.Localizer) string {
+	if v.Archived() {
+		return reader.Translate("Archived")
+	}
+	books, _ := r.Config.Words().Books()
+	var parts []string
+	for _, field := range input.Fields {
+		if len(v.Values[field]) == 0 {
+			continue
+		}
+		switch field {
+		case contract.FieldPrice, finance.FieldHourly:
+			amount := reader.Number(float64(v.Integer(field))/api.MoneyScale, 2)
+			parts = append(parts, api.JoinNonEmpty(" ", amount, cmp.Or(v.Text(finance.FieldCurrency), books.Currency)))
+		case contract.FieldPeriod, finance.FieldSplit:
+			parts = append(parts, reader.Translate(r.Label(kind, field, v.Text(field))))
+		case finance.FieldLinkedServices, customer.FieldServices:
+			var names []string
+			for _, id := range v.Refs(field) {
+				names = append(names, r.Ref(id).TitleOrEmpty())
+			}
+			parts = append(parts, api.JoinNonEmpty(", ", names...))
+		case identity.FieldMembers:
+			parts = append(parts, reader.Labelled("Members", strconv.Itoa(len(v.Texts(field)))))
+		case customer.FieldContacts:
+			parts = append(parts, reader.Labelled("Contacts", strconv.Itoa(len(v.Texts(field)))))
+		case customer.FieldGroups:
+			parts = append(parts, api.JoinNonEmpty(", ", v.Texts(field)...))
+		}
+	}
+	if end := v.Day(input.End); v.OneOff() && !end.IsZero() {
+		parts = append(parts, reader.Translate("until")+" "+reader.Date(end.Midnight(reader.Location)))
+	}
+	return api.JoinNonEmpty(" · ", parts...)
+}

@@ -1,0 +1,61 @@
+package httpapi
+
+import (
+	"context"
+	"net/http"
+	"slices"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/itsm/finance"
+	"holdfast/backend/service/metrics"
+	"holdfast/backend/service/sla"
+)
+
+// BudgetList holds budgets against what was spent.
+type BudgetList struct {
+	Currency string       `json:"currency"`
+	Budgets  []BudgetLine `json:"budgets" doc:"the newest months first"`
+	Notes    []string     `json:"notes,omitempty" doc:"what is left out"`
+}
+
+// BudgetLine is one of them.
+type BudgetLine struct {
+	Budget  api.Ref  `json:"budget"`
+	Service *api.Ref `json:"service,omitempty"`
+	From    string   `json:"from"`
+	To      string   `json:"to" doc:"not included"`
+	Period  string   `json:"period" doc:"in words"`
+	finance.Spending
+}
+
+type BudgetsInput struct {
+	api.Reader
+	On string `query:"on" default:"today" doc:"the day at whose end they are looked at"`
+}
+
+func (s routes) registerBudgets(router huma.API) {
+	api.Handle(router, http.MethodGet, "/budgets", "list-budgets", "Budgets against actual, with forecast, in cents", api.WithReading(s.Server, api.Localized(ListBudgets)))
+}
+
+func ListBudgets(ctx context.Context, r *api.Reading, in *BudgetsInput, reader api.Localizer) (BudgetList, error) {
+	books, _ := r.Config.Words().Books()
+	list, budgets := BudgetList{Currency: books.Currency, Budgets: []BudgetLine{}}, budgets(r, reader.Location)
+	on, err := api.ParsePeriodBound(in.On, r.AsOf, reader.Location)
+	if err != nil || len(budgets) == 0 {
+		return list, err
+	}
+	slices.SortStableFunc(budgets, func(a, b finance.Budget) int { return a.From.DaysUntil(b.From) })
+	last := slices.MinFunc(budgets, func(a, b finance.Budget) int { return a.End().DaysUntil(b.End()) })
+	if err := r.Tally.With(ctx, func(kept *metrics.Facts) { r.Archived = r.ArchivedAmong(kept, metrics.InputArchived) }); err != nil {
+		return list, err
+	}
+	var ledger []finance.Entry
+	ledger, list.Notes = Ledger(r, budgets[len(budgets)-1].From, last.End(), reader)
+	for _, b := range budgets {
+		period := reader.Period(metrics.Period{From: b.From.Midnight(reader.Location), To: b.End().Midnight(reader.Location)})
+		list.Budgets = append(list.Budgets, BudgetLine{*r.Ref(b.ID), r.Ref(b.Service), b.From.String(), b.End().String(), period, b.On(sla.DateOf(on), ledger)})
+	}
+	return list, nil
+}

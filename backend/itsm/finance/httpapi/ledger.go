@@ -1,0 +1,118 @@
+package httpapi
+
+import (
+	"cmp"
+	"math/big"
+	"slices"
+	"strings"
+	"time"
+
+	"holdfast/app/api"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/asset/supply"
+	"holdfast/backend/itsm/contract"
+	"holdfast/backend/itsm/contract/licence"
+	"holdfast/backend/itsm/finance"
+	"holdfast/backend/itsm/ticket/visit"
+	"holdfast/backend/service/metrics"
+	"holdfast/backend/service/sla"
+	"holdfast/backend/service/task"
+)
+
+func budgets(r *api.Reading, zone *time.Location) (all []finance.Budget) {
+	for _, state := range r.Shelf.All(finance.KindBudget, nil) {
+		all = append(all, finance.BudgetOf(state, zone))
+	}
+	return all
+}
+
+// CostModels returns the budgets, archived ones too, with their hourly rates and splits over time.
+func CostModels(r *api.Reading, zone *time.Location) (all []finance.Budget) {
+	for _, state := range r.AllWithArchived(finance.KindBudget) {
+		budget := finance.BudgetOf(state, zone)
+		budget.Models = r.Shelf.Timeline(state, finance.CostModel, r.AsOf)
+		all = append(all, budget)
+	}
+	return all
+}
+
+// Ledger gives all cost of the days [from, to), and says what it had to leave out.
+func Ledger(r *api.Reading, from, to sla.Date, reader api.Localizer) (entries []finance.Entry, notes []string) {
+	zone := reader.Location
+	payments, unpriced := visitPayments(r, metrics.Period{From: from.Midnight(zone), To: to.Midnight(zone)})
+	for _, state := range r.AllWithArchived(contract.Contract) {
+		if slices.Contains(finance.SignedStates(), state.Text(trait.FieldStatus)) {
+			payments = append(payments, priced(r, state, finance.Contracts, finance.ContractPrice).Payments(to, zone)...)
+		}
+	}
+	for _, state := range r.AllWithArchived(licence.Licence) {
+		payments = append(payments, priced(r, state, finance.Licences, finance.LicencePrice).Payments(to, zone)...)
+	}
+	for _, state := range r.Shelf.All(finance.KindExpense, nil) {
+		payments = append(payments, finance.Payment{
+			Of: state, Source: finance.Expenses, Services: []record.ID{state.Ref(trait.FieldService)}, Cents: state.Integer(finance.FieldAmount),
+			Currency: state.Text(finance.FieldCurrency), On: api.DateOf(state, finance.FieldPaidOn, zone), Months: int(min(state.Integer(finance.FieldMonths), finance.MonthsMax)),
+		})
+	}
+	var rates []finance.Rate
+	for _, state := range r.Shelf.All(finance.KindRate, nil) {
+		rates = append(rates, finance.Rate{Currency: state.Text(finance.FieldCurrency), Worth: state.Text(finance.FieldRate), From: api.DateOf(state, finance.FieldFrom, zone)})
+	}
+	books, _ := r.Config.Words().Books()
+	entries, unrated := finance.Ledger(slices.DeleteFunc(payments, func(p finance.Payment) bool { return !r.InSites(p.Of) }), books.Currency, rates, from, to)
+	for _, p := range slices.CompactFunc(unrated, func(a, b *finance.Payment) bool { return a.Of == b.Of }) {
+		notes = append(notes, reader.Translatef("Left out: a payment in %s on %s, for lack of an exchange rate.", p.Currency, reader.Date(p.On.Midnight(zone))))
+	}
+	if unpriced > 0 {
+		notes = append(notes, reader.Translatef("Left out: %s of work, for which no budget names a rate.", reader.Duration(unpriced)))
+	}
+	return entries, notes
+}
+
+func priced(r *api.Reading, state *record.State, source string, price finance.Input) finance.Priced {
+	return finance.Priced{
+		Of: state, Source: source, Price: price,
+		Prices: r.Shelf.Timeline(state, price, r.AsOf), Services: r.Shelf.Timeline(state, finance.LinkedServices, r.AsOf),
+	}
+}
+
+// partPrice returns the price on a day of the supply with a name, or 0 if there was none.
+func partPrice(r *api.Reading, name string, day sla.Date) int64 {
+	stocked := []*record.State{r.Shelf.One(cmp.Or(r.Tables.For(supply.Supply).Called(name)...))}
+	for _, state := range r.Archived {
+		if state.Kind == supply.Supply && strings.EqualFold(state.Text(trait.FieldTitle), name) {
+			stocked = append(stocked, state)
+		}
+	}
+	for _, state := range slices.Backward(stocked) {
+		if state == nil {
+			continue
+		}
+		if v, applies := r.Shelf.Timeline(state, finance.SupplyPrice, r.AsOf).On(day); applies {
+			return v.Integer(contract.FieldPrice)
+		}
+	}
+	return 0
+}
+
+// visitPayments gives the work, travel included, and the parts from stock of the visits that ended in a period, and the minutes that have no rate.
+func visitPayments(r *api.Reading, p metrics.Period) (payments []finance.Payment, unpriced int64) {
+	budgets := CostModels(r, p.To.Location())
+	for _, state := range r.DatedWithin(visit.Visit, visit.FieldLeft, p) {
+		job := cmp.Or(r.Shelf.One(state.Ref(visit.FieldFor)), state)
+		service := cmp.Or(r.Shelf.One(job.Ref(task.FieldFor)), job).Ref(trait.FieldService)
+		work := finance.Payment{Of: job, Source: finance.Work, Services: []record.ID{service}, On: sla.DateOf(state.Time(visit.FieldLeft).In(p.To.Location()))}
+		parts, minutes := work, state.Integer(visit.FieldWork)+state.Integer(visit.FieldTravel)
+		if work.Cents = finance.Times(finance.ModelOn(budgets, service, work.On).Hourly, big.NewRat(minutes, 60)); work.Cents == 0 {
+			unpriced += minutes
+		}
+		parts.Source = finance.Parts
+		for _, written := range state.Texts(visit.FieldParts) {
+			part := visit.PartIn(written)
+			parts.Cents += finance.Times(partPrice(r, part.Name, work.On), part.Amount)
+		}
+		payments = append(payments, work, parts)
+	}
+	return payments, unpriced
+}

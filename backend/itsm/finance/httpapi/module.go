@@ -1,0 +1,22 @@
+// Package httpapi serves budgets and billing history, and computes the cost ledger.
+package httpapi
+
+import (
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+)
+
+// Module returns what the finance area adds to the API.
+func Module() api.Module {
+	return api.Module{Routes: register}
+}
+
+// routes carries the handlers of this package.
+type routes struct{ *api.Server }
+
+func register(router huma.API, server *api.Server) {
+	s := routes{server}
+	s.registerBillingHistory(router)
+	s.registerBudgets(router)
+}

@@ -1,0 +1,90 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/governance"
+)
+
+// AccessReview is what a review asks about, first what it asks of you.
+type AccessReview struct {
+	Lines []ReviewLine `json:"lines"`
+}
+
+// ReviewLine is one access in it.
+type ReviewLine struct {
+	Record   api.LinkedView `json:"record"`
+	Reviewer string         `json:"reviewer" doc:"who has answered, or is asked; empty: nobody can be"`
+	May      bool           `json:"may" doc:"you may answer"`
+	Answer   string         `json:"answer,omitempty" enum:"keep,change,take_away"`
+	Note     string         `json:"note"`
+}
+
+// ReviewAnswer is given on one access. The last one counts.
+type ReviewAnswer struct {
+	Access string `json:"access"`
+	Answer string `json:"answer" enum:"keep,change,take_away"`
+	Note   string `json:"note,omitempty" maxLength:"1000"`
+}
+
+type reviewAnswerInput struct {
+	api.ByID
+	Body ReviewAnswer
+}
+
+func (s routes) registerAccessReviews(router huma.API) {
+	api.Handle(router, http.MethodGet, "/access-reviews/{id}", "access-review", "The accesses in a review", api.WithReading(s.Server, accessReview))
+	api.Handle(router, http.MethodPost, "/access-reviews/{id}/answers", "answer-review", "Keep, change or take away an access", api.WithReading(s.Server, answerReview))
+}
+
+func accessReview(ctx context.Context, r *api.Reading, in *api.ByID) (AccessReview, error) {
+	campaign, err := r.Find(ctx, governance.KindCampaign, in.ID)
+	if err != nil {
+		return AccessReview{}, err
+	}
+	mine, others := []ReviewLine{}, []ReviewLine{}
+	for _, state := range r.Shelf.Naming(governance.KindGrant, governance.FieldCampaigns, campaign.ID) {
+		grant := r.Shelf.Grant(state)
+		answer, reviewers := grant.Answer(campaign.ID), grant.Reviewers(campaign.ID)
+		asked := cmp.Or(reviewers...)
+		line := ReviewLine{
+			Record: r.LinkedView(state.ID), Reviewer: r.Ref(cmp.Or(answer.Author, asked)).TitleOrEmpty(), Answer: answer.Word, Note: answer.Note,
+			May: slices.Contains(reviewers, r.Actor.Person) && state.Text(trait.FieldStatus) != governance.Revoked,
+		}
+		if asked == r.Actor.Person {
+			mine = append(mine, line)
+		} else {
+			others = append(others, line)
+		}
+	}
+	return AccessReview{append(mine, others...)}, nil
+}
+
+func answerReview(ctx context.Context, r *api.Reading, in *reviewAnswerInput) (api.RecordView, error) {
+	campaign, unknown := r.Find(ctx, governance.KindCampaign, in.ID)
+	grant, err := r.Find(ctx, governance.KindGrant, in.Body.Access)
+	if err := cmp.Or(unknown, err); err != nil {
+		return api.RecordView{}, err
+	}
+	if !slices.Contains(grant.Refs(governance.FieldCampaigns), campaign.ID) {
+		return api.RecordView{}, fault.New(fault.Invalid, "api.answerReview", "This review does not ask about that access.")
+	}
+	return r.RecordResponse(r.Desk.Append(ctx, r.Actor, grant, governance.FieldAnswers, governance.AnswerEntry(campaign.ID, in.Body.Answer, in.Body.Note)))
+}
+
+func awaitsMyAnswer(r *api.Reading, campaign *record.State) bool {
+	granted := map[string][]string{governance.FieldCampaigns: {campaign.ID.String()}, trait.FieldStatus: {governance.Granted}}
+	return slices.ContainsFunc(r.Shelf.All(governance.KindGrant, granted), func(state *record.State) bool {
+		grant := r.Shelf.Grant(state)
+		return grant.Answer(campaign.ID).Word == "" && cmp.Or(grant.Reviewers(campaign.ID)...) == r.Actor.Person
+	})
+}

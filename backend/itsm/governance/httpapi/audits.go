@@ -1,0 +1,69 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/governance"
+)
+
+// AuditView has the samples and the findings of an audit.
+type AuditView struct {
+	Samples  []AuditSample    `json:"samples" doc:"none without a seed"`
+	Findings []api.LinkedView `json:"findings"`
+}
+
+// AuditSample is drawn from the records of a list that were made in the audited period.
+type AuditSample struct {
+	List       string           `json:"list"`
+	Population int              `json:"population"`
+	Records    []api.LinkedView `json:"records"`
+	Mistake    string           `json:"mistake,omitempty"`
+	numbers    []string
+}
+
+func (s routes) registerAudits(router huma.API) {
+	api.Handle(router, http.MethodGet, "/audits/{id}", "get-audit", "The samples and findings of an audit", api.WithReading(s.Server, api.Localized(auditView)))
+	api.HandleDownload(router, "/audits/{id}/pack", "audit-pack", "One sealed page with records, evidence and the whole agreed history", "text/html", api.WithDocument(s.Server, auditPack))
+}
+
+func auditView(ctx context.Context, r *api.Reading, in *api.LocalizedByID, reader api.Localizer) (AuditView, error) {
+	state, err := r.Find(ctx, governance.KindAudit, in.ID)
+	if err != nil {
+		return AuditView{}, err
+	}
+	return AuditView{samples(ctx, r, state, reader), r.LinkedViews(r.Shelf.Naming(governance.KindFinding, governance.FieldAudit, state.ID))}, nil
+}
+
+func samples(ctx context.Context, r *api.Reading, of *record.State, reader api.Localizer) []AuditSample {
+	samples, seed := []AuditSample{}, of.Text(governance.FieldSeed)
+	if seed == "" {
+		return samples
+	}
+	day := func(field string) string { return governance.DayOf(of, field, reader.Location).Format(time.DateOnly) }
+	size := int(min(cmp.Or(of.Integer(governance.FieldSize), governance.UsualSample), governance.SampleMax))
+	for _, list := range of.Texts(governance.FieldSampled) {
+		ids, err := allWritten(ctx, r, list, reader, "created:"+day(governance.FieldFrom)+".."+day(governance.FieldUntil))
+		sample, called := AuditSample{List: list, Population: len(ids), Records: []api.LinkedView{}}, map[string]record.ID{}
+		if err != nil {
+			sample.Mistake = fault.SentenceOf(err)
+		}
+		for _, id := range ids {
+			row, _ := r.Tables.Row(id)
+			number := cmp.Or(row.Number, id.String())
+			sample.numbers, called[number] = append(sample.numbers, number), id
+		}
+		for _, number := range governance.Draw(seed, sample.numbers, size) {
+			sample.Records = append(sample.Records, r.LinkedView(called[number]))
+		}
+		samples = append(samples, sample)
+	}
+	return samples
+}

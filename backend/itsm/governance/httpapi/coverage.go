@@ -1,0 +1,114 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/governance"
+)
+
+// FrameworkCoverage says what serves each entry of a framework.
+type FrameworkCoverage struct {
+	Label      string           `json:"label"`
+	Frameworks []api.Choice     `json:"frameworks" doc:"all that there are"`
+	Tiers      []api.FacetCount `json:"tiers" doc:"they add up to the entries"`
+	Entries    []CoveredEntry   `json:"entries"`
+}
+
+// CoveredEntry is one of them.
+type CoveredEntry struct {
+	Number    string           `json:"number"`
+	Title     string           `json:"title"`
+	Tier      string           `json:"tier" enum:"core,supporting,linked,data,register,reference"`
+	Light     governance.Light `json:"light" enum:"none,green,amber,red" doc:"the worst of its controls and its indicator"`
+	Indicator string           `json:"indicator"`
+	Proof     *Proof           `json:"proof,omitempty"`
+	Kinds     []string         `json:"kinds"`
+	Controls  []ControlView    `json:"controls"`
+}
+
+type coverageInput struct {
+	Name string `path:"name" doc:"itil, cobit, iso27001, or the key of your own"`
+	api.Reader
+}
+
+func (s routes) registerCoverage(router huma.API) {
+	api.Handle(router, http.MethodGet, "/coverage/{name}", "coverage", "What serves each entry of a framework", api.WithReading(s.Server, api.Localized(coverage)))
+}
+
+func coverage(ctx context.Context, r *api.Reading, in *coverageInput, reader api.Localizer) (view FrameworkCoverage, err error) {
+	frameworks, err := r.Config.Words().Frameworks()
+	var keys []string
+	for _, one := range frameworks {
+		keys, view.Frameworks = append(keys, one.Key), append(view.Frameworks, api.Choice{Key: one.Key, Label: one.Label})
+	}
+	at := slices.Index(keys, strings.ToLower(in.Name))
+	if at < 0 {
+		return view, cmp.Or[error](err, fault.Newf(fault.NotFound, "api.coverage", "No %s is called %q. There are: %s.", "framework", in.Name, api.Enumerate(keys)))
+	}
+	view.Label, view.Entries, view.Tiers = frameworks[at].Label, []CoveredEntry{}, []api.FacetCount{}
+	controls, counts := r.Shelf.All(governance.KindControl, nil), map[string]int{}
+	for _, entry := range frameworks[at].Entries {
+		serving := slices.DeleteFunc(slices.Clone(controls), func(control *record.State) bool {
+			return !slices.ContainsFunc(governance.Served(control), func(written string) bool { return frameworks[at].Means(written, entry.Number) })
+		})
+		covered := covered(ctx, r, entry, serving, reader)
+		view.Entries = append(view.Entries, covered)
+		counts[covered.Tier]++
+	}
+	for _, tier := range governance.Tiers() {
+		if counts[tier] > 0 {
+			view.Tiers = append(view.Tiers, api.FacetCount{Key: tier, Label: reader.Translate(tierLabels[tier]), Count: counts[tier]})
+		}
+	}
+	return view, nil
+}
+
+var tierLabels = map[string]string{
+	"core": "in full", "supporting": "supported", "linked": "linked only",
+	"data": "driven by data", "register": "kept as a register", "reference": "for reference",
+}
+
+func covered(ctx context.Context, r *api.Reading, entry governance.Requirement, controls []*record.State, reader api.Localizer) CoveredEntry {
+	view := CoveredEntry{
+		Number: entry.Number, Title: requirement(reader, entry), Tier: cmp.Or(entry.Tier, "register"), Indicator: entry.Indicator,
+		Kinds: append([]string{}, entry.Kinds...), Controls: []ControlView{},
+	}
+	var lights []governance.Light
+	for _, state := range controls {
+		control := controlView(ctx, r, state, reader)
+		view.Controls, lights = append(view.Controls, control), append(lights, control.Light)
+	}
+	if entry.Indicator != "" {
+		view.Proof, view.Tier = new(indicated(ctx, r, entry.Indicator, reader)), cmp.Or(entry.Tier, "data")
+		lights = append(lights, view.Proof.Light)
+	}
+	view.Light = governance.Worst(lights)
+	return view
+}
+
+func requirement(s api.Localizer, entry governance.Requirement) string {
+	if s.German {
+		return cmp.Or(entry.German, entry.Title)
+	}
+	return entry.Title
+}
+
+func requirementMeant(frameworks []governance.Framework, written string, reader api.Localizer) string {
+	for _, framework := range frameworks {
+		for _, entry := range framework.Entries {
+			if framework.Means(written, entry.Number) {
+				return framework.Label + " " + entry.Number + ": " + requirement(reader, entry)
+			}
+		}
+	}
+	return reader.Translatef("%s is in no framework.", written)
+}

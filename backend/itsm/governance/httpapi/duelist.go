@@ -1,0 +1,76 @@
+package httpapi
+
+import (
+	"context"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/governance"
+)
+
+// DueList is what the person of this device is to look at.
+type DueList struct {
+	Due []DueRecord `json:"due" doc:"the earliest first"`
+}
+
+// DueRecord is one of them.
+type DueRecord struct {
+	Record api.LinkedView `json:"record"`
+	What   string         `json:"what" doc:"is to be done, in words"`
+	On     time.Time      `json:"on,omitzero"`
+}
+
+// daysAhead is how long before its day a review is shown.
+const daysAhead = 14
+
+func (s routes) registerDue(router huma.API) {
+	api.Handle(router, http.MethodGet, "/due", "list-due", "Your reviews of the coming two weeks, and those that are late", api.WithReading(s.Server, due))
+}
+
+func due(_ context.Context, r *api.Reading, _ *api.None) (DueList, error) {
+	list, zone := DueList{Due: []DueRecord{}}, r.Zone()
+	for _, kind := range r.Kinds.Having(trait.Reviewed) {
+		for _, state := range r.Shelf.Naming(kind, trait.FieldOwner, r.Actor.Person) {
+			on := governance.DayOf(state, trait.FieldReviewOn, zone)
+			if !on.IsZero() && on.Before(r.AsOf.AddDate(0, 0, daysAhead)) && r.Desk.PhaseOf(state) != string(workflow.Closed) {
+				list.Due = append(list.Due, DueRecord{r.LinkedView(state.ID), "To be reviewed", on})
+			}
+		}
+	}
+	list.Due = append(list.Due, governanceDue(r)...)
+	slices.SortStableFunc(list.Due, func(a, b DueRecord) int { return a.On.Compare(b.On) })
+	return list, nil
+}
+
+func governanceDue(r *api.Reading) (due []DueRecord) {
+	me, soon, zone := r.Actor.Person, r.AsOf.AddDate(0, 0, daysAhead), r.Zone()
+	add := func(so bool, state *record.State, what string, on time.Time) {
+		if so && r.Desk.PhaseOf(state) != string(workflow.Closed) {
+			due = append(due, DueRecord{r.LinkedView(state.ID), what, on})
+		}
+	}
+	for _, state := range r.Shelf.All(governance.KindPolicy, nil) {
+		add(governance.InForceOf(state).ID != (record.ID{}) && slices.Contains(yetToRead(r, state), me), state, "To be read", time.Time{})
+	}
+	for _, state := range r.Shelf.All(governance.KindCampaign, map[string][]string{trait.FieldStatus: {governance.UnderWay}}) {
+		add(awaitsMyAnswer(r, state), state, "To be answered", governance.DayOf(state, trait.FieldDueOn, zone))
+	}
+	for _, state := range r.Shelf.Naming(governance.KindControl, trait.FieldOwner, me) {
+		test := lastTest(r, state, api.Localizer{Location: zone})
+		add(test.Light == governance.Amber || test.Light == governance.Red, state, "To be tested", test.Until)
+	}
+	for _, state := range r.Shelf.Naming(governance.KindFinding, trait.FieldOwner, me) {
+		add(state.Time(trait.FieldDueOn).Before(soon), state, "To be mended", governance.DayOf(state, trait.FieldDueOn, zone))
+	}
+	for _, state := range r.Shelf.Naming(governance.KindBreach, trait.FieldOwner, me) {
+		add(true, state, "To be reported", state.Time(governance.FieldReportBy))
+	}
+	return due
+}

@@ -1,0 +1,140 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"holdfast/app/api"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/change"
+	continuityapi "holdfast/backend/itsm/continuity/httpapi"
+	contractapi "holdfast/backend/itsm/contract/httpapi"
+	"holdfast/backend/itsm/contract/supplier"
+	financeapi "holdfast/backend/itsm/finance/httpapi"
+	"holdfast/backend/itsm/governance"
+	"holdfast/backend/itsm/reporting"
+	reportingapi "holdfast/backend/itsm/reporting/httpapi"
+	"holdfast/backend/service/approval"
+	"holdfast/backend/service/sla"
+)
+
+// inspectedFindings evaluates an indicator that no list filter can decide, record by record.
+func inspectedFindings(ctx context.Context, r *api.Reading, indicator governance.Indicator, reader api.Localizer) (found findings, err error) {
+	ids, err := allWritten(ctx, r, indicator.Of, reader)
+	if err != nil || len(ids) == 0 {
+		return found, err
+	}
+	inspect, err := inspector(ctx, r, indicator.Key, reader)
+	if err != nil {
+		return found, err
+	}
+	for _, id := range ids {
+		verdict, err := inspect(cmp.Or(r.Shelf.One(id), &record.State{}))
+		switch {
+		case err != nil:
+			return found, err
+		case verdict == governance.NotApplicable:
+			continue
+		case verdict == governance.Fails:
+			found.failing = append(found.failing, id)
+		case verdict == governance.NoData:
+			found.unknown = append(found.unknown, id)
+		}
+		found.all++
+	}
+	return found, nil
+}
+
+// inspector reads what all records of an indicator are compared with, and returns the function that judges one of them.
+func inspector(ctx context.Context, r *api.Reading, indicator string, reader api.Localizer) (func(*record.State) (governance.Verdict, error), error) {
+	switch indicator {
+	case "plans_exercised":
+		all, err := continuityapi.ComputeReadiness(ctx, r, nil)
+		return func(state *record.State) (governance.Verdict, error) {
+			at := slices.IndexFunc(all.Plans, func(p continuityapi.PlanReadiness) bool { return p.Plan.ID == state.ID.String() })
+			overdue := at >= 0 && (all.Plans[at].Exercised.IsZero() || governance.IsOver(all.Plans[at].Due, r.AsOf))
+			return governance.VerdictOf(overdue, at >= 0), nil
+		}, err
+	case "budgets_kept":
+		all, err := financeapi.ListBudgets(ctx, r, &financeapi.BudgetsInput{On: "today"}, reader)
+		return func(state *record.State) (governance.Verdict, error) {
+			at := slices.IndexFunc(all.Budgets, func(b financeapi.BudgetLine) bool { return b.Budget.ID == state.ID.String() })
+			if at < 0 {
+				return governance.NoData, nil
+			}
+			return governance.VerdictOf(all.Budgets[at].Forecast > all.Budgets[at].Amount, all.Budgets[at].Forecast != 0), nil
+		}, err
+	case "licences_covered":
+		installed := r.Tables.For(asset.Asset).Keys(asset.FieldSoftware)
+		inventoried := slices.ContainsFunc(installed, func(key string) bool { return key != query.None })
+		return func(state *record.State) (governance.Verdict, error) {
+			position, err := contractapi.ComputeLicencePosition(r.Services, state, api.Zoned{})
+			return governance.VerdictOf(position.Short > 0, position.Used > 0 || inventoried), err
+		}, nil
+	case "suppliers_reliable":
+		return func(state *record.State) (governance.Verdict, error) {
+			missed, all, err := missedBy(ctx, r, state, reader)
+			return governance.VerdictOf(governance.LightOf(missed, all) == governance.Red, all > 0), err
+		}, nil
+	case "duties_apart":
+		defined := slices.ContainsFunc(r.Shelf.All(governance.KindRight, nil), func(right *record.State) bool {
+			return len(right.Refs(governance.FieldExcludes)) > 0
+		})
+		return func(state *record.State) (governance.Verdict, error) {
+			return governance.VerdictOf(r.Shelf.Clashes(state.Ref(governance.FieldHolder), state.Ref(governance.FieldRight)), defined), nil
+		}, nil
+	}
+	return func(state *record.State) (governance.Verdict, error) {
+		return verdict(ctx, r, indicator, state, reader), nil
+	}, nil
+}
+
+func verdict(ctx context.Context, r *api.Reading, indicator string, state *record.State, reader api.Localizer) governance.Verdict {
+	fails, hasData := true, true
+	switch indicator {
+	case "changes_approved":
+		decided := r.ApprovalView(state)
+		fails = state.Text(change.FieldType) != change.Standard && (decided == nil || decided.Outcome != string(approval.Approved))
+	case "access_reviewed":
+		fails = r.Shelf.Grant(state).Confirmed().Before(r.AsOf.AddDate(-1, 0, 0))
+	case "access_removed":
+		since := state.Origin(trait.FieldStatus).When().Time()
+		fails = state.Text(trait.FieldStatus) == governance.Revoking && since.Before(r.AsOf.AddDate(0, 0, -2))
+	case "services_valued":
+		fails = len(state.Shown(catalog.FieldValue)) == 0
+	case "targets_reached":
+		g := reportingapi.ComputeGauge(ctx, r, state, reportingapi.QuestionOf(state), reader)
+		fails, hasData = g.Missed() || g.Mistake != "", g.Reached != nil
+	case "controls_tested":
+		light := lastTest(r, state, reader).Light
+		live := cmp.Or(state.Text(governance.FieldIndicator), state.Text(governance.FieldEmptyList), state.Text(reporting.FieldFigure)) != ""
+		if light == governance.Unlit && live {
+			return governance.NotApplicable // it relies on live evidence and asks for no tests
+		}
+		fails, hasData = light == governance.Red, light != governance.Unlit
+	case "policies_read":
+		fails = governance.InForceOf(state).ID == (record.ID{}) || len(yetToRead(r, state)) > 0
+		hasData = len(governance.Readings(state)) > 0
+	case "breaches_reported":
+		fails = governance.ReportedLate(state, r.AsOf)
+	}
+	return governance.VerdictOf(fails, hasData)
+}
+
+// missedBy counts a supplier's targets and deliveries, as its score does.
+func missedBy(ctx context.Context, r *api.Reading, of *record.State, reader api.Localizer) (missed, all int, err error) {
+	var score contractapi.ScoreView
+	today := sla.DateOf(r.AsOf.In(reader.Location))
+	since := today.Add(-contractapi.ScoredDays).Midnight(reader.Location)
+	if team := of.Ref(supplier.FieldTeam); team != (record.ID{}) {
+		err = contractapi.ScoreTickets(r.Services, &score, team, since)
+	}
+	err = cmp.Or(err, contractapi.ScoreDeliveries(ctx, r.Services, &score, of.Text(trait.FieldTitle), since, today, reader.Location))
+	missed = score.Broken + score.Late
+	return missed, missed + score.Kept + score.OnTime, err
+}

@@ -1,0 +1,33 @@
+// Package httpapi serves risks, controls, policies, audits, access reviews and data protection.
+package httpapi
+
+import (
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/itsm/governance"
+)
+
+// Module returns what the governance area adds to the API.
+func Module() api.Module {
+	return api.Module{
+		Routes: register,
+		Kinds:  map[string]api.Presenter{governance.KindBreach: {ComputedFields: []string{governance.FieldReportBy}}},
+	}
+}
+
+// routes carries the handlers of this package.
+type routes struct{ *api.Server }
+
+func register(router huma.API, server *api.Server) {
+	s := routes{server}
+	s.registerAccessReviews(router)
+	s.registerAudits(router)
+	s.registerControls(router)
+	s.registerCoverage(router)
+	s.registerDue(router)
+	s.registerPolicies(router)
+	s.registerPrivacy(router)
+	s.registerRetention(router)
+	s.registerRisks(router)
+}

@@ -1,0 +1,112 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/governance"
+)
+
+// PolicyView has the versions of a policy, and who has read the one in force.
+type PolicyView struct {
+	Versions    []PolicyVersion `json:"versions" doc:"the newest first"`
+	Unpublished bool            `json:"unpublished" doc:"the draft differs from it"`
+	Read        bool            `json:"read" doc:"by you"`
+	Readers     []PolicyReader  `json:"readers" doc:"first those who still have to"`
+}
+
+// PolicyVersion is a text as it was published.
+type PolicyVersion struct {
+	ID     string    `json:"id"`
+	Number int       `json:"number"`
+	At     time.Time `json:"at"`
+	By     string    `json:"by"`
+	HTML   string    `json:"html"`
+}
+
+// PolicyReader has read it, or has to.
+type PolicyReader struct {
+	ID   string    `json:"id"`
+	Name string    `json:"name"`
+	At   time.Time `json:"at,omitzero"`
+}
+
+type policyReadInput struct {
+	api.ByID
+	Body struct {
+		Version string `json:"version" doc:"the id of the one that was read"`
+	}
+}
+
+func (s routes) registerPolicies(router huma.API) {
+	api.Handle(router, http.MethodGet, "/policies/{id}", "get-policy", "The versions and readers of a policy", api.WithReading(s.Server, getPolicy))
+	api.Handle(router, http.MethodPost, "/policies/{id}/versions", "publish-policy", "Put the draft in force", api.WithReading(s.Server, publishPolicy))
+	api.Handle(router, http.MethodPost, "/policies/{id}/readings", "read-policy", "Confirm that you have read a version", api.WithReading(s.Server, confirmPolicy))
+}
+
+func yetToRead(r *api.Reading, policy *record.State) (readers []record.ID) {
+	all, settled := policy.Refs(governance.FieldReaders), governance.Readings(policy)
+	for _, id := range policy.Refs(governance.FieldTeams) {
+		if team := r.Shelf.One(id); team != nil {
+			all = slices.Concat(all, team.Refs(identity.FieldMembers), r.Tables.For(identity.Person).Having(map[string][]string{identity.FieldTeam: {id.String()}}))
+		}
+	}
+	for _, id := range all {
+		if person := r.Shelf.One(id); settled[id].IsZero() && person != nil && identity.Works(person) {
+			readers, settled[id] = append(readers, id), r.AsOf
+		}
+	}
+	return readers
+}
+
+func hasUnpublished(policy *record.State) bool {
+	published, _ := trait.Said(governance.InForceOf(policy).Value)
+	draft := policy.Text(governance.FieldText)
+	return draft != "" && draft != published
+}
+
+func getPolicy(ctx context.Context, r *api.Reading, in *api.ByID) (PolicyView, error) {
+	state, err := r.Find(ctx, governance.KindPolicy, in.ID)
+	if err != nil {
+		return PolicyView{}, err
+	}
+	read := governance.Readings(state)
+	view := PolicyView{Versions: []PolicyVersion{}, Readers: []PolicyReader{}, Unpublished: hasUnpublished(state), Read: !read[r.Actor.Person].IsZero()}
+	for i, item := range slices.Backward(state.Fields[governance.FieldVersions].Items) {
+		text, _ := trait.Said(item.Value)
+		view.Versions = append(view.Versions, PolicyVersion{item.ID.String(), i + 1, item.When().Time(), r.Desk.NameOf(item.Author), r.RenderMarkdown(text)})
+	}
+	for _, id := range slices.AppendSeq(yetToRead(r, state), maps.Keys(read)) {
+		view.Readers = append(view.Readers, PolicyReader{id.String(), r.Desk.NameOf(id), read[id]})
+	}
+	slices.SortFunc(view.Readers, func(a, b PolicyReader) int { return cmp.Or(a.At.Compare(b.At), strings.Compare(a.Name, b.Name)) })
+	return view, nil
+}
+
+func publishPolicy(ctx context.Context, r *api.Reading, in *api.ByID) (api.RecordView, error) {
+	state, err := r.Find(ctx, governance.KindPolicy, in.ID)
+	if err != nil || !hasUnpublished(state) {
+		return api.RecordView{}, cmp.Or[error](err, fault.New(fault.Invalid, "api.publishPolicy", "The draft has nothing new to publish."))
+	}
+	return r.RecordResponse(r.Desk.Append(ctx, r.Actor, state, governance.FieldVersions, record.Named(map[string]record.Value{trait.ItemText: state.Shown(governance.FieldText)})))
+}
+
+func confirmPolicy(ctx context.Context, r *api.Reading, in *policyReadInput) (api.RecordView, error) {
+	state, err := r.Find(ctx, governance.KindPolicy, in.ID)
+	if err != nil || governance.InForceOf(state).ID.String() != in.Body.Version {
+		return api.RecordView{}, cmp.Or[error](err, fault.New(fault.Conflict, "api.confirmPolicy", "Another version is in force. Read that one."))
+	}
+	return r.RecordResponse(r.Desk.Append(ctx, r.Actor, state, governance.FieldReadings, governance.ReadingEntry(governance.InForceOf(state).ID)))
+}

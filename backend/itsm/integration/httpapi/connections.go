@@ -1,0 +1,198 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+	"github.com/google/uuid"
+
+	"holdfast/app/api"
+	"holdfast/app/remote"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/mail"
+	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/monitoring/alert"
+	"holdfast/backend/itsm/people"
+)
+
+// ConnectionBoard are all mailboxes, directories, webhooks and portals.
+type ConnectionBoard struct {
+	Connections []ConnectionView `json:"connections"`
+}
+
+// ConnectionView is how one stands, as the leader last said.
+type ConnectionView struct {
+	Connection api.LinkedView       `json:"connection"`
+	Paused     bool                 `json:"paused"`
+	HasSecret  bool                 `json:"hasSecret"`
+	Jobs       []ConnectionJob      `json:"jobs"`
+	Waiting    int                  `json:"waiting" doc:"mails or calls that have not gone out"`
+	Run        *people.DirectoryRun `json:"run,omitempty" doc:"of a directory: the last one"`
+}
+
+// ConnectionJob is one direction of it.
+type ConnectionJob struct {
+	Direction string    `json:"direction" enum:"in,out"`
+	Tried     bool      `json:"tried"`
+	Trouble   string    `json:"trouble,omitempty"`
+	Answer    string    `json:"answer,omitempty" doc:"the other side's own words"`
+	Since     time.Time `json:"since,omitzero"`
+}
+
+// Traffic is what came in and went out, newest first.
+type Traffic struct {
+	Lines []TrafficLine `json:"lines" doc:"the last 20 each way"`
+}
+
+// TrafficLine is one mail or call.
+type TrafficLine struct {
+	Record  api.Ref   `json:"record"`
+	About   *api.Ref  `json:"about,omitempty"`
+	Who     string    `json:"who" doc:"sender or recipient"`
+	Outcome string    `json:"outcome" doc:"in words"`
+	Bad     bool      `json:"bad"`
+	Answer  string    `json:"answer,omitempty"`
+	At      time.Time `json:"at"`
+	NextTry time.Time `json:"nextTry,omitzero"`
+	Start   time.Time `json:"start,omitzero" doc:"of an invitation"`
+	End     time.Time `json:"end,omitzero"`
+}
+
+// ConnectionSecret is shown once, where Holdfast has made it.
+type ConnectionSecret struct {
+	Secret string `json:"secret,omitempty" maxLength:"16384" doc:"made by Holdfast for webhooks and script tokens"`
+}
+
+type secretInput struct {
+	api.ByID
+	Body ConnectionSecret
+}
+
+const trafficShown = 20
+
+func (s routes) registerConnections(router huma.API) {
+	api.Handle(router, http.MethodGet, "/connections", "list-connections", "How mailboxes, directories and webhooks stand", api.WithReading(s.Server, connections))
+	api.Handle(router, http.MethodPost, "/connections/{id}/secret", "set-secret", "Give a connection or a script token its secret", api.WithReading(s.Server, setSecret))
+	api.Handle(router, http.MethodGet, "/records/{id}/traffic", "traffic", "The mails and calls of a connection, or the mails about a record", api.WithReading(s.Server, traffic))
+}
+
+func connections(_ context.Context, r *api.Reading, _ *api.None) (ConnectionBoard, error) {
+	board := ConnectionBoard{Connections: []ConnectionView{}}
+	for _, state := range r.Shelf.Connections() {
+		view := ConnectionView{
+			Connection: r.LinkedView(state.ID), Paused: !connection.Runs(state), HasSecret: r.Shelf.One(connection.SecretOf(state.ID)) != nil,
+			Jobs: []ConnectionJob{}, Waiting: len(r.Tables.For(connection.KindDelivery).Having(connection.WaitingAt(state.ID))),
+		}
+		for _, direction := range connection.Jobs(state) {
+			view.Jobs = append(view.Jobs, connectionJob(r, state, direction))
+		}
+		if state.Kind == connection.KindDirectory {
+			view.Run = connection.PositionIn[*people.DirectoryRun](r.Shelf.One(connection.ProgressOf(state.ID, connection.In)))
+		}
+		board.Connections = append(board.Connections, view)
+	}
+	return board, nil
+}
+
+func connectionJob(r *api.Reading, of *record.State, direction string) ConnectionJob {
+	progress := r.Shelf.One(connection.ProgressOf(of.ID, direction))
+	job := ConnectionJob{Direction: direction, Tried: progress != nil}
+	if job.Tried && progress.Text(connection.FieldTrouble) != "" {
+		job.Trouble, job.Answer, job.Since = progress.Text(connection.FieldTrouble), progress.Text(connection.FieldAnswer), progress.Origin(connection.FieldTrouble).At.Time()
+		return job
+	}
+	for _, word := range of.Texts(connection.FieldKinds) {
+		if !slices.ContainsFunc(r.Kinds, func(kind record.Kind) bool { return connection.Means(word, &kind) }) {
+			job.Trouble, job.Answer = "It names a kind of records that there is not. Write them as incident, change, or by their letters: INC.", word
+		}
+	}
+	putOff := r.Tables.For(connection.KindDelivery).Dated(connection.FieldNextTry, connection.WaitingAt(of.ID))
+	if one := r.Shelf.One(cmp.Or(putOff...)); one != nil && direction == connection.Out {
+		job.Trouble, job.Answer, job.Since = "Something was refused. It is tried again for three days.", one.Text(connection.FieldAnswer), one.Created.At.Time()
+		if of.Kind == connection.KindMailbox && mail.LimitsSender(mail.StatusIn(job.Answer)) {
+			job.Trouble = "The mail server limits sending from this mailbox, for example by a daily quota. Mail is retried for three days."
+		}
+	}
+	return job
+}
+
+func setSecret(ctx context.Context, r *api.Reading, in *secretInput) (made ConnectionSecret, err error) {
+	const op = "api.setSecret"
+	id, err := api.ParseID(in.ID)
+	if err != nil {
+		return made, err
+	}
+	of := r.Shelf.One(id)
+	switch {
+	case of == nil:
+		return made, r.NotFoundError(ctx, op, id)
+	case of.Kind == connection.KindToken:
+		made.Secret = connection.Token(id, rand.Text())
+		_, err = r.Edit(ctx, id, "edit", of.Setting(alert.FieldToken, alert.TokenValue(made.Secret)))
+		return made, err
+	case of.Kind == connection.KindWebhook:
+		made.Secret = remote.NewWebhookSecret()
+	case !slices.Contains(connection.Served(), of.Kind) || in.Body.Secret == "":
+		return made, fault.New(fault.Invalid, op, "Name a mailbox, a directory or a portal, and give its secret.")
+	}
+	sealed, err := r.Seal(of, cmp.Or(made.Secret, in.Body.Secret))
+	if err != nil {
+		return made, err
+	}
+	if kept := r.Shelf.One(connection.SecretOf(id)); kept != nil {
+		_, err = r.Edit(ctx, kept.ID, "edit", kept.Setting(connection.FieldSealed, sealed))
+		return made, err
+	}
+	_, err = r.Desk.Create(ctx, r.Actor, desk.Creation{ID: connection.SecretOf(id), Kind: connection.KindSecret, Fields: map[string]record.Value{
+		trait.FieldTitle: of.Shown(trait.FieldTitle), connection.FieldConnection: record.Ref(id), connection.FieldSealed: sealed,
+	}})
+	return made, err
+}
+
+func traffic(_ context.Context, r *api.Reading, in *api.ByID) (Traffic, error) {
+	all := Traffic{Lines: []TrafficLine{}}
+	id, err := api.ParseID(in.ID)
+	if err != nil {
+		return all, err
+	}
+	mailboxes := uuid.UUIDs(r.Tables.For(connection.KindMailbox).Having(nil)).Strings()
+	about := []string{id.String()}
+	for _, merged := range r.Shelf.MergedTickets(r.Shelf.One(id)) {
+		about = append(about, merged.ID.String())
+	}
+	filters := map[string][]string{connection.FieldAbout: about, connection.FieldConnection: append(mailboxes, query.None)}
+	if slices.Contains(connection.Served(), r.KindOf(id)) {
+		filters = map[string][]string{connection.FieldConnection: {id.String()}}
+	}
+	for kind, outcome := range map[string]string{connection.KindMail: connection.FieldOutcome, connection.KindDelivery: connection.FieldStanding} {
+		page, err := r.Tables.For(kind).List(query.Request{Filters: filters, Order: query.OrderCreated, Descending: true, Limit: trafficShown})
+		if err != nil {
+			return all, err
+		}
+		for _, row := range page.Rows {
+			if one := r.Shelf.One(row.ID); one != nil {
+				all.Lines = append(all.Lines, trafficLine(r, one, outcome))
+			}
+		}
+	}
+	slices.SortFunc(all.Lines, func(a, b TrafficLine) int { return b.At.Compare(a.At) })
+	return all, nil
+}
+
+func trafficLine(r *api.Reading, one *record.State, outcome string) TrafficLine {
+	return TrafficLine{
+		Record: *r.Ref(one.ID), About: r.Ref(one.Ref(connection.FieldAbout)), At: one.Created.At.Time(),
+		Who:     cmp.Or(one.Text(connection.FieldSender), r.Ref(one.Ref(connection.FieldRecipient)).TitleOrEmpty()),
+		Outcome: r.Label(one.Kind, outcome, one.Text(outcome)), Bad: one.Text(outcome) == connection.Failed, Answer: one.Text(connection.FieldAnswer),
+		NextTry: one.Time(connection.FieldNextTry), Start: one.Time(trait.FieldStart), End: one.Time(trait.FieldEnd),
+	}
+}

@@ -1,0 +1,21 @@
+// Package httpapi serves mailboxes, directories, webhooks and their secrets.
+package httpapi
+
+import (
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+)
+
+// Module returns what the integration area adds to the API.
+func Module() api.Module {
+	return api.Module{Routes: register}
+}
+
+// routes carries the handlers of this package.
+type routes struct{ *api.Server }
+
+func register(router huma.API, server *api.Server) {
+	s := routes{server}
+	s.registerConnections(router)
+}

@@ -1,0 +1,23 @@
+// Package httpapi serves knowledge articles, with reader feedback and suggestions.
+package httpapi
+
+import (
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+)
+
+// Module returns what the knowledge area adds to the API.
+func Module() api.Module {
+	return api.Module{Routes: register}
+}
+
+// routes carries the handlers of this package.
+type routes struct{ *api.Server }
+
+func register(router huma.API, server *api.Server) {
+	s := routes{server}
+	s.registerArticles(router)
+	s.registerFeedback(router)
+	s.registerSuggestions(router)
+}

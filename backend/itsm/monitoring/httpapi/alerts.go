@@ -1,0 +1,94 @@
+package httpapi
+
+import (
+	"context"
+	"crypto/rand"
+	"net/http"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/monitoring/alert"
+	"holdfast/backend/itsm/ticket"
+)
+
+// SourceToken is what a monitoring tool is given.
+type SourceToken struct {
+	Path  string `json:"path" doc:"to post to, on the gateway of any node"`
+	Token string `json:"token" doc:"it is shown this once; the one before is void once this is agreed"`
+}
+
+// IncidentAlerts are the alerts behind an incident.
+type IncidentAlerts struct {
+	Firing   int         `json:"firing"`
+	Cleared  int         `json:"cleared"`
+	Unlisted int         `json:"unlisted" doc:"how many more the tool left out"`
+	Alerts   []AlertView `json:"alerts" doc:"at most 20: firing ones first, then the gravest"`
+}
+
+// AlertView is one of them.
+type AlertView struct {
+	Alert    api.LinkedView `json:"alert"`
+	Severity string         `json:"severity" doc:"in words"`
+	Count    int64          `json:"count" doc:"how often it was reported"`
+	Start    time.Time      `json:"start"`
+	End      time.Time      `json:"end,omitzero"`
+}
+
+const alertsShown = 20
+
+func (s routes) registerAlerts(router huma.API) {
+	api.Handle(router, http.MethodPost, "/alert-sources/{id}/token", "make-source-token", "Make a new token for a source of alerts", api.WithReading(s.Server, sourceToken))
+	api.Handle(router, http.MethodGet, "/tickets/{id}/alerts", "incident-alerts", "The alerts behind an incident", api.WithReading(s.Server, incidentAlerts))
+}
+
+func sourceToken(ctx context.Context, r *api.Reading, in *api.ByID) (SourceToken, error) {
+	source, err := r.Find(ctx, alert.KindSource, in.ID)
+	if err != nil {
+		return SourceToken{}, err
+	}
+	made := SourceToken{Path: alert.IntakePath + source.ID.String(), Token: "HA1-" + rand.Text()}
+	mutations := []record.Mutation{source.Setting(alert.FieldToken, alert.TokenValue(made.Token))}
+	if until := source.Time(alert.FieldTokenUntil); !until.IsZero() && until.Before(r.AsOf) {
+		mutations = append(mutations, source.Setting(alert.FieldTokenUntil, nil))
+	}
+	_, err = r.Desk.Change(ctx, r.Actor, desk.Intent{Record: source.ID, Mutations: mutations})
+	return made, err
+}
+
+func incidentAlerts(ctx context.Context, r *api.Reading, in *api.ByID) (IncidentAlerts, error) {
+	view := IncidentAlerts{Alerts: []AlertView{}}
+	incident, err := r.Find(ctx, ticket.Incident, in.ID)
+	if err != nil {
+		return view, err
+	}
+	merged, err := r.Desk.Merged(incident)
+	var incidents []string
+	for _, one := range append(merged, incident) {
+		incidents = append(incidents, one.ID.String())
+	}
+	view.Firing = addAlerts(r, &view, incidents, alert.Firing)
+	view.Cleared = addAlerts(r, &view, incidents, alert.Cleared)
+	return view, err
+}
+
+// addAlerts shows those with a status as far as there is room, and counts them all.
+func addAlerts(r *api.Reading, view *IncidentAlerts, incidents []string, status string) (count int) {
+	for _, severity := range alert.Severities() {
+		ids := r.Tables.For(alert.Kind).Having(map[string][]string{alert.FieldIncident: incidents, trait.FieldStatus: {status}, alert.FieldSeverity: {severity.Key}})
+		count += len(ids)
+		for _, id := range ids[:min(len(ids), alertsShown-len(view.Alerts))] {
+			if one := r.Shelf.One(id); one != nil {
+				view.Unlisted = max(view.Unlisted, int(one.Shown(alert.FieldUnlisted).AsInteger()))
+				view.Alerts = append(view.Alerts, AlertView{
+					Alert: r.LinkedView(id), Severity: severity.Label, Count: one.Fields[alert.FieldCount].Sum, Start: one.Time(trait.FieldStart), End: one.Time(trait.FieldEnd),
+				})
+			}
+		}
+	}
+	return count
+}

@@ -1,0 +1,96 @@
+package httpapi
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/people/notification"
+	"holdfast/backend/itsm/people/rota"
+)
+
+// Notifications are what the person of this device is to hear of.
+type Notifications struct {
+	Wishes notification.Wishes `json:"wishes"`
+	Quiet  bool                `json:"quiet" doc:"their quiet hours last"`
+	Email  string              `json:"email" doc:"where their mail goes; empty: nowhere"`
+	News   []Notification      `json:"news" doc:"of the last day, newest first, one for each record; without clocks, which /clock-notices has"`
+}
+
+// Notification is the newest that one record has to tell.
+type Notification struct {
+	ID       string    `json:"id" doc:"stays the same, so that nobody is told twice"`
+	Record   api.Ref   `json:"record"`
+	Occasion string    `json:"occasion" enum:"assigned,reply,mention,approval,call_out,shifts"`
+	By       string    `json:"by"`
+	At       time.Time `json:"at"`
+}
+
+const newsTime = 24 * time.Hour
+
+// newsRecordsMax bounds how many records are searched for notifications, the most recently edited first.
+const newsRecordsMax = 100
+
+func (s routes) registerNotifications(router huma.API) {
+	api.Handle(router, http.MethodGet, "/notifications", "list-notifications", "What you are to hear of, and how you want to", api.WithReading(s.Server, notifications))
+	api.Handle(router, http.MethodPut, "/notifications/wishes", "set-wishes", "Say how you want to hear of things", api.WithReading(s.Server, setWishes))
+}
+
+func notifications(_ context.Context, r *api.Reading, _ *api.None) (Notifications, error) {
+	me := r.Shelf.One(r.Actor.Person)
+	all := Notifications{Wishes: notification.WishesOf(me), Email: identity.Address(me), News: []Notification{}}
+	all.Quiet = all.Wishes.Holds(notification.Reply, r.AsOf)
+	for _, row := range touchingMe(r) {
+		state := r.Shelf.One(row.ID)
+		if state == nil {
+			continue
+		}
+		for _, one := range slices.Backward(notification.On(state, r.Desk.PhaseOf(state))) {
+			if one.Person == r.Actor.Person && one.On == 0 && r.AsOf.Sub(one.At.Time()) < newsTime && one.Occasion != notification.Clock && !notification.ForCaller(one.Occasion) {
+				by := r.Desk.NameOf(one.Author)
+				all.News = append(all.News, Notification{one.Key(), *r.Ref(state.ID), one.Category(), by, one.At.Time()})
+				break
+			}
+		}
+	}
+	return all, nil
+}
+
+// touchingMe gives the records that name this person and have changed lately, newest first.
+func touchingMe(r *api.Reading) (rows []query.Row) {
+	for _, field := range []string{trait.FieldAssignee, trait.FieldWatchers, trait.FieldMentioned, trait.FieldDeciders} {
+		for _, id := range r.Tables.Naming(field, r.Actor.Person) {
+			if row, listed := r.Tables.Row(id); listed && r.AsOf.Sub(row.Changed.Time()) < newsTime {
+				rows = append(rows, row)
+			}
+		}
+	}
+	for _, id := range r.Tables.For(rota.Kind).Having(nil) { // also those that somebody has just left
+		if row, listed := r.Tables.Row(id); listed {
+			rows = append(rows, row)
+		}
+	}
+	slices.SortFunc(rows, func(a, b query.Row) int {
+		return cmp.Or(cmp.Compare(b.Changed, a.Changed), bytes.Compare(a.ID[:], b.ID[:]))
+	})
+	rows = slices.CompactFunc(rows, func(a, b query.Row) bool { return a.ID == b.ID })
+	return rows[:min(len(rows), newsRecordsMax)]
+}
+
+func setWishes(ctx context.Context, r *api.Reading, in *api.Body[notification.Wishes]) (notification.Wishes, error) {
+	me, missing := r.Find(ctx, identity.Person, r.Actor.Person.String())
+	_, err := r.ZoneByName(in.Body.Zone)
+	if err = cmp.Or(missing, err); err == nil {
+		_, err = r.Edit(ctx, me.ID, "edit", me.Setting(identity.FieldWishes, in.Body.Value()))
+	}
+	return in.Body, err
+}

@@ -1,0 +1,147 @@
+package httpapi
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/format/icalendar"
+	"holdfast/backend/itsm/people/rota"
+	"holdfast/backend/service/sla"
+)
+
+// OnCall says who is on call in the coming four weeks.
+type OnCall struct {
+	Rotas    []RotaView  `json:"rotas"`
+	Gaps     []ShiftView `json:"gaps" doc:"in which no rota has anybody"`
+	Overlaps []ShiftView `json:"overlaps" doc:"in which several have"`
+}
+
+// RotaView is one rota.
+type RotaView struct {
+	Rota   api.LinkedView `json:"rota"`
+	Zone   string         `json:"zone" doc:"the one that counts: UTC where the rota's own is unknown"`
+	Chain  []api.Ref      `json:"chain" doc:"who would be called now, one after the other"`
+	Shifts []ShiftView    `json:"shifts"`
+
+	Members   []api.Ref  `json:"members" doc:"the active ones in their order, as last edited"`
+	ChangesAt *time.Time `json:"changesAt,omitempty" doc:"the hand-over from which the last edit applies, while that lies ahead"`
+}
+
+// ShiftView is a time on call.
+type ShiftView struct {
+	Person *api.Ref  `json:"person,omitempty"`
+	Start  time.Time `json:"start"`
+	End    time.Time `json:"end"`
+}
+
+// OnCallCalendarPath gives all shifts as iCalendar.
+const OnCallCalendarPath = "/on-call.ics"
+
+type rotationOrderInput struct {
+	api.ByID
+	Body struct {
+		Members []string `json:"members" minItems:"1" doc:"ids; members who are left out follow in their present order"`
+	}
+}
+
+func (s routes) registerOnCall(router huma.API) {
+	api.Handle(router, http.MethodGet, "/on-call", "on-call", "Who is on call", api.WithReading(s.Server, onCall))
+	api.Handle(router, http.MethodPut, "/on-call/{id}/order", "set-rota-order", "Set the order in which a rota's members take turns",
+		api.WithReading(s.Server, setRotationOrder))
+	api.HandleDownload(router, OnCallCalendarPath, "on-call-calendar", "Shifts from a month ago to half a year ahead", "text/calendar", api.WithDocument(s.Server, onCallCalendar))
+}
+
+func onCall(_ context.Context, r *api.Reading, _ *api.None) (OnCall, error) {
+	return onCallBetween(r, r.AsOf, r.AsOf.AddDate(0, 0, 28)), nil
+}
+
+func onCallBetween(r *api.Reading, from, to time.Time) OnCall {
+	view := OnCall{Rotas: []RotaView{}}
+	var all []rota.Shift
+	for _, state := range r.Shelf.All(rota.Kind, nil) {
+		turns := r.Shelf.Rota(state, r.AsOf)
+		latest := turns.Latest()
+		one := RotaView{Rota: r.LinkedView(state.ID), Zone: latest.First.Location().String(), Chain: []api.Ref{}, Shifts: []ShiftView{}, Members: []api.Ref{}}
+		for _, person := range latest.Members {
+			one.Members = append(one.Members, *r.Ref(person))
+		}
+		if latest.From.After(r.AsOf) {
+			one.ChangesAt = &latest.From
+		}
+		for _, person := range turns.Chain(r.AsOf) {
+			one.Chain = append(one.Chain, *r.Ref(person))
+		}
+		for _, shift := range turns.Shifts(from, to) {
+			all, one.Shifts = append(all, shift), append(one.Shifts, ShiftView{r.Ref(shift.Person), shift.From, shift.To})
+		}
+		view.Rotas = append(view.Rotas, one)
+	}
+	nobody, several := rota.Coverage(all, from, to)
+	view.Gaps, view.Overlaps = nobodysShifts(nobody), nobodysShifts(several)
+	return view
+}
+
+func setRotationOrder(ctx context.Context, r *api.Reading, in *rotationOrderInput) (api.RecordView, error) {
+	state, err := r.Find(ctx, rota.Kind, in.ID)
+	if err != nil {
+		return api.RecordView{}, err
+	}
+	order, err := api.ParseIDs(in.Body.Members)
+	if err != nil {
+		return api.RecordView{}, err
+	}
+	for i, id := range order {
+		if !slices.Contains(state.Refs(identity.FieldMembers), id) || slices.Contains(order[:i], id) {
+			return api.RecordView{}, fault.New(fault.Invalid, "api.setRotationOrder", "The order can name only members of the rota, each of them once.")
+		}
+	}
+	edit := desk.Intent{Record: state.ID, Mutations: []record.Mutation{state.Setting(rota.FieldOrder, rota.Order(order))}}
+	return r.RecordResponse(r.Desk.Change(ctx, r.Actor, edit))
+}
+
+// describeRotationOrder names the members in a value of rota.FieldOrder.
+func describeRotationOrder(v *api.Services, field string, value record.Value) (string, bool) {
+	if field != rota.FieldOrder {
+		return "", false
+	}
+	var names []string
+	for _, id := range rota.OrderIn(value) {
+		names = append(names, v.Desk.NameOf(id))
+	}
+	return strings.Join(names, ", "), true
+}
+
+func nobodysShifts(spans []sla.Span) []ShiftView {
+	views := []ShiftView{}
+	for _, span := range spans {
+		views = append(views, ShiftView{Start: span.From, End: span.To})
+	}
+	return views
+}
+
+func onCallCalendar(_ context.Context, r *api.Reading, _ *api.Reader, reader api.Localizer) (*huma.StreamResponse, error) {
+	var events []icalendar.Event
+	for _, one := range onCallBetween(r, r.AsOf.AddDate(0, -1, 0), r.AsOf.AddDate(0, 6, 0)).Rotas {
+		for _, shift := range one.Shifts {
+			events = append(events, icalendar.Event{
+				UID: fmt.Sprintf("%s-%d", one.Rota.ID, shift.Start.Unix()), Summary: one.Rota.Title + ": " + shift.Person.TitleOrEmpty(), Status: icalendar.Confirmed,
+				From: shift.Start, To: shift.End, Changed: r.AsOf,
+			})
+		}
+	}
+	return api.Download("text/calendar", "on-call.ics", func(_ context.Context, w io.Writer) error {
+		return icalendar.Write(w, reader.Translate("On call"), events)
+	}), nil
+}

@@ -1,0 +1,27 @@
+// Package httpapi serves problems, known errors and workarounds.
+package httpapi
+
+import (
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/itsm/problem"
+)
+
+// Module returns what the problem area adds to the API.
+func Module() api.Module {
+	return api.Module{
+		Routes: register,
+		Kinds: map[string]api.Presenter{
+			problem.Problem: {ComputedFields: []string{problem.FieldKnownError}, DescribeStep: describeStep},
+		},
+	}
+}
+
+// routes carries the handlers of this package.
+type routes struct{ *api.Server }
+
+func register(router huma.API, server *api.Server) {
+	s := routes{server}
+	s.registerProblems(router)
+}

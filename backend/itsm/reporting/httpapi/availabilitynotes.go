@@ -1,0 +1,31 @@
+package httpapi
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"holdfast/app/api"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/service/metrics"
+)
+
+// availabilityNotes names the services of a report whose availability covers only the end of the period, grouped by their first day.
+func (k *reckoning) availabilityNotes(facts *metrics.Facts) (notes []string) {
+	if k.q.Of != metrics.Up || k.report.From.IsZero() {
+		return nil
+	}
+	names, seen := map[int64][]string{}, map[record.ID]bool{}
+	for _, trace := range k.q.Traces(facts, "") {
+		if since := k.recordedSince[trace.ID]; !seen[trace.ID] && since.After(k.report.From) {
+			names[since.Unix()] = append(names[since.Unix()], k.Ref(trace.ID).TitleOrEmpty())
+		}
+		seen[trace.ID] = true
+	}
+	for _, since := range slices.Sorted(maps.Keys(names)) {
+		covered := k.reader.Period(metrics.Period{From: time.Unix(since, 0), To: k.q.To})
+		slices.Sort(names[since])
+		notes = append(notes, k.reader.Translatef("Covers only %s for %s: there is no earlier data.", covered, api.Enumerate(names[since])))
+	}
+	return notes
+}

@@ -1,0 +1,180 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"sync"
+	"time"
+
+	"holdfast/app/api"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/catalog/customer"
+	"holdfast/backend/itsm/finance"
+	financeapi "holdfast/backend/itsm/finance/httpapi"
+	"holdfast/backend/service/metrics"
+	"holdfast/backend/service/sla"
+)
+
+// bill is a service in a month.
+type bill struct {
+	service string
+	month   sla.Date
+}
+
+// charges splits each month's cost of each service among the customers that it had in that month.
+func (k *reckoning) charges(q *metrics.Question, kept *metrics.Facts) (facts []metrics.Fact) {
+	bills := map[bill]finance.Entry{}
+	for _, e := range k.entries(q) {
+		of := bill{api.IDOrEmpty(e.Service), finance.FirstOfMonth(e.Day)}
+		e.Cost += bills[of].Cost
+		bills[of] = e
+	}
+	budgets, shares := financeapi.CostModels(k.Reading, k.reader.Location), k.shares(kept)
+	for of, sum := range bills {
+		var customers []record.ID
+		var weights []int64
+		split := finance.ModelOn(budgets, sum.Service, finance.LastOfMonth(of.month)).Split
+		for _, customer := range shares.in(of.month).customers {
+			if slices.Contains(customer.Services, sum.Service) {
+				customers, weights = append(customers, customer.ID), append(weights, shares.weight(split, of, customer.ID.String()))
+			}
+		}
+		parts := finance.Split(sum.Cost, weights)
+		if parts == nil {
+			parts, customers = []int64{sum.Cost}, []record.ID{{}}
+		}
+		for i, cents := range parts {
+			fact := metrics.Fact{ID: cmp.Or(sum.Service, sum.Of.ID)}
+			fact.Keys[metrics.Service], fact.Keys[metrics.Caller] = of.service, api.IDOrEmpty(customers[i])
+			fact.Note(metrics.Charged, sum.Day.Midnight(k.reader.Location), cents)
+			facts = append(facts, fact)
+		}
+	}
+	return facts
+}
+
+// shares computes the weights of customers in bills from what applied in each month.
+type shares struct {
+	*reckoning
+	customers []*record.State
+	timelines map[record.ID]finance.Timeline
+	months    map[sla.Date]*billingMonth
+	persons   func() []*record.State
+	tickets   func() map[bill]map[string]int64 // counted by customer
+}
+
+// billingMonth is the customers of one month, by name, and their people.
+type billingMonth struct {
+	customers []customer.Membership
+	people    func() (customerOf map[string]string, heads map[string]int64)
+}
+
+func (k *reckoning) shares(kept *metrics.Facts) *shares {
+	s := &shares{reckoning: k, customers: k.AllWithArchived(customer.Customer), months: map[sla.Date]*billingMonth{}}
+	s.timelines = map[record.ID]finance.Timeline{}
+	for _, customer := range s.customers {
+		s.timelines[customer.ID] = k.Shelf.Timeline(customer, finance.CustomerShare, k.AsOf)
+	}
+	s.persons = sync.OnceValue(func() []*record.State {
+		return append(k.Shelf.All(identity.Person, nil), k.ArchivedAmong(kept, metrics.PersonArchived)...)
+	})
+	s.tickets = sync.OnceValue(func() map[bill]map[string]int64 { return s.countTickets(kept) })
+	return s
+}
+
+func (s *shares) weight(split string, of bill, customer string) int64 {
+	switch split {
+	case finance.ByTickets:
+		return s.tickets()[of][customer]
+	case finance.ByPeople:
+		_, heads := s.in(of.month).people()
+		return heads[customer]
+	}
+	return 1
+}
+
+func (s *shares) in(month sla.Date) *billingMonth {
+	if known := s.months[month]; known != nil {
+		return known
+	}
+	// People count as they were at the end of the month. A share that was backdated later counts those known when it was entered.
+	asOf := month.AddMonths(1).Midnight(s.reader.Location).Add(-time.Millisecond)
+	var members []customer.Membership
+	for _, payer := range s.customers {
+		if v, applies := s.timelines[payer.ID].InMonth(month); applies {
+			members = append(members, customer.Membership{
+				ID: payer.ID, Name: payer.Text(trait.FieldTitle), Services: v.Refs(customer.FieldServices),
+				Groups: v.Texts(customer.FieldGroups), People: append(v.Refs(identity.FieldMembers), v.Refs(customer.FieldContacts)...),
+			})
+			asOf = slices.MaxFunc([]time.Time{asOf, v.Entered}, time.Time.Compare)
+		}
+	}
+	byName := func(a, b customer.Membership) int { return cmp.Compare(a.Name, b.Name) }
+	s.months[month] = &billingMonth{
+		customers: slices.SortedStableFunc(slices.Values(members), byName),
+		people:    sync.OnceValues(func() (map[string]string, map[string]int64) { return s.peopleOf(members, asOf) }),
+	}
+	return s.months[month]
+}
+
+func (s *shares) peopleOf(customers []customer.Membership, asOf time.Time) (customerOf map[string]string, heads map[string]int64) {
+	var persons []customer.Affiliation
+	absent := map[string]bool{}
+	if slices.ContainsFunc(customers, func(one customer.Membership) bool { return len(one.Groups) > 0 }) {
+		for _, person := range s.persons() {
+			if person.Archived && !person.Origin(record.FieldArchived).When().Time().After(asOf) {
+				continue
+			}
+			absent[person.ID.String()] = person.Created.When().Time().After(asOf)
+			persons = append(persons, customer.Affiliation{
+				ID: person.ID, Department: s.textAsOf(person, identity.FieldDepartment, asOf),
+				Email: s.textAsOf(person, identity.FieldEmail, asOf),
+			})
+		}
+	}
+	for _, customer := range customers {
+		absent[customer.ID.String()] = true
+		for _, named := range customer.People {
+			delete(absent, named.String())
+		}
+	}
+	customerOf, heads = customer.Assign(customers, persons), map[string]int64{}
+	for person, customer := range customerOf {
+		heads[customer] += metrics.Whether(!absent[person])
+	}
+	return customerOf, heads
+}
+
+// textAsOf returns what a field said at an instant, or at the record's creation if that was later.
+func (s *shares) textAsOf(state *record.State, field string, asOf time.Time) string {
+	if origin := state.Origin(field); origin.Edit == state.Created.Edit || !origin.When().Time().After(asOf) {
+		return state.Text(field)
+	}
+	rows, err := s.Store.History(context.Background(), state.ID)
+	s.unread = cmp.Or(s.unread, err)
+	for _, row := range rows {
+		if row.Field == field && row.Edit != state.Created.Edit && row.At.Time().After(asOf) {
+			return row.From.AsText()
+		}
+	}
+	return state.Text(field)
+}
+
+func (s *shares) countTickets(kept *metrics.Facts) map[bill]map[string]int64 {
+	counts := map[bill]map[string]int64{}
+	for i := range kept.Packed {
+		f := &kept.Packed[i]
+		for created := range kept.Points(f, metrics.Created) {
+			of := bill{kept.Key(f, metrics.Service), finance.FirstOfMonth(sla.DateOf(time.UnixMilli(created.At).In(s.reader.Location)))}
+			customerOf, _ := s.in(of.month).people()
+			if counts[of] == nil {
+				counts[of] = map[string]int64{}
+			}
+			counts[of][customerOf[kept.Key(f, metrics.Caller)]]++
+		}
+	}
+	return counts
+}

@@ -1,0 +1,29 @@
+// Package httpapi serves reports, dashboards, targets and proposed improvements.
+package httpapi
+
+import (
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/itsm/reporting"
+)
+
+// Module returns what the reporting area adds to the API.
+func Module() api.Module {
+	return api.Module{
+		Routes: register,
+		Kinds:  map[string]api.Presenter{reporting.KindMeasurement: {HiddenFromActivity: true}},
+	}
+}
+
+// routes carries the handlers of this package.
+type routes struct{ *api.Server }
+
+func register(router huma.API, server *api.Server) {
+	s := routes{server}
+	s.registerDashboards(router)
+	s.registerProposals(router)
+	s.registerReportFiles(router)
+	s.registerReports(router)
+	s.registerTargets(router)
+}

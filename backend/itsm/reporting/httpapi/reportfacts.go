@@ -1,0 +1,77 @@
+package httpapi
+
+import (
+	"slices"
+	"time"
+
+	"holdfast/app/api"
+	"holdfast/backend/itsm/catalog"
+	continuityapi "holdfast/backend/itsm/continuity/httpapi"
+	"holdfast/backend/itsm/continuity/outage"
+	"holdfast/backend/itsm/finance"
+	financeapi "holdfast/backend/itsm/finance/httpapi"
+	"holdfast/backend/service/metrics"
+	"holdfast/backend/service/sla"
+)
+
+// factsFor gives those that are kept, or makes those that hang on the period and on many records.
+func (k *reckoning) factsFor(q *metrics.Question, kept *metrics.Facts) *metrics.Facts {
+	switch q.Of {
+	case metrics.Up:
+		return metrics.FactsOf(k.uptimes(q)...)
+	case metrics.Spent:
+		return metrics.FactsOf(k.costs(q)...)
+	case metrics.Charged:
+		return metrics.FactsOf(k.charges(q, kept)...)
+	}
+	return kept
+}
+
+// uptimes says nothing of a service for the months before it was written down or first failed.
+func (k *reckoning) uptimes(q *metrics.Question) (facts []metrics.Fact) {
+	outages, parts := continuityapi.FillOutages(k.Reading, &continuityapi.StatusBoard{At: k.AsOf}, q.From), q.Parts
+	if parts == nil {
+		parts = []metrics.Part{{Period: q.Period}}
+	}
+	for _, service := range k.Shelf.All(catalog.Service, nil) {
+		own, since := outages[service.ID], service.Created.When().Time()
+		for _, one := range own {
+			since = slices.MinFunc([]time.Time{since, one.From}, time.Time.Compare)
+		}
+		if len(own) == 0 && !continuityapi.IsLive(k.Reading, service.ID) || !since.Before(q.To) {
+			continue
+		}
+		fact, hours := metrics.FactOf(service), k.Config.Words().Calendar(service.Text(catalog.FieldHours))
+		fact.Keys[metrics.Service] = service.ID.String()
+		since = finance.FirstOfMonth(sla.DateOf(since.In(k.reader.Location))).Midnight(k.reader.Location)
+		k.recordedSince[service.ID] = since
+		for _, part := range parts {
+			from, to := slices.MaxFunc([]time.Time{part.From, since}, time.Time.Compare), slices.MinFunc([]time.Time{part.To, k.AsOf}, time.Time.Compare)
+			if a := outage.AvailabilityIn(hours, from, to, own); a.Agreed >= time.Millisecond {
+				fact.Add(metrics.Point{What: metrics.Up, At: from.UnixMilli(), Value: (a.Agreed - a.Down).Milliseconds(), Weight: a.Agreed.Milliseconds()})
+			}
+		}
+		facts = append(facts, fact)
+	}
+	return facts
+}
+
+// entries gives the lines of the ledger whose day has begun within a period.
+func (k *reckoning) entries(q *metrics.Question) []finance.Entry {
+	after := func(at time.Time) sla.Date { return sla.DateOf(at.Add(-time.Millisecond).In(k.reader.Location)).Add(1) }
+	entries, notes := financeapi.Ledger(k.Reading, after(q.From), after(slices.MinFunc([]time.Time{q.To, k.AsOf}, time.Time.Compare)), k.reader)
+	if q == &k.q {
+		k.report.Notes = notes
+	}
+	return entries
+}
+
+func (k *reckoning) costs(q *metrics.Question) (facts []metrics.Fact) {
+	for _, e := range k.entries(q) {
+		fact := metrics.Fact{ID: e.Of.ID}
+		fact.Keys[metrics.Service], fact.Keys[metrics.Category], fact.Keys[metrics.Site] = api.IDOrEmpty(e.Service), e.Source, e.Of.Space.Site()
+		fact.Note(metrics.Spent, e.Day.Midnight(k.reader.Location), e.Cost)
+		facts = append(facts, fact)
+	}
+	return facts
+}

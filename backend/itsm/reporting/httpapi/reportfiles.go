@@ -1,0 +1,155 @@
+package httpapi
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/mail"
+	"holdfast/backend/format/tabular"
+	"holdfast/backend/itsm/catalog/customer"
+	"holdfast/backend/itsm/reporting"
+	"holdfast/backend/service/metrics"
+)
+
+// serviceReport stands in place of a figure's name for all that a service or a customer is told.
+const serviceReport = "service"
+
+type reportFileInput struct {
+	Name   string `path:"name" doc:"of a figure, or service for the service report"`
+	Format string `query:"format" enum:"pdf,csv,xlsx" default:"pdf"`
+	Title  string `query:"title"`
+	api.Reader
+	Asking
+}
+
+func (s routes) registerReportFiles(router huma.API) {
+	api.HandleDownload(router, "/reports/{name}/file", "report-file", "A figure, or the service report, as a file", api.MediaPDF, api.WithDocument(s.Server, reportFile))
+}
+
+func reportFile(ctx context.Context, r *api.Reading, in *reportFileInput, reader api.Localizer) (*huma.StreamResponse, error) {
+	if err := checkReportOptions(in.Name, in.Asking, Tracing{}); err != nil {
+		return nil, err
+	}
+	file, err := writeReport(ctx, r, in, reader)
+	return api.DownloadBytes(file.Media, file.Name, file.Content), err
+}
+
+// Issue gives the file of a saved report as of now. It has the sites of the device that scheduled it, so that a node tells nobody more than they hold.
+func Issue(ctx context.Context, v *api.Services, report *record.State) (mail.File, error) {
+	r := v.NewReading()
+	if device := r.Shelf.One(identity.DeviceRecord(report.Origin(reporting.FieldSchedule).Edit.Device)); device == nil || device.Text(identity.FieldRole) != identity.RoleNode {
+		r.Sites = append(identity.SitesOf(device), report.Space.Site())
+	}
+	return writeReport(ctx, r, &reportFileInput{
+		Name: cmp.Or(report.Text(reporting.FieldFigure), serviceReport), Format: cmp.Or(report.Text(reporting.FieldFormat), "pdf"),
+		Title: report.Text(trait.FieldTitle), Asking: QuestionOf(report),
+	}, api.Localizer{German: report.Text(identity.FieldLanguage) == identity.German, Location: v.ZoneOfSite(report.Space.Site())})
+}
+
+func writeReport(ctx context.Context, r *api.Reading, in *reportFileInput, reader api.Localizer) (file mail.File, err error) {
+	reports, err := reportsFor(ctx, r, in, reader)
+	if err != nil {
+		return file, err
+	}
+	title := cmp.Or(in.Title, reports[0].Label)
+	if in.Name == serviceReport {
+		title = cmp.Or(in.Title, reader.Translate("Service report"))
+	}
+	file.Name = attachment.Name(strings.ReplaceAll(title, "/", "-") + " " + reports[0].To.Add(-time.Millisecond).Format(time.DateOnly) + "." + in.Format)
+	var out bytes.Buffer
+	if table := (api.TableFile{Format: in.Format}); in.Format != "pdf" {
+		headings := reader.NewTable("Figure", "Period", "Group", "Value", "Unit", "Count", "Filters", "Notes", "Time zone").Headings
+		rows := reportCells(r, reports, reader)
+		if in.Name == serviceReport && in.Format == "xlsx" { // scripts read a CSV file as one table
+			for _, section := range happenings(ctx, r, &reports[0], reader) {
+				rows = append(rows, section.cells(reader)...)
+			}
+		}
+		file.Media, err = table.MediaType(), table.Write(&out, in.Name, headings, rows)
+	} else {
+		file.Media, err = api.MediaPDF, printReports(ctx, r, &out, title, reports, reader)
+	}
+	file.Content = out.Bytes()
+	return file, err
+}
+
+// reportsFor returns the metrics of a file. The first one notes which parts of a service report its filters do not fit.
+func reportsFor(ctx context.Context, r *api.Reading, in *reportFileInput, reader api.Localizer) (reports []Report, err error) {
+	tiles := []metrics.Tile{{Figure: in.Name, By: in.By}}
+	if in.Name == serviceReport {
+		tiles = []metrics.Tile{
+			{Figure: "sla", By: "clock"}, {Figure: "availability", By: "service"}, {Figure: "satisfaction", By: "mark"}, {Figure: "created", By: "category"},
+			{Figure: "resolved", By: metrics.Time}, {Figure: "backlog", By: "age"}, {Figure: "resolution", By: "priority"}, {Figure: "change_success"},
+			{Figure: "cost", By: "category"},
+		}
+		if slices.ContainsFunc(in.Where, func(one string) bool { return strings.HasPrefix(one, customer.FieldCustomer) }) {
+			tiles[len(tiles)-1] = metrics.Tile{Figure: "charge", By: "service"}
+		}
+	}
+	for _, tile := range tiles {
+		asking := in.Asking
+		asking.By = tile.By
+		if report, err := ComputeReport(ctx, r, tile.Figure, asking, Tracing{}, reader); err == nil {
+			reports = append(reports, report)
+		} else if len(reports) == 0 || !fault.Is(err, fault.Invalid) {
+			return nil, err
+		} else if f, err := metrics.Called(tile.Figure); err == nil {
+			reports[0].Notes = append(reports[0].Notes,
+				reader.Translatef("Left out: %s, to which these filters do not apply.", reader.Translate(f.Label)))
+		}
+	}
+	unapplied := func(f metrics.Filter) bool {
+		return f.Dimension != metrics.Service && f.Dimension != metrics.Customer && (f.Dimension != metrics.Site || len(r.Sites) == 0)
+	}
+	if in.Name == serviceReport && in.Format != "csv" && slices.ContainsFunc(reports[0].asked.Where, unapplied) {
+		reports[0].Notes = append(reports[0].Notes,
+			reader.Translate("Targets, outages, changes and improvements are filtered by service and customer only."))
+	}
+	return reports, nil
+}
+
+// selection describes the filters of a report, and its statistic if one was chosen.
+func (r *Report) selection(reader api.Localizer) []string {
+	if !r.asked.Timed() || r.asked.Statistic == "" {
+		return r.Where
+	}
+	return append(slices.Clip(r.Where), reader.Labelled("Statistic", r.asked.Statistic))
+}
+
+// reportCells repeats filters, notes and time zone in each row, so that the file stays one table that scripts can read.
+func reportCells(r *api.Reading, reports []Report, reader api.Localizer) (rows [][]tabular.Cell) {
+	for _, report := range reports {
+		filters := tabular.Cell{Text: strings.Join(report.selection(reader), "; ")}
+		notes := tabular.Cell{Text: strings.Join(report.Notes, " ")}
+		for _, row := range append(report.Rows, ReportRow{Label: reader.Translate("Total"), Value: report.Total, Count: report.Count}) {
+			value, unit := tabular.Cell{}, report.Unit
+			if row.Value != nil {
+				value = tabular.Cell{Text: strconv.FormatFloat(*row.Value, 'f', -1, 64), Number: true}
+			}
+			if row.Key != "" {
+				unit = report.RowUnit
+			}
+			if books, _ := r.Config.Words().Books(); unit == metrics.Money {
+				unit = cmp.Or(books.Currency, unit)
+			}
+			count := tabular.Cell{Text: strconv.Itoa(row.Count), Number: true}
+			rows = append(rows, []tabular.Cell{
+				{Text: report.Label}, {Text: report.Period}, {Text: row.Label}, value, {Text: unit}, count, filters, notes, {Text: report.Zone},
+			})
+		}
+	}
+	return rows
+}

@@ -1,0 +1,68 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"io"
+	"strconv"
+
+	"holdfast/app/api"
+	"holdfast/backend/format/pdf"
+	"holdfast/backend/service/metrics"
+)
+
+// barsMax bounds a chart among others, which has the largest or worst first.
+const barsMax = 10
+
+func printReports(ctx context.Context, r *api.Reading, to io.Writer, title string, reports []Report, reader api.Localizer) error {
+	letter, err := r.Letterhead(title, "", reader)
+	if err != nil {
+		return err
+	}
+	p := pdf.New(letter)
+	p.Title(api.JoinNonEmpty(" · ", append([]string{reports[0].Period}, reports[0].selection(reader)...)...), title)
+	var tiles []pdf.Tile
+	for _, report := range reports {
+		tiles = append(tiles, report.tile(reader))
+	}
+	p.Tiles(tiles)
+	if len(reports) > 1 {
+		for _, section := range happenings(ctx, r, &reports[0], reader) {
+			section.print(p, reader)
+		}
+	}
+	for _, report := range reports {
+		report.print(p, reader, len(reports) == 1)
+	}
+	p.Note(reader.Translate(lateWork))
+	return p.Write(to)
+}
+
+func (r *Report) tile(reader api.Localizer) pdf.Tile {
+	tile := pdf.Tile{Label: r.Label, Value: r.Text}
+	if r.Before != nil && r.Before.Value != nil {
+		tile.Below = reader.Labelled("Before", r.Before.Text)
+	}
+	if r.asked.Of == metrics.Rated || r.asked.Of == metrics.Recommended {
+		tile.Below = api.JoinNonEmpty(" · ", reader.Labelled("Answers", strconv.Itoa(r.Count)), tile.Below)
+	}
+	return tile
+}
+
+func (r *Report) print(p *pdf.Paper, reader api.Localizer, alone bool) {
+	if r.Count+len(r.Notes) == 0 && !alone {
+		return
+	}
+	p.Heading(api.JoinNonEmpty(" · ", r.Label, r.By))
+	var bars []pdf.ChartRow
+	for _, row := range r.Rows {
+		if alone || r.Ordered || len(bars) < barsMax {
+			bars = append(bars, pdf.ChartRow{Label: row.Label, Text: row.Text, Value: *cmp.Or(row.Value, new(0.0))})
+		}
+	}
+	p.Chart(bars, map[string]float64{metrics.Percent: 100}[r.RowUnit])
+	if more := len(r.Rows) - len(bars); more > 0 {
+		p.Note(reader.Labelled("Further rows", strconv.Itoa(more)))
+	}
+	p.Note(api.JoinNonEmpty(" ", append([]string{reader.Labelled("Total", api.JoinNonEmpty(" · ", r.Text, r.Detail)) + ".", reader.Translate(r.asked.Definition)}, r.Notes...)...))
+}

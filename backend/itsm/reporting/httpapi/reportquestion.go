@@ -1,0 +1,200 @@
+package httpapi
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/google/uuid"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/catalog/customer"
+	"holdfast/backend/itsm/reporting"
+	"holdfast/backend/itsm/ticket"
+	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	"holdfast/backend/service/metrics"
+)
+
+const opReport = "api.report"
+
+func (k *reckoning) choosePeriod(asking Asking) (err error) {
+	zone := k.reader.Location
+	if k.q.Ahead() {
+		asking = Asking{Period: "today"}
+	}
+	if k.q.Period, err = metrics.PeriodCalled(cmp.Or(asking.Period, "all"), k.AsOf.In(zone)); err != nil {
+		return err
+	}
+	for end, word := range map[*time.Time]string{&k.q.From: asking.From, &k.q.To: asking.To} {
+		if word == "" {
+			continue
+		}
+		if *end, err = api.ParsePeriodBound(word, k.AsOf, zone); err != nil {
+			return err
+		}
+	}
+	if !k.q.From.Before(k.q.To) {
+		return fault.New(fault.Invalid, opReport, "The period ends before it begins. Its end is not included: for one day, name the next.")
+	}
+	k.report.From, k.report.To, k.report.Period = k.q.From, k.q.To, k.reader.Period(k.q.Period)
+	return nil
+}
+
+func (k *reckoning) chooseRows(kept *metrics.Facts, by string) (err error) {
+	switch {
+	case by == "":
+	case metrics.IsStep(by):
+		if k.q.From.IsZero() {
+			k.q.From = metrics.Beginning(k.factsFor(&k.q, kept), k.q.Of, k.q.To)
+		}
+		k.report.By, k.report.Ordered = k.reader.Translate("Period"), true
+		k.q.Parts, err = k.q.Period.Parts(by)
+	default:
+		d, err := k.q.Dimension(by)
+		if err != nil {
+			return err
+		}
+		if d == metrics.Customer && k.ofServices() {
+			return fault.New(fault.Invalid, opReport, "Customers share their services. Filter by one customer, and group by service.")
+		}
+		k.q.By, k.report.By, k.report.Ordered = &d, k.reader.Translate(d.Label()), d == metrics.Mark
+		if d == metrics.Customer {
+			k.q.Customers = k.customerKeys()
+		}
+	}
+	return err
+}
+
+// ofServices reports whether the figure knows customers only by the services that they use.
+func (k *reckoning) ofServices() bool {
+	return slices.Contains([]metrics.Happening{metrics.Up, metrics.Measured, metrics.Changed}, k.q.Of)
+}
+
+func (k *reckoning) chooseFilters(facts *metrics.Facts, conditions []string) error {
+	wanted := map[metrics.Dimension][]string{}
+	for _, condition := range conditions {
+		at := strings.IndexAny(condition, "=:")
+		if at < 0 {
+			return fault.Newf(fault.Invalid, opReport, "%q filters nothing. Write it like priority=1.", condition)
+		}
+		d, err := k.q.Dimension(strings.TrimSpace(condition[:at]))
+		if err != nil {
+			return err
+		}
+		keys, err := k.keysMeant(facts, d, cmp.Or(strings.TrimSpace(condition[at+1:]), metrics.None))
+		if err != nil {
+			return err
+		}
+		wanted[d] = append(wanted[d], keys...)
+		k.report.Where = append(k.report.Where, k.filterLabel(d, keys))
+	}
+	for d, keys := range wanted {
+		if d == metrics.Customer && k.ofServices() {
+			d, keys = metrics.Service, servicesOf(k.Reading, keys)
+		} else if d == metrics.Customer {
+			k.q.Customers = k.customerKeys()
+		}
+		k.q.Where = append(k.q.Where, metrics.Filter{Dimension: d, Keys: keys})
+	}
+	if len(k.Sites) > 0 {
+		k.q.Where = append(k.q.Where, metrics.Filter{Dimension: metrics.Site, Keys: append([]string{metrics.None}, k.Sites...)})
+	}
+	return nil
+}
+
+// kindsNamed gives the kind of record that the keys of a dimension are ids of.
+var kindsNamed = map[metrics.Dimension]string{
+	metrics.Service: catalog.Service, metrics.Team: identity.Team, metrics.Assignee: identity.Person, metrics.Caller: identity.Person, metrics.Customer: customer.Customer,
+}
+
+// keysMeant takes a key or what people call it. A word that means nothing is refused: a slip of the keys must not look like a figure of 0.
+func (k *reckoning) keysMeant(facts *metrics.Facts, d metrics.Dimension, word string) (keys []string, err error) {
+	switch kind := kindsNamed[d]; {
+	case word == metrics.None || k.HasRecord(word):
+		return []string{word}, nil
+	case word == "me" && kind == identity.Person:
+		return []string{k.Actor.Person.String()}, nil
+	case word == "me" && kind == identity.Team:
+		return k.MyTeams(), nil
+	case kind != "":
+		if keys = uuid.UUIDs(k.Tables.For(kind).Called(word)).Strings(); len(keys) > 0 {
+			return keys, nil
+		}
+	}
+	for _, former := range k.Archived {
+		if former.Kind == kindsNamed[d] && (former.ID.String() == word || strings.EqualFold(former.Text(trait.FieldTitle), word)) {
+			return []string{former.ID.String()}, nil
+		}
+	}
+	known := slices.Concat(k.Choices(ticket.Incident, d.Name()), k.Choices(ticket.Request, d.Name()))
+	if slices.ContainsFunc(known, func(c api.Choice) bool { return c.Key == word }) || d == metrics.Kind && ticket.Is(word) || d == metrics.Clock && ticketapi.ClockLabels[word] != "" {
+		return []string{word}, nil
+	}
+	for _, key := range k.q.Keys(facts, d) {
+		known = append(known, api.Choice{Key: key, Label: k.keyLabel(d, key)})
+	}
+	var labels []string
+	for _, one := range known {
+		labels = append(labels, one.Label)
+		if strings.EqualFold(one.Key, word) || strings.EqualFold(one.Label, word) || one.Phase == word {
+			keys = append(keys, one.Key)
+		}
+	}
+	if len(keys) == 0 {
+		slices.Sort(labels)
+		return nil, fault.Newf(fault.Invalid, opReport, "No %s is called %q. There are: %s.", d.Name(), word, api.Enumerate(slices.Compact(labels)))
+	}
+	return keys, nil
+}
+
+func servicesOf(r *api.Reading, customers []string) (services []string) {
+	for _, candidate := range r.Shelf.All(customer.Customer, nil) {
+		if slices.Contains(customers, candidate.ID.String()) {
+			services = append(services, uuid.UUIDs(candidate.Refs(customer.FieldServices)).Strings()...)
+		}
+	}
+	return services
+}
+
+// customerKeys maps the caller of a fact to its customer. A charge names the customer itself, which may be archived by now.
+func (k *reckoning) customerKeys() map[string]string {
+	if k.q.Of == metrics.Charged {
+		return customer.CustomersOf(k.AllWithArchived(customer.Customer), nil)
+	}
+	return customersOf(k.Reading)
+}
+
+// customersOf gives each person's customer. People are read only where a customer goes by department or domain.
+func customersOf(r *api.Reading) map[string]string {
+	return api.Memo(r, func() customerByPerson {
+		customers := r.Shelf.All(customer.Customer, nil)
+		var persons []*record.State
+		if slices.ContainsFunc(customers, func(one *record.State) bool { return len(one.Texts(customer.FieldGroups)) > 0 }) {
+			persons = r.Shelf.All(identity.Person, nil)
+		}
+		return customer.CustomersOf(customers, persons)
+	})
+}
+
+// customerByPerson maps the id of a person to the id of their customer.
+type customerByPerson map[string]string
+
+// QuestionOf gives the question that a record asks of a figure.
+func QuestionOf(state *record.State) Asking {
+	asking := Asking{
+		Period: cmp.Or(state.Text(reporting.FieldPeriod), state.Text(reporting.FieldSchedule), "30d"), By: state.Text(reporting.FieldBy),
+		Statistic: state.Text(reporting.FieldStatistic), Where: state.Texts(reporting.FieldWhere),
+	}
+	for _, d := range []metrics.Dimension{metrics.Service, metrics.Customer, metrics.Team} {
+		if id := state.Ref(d.Name()); id != (record.ID{}) {
+			asking.Where = append(asking.Where, d.Name()+"="+id.String())
+		}
+	}
+	return asking
+}

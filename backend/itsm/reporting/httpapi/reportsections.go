@@ -1,0 +1,117 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"github.com/google/uuid"
+
+	"holdfast/app/api"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/pdf"
+	"holdfast/backend/format/tabular"
+	"holdfast/backend/itsm/catalog/customer"
+	"holdfast/backend/itsm/change"
+	continuityapi "holdfast/backend/itsm/continuity/httpapi"
+	"holdfast/backend/itsm/reporting"
+	"holdfast/backend/service/metrics"
+)
+
+// reportSection is a part of the service report that lists records.
+type reportSection struct {
+	heading string
+	table   pdf.Table
+}
+
+func (s reportSection) print(p *pdf.Paper, reader api.Localizer) {
+	p.Heading(reader.Translate(s.heading))
+	if len(s.table.Rows) == 0 {
+		p.Text(reader.Translate("None in this period."))
+		return
+	}
+	p.Table(s.table)
+}
+
+// cells gives it as rows that follow another table on a sheet.
+func (s reportSection) cells(reader api.Localizer) [][]tabular.Cell {
+	rows := [][]tabular.Cell{nil, {{Text: reader.Translate(s.heading)}}}
+	if len(s.table.Rows) == 0 {
+		return append(rows, []tabular.Cell{{Text: reader.Translate("None in this period.")}})
+	}
+	for _, texts := range append([][]string{s.table.Headings}, s.table.Rows...) {
+		row := make([]tabular.Cell, len(texts))
+		for i, text := range texts {
+			row[i].Text = text
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+// concerning gives what tells whether something about some services, for a customer or for nobody, belongs into a report. No customer reads of another.
+func concerning(r *api.Reading, q *metrics.Question) func(customer record.ID, services ...record.ID) bool {
+	return func(customer record.ID, services ...record.ID) bool {
+		return !slices.ContainsFunc(q.Where, func(f metrics.Filter) bool {
+			switch {
+			case f.Dimension == metrics.Customer && customer != (record.ID{}):
+				return !slices.Contains(f.Keys, customer.String())
+			case f.Dimension == metrics.Customer:
+				f.Keys = servicesOf(r, f.Keys)
+			case f.Dimension != metrics.Service:
+				return false
+			}
+			return !slices.ContainsFunc(services, func(id record.ID) bool { return slices.Contains(f.Keys, id.String()) })
+		})
+	}
+}
+
+// happenings gives the targets, outages, changes and improvements of a report's period.
+func happenings(ctx context.Context, r *api.Reading, of *Report, reader api.Localizer) []reportSection {
+	concerns, period := concerning(r, of.asked), of.asked.Period
+	targets := reader.NewTable("Agreed", "Target", "Value", "Result")
+	for _, state := range r.Shelf.All(reporting.KindTarget, nil) {
+		if concerns(state.Ref(customer.FieldCustomer), state.Ref(trait.FieldService)) {
+			targets.Rows = append(targets.Rows, targetLine(ctx, r, state, period, reader))
+		}
+	}
+	outages, board := reader.NewTable("Outage", "Services", "Start", "End"), &continuityapi.StatusBoard{At: r.AsOf}
+	continuityapi.FillOutages(r, board, period.From)
+	for _, one := range slices.Concat(board.Current, board.Past) {
+		hit := slices.DeleteFunc(one.Services, func(service api.Ref) bool { return !concerns(record.ID{}, uuid.MustParse(service.ID)) })
+		if len(hit) > 0 && one.Start.Before(period.To) && r.InSites(r.Shelf.One(uuid.MustParse(one.Outage.ID))) {
+			outages.Rows = append(outages.Rows, []string{one.Outage.Title, api.JoinTitles(hit), reader.DateTime(one.Start), reader.TimeOfDay(&one.End, one.Start)})
+		}
+	}
+	changes := reader.NewTable("Number", "Title", "Result")
+	for _, state := range r.DatedWithin(change.Change, trait.FieldClosedAt, period) {
+		if code := state.Text(change.FieldCloseCode); code != "" && concerns(record.ID{}, state.Refs(change.FieldServices)...) {
+			result := reader.Translate(r.Label(state.Kind, change.FieldCloseCode, code))
+			changes.Rows = append(changes.Rows, []string{state.Text(trait.FieldNumber), state.Text(trait.FieldTitle), result})
+		}
+	}
+	improved := reader.NewTable("Title", "Before", "Target", "Result")
+	for _, state := range r.DatedWithin(reporting.KindImprovement, trait.FieldClosedAt, period) {
+		if state.Text(trait.FieldStatus) == reporting.Done && concerns(state.Ref(customer.FieldCustomer), state.Ref(trait.FieldService)) {
+			improved.Rows = append(improved.Rows, []string{
+				state.Text(trait.FieldTitle), state.Text(reporting.FieldBaseline), state.Text(reporting.FieldTarget), state.Text(reporting.FieldResult),
+			})
+		}
+	}
+	return []reportSection{{"Targets", targets}, {"Outages", outages}, {"Changes", changes}, {"Improvements", improved}}
+}
+
+func targetLine(ctx context.Context, r *api.Reading, target *record.State, period metrics.Period, reader api.Localizer) []string {
+	asking := QuestionOf(target)
+	asking.From, asking.To = period.From.Format(time.RFC3339), period.To.Format(time.RFC3339)
+	g, verdict := ComputeGauge(ctx, r, target, asking, reader), "–"
+	if g.Missed() {
+		verdict = "✗ " + reader.Translate("missed")
+	} else if g.Reached != nil {
+		verdict = "✓ " + reader.Translate("reached")
+	}
+	report := cmp.Or(g.Report, &Report{})
+	return []string{api.JoinNonEmpty(" · ", append([]string{g.Record.Title, report.Label}, report.Where...)...), g.Target, report.Text, verdict}
+}

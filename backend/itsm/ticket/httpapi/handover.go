@@ -1,0 +1,164 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/clock"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/itsm/ticket/handover"
+)
+
+// HandoverView is a note that the next shift has not taken over yet.
+type HandoverView struct {
+	ID      string    `json:"id"`
+	HTML    string    `json:"html" doc:"sanitised"`
+	Team    *api.Ref  `json:"team,omitempty"`
+	By      *api.Ref  `json:"by"`
+	At      time.Time `json:"at"`
+	Pending bool      `json:"pending"`
+}
+
+// HandoverList are the notes for whoever works here.
+type HandoverList struct {
+	Notes []HandoverView `json:"notes"`
+	Teams []api.Ref      `json:"teams" doc:"the teams of whoever works here, for a new note"`
+}
+
+// AttentionView is an open ticket that the next shift has to look at.
+type AttentionView struct {
+	api.LinkedView
+	Due       *time.Time `json:"due,omitempty" doc:"when its next clock runs out"`
+	HeldUntil *time.Time `json:"heldUntil,omitempty" doc:"when it is taken up again"`
+}
+
+// AttentionList are the tickets that the next shift has to look at: what comes in it by time, then what is overdue, the latest first.
+type AttentionList struct {
+	Tickets     []AttentionView `json:"tickets"`
+	MoreComing  int             `json:"moreComing" doc:"tickets beyond these that are due or taken up again in the shift"`
+	MoreOverdue int             `json:"moreOverdue" doc:"tickets beyond these that are overdue already"`
+}
+
+type attentionInput struct {
+	Hours int    `query:"hours" default:"8" minimum:"1" maximum:"168" doc:"how long the next shift is, from now"`
+	Team  string `query:"team" doc:"the id of a team; left out: every ticket"`
+}
+
+// How many tickets a note begins with. Each sort has room of its own, so that a backlog crowds out nothing that can still be met.
+const (
+	heldMax    = 30
+	dueMax     = 30
+	overdueMax = 10
+)
+
+func (s routes) registerHandover(router huma.API) {
+	api.Handle(router, http.MethodGet, "/handovers", "list-handovers", "The notes that the last shift left for the teams of whoever works here", s.listHandovers)
+	api.Handle(router, http.MethodGet, "/handovers/attention", "list-attention",
+		"What is due, overdue or taken up again in the next shift, to begin a hand-over note with", s.listAttention)
+}
+
+func (s routes) listHandovers(context.Context, *struct{}) (*api.Body[HandoverList], error) {
+	v, err := s.Services("api.listHandovers")
+	if err != nil {
+		return nil, err
+	}
+	list := HandoverList{Notes: []HandoverView{}, Teams: []api.Ref{}}
+	mine := v.MyTeams()
+	for _, key := range mine {
+		if id, err := api.ParseID(key); err == nil && id != (record.ID{}) {
+			list.Teams = append(list.Teams, *v.Ref(id))
+		}
+	}
+	waiting := map[string][]string{query.FacetPhase: {string(workflow.Open)}, trait.FieldTeam: append(mine, query.None)}
+	for _, id := range v.Tables.For(handover.Note).Having(waiting) {
+		state, err := v.Store.View(id)
+		if err != nil {
+			return nil, err
+		}
+		if state == nil {
+			continue
+		}
+		list.Notes = append(list.Notes, HandoverView{
+			ID: id.String(), HTML: v.RenderMarkdown(state.Shown(trait.FieldDescription).AsText()), Team: v.Ref(state.Shown(trait.FieldTeam).AsRef()),
+			By: v.Ref(state.Created.Author), At: api.OriginTime(state.Created), Pending: state.Pending > 0,
+		})
+	}
+	slices.SortFunc(list.Notes, func(a, b HandoverView) int { return b.At.Compare(a.At) })
+	return api.Respond(list, nil)
+}
+
+func (s routes) listAttention(_ context.Context, in *attentionInput) (*api.Body[AttentionList], error) {
+	v, err := s.Services("api.listAttention")
+	if err != nil {
+		return nil, err
+	}
+	end := clock.At(v.Now().Add(time.Duration(in.Hours) * time.Hour))
+	table := v.Tables.For(ticket.Incident)
+	wanted := map[string][]string{query.FacetPhase: {string(workflow.Open), string(workflow.Paused)}}
+	if in.Team != "" {
+		wanted[trait.FieldTeam] = []string{in.Team}
+	}
+	var found []attention
+	for _, id := range table.Having(wanted) {
+		row, there := table.Row(id)
+		if !there {
+			continue
+		}
+		if held := table.Date(&row, trait.FieldHeldUntil); held != 0 && held <= end {
+			found = append(found, attention{id, held, true})
+		} else if row.Due != 0 && row.Due <= end {
+			found = append(found, attention{id, row.Due, false})
+		}
+	}
+	list := AttentionList{Tickets: []AttentionView{}}
+	found, list.MoreComing, list.MoreOverdue = foremost(found, clock.At(v.Now()))
+	for _, one := range found {
+		view, at := AttentionView{LinkedView: v.LinkedView(one.ticket)}, one.at.Time()
+		if one.held {
+			view.HeldUntil = &at
+		} else {
+			view.Due = &at
+		}
+		list.Tickets = append(list.Tickets, view)
+	}
+	return api.Respond(list, nil)
+}
+
+// attention is why the next shift has to look at a ticket: it is due then, or its hold is over.
+type attention struct {
+	ticket record.ID
+	at     clock.Stamp
+	held   bool
+}
+
+// foremost chooses what a note has room for, and counts the rest.
+func foremost(found []attention, now clock.Stamp) (chosen []attention, moreComing, moreOverdue int) {
+	earliestFirst := func(a, b attention) int { return cmp.Compare(a.at, b.at) }
+	slices.SortFunc(found, earliestFirst)
+	var held, due, overdue []attention
+	for _, one := range found {
+		switch {
+		case one.held:
+			held = append(held, one)
+		case one.at > now:
+			due = append(due, one)
+		default:
+			overdue = append(overdue, one)
+		}
+	}
+	coming := slices.Concat(held[:min(len(held), heldMax)], due[:min(len(due), dueMax)])
+	slices.SortStableFunc(coming, earliestFirst)
+	slices.Reverse(overdue)
+	latest := overdue[:min(len(overdue), overdueMax)]
+	return slices.Concat(coming, latest), len(held) + len(due) - len(coming), len(overdue) - len(latest)
+}

@@ -1,0 +1,44 @@
+// Package httpapi serves incidents and requests, with SLA notices, surveys, shift handovers and site visits.
+package httpapi
+
+import (
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/itsm/ticket/visit"
+)
+
+// Module returns what the ticket area adds to the API.
+func Module() api.Module {
+	presenter := api.Presenter{PreferredByNumber: true, ChoiceKinds: map[string]string{ticket.FieldCategory: ticket.Category}}
+	return api.Module{
+		Routes: register,
+		Kinds:  map[string]api.Presenter{ticket.Incident: presenter, ticket.Request: presenter},
+		Fields: map[string]api.FieldOptions{
+			ticket.FieldChannel:   api.Internal,
+			ticket.FieldDueReason: api.Internal,
+			ticket.FieldDueSet:    api.Internal,
+			ticket.FieldRatings:   api.Itemised,
+			visit.FieldFromStock:  api.Computed,
+			visit.FieldTravel:     api.Computed,
+			visit.FieldWork:       api.Computed,
+		},
+		DescribeEntry: describeSLAEntry,
+	}
+}
+
+// routes carries the handlers of this package.
+type routes struct{ *api.Server }
+
+func register(router huma.API, server *api.Server) {
+	s := routes{server}
+	s.registerHandover(router)
+	s.registerParts(router)
+	s.registerSiteMoves(router)
+	s.registerSLANotices(router)
+	s.registerSurveys(router)
+	s.registerTickets(router)
+	s.registerVisitReport(router)
+	s.registerVisits(router)
+}

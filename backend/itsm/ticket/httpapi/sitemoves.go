@@ -1,0 +1,166 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
+)
+
+// Place is a site that a ticket can be moved to.
+type Place struct {
+	Code string `json:"code"`
+	Name string `json:"name"`
+}
+
+// Places are the sites to which this device may move tickets.
+type Places struct {
+	Places []Place `json:"places"`
+}
+
+// Whereabouts says where a ticket went, or came from.
+type Whereabouts struct {
+	Place
+	Number string   `json:"number,omitempty" doc:"its number there, once it has one"`
+	Ticket *api.Ref `json:"ticket,omitempty" doc:"the ticket there, when this device holds that site"`
+}
+
+type moveInput struct {
+	api.ByID
+	Body struct {
+		Site string `json:"site" minLength:"1" maxLength:"32" doc:"the code of the site"`
+	}
+}
+
+func (s routes) registerSiteMoves(router huma.API) {
+	api.Handle(router, http.MethodGet, "/places", "list-places", "Sites to which this device may move tickets", s.places)
+	api.Handle(router, http.MethodPost, "/tickets/{id}/move", "move-ticket", "Move a ticket to another site; what is said here later goes after it", s.moveTicket)
+}
+
+func (s routes) places(context.Context, *api.None) (*api.Body[Places], error) {
+	v, err := s.Services("api.places")
+	if err != nil {
+		return nil, err
+	}
+	places, err := places(v)
+	return api.Respond(Places{places}, err)
+}
+
+// places gives the sites that this device is for; a node may send tickets to every site that the organisation knows.
+func places(v *api.Services) ([]Place, error) {
+	device, err := v.Store.View(identity.DeviceRecord(v.Device))
+	if err != nil {
+		return nil, err
+	}
+	known, err := siteNames(v)
+	if err != nil {
+		return nil, err
+	}
+	codes := identity.SitesOf(device)
+	if device != nil && device.Shown(identity.FieldRole).AsText() == identity.RoleNode {
+		for code := range known {
+			if !slices.Contains(codes, code) {
+				codes = append(codes, code)
+			}
+		}
+	}
+	places := make([]Place, 0, len(codes))
+	for _, code := range codes {
+		places = append(places, Place{code, cmp.Or(known[code], code)})
+	}
+	slices.SortFunc(places, func(a, b Place) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Code, b.Code)) })
+	return places, nil
+}
+
+// siteNames gives the names of the organisation's sites by their codes.
+func siteNames(v *api.Services) (map[string]string, error) {
+	page, err := v.Tables.For(identity.Site).List(query.Request{Order: query.OrderTitle, Limit: 200})
+	if err != nil {
+		return nil, err
+	}
+	names := map[string]string{}
+	for _, row := range page.Rows {
+		state, err := v.Store.View(row.ID)
+		if err != nil {
+			return nil, err
+		}
+		if state != nil && state.Shown(identity.FieldCode).AsText() != "" {
+			names[state.Shown(identity.FieldCode).AsText()] = row.Title
+		}
+	}
+	return names, nil
+}
+
+func (s routes) moveTicket(ctx context.Context, in *moveInput) (*api.Body[TicketView], error) {
+	const op = "api.moveTicket"
+	v, state, err := s.LoadRecord(ctx, op, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	places, err := places(v)
+	if err != nil {
+		return nil, err
+	}
+	if !slices.ContainsFunc(places, func(p Place) bool { return p.Code == in.Body.Site }) {
+		return nil, fault.Newf(
+			fault.Forbidden,
+			op,
+			"This device is not for the site %s, so it cannot move tickets there. An administrator can add the site to it.",
+			in.Body.Site,
+		)
+	}
+	if state, err = v.Desk.Move(ctx, v.Actor, state.ID, in.Body.Site); err != nil {
+		return nil, err
+	}
+	return api.Respond(BuildTicketView(ctx, v, state))
+}
+
+// views lets rules read what people see.
+type views struct{ store api.Store }
+
+// Committed implements record.Reader.
+func (r views) Committed(id record.ID) (*record.State, error) { return r.store.View(id) }
+
+// movedTo says where a ticket went; nil for one that is still here.
+func movedTo(v *api.Services, state *record.State) (*Whereabouts, error) {
+	site := sitemove.MovedTo(state)
+	if site == "" {
+		return nil, nil
+	}
+	names, err := siteNames(v)
+	if err != nil {
+		return nil, err
+	}
+	where := &Whereabouts{Place: Place{site, cmp.Or(names[site], site)}, Number: state.Shown(sitemove.FieldMovedAs).AsText()}
+	_, there, err := sitemove.Landing(views{v.Store}, state)
+	if err == nil && there != nil {
+		where.Ticket = v.Ref(there.ID)
+	}
+	return where, err
+}
+
+// movedFrom says where a ticket came from; nil for one that was made here.
+func movedFrom(v *api.Services, state *record.State) (*Whereabouts, error) {
+	old, site := sitemove.MovedFrom(state)
+	if old == (record.ID{}) {
+		return nil, nil
+	}
+	names, err := siteNames(v)
+	if err != nil {
+		return nil, err
+	}
+	from := &Whereabouts{Place: Place{site, cmp.Or(names[site], site)}}
+	if row, ok := v.Tables.Row(old); ok {
+		from.Ticket, from.Number = v.Ref(old), row.Number
+	}
+	return from, nil
+}

@@ -1,0 +1,45 @@
+package httpapi
+
+import (
+	"context"
+	"net/http"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/itsm/ticket"
+)
+
+// Survey is what a ticket's caller said of it.
+type Survey struct {
+	Open   bool           `json:"open" doc:"the ticket is resolved, and can be rated"`
+	Rating *ticket.Rating `json:"rating,omitempty"`
+	By     *api.Ref       `json:"by,omitempty" doc:"the caller, or the agent on whose screen it was given"`
+}
+
+type ratingInput struct {
+	api.ByID
+	Body ticket.Rating
+}
+
+func (s routes) registerSurveys(router huma.API) {
+	api.Handle(router, http.MethodGet, "/tickets/{id}/survey", "survey", "What the caller said of a ticket", api.WithReading(s.Server, survey))
+	api.Handle(router, http.MethodPost, "/tickets/{id}/survey", "answer-survey", "Record the requester's rating", api.WithReading(s.Server, answerSurvey))
+}
+
+func survey(ctx context.Context, r *api.Reading, in *api.ByID) (Survey, error) {
+	state, err := r.FindAny(ctx, in.ID)
+	if err != nil {
+		return Survey{}, err
+	}
+	rating, given := ticket.RatingOn(state)
+	return Survey{r.Desk.Rateable(state), rating, r.Ref(given.Author)}, nil
+}
+
+func answerSurvey(ctx context.Context, r *api.Reading, in *ratingInput) (Survey, error) {
+	state, err := r.FindAny(ctx, in.ID)
+	if err != nil {
+		return Survey{}, err
+	}
+	return Survey{true, &in.Body, r.Ref(r.Actor.Person)}, r.Desk.Rate(ctx, r.Actor, state, &in.Body)
+}

@@ -1,0 +1,202 @@
+package httpapi
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/entryfile"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/pdf"
+	"holdfast/backend/itsm/ticket/visit"
+)
+
+// photosMax bounds how many photos a report holds.
+const photosMax = 24
+
+func (s routes) registerVisitReport(router huma.API) {
+	api.HandleDownload(router, "/records/{id}/visits/report", "visit-report", "What was done for a record on site, with times, parts, photos and signatures", api.MediaPDF, s.visitReport)
+}
+
+func (s routes) visitReport(ctx context.Context, in *api.PDFInput) (*huma.StreamResponse, error) {
+	v, state, reader, p, err := s.BeginPDF(ctx, "api.visitReport", in)
+	if err != nil {
+		return nil, api.ProblemFrom(err)
+	}
+	visits, err := jobVisits(v, state)
+	if err != nil {
+		return nil, api.ProblemFrom(err)
+	}
+	day := v.Now()
+	if len(visits.Visits) > 0 {
+		if first := visits.Visits[0]; begun(&first) != nil {
+			day = *begun(&first)
+		}
+	}
+	p.Title(strings.TrimSpace(reader.Translate("Visit report")+" "+v.NumberOf(state)), visits.Job.Title)
+	p.Fields(jobFacts(&visits, reader, day))
+	if text := state.Shown(trait.FieldDescription).AsText(); text != "" {
+		p.Heading(reader.Translate("What was reported"))
+		p.Markdown(text, true)
+	}
+	timesOnPaper(p, &visits, reader, day)
+	workOnPaper(v, p, state, &visits, reader)
+	if len(visits.Parts) > 0 {
+		p.Heading(reader.Translate("Parts used"))
+		table := pdf.Table{Headings: []string{reader.Translate("Amount"), reader.Translate("Part")}}
+		for _, text := range visits.Parts {
+			amount, name, _ := strings.Cut(text, " × ")
+			if reader.German {
+				amount = strings.Replace(amount, ".", ",", 1)
+			}
+			table.Rows = append(table.Rows, []string{amount, name})
+		}
+		p.Table(table)
+	}
+	photosOnPaper(v, p, state, &visits, reader)
+	signaturesOnPaper(v, p, state, &visits, reader)
+	return api.DownloadPDF(v.NumberOf(state)+" "+visits.Job.Title+" "+day.In(reader.Location).Format(time.DateOnly), p)
+}
+
+func begun(one *VisitView) *time.Time {
+	for _, at := range []*time.Time{one.SetOff, one.Arrived, one.Left} {
+		if at != nil {
+			return at
+		}
+	}
+	return nil
+}
+
+func jobFacts(visits *JobVisits, reader api.Localizer, day time.Time) []pdf.Field {
+	var facts []pdf.Field
+	add := func(name, value string) {
+		if value != "" {
+			facts = append(facts, pdf.Field{Name: reader.Translate(name), Value: value})
+		}
+	}
+	job := &visits.Job
+	if job.Contact != nil {
+		add("Customer", job.Contact.Name)
+		add("Phone", job.Contact.Phone)
+	}
+	add("Place", job.Place)
+	add("Address", strings.Join(strings.Fields(strings.ReplaceAll(job.Address, "\n", ", ")), " "))
+	if job.About != nil {
+		add("Belongs to", strings.TrimSpace(job.About.Number+" "+job.About.Title))
+	}
+	devices := make([]string, 0, len(visits.Devices))
+	for _, one := range visits.Devices {
+		if !one.Presumed { // nobody signs for a guess
+			devices = append(devices, one.Device.Title)
+		}
+	}
+	add("Device", strings.Join(devices, ", "))
+	add("Date", reader.Date(day))
+	return facts
+}
+
+func timesOnPaper(p *pdf.Paper, visits *JobVisits, reader api.Localizer, day time.Time) {
+	p.Heading(reader.Translate("Time on site"))
+	if len(visits.Visits) == 0 {
+		p.Note(reader.Translate("Nobody was there yet."))
+		return
+	}
+	table := pdf.Table{}
+	for _, heading := range []string{"Technician", "Set off", "Arrived", "Left", "Travel", "Work"} {
+		table.Headings = append(table.Headings, reader.Translate(heading))
+	}
+	for i := range visits.Visits {
+		one := &visits.Visits[i]
+		table.Rows = append(table.Rows, []string{
+			one.Technician.TitleOrEmpty(), reader.TimeOfDay(one.SetOff, day), reader.TimeOfDay(one.Arrived, day), reader.TimeOfDay(one.Left, day), reader.Duration(one.Travel), reader.Duration(one.Work),
+		})
+	}
+	if len(visits.Visits) > 1 {
+		table.Rows = append(table.Rows, []string{reader.Translate("Together"), "", "", "", reader.Duration(visits.Travel), reader.Duration(visits.Work)})
+	}
+	p.Table(table)
+}
+
+// workOnPaper says what was done: in the words of each technician, or else how the ticket was resolved.
+func workOnPaper(v *api.Services, p *pdf.Paper, state *record.State, visits *JobVisits, reader api.Localizer) {
+	told := slices.DeleteFunc(slices.Clone(visits.Visits), func(one VisitView) bool { return strings.TrimSpace(one.Done) == "" })
+	resolution := state.Shown(trait.FieldResolutionText).AsText()
+	if len(told) == 0 && resolution == "" {
+		return
+	}
+	p.Heading(reader.Translate("What was done"))
+	if len(told) == 0 {
+		p.Markdown(resolution, true)
+	}
+	for _, one := range told {
+		if len(told) > 1 {
+			p.Said(one.Technician.TitleOrEmpty(), "")
+		}
+		p.Markdown(one.Done, true)
+	}
+}
+
+// photosOnPaper shows the pictures that the technicians attached since they set off. What callers sent is theirs.
+func photosOnPaper(v *api.Services, p *pdf.Paper, state *record.State, visits *JobVisits, reader api.Localizer) {
+	taken := func(f attachment.File) bool {
+		return f.Signer == "" && attachment.Picture(f.Media) && slices.ContainsFunc(visits.Visits, func(one VisitView) bool {
+			at := begun(&one)
+			return at != nil && one.Technician != nil && one.Technician.ID == f.Origin.Author.String() && !api.OriginTime(f.Origin).Before(at.Truncate(time.Minute))
+		})
+	}
+	var photos []pdf.Picture
+	entries := entryfile.Of(state)
+	for _, file := range attachment.Of(state) {
+		if !entries.Internal(file.ID) && taken(file) && len(photos) < photosMax {
+			photos = append(photos, v.Picture(&file, file.Name, reader))
+		}
+	}
+	if len(photos) > 0 {
+		p.Heading(reader.Translate("Photos"))
+		p.Pictures(photos)
+	}
+}
+
+func signaturesOnPaper(v *api.Services, p *pdf.Paper, state *record.State, visits *JobVisits, reader api.Localizer) {
+	for i, signature := range visits.Signatures {
+		if i == 0 {
+			p.Heading(reader.Translate("Signature"))
+		}
+		id, err := api.ParseID(signature.Item)
+		file, there := attachment.Find(state, id)
+		if err != nil || !there {
+			continue
+		}
+		p.Signature(v.Picture(&file, signature.Signer+", "+reader.DateTime(signature.At), reader))
+		if signature.Holds {
+			continue
+		}
+		p.Note(reader.Translate("Times or parts were changed after this signature. Signed were:"))
+		for _, line := range visit.Signed(file.Signed) {
+			p.Note(signedLine(line, reader))
+		}
+	}
+}
+
+func signedLine(line visit.Line, reader api.Localizer) string {
+	day := line.SetOff
+	if day.IsZero() {
+		day = line.Arrived
+	}
+	parts := []string{line.Technician, reader.Date(day)}
+	for _, one := range []struct {
+		word string
+		at   time.Time
+	}{{"Set off", line.SetOff}, {"Arrived", line.Arrived}, {"Left", line.Left}} {
+		if !one.at.IsZero() {
+			parts = append(parts, reader.Translate(one.word)+" "+reader.TimeOfDay(&one.at, day))
+		}
+	}
+	return strings.Join(append(parts, line.Parts...), " · ")
+}
