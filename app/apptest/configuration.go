@@ -1,0 +1,38 @@
+package apptest
+
+import (
+	"testing"
+
+	"holdfast/app/api"
+)
+
+// PublishFile writes a file of the configuration and publishes it.
+func (a *App) PublishFile(t testing.TB, name, text string) {
+	t.Helper()
+	edited, err := a.Services().Config.Edit(t.Context(), name, text, a.DraftCommit(t, name))
+	if err != nil || len(edited.Problems) > 0 {
+		t.Fatalf("editing %s: %v, %+v", name, err, edited.Problems)
+	}
+	if got := a.Publish(t); got.State != "published" {
+		t.Fatalf("the publication is %s", got.State)
+	}
+}
+
+// Publish publishes the draft of the configuration.
+func (a *App) Publish(t testing.TB) api.Publication {
+	t.Helper()
+	publication, err := a.Services().Config.Publish(t.Context(), "Try it")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return publication
+}
+
+// DraftCommit returns the commit that an edit of a file in the draft must name as its base. It is empty if the file does not exist yet.
+func (a *App) DraftCommit(t testing.TB, name string) string {
+	file, err := a.Services().Config.File(t.Context(), name, "")
+	if err != nil {
+		return ""
+	}
+	return file.Commit
+}

@@ -1,0 +1,104 @@
+package apptest
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"holdfast/app/api"
+	"holdfast/app/program"
+	"holdfast/backend/core/waittest"
+	"holdfast/backend/engine/record"
+)
+
+// OfficeStart is the time at which [NewOffice] stops the clock: 14:00 on a Friday in Berlin, two days before summer time ends.
+var OfficeStart = time.Date(2026, 10, 23, 12, 0, 0, 0, time.UTC)
+
+// Office is the site of [NewOffice]. Pass it to [WithSite] in a test that needs only Ana's device.
+var Office = api.FirstSite{Name: "Berlin office", Code: "BER", Person: "Ana", BerlinCalendar: true}
+
+// NewOffice returns the three desktops of the site [Office], with the clock frozen at [OfficeStart]. Ana is the administrator and her
+// device is the Raft leader. Ben and Cem are technicians.
+func NewOffice(t testing.TB) (ana, ben, cem *App) {
+	t.Helper()
+	ana = New(t, Joinable(), FrozenAt(OfficeStart), WithSite(Office))
+	return ana, ana.Join(t, "Ben"), ana.Join(t, "Cem")
+}
+
+// NewNodePair returns the two sync nodes of a new site once both are Raft voters. Neither belongs to a person.
+func NewNodePair(t testing.TB) (first, second *App) {
+	t.Helper()
+	Parallel(t)
+	first = open(t, t.TempDir(), program.Node, options{}.newClock())
+	first.found(t, api.FirstSite{Name: "Lyon office", Code: "LYO"})
+	second = first.enrol(t, program.Node, "")
+	waittest.For(t, "both nodes to be voters", func() (string, bool) {
+		cluster, err := first.Services().Sync.Members(t.Context())
+		members := cluster.Members
+		return fmt.Sprintf("%+v, error %v", members, err), err == nil && len(members) == 2 && members[0].Voter && members[1].Voter
+	})
+	return first, second
+}
+
+// Join enrols a new desktop for a technician with the given name. The site must have been created with [Joinable].
+func (a *App) Join(t testing.TB, person string) *App {
+	t.Helper()
+	return a.enrol(t, program.Desktop, person)
+}
+
+func (a *App) enrol(t testing.TB, role program.Role, person string) *App {
+	t.Helper()
+	if !a.joinable {
+		t.Fatal("devices can join only the founder of a site that was created with apptest.Joinable")
+	}
+	request := api.InviteWish{Role: "desktop", Hours: 1}
+	if role == program.Node {
+		request.Role = "node"
+	}
+	var invite api.Invite
+	waittest.For(t, "an invite", func() (err error, ok bool) {
+		invite, err = a.Services().Sync.Invite(t.Context(), request)
+		return err, err == nil
+	})
+	other := open(t, t.TempDir(), role, a.Clock)
+	if _, err := other.Program.Join(t.Context(), api.Joining{Invite: invite.Text, Person: person}); err != nil {
+		t.Fatal(err)
+	}
+	return other
+}
+
+// GoOffline pauses the device's sync.
+func (a *App) GoOffline(t testing.TB) {
+	t.Helper()
+	Call[api.SyncStatus](t, a, "POST", "/sync/pause", nil)
+}
+
+// GoOnline resumes the device's sync.
+func (a *App) GoOnline(t testing.TB) {
+	t.Helper()
+	Call[api.SyncStatus](t, a, "POST", "/sync/resume", nil)
+}
+
+// CatchUpWith waits until the device has everything that other has committed for the organisation and for this device's site.
+func (a *App) CatchUpWith(t testing.TB, other *App) {
+	t.Helper()
+	for _, space := range []record.Space{record.Organisation, record.SiteSpace(a.Actor().Site)} {
+		want := other.Store().Frontier(space).Commit
+		waittest.For(t, fmt.Sprintf("commit %d of %s", want, space), func() (uint64, bool) {
+			got := a.Store().Frontier(space).Commit
+			return got, got >= want
+		})
+	}
+}
+
+// Promote makes the user of another device an administrator and waits until that device knows.
+func (a *App) Promote(t testing.TB, other *App) {
+	t.Helper()
+	person := other.Actor().Person
+	waittest.True(t, "the person to reach this device", func() bool { return a.Has(person) })
+	a.Edit(t, person.String(), Fields{"op": "add", "field": "roles", "value": "administrator"})
+	waittest.True(t, "the administrator role to reach the person's device", func() bool {
+		may, err := other.Desk().May(person, []string{"config.publish"})
+		return err == nil && may["config.publish"]
+	})
+}

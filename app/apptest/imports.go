@@ -1,0 +1,90 @@
+package apptest
+
+import (
+	"slices"
+	"testing"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/waittest"
+)
+
+const importChunkBytes = 256 << 10
+
+// ImportTable imports a table as records of a kind and waits until they are committed. An empty kind lets the import detect it. If the
+// dry run finds nothing to create or change, the import is not run and the returned Result is nil.
+func (a *App) ImportTable(t testing.TB, kind, table string, corrections api.ImportCorrections) api.Import {
+	t.Helper()
+	planned := a.planImport(t, api.ImportWish{Name: "table.csv", Kind: kind}, []byte(table), corrections)
+	if len(planned.Plan.Create) == 0 && planned.Plan.Change == 0 {
+		return planned
+	}
+	return a.RunImport(t, planned.ID)
+}
+
+// ImportDetected is [App.ImportTable] with a detected kind and no corrections.
+func (a *App) ImportDetected(t testing.TB, table string) api.Import {
+	t.Helper()
+	return a.ImportTable(t, "", table, api.ImportCorrections{})
+}
+
+// Import imports a file of any supported format, even if the dry run finds nothing to do, and waits until its records are committed.
+func (a *App) Import(t testing.TB, file string) api.Import {
+	t.Helper()
+	return a.RunImport(t, a.PlanImport(t, file).ID)
+}
+
+// PlanImport uploads a file of any supported format and returns the import after its dry run.
+func (a *App) PlanImport(t testing.TB, file string) api.Import {
+	t.Helper()
+	return a.planImport(t, api.ImportWish{Name: "tickets"}, []byte(file), api.ImportCorrections{})
+}
+
+func (a *App) planImport(t testing.TB, request api.ImportWish, file []byte, corrections api.ImportCorrections) api.Import {
+	t.Helper()
+	imports := a.Services().Exchange
+	request.As, request.Size = api.ImportAuto, int64(len(file))
+	started, err := imports.Begin(t.Context(), request)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for number, chunk := range slices.Collect(slices.Chunk(file, importChunkBytes)) {
+		if err := imports.Chunk(t.Context(), started.ID, number, chunk); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return a.ReplanImport(t, started.ID, corrections)
+}
+
+// ReplanImport makes a dry run of an uploaded import with the given corrections and returns the import after it.
+func (a *App) ReplanImport(t testing.TB, id string, corrections api.ImportCorrections) api.Import {
+	t.Helper()
+	if err := a.Services().Exchange.Plan(t.Context(), id, "", corrections); err != nil {
+		t.Fatal(err)
+	}
+	return a.waitForImport(t, id, "planned")
+}
+
+// RunImport runs a planned import and waits until its records are committed.
+func (a *App) RunImport(t testing.TB, id string) api.Import {
+	t.Helper()
+	if err := a.Services().Exchange.Run(t.Context(), id); err != nil {
+		t.Fatal(err)
+	}
+	done := a.waitForImport(t, id, "done")
+	a.WaitCommitted(t)
+	return done
+}
+
+func (a *App) waitForImport(t testing.TB, id, state string) api.Import {
+	t.Helper()
+	return waittest.For(t, "the import to be "+state, func() (api.Import, bool) {
+		current, err := a.Services().Exchange.Import(id)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if current.State == "failed" || current.State == "cancelled" {
+			t.Fatal(current.State, current.Problem)
+		}
+		return current, current.State == state
+	})
+}

@@ -1,0 +1,82 @@
+package apptest
+
+import (
+	"io/fs"
+	"os"
+	"path/filepath"
+	"sync"
+	"testing"
+
+	"holdfast/app/program"
+)
+
+// template is the data folder of a site that was founded and closed. It is kept in memory, so a test binary needs no TestMain to remove it.
+type template struct {
+	mu      sync.Mutex
+	entries []templateEntry // each folder before its contents; nil until the site is founded
+}
+
+type templateEntry struct {
+	path    string // relative to the data folder
+	mode    fs.FileMode
+	content []byte
+}
+
+// templates maps options to their *template.
+var templates sync.Map
+
+// cloneTemplate returns a new data folder that holds a copy of the template for o.
+func cloneTemplate(t testing.TB, o options) string {
+	t.Helper()
+	shared, _ := templates.LoadOrStore(o, &template{})
+	folder := t.TempDir()
+	for _, entry := range shared.(*template).load(t, o) {
+		var err error
+		if path := filepath.Join(folder, entry.path); entry.mode.IsDir() {
+			err = os.MkdirAll(path, entry.mode.Perm())
+		} else {
+			err = os.WriteFile(path, entry.content, entry.mode.Perm())
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	return folder
+}
+
+// load returns the template's entries, founding the site on the first call. If that fails the calling test, the next caller tries again.
+func (tp *template) load(t testing.TB, o options) []templateEntry {
+	t.Helper()
+	tp.mu.Lock()
+	defer tp.mu.Unlock()
+	if tp.entries == nil {
+		app := open(t, t.TempDir(), program.Desktop, o.newClock())
+		app.found(t, o.site)
+		app.Stop(t)
+		entries, err := readFolder(os.DirFS(app.DataFolder()))
+		if err != nil {
+			t.Fatal(err)
+		}
+		tp.entries = entries
+	}
+	return tp.entries
+}
+
+func readFolder(folder fs.FS) (entries []templateEntry, err error) {
+	err = fs.WalkDir(folder, ".", func(path string, d fs.DirEntry, err error) error {
+		if err != nil {
+			return err
+		}
+		info, err := d.Info()
+		if err != nil {
+			return err
+		}
+		entry := templateEntry{path: path, mode: info.Mode()}
+		if !d.IsDir() {
+			entry.content, err = fs.ReadFile(folder, path)
+		}
+		entries = append(entries, entry)
+		return err
+	})
+	return entries, err
+}
