@@ -94,7 +94,7 @@ stage_vitest() { npm_script test; }
 stage_api() {
   local description=$out/openapi.json types=$out/api.gen.ts
   interface_modules && CGO_ENABLED=0 go run . openapi >"$description" && node frontend/test/description.mjs "$description" &&
-    (cd frontend && npm exec --no -- openapi-typescript "$description" -o "$types") || return 1
+    (cd frontend && npm exec --no -- openapi-typescript "$description" --root-types --root-types-no-schema-prefix --root-types-keep-casing -o "$types") || return 1
   diff frontend/src/bridge/api.gen.ts "$types" || { echo "the interface's types are those of another API: npm run api in frontend/ makes them anew"; return 1; }
 }
 stage_interface() { interface_build && [ -s frontend/dist/index.html ]; }

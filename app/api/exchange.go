@@ -88,10 +88,10 @@ type ImportPlan struct {
 	Failed  int            `json:"failed" doc:"how many lines could not be read"`
 	Samples []string       `json:"samples" doc:"titles of the first records"`
 	Matches []ImportMatch  `json:"matches,omitempty" doc:"names that stand for records that are here already, the first ones"`
-	Lacking map[string]int `json:"lacking" nullable:"true" doc:"new records that lack what a person would be asked for, by field"`
+	Lacking map[string]int `json:"lacking" doc:"new records that lack what a person would be asked for, by field"`
 	// LeftOut counts by kind and field.
-	LeftOut map[string]map[string]int `json:"leftOut" nullable:"true" doc:"new records of which the file says more than their kind has a place for, by kind and what that is"`
-	Kept    map[string]int            `json:"kept" nullable:"true" doc:"records in which the source says otherwise than people here, by field: what people changed stays"`
+	LeftOut map[string]map[string]int `json:"leftOut" doc:"new records of which the file says more than their kind has a place for, by kind and what that is"`
+	Kept    map[string]int            `json:"kept" doc:"records in which the source says otherwise than people here, by field: what people changed stays"`
 
 	Warnings []ImportWarning `json:"warnings,omitempty" doc:"cells that are not imported although their rows are, by cause and column"`
 

@@ -18,7 +18,7 @@ import (
 type RecordRow struct {
 	Row
 	CreatedBy *Ref              `json:"createdBy,omitempty" doc:"given with any values"`
-	Values    map[string]any    `json:"values" doc:"by field, as a change takes them; what is empty is left out"`
+	Values    map[string]any    `json:"values" fieldValue:"true" doc:"by field, as a change takes them; what is empty is left out"`
 	Words     map[string]string `json:"words" doc:"by field, as people read them"`
 }
 

@@ -12,7 +12,7 @@ import type { ReactNode } from 'react';
 import { vi } from 'vitest';
 import { shownKinds } from '@/app/features';
 import { newQueryClient } from '@/bridge/client';
-import type { FieldState, RecordView, Ticket } from '@/bridge/contract';
+import type { FieldView, RecordView, TicketView } from '@/bridge/api.gen';
 import type { Language } from '@/lib/i18n';
 import { LanguageContext } from '@/state/language';
 import { KindsContext } from '../src/records/kinds';
@@ -83,7 +83,7 @@ export async function show(
 export const ana = { id: 'p-ana', title: 'Ana Petrović', kind: 'person' };
 export const mia = { id: 'p-mia', title: 'Mia Schneider', kind: 'person' };
 
-export function field(name: string, part: Partial<FieldState> = {}): FieldState {
+export function field(name: string, part: Partial<FieldView> = {}): FieldView {
   return {
     name,
     label: name,
@@ -100,7 +100,7 @@ export function field(name: string, part: Partial<FieldState> = {}): FieldState 
   };
 }
 
-export function record(fields: FieldState[], part: Partial<RecordView> = {}): RecordView {
+export function record(fields: FieldView[], part: Partial<RecordView> = {}): RecordView {
   return {
     id: 'r1',
     kind: 'incident',
@@ -120,7 +120,7 @@ export function record(fields: FieldState[], part: Partial<RecordView> = {}): Re
   };
 }
 
-export function ticket(part: Partial<Ticket> = {}, fields: FieldState[] = []): Ticket {
+export function ticket(part: Partial<TicketView> = {}, fields: FieldView[] = []): TicketView {
   return {
     ...record([
       field('title', { value: 'VPN drops', display: 'VPN drops' }),

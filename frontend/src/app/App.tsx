@@ -3,7 +3,7 @@ import { QueryClientProvider, queryOptions, useQuery, useQueryClient } from '@ta
 import { RouterProvider } from '@tanstack/react-router';
 import { useEffect, useMemo, useState } from 'react';
 import { newQueryClient } from '@/bridge/client';
-import type { Setup } from '@/bridge/contract';
+import type { Setup } from '@/bridge/api.gen';
 import { browserFeed, windowFeed } from '@/bridge/events';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';

@@ -1,8 +1,7 @@
 import { IconSearch } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { Navigate } from '@tanstack/react-router';
-import { asking } from '@/bridge/asking';
-import type { Described } from '@/bridge/described';
+import { liveQuery } from '@/bridge/liveQuery';
 import { useText } from '@/state/language';
 import type { ScreenProps } from '@/records/feature';
 import { usePathOf } from '@/records/kinds';
@@ -13,7 +12,7 @@ export function ByNumber({ params }: ScreenProps) {
   const t = useText();
   const pathOf = usePathOf();
   const number = params['number'] ?? '';
-  const query = useQuery(asking<Described<'Numbered'>>('/numbers/{name}', number));
+  const query = useQuery(liveQuery('/numbers/{name}', { path: { name: number } }));
   return (
     <Loaded query={query} screen>
       {({ record }) =>

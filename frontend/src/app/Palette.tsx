@@ -15,7 +15,7 @@ import {
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
-import type { Hit } from '@/bridge/contract';
+import type { SearchHit } from '@/bridge/api.gen';
 import { helpQueries } from '@/bridge/help';
 import { queries } from '@/bridge/queries';
 import { isTicketKind } from '@/bridge/ticketKinds';
@@ -158,7 +158,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
   const matches = (label: string) => label.toLowerCase().includes(typed.trim().toLowerCase());
 
   const hits = q === '' || typed.trim() === '' ? [] : (data?.hits ?? []);
-  const openHit = (hit: Hit) => () => {
+  const openHit = (hit: SearchHit) => () => {
     rememberNeighbours(allOf(hits.filter((one) => isTicketKind(one.kind)).map((one) => one.id)));
     go(pathOf(hit))();
   };

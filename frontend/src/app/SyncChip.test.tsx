@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { SyncStatus } from '@/bridge/contract';
+import type { SyncStatus } from '@/bridge/api.gen';
 import { textsIn } from '@/lib/i18n';
 import { chipLook } from './SyncChip';
 

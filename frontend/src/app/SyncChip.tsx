@@ -12,7 +12,7 @@ import {
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
-import type { Arriving, SyncStatus } from '@/bridge/contract';
+import type { Arriving, SyncStatus } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import type { Catalogue } from '@/lib/i18n';
 import { useStore } from '@/lib/store';

@@ -5,7 +5,7 @@ import { render, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { newQueryClient } from '@/bridge/client';
-import type { KindDetail, RecordDetail, RecordLinks } from '@/bridge/contract';
+import type { KindDetail, LinkList, RecordDetail } from '@/bridge/api.gen';
 import { LanguageContext } from '@/state/language';
 import { KindsContext } from '@/records/kinds';
 import { theme } from '@/ui/theme';
@@ -17,6 +17,7 @@ import { newRouter } from './routes';
 const hazard: KindDetail = {
   name: 'hazard',
   label: 'Hazard',
+  shared: false,
   prefix: 'HAZ',
   title: 'title',
   many: 'Hazards',
@@ -88,13 +89,13 @@ const row = {
   values: {},
   words: {},
 };
-const meanings: RecordLinks['meanings'] = [
+const meanings: LinkList['meanings'] = [
   { as: 'relates_to', label: 'relates to' },
   { as: 'caused_by', label: 'is caused by' },
 ];
-const none: RecordLinks = { links: [], meanings };
+const none: LinkList = { links: [], meanings };
 const pump = { id: 'k2', kind: 'hazard', number: 'HAZ-LYO-00008', provisional: '', title: 'Old pump' };
-const linked: RecordLinks = { links: [{ as: 'relates_to', label: 'relates to', record: pump }], meanings };
+const linked: LinkList = { links: [{ as: 'relates_to', label: 'relates to', record: pump }], meanings };
 
 let asked: Asked[];
 

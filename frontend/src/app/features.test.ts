@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { KindDetail, RecordRow } from '@/bridge/contract';
+import type { KindDetail, RecordRow } from '@/bridge/api.gen';
 import { textsIn } from '@/lib/i18n';
 import { chosenColumns, columnsOf, gridOf, smallList } from '@/records/list/columns';
 import { places, screens, shownKinds } from './features';

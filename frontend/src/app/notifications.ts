@@ -24,7 +24,9 @@ export function useNotifications(): void {
       dayMs,
     ).sort((a, b) => Number(b.occasion === 'call_out') - Number(a.occasion === 'call_out'));
     for (const way of ['window', 'system']) {
-      const [first, ...others] = fresh.filter(({ occasion }) => !data.wishes.off.includes(`${way}:${occasion}`));
+      const [first, ...others] = fresh.filter(
+        ({ occasion }) => data.wishes.off?.includes(`${way}:${occasion}`) !== true,
+      );
       if (first === undefined) continue;
       const title = [words.occasions[first.occasion], first.by, others.length > 0 && words.several(others.length + 1)]
         .filter(Boolean)

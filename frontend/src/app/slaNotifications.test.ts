@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { ClockNotice } from '@/bridge/contract.requests';
+import type { ClockNotice } from '@/bridge/api.gen';
 import { untold } from './slaNotifications';
 
 const at = (id: string, when: string): ClockNotice => ({

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { useEffect } from 'react';
-import type { ClockNotice } from '@/bridge/contract.requests';
+import type { ClockNotice } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { notify } from '@/bridge/window';
 import { readStoredJson, writeStoredJson } from '@/lib/storage';

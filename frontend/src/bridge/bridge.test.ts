@@ -1,13 +1,13 @@
 import { QueryClient, QueryObserver } from '@tanstack/react-query';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { api } from './api';
-import type { Changed } from './contract';
+import type { ChangeEvent } from './api.gen';
 import { browserFeed, readChanged } from './events';
-import { addressOf, ApiError, call, to } from './http';
+import { ApiError, get, post, urlOf } from './http';
 import { keys } from './keys';
 import { keysFor, refetchOnChange } from './refetch';
 
-const change = (part: Partial<Changed>): Changed => ({
+const change = (part: Partial<ChangeEvent>): ChangeEvent => ({
   revision: '1',
   ids: [],
   kinds: [],
@@ -16,27 +16,22 @@ const change = (part: Partial<Changed>): Changed => ({
   ...part,
 });
 
-describe('addressOf', () => {
+describe('urlOf', () => {
   it('repeats lists, and leaves out what is empty', () => {
     expect(
-      addressOf('/tickets', {
-        view: 'open',
-        status: ['new', 'held'],
-        q: '',
-        limit: 50,
-        mine: false,
-        cursor: undefined,
+      urlOf('/records', {
+        query: { view: 'open', kind: ['incident', 'request'], q: '', limit: 50, loose: false, cursor: undefined },
       }),
-    ).toBe('/api/v1/tickets?view=open&status=new&status=held&limit=50');
-    expect(addressOf('/me')).toBe('/api/v1/me');
+    ).toBe('/api/v1/records?view=open&kind=incident&kind=request&limit=50');
+    expect(urlOf('/me')).toBe('/api/v1/me');
   });
 
   it('fills in the parts of a route, escaped', () => {
-    expect(to('/records/{id}/changes', { id: 'a/b' })).toBe('/records/a%2Fb/changes');
+    expect(urlOf('/records/{id}/history', { path: { id: 'a/b' } })).toBe('/api/v1/records/a%2Fb/history');
   });
 });
 
-describe('call', () => {
+describe('requests', () => {
   const answer = (status: number, body: string) => {
     const fetched = vi.fn((_address: string, _options: RequestInit) => Promise.resolve(new Response(body, { status })));
     vi.stubGlobal('fetch', fetched);
@@ -48,8 +43,8 @@ describe('call', () => {
 
   it('gives the JSON', async () => {
     const fetched = answer(200, '{"a":1}');
-    await expect(call('POST', '/x', { body: { b: 2 } })).resolves.toEqual({ a: 1 });
-    expect(fetched.mock.calls[0]?.[1].body).toBe('{"b":2}');
+    await expect(post('/opened', { body: { id: 'b' } })).resolves.toEqual({ a: 1 });
+    expect(fetched.mock.calls[0]?.[1].body).toBe('{"id":"b"}');
   });
 
   it('gives up as many changes at once as the program takes', async () => {
@@ -67,7 +62,7 @@ describe('call', () => {
       507,
       '{"title":"Insufficient","detail":"The disk is full.","code":"disk_full","errors":[{"location":"body","message":"m"}]}',
     );
-    const error = await call('GET', '/x').catch((e: unknown) => e);
+    const error = await get('/me').catch((e: unknown) => e);
     expect(error).toBeInstanceOf(ApiError);
     expect(error).toMatchObject({
       sentence: 'The disk is full.',
@@ -79,19 +74,19 @@ describe('call', () => {
 
   it('names a status when the answer is no problem document', async () => {
     answer(502, '<html>');
-    await expect(call('GET', '/x')).rejects.toMatchObject({ code: 'http_502', sentence: '' });
+    await expect(get('/me')).rejects.toMatchObject({ code: 'http_502', sentence: '' });
   });
 
   it('tells that nothing answered', async () => {
     vi.stubGlobal('fetch', () => Promise.reject(new TypeError('failed to fetch')));
-    await expect(call('GET', '/x')).rejects.toMatchObject({ code: 'unreachable', status: 0 });
+    await expect(get('/me')).rejects.toMatchObject({ code: 'unreachable', status: 0 });
   });
 
   it('passes on that a call was given up', async () => {
     const stop = new AbortController();
     stop.abort();
     vi.stubGlobal('fetch', () => Promise.reject(new DOMException('aborted', 'AbortError')));
-    await expect(call('GET', '/x', { signal: stop.signal })).rejects.toMatchObject({ name: 'AbortError' });
+    await expect(get('/me', { signal: stop.signal })).rejects.toMatchObject({ name: 'AbortError' });
   });
 });
 
@@ -158,7 +153,7 @@ describe('refetchOnChange', () => {
   it('fetches once for a burst of changes, and not after it is stopped', () => {
     const client = new QueryClient();
     const invalidated = vi.spyOn(client, 'invalidateQueries').mockResolvedValue();
-    let tell: (c: Changed) => void = () => {};
+    let tell: (c: ChangeEvent) => void = () => {};
     const stop = refetchOnChange(client, {
       subscribe: (listener) => {
         tell = listener;
@@ -188,7 +183,7 @@ describe('refetchOnChange', () => {
       staleTime: Infinity,
     });
     const leave = list.subscribe(() => {});
-    let tell: (c: Changed) => void = () => {};
+    let tell: (c: ChangeEvent) => void = () => {};
     const stop = refetchOnChange(client, {
       subscribe: (listener) => {
         tell = listener;
@@ -240,7 +235,7 @@ describe('browserFeed', () => {
       streams.push(stream);
       return stream as unknown as EventSource;
     });
-    const seen: Changed[] = [];
+    const seen: ChangeEvent[] = [];
     const states: boolean[] = [];
     feed.onConnection((up) => {
       states.push(up);

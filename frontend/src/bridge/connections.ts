@@ -1,19 +1,16 @@
-import { asking } from './asking';
-import type { Described } from './described';
-import { call, to } from './http';
+import { liveQuery } from './liveQuery';
+import { type BodyOf, post, put } from './http';
 
 export const connectionQueries = {
-  all: () => asking<Described<'ConnectionBoard'>>('/connections'),
-  traffic: (id: string) => asking<Described<'Traffic'>>('/records/{id}/traffic', id),
-  notifications: () =>
-    asking<Described<'Notifications'>>('/notifications', '', {}, ({ wishes }) => wishes.quietFrom !== ''),
-  onCall: () => asking<Described<'OnCall'>>('/on-call', '', {}, () => true),
+  all: () => liveQuery('/connections', {}),
+  traffic: (id: string) => liveQuery('/records/{id}/traffic', { path: { id } }),
+  notifications: () => liveQuery('/notifications', {}, ({ wishes }) => wishes.quietFrom !== ''),
+  onCall: () => liveQuery('/on-call', {}, () => true),
 };
 
 export const connectionApi = {
-  setSecret: (id: string, secret = '') =>
-    call<Described<'ConnectionSecret'>>('POST', to('/connections/{id}/secret', { id }), { body: { secret } }),
+  setSecret: (id: string, secret = '') => post('/connections/{id}/secret', { path: { id }, body: { secret } }),
   setRotaOrder: (id: string, members: readonly string[]) =>
-    call<Described<'RecordView'>>('PUT', to('/on-call/{id}/order', { id }), { body: { members } }),
-  setWishes: (body: Described<'Wishes'>) => call<Described<'Wishes'>>('PUT', to('/notifications/wishes'), { body }),
+    put('/on-call/{id}/order', { path: { id }, body: { members } }),
+  setWishes: (body: BodyOf<'/notifications/wishes', 'put'>) => put('/notifications/wishes', { body }),
 };

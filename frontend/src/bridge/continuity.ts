@@ -1,67 +1,60 @@
 import { queryOptions } from '@tanstack/react-query';
-import { asking } from './asking';
-import type { RecordView } from './contract';
-import type { Described } from './described';
-import { addressOf, call, type Query, to } from './http';
+import type { Language } from '@/lib/i18n';
+import { liveQuery } from './liveQuery';
+import type { PackOrder } from './api.gen';
+import { type BodyOf, get, post, put, urlOf } from './http';
 import { keys } from './keys';
 import { siteZone } from '@/lib/zone';
-
-export type CourseStep = Described<'CourseStep'>;
-export type PlanView = Described<'PlanView'>;
-export type EventView = Described<'EventView'>;
-export type NewTick = Described<'NewTick'>;
-export type PackOrder = Described<'PackOrder'>;
-export type Occasion = 'exercise' | 'real';
+export type Occasion = BodyOf<'/plans/{id}/start'>['occasion'];
 
 export const continuityQueries = {
-  now: () => asking<Described<'Emergencies'>>('/continuity/now', '', {}, ({ events }) => events.length > 0),
-  readiness: () => asking<Described<'Readiness'>>('/continuity/readiness'),
-  analysis: (id: string) => asking<Described<'Analysis'>>('/continuity/analyses/{id}', id),
-  plan: (id: string) => asking<PlanView>('/plans/{id}/course', id),
+  now: () => liveQuery('/continuity/now', {}, ({ events }) => events.length > 0),
+  readiness: () => liveQuery('/continuity/readiness', {}),
+  analysis: (id: string) => liveQuery('/continuity/analyses/{id}', { path: { id } }),
+  plan: (id: string) => liveQuery('/plans/{id}/course', { path: { id } }),
   runbooks: () =>
     queryOptions({
       queryKey: [...keys.runbooks, 'for-plans'],
-      queryFn: ({ signal }) => call<Described<'Runbooks'>>('GET', to('/plans/runbooks'), { signal }),
+      queryFn: ({ signal }) => get('/plans/runbooks', { signal }),
     }),
-  event: (id: string) => asking<EventView>('/continuity/events/{id}', id, {}, ({ ended }) => ended === undefined),
-  contacts: () => asking<Described<'CallTree'>>('/continuity/contacts'),
-  candidates: () => asking<Described<'MajorCandidates'>>('/majors/candidates'),
-  ticketMajor: (id: string) => asking<Described<'MajorCandidate'>>('/tickets/{id}/major', id),
-  major: (id: string) => asking<Described<'MajorView'>>('/majors/{id}', id),
-  status: (language: string, days: string) =>
-    asking<Described<'StatusBoard'>>('/continuity/status', '', { language, zone: siteZone(), days }, () => true),
-  pack: () => asking<PackOrder>('/continuity/pack'),
+  event: (id: string) => liveQuery('/continuity/events/{id}', { path: { id } }, ({ ended }) => ended === undefined),
+  contacts: () => liveQuery('/continuity/contacts', {}),
+  candidates: () => liveQuery('/majors/candidates', {}),
+  ticketMajor: (id: string) => liveQuery('/tickets/{id}/major', { path: { id } }),
+  major: (id: string) => liveQuery('/majors/{id}', { path: { id } }),
+  status: (language: Language, days: number) =>
+    liveQuery('/continuity/status', { query: { language, zone: siteZone(), days } }, () => true),
+  pack: () => liveQuery('/continuity/pack', {}),
   numberKeeper: () =>
     queryOptions({
       queryKey: [...keys.syncAll, 'number-keeper'],
-      queryFn: ({ signal }) => call<Described<'NumberKeeper'>>('GET', to('/continuity/numbers'), { signal }),
+      queryFn: ({ signal }) => get('/continuity/numbers', { signal }),
     }),
 };
 
 export const continuityApi = {
-  fromRunbook: (body: { path: string } | { title: string; text: string }) =>
-    call<RecordView>('POST', to('/plans/from-runbook'), { body }),
-  start: (id: string, body: { occasion: Occasion; major: string | undefined }) =>
-    call<RecordView>('POST', to('/plans/{id}/start', { id }), { body }),
-  tick: (id: string, body: NewTick) => call<EventView>('POST', to('/continuity/events/{id}/ticks', { id }), { body }),
-  confirmContact: (phone: string) => call<RecordView>('POST', to('/continuity/contacts/confirm'), { body: { phone } }),
-  proposeMajor: (id: string) => call<RecordView>('POST', to('/tickets/{id}/major', { id })),
-  tell: (id: string, body: Described<'NewUpdate'>) =>
-    call<RecordView>('POST', to('/majors/{id}/updates', { id }), { body }),
-  orderPack: (body: PackOrder) => call<PackOrder>('PUT', to('/continuity/pack'), { body }),
+  fromRunbook: (body: BodyOf<'/plans/from-runbook'>) => post('/plans/from-runbook', { body }),
+  start: (id: string, body: BodyOf<'/plans/{id}/start'>) => post('/plans/{id}/start', { path: { id }, body }),
+  tick: (id: string, body: BodyOf<'/continuity/events/{id}/ticks'>) =>
+    post('/continuity/events/{id}/ticks', { path: { id }, body }),
+  confirmContact: (phone: string) => post('/continuity/contacts/confirm', { body: { phone } }),
+  proposeMajor: (id: string) => post('/tickets/{id}/major', { path: { id } }),
+  tell: (id: string, body: BodyOf<'/majors/{id}/updates'>) => post('/majors/{id}/updates', { path: { id }, body }),
+  orderPack: (body: BodyOf<'/continuity/pack', 'put'>) => put('/continuity/pack', { body }),
 };
 
-const file = (path: string, language: string, more: Query = {}) =>
-  addressOf(path, { language, zone: siteZone(), ...more });
+const localeOf = (language: Language) => ({ language, zone: siteZone() });
 
-/** The addresses of what people save. */
+/** The addresses of downloads. */
 export const continuityFiles = {
-  report: (id: string, language: string) => file(to('/continuity/events/{id}/report', { id }), language),
-  statusPage: (language: string, days: string) => file(to('/continuity/status/page'), language, { days }),
-  statusPaper: (language: string) => file(to('/continuity/status/paper'), language),
-  packPage: (language: string, { site, role }: PackOrder) =>
-    file(to('/continuity/pack/page'), language, { site, role }),
-  packPaper: (language: string, { site, role }: PackOrder) =>
-    file(to('/continuity/pack/paper'), language, { site, role }),
-  numbers: (language: string) => file(to('/continuity/numbers/labels'), language),
+  report: (id: string, language: Language) =>
+    urlOf('/continuity/events/{id}/report', { path: { id }, query: localeOf(language) }),
+  statusPage: (language: Language, days: number) =>
+    urlOf('/continuity/status/page', { query: { ...localeOf(language), days } }),
+  statusPaper: (language: Language) => urlOf('/continuity/status/paper', { query: localeOf(language) }),
+  packPage: (language: Language, { site, role }: PackOrder) =>
+    urlOf('/continuity/pack/page', { query: { ...localeOf(language), site, role } }),
+  packPaper: (language: Language, { site, role }: PackOrder) =>
+    urlOf('/continuity/pack/paper', { query: { ...localeOf(language), site, role } }),
+  numbers: (language: Language) => urlOf('/continuity/numbers/labels', { query: localeOf(language) }),
 };

@@ -1,18 +1,18 @@
-import type { Changed } from './contract';
+import type { ChangeEvent } from './api.gen';
 import { type News, ownStream, sharedStream, type Tabs, tabsOfBrowser } from './stream';
 import { onWindowEvent } from './window';
 
 /** Tells what changed. `connected` says whether news still arrives. */
 export interface ChangeFeed {
-  subscribe(listener: (change: Changed) => void): () => void;
+  subscribe(listener: (change: ChangeEvent) => void): () => void;
   onConnection(listener: (connected: boolean) => void): () => void;
 }
 
 /** Means: everything may have changed. */
-const everything: Changed = { revision: '', ids: [], kinds: [], sync: false, config: false };
+const everything: ChangeEvent = { revision: '', ids: [], kinds: [], sync: false, config: false };
 
 /** Reads an event whatever program version wrote it: a part that is missing or strange counts as "everything". */
-export function readChanged(data: unknown): Changed {
+export function readChanged(data: unknown): ChangeEvent {
   let value: unknown = data;
   if (typeof data === 'string') {
     try {
@@ -43,10 +43,10 @@ export function browserFeed(
   open: () => EventSource = () => new EventSource('/api/v1/events'),
   tabs: Tabs | null = tabsOfBrowser(),
 ): ChangeFeed {
-  const listeners = new Set<(change: Changed) => void>();
+  const listeners = new Set<(change: ChangeEvent) => void>();
   const watchers = new Set<(connected: boolean) => void>();
   let stop: (() => void) | null = null;
-  const tell = (change: Changed) => {
+  const tell = (change: ChangeEvent) => {
     for (const listener of listeners) listener(change);
   };
   const connected = (up: boolean) => {

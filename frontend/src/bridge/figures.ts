@@ -1,47 +1,60 @@
 import { keepPreviousData } from '@tanstack/react-query';
-import { asking } from './asking';
-import type { Described } from './described';
-import { addressOf, call, to } from './http';
+import type { Language } from '@/lib/i18n';
+import { liveQuery } from './liveQuery';
+import { type BodyOf, post, put, type QueryOf, urlOf } from './http';
 
 /** What is asked of a figure. It is also what stands in the address of the screen that explores it. */
-export type Question = { figure: string; where?: string[] } & Partial<
-  Record<'by' | 'period' | 'from' | 'to' | 'statistic' | 'row', string>
+export type Question = { figure: string; where?: string[]; statistic?: string } & Pick<
+  ReportQuery,
+  'by' | 'period' | 'from' | 'to' | 'row'
 >;
+
+type ReportQuery = QueryOf<'/reports/{name}'>;
+
+/** The statistic may come from the address bar. It is passed on as it is, because the program explains why it refuses one. */
+const parametersOf = ({ figure: _figure, statistic, ...question }: Question) => ({
+  ...question,
+  statistic: statistic as ReportQuery['statistic'],
+});
 
 const always = () => true;
 
 export const figureQueries = {
-  all: (language: string) => asking<Described<'FigureList'>>('/reports', '', { language }),
+  all: (language: Language) => liveQuery('/reports', { query: { language } }),
   report: (
-    { figure, ...question }: Question,
-    language: string,
-    tracing: { explain?: true; offset?: number; limit?: number } = {},
+    question: Question,
+    language: Language,
+    tracing: Pick<ReportQuery, 'explain' | 'offset' | 'limit'> = {},
   ) => ({
-    ...asking<Described<'Report'>>('/reports/{name}', figure, { ...question, ...tracing, language }, always),
+    ...liveQuery(
+      '/reports/{name}',
+      { path: { name: question.figure }, query: { ...parametersOf(question), ...tracing, language } },
+      always,
+    ),
     placeholderData: keepPreviousData,
   }),
-  dashboards: () => asking<Described<'DashboardList'>>('/dashboards'),
-  targets: (language: string) => asking<Described<'GaugeList'>>('/targets', '', { language }),
-  gauge: (id: string, language: string) => asking<Described<'Gauge'>>('/records/{id}/gauge', id, { language }),
-  proposals: (route: '/improvements/proposals' | '/risks/proposals', language: string) =>
-    asking<Described<'Proposals'>>(route, '', { language }),
-  budgets: (language: string) => asking<Described<'BudgetList'>>('/budgets', '', { language }),
-  billingHistory: (id: string, language: string) =>
-    asking<Described<'BillingHistory'>>('/records/{id}/billing-history', id, { language }),
-  portfolio: (language: string) => asking<Described<'Portfolio'>>('/portfolio', '', { language }),
-  survey: (id: string) => asking<Described<'Survey'>>('/tickets/{id}/survey', id),
-  due: () => asking<Described<'DueList'>>('/due'),
+  dashboards: () => liveQuery('/dashboards', {}),
+  targets: (language: Language) => liveQuery('/targets', { query: { language } }),
+  gauge: (id: string, language: Language) => liveQuery('/records/{id}/gauge', { path: { id }, query: { language } }),
+  proposals: (route: '/improvements/proposals' | '/risks/proposals', language: Language) =>
+    liveQuery(route, { query: { language } }),
+  budgets: (language: Language) => liveQuery('/budgets', { query: { language } }),
+  billingHistory: (id: string, language: Language) =>
+    liveQuery('/records/{id}/billing-history', { path: { id }, query: { language } }),
+  portfolio: (language: Language) => liveQuery('/portfolio', { query: { language } }),
+  survey: (id: string) => liveQuery('/tickets/{id}/survey', { path: { id } }),
+  due: () => liveQuery('/due', {}),
 };
 
 export const figureApi = {
-  saveDashboard: (body: Described<'Dashboard'>) =>
-    call<Described<'DashboardSaved'>>('PUT', to('/dashboards/{key}', { key: body.key }), { body }),
-  measure: (id: string, as: string, language: string) =>
-    call('POST', to('/improvements/{id}/measure', { id }), { body: { as }, query: { language } }),
-  rate: (id: string, body: Described<'Rating'>) => call('POST', to('/tickets/{id}/survey', { id }), { body }),
+  saveDashboard: (body: BodyOf<'/dashboards/{key}', 'put'>) =>
+    put('/dashboards/{key}', { path: { key: body.key }, body }),
+  measure: (id: string, as: BodyOf<'/improvements/{id}/measure'>['as'], language: Language) =>
+    post('/improvements/{id}/measure', { path: { id }, body: { as }, query: { language } }),
+  rate: (id: string, body: BodyOf<'/tickets/{id}/survey'>) => post('/tickets/{id}/survey', { path: { id }, body }),
 };
 
 export const reportFile = (
-  { figure, ...question }: Question,
-  more: { language: string; format: string; title: string },
-) => addressOf(to('/reports/{name}/file', { name: figure }), { ...question, ...more });
+  question: Question,
+  more: Pick<QueryOf<'/reports/{name}/file'>, 'language' | 'format' | 'title'>,
+) => urlOf('/reports/{name}/file', { path: { name: question.figure }, query: { ...parametersOf(question), ...more } });

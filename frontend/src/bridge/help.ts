@@ -1,22 +1,21 @@
 import { keepPreviousData, queryOptions } from '@tanstack/react-query';
-import type { Described } from './described';
-import { call, to } from './http';
+import type { Language } from '@/lib/i18n';
+import { get } from './http';
 
 export const helpQueries = {
-  pages: (language: string, q: string) =>
+  pages: (language: Language, q: string) =>
     queryOptions({
       queryKey: ['manual', 'pages', language, q],
-      queryFn: ({ signal }) => call<Described<'Manual'>>('GET', to('/manual'), { query: { language, q }, signal }),
+      queryFn: ({ signal }) => get('/manual', { query: { language, q }, signal }),
       placeholderData: keepPreviousData,
     }),
-  page: (language: string, name: string) =>
+  page: (language: Language, name: string) =>
     queryOptions({
       queryKey: ['manual', 'page', language, name],
-      queryFn: ({ signal }) =>
-        call<Described<'ManualPage'>>('GET', to('/manual/{name}', { name }), { query: { language }, signal }),
+      queryFn: ({ signal }) => get('/manual/{name}', { path: { name }, query: { language }, signal }),
     }),
 };
 
 export const helpApi = {
-  diagnostics: () => call<Described<'Diagnostics'>>('GET', to('/diagnostics')),
+  diagnostics: () => get('/diagnostics'),
 };

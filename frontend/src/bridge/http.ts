@@ -1,124 +1,199 @@
-import type { paths } from './api.gen';
-import type { Change } from './contract';
+import createClient, { createFinalURL, defaultPathSerializer, type ParseAs } from 'openapi-fetch';
+import type { Failure, FailureDetail, paths } from './api.gen';
 
-export interface FieldProblem {
-  location: string;
-  message: string;
-  allowed?: string[];
-}
-
-/** What went wrong, as a person may read it. `code` is stable; `unreachable` means that the program did not answer. */
+/** A failed request. `code` is stable; `unreachable` means that the program did not respond. */
 export class ApiError extends Error {
   override readonly name = 'ApiError';
   constructor(
-    /** the sentence for a person; empty when the program gave none */
+    /** The message to show; empty when the program sent none. */
     readonly sentence: string,
     readonly code: string,
-    /** HTTP status; 0 when there was no answer */
+    /** The HTTP status; 0 when there was no response. */
     readonly status: number,
-    readonly problems: readonly FieldProblem[] = [],
+    readonly problems: readonly FailureDetail[] = [],
   ) {
     super(sentence === '' ? code : sentence);
   }
 }
 
-export type Query = Record<string, string | number | boolean | readonly string[] | undefined>;
+export const apiBase = '/api/v1';
 
-interface Call {
-  query?: Query | undefined;
-  body?: unknown;
-  signal?: AbortSignal | undefined;
-  /** it arrives although the page is closed meanwhile, if `mayOutlive` says so of its body */
-  outlives?: boolean;
+type Method = 'get' | 'post' | 'put';
+
+/** The generated paths without their common base. */
+type Paths = { [Path in keyof paths as Path extends `${typeof apiBase}${infer Rest}` ? Rest : never]: paths[Path] };
+
+/** The routes that support a method. Path parameters are in braces. */
+export type Route<M extends Method> = {
+  [R in keyof Paths]: Paths[R] extends Record<M, object> ? R : never;
+}[keyof Paths];
+
+/** Requests never modify their input, so they also accept read-only values. */
+type Input<T> = T extends object ? { readonly [K in keyof T]: Input<T[K]> } : T;
+
+type JsonOf<T> = T extends { content: { 'application/json': infer Json } } ? Json : never;
+
+/** The `path` and `query` parameters of an operation. */
+export type ParamsOf<R extends Route<M>, M extends Method = 'get'> = Paths[R][M] extends { parameters: infer Params }
+  ? Input<Params>
+  : never;
+
+/** The query parameters of an operation. */
+export type QueryOf<R extends Route<M>, M extends Method = 'get'> =
+  ParamsOf<R, M> extends { query?: infer Query } ? NonNullable<Query> : never;
+
+/** The request body of an operation. */
+export type BodyOf<R extends Route<M>, M extends Method = 'post'> = Paths[R][M] extends { requestBody: infer Body }
+  ? Input<JsonOf<Body>>
+  : never;
+
+/** The body of an operation's successful response. */
+export type ResponseOf<R extends Route<M>, M extends Method = 'get'> = Paths[R][M] extends {
+  responses: { 200: infer Success };
+}
+  ? JsonOf<Success>
+  : never;
+
+type Options<R extends Route<M>, M extends Method> = ParamsOf<R, M> &
+  ([BodyOf<R, M>] extends [never] ? { body?: never } : { body: BodyOf<R, M> }) & {
+    signal?: AbortSignal;
+    /** Lets the request finish after the page has closed, provided that its body `fitsKeepalive`. */
+    keepalive?: boolean;
+  };
+
+/** An argument that may be left out when none of its properties is required. */
+type OptionalArgument<T> = Record<never, never> extends T ? [options?: T] : [options: T];
+
+/** Browsers allow 64 KiB for all keepalive requests of a page together. */
+const keepaliveBytesMax = 60 * 1024;
+
+export function fitsKeepalive(body: unknown): boolean {
+  return new TextEncoder().encode(JSON.stringify(body)).length <= keepaliveBytesMax;
 }
 
-/** Browsers let requests that outlive their page carry 64 KiB together. */
-const outlivingBytesMax = 60 * 1024;
-
-export function mayOutlive(body: unknown): boolean {
-  return new TextEncoder().encode(JSON.stringify(body)).length <= outlivingBytesMax;
-}
-
-const base = '/api/v1';
-
-/** The paths of the program's operations, without their base; what stands in braces is filled in. */
-export type Route = keyof paths extends infer P ? (P extends `${typeof base}${infer R}` ? R : never) : never;
-
-/** A route with its parts filled in. */
-export function to(route: Route, parts: Record<string, string> = {}): string {
-  return route.replace(/\{(\w+)\}/g, (_, name: string) => encodeURIComponent(parts[name] ?? ''));
-}
-
-/** The path below the API's base with its query; repeated parameters for lists, nothing for empty values. */
-export function addressOf(path: string, query: Query = {}): string {
+/** Repeats a parameter for each item of a list, and leaves out undefined, '' and false. */
+function serializeQuery(query: object): string {
   const search = new URLSearchParams();
-  for (const [name, value] of Object.entries(query)) {
+  for (const [name, value] of Object.entries<unknown>({ ...query })) {
     if (value === undefined || value === '' || value === false) continue;
-    if (Array.isArray(value)) for (const one of value as readonly string[]) search.append(name, one);
-    else search.append(name, String(value));
+    for (const item of [value].flat()) search.append(name, String(item));
   }
-  const text = search.toString();
-  return `${base}${path}${text === '' ? '' : `?${text}`}`;
+  return search.toString();
 }
 
-/** Calls the program and gives its JSON. Throws ApiError, or the signal's reason when aborted. */
-export async function call<T>(method: 'GET' | 'POST' | 'PUT', path: string, options: Call = {}): Promise<T> {
-  const answer = await send(method, path, options);
-  if (answer.status === 204) return undefined as T;
-  const text = await answer.text();
-  return (text === '' ? undefined : JSON.parse(text)) as T;
-}
-
-/** Calls the program and gives its answer as text, for what is saved to a file. */
-export async function callText(method: 'GET' | 'POST', path: string, options: Call = {}): Promise<string> {
-  return (await send(method, path, options)).text();
-}
-
-async function send(method: string, path: string, options: Call): Promise<Response> {
-  const headers: Record<string, string> = { Accept: 'application/json' };
-  let body: BodyInit | undefined;
-  if (options.body !== undefined) {
-    headers['Content-Type'] = 'application/json';
-    body = JSON.stringify(options.body);
+/**
+ * Keeps the arguments that it was created with, so that `send` can pass them to `fetch` directly: the body reaches the
+ * native window as plain text, and the address stays relative.
+ */
+class RecordedRequest extends Request {
+  constructor(
+    readonly address: RequestInfo | URL,
+    readonly init: RequestInit = {},
+  ) {
+    super('about:blank', { method: init.method });
   }
-  let answer: Response;
+}
+
+/** Sends a request. Throws an ApiError unless it succeeds, or the signal's reason when it is aborted. */
+async function send(request: Request): Promise<Response> {
+  let response: Response;
+  const [address, init] = request instanceof RecordedRequest ? [request.address, request.init] : [request];
   try {
-    answer = await fetch(addressOf(path, options.query), {
-      method,
-      headers,
-      credentials: 'same-origin',
-      ...(body === undefined ? {} : { body }),
-      ...(options.signal === undefined ? {} : { signal: options.signal }),
-      ...(options.outlives === true && mayOutlive(options.body) ? { keepalive: true } : {}),
-    });
+    response = await fetch(address, init);
   } catch (cause) {
-    if (options.signal?.aborted === true) throw cause;
+    if (init?.signal?.aborted === true) throw cause;
     throw new ApiError('', 'unreachable', 0);
   }
-  if (answer.ok) return answer;
-  throw await errorOf(answer);
+  if (response.ok) return response;
+  throw await readError(response);
 }
 
-interface ProblemBody {
-  detail?: string;
-  title?: string;
-  code?: string;
-  errors?: FieldProblem[] | null;
-}
-
-async function errorOf(answer: Response): Promise<ApiError> {
-  let problem: ProblemBody = {};
+async function readError(response: Response): Promise<ApiError> {
+  let failure: Partial<Failure> = {};
   try {
-    problem = JSON.parse(await answer.text()) as ProblemBody;
+    failure = JSON.parse(await response.text()) as Partial<Failure>;
   } catch {
-    // A body that is no JSON: the status says what there is to say.
+    // The body is not a problem document, so the status is all there is to report.
   }
-  const sentence = problem.detail ?? problem.title ?? '';
-  return new ApiError(sentence, problem.code ?? `http_${String(answer.status)}`, answer.status, problem.errors ?? []);
+  const { status } = response;
+  return new ApiError(
+    failure.detail ?? failure.title ?? '',
+    failure.code ?? `http_${String(status)}`,
+    status,
+    failure.errors,
+  );
 }
 
-/** One edit: an action name for people and its changes, atomic. */
-export interface EditBody {
-  action: string;
-  changes: Change[];
+const client = createClient<Paths>({
+  baseUrl: apiBase,
+  headers: { Accept: 'application/json' },
+  credentials: 'same-origin',
+  querySerializer: serializeQuery,
+  Request: RecordedRequest,
+  fetch: send,
+});
+
+interface UntypedOptions {
+  path?: Record<string, unknown>;
+  query?: Record<string, unknown>;
+  body?: unknown;
+  signal?: AbortSignal;
+  keepalive?: boolean;
+}
+
+/** TypeScript cannot resolve the client's types for a route that is still generic. The functions below check each call instead. */
+const request = client.request as (method: Method, route: string, init: object) => Promise<{ data?: unknown }>;
+
+async function call<T>(
+  method: Method,
+  route: string,
+  options: UntypedOptions = {},
+  parseAs: ParseAs = 'json',
+): Promise<T> {
+  const { path, query, body, signal } = options;
+  const keepalive = options.keepalive === true && fitsKeepalive(body);
+  const { data } = await request(method, route, {
+    params: { path, query },
+    body,
+    signal,
+    parseAs,
+    ...(keepalive && { keepalive }),
+  });
+  return data as T;
+}
+
+/**
+ * Unlike the client's own methods, a function of this type rejects a misspelled optional parameter at compile time. It
+ * resolves to the response body and throws an ApiError on failure.
+ */
+type Requester<M extends Method> = <R extends Route<M>>(
+  route: R,
+  ...options: OptionalArgument<Options<R, M>>
+) => Promise<ResponseOf<R, M>>;
+
+export const get: Requester<'get'> = (route, options?: UntypedOptions) => call('get', route, options);
+export const post: Requester<'post'> = (route, options?: UntypedOptions) => call('post', route, options);
+export const put: Requester<'put'> = (route, options?: UntypedOptions) => call('put', route, options);
+
+/** Like `post`, for an operation that responds with the text of a file. */
+export function postForText<R extends Route<'post'>>(route: R, options: Options<R, 'post'>): Promise<string>;
+export async function postForText(route: string, options: UntypedOptions): Promise<string> {
+  return (await call<string | undefined>('post', route, options, 'text')) ?? '';
+}
+
+/** Returns the address of a GET operation, for downloads and images. */
+export const urlOf: <R extends Route<'get'>>(route: R, ...params: OptionalArgument<ParamsOf<R> & object>) => string = (
+  route,
+  params?: object,
+) =>
+  createFinalURL(route, {
+    baseUrl: apiBase,
+    params: { ...params },
+    querySerializer: serializeQuery,
+    pathSerializer: defaultPathSerializer,
+  });
+
+/** Returns a React Query `queryFn` that calls a GET operation. */
+export function loaderOf<R extends Route<'get'>>(route: R, params: ParamsOf<R> & object) {
+  return ({ signal }: { signal: AbortSignal }) => call<ResponseOf<R>>('get', route, { ...params, signal });
 }

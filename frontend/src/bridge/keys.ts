@@ -1,5 +1,4 @@
 import type { ListKind } from './api';
-import type { Query } from './http';
 import { isTicketKind } from './ticketKinds';
 
 /** Names of what is cached. The first part is the area, by which a change event finds what to fetch again. */
@@ -11,8 +10,8 @@ export const keys = {
   meta: ['meta'] as const,
   kinds: ['meta', 'kinds'] as const,
   tickets: ['tickets'] as const,
-  ticketPage: (query: Query, offset: number) => ['tickets', 'page', query, offset] as const,
-  ticketCount: (query: Query) => ['tickets', 'count', query] as const,
+  ticketPage: (query: object, offset: number) => ['tickets', 'page', query, offset] as const,
+  ticketCount: (query: object) => ['tickets', 'count', query] as const,
   handovers: ['list', 'handover', 'waiting'] as const,
   attention: (team: string) => ['tickets', 'attention', team] as const,
   mentions: ['sync', 'mentions'] as const,
@@ -35,7 +34,7 @@ export const keys = {
   changeSchedule: (first: string, end: string, by: string) => ['list', 'change', 'schedule', first, end, by] as const,
   clashing: ['list', 'change', 'clashing'] as const,
   dueReviews: ['list', 'change', 'reviews'] as const,
-  changeNotice: (id: string, query: Query) => ['record', id, 'notice', query] as const,
+  changeNotice: (id: string, query: object) => ['record', id, 'notice', query] as const,
   recentChanges: (id: string) => ['record', id, 'recent-changes'] as const,
   /** with the searches, because these change with records of several kinds */
   aftermath: (id: string) => ['search', 'aftermath', id] as const,
@@ -48,7 +47,7 @@ export const keys = {
   knownErrors: (text: string, service: string) => ['list', 'problem', 'known', text, service] as const,
   links: (id: string) => ['record', id, 'links'] as const,
   /** with the searches, because it changes with any record that may be on it */
-  impact: (query: Query, id: string) => ['search', 'impact', id, query] as const,
+  impact: (query: object, id: string) => ['search', 'impact', id, query] as const,
   /** with the lists of tasks, because a task that changes does not name its record */
   tasks: (id: string) => ['list', 'task', 'for', id] as const,
   jobs: ['jobs'] as const,
@@ -63,10 +62,10 @@ export const keys = {
   history: (id: string) => ['record', id, 'history'] as const,
   lists: ['list'] as const,
   listOf: (kind: string) => ['list', kind] as const,
-  list: (kind: ListKind, query: Query) => ['list', kind, query] as const,
-  anyList: (kind: string, query: Query) => ['list', kind, 'any', query] as const,
+  list: (kind: ListKind, query: object) => ['list', kind, query] as const,
+  anyList: (kind: string, query: object) => ['list', kind, 'any', query] as const,
   /** what shows many records of some kinds; it is fetched again with the lists of the first */
-  recordsOf: (kinds: readonly string[], what: string, query: Query, offset = 0) =>
+  recordsOf: (kinds: readonly string[], what: string, query: object, offset = 0) =>
     [...(kinds.some(isTicketKind) ? keys.tickets : keys.listOf(kinds[0] ?? '')), what, query, offset] as const,
   search: (q: string, kind: string) => ['search', q, kind] as const,
   searches: ['search'] as const,

@@ -1,11 +1,9 @@
-import { asking } from './asking';
-import type { Described } from './described';
-import { call, to } from './http';
+import { liveQuery } from './liveQuery';
+import { post } from './http';
 
 export const monitoringQueries = {
-  checks: () => asking<Described<'CheckBoard'>>('/checks', '', {}, () => true),
-  alertsOf: (incident: string) => asking<Described<'IncidentAlerts'>>('/tickets/{id}/alerts', incident),
+  checks: () => liveQuery('/checks', {}, () => true),
+  alertsOf: (incident: string) => liveQuery('/tickets/{id}/alerts', { path: { id: incident } }),
 };
 
-export const makeSourceToken = (id: string) =>
-  call<Described<'SourceToken'>>('POST', to('/alert-sources/{id}/token', { id }));
+export const makeSourceToken = (id: string) => post('/alert-sources/{id}/token', { path: { id } });

@@ -1,7 +1,8 @@
 import { keepPreviousData, queryOptions } from '@tanstack/react-query';
-import { api, type ListKind } from './api';
-import type { Kind, Page, RecordRow, TicketKind } from './contract';
-import type { Query } from './http';
+import { api, type ListKind, type listPaths } from './api';
+import type { TicketKind } from './ticketKinds';
+import type { Kind, RecordFilter, RecordPage } from './types';
+import type { QueryOf } from './http';
 import { keys } from './keys';
 import { adoptZone, siteZone } from '@/lib/zone';
 
@@ -39,16 +40,16 @@ export const queries = {
       select: (answer) => answer.kinds,
     }),
   prefs: () => queryOptions({ queryKey: keys.prefs, queryFn: ({ signal }) => api.prefs(signal) }),
-  ticketPage: (query: Query, offset: number, limit = 200) =>
+  ticketPage: (query: QueryOf<'/tickets'>, offset: number, limit = 200) =>
     queryOptions({
       queryKey: keys.ticketPage({ ...query, limit }, offset),
       queryFn: ({ signal }) => api.tickets({ ...query, limit, offset }, signal),
     }),
   /** The records of some kinds that share a list, as `lib/recordQuery` asks for them. */
-  recordPage: (kinds: readonly string[], query: Query, offset: number, limit = 200) =>
+  recordPage: (kinds: readonly string[], query: RecordFilter, offset: number, limit = 200) =>
     queryOptions({
       queryKey: keys.recordsOf(kinds, 'page', { ...query, limit }, offset),
-      queryFn: async ({ signal }): Promise<Page<RecordRow>> => {
+      queryFn: async ({ signal }): Promise<RecordPage> => {
         const { records, counts, ...page } = await api.records(
           { ...asSeenHere(), ...query, kind: kinds, limit, offset },
           signal,
@@ -56,19 +57,19 @@ export const queries = {
         return { ...page, rows: records, facets: counts };
       },
     }),
-  board: (kinds: readonly string[], query: Query) =>
+  board: (kinds: readonly string[], query: Omit<QueryOf<'/board'>, 'kind'>) =>
     queryOptions({
       queryKey: keys.recordsOf(kinds, 'board', query),
       queryFn: ({ signal }) => api.board({ ...asSeenHere(), ...query, kind: kinds }, signal),
       placeholderData: keepPreviousData,
     }),
-  calendar: (kinds: readonly string[], query: Query) =>
+  calendar: (kinds: readonly string[], query: Omit<QueryOf<'/calendar'>, 'kind'>) =>
     queryOptions({
       queryKey: keys.recordsOf(kinds, 'calendar', query),
       queryFn: ({ signal }) => api.calendar({ ...asSeenHere(), ...query, kind: kinds }, signal),
       placeholderData: keepPreviousData,
     }),
-  ticketCount: (query: Query) =>
+  ticketCount: (query: QueryOf<'/tickets'>) =>
     queryOptions({
       queryKey: keys.ticketCount(query),
       queryFn: ({ signal }) => api.tickets({ ...query, limit: 1 }, signal),
@@ -92,7 +93,7 @@ export const queries = {
   dueReviews: () => queryOptions({ queryKey: keys.dueReviews, queryFn: ({ signal }) => api.dueReviews(signal) }),
   changeSuccess: () =>
     queryOptions({ queryKey: keys.changeSuccess, queryFn: ({ signal }) => api.changeSuccess(signal) }),
-  changeNotice: (id: string, query: Query) =>
+  changeNotice: (id: string, query: QueryOf<'/changes/{id}/notice'>) =>
     queryOptions({
       queryKey: keys.changeNotice(id, query),
       queryFn: ({ signal }) => api.changeNotice(id, query, signal),
@@ -207,7 +208,7 @@ export const queries = {
     }),
   detail: (id: string) => queryOptions({ queryKey: keys.detail(id), queryFn: ({ signal }) => api.detail(id, signal) }),
   links: (id: string) => queryOptions({ queryKey: keys.links(id), queryFn: ({ signal }) => api.links(id, signal) }),
-  impact: (id: string, query: Query) =>
+  impact: (id: string, query: QueryOf<'/records/{id}/impact'>) =>
     queryOptions({
       queryKey: keys.impact(query, id),
       queryFn: ({ signal }) => api.impact(id, query, signal),
@@ -245,23 +246,23 @@ export const queries = {
   filePolicy: () => queryOptions({ queryKey: keys.filePolicy, queryFn: ({ signal }) => api.filePolicy(signal) }),
   history: (id: string) =>
     queryOptions({ queryKey: keys.history(id), queryFn: ({ signal }) => api.history(id, signal) }),
-  list: (kind: ListKind, query: Query) =>
+  list: (kind: ListKind, query: QueryOf<(typeof listPaths)[ListKind]>) =>
     queryOptions({
       queryKey: keys.list(kind, query),
       queryFn: ({ signal }) => api.list(kind, query, signal),
       placeholderData: keepPreviousData,
     }),
   /** The records of any kind with their values by field. */
-  anyList: (kind: string, query: Query) =>
+  anyList: (kind: string, query: RecordFilter) =>
     queryOptions({
       queryKey: keys.anyList(kind, query),
-      queryFn: ({ signal }) => api.records({ ...query, kind }, signal),
+      queryFn: ({ signal }) => api.records({ ...query, kind: [kind] }, signal),
       placeholderData: keepPreviousData,
     }),
   search: (q: string, kind: Kind = '', limit = 12) =>
     queryOptions({
       queryKey: keys.search(q, `${kind}/${String(limit)}`),
-      queryFn: ({ signal }) => api.search({ q, kind, limit }, signal),
+      queryFn: ({ signal }) => api.search({ q, kind: kind === '' ? [] : [kind], limit }, signal),
       placeholderData: keepPreviousData,
       enabled: q.trim() !== '',
     }),

@@ -1,6 +1,6 @@
 import type { QueryClient } from '@tanstack/react-query';
 import { burst } from '@/lib/batch';
-import type { Changed } from './contract';
+import type { ChangeEvent } from './api.gen';
 import { type Key, keys } from './keys';
 import { isTicketKind } from './ticketKinds';
 
@@ -11,7 +11,7 @@ export const gatherMs = 30;
 const everyKind = '*';
 
 /** What must be fetched again after these changes, without repetition. */
-export function keysFor(changes: readonly Changed[]): Key[] {
+export function keysFor(changes: readonly ChangeEvent[]): Key[] {
   const found = new Map<string, Key>();
   const add = (key: Key) => found.set(JSON.stringify(key), key);
   for (const change of changes) {
@@ -53,9 +53,9 @@ function refetch(client: QueryClient, queryKey: Key): void {
 /** Fetches again what the changes touch; several within `gatherMs` count as one. Gives what stops it. */
 export function refetchOnChange(
   client: QueryClient,
-  feed: { subscribe(listener: (c: Changed) => void): () => void },
+  feed: { subscribe(listener: (c: ChangeEvent) => void): () => void },
 ): () => void {
-  const gather = burst<Changed>(gatherMs, (changes) => {
+  const gather = burst<ChangeEvent>(gatherMs, (changes) => {
     for (const queryKey of keysFor(changes)) refetch(client, queryKey);
   });
   const stop = feed.subscribe((change) => {

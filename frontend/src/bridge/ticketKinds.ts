@@ -1,4 +1,4 @@
-import type { TicketKind } from './contract';
+export type TicketKind = 'incident' | 'request';
 
 export const ticketKinds: readonly string[] = ['incident', 'request'] satisfies TicketKind[];
 

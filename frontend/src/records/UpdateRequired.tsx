@@ -1,6 +1,6 @@
 import { Alert } from '@mantine/core';
 import { IconPackages } from '@tabler/icons-react';
-import type { RecordView } from '@/bridge/contract';
+import type { RecordView } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 
 /** Says that a record holds more than this version can show. Nothing where it can show all of it. */

@@ -1,4 +1,4 @@
-import type { Ref } from '@/bridge/contract';
+import type { Ref } from '@/bridge/api.gen';
 import type { Catalogue } from '@/lib/i18n';
 
 /** Who did something. What was imported may be by somebody whom its source did not name. */

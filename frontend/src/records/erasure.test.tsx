@@ -1,13 +1,13 @@
 import { screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
-import type { FieldState, HistoryRow } from '@/bridge/contract';
+import type { ChangeView, FieldView } from '@/bridge/api.gen';
 import { useRecordEdits } from '@/state/edits';
 import { ana, program, show } from '@test/world';
 import { LongText } from './fields/LongText';
 import { EditLine } from './page/History';
 
-const row = (part: Partial<HistoryRow>): HistoryRow => ({
+const row = (part: Partial<ChangeView>): ChangeView => ({
   edit: 'e1',
   commit: '7',
   at: '2026-03-10T11:30:00Z',
@@ -43,7 +43,7 @@ it('says in a history that something was removed and why, never as if the reason
 
 it('begins a text that was removed for good anew', async () => {
   program({ 'GET /me': { person: ana, site: 'LYO', may: {} } });
-  const field: FieldState = {
+  const field: FieldView = {
     name: 'description',
     label: 'Description',
     type: 'markdown',

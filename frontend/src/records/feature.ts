@@ -1,7 +1,7 @@
 import type { Icon } from '@tabler/icons-react';
 import type { ComponentType } from 'react';
-import type { RecordDetail, Row, Values } from '@/bridge/contract';
-import type { Meant } from '@/bridge/contract.together';
+import type { RecordDetail, Row } from '@/bridge/api.gen';
+import type { BulkTarget, Values } from '@/bridge/types';
 import type { Words } from '@/lib/i18n';
 import type { Start } from '@/lib/recordQuery';
 import type { SearchParams } from '@/lib/search';
@@ -118,7 +118,7 @@ export interface RowProps {
 }
 
 export interface MarkedProps {
-  meant: Meant;
+  meant: BulkTarget;
   count: number;
 }
 

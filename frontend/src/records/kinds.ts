@@ -1,7 +1,7 @@
 import { IconFileText } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { createContext, use, useMemo } from 'react';
-import type { KindDetail } from '@/bridge/contract';
+import type { KindDetail } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import type { Catalogue, Language } from '@/lib/i18n';
 import { kindWords } from '@/lib/i18n/kindLabels';

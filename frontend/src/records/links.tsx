@@ -1,6 +1,6 @@
 import { Link } from '@tanstack/react-router';
 import type { CSSProperties, MouseEvent, ReactNode } from 'react';
-import type { Ref } from '@/bridge/contract';
+import type { Ref } from '@/bridge/api.gen';
 import { inWindow } from '@/bridge/window';
 import { usePathOf } from './kinds';
 

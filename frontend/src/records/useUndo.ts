@@ -1,8 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { api } from '@/bridge/api';
-import type { FieldState, Ref } from '@/bridge/contract';
-import type { MadeOn } from '@/bridge/contract.together';
+import type { FieldView, MadeOn, Ref } from '@/bridge/api.gen';
 import { actionLabel, type Catalogue, fieldLabel } from '@/lib/i18n';
 import { undoMany } from '@/state/bulk';
 import { sameValue } from '@/state/changes';
@@ -31,7 +30,7 @@ export function useUndo(): () => void {
     label: t.common.open,
     run: () => void navigate({ to: pathOf(record) }),
   });
-  const words = (field: FieldState) => {
+  const words = (field: FieldView) => {
     const value = field.display ?? (typeof field.value === 'string' ? field.value : '');
     const shown = sameValue(field.value, null) ? t.common.noValue : value.length > shownMax ? '' : t.common.word(value);
     return t.undo.again(fieldLabel(t, field.name, field.label), shown);

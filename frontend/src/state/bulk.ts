@@ -1,10 +1,11 @@
 import type { QueryClient } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
-import type { MadeOn, ManyChanged, ManyWish, Meant } from '@/bridge/contract.together';
+import type { MadeOn, ManyChanged } from '@/bridge/api.gen';
+import type { BulkEdit, BulkTarget } from '@/bridge/types';
 import { newest, pushUndo } from './undo';
 
 /** Makes one change on many records in one step: all that it fits, or none. */
-export function changeMany(client: QueryClient, meant: Meant, wish: ManyWish): Promise<ManyChanged> {
+export function changeMany(client: QueryClient, meant: BulkTarget, wish: BulkEdit): Promise<ManyChanged> {
   return rememberMany(client, wish.action, api.changeMany({ ...meant, ...wish }));
 }
 

@@ -1,5 +1,5 @@
 import { api } from '@/bridge/api';
-import type { BundleJob } from '@/bridge/contract';
+import type { BundleJob } from '@/bridge/api.gen';
 import { ApiError } from '@/bridge/http';
 import { toBase64 } from '@/lib/base64';
 import { chunkBytes } from './imports';

@@ -1,24 +1,28 @@
-import type { Change, FieldRule, FieldState, RecordView, Seen, Value } from '@/bridge/contract';
+import type { FieldValue, FieldView, RecordView } from '@/bridge/api.gen';
+import type { FieldRule, Mutation, Seen } from '@/bridge/types';
 
 /** What the author saw in a field when editing began. */
 export interface Before {
-  value: Value;
+  value: FieldValue;
   seen: Seen;
 }
 
-const asText = (value: Value): string => (typeof value === 'string' ? value : '');
-export const asList = (value: Value): string[] => (Array.isArray(value) ? value : []);
+const asText = (value: FieldValue): string => (typeof value === 'string' ? value : '');
+const itemsOf = (value: FieldValue) => (Array.isArray(value) ? value : []);
 
-export function sameValue(a: Value, b: Value): boolean {
+/** The members of a set of ids or keys; empty for any other value. */
+export const asList = (value: FieldValue): string[] => itemsOf(value).filter((one) => typeof one === 'string');
+
+export function sameValue(a: FieldValue, b: FieldValue): boolean {
   if (Array.isArray(a) || Array.isArray(b)) {
-    const [left, right] = [[...asList(a)].sort(), [...asList(b)].sort()];
+    const [left, right] = [[...itemsOf(a)].sort(), [...itemsOf(b)].sort()];
     return left.length === right.length && left.every((one, i) => one === right[i]);
   }
   return (a ?? '') === (b ?? '');
 }
 
 /** The changes that bring a field from what its author saw to next; none when nothing differs. */
-export function changesOf(field: { name: string; rule: FieldRule }, before: Before, next: Value): Change[] {
+export function changesOf(field: { name: string; rule: FieldRule }, before: Before, next: FieldValue): Mutation[] {
   if (sameValue(before.value, next)) return [];
   switch (field.rule) {
     case 'text':
@@ -27,10 +31,10 @@ export function changesOf(field: { name: string; rule: FieldRule }, before: Befo
       const had = new Set(asList(before.value));
       const has = new Set(asList(next));
       return [
-        ...[...has].filter((one) => !had.has(one)).map((value): Change => ({ op: 'add', field: field.name, value })),
+        ...[...has].filter((one) => !had.has(one)).map((value): Mutation => ({ op: 'add', field: field.name, value })),
         ...[...had]
           .filter((one) => !has.has(one))
-          .map((value): Change => ({ op: 'remove', field: field.name, value, seen: before.seen })),
+          .map((value): Mutation => ({ op: 'remove', field: field.name, value, seen: before.seen })),
       ];
     }
     case 'counter':
@@ -47,19 +51,23 @@ export function changesOf(field: { name: string; rule: FieldRule }, before: Befo
 }
 
 /** The edit ids that settling a field's conflict must have seen: those of all its values. */
-export function seenOfAll(field: Pick<FieldState, 'seen' | 'conflicts'>): Seen {
+export function seenOfAll(field: Pick<FieldView, 'seen' | 'conflicts'>): Seen {
   return [...new Set([...field.seen, ...field.conflicts.map((held) => held.edit)])];
 }
 
 /** The change that leaves one value in a field that holds several. */
-export function settleChange(field: { name: string; rule: FieldRule; value: Value }, seen: Seen, value: Value): Change {
+export function settleChange(
+  field: { name: string; rule: FieldRule; value: FieldValue },
+  seen: Seen,
+  value: FieldValue,
+): Mutation {
   if (field.rule === 'text')
     return { op: 'text', field: field.name, value: asText(value), base: asText(field.value), seen };
   return { op: 'set', field: field.name, value, seen };
 }
 
 /** The change that takes another one back, made against the field as it is now; null where that is not simple. */
-export function inverseOf(change: Change, before: Before, now: FieldState): Change | null {
+export function inverseOf(change: Mutation, before: Before, now: FieldView): Mutation | null {
   switch (change.op) {
     case 'set':
     case 'claim':
@@ -80,10 +88,10 @@ export function inverseOf(change: Change, before: Before, now: FieldState): Chan
 /** The record as it will look once the changes are stored: painted at once, marked as waiting. */
 export function withChanges<R extends RecordView>(
   record: R,
-  changes: readonly Change[],
+  changes: readonly Mutation[],
   display: string | undefined,
 ): R {
-  const touched = new Map<string, Change[]>();
+  const touched = new Map<string, Mutation[]>();
   for (const change of changes) {
     const name = change.op === 'transition' ? 'status' : 'field' in change ? change.field : null;
     if (name !== null) touched.set(name, [...(touched.get(name) ?? []), change]);
@@ -91,7 +99,7 @@ export function withChanges<R extends RecordView>(
   const fields = record.fields.map((field) => {
     const own = touched.get(field.name);
     if (own === undefined) return field;
-    const value = own.reduce<Value>(nextValue, field.value);
+    const value = own.reduce<FieldValue>(nextValue, field.value);
     const settled = own.some(
       (change) => 'seen' in change && field.conflicts.every((held) => change.seen?.includes(held.edit)),
     );
@@ -107,7 +115,7 @@ export function withChanges<R extends RecordView>(
   return { ...record, fields, title: typeof title === 'string' ? title : record.title, pending: record.pending + 1 };
 }
 
-function nextValue(value: Value, change: Change): Value {
+function nextValue(value: FieldValue, change: Mutation): FieldValue {
   switch (change.op) {
     case 'set':
     case 'text':
@@ -126,7 +134,7 @@ function nextValue(value: Value, change: Change): Value {
   }
 }
 
-function shownAs(field: FieldState, value: Value): string | undefined {
+function shownAs(field: FieldView, value: FieldValue): string | undefined {
   if (sameValue(field.value, value)) return field.display;
   return typeof value === 'string' && (field.type === 'text' || field.type === 'markdown') ? value : undefined;
 }

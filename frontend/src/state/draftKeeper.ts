@@ -1,5 +1,5 @@
 import { api } from '@/bridge/api';
-import { ApiError, mayOutlive } from '@/bridge/http';
+import { ApiError, fitsKeepalive } from '@/bridge/http';
 import { beforeWindowCloses } from '@/bridge/window';
 import { newId } from '@/lib/ids';
 import { readStoredJson, storedKeys, writeStored } from '@/lib/storage';
@@ -99,7 +99,7 @@ export function handOverOnLeaving(): () => void {
       const one = held.get(key);
       if (one === undefined) continue;
       const body = bodyOf(key, one);
-      if (event.type === 'beforeunload' && !mayOutlive(body)) event.preventDefault();
+      if (event.type === 'beforeunload' && !fitsKeepalive(body)) event.preventDefault();
       api.keepDraft(body).catch(() => undefined);
     }
   };

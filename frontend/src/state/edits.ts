@@ -1,7 +1,8 @@
 import { type QueryClient, useQueryClient } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { api } from '@/bridge/api';
-import type { Change, FieldState, RecordView, Value } from '@/bridge/contract';
+import type { FieldValue, FieldView, RecordView } from '@/bridge/api.gen';
+import type { Mutation } from '@/bridge/types';
 import { keys } from '@/bridge/keys';
 import { type Before, changesOf, seenOfAll, settleChange, withChanges } from './changes';
 import { toastError } from './toasts';
@@ -16,9 +17,9 @@ interface SaveOptions {
 
 export interface RecordEdits {
   /** Saves one edit. Gives whether it is stored; when not, a message says why and nothing typed is lost. */
-  save: (action: string, changes: Change[], options?: SaveOptions) => Promise<boolean>;
-  setField: (field: FieldState, before: Before, value: Value, options?: SaveOptions) => Promise<boolean>;
-  settle: (field: FieldState, value: Value, display?: string) => Promise<boolean>;
+  save: (action: string, changes: Mutation[], options?: SaveOptions) => Promise<boolean>;
+  setField: (field: FieldView, before: Before, value: FieldValue, options?: SaveOptions) => Promise<boolean>;
+  settle: (field: FieldView, value: FieldValue, display?: string) => Promise<boolean>;
   dismiss: (edit: string) => Promise<boolean>;
 }
 
@@ -41,7 +42,7 @@ export function saveEdit(
   client: QueryClient,
   id: string,
   action: string,
-  changes: Change[],
+  changes: Mutation[],
   options: SaveOptions = {},
 ): Promise<boolean> {
   return changes.length === 0 ? Promise.resolve(true) : newest(store(client, id, action, changes, options));
@@ -51,7 +52,7 @@ async function store(
   client: QueryClient,
   id: string,
   action: string,
-  changes: Change[],
+  changes: Mutation[],
   options: SaveOptions,
 ): Promise<boolean> {
   const queryKey = keys.record(id);
@@ -75,13 +76,13 @@ async function store(
 }
 
 /** Binds a step to what the page showed when it was taken. */
-function withSight(change: Change, shown: readonly (readonly [unknown, unknown])[]): Change {
+function withSight(change: Mutation, shown: readonly (readonly [unknown, unknown])[]): Mutation {
   const sight = shown.flatMap(([, value]) => (isRecord(value) ? [value.sight] : [])).find((one) => one !== undefined);
   return change.op === 'transition' && sight !== undefined ? { ...change, sight } : change;
 }
 
 /** The fields as they were cached before an edit. */
-function fieldsOf(data: readonly (readonly [unknown, unknown])[]): FieldState[] {
+function fieldsOf(data: readonly (readonly [unknown, unknown])[]): FieldView[] {
   return data.flatMap(([, value]) => (isRecord(value) ? value.fields : []));
 }
 

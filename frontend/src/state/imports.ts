@@ -1,5 +1,6 @@
 import { api } from '@/bridge/api';
-import type { ImportForm, ImportJob } from '@/bridge/contract';
+import type { Import } from '@/bridge/api.gen';
+import type { ImportFormat } from '@/bridge/types';
 import { toBase64 } from '@/lib/base64';
 import { readStored, writeStored } from '@/lib/storage';
 import { createStore } from '@/lib/store';
@@ -8,18 +9,14 @@ import { createStore } from '@/lib/store';
 export const chunkBytes = 256 * 1024;
 
 export interface ImportWish {
-  as: ImportForm;
+  as: ImportFormat;
   file: File;
   /** csv: what the rows are */
   kind?: string;
 }
 
 /** Hands a file to the program piece by piece, then has it checked. `sent` is told the bytes so far. */
-export async function sendFile(
-  wish: ImportWish,
-  sent: (bytes: number) => void,
-  signal: AbortSignal,
-): Promise<ImportJob> {
+export async function sendFile(wish: ImportWish, sent: (bytes: number) => void, signal: AbortSignal): Promise<Import> {
   const { as, file, kind } = wish;
   const job = await api.startImport({ as, name: file.name, size: file.size, ...(kind === undefined ? {} : { kind }) });
   for (let n = 0; n * chunkBytes < file.size; n++) {
@@ -73,6 +70,6 @@ export async function beginImport(wish: ImportWish): Promise<void> {
 }
 
 /** Whether the program still works on an import. */
-export function isBusy(job: ImportJob | undefined): boolean {
+export function isBusy(job: Import | undefined): boolean {
   return job !== undefined && ['receiving', 'planning', 'running'].includes(job.state);
 }

@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
 import { useEffect } from 'react';
-import type { Page, Row } from '@/bridge/contract';
-import type { Query } from '@/bridge/http';
+import type { Page } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
+import type { RecordFilter } from '@/bridge/types';
 
 /** Where a person was in a list, for as long as the program is open. */
 export interface ListPlace {
@@ -29,7 +29,7 @@ export interface Neighbours {
   first: number;
   total: number;
   /** what the program lists them by, for those beyond; null: there are no others */
-  request: Query | null;
+  request: RecordFilter | null;
   /** the kinds whose records these are; without them, all tickets */
   kinds?: readonly string[];
 }
@@ -89,7 +89,12 @@ export function wayBack(): string {
 const around = 200;
 
 /** What stands around a record where those known so far end, or do not have it. */
-export function joined(known: Neighbours, id: string, page: Page<Row> | undefined, list: ListedBy): Neighbours {
+export function joined(
+  known: Neighbours,
+  id: string,
+  page: Pick<Page, 'rows' | 'offset' | 'total'> | undefined,
+  list: ListedBy,
+): Neighbours {
   if (page?.rows.some((row) => row.id === id) !== true) return known;
   return { ids: page.rows.map((row) => row.id), first: page.offset, total: page.total, ...list };
 }

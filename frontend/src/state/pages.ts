@@ -1,20 +1,20 @@
 import { keepPreviousData, useQueries, useQuery } from '@tanstack/react-query';
 import { useCallback, useMemo } from 'react';
-import type { Facet, Page, RecordRow, Row } from '@/bridge/contract';
-import type { Query } from '@/bridge/http';
+import type { FacetCount, RecordRow, Row } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
+import type { RecordFilter, RecordPage } from '@/bridge/types';
 
 export const pageRows = 200;
 
 export interface PagedRows<R extends Row = Row> {
   total: number | undefined;
-  facets: Record<string, Facet[]>;
+  facets: Record<string, FacetCount[]>;
   /** the rows that the list begins with */
   first: readonly R[];
   /** the row at an index, undefined while its page is on its way */
   rowAt: (index: number) => R | undefined;
   /** of a grouped list */
-  groups: readonly Facet[];
+  groups: readonly FacetCount[];
   /** filters that mean nothing any more */
   leftOut: readonly string[];
   error: unknown;
@@ -35,7 +35,7 @@ export function pagesFor(first: number, last: number): number[] {
  */
 export function usePagedRecords(
   kinds: readonly string[],
-  query: Query,
+  query: RecordFilter,
   first: number,
   last: number,
 ): PagedRows<RecordRow> {
@@ -69,21 +69,20 @@ function usePages(first: number, last: number): number[] {
   );
 }
 
-interface ReadPage<R extends Row> {
-  data: Page<R> | undefined;
+interface ReadPage {
+  data: RecordPage | undefined;
 }
 
 /** The same list as long as its pages are the same, so that a moving cursor draws no row again. */
-const recordsOf = (results: readonly ReadPage<RecordRow>[]): (Page<RecordRow> | undefined)[] =>
-  results.map((result) => result.data);
+const recordsOf = (results: readonly ReadPage[]): (RecordPage | undefined)[] => results.map((result) => result.data);
 const none: readonly never[] = [];
-const noFacets: Record<string, Facet[]> = {};
+const noFacets: Record<string, FacetCount[]> = {};
 
-function usePagedRows<R extends Row>(
-  head: ReadPage<R> & { error: unknown; refetch: () => unknown },
-  rest: readonly (Page<R> | undefined)[],
+function usePagedRows(
+  head: ReadPage & { error: unknown; refetch: () => unknown },
+  rest: readonly (RecordPage | undefined)[],
   pages: readonly number[],
-): PagedRows<R> {
+): PagedRows<RecordRow> {
   const headRows = head.data?.rows;
   const rowAt = useCallback(
     (index: number) => {

@@ -1,7 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Parked } from '@/bridge/contract';
+import type { Parked } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { isTicketKind } from '@/bridge/ticketKinds';
 import { newId } from '@/lib/ids';

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import type { Choice, Meta, Ref } from '@/bridge/contract';
+import type { Choice, Meta, Ref } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 
 export function useMeta(): Meta | undefined {

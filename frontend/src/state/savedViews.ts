@@ -1,6 +1,7 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
-import type { RecordRow, Ref, Value, Values } from '@/bridge/contract';
+import type { FieldValue, RecordRow, Ref } from '@/bridge/api.gen';
+import type { Values } from '@/bridge/types';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { newId } from '@/lib/ids';
@@ -124,7 +125,7 @@ export function useViewEdits(): ViewEdits {
         const now = await api.record(id);
         const wanted = viewFields(view);
         const changes = now.fields.flatMap((field) => {
-          const next: Value | undefined = wanted[field.name];
+          const next: FieldValue | undefined = wanted[field.name];
           return next === undefined ? [] : changesOf(field, field, next);
         });
         return await saveEdit(client, id, 'edit', changes);

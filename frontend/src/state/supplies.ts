@@ -1,6 +1,6 @@
 import type { QueryClient } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
-import type { Supply } from '@/bridge/contract.stock';
+import type { SupplyView } from '@/bridge/api.gen';
 import type { Catalogue } from '@/lib/i18n';
 import { toast, toastError } from './toasts';
 
@@ -8,7 +8,7 @@ import { toast, toastError } from './toasts';
 export async function bookSupply(
   client: QueryClient,
   t: Catalogue,
-  supply: Pick<Supply, 'id'>,
+  supply: Pick<SupplyView, 'id'>,
   body: { amount: number; for?: string },
 ): Promise<boolean> {
   try {

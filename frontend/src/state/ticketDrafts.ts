@@ -1,4 +1,4 @@
-import type { TicketKind } from '@/bridge/contract';
+import type { TicketKind } from '@/bridge/ticketKinds';
 import { draftsOf, dropDraft, readDraft, writeDraft } from './drafts';
 
 const current = (kind: TicketKind) => `new-${kind}`;

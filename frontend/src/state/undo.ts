@@ -1,18 +1,18 @@
 import type { QueryClient } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
-import type { Change, FieldState, RecordView, Ref } from '@/bridge/contract';
-import type { MadeOn } from '@/bridge/contract.together';
+import type { FieldView, MadeOn, RecordView, Ref } from '@/bridge/api.gen';
+import type { Mutation } from '@/bridge/types';
 import { inverseOf, sameValue } from './changes';
 import { createStore } from '@/lib/store';
 
 /** One edit of this person: what it changed, as the fields were and as it left them. */
 export interface Done {
   record: Ref;
-  changes: readonly Change[];
-  before: readonly FieldState[];
-  after: readonly FieldState[];
+  changes: readonly Mutation[];
+  before: readonly FieldView[];
+  after: readonly FieldView[];
   /** what else the record said before a step: leaving a state empties what only that state asked for */
-  beside?: readonly FieldState[];
+  beside?: readonly FieldView[];
 }
 
 /** What was done in one step, on one record or on many. */
@@ -68,7 +68,7 @@ export function refOf(record: RecordView): Ref {
 }
 
 /** The fields that changes touch. */
-function touchedBy(changes: readonly Change[]): string[] {
+function touchedBy(changes: readonly Mutation[]): string[] {
   return [
     ...new Set(
       changes.flatMap((change) =>
@@ -79,17 +79,17 @@ function touchedBy(changes: readonly Change[]): string[] {
 }
 
 /** An edit with the record as it was before and as the program answered it. */
-export function doneOn(stored: RecordView, changes: readonly Change[], before: readonly FieldState[]): Done {
+export function doneOn(stored: RecordView, changes: readonly Mutation[], before: readonly FieldView[]): Done {
   const names = touchedBy(changes);
-  const touched = (fields: readonly FieldState[]) => fields.filter((field) => names.includes(field.name));
+  const touched = (fields: readonly FieldView[]) => fields.filter((field) => names.includes(field.name));
   const done = { record: refOf(stored), changes, before: touched(before), after: touched(stored.fields) };
   if (!changes.some((change) => change.op === 'transition')) return done;
   return { ...done, beside: before.filter((field) => !names.includes(field.name) && !sameValue(field.value, null)) };
 }
 
 /** The changes that bring back what a step emptied by itself, such as the reason of a hold that it ended. */
-function refilled(beside: readonly FieldState[], now: readonly FieldState[], status: FieldState): Change[] {
-  return beside.flatMap((was): Change[] => {
+function refilled(beside: readonly FieldView[], now: readonly FieldView[], status: FieldView): Mutation[] {
+  return beside.flatMap((was): Mutation[] => {
     const is = now.find((field) => field.name === was.name);
     const emptied = is !== undefined && sameValue(is.value, null) && is.seen.some((edit) => status.seen.includes(edit));
     return emptied ? [{ op: 'set', field: was.name, value: was.value, seen: is.seen }] : [];
@@ -97,14 +97,14 @@ function refilled(beside: readonly FieldState[], now: readonly FieldState[], sta
 }
 
 /** Whether a change gives a field one whole value, which somebody else may have replaced since. */
-const replaces = (change: Change): boolean => ['set', 'text', 'claim', 'transition'].includes(change.op);
+const replaces = (change: Mutation): boolean => ['set', 'text', 'claim', 'transition'].includes(change.op);
 
 /** The changes that take an edit back, or the field that somebody changed since and that is therefore left alone. */
 export function wayBack(
   { changes, before, after, beside = [] }: Done,
-  now: readonly FieldState[],
-): { changes: Change[] } | { since: FieldState } {
-  const back: Change[] = [];
+  now: readonly FieldView[],
+): { changes: Mutation[] } | { since: FieldView } {
+  const back: Mutation[] = [];
   for (const change of changes) {
     for (const name of touchedBy([change])) {
       const [was, left, is] = [before, after, now].map((fields) => fields.find((field) => field.name === name));
@@ -124,7 +124,7 @@ export function wayBack(
 }
 
 /** A state may ask for fields, which therefore come along with the step to it. */
-function asOneStep(changes: readonly Change[]): Change[] {
+function asOneStep(changes: readonly Mutation[]): Mutation[] {
   const step = changes.find((change) => change.op === 'transition');
   if (step === undefined) return [...changes];
   const along = changes.flatMap((change) => (change.op === 'set' && !sameValue(change.value, null) ? [change] : []));
@@ -136,7 +136,7 @@ export interface TakenBack {
   /** the edits that took something back; undoing these does it again */
   done: Done[];
   /** what was left alone, because somebody changed it since */
-  kept: { record: Ref; field: FieldState }[];
+  kept: { record: Ref; field: FieldView }[];
 }
 
 /** Takes a step back with new edits like any other, each against its record as it is now. */

@@ -3,7 +3,7 @@ import { IconCircleX } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { connectionQueries } from '@/bridge/connections';
-import type { Described } from '@/bridge/described';
+import type { TrafficLine } from '@/bridge/api.gen';
 import { newId } from '@/lib/ids';
 import { exactTime } from '@/lib/time';
 import { readDraft, writeDraft } from '@/state/drafts';
@@ -67,7 +67,7 @@ export function Traffic({ record }: { record: { id: string } }) {
   );
 }
 
-export function Invitation({ line: { record, start, end } }: { line: Described<'TrafficLine'> }) {
+export function Invitation({ line: { record, start, end } }: { line: TrafficLine }) {
   const t = useText();
   const language = useLanguage();
   const navigate = useNavigate();

@@ -2,13 +2,13 @@ import { Button, Group, TextInput } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { continuityApi } from '@/bridge/continuity';
-import type { Described } from '@/bridge/described';
+import type { Reach } from '@/bridge/api.gen';
 import { dayText } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 
 /** Where people say that their own number is right. */
-export function ConfirmContact({ own }: { own: Described<'Reach'> }) {
+export function ConfirmContact({ own }: { own: Reach }) {
   const t = useText();
   const language = useLanguage();
   const [phone, setPhone] = useState(own.phone);

@@ -1,8 +1,8 @@
-import type { Described } from '@/bridge/described';
+import type { Reach } from '@/bridge/api.gen';
 import classes from '@/ui/area.module.css';
 
 /** A person with the number to call. */
-export function Reached({ reach }: { reach: Described<'Reach'> | undefined }) {
+export function Reached({ reach }: { reach: Reach | undefined }) {
   if (reach === undefined) return null;
   return (
     <>

@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core';
 import { IconClock } from '@tabler/icons-react';
 import { continuityApi } from '@/bridge/continuity';
-import type { Described } from '@/bridge/described';
+import type { OpenMajor } from '@/bridge/api.gen';
 import { clockTime, dayText, minutesText } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
@@ -10,8 +10,6 @@ import { numberOf, RecordLink } from '@/records/links';
 import { Mark } from '@/ui/badges';
 import classes from '@/ui/area.module.css';
 import { useOpening } from './useCreateAndOpen';
-
-type OpenMajor = Described<'OpenMajor'>;
 
 /** What a major incident waits for, if anything. */
 export function MajorDue({ of: { updateDue, reviewDue } }: { of: OpenMajor }) {

@@ -2,7 +2,7 @@ import { Group } from '@mantine/core';
 import { IconAlertTriangle } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { continuityQueries } from '@/bridge/continuity';
-import type { Described } from '@/bridge/described';
+import type { PlanReadiness } from '@/bridge/api.gen';
 import { dayText, minutesText } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
@@ -40,7 +40,7 @@ export function PlanList({ here = false, major }: { /** only those for this site
   );
 }
 
-function Trust({ one }: { one: Described<'PlanReadiness'> }) {
+function Trust({ one }: { one: PlanReadiness }) {
   const t = useText();
   const language = useLanguage();
   const now = useNow();

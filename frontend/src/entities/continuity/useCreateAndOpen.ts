@@ -1,6 +1,6 @@
 import { useMutation } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
-import type { RecordView } from '@/bridge/contract';
+import type { RecordView } from '@/bridge/api.gen';
 import { toastError } from '@/state/toasts';
 import { usePathOf } from '@/records/kinds';
 

@@ -5,11 +5,12 @@ import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 
 const formats = ['xlsx', 'csv'] as const;
+type Format = (typeof formats)[number];
 
 /** Saves a table of figures for a spreadsheet. */
-export function SaveFigures({ title, address }: { title: string; address: (format: string) => string }) {
+export function SaveFigures({ title, address }: { title: string; address: (format: Format) => string }) {
   const t = useText();
-  const save = (format: (typeof formats)[number]) => {
+  const save = (format: Format) => {
     const name = `${title.replaceAll('/', '-')}.${format}`;
     saveAnswers({ title: t.records.saveTable, name, kind: t.records.tableFormats[format], extensions: [format] }, [
       address(format),

@@ -2,8 +2,7 @@ import { Button } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { api } from '@/bridge/api';
-import type { Value } from '@/bridge/contract';
-import type { Described } from '@/bridge/described';
+import type { Proposal } from '@/bridge/api.gen';
 import { figureQueries } from '@/bridge/figures';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
@@ -20,8 +19,7 @@ export function Proposed({ kind, route }: { kind: string; route: Parameters<type
   const may = mayCreate(useKind(kind));
   const proposals = useQuery(figureQueries.proposals(route, language)).data?.proposals ?? [];
   const taking = useMutation({
-    mutationFn: ({ id, fields }: Described<'Proposal'>) =>
-      api.create(kind, { id, fields: fields as Record<string, Value> }),
+    mutationFn: ({ id, fields }: Proposal) => api.create(kind, { id, fields }),
     onSuccess: (made) => navigate({ to: pathOf(made) }),
     onError: toastError,
   });

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
-import type { Row } from '@/bridge/contract';
+import type { Row } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import type { TicketFilters } from '@/lib/ticketQuery';
 import { useText } from '@/state/language';
@@ -16,7 +16,7 @@ interface TicketsOfProps {
   title: string;
   nothing: string;
   view: 'open' | 'all';
-  filter: TicketFilters;
+  filter: Omit<TicketFilters, 'import'>;
   /** what else can be done here */
   beside?: ReactNode;
   /** tickets that belong here by a link, which the filter does not find */

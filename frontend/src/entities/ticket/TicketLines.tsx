@@ -1,7 +1,7 @@
 import { IconGitMerge } from '@tabler/icons-react';
 import { Link, useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
-import type { Row } from '@/bridge/contract';
+import type { Row } from '@/bridge/api.gen';
 import { parseInstant } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useText } from '@/state/language';

@@ -3,7 +3,7 @@ import { IconChevronLeft, IconChevronRight, IconReportMoney } from '@tabler/icon
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { api } from '@/bridge/api';
-import type { AssetValues, ValueSum } from '@/bridge/contract.contracts';
+import type { ValueList, ValueSum } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { amountText } from '@/lib/money';
 import { namedDay } from '@/lib/time';
@@ -76,7 +76,7 @@ export function ValuesScreen({ search, setSearch }: ScreenProps) {
             title={`${c.values} ${shown.year}`}
             address={(format) =>
               api.assetValuesAddress({
-                year: String(shown.begins),
+                year: shown.begins,
                 format,
                 zone: siteZone(),
                 headings,
@@ -100,7 +100,7 @@ export function ValuesScreen({ search, setSearch }: ScreenProps) {
   );
 }
 
-function Year({ list }: { list: AssetValues }) {
+function Year({ list }: { list: ValueList }) {
   const t = useText();
   const language = useLanguage();
   const c = t.contracts;

@@ -2,8 +2,8 @@ import { Button } from '@mantine/core';
 import { IconCircleCheck } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
-import type { Change } from '@/bridge/contract';
-import type { Untidy } from '@/bridge/contract.stock';
+import type { Untidy } from '@/bridge/api.gen';
+import type { Mutation } from '@/bridge/types';
 import { queries } from '@/bridge/queries';
 import { dayText } from '@/lib/time';
 import { dayMeant } from '@/lib/dateOnly';
@@ -77,7 +77,7 @@ function Dates({ one: { bought, warranty } }: { one: Untidy }) {
   return <span className="muted">{t.stock.misdated(day(bought), day(warranty))}</span>;
 }
 
-const fixes: Record<'retired' | 'warranty', Change[]> = {
+const fixes: Record<'retired' | 'warranty', Mutation[]> = {
   retired: [{ op: 'transition', to: 'in_stock', from: '', with: {} }],
   warranty: [{ op: 'set', field: 'warranty_until', value: null, seen: [] }],
 };

@@ -1,7 +1,6 @@
 import { Button, Select } from '@mantine/core';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Query } from '@/bridge/http';
 import { useLanguage, useText } from '@/state/language';
 import { Dialog } from '@/ui/Dialog';
 import type { MarkedProps } from '@/records/feature';
@@ -46,7 +45,7 @@ function Choice({ meant, close }: { meant: MarkedProps['meant']; close: () => vo
   const [sheet, setSheet] = useState<Sheet>('L7160');
   const [first, setFirst] = useState(1);
   const print = async () => {
-    const which: Query =
+    const which =
       'records' in meant
         ? { record: [...meant.records] }
         : { view: meant.list.view, q: meant.list.q, filter: [...(meant.list.filter ?? [])] };

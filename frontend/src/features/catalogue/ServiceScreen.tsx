@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { IconAlertTriangle, IconCircleCheck } from '@tabler/icons-react';
-import type { Service } from '@/bridge/contract';
+import type { ServiceView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { fieldLabel } from '@/lib/i18n';
 import { useRecordEdits } from '@/state/edits';
@@ -46,7 +46,7 @@ export function ServiceScreen({ id }: { id: string }) {
   );
 }
 
-function ServicePage({ service }: { service: Service }) {
+function ServicePage({ service }: { service: ServiceView }) {
   const t = useText();
   const edits = useRecordEdits(service.id);
   const [description, features, stage] = ['description', 'features', 'stage'].map((name) => fieldNamed(service, name));
@@ -102,7 +102,7 @@ function ServicePage({ service }: { service: Service }) {
 }
 
 /** What a service still lacks before it can go live. */
-function Gate({ service }: { service: Service }) {
+function Gate({ service }: { service: ServiceView }) {
   const t = useText();
   const missing = service.gate.missing ?? [];
   return (

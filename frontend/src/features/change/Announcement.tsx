@@ -3,7 +3,7 @@ import { useDisclosure } from '@mantine/hooks';
 import { IconSpeakerphone } from '@tabler/icons-react';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
-import type { ChangeNotice } from '@/bridge/contract';
+import type { ChangeNotice } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { siteZone } from '@/lib/zone';
 import { useDraftText } from '@/state/drafts';

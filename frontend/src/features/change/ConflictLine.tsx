@@ -1,9 +1,9 @@
-import type { Clash } from '@/bridge/contract';
+import type { ClashView } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { numberOf, RecordLink } from '@/records/links';
 
 /** Why a change gets in the way, with the way to the other one. */
-export function ClashLine({ clash }: { clash: Clash }) {
+export function ClashLine({ clash }: { clash: ClashView }) {
   const t = useText();
   const words = t.changes.reason(clash.kind, {
     minutes: clash.minutes,

@@ -4,7 +4,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { type DOMAttributes, type SyntheticEvent, useDeferredValue, useMemo, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { ChangeSchedule, ScheduledChange, ScheduleRow } from '@/bridge/contract';
+import type { Schedule, ScheduleRow, ScheduledChange } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { dayOf, isDay, startOfDay } from '@/lib/days';
 import { siteFormat } from '@/lib/zone';
@@ -145,7 +145,7 @@ function narrowed(rows: readonly ScheduleRow[], sought: string): ScheduleRow[] {
 }
 
 interface TracksProps {
-  schedule: ChangeSchedule;
+  schedule: Schedule;
   sought: string;
   span: Span;
   from: number;

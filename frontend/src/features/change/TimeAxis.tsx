@@ -1,4 +1,4 @@
-import type { ChangeSchedule } from '@/bridge/contract';
+import type { Schedule } from '@/bridge/api.gen';
 import { plusDays, startOfDay } from '@/lib/days';
 import { instantOnClock, siteFormat, wallClock } from '@/lib/zone';
 import { useNow } from '@/state/clock';
@@ -21,7 +21,7 @@ interface ScaleProps {
   span: Span;
   from: number;
   to: number;
-  holidays: ChangeSchedule['holidays'];
+  holidays: Schedule['holidays'];
 }
 
 /** The hours or days above a schedule, with the holidays and the present. */

@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import type { ChangeSchedule, ScheduleRow } from '@/bridge/contract';
+import type { Schedule, ScheduleRow } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { usePathOf } from '@/records/kinds';
 import { RecordLink } from '@/records/links';
@@ -26,7 +26,7 @@ export function inWindow(rows: readonly ScheduleRow[], from: number, to: number)
 
 interface TrackProps {
   row: ScheduleRow;
-  periods: ChangeSchedule['periods'];
+  periods: Schedule['periods'];
   /** what is shown, in milliseconds since 1970 */
   from: number;
   to: number;

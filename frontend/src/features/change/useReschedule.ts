@@ -1,7 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { type DOMAttributes, type SyntheticEvent, useRef, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Clash, ScheduledChange, ScheduleRow } from '@/bridge/contract';
+import type { ClashView, ScheduleRow, ScheduledChange } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { changesOf } from '@/state/changes';
 import { saveEdit } from '@/state/edits';
@@ -19,7 +19,7 @@ export interface Dragged {
 /** Where a change is or was last moved to, and what is in its way there. */
 interface Landing {
   start: string;
-  clashes: readonly Clash[];
+  clashes: readonly ClashView[];
 }
 
 export const isMovable = (one: ScheduledChange): boolean =>

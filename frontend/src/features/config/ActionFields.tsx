@@ -1,6 +1,6 @@
 import { Select, TagsInput, Textarea } from '@mantine/core';
 import { useState } from 'react';
-import type { KindDetail } from '@/bridge/contract.kinds';
+import type { KindDetail } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { FilledFields } from './PresetFields';
 import { type ChangeValue, type Group, groupOf, textOf, textsOf, withValue } from './formValue';

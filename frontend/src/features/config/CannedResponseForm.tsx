@@ -1,6 +1,6 @@
 import { Button, Checkbox, Select, Textarea } from '@mantine/core';
 import { useRef, useState } from 'react';
-import type { KindDetail } from '@/bridge/contract';
+import type { KindDetail } from '@/bridge/api.gen';
 import { fieldLabel } from '@/lib/i18n';
 import { useLanguage, useText } from '@/state/language';
 import { useAllKinds } from '@/records/kinds';

@@ -1,7 +1,7 @@
 import { Button, Tabs } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { ConfigState, Published } from '@/bridge/contract';
+import type { ConfigStatus, Publication } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { Ago } from '@/ui/RelativeTime';
@@ -35,7 +35,7 @@ export function ConfigScreen({ file, tab, go }: ConfigScreenProps) {
   const query = useQuery(queries.config());
   const t = useText();
   const [jump, setJump] = useState<Jump | null>(null);
-  const [outcome, setOutcome] = useState<Published | null>(null);
+  const [outcome, setOutcome] = useState<Publication | null>(null);
   const shown = tabs.find((one) => one === tab) ?? 'files';
   const open = (path: string, line = 0) => {
     if (line > 0) setJump((before) => ({ file: path, line, count: (before?.count ?? 0) + 1 }));
@@ -120,7 +120,7 @@ export function ConfigScreen({ file, tab, go }: ConfigScreenProps) {
   );
 }
 
-function Status({ state }: { state: ConfigState }) {
+function Status({ state }: { state: ConfigStatus }) {
   const t = useText();
   const by = state.by ?? '';
   return (

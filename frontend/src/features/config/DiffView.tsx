@@ -1,7 +1,7 @@
 import { SegmentedControl } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { Fragment, useState } from 'react';
-import type { DiffLine, FileDiff } from '@/bridge/contract';
+import type { ConfigDiffLine, ConfigFileDiff } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { beside, stretches, tally } from '@/lib/diff';
 import { readStored, writeStored } from '@/lib/storage';
@@ -51,7 +51,7 @@ export function Difference({ from, to }: { from: string; to: string }) {
   );
 }
 
-function FileDifference({ file, mode }: { file: FileDiff; mode: Mode }) {
+function FileDifference({ file, mode }: { file: ConfigFileDiff; mode: Mode }) {
   const t = useText();
   const { added, removed } = tally(file.lines);
   const status = (t.config.status as Record<string, string>)[file.status] ?? file.status;
@@ -80,7 +80,7 @@ function FileDifference({ file, mode }: { file: FileDiff; mode: Mode }) {
   );
 }
 
-function Folded({ lines, mode }: { lines: DiffLine[]; mode: Mode }) {
+function Folded({ lines, mode }: { lines: ConfigDiffLine[]; mode: Mode }) {
   const t = useText();
   const [open, setOpen] = useState(false);
   if (open) return <Lines lines={lines} mode={mode} />;
@@ -100,7 +100,7 @@ function Folded({ lines, mode }: { lines: DiffLine[]; mode: Mode }) {
   );
 }
 
-function Lines({ lines, mode }: { lines: DiffLine[]; mode: Mode }) {
+function Lines({ lines, mode }: { lines: ConfigDiffLine[]; mode: Mode }) {
   if (mode === 'inline') {
     return lines.map((line, i) => (
       <tr key={i} data-op={line.op}>
@@ -119,7 +119,7 @@ function Lines({ lines, mode }: { lines: DiffLine[]; mode: Mode }) {
   ));
 }
 
-function Half({ line, side }: { line: DiffLine | null; side: 'old' | 'new' }) {
+function Half({ line, side }: { line: ConfigDiffLine | null; side: 'old' | 'new' }) {
   return (
     <Fragment>
       <td className={classes.diffNumber} data-op={line?.op}>

@@ -3,7 +3,7 @@ import { IconGitCommit } from '@tabler/icons-react';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { ConfigState, Published } from '@/bridge/contract';
+import type { ConfigStatus, Publication } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { useDraftText } from '@/state/drafts';
 import { useText } from '@/state/language';
@@ -18,9 +18,9 @@ import { NoticeList, ProblemList } from './ProblemList';
 import { PublishOutcome } from './PublishOutcome';
 
 interface ChangesProps {
-  state: ConfigState;
-  outcome: Published | null;
-  setOutcome: (outcome: Published | null) => void;
+  state: ConfigStatus;
+  outcome: Publication | null;
+  setOutcome: (outcome: Publication | null) => void;
   open: (path: string, line?: number) => void;
   openFiles: () => void;
 }

@@ -2,7 +2,7 @@ import { Button } from '@mantine/core';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect, useId, useRef } from 'react';
 import { api } from '@/bridge/api';
-import type { ConfigState, ConfigText, ConfigMistake } from '@/bridge/contract';
+import type { ConfigFile, ConfigProblem, ConfigStatus } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { useDraft } from '@/state/drafts';
@@ -40,7 +40,7 @@ interface FileEditorProps {
   path: string;
   /** whether the draft has this file; otherwise it begins empty */
   exists: boolean;
-  problems: readonly ConfigMistake[];
+  problems: readonly ConfigProblem[];
   jump: { line: number; count: number } | null;
   onUnsaved: (path: string, dirty: boolean) => void;
   onRemoved: () => void;
@@ -67,13 +67,13 @@ function useSaving(path: string, after: () => void) {
     onSuccess: ({ problems, notices, commit }, { text }) => {
       if (text === '') client.removeQueries({ queryKey: keys.configFile(path, '') });
       else
-        client.setQueryData(keys.configFile(path, ''), (old: ConfigText | undefined) => ({
+        client.setQueryData(keys.configFile(path, ''), (old: ConfigFile | undefined) => ({
           path,
           ...old,
           text,
           commit,
         }));
-      client.setQueryData(keys.config, (old: ConfigState | undefined) =>
+      client.setQueryData(keys.config, (old: ConfigStatus | undefined) =>
         old === undefined ? old : { ...old, problems: problems ?? [], notices: notices ?? [] },
       );
       void client.invalidateQueries({ queryKey: keys.configAll });
@@ -100,7 +100,7 @@ function FileShape({ path }: { path: string }) {
 }
 
 interface EditorProps extends FileEditorProps {
-  file: ConfigText;
+  file: ConfigFile;
   /** what a new file says before anybody types */
   begin: string;
 }

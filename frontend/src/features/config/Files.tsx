@@ -1,7 +1,7 @@
 import { ActionIcon, Button, TextInput } from '@mantine/core';
 import { IconAlertTriangle, IconPlus } from '@tabler/icons-react';
 import { type KeyboardEvent, type SubmitEvent, useCallback, useState } from 'react';
-import type { ConfigFile, ConfigState } from '@/bridge/contract';
+import type { ConfigFileInfo, ConfigStatus } from '@/bridge/api.gen';
 import { configPath } from '@/lib/configPath';
 import { byFolder } from '@/lib/folders';
 import { draftsOf } from '@/state/drafts';
@@ -15,7 +15,7 @@ import { isFolder } from './topicList';
 import { Topics } from './Topics';
 
 interface FilesProps {
-  state: ConfigState;
+  state: ConfigStatus;
   file: string;
   open: (path: string, line?: number) => void;
   jump: Jump | null;
@@ -161,7 +161,7 @@ function FileLine({
   wrong,
   open,
 }: {
-  one: ConfigFile;
+  one: ConfigFileInfo;
   folder: string;
   active: boolean;
   unsaved: boolean;

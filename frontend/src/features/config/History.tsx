@@ -2,7 +2,7 @@ import { Select } from '@mantine/core';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
-import type { ConfigCommit, ConfigState } from '@/bridge/contract';
+import type { ConfigCommit, ConfigStatus } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { exactTime, parseInstant } from '@/lib/time';
@@ -20,7 +20,7 @@ interface Compared {
 }
 
 /** Every version, newest first, each with what it changed and the way back. */
-export function History({ state, openChanges }: { state: ConfigState; openChanges: () => void }) {
+export function History({ state, openChanges }: { state: ConfigStatus; openChanges: () => void }) {
   const t = useText();
   const query = useQuery(queries.configLog());
   const [compared, setCompared] = useState<Compared | null>(null);
@@ -119,7 +119,7 @@ function Version({ commit, before, shown, compare, reverted }: VersionProps) {
 }
 
 interface ChooserProps {
-  state: ConfigState;
+  state: ConfigStatus;
   commits: readonly ConfigCommit[];
   compared: Compared | null;
   choose: (what: Compared) => void;

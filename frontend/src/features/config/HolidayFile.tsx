@@ -1,7 +1,7 @@
 import { Button, Checkbox, FileButton, Group as Row } from '@mantine/core';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Holiday } from '@/bridge/contract';
+import type { Holiday } from '@/bridge/api.gen';
 import { dayOf } from '@/lib/days';
 import { savedText } from '@/lib/textEncoding';
 import { useNow } from '@/state/clock';

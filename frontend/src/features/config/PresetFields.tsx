@@ -1,7 +1,7 @@
 import { ActionIcon, Select } from '@mantine/core';
 import { IconX } from '@tabler/icons-react';
 import { useState } from 'react';
-import type { KindDetail, KindField } from '@/bridge/contract.kinds';
+import type { FieldMeta, KindDetail } from '@/bridge/api.gen';
 import { fieldLabel } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { type Group, textOf, withValue } from './formValue';
@@ -9,7 +9,7 @@ import { Entry } from './CommitInput';
 import classes from './sla.module.css';
 
 /** The fields that a rule can look at or fill in. */
-const usable = (detail: KindDetail, filled: boolean): KindField[] =>
+const usable = (detail: KindDetail, filled: boolean): FieldMeta[] =>
   detail.fields.filter(
     (field) =>
       !['list', 'number', 'counter'].includes(field.rule) &&

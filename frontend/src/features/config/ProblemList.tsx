@@ -1,12 +1,12 @@
 import { IconAlertTriangle, IconInfoCircle, type Icon } from '@tabler/icons-react';
-import type { ConfigMistake } from '@/bridge/contract';
+import type { ConfigProblem } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import classes from './config.module.css';
 
 type Open = (path: string, line: number) => void;
 
 /** What is wrong in the draft, by file and line, with what would be allowed. A click goes to the line. */
-export function ProblemList({ problems, open }: { problems: readonly ConfigMistake[]; open: Open }) {
+export function ProblemList({ problems, open }: { problems: readonly ConfigProblem[]; open: Open }) {
   const t = useText();
   return (
     <Findings
@@ -21,7 +21,7 @@ export function ProblemList({ problems, open }: { problems: readonly ConfigMista
 }
 
 /** What the files hold that does nothing here; it hinders nobody. */
-export function NoticeList({ notices, open }: { notices: readonly ConfigMistake[]; open: Open }) {
+export function NoticeList({ notices, open }: { notices: readonly ConfigProblem[]; open: Open }) {
   const t = useText();
   return (
     <Findings
@@ -36,7 +36,7 @@ export function NoticeList({ notices, open }: { notices: readonly ConfigMistake[
 }
 
 interface FindingsProps {
-  found: readonly ConfigMistake[];
+  found: readonly ConfigProblem[];
   tone: 'bad' | 'idle';
   icon: Icon;
   title: string;

@@ -2,12 +2,12 @@ import { MantineProvider } from '@mantine/core';
 import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
-import type { Published } from '@/bridge/contract';
+import type { Publication } from '@/bridge/api.gen';
 import { LanguageContext } from '@/state/language';
 import type { Language } from '@/lib/i18n';
 import { PublishOutcome } from './PublishOutcome';
 
-function show(outcome: Published, language: Language = 'en') {
+function show(outcome: Publication, language: Language = 'en') {
   const [open, close] = [vi.fn(), vi.fn()];
   render(
     <MantineProvider>

@@ -1,11 +1,11 @@
 import { CloseButton } from '@mantine/core';
 import { IconAlertTriangle, IconCircleCheck, IconHourglass, IconInfoCircle, type Icon } from '@tabler/icons-react';
-import type { Published } from '@/bridge/contract';
+import type { Publication } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import type { Tone } from '@/ui/tokens';
 import classes from './config.module.css';
 
-const looks: Record<Published['state'], [Tone, Icon]> = {
+const looks: Record<Publication['state'], [Tone, Icon]> = {
   published: ['good', IconCircleCheck],
   merged: ['good', IconCircleCheck],
   waiting: ['busy', IconHourglass],
@@ -15,7 +15,7 @@ const looks: Record<Published['state'], [Tone, Icon]> = {
 };
 
 interface PublishOutcomeProps {
-  outcome: Published;
+  outcome: Publication;
   open: (path: string, line?: number) => void;
   close: () => void;
 }

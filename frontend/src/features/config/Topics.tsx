@@ -1,12 +1,12 @@
 import { Button } from '@mantine/core';
 import { Link } from '@tanstack/react-router';
-import type { ConfigFile } from '@/bridge/contract';
+import type { ConfigFileInfo } from '@/bridge/api.gen';
 import { useLanguage, useText } from '@/state/language';
 import classes from './config.module.css';
 import { isFolder, topics } from './topicList';
 
 interface TopicsProps {
-  files: readonly ConfigFile[];
+  files: readonly ConfigFileInfo[];
   /** the folder whose topic alone is shown; empty for all */
   only: string;
   /** asks for the name of a new file in a folder */

@@ -1,7 +1,7 @@
 import { ActionIcon, Button, Checkbox, MultiSelect, Select } from '@mantine/core';
 import { IconX } from '@tabler/icons-react';
 import { useState } from 'react';
-import type { KindDetail } from '@/bridge/contract';
+import type { KindDetail } from '@/bridge/api.gen';
 import { fieldLabel } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { choicesOf, useMeta } from '@/state/queries';

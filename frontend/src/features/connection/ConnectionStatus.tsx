@@ -2,7 +2,7 @@ import { Button, Group, Stack } from '@mantine/core';
 import { IconCheck, IconCircleX, IconClock, IconPlayerPause } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { connectionQueries } from '@/bridge/connections';
-import type { Described } from '@/bridge/described';
+import type { ConnectionView } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { Ago } from '@/ui/RelativeTime';
 import shared from '@/ui/area.module.css';
@@ -22,7 +22,7 @@ const marks = {
   untried: { tone: 'idle', icon: IconClock },
 } as const;
 
-export function Jobs({ of }: { of: Described<'ConnectionView'> }) {
+export function Jobs({ of }: { of: ConnectionView }) {
   const t = useText();
   const words = t.connections;
   if (of.paused) return <Mark tone="idle" icon={IconPlayerPause} label={t.fields.paused} />;

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { connectionQueries } from '@/bridge/connections';
-import type { Described } from '@/bridge/described';
+import type { ConnectionView } from '@/bridge/api.gen';
 import { useLanguage, useText } from '@/state/language';
 import { AreaPage, AreaWays } from '@/ui/area';
 import shared from '@/ui/area.module.css';
@@ -41,7 +41,7 @@ export function Overview() {
   );
 }
 
-function OfKind({ name, all }: { name: (typeof served)[number]; all: readonly Described<'ConnectionView'>[] }) {
+function OfKind({ name, all }: { name: (typeof served)[number]; all: readonly ConnectionView[] }) {
   const t = useText();
   const language = useLanguage();
   const kind = useKind(name);

@@ -1,7 +1,7 @@
 import { Button, Checkbox, Group, Select, Stack, TextInput } from '@mantine/core';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { PackOrder } from '@/bridge/continuity';
+import type { PackOrder } from '@/bridge/api.gen';
 import { continuityApi, continuityFiles, continuityQueries } from '@/bridge/continuity';
 import { keys } from '@/bridge/keys';
 import { exactTime } from '@/lib/time';

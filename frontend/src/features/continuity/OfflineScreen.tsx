@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import { continuityFiles, continuityQueries } from '@/bridge/continuity';
-import type { SyncStatus } from '@/bridge/contract';
+import type { SyncStatus } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { clockTime } from '@/lib/time';
 import { useNow } from '@/state/clock';

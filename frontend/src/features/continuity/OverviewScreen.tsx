@@ -3,7 +3,7 @@ import { IconUrgent } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { continuityQueries } from '@/bridge/continuity';
-import type { Described } from '@/bridge/described';
+import type { Unproven as UnprovenData } from '@/bridge/api.gen';
 import { clockTime, minutesText } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
@@ -96,7 +96,7 @@ function Candidates() {
   );
 }
 
-function Unproven({ services }: { services: readonly Described<'Unproven'>[] }) {
+function Unproven({ services }: { services: readonly UnprovenData[] }) {
   const t = useText();
   const part = usePart(services, 20);
   if (part.all === 0) return null;

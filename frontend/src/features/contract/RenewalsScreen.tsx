@@ -2,7 +2,7 @@ import { Select } from '@mantine/core';
 import { IconCalendarOff } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
-import type { Ending, Endings } from '@/bridge/contract.contracts';
+import type { Ending, EndingList } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { amountText } from '@/lib/money';
 import { namedDay } from '@/lib/time';
@@ -51,7 +51,7 @@ export function EndingsScreen({ search, setSearch }: ScreenProps) {
           />
           <SaveFigures
             title={c.endsSoon}
-            address={(format) => api.endingsAddress({ days, format, zone: siteZone(), headings, words })}
+            address={(format) => api.endingsAddress({ days: Number(days), format, zone: siteZone(), headings, words })}
           />
         </div>
       }
@@ -69,7 +69,7 @@ export function EndingsScreen({ search, setSearch }: ScreenProps) {
   );
 }
 
-function List({ list }: { list: Endings }) {
+function List({ list }: { list: EndingList }) {
   const t = useText();
   const language = useLanguage();
   const c = t.contracts;

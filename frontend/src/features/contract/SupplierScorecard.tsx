@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import type { SupplierScore } from '@/bridge/contract.contracts';
+import type { ScoreView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import type { Catalogue, Language } from '@/lib/i18n';
 import { amountText } from '@/lib/money';
@@ -77,7 +77,7 @@ export function Score({ record }: SectionProps) {
   );
 }
 
-function figuresOf(t: Catalogue, language: Language, score: SupplierScore): Figure[] {
+function figuresOf(t: Catalogue, language: Language, score: ScoreView): Figure[] {
   const count = (n: number) => n.toLocaleString(language);
   const figures: Figure[] = [{ label: t.contracts.tickets, value: count(score.tickets) }];
   const judged = score.kept + score.broken;

@@ -4,7 +4,7 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
-import type { ContractTerms } from '@/bridge/contract.contracts';
+import type { TermsView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { type Catalogue, type Language } from '@/lib/i18n';
 import { amountText } from '@/lib/money';
@@ -97,7 +97,7 @@ export function Terms({ record, edits }: SectionProps) {
   );
 }
 
-function figuresOf(t: Catalogue, language: Language, terms: ContractTerms, ended: boolean): Figure[] {
+function figuresOf(t: Catalogue, language: Language, terms: TermsView, ended: boolean): Figure[] {
   const figures: Figure[] = [];
   if (terms.noticeGiven !== undefined)
     figures.push({ label: t.contracts.noticeGiven, value: namedDay(terms.noticeGiven, language) });

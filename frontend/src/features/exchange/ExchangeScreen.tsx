@@ -3,7 +3,7 @@ import { IconDownload, IconFile } from '@tabler/icons-react';
 import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
-import type { ImportForm } from '@/bridge/contract';
+import type { ImportFormat } from '@/bridge/types';
 import { saveText } from '@/bridge/window';
 import { fileShare, fileSize } from '@/lib/fileSize';
 import { useStore } from '@/lib/store';
@@ -21,7 +21,7 @@ import { ProgressLine } from './ProgressLine';
 /** The page holds an export as one text; larger files than these are for the command line. */
 const filesBytesMax = 100 * 1024 * 1024;
 
-const forms: readonly ImportForm[] = ['auto', 'servicenow-log', 'csv', 'jsonl'];
+const forms: readonly ImportFormat[] = ['auto', 'servicenow-log', 'csv', 'jsonl'];
 
 /** Brings records in from a file, and takes everything out. */
 export function ExchangeScreen() {
@@ -80,7 +80,7 @@ function ChooseFile() {
   const language = useLanguage();
   const may = useMay('ticket.import');
   const kinds = useImportedKinds();
-  const [form, setForm] = useState<ImportForm>('auto');
+  const [form, setForm] = useState<ImportFormat>('auto');
   const [kind, setKind] = useState('incident');
   const [file, setFile] = useState<File | null>(null);
   const [tried, setTried] = useState(false);

@@ -3,7 +3,7 @@ import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
-import type { ImportJob, ImportPlan } from '@/bridge/contract';
+import type { Import, ImportPlan } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { KindsContext, plainKind } from '@/records/kinds';
 import { Stage } from './ImportProgress';
@@ -11,6 +11,9 @@ import { Stage } from './ImportProgress';
 vi.mock('@tanstack/react-router', () => ({ useNavigate: () => vi.fn() }));
 
 const plan: ImportPlan = {
+  failed: 0,
+  kept: {},
+  leftOut: {},
   create: { person: 2, incident: 1200 },
   change: 3,
   skip: 1,
@@ -26,7 +29,7 @@ const kinds = [
   { ...plainKind('incident', 'Incident'), many: same('Incidents') },
   { ...plainKind('person', 'Person'), many: same('People') },
 ];
-const job = (part: Partial<ImportJob>): ImportJob => ({
+const job = (part: Partial<Import>): Import => ({
   id: 'j',
   name: 'log.csv',
   state: 'running',
@@ -36,7 +39,7 @@ const job = (part: Partial<ImportJob>): ImportJob => ({
   ...part,
 });
 
-function show(part: Partial<ImportJob>) {
+function show(part: Partial<Import>) {
   const [again, run] = [vi.fn(), vi.fn()];
   const client = new QueryClient({ defaultOptions: { queries: { staleTime: Infinity } } });
   client.setQueryData(keys.meta, {
@@ -119,7 +122,13 @@ it('keeps the mapping at hand after a failure, so that the file need not be sent
     state: 'failed',
     mapping: 'kind: incident',
     columns: ['Subject'],
-    problem: { code: 'invalid', detail: 'Line 1 of the mapping names no field.' },
+    problem: {
+      type: 'about:blank',
+      title: 'Invalid',
+      status: 422,
+      code: 'invalid',
+      detail: 'Line 1 of the mapping names no field.',
+    },
   });
   expect(screen.getByRole('alert')).toHaveTextContent('Line 1 of the mapping names no field.');
   expect(screen.getByText('Subject')).toBeVisible();

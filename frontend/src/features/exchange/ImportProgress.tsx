@@ -4,7 +4,7 @@ import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { type KeyboardEvent, useEffect, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { ImportJob } from '@/bridge/contract';
+import type { Import, ImportPlan } from '@/bridge/api.gen';
 import { ApiError } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
 import { useDraftText } from '@/state/drafts';
@@ -19,6 +19,20 @@ import { PlanView } from './PlanView';
 import { ProgressLine } from './ProgressLine';
 import { TableLayout } from './TableLayout';
 
+const emptyPlan: ImportPlan = {
+  create: {},
+  change: 0,
+  skip: 0,
+  steps: 0,
+  failed: 0,
+  reasons: {},
+  kept: {},
+  lacking: {},
+  leftOut: {},
+  errors: [],
+  samples: [],
+};
+
 const pollMs = 400;
 
 /** One import from check to result. */
@@ -32,7 +46,7 @@ export function ImportProgress({ id, again }: { id: string; again: () => void })
     refetchInterval: (q) => (isBusy(q.state.data) ? pollMs : false),
   });
   const act = useMutation({
-    mutationFn: (what: () => Promise<ImportJob>) => what(),
+    mutationFn: (what: () => Promise<Import>) => what(),
     onSuccess: (job) => {
       client.setQueryData(keys.importJob(id), job);
     },
@@ -61,9 +75,9 @@ export function ImportProgress({ id, again }: { id: string; again: () => void })
 }
 
 interface StageProps {
-  job: ImportJob;
+  job: Import;
   again: () => void;
-  run: (what: () => Promise<ImportJob>) => void;
+  run: (what: () => Promise<Import>) => void;
 }
 
 /** What an import shows in each of its states. */
@@ -166,7 +180,7 @@ function Done({ job, again }: Pick<StageProps, 'job' | 'again'>) {
 
 function Planned({ job, again, run }: StageProps) {
   const t = useText();
-  const plan = job.plan ?? { create: {}, change: 0, skip: 0, steps: 0, reasons: {}, errors: [], samples: [] };
+  const plan = job.plan ?? emptyPlan;
   const nothing = Object.values(plan.create).every((n) => n === 0) && plan.change === 0;
   const asks = (job.table?.questions ?? []).some((one) => (one.answer ?? '') === '');
   const [corrected, setCorrected] = useState(false);

@@ -1,5 +1,5 @@
 import { Select } from '@mantine/core';
-import type { ImportTable } from '@/bridge/contract.imports';
+import type { ImportTable } from '@/bridge/api.gen';
 import { useLanguage, useText } from '@/state/language';
 import { useImportedKinds } from '@/records/kinds';
 

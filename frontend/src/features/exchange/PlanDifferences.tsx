@@ -1,4 +1,4 @@
-import type { ImportDifference, ImportPlan } from '@/bridge/contract.imports';
+import type { ImportDifference, ImportPlan } from '@/bridge/api.gen';
 import { fieldLabel } from '@/lib/i18n';
 import { dateOrTime } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';

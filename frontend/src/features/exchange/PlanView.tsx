@@ -1,4 +1,4 @@
-import type { ImportPlan } from '@/bridge/contract';
+import type { ImportPlan } from '@/bridge/api.gen';
 import { fieldSaid } from '@/lib/i18n';
 import { useLanguage, useText } from '@/state/language';
 import { useAllKinds } from '@/records/kinds';

@@ -1,4 +1,4 @@
-import type { ImportWarning } from '@/bridge/contract.imports';
+import type { ImportWarning } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import classes from './exchange.module.css';
 

@@ -3,7 +3,7 @@ import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
-import type { ImportTable } from '@/bridge/contract.imports';
+import type { ImportTable } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { KindsContext, plainKind } from '@/records/kinds';
 import { TableLayout } from './TableLayout';

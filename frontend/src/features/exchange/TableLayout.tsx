@@ -1,6 +1,7 @@
 import { Button, Select, TextInput } from '@mantine/core';
 import { useEffect, useState } from 'react';
-import type { ImportCorrections, ImportTable } from '@/bridge/contract.imports';
+import type { ImportTable } from '@/bridge/api.gen';
+import type { ImportCorrections } from '@/bridge/types';
 import { fieldLabel } from '@/lib/i18n';
 import { useLanguage, useText } from '@/state/language';
 import { useMeta } from '@/state/queries';

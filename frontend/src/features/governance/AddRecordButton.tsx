@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core';
 import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
-import type { Values } from '@/bridge/contract';
+import type { Values } from '@/bridge/types';
 import { useLanguage, useText } from '@/state/language';
 import { CreateForm } from '@/records/form/CreateForm';
 import { Dialog } from '@/ui/Dialog';

@@ -1,6 +1,6 @@
 import { IconShieldCheck } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
-import type { Described } from '@/bridge/described';
+import type { ControlView } from '@/bridge/api.gen';
 import { governanceQueries } from '@/bridge/governance';
 import { dayText } from '@/lib/time';
 import { dayOf } from '@/lib/days';
@@ -20,7 +20,7 @@ import { Adding } from './AddRecordButton';
 import { Numbered, RecordLines } from './RecordLines';
 import { Ways } from './GovernanceNav';
 
-type Control = Described<'ControlView'>;
+type Control = ControlView;
 
 export function Lit({ is }: { is: Control['light'] }) {
   const t = useText();

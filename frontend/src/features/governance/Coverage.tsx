@@ -2,7 +2,7 @@ import { Group, NativeSelect, TextInput } from '@mantine/core';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
-import type { Described } from '@/bridge/described';
+import type { CoveredEntry } from '@/bridge/api.gen';
 import { governanceQueries } from '@/bridge/governance';
 import { wordOf } from '@/lib/search';
 import { useLanguage, useText } from '@/state/language';
@@ -27,7 +27,7 @@ function KindLink({ of }: { of: string }) {
   );
 }
 
-function Entry({ entry, tier }: { entry: Described<'CoveredEntry'>; tier: string }) {
+function Entry({ entry, tier }: { entry: CoveredEntry; tier: string }) {
   const t = useText();
   const { number, title, indicator, proof, controls, kinds, light } = entry;
   return (

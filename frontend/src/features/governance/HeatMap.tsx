@@ -1,7 +1,7 @@
 import { Button, Group, SegmentedControl } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { Fragment } from 'react';
-import type { Described } from '@/bridge/described';
+import type { Exposure } from '@/bridge/api.gen';
 import { governanceQueries } from '@/bridge/governance';
 import { wordOf } from '@/lib/search';
 import { useLanguage, useText } from '@/state/language';
@@ -19,7 +19,7 @@ import classes from './governance.module.css';
 import { Numbered } from './RecordLines';
 import { Ways } from './GovernanceNav';
 
-const keyOf = ({ likelihood, impact }: Described<'Exposure'>) => `${String(likelihood)}x${String(impact)}`;
+const keyOf = ({ likelihood, impact }: Exposure) => `${String(likelihood)}x${String(impact)}`;
 
 export function HeatMapScreen({ search, setSearch }: ScreenProps) {
   const t = useText();

@@ -1,6 +1,6 @@
 import { Button, Group } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
-import type { Described } from '@/bridge/described';
+import type { PolicyVersion } from '@/bridge/api.gen';
 import { governanceApi, governanceQueries } from '@/bridge/governance';
 import { dayText, exactTime } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
@@ -21,7 +21,7 @@ export function Policy({ record }: SectionProps) {
   const part = usePart(policy?.readers ?? [], 50);
   if (policy === undefined) return null;
   const [inForce, ...earlier] = policy.versions;
-  const named = ({ number, at, by }: Described<'PolicyVersion'>) =>
+  const named = ({ number, at, by }: PolicyVersion) =>
     [t.governance.version(number), dayText(new Date(at), language), by].join(' · ');
   return (
     <Section title={t.governance.inForce} hint={inForce && named(inForce)}>

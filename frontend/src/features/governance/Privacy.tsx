@@ -1,7 +1,7 @@
 import { Anchor, Button, Checkbox, Group, TextInput } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { Described } from '@/bridge/described';
+import type { PersonalData, PersonalPlace } from '@/bridge/api.gen';
 import { governanceApi, governanceFiles } from '@/bridge/governance';
 import { queries } from '@/bridge/queries';
 import { fieldLabel } from '@/lib/i18n';
@@ -21,7 +21,7 @@ import { Numbered } from './RecordLines';
 import { Receipt, Removing } from './ErasureStatus';
 import { Ways } from './GovernanceNav';
 
-type Place = Described<'PersonalPlace'>;
+type Place = PersonalPlace;
 
 /** What stands in a place. A file can be saved, to be looked at before it goes. */
 function Passage({ place: { record, field, item, text } }: { place: Place }) {
@@ -37,7 +37,7 @@ function Passage({ place: { record, field, item, text } }: { place: Place }) {
   );
 }
 
-function Places({ found, onRemoved }: { found: Described<'PersonalData'>; onRemoved: (count: number) => void }) {
+function Places({ found, onRemoved }: { found: PersonalData; onRemoved: (count: number) => void }) {
   const t = useText();
   const [marked, setMarked] = useState<readonly Place[]>([]);
   const part = usePart(found.places, 50);

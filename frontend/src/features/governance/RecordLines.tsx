@@ -1,10 +1,10 @@
-import type { Described } from '@/bridge/described';
+import type { LinkedView } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import shared from '@/ui/area.module.css';
 import { RecordLink } from '@/records/links';
 import { MorePart, usePart } from '@/ui/ShowMore';
 
-type Linked = Described<'LinkedView'>;
+type Linked = LinkedView;
 
 export function Numbered({ record }: { record: Linked }) {
   return (

@@ -1,7 +1,7 @@
 import { Button, Group } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
-import type { Described } from '@/bridge/described';
+import type { DryRun } from '@/bridge/api.gen';
 import { governanceApi } from '@/bridge/governance';
 import { dayText } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
@@ -21,16 +21,16 @@ export function Retention({ record }: SectionProps) {
 function Run({ rule }: { rule: string }) {
   const t = useText();
   const language = useLanguage();
-  const [run, setRun] = useState<Described<'DryRun'>>();
+  const [run, setRun] = useState<DryRun>();
   const [removed, setRemoved] = useState(0);
   const stopping = useRef<AbortController>(null);
   const stop = () => stopping.current?.abort();
   useEffect(() => () => stopping.current?.abort(), []);
   const trying = useMutation({ mutationFn: governanceApi.dryRun, onSuccess: setRun, onError: toastError });
   const removing = useMutation({
-    mutationFn: (first: Described<'DryRun'>) => {
+    mutationFn: (first: DryRun) => {
       stopping.current = new AbortController();
-      const onRound = (more: number, left: Described<'DryRun'>) => {
+      const onRound = (more: number, left: DryRun) => {
         setRemoved((before) => before + more);
         setRun(left);
       };

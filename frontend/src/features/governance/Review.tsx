@@ -1,7 +1,7 @@
 import { Button, Kbd, TextInput } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
-import type { Described } from '@/bridge/described';
+import type { ReviewAnswer } from '@/bridge/api.gen';
 import { governanceApi, governanceQueries } from '@/bridge/governance';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
@@ -13,7 +13,7 @@ import { Section } from '@/ui/page';
 import { MorePart, usePart } from '@/ui/ShowMore';
 import classes from './governance.module.css';
 
-type Answer = Described<'ReviewAnswer'>;
+type Answer = ReviewAnswer;
 const answers = ['keep', 'change', 'take_away'] as const;
 
 export function Review({ record }: SectionProps) {

@@ -1,8 +1,8 @@
-import type { Described } from '@/bridge/described';
+import type { Exposure } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import classes from './governance.module.css';
 
-export function Band({ of: { score, band } }: { of: Described<'Exposure'> }) {
+export function Band({ of: { score, band } }: { of: Exposure }) {
   const t = useText();
   return (
     <span className={classes.band} data-band={band}>

@@ -1,12 +1,11 @@
 import { api } from '@/bridge/api';
-import type { Described } from '@/bridge/described';
+import type { DryRun } from '@/bridge/api.gen';
 import { governanceApi } from '@/bridge/governance';
-
-type DryRun = Described<'DryRun'>;
+import type { Language } from '@/lib/i18n';
 
 interface Rounds {
   rule: string;
-  language: string;
+  language: Language;
   /** what the person has seen and confirmed */
   first: DryRun;
   signal: AbortSignal;

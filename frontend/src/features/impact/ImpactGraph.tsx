@@ -1,5 +1,5 @@
 import { type Ref, useMemo } from 'react';
-import type { Impact, ImpactNode } from '@/bridge/contract';
+import type { ImpactNode, ImpactView } from '@/bridge/api.gen';
 import { fitted } from '@/lib/textWidth';
 import { useLanguage, useText } from '@/state/language';
 import { toneOfWork } from '@/records/dependencies/OpenWorkBadge';
@@ -25,7 +25,7 @@ const heightOf = ({ nodes: [node], hidden }: Shown) =>
   boxHeight + (node.workCount > 0 ? lineHeight : 0) + (hidden > 0 ? lineHeight : 0);
 
 interface ImpactPictureProps {
-  graph: Impact;
+  graph: ImpactView;
   label: string;
   /** crowds of alike records that are shown one by one */
   opened: ReadonlySet<string>;

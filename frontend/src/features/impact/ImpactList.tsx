@@ -1,4 +1,4 @@
-import type { Impact, ImpactNode } from '@/bridge/contract';
+import type { ImpactNode, ImpactView } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { WorkMark } from '@/records/dependencies/OpenWorkBadge';
 import { numberOf, RecordLink } from '@/records/links';
@@ -17,7 +17,7 @@ interface Leaf {
 }
 
 /** Below each record what was reached from it, each once. */
-export function treeOf(graph: Impact): Leaf[] {
+export function treeOf(graph: ImpactView): Leaf[] {
   const nodes = new Map(graph.nodes.map((node) => [node.record.id, node]));
   const told = new Set<string>();
   const below = (id: string): Leaf[] => {
@@ -37,7 +37,7 @@ export function treeOf(graph: Impact): Leaf[] {
 }
 
 /** The graph in words: for whoever does not see it, and for the keyboard. */
-export function ImpactList({ graph, label }: { graph: Impact; label: string }) {
+export function ImpactList({ graph, label }: { graph: ImpactView; label: string }) {
   return (
     <div className={classes.list}>
       <Leaves leaves={treeOf(graph)} label={label} />

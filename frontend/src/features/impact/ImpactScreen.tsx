@@ -2,7 +2,7 @@ import { Button, SegmentedControl, Select } from '@mantine/core';
 import { IconDownload, IconPrinter, IconSitemap } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
-import type { Impact } from '@/bridge/contract';
+import type { ImpactView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { saveText } from '@/bridge/window';
 import { wordOf } from '@/lib/search';
@@ -146,7 +146,7 @@ export function ImpactScreen({ params, search, setSearch }: ScreenProps) {
 }
 
 /** How much it is, and who is hit. */
-function Summary({ graph }: { graph: Impact }) {
+function Summary({ graph }: { graph: ImpactView }) {
   const t = useText();
   const given = graph.nodes.filter((node) => node.steps > 0).length;
   if (graph.total === 0) return <p>{graph.direction === 'needs' ? t.impact.nothingNeeded : t.impact.nothingBreaks}</p>;
@@ -168,7 +168,7 @@ function Summary({ graph }: { graph: Impact }) {
   );
 }
 
-function People({ graph: { people, peopleCount } }: { graph: Impact }) {
+function People({ graph: { people, peopleCount } }: { graph: ImpactView }) {
   const t = useText();
   return (
     <span className="muted">

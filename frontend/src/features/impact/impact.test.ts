@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Impact, ImpactNode } from '@/bridge/contract';
+import type { ImpactNode, ImpactView } from '@/bridge/api.gen';
 import { gathered } from './nodeGroups';
 import { laidOut, type Line } from './layout';
 
@@ -14,7 +14,7 @@ const node = (id: string, steps: number, more: Partial<ImpactNode> = {}): Impact
   ...more,
 });
 const edge = (from: string, to: string) => ({ from, to, as: 'hosts', label: 'hosts', loose: false, circle: false });
-const graphOf = (nodes: ImpactNode[], edges: Impact['edges']): Impact => ({
+const graphOf = (nodes: ImpactNode[], edges: ImpactView['edges']): ImpactView => ({
   record: { id: 'root', kind: 'asset', title: 'root' },
   direction: 'breaks',
   depth: 5,

@@ -1,4 +1,4 @@
-import type { Impact, ImpactEdge, ImpactNode } from '@/bridge/contract';
+import type { ImpactEdge, ImpactNode, ImpactView } from '@/bridge/api.gen';
 
 /** What the picture shows as one box. */
 export interface Shown {
@@ -21,7 +21,7 @@ const alikeMin = 3;
  * Makes a graph small enough to read. Where there are too many boxes, those of one sort that hang on the same, and on which nothing hangs, become one, the
  * largest crowds first; what is still too much is left out behind a count, the farthest first. Crowds that somebody opened stay apart.
  */
-export function gathered(graph: Impact, max: number, opened: ReadonlySet<string>): Gathered {
+export function gathered(graph: ImpactView, max: number, opened: ReadonlySet<string>): Gathered {
   const crowds = crowdsIn(graph).sort((a, b) => b.nodes.length - a.nodes.length);
   const crowdOf = new Map<string, Shown>();
   let count = graph.nodes.length;
@@ -42,7 +42,7 @@ export function gathered(graph: Impact, max: number, opened: ReadonlySet<string>
 }
 
 /** Those of one sort that hang on the same, and on which nothing hangs. What is being worked on stands for itself. */
-function crowdsIn({ nodes, edges }: Impact): Shown[] {
+function crowdsIn({ nodes, edges }: ImpactView): Shown[] {
   const leading = new Set(edges.map((edge) => edge.from));
   const above = new Map<string, string[]>();
   for (const edge of edges) above.set(edge.to, [...(above.get(edge.to) ?? []), `${edge.from} ${edge.as}`]);

@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core';
 import { IconMapPin, IconPhone } from '@tabler/icons-react';
 import type { MouseEvent } from 'react';
-import type { Job } from '@/bridge/contract.visits';
+import type { JobView } from '@/bridge/api.gen';
 import { inWindow, openLink } from '@/bridge/window';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
@@ -10,11 +10,11 @@ import classes from './jobs.module.css';
 const mapAddress = 'https://www.openstreetmap.org/search?query=';
 
 /** The address of a job in one line, with the place in it first. */
-export const whereabouts = ({ place, address }: Pick<Job, 'place' | 'address'>): string =>
+export const whereabouts = ({ place, address }: Pick<JobView, 'place' | 'address'>): string =>
   [place, address.replace(/\s*\n\s*/g, ', ')].filter(Boolean).join(' · ');
 
 /** Calls whoever waits, and shows on a map where that is: one touch each. */
-export function Reach({ job, short = false }: { job: Job; /** only the signs */ short?: boolean }) {
+export function Reach({ job, short = false }: { job: JobView; /** only the signs */ short?: boolean }) {
   const t = useText();
   const { contact, address } = job;
   const phone = contact?.phone ?? '';

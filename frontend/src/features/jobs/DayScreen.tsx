@@ -2,7 +2,7 @@ import { Button } from '@mantine/core';
 import { IconCoffee } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
-import type { Job } from '@/bridge/contract.visits';
+import type { JobView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
@@ -49,7 +49,7 @@ export function DayScreen() {
   );
 }
 
-function Jobs({ jobs, label }: { jobs: readonly Job[]; label: string }) {
+function Jobs({ jobs, label }: { jobs: readonly JobView[]; label: string }) {
   return (
     <ol className={classes.jobs} aria-label={label}>
       {jobs.map((job) => (
@@ -59,7 +59,7 @@ function Jobs({ jobs, label }: { jobs: readonly Job[]; label: string }) {
   );
 }
 
-function Line({ job }: { job: Job }) {
+function Line({ job }: { job: JobView }) {
   const t = useText();
   const language = useLanguage();
   const now = useNow();

@@ -1,4 +1,4 @@
-import type { RecordDetail } from '@/bridge/contract';
+import type { RecordDetail } from '@/bridge/api.gen';
 import { useRecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { Section } from '@/ui/page';

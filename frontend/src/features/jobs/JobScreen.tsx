@@ -4,7 +4,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Link, useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
-import type { JobDevice, JobVisits } from '@/bridge/contract.visits';
+import type { DeviceAtJob, JobVisits } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
@@ -170,7 +170,7 @@ function Steps({ visits, take }: { visits: JobVisits; take: ReturnType<typeof us
 }
 
 /** A device with what was wrong with it last time. */
-function Device({ one }: { one: JobDevice }) {
+function Device({ one }: { one: DeviceAtJob }) {
   const t = useText();
   return (
     <Section title={t.visits.device}>

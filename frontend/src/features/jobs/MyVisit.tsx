@@ -2,9 +2,7 @@ import { ActionIcon, Autocomplete, Button } from '@mantine/core';
 import { IconPlus, IconX } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { type FormEvent, useState } from 'react';
-import type { FieldState, RecordDetail } from '@/bridge/contract';
-import type { Supply } from '@/bridge/contract.stock';
-import type { Visit } from '@/bridge/contract.visits';
+import type { FieldView, RecordDetail, SupplyView, VisitView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { formatNumber, parseNumber } from '@/lib/numbers';
 import { asList } from '@/state/changes';
@@ -17,7 +15,7 @@ import { Section } from '@/ui/page';
 import classes from './jobs.module.css';
 
 /** What this person did on the visit, and the parts that it took. */
-export function OwnVisit({ visit }: { visit: Visit | null }) {
+export function OwnVisit({ visit }: { visit: VisitView | null }) {
   const t = useText();
   const { data } = useQuery({ ...queries.detail(visit?.id ?? ''), enabled: visit !== null });
   if (visit === null)
@@ -53,11 +51,11 @@ function Written({ record }: { record: RecordDetail }) {
 }
 
 /** A supply as it is chosen: two stores may have the same. */
-const nameIn = ({ title, store }: Supply): string => (store === '' ? title : `${title} · ${store}`);
+const nameIn = ({ title, store }: SupplyView): string => (store === '' ? title : `${title} · ${store}`);
 
 interface PartsProps {
   visit: string;
-  field: FieldState;
+  field: FieldView;
   /** the supplies that some parts were taken from */
   taken: readonly string[];
   save: ReturnType<typeof useRecordEdits>['save'];
@@ -77,7 +75,7 @@ function Parts({ visit, field, taken, save }: PartsProps) {
   const client = useQueryClient();
   const supplies = useQuery(queries.supplies()).data ?? [];
   /** Takes a part out of the store, or puts it back. */
-  const book = (supply: Supply, amount: number) => bookSupply(client, t, supply, { amount, for: visit });
+  const book = (supply: SupplyView, amount: number) => bookSupply(client, t, supply, { amount, for: visit });
   const [amount, setAmount] = useState<number | null>(onePiece);
   const language = useLanguage();
   const [name, setName] = useState('');

@@ -2,7 +2,7 @@ import { ActionIcon, Alert } from '@mantine/core';
 import { IconAlertTriangle, IconPencil } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { JobVisits, Visit } from '@/bridge/contract.visits';
+import type { JobVisits, VisitView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { clockTime, parseInstant } from '@/lib/time';
 import { useNow } from '@/state/clock';
@@ -35,7 +35,7 @@ export function Times({ visits }: { visits: JobVisits }) {
   );
 }
 
-function Line({ visit }: { visit: Visit }) {
+function Line({ visit }: { visit: VisitView }) {
   const t = useText();
   const language = useLanguage();
   const now = useNow();

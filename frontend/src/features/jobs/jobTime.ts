@@ -1,9 +1,9 @@
-import type { Job, Visit } from '@/bridge/contract.visits';
+import type { JobView, VisitView } from '@/bridge/api.gen';
 import type { Catalogue } from '@/lib/i18n';
 import { clockTime, parseInstant } from '@/lib/time';
 
 /** When a job is: "at 14:00" where somebody is expected, "by 17:00" where it only has to be done until then. */
-export function whenText(t: Catalogue, job: Pick<Job, 'start' | 'due'>, now: Date, language: string): string {
+export function whenText(t: Catalogue, job: Pick<JobView, 'start' | 'due'>, now: Date, language: string): string {
   const [start, due] = [parseInstant(job.start), parseInstant(job.due)];
   if (start !== null) return t.visits.from(clockTime(start, now, language));
   if (due !== null) return t.visits.until(clockTime(due, now, language));
@@ -11,12 +11,12 @@ export function whenText(t: Catalogue, job: Pick<Job, 'start' | 'due'>, now: Dat
 }
 
 /** Nobody has gone there although it is time. */
-export function isLate(job: Pick<Job, 'start' | 'due' | 'visit'>, now: Date): boolean {
+export function isLate(job: Pick<JobView, 'start' | 'due' | 'visit'>, now: Date): boolean {
   return job.visit === null && (parseInstant(job.due) ?? parseInstant(job.start) ?? now) < now;
 }
 
 /** How far a visit is; nothing before it begins. */
-export function standing(t: Catalogue, visit: Visit | null, now: Date, language: string): string {
+export function standing(t: Catalogue, visit: VisitView | null, now: Date, language: string): string {
   const said = (at: string | null) => {
     const instant = parseInstant(at);
     return instant === null ? '' : clockTime(instant, now, language);

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
-import type { Article } from '@/bridge/contract';
+import type { ArticleView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { useNow } from '@/state/clock';
 import { useRecordEdits } from '@/state/edits';
@@ -30,7 +30,7 @@ export function ArticleScreen({ id }: { id: string }) {
 
 const properties = ['owner', 'review_on', 'category', 'services', 'tags', 'in_portal', 'helpful', 'not_helpful'];
 
-function ArticlePage({ article }: { article: Article }) {
+function ArticlePage({ article }: { article: ArticleView }) {
   const t = useText();
   const edits = useRecordEdits(article.id);
   const body = fieldNamed(article, 'body');

@@ -1,7 +1,7 @@
 import { Button, Textarea, TextInput } from '@mantine/core';
 import { IconThumbDown, IconThumbUp } from '@tabler/icons-react';
 import { useState } from 'react';
-import type { Article, Remark } from '@/bridge/contract';
+import type { ArticleView, RemarkView } from '@/bridge/api.gen';
 import { type RecordEdits, useRecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useMay } from '@/state/queries';
@@ -11,7 +11,7 @@ import { fieldNamed } from '@/records/page/RecordPage';
 import classes from './knowledge.module.css';
 
 /** Whether an article helped, with a word for whoever keeps it. */
-export function Feedback({ article }: { article: Article }) {
+export function Feedback({ article }: { article: ArticleView }) {
   const t = useText();
   const edits = useRecordEdits(article.id);
   const [helped, setHelped] = useState<boolean | null>(null);
@@ -67,7 +67,7 @@ function Word({
   helped,
   done,
 }: {
-  article: Article;
+  article: ArticleView;
   edits: RecordEdits;
   helped: boolean;
   done: () => void;
@@ -111,7 +111,7 @@ function Word({
   );
 }
 
-function Remarks({ remarks, edits }: { remarks: readonly Remark[]; edits: RecordEdits }) {
+function Remarks({ remarks, edits }: { remarks: readonly RemarkView[]; edits: RecordEdits }) {
   const t = useText();
   const may = useMay('article.edit');
   if (remarks.length === 0) return null;
@@ -147,7 +147,7 @@ function Remarks({ remarks, edits }: { remarks: readonly Remark[]; edits: Record
   );
 }
 
-function Answer({ remark, edits }: { remark: Remark; edits: RecordEdits }) {
+function Answer({ remark, edits }: { remark: RemarkView; edits: RecordEdits }) {
   const t = useText();
   const [text, setText] = useState('');
   return (

@@ -1,5 +1,5 @@
 import { Button } from '@mantine/core';
-import type { Article } from '@/bridge/contract';
+import type { ArticleView } from '@/bridge/api.gen';
 import { useNow } from '@/state/clock';
 import { useRecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
@@ -12,7 +12,7 @@ import { reviewIn } from './reviews';
 const intervals = [3, 6, 12];
 
 /** An article whose review is due says so; who finds it right gives the next date by one click. */
-export function ReviewDue({ article }: { article: Article }) {
+export function ReviewDue({ article }: { article: ArticleView }) {
   const t = useText();
   const now = useNow();
   const may = useMay('article.edit');

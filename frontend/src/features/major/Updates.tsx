@@ -2,7 +2,7 @@ import { Button, Checkbox, Group, Stack, Textarea, TextInput } from '@mantine/co
 import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { continuityApi } from '@/bridge/continuity';
-import type { Described } from '@/bridge/described';
+import type { MajorUpdate } from '@/bridge/api.gen';
 import { clockTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useDraftText } from '@/state/drafts';
@@ -87,7 +87,7 @@ export function UpdateForm({ id, tickets, announced }: { id: string; tickets: nu
   );
 }
 
-export function Told({ updates }: { updates: readonly Described<'MajorUpdate'>[] }) {
+export function Told({ updates }: { updates: readonly MajorUpdate[] }) {
   const t = useText();
   const language = useLanguage();
   const now = useNow();

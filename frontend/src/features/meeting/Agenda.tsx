@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
-import type { AgendaItem } from '@/bridge/contract';
+import type { AgendaItem } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';

@@ -1,7 +1,7 @@
 import { TextInput } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
-import type { AgendaItem, Ref } from '@/bridge/contract';
+import type { AgendaItem, Ref } from '@/bridge/api.gen';
 import { dateOrTime } from '@/lib/time';
 import { useDraftText } from '@/state/drafts';
 import { useLanguage, useText } from '@/state/language';

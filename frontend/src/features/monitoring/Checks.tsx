@@ -2,7 +2,7 @@ import { Button, Group } from '@mantine/core';
 import { IconAlertTriangle, IconCheck, IconCircleX, IconClock } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
-import type { Described } from '@/bridge/described';
+import type { SiteLook } from '@/bridge/api.gen';
 import { monitoringQueries } from '@/bridge/monitoring';
 import { dayText } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
@@ -79,7 +79,7 @@ const marks = {
   stale: { tone: 'idle', icon: IconClock },
 } as const;
 
-function Looks({ sites }: { sites: readonly Described<'SiteLook'>[] }) {
+function Looks({ sites }: { sites: readonly SiteLook[] }) {
   const t = useText();
   const language = useLanguage();
   if (sites.length === 0) return <span className="muted">{t.monitoring.notYet}</span>;

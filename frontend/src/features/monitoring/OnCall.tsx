@@ -1,7 +1,7 @@
 import { IconPhoneCall } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { connectionQueries } from '@/bridge/connections';
-import type { Described } from '@/bridge/described';
+import type { ShiftView } from '@/bridge/api.gen';
 import { exactTime } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { AreaPage } from '@/ui/area';
@@ -77,7 +77,7 @@ export function Shifts({ record }: SectionProps) {
 
 const hourMs = 3_600_000;
 
-function ShiftTable({ of, shifts }: { of: string; shifts: readonly Described<'ShiftView'>[] }) {
+function ShiftTable({ of, shifts }: { of: string; shifts: readonly ShiftView[] }) {
   const t = useText();
   const language = useLanguage();
   const part = usePart(shifts, 7);

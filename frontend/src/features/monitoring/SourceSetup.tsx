@@ -1,6 +1,6 @@
 import { Button, Stack } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
-import { addressOf } from '@/bridge/http';
+import { apiBase } from '@/bridge/http';
 import { makeSourceToken } from '@/bridge/monitoring';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
@@ -23,7 +23,7 @@ export function Connecting({ record }: SectionProps) {
     <Section title={words.connect}>
       <Stack gap="xs">
         <span>{words.connectHint}</span>
-        <Secret label={words.path} value={addressOf(`/intake/alerts/${record.id}`)} />
+        <Secret label={words.path} value={`${apiBase}/intake/alerts/${record.id}`} />
         {making.data !== undefined && (
           <>
             <span>{words.shownOnce}</span>

@@ -3,7 +3,9 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { type KeyboardEvent, type SubmitEvent, useEffect, useRef, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { FormField, TicketKind, Value, Values } from '@/bridge/contract';
+import type { FieldValue, FormField } from '@/bridge/api.gen';
+import type { TicketKind } from '@/bridge/ticketKinds';
+import type { Values } from '@/bridge/types';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { newId } from '@/lib/ids';
@@ -112,7 +114,7 @@ function defaultsOf(fields: readonly FormField[]): Values {
   );
 }
 
-function isMissing(value: Value | undefined): boolean {
+function isMissing(value: FieldValue | undefined): boolean {
   return value === undefined || value === null || value === '' || (Array.isArray(value) && value.length === 0);
 }
 
@@ -185,7 +187,7 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
     setAside(kind, draft.id);
     setDraft({ ...empty, id: newId(), values: { title: words } });
   };
-  const setValue = (name: string, value: Value, display?: string) => {
+  const setValue = (name: string, value: FieldValue, display?: string) => {
     untouched.current = false;
     setDraft({
       ...draft,

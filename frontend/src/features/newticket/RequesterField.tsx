@@ -1,4 +1,5 @@
-import type { Value, Values } from '@/bridge/contract';
+import type { FieldValue } from '@/bridge/api.gen';
+import type { Values } from '@/bridge/types';
 import { newId } from '@/lib/ids';
 import type { Newcomer } from '@/state/newcomers';
 import { useText } from '@/state/language';
@@ -8,8 +9,8 @@ import type { FieldSpec } from '@/records/fields/spec';
 
 /** Who called: somebody in People, somebody who is added with the ticket, or a name as it was written. */
 export interface CallerChoice {
-  caller: Value;
-  caller_name: Value;
+  caller: FieldValue;
+  caller_name: FieldValue;
   display: string;
   newcomer: Newcomer | null;
 }

@@ -1,4 +1,4 @@
-import type { Described } from '@/bridge/described';
+import type { OutageView, ServiceStatus } from '@/bridge/api.gen';
 import { exactTime, minutesText } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { FigureTable } from '@/entities/reports/MetricTable';
@@ -7,7 +7,7 @@ import { Section } from '@/ui/page';
 import { MorePart, usePart } from '@/ui/ShowMore';
 import { ExtentMark } from './ExtentBadge';
 
-export function Availability({ services }: { services: readonly Described<'ServiceStatus'>[] }) {
+export function Availability({ services }: { services: readonly ServiceStatus[] }) {
   const t = useText();
   const words = t.serviceStatus;
   const language = useLanguage();
@@ -37,7 +37,7 @@ export function Availability({ services }: { services: readonly Described<'Servi
   );
 }
 
-export function PastOutages({ outages }: { outages: readonly Described<'OutageView'>[] }) {
+export function PastOutages({ outages }: { outages: readonly OutageView[] }) {
   const t = useText();
   const language = useLanguage();
   const part = usePart(outages, 20);

@@ -4,7 +4,7 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import { continuityFiles, continuityQueries } from '@/bridge/continuity';
-import type { Described } from '@/bridge/described';
+import type { OutageView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { clockTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
@@ -32,13 +32,13 @@ export function StatusScreen() {
   const words = t.serviceStatus;
   const language = useLanguage();
   const [days, setDays] = useState('30');
-  const query = useQuery({ ...continuityQueries.status(language, days), placeholderData: keepPreviousData });
+  const query = useQuery({ ...continuityQueries.status(language, Number(days)), placeholderData: keepPreviousData });
   const may = mayCreate(useKind('outage'));
   const actions = (
     <>
       <Button
         variant="default"
-        onClick={() => void savePaper(t, 'status', continuityFiles.statusPage(language, days), 'html')}
+        onClick={() => void savePaper(t, 'status', continuityFiles.statusPage(language, Number(days)), 'html')}
       >
         {words.page}
       </Button>
@@ -117,7 +117,7 @@ export function StatusScreen() {
   );
 }
 
-function Outage({ one, lasts, may }: { one: Described<'OutageView'>; lasts: boolean; may: boolean }) {
+function Outage({ one, lasts, may }: { one: OutageView; lasts: boolean; may: boolean }) {
   const t = useText();
   const words = t.serviceStatus;
   const language = useLanguage();

@@ -3,11 +3,11 @@ import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
-import type { FieldState, Meta } from '@/bridge/contract';
+import type { FieldView, Meta } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { Roles } from './PersonScreen';
 
-const field: FieldState = {
+const field: FieldView = {
   name: 'roles',
   label: 'Roles',
   type: 'choice',
@@ -23,12 +23,17 @@ const meta: Meta = {
     {
       name: 'person',
       label: 'Person',
+      many: 'People',
+      title: 'title',
+      shared: false,
       fields: [
         {
           name: 'roles',
           label: 'Roles',
           type: 'choice',
           rule: 'set',
+          readOnly: false,
+          required: false,
           choices: [
             { key: 'technician', label: 'Technician', hint: 'Works on tickets.' },
             { key: 'administrator', label: 'Administrator' },

@@ -1,7 +1,8 @@
 import { Checkbox } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
-import type { Change, FieldState, RecordView, Values } from '@/bridge/contract';
+import type { FieldView, RecordView } from '@/bridge/api.gen';
+import type { Mutation, Values } from '@/bridge/types';
 import { queries } from '@/bridge/queries';
 import { siteCodeFor } from '@/lib/siteCode';
 import { browserZone } from '@/lib/zone';
@@ -70,14 +71,14 @@ function PersonPage({ kind, record }: { kind: PeopleKind; record: RecordView }) 
 }
 
 /** The change that gives a role or takes it. */
-export function roleChange(field: Pick<FieldState, 'seen'>, role: string, give: boolean): Change {
+export function roleChange(field: Pick<FieldView, 'seen'>, role: string, give: boolean): Mutation {
   return give
     ? { op: 'add', field: 'roles', value: role }
     : { op: 'remove', field: 'roles', value: role, seen: field.seen };
 }
 
 /** What a person may do, as one box a role; each click is an edit of its own. */
-export function Roles({ field, edits }: { field: FieldState; edits: Pick<RecordEdits, 'save'> }) {
+export function Roles({ field, edits }: { field: FieldView; edits: Pick<RecordEdits, 'save'> }) {
   const t = useText();
   const meta = useMeta();
   const may = useMay('person.edit');

@@ -1,6 +1,6 @@
 import { IconMinus, IconUrgent } from '@tabler/icons-react';
 import { useEffect, useState } from 'react';
-import type { EventView } from '@/bridge/continuity';
+import type { EventView } from '@/bridge/api.gen';
 import { clockTime, minutesText } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';

@@ -2,7 +2,7 @@ import { Button, Group } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
-import type { EventView } from '@/bridge/continuity';
+import type { EventView } from '@/bridge/api.gen';
 import { continuityQueries } from '@/bridge/continuity';
 import { clockTime } from '@/lib/time';
 import { useNow } from '@/state/clock';

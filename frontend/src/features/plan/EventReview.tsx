@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
-import type { CourseStep, EventView } from '@/bridge/continuity';
+import type { CourseStep, EventView } from '@/bridge/api.gen';
 import { continuityFiles } from '@/bridge/continuity';
 import { queries } from '@/bridge/queries';
 import { newId } from '@/lib/ids';
@@ -48,7 +48,7 @@ function LateStep({ id, event, step }: { id: string; event: EventView; step: Cou
   const why = [
     t.plans.lateBy(minutesText(step.late)),
     step.begin > step.ready && t.plans.layWaiting(minutesText(step.begin - step.ready)),
-    ...event.timeline.filter((line) => line.step === step.number).map((line) => line.text),
+    ...(event.timeline ?? []).filter((line) => line.step === step.number).map((line) => line.text),
   ]
     .filter(Boolean)
     .join(' · ');

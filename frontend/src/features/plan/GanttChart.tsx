@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { CourseStep } from '@/bridge/continuity';
+import type { CourseStep } from '@/bridge/api.gen';
 import { minutesText } from '@/lib/time';
 import { useText } from '@/state/language';
 import classes from './plan.module.css';

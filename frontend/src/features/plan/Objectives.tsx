@@ -1,5 +1,5 @@
 import { IconAlertTriangle, IconCheck } from '@tabler/icons-react';
-import type { Described } from '@/bridge/described';
+import type { ServiceBack } from '@/bridge/api.gen';
 import type { Catalogue } from '@/lib/i18n';
 import { minutesText } from '@/lib/time';
 import { useText } from '@/state/language';
@@ -30,7 +30,7 @@ export function ServicesBack({
   services,
   dataLost,
 }: {
-  services: readonly Described<'ServiceBack'>[];
+  services: readonly ServiceBack[];
   dataLost?: number | undefined;
 }) {
   const t = useText();

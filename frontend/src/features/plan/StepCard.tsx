@@ -11,7 +11,7 @@ import {
 } from '@tabler/icons-react';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { CourseStep, NewTick } from '@/bridge/continuity';
+import type { CourseStep, NewTick } from '@/bridge/api.gen';
 import { continuityApi, continuityQueries } from '@/bridge/continuity';
 import { newId } from '@/lib/ids';
 import { fromLocalInput, minutesText, toLocalInput } from '@/lib/time';

@@ -1,5 +1,5 @@
 import { Group } from '@mantine/core';
-import type { EventView } from '@/bridge/continuity';
+import type { EventView } from '@/bridge/api.gen';
 import { clockTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
@@ -13,7 +13,7 @@ export function Timeline({ id, event }: { id: string; event: EventView }) {
   const t = useText();
   const language = useLanguage();
   const now = useNow();
-  const part = usePart([...event.timeline].reverse(), 30);
+  const part = usePart([...(event.timeline ?? [])].reverse(), 30);
   return (
     <Section title={t.plans.timeline}>
       {event.records.length > 1 && (

@@ -1,5 +1,6 @@
 import { api } from '@/bridge/api';
-import type { FieldState, RecordView, Value, Values } from '@/bridge/contract';
+import type { FieldValue, FieldView, RecordView } from '@/bridge/api.gen';
+import type { Values } from '@/bridge/types';
 import { newId } from '@/lib/ids';
 import type { Before } from '@/state/changes';
 import { changesOf } from '@/state/changes';
@@ -22,7 +23,7 @@ const isDraft = (value: unknown): value is Draft =>
 /** What is typed of a step, new or known, and the way to save it. */
 export function useStepDraft(plan: string, step: RecordView | undefined, initial: Values) {
   const [draft, setDraft, drop] = useDraft(`${step?.id ?? plan}/step`, untouched, isDraft);
-  const field = (name: string): FieldState | undefined => step && fieldNamed(step, name);
+  const field = (name: string): FieldView | undefined => step && fieldNamed(step, name);
   const values: Values = {
     ...(step === undefined ? initial : Object.fromEntries(step.fields.map(({ name, value }) => [name, value]))),
     ...draft.values,
@@ -31,7 +32,7 @@ export function useStepDraft(plan: string, step: RecordView | undefined, initial
     values,
     drop,
     nameOf: (name: string) => draft.names[name] ?? field(name)?.display,
-    set: (name: string, value: Value, display = '') => {
+    set: (name: string, value: FieldValue, display = '') => {
       const { value: shown = null, seen = [] } = field(name) ?? {};
       setDraft({
         id: draft.id || newId(),

@@ -4,7 +4,7 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Link, useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Candidate } from '@/bridge/contract';
+import type { Candidate } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { showRecord } from '@/state/edits';
 import { useText } from '@/state/language';

@@ -1,6 +1,6 @@
 import { Link } from '@tanstack/react-router';
 import type { CSSProperties, KeyboardEvent } from 'react';
-import type { Described } from '@/bridge/described';
+import type { Report } from '@/bridge/api.gen';
 import type { Question } from '@/bridge/figures';
 import { useText } from '@/state/language';
 import { FigureTable } from '@/entities/reports/MetricTable';
@@ -9,7 +9,7 @@ import classes from './reports.module.css';
 import { explore } from './ReportsNav';
 
 export interface ChartProps {
-  report: Described<'Report'>;
+  report: Report;
   question: Question;
   table?: boolean;
   /** it has the width of the screen */

@@ -2,7 +2,7 @@ import { ActionIcon, Button, Group, MultiSelect, TextInput } from '@mantine/core
 import { IconArrowLeft, IconArrowRight, IconX } from '@tabler/icons-react';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { Described } from '@/bridge/described';
+import type { Dashboard, Tile as TileData } from '@/bridge/api.gen';
 import { figureApi } from '@/bridge/figures';
 import { newId } from '@/lib/ids';
 import { useText } from '@/state/language';
@@ -13,15 +13,15 @@ import classes from './reports.module.css';
 import { Tile } from './Tile';
 
 /** Changes a dashboard's tiles, name and roles. */
-export function Arranging({ of, onDone }: { of: Described<'Dashboard'>; onDone: (key: string) => void }) {
+export function Arranging({ of, onDone }: { of: Dashboard; onDone: (key: string) => void }) {
   const t = useText();
   const words = t.figures;
   const meta = useMeta();
   const client = useQueryClient();
   const [label, setLabel] = useState(of.label);
-  const [roles, setRoles] = useState(of.roles);
-  const [places, setPlaces] = useState(() => of.tiles.map((tile) => ({ id: newId(), tile })));
-  const [next, setNext] = useState<Described<'Tile'>>({ figure: 'created', by: 'time' });
+  const [roles, setRoles] = useState(of.roles ?? []);
+  const [places, setPlaces] = useState(() => (of.tiles ?? []).map((tile) => ({ id: newId(), tile })));
+  const [next, setNext] = useState<TileData>({ figure: 'created', by: 'time' });
   const [dragged, setDragged] = useState('');
   const saving = useMutation({
     mutationFn: (key: string) =>

@@ -1,7 +1,7 @@
 import { Button, Checkbox, Group, NativeSelect } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
-import type { Described } from '@/bridge/described';
+import type { Dashboard } from '@/bridge/api.gen';
 import { figureQueries, reportFile } from '@/bridge/figures';
 import { wordOf, wordsOf } from '@/lib/search';
 import { useLanguage, useText } from '@/state/language';
@@ -16,8 +16,6 @@ import classes from './reports.module.css';
 import { withSupportedOptions } from './options';
 import { Tile } from './Tile';
 import { Ways } from './ReportsNav';
-
-type Dashboard = Described<'Dashboard'>;
 
 export function DashboardsScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
@@ -116,7 +114,7 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
                 ))}
               </Group>
               <div key={shown.key} className={classes.tiles}>
-                {shown.tiles.map((tile, i) => (
+                {shown.tiles?.map((tile, i) => (
                   <Tile key={i} question={{ ...tile, ...time }} around={where} table={table} />
                 ))}
               </div>
@@ -164,7 +162,7 @@ function Wall({ all, where, onClose }: { all: readonly Dashboard[]; where: reado
         }}
       />
       <div key={shown.key} className={`${classes.tiles ?? ''} ${classes.wall ?? ''}`}>
-        {shown.tiles.map((tile, i) => (
+        {shown.tiles?.map((tile, i) => (
           <Tile key={i} question={{ ...tile, period: shown.period }} around={where} />
         ))}
       </div>

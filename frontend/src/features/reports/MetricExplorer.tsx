@@ -3,7 +3,7 @@ import { useMutation, useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Described } from '@/bridge/described';
+import type { Report } from '@/bridge/api.gen';
 import type { Question } from '@/bridge/figures';
 import { figureQueries } from '@/bridge/figures';
 import { newId } from '@/lib/ids';
@@ -151,7 +151,7 @@ export function ExploreScreen({ search, setSearch }: ScreenProps) {
   );
 }
 
-function Records({ report: { records = [], period } }: { report: Described<'Report'> }) {
+function Records({ report: { records = [], period } }: { report: Report }) {
   const t = useText();
   const language = useLanguage();
   if (records.length === 0) return null;

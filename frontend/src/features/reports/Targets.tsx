@@ -1,7 +1,7 @@
 import { Button, Group } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
-import type { Described } from '@/bridge/described';
+import type { Gauge } from '@/bridge/api.gen';
 import type { Question } from '@/bridge/figures';
 import { figureApi, figureQueries } from '@/bridge/figures';
 import { useLanguage, useText } from '@/state/language';
@@ -21,8 +21,6 @@ import classes from './reports.module.css';
 import { Tile } from './Tile';
 import { explore, Ways } from './ReportsNav';
 import { ListButton } from '@/records/page/ListButton';
-
-type Gauge = Described<'Gauge'>;
 
 const questionOf = ({ figure, by, period, where, statistic }: Gauge): Question => ({
   figure,

@@ -1,10 +1,10 @@
-import type { Described } from '@/bridge/described';
+import type { FigureView } from '@/bridge/api.gen';
 import type { Question } from '@/bridge/figures';
 
 /** Drops the options that a metric does not take, which the program would refuse. Dashboards share one period among all their tiles. */
 export function withSupportedOptions<Q extends Question>(
   question: Q,
-  metric?: Pick<Described<'FigureView'>, 'timed' | 'periodic'>,
+  metric?: Pick<FigureView, 'timed' | 'periodic'>,
 ): Q {
   const dated = (question.from ?? '') + (question.to ?? '') !== '';
   return {

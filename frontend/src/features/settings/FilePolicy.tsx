@@ -1,7 +1,8 @@
 import { SegmentedControl } from '@mantine/core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
-import type { FilePolicy as Policy, Keep } from '@/bridge/contract';
+import type { FilePolicy as Policy } from '@/bridge/api.gen';
+import type { FileRetention } from '@/bridge/types';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { fileSize } from '@/lib/fileSize';
@@ -12,7 +13,7 @@ import { Loaded } from '@/ui/states';
 import { WholeNumberInput } from '@/ui/inputs/NumberInputs';
 import classes from './files.module.css';
 
-const kept = (value: string): Keep => (value === 'recent' || value === 'demand' ? value : 'all');
+const kept = (value: string): FileRetention => (value === 'recent' || value === 'demand' ? value : 'all');
 
 /** Which attached files this device keeps. */
 export function FilePolicy() {

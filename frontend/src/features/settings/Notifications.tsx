@@ -2,7 +2,7 @@ import { Checkbox, Group, TextInput } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { connectionApi, connectionQueries } from '@/bridge/connections';
-import type { Described } from '@/bridge/described';
+import type { Wishes } from '@/bridge/api.gen';
 import { siteZone } from '@/lib/zone';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
@@ -15,10 +15,11 @@ const occasions = ['assigned', 'reply', 'mention', 'approval', 'clock', 'shifts'
 export function Notifications() {
   const words = useText().notifications;
   const { data } = useQuery(connectionQueries.notifications());
-  const [chosen, setChosen] = useState<Described<'Wishes'>>();
+  const [chosen, setChosen] = useState<Wishes>();
   const saving = useMutation({ mutationFn: connectionApi.setWishes, onError: toastError, scope: { id: 'wishes' } });
   if (data === undefined) return null;
   const wishes = chosen ?? data.wishes;
+  const off = wishes.off ?? [];
   const save = (change: Partial<typeof wishes>) => {
     const next = { ...wishes, ...change, zone: siteZone() };
     setChosen(next);
@@ -29,9 +30,9 @@ export function Notifications() {
       key={key}
       size="xs"
       aria-label={label}
-      checked={!wishes.off.includes(key)}
+      checked={!off.includes(key)}
       onChange={(event) => {
-        save({ off: event.currentTarget.checked ? wishes.off.filter((one) => one !== key) : [...wishes.off, key] });
+        save({ off: event.currentTarget.checked ? off.filter((one) => one !== key) : [...off, key] });
       }}
     />
   );

@@ -2,7 +2,7 @@ import { Button, Checkbox, TextInput, Textarea, UnstyledButton } from '@mantine/
 import { IconArrowLeft, IconBuilding, IconTicket, type Icon } from '@tabler/icons-react';
 import { type SubmitEvent, useEffect, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Setup } from '@/bridge/contract';
+import type { Setup } from '@/bridge/api.gen';
 import { nameWindow } from '@/bridge/window';
 import { followingCode, siteCode } from '@/lib/siteCode';
 import { browserZone, zoneNames } from '@/lib/zone';

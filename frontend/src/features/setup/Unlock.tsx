@@ -2,7 +2,7 @@ import { Button, PasswordInput, TextInput } from '@mantine/core';
 import { IconLock } from '@tabler/icons-react';
 import { type SubmitEvent, useEffect, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Setup } from '@/bridge/contract';
+import type { Setup } from '@/bridge/api.gen';
 import { nameWindow } from '@/bridge/window';
 import { useText } from '@/state/language';
 import { PassphraseFields, useNewPassphrase } from './Passphrase';

@@ -6,7 +6,7 @@ import { FirstRun } from './FirstRun';
 import { Unlock } from './Unlock';
 import { WriteDown } from './RecoverySecrets';
 
-const setup = { ready: false, version: '1', dataFolder: '/data' };
+const setup = { ready: false, version: '1', dataFolder: '/data', zone: '' };
 
 afterEach(() => {
   vi.unstubAllGlobals();

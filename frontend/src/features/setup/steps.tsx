@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { Setup } from '@/bridge/contract';
+import type { Setup } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { describeError } from '@/state/toasts';
 import classes from './setup.module.css';

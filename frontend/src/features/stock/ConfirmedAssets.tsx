@@ -1,4 +1,4 @@
-import type { CountedAssets } from '@/bridge/contract.stock';
+import type { CountedAssets } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { Device } from './DiscrepancyRow';
 import classes from './stock.module.css';

@@ -1,7 +1,7 @@
 import { ActionIcon, Button, Kbd } from '@mantine/core';
 import { IconX } from '@tabler/icons-react';
 import { useEffect, useRef } from 'react';
-import type { CountedAsset } from '@/bridge/contract.stock';
+import type { CountedAsset } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { RecordLink } from '@/records/links';
 import { PendingDot } from '@/ui/PendingDot';

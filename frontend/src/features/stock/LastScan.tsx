@@ -1,5 +1,5 @@
 import { IconArrowsShuffle, IconCircleCheck, IconHelpCircle, IconRecycle } from '@tabler/icons-react';
-import type { Scanned } from '@/bridge/contract.stock';
+import type { Scanned } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { Mark } from '@/ui/badges';
 import classes from './stock.module.css';

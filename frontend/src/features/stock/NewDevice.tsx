@@ -2,7 +2,7 @@ import { Button, TextInput } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Value } from '@/bridge/contract';
+import type { FieldValue } from '@/bridge/api.gen';
 import { newId } from '@/lib/ids';
 import { showRecord } from '@/state/edits';
 import { useText } from '@/state/language';
@@ -20,7 +20,7 @@ export function NewDevice({ code, place, close }: { code: string; place: string;
   const client = useQueryClient();
   const [id] = useState(newId);
   const [name, setName] = useState('');
-  const [sort, setSort] = useState<Value>(null);
+  const [sort, setSort] = useState<FieldValue>(null);
   const [busy, setBusy] = useState(false);
   const classField = specOf(t, meta, 'asset', { name: 'class', label: t.stock.class, type: 'choice', required: true });
   const add = async () => {

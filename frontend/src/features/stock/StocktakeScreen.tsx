@@ -3,8 +3,8 @@ import { IconCircleCheck } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { type KeyboardEvent, useRef, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Change } from '@/bridge/contract';
-import type { Scanned, Stocktake } from '@/bridge/contract.stock';
+import type { Scanned, Stocktake } from '@/bridge/api.gen';
+import type { Mutation } from '@/bridge/types';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { siteZone } from '@/lib/zone';
@@ -65,7 +65,7 @@ function Taking({ id, take }: { id: string; take: Stocktake }) {
       toastError(error);
     }
   };
-  const change = async (records: readonly string[], changes: readonly Change[], said: string) => {
+  const change = async (records: readonly string[], changes: readonly Mutation[], said: string) => {
     try {
       const { changed, reasons } = await changeMany(client, { records }, { action: 'edit', changes });
       if (changed > 0) toastDone(t, said, undo);

@@ -3,7 +3,7 @@ import { IconAlertTriangleFilled } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
-import type { Supply } from '@/bridge/contract.stock';
+import type { SupplyView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { bookSupply } from '@/state/supplies';
@@ -20,7 +20,7 @@ import classes from './stock.module.css';
 
 /** A supply of which pieces are to be booked: 1 puts them in, -1 takes them out. */
 interface Booking {
-  supply: Supply;
+  supply: SupplyView;
   sign: 1 | -1;
 }
 
@@ -65,7 +65,7 @@ export function InStock({ record }: SectionProps) {
   );
 }
 
-function SupplyRow({ supply }: { supply: Supply }) {
+function SupplyRow({ supply }: { supply: SupplyView }) {
   const [sign, setSign] = useState<Booking['sign'] | null>(null);
   const t = useText();
   const details = [supply.store, supply.minimum === 0 ? '' : t.stock.minimumIs(supply.minimum)];

@@ -1,5 +1,5 @@
-import type { Change } from '@/bridge/contract';
-import type { CountedAsset, Stocktake, UnknownCode } from '@/bridge/contract.stock';
+import type { CountedAsset, Stocktake, UnknownCode } from '@/bridge/api.gen';
+import type { Mutation } from '@/bridge/types';
 
 export type Outcome = 'elsewhere' | 'retired' | 'missing';
 
@@ -18,12 +18,12 @@ export function linesOf(take: Stocktake): Line[] {
 }
 
 /** What puts a device right that was seen at a place. */
-export function fixOf(outcome: 'elsewhere' | 'retired', place: string): Change[] {
-  const here: Change = { op: 'set', field: 'location', value: place, seen: [] };
+export function fixOf(outcome: 'elsewhere' | 'retired', place: string): Mutation[] {
+  const here: Mutation = { op: 'set', field: 'location', value: place, seen: [] };
   return outcome === 'elsewhere' ? [here] : [{ op: 'transition', to: 'in_stock', from: '', with: {} }, here];
 }
 
 /** Retires a device that nobody found. */
-export function lostBecause(reason: string): Change[] {
+export function lostBecause(reason: string): Mutation[] {
   return [{ op: 'transition', to: 'retired', from: '', with: { status_reason: reason } }];
 }

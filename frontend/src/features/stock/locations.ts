@@ -1,4 +1,4 @@
-import type { Facet } from '@/bridge/contract';
+import type { FacetCount } from '@/bridge/api.gen';
 
 export interface PlaceWithin {
   name: string;
@@ -9,7 +9,7 @@ export interface PlaceWithin {
 const below = /\s*[,/>·–]\s*/;
 
 /** The places that stock can be taken of, whole buildings too when only their rooms are written down. */
-export function placesOf(locations: readonly Facet[]): PlaceWithin[] {
+export function placesOf(locations: readonly FacetCount[]): PlaceWithin[] {
   const places = new Map<string, number>();
   for (const { key, count } of locations) {
     if (key === '-' || key === '') continue;

@@ -3,7 +3,7 @@ import { IconCircleCheck } from '@tabler/icons-react';
 import { useQueryClient } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Backup } from '@/bridge/contract.care';
+import type { Backup } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { chooseFile, inWindow } from '@/bridge/window';
 import { fileSize } from '@/lib/fileSize';

@@ -2,7 +2,7 @@ import { Button } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { type ReactNode, useState } from 'react';
-import type { Care as CareFacts, Members } from '@/bridge/contract.care';
+import type { Care as CareFacts, Members } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { Ago } from '@/ui/RelativeTime';
@@ -161,7 +161,7 @@ function Health({ checks }: { checks: CareFacts['checks'] }) {
   const t = useText();
   const { data } = useQuery(queries.sync());
   const apart = data?.leftBehind === true || data?.shutOut === true || data?.inactive === true;
-  const bad = checks.filter((check) => !check.ok).length + (apart ? 1 : 0);
+  const bad = (checks ?? []).filter((check) => !check.ok).length + (apart ? 1 : 0);
   return <>{bad === 0 ? t.care.fine : t.care.troubles(bad)}</>;
 }
 

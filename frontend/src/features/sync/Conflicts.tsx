@@ -3,7 +3,7 @@ import { IconCircleCheck } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
-import type { ConflictItem, HeldValue, Parked, Ref } from '@/bridge/contract';
+import type { ConflictView, Held, Parked, Ref } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { fieldLabel } from '@/lib/i18n';
@@ -26,7 +26,7 @@ export function Decisions() {
   const t = useText();
   const [mine, setMine] = useState(false);
   const query = useQuery(queries.conflicts(mine));
-  const part = usePart<ConflictItem | Parked>(
+  const part = usePart<ConflictView | Parked>(
     [...(query.data?.conflicts ?? []), ...(query.data?.parked ?? [])],
     cardsStep,
   );
@@ -73,10 +73,10 @@ function Named({ record }: { record: Ref }) {
   return <RecordLink record={record}>{`${record.number ?? ''} ${record.title}`.trim()}</RecordLink>;
 }
 
-function Conflict({ item }: { item: ConflictItem }) {
+function Conflict({ item }: { item: ConflictView }) {
   const t = useText();
   const edits = useRecordEdits(item.record.id);
-  const side = (held: HeldValue) => sideOf(held, t.common.unknownPerson, wordsOf(t, item.type));
+  const side = (held: Held) => sideOf(held, t.common.unknownPerson, wordsOf(t, item.type));
   const field = { name: item.field, rule: item.rule ?? 'register', value: item.shown.value };
   return (
     <article aria-label={item.record.title} className={item.rule === 'text' ? classes.wide : undefined}>

@@ -3,7 +3,7 @@ import { IconClockExclamation, IconAlertTriangle, IconCircleCheck, IconCrown } f
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Device, Member } from '@/bridge/contract';
+import type { Device, Member } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';

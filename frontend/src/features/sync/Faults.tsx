@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core';
 import { IconAlertTriangle } from '@tabler/icons-react';
 import { useNavigate } from '@tanstack/react-router';
-import type { Check } from '@/bridge/contract.care';
+import type { Check } from '@/bridge/api.gen';
 import { type Remedy, remedyOf } from '@/lib/i18n/areas/faults';
 import { createStore, useStore } from '@/lib/store';
 import { useText } from '@/state/language';

@@ -1,13 +1,14 @@
 import { MantineProvider } from '@mantine/core';
 import { render, screen } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
-import type { BundleInfo, BundleTaken } from '@/bridge/contract';
+import type { BundleInfo, BundleTaken } from '@/bridge/api.gen';
 import { textsIn } from '@/lib/i18n';
 import { contentTexts, nameOf, outcomeOf } from './bundleText';
 import { Result } from './ImportBundle';
 
 const info = (part: Partial<BundleInfo> = {}): BundleInfo => ({
   bundle: 'b1',
+  cluster: 'c1',
   made: '2026-11-21T08:00:00Z',
   device: { id: '0123456789', name: 'ana-laptop' },
   parts: 1,

@@ -3,7 +3,7 @@ import { IconAlertTriangle, IconCircleCheck, IconFile } from '@tabler/icons-reac
 import { useQueryClient } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { BundleInfo, BundleRead } from '@/bridge/contract';
+import type { BundleInfo, BundleRead } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { bundleDone, sendBundleFiles } from '@/state/bundles';
 import { useText } from '@/state/language';

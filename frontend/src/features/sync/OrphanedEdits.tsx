@@ -2,7 +2,7 @@ import { Button, CopyButton, Group } from '@mantine/core';
 import { IconFileOff } from '@tabler/icons-react';
 import { useQueryClient } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
-import type { WaitingEdit } from '@/bridge/contract';
+import type { WaitingEdit } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { actionLabel, fieldLabel } from '@/lib/i18n';
 import { useText } from '@/state/language';

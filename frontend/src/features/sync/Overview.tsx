@@ -3,7 +3,7 @@ import { IconCircleCheck, IconCircleDashed, IconPlugConnected, IconPlugConnected
 import { useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { api } from '@/bridge/api';
-import type { Peer, SyncStatus } from '@/bridge/contract';
+import type { Peer, SyncStatus } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { remedyOf } from '@/lib/i18n/areas/faults';
 import { useText } from '@/state/language';

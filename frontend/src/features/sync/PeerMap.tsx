@@ -1,5 +1,5 @@
 import { IconCircleCheck, IconDeviceLaptop, IconPlugConnectedX, IconServer } from '@tabler/icons-react';
-import type { Peer, SyncStatus } from '@/bridge/contract';
+import type { Peer, SyncStatus } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { Ago } from '@/ui/RelativeTime';
 import classes from './peerMap.module.css';

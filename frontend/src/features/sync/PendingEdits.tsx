@@ -1,7 +1,7 @@
 import { IconCircleCheck } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { SyncStatus, WaitingEdit } from '@/bridge/contract';
+import type { SyncStatus, WaitingEdit } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { actionLabel, type Catalogue, fieldLabel } from '@/lib/i18n';
 import { useText } from '@/state/language';

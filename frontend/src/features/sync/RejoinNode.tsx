@@ -1,7 +1,7 @@
 import { Button, Code, CopyButton, Group } from '@mantine/core';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Device } from '@/bridge/contract';
+import type { Device } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';

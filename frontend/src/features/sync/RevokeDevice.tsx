@@ -2,7 +2,7 @@ import { Button, Checkbox, Group, Radio, TextInput } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Device } from '@/bridge/contract';
+import type { Device } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';

@@ -1,4 +1,4 @@
-import type { BundleInfo, BundleSpace } from '@/bridge/contract';
+import type { BundleInfo, BundleSpace } from '@/bridge/api.gen';
 import type { Catalogue } from '@/lib/i18n';
 
 /** Who wrote a bundle, as far as that is known here. */

@@ -2,7 +2,7 @@ import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { problem, program, show } from '@test/world';
-import type { Care as Facts } from '@/bridge/contract.care';
+import type { Care as Facts } from '@/bridge/api.gen';
 import { Care } from './ClusterHealth';
 
 const facts = (part: Partial<Facts> = {}): Facts => ({
@@ -10,7 +10,6 @@ const facts = (part: Partial<Facts> = {}): Facts => ({
   recoveryKey: '2026-03-01T08:00:00Z',
   makesKeys: true,
   mayManage: true,
-  backup: null,
   backupFile: '/mnt/new.age',
   node: true,
   checks: [],

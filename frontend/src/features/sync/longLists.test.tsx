@@ -2,7 +2,7 @@ import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { ana, program, show } from '@test/world';
-import type { ConflictItem, Device, Peer, SyncStatus, WaitingEdit } from '@/bridge/contract';
+import type { ConflictView, Device, Peer, SyncStatus, WaitingEdit } from '@/bridge/api.gen';
 import { Decisions } from './Conflicts';
 import { Devices } from './Devices';
 import { Overview } from './Overview';
@@ -80,7 +80,7 @@ describe('long lists of Sync', () => {
       at: '2026-03-10T12:00:00Z',
       device: 'laptop',
     });
-    const conflict = (i: number): ConflictItem => ({
+    const conflict = (i: number): ConflictView => ({
       record: { id: `r${String(i)}`, kind: 'incident', title: `Ticket ${String(i)}` },
       field: 'title',
       label: 'Title',

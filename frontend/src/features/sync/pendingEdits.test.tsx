@@ -2,7 +2,7 @@ import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { ana, program, show } from '@test/world';
-import type { Parked, SyncStatus, WaitingEdit } from '@/bridge/contract';
+import type { Parked, SyncStatus, WaitingEdit } from '@/bridge/api.gen';
 import { Decisions } from './Conflicts';
 import { WaitingList } from './PendingEdits';
 

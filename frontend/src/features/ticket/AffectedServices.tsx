@@ -2,7 +2,7 @@ import { Button, Kbd } from '@mantine/core';
 import { IconSitemap } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
-import type { LinkedRecord, Ticket } from '@/bridge/contract';
+import type { LinkedView, TicketView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
@@ -18,7 +18,7 @@ const shownMax = 6;
 const key = 'i';
 
 interface AffectedServicesProps {
-  ticket: Ticket;
+  ticket: TicketView;
   /** this person may change links */
   may: boolean;
 }
@@ -33,7 +33,7 @@ export function AffectedServices({ ticket, may }: AffectedServicesProps) {
   const isAbout = links.some(
     ({ as, record }) => as !== affects && related.has(record.kind) && record.kind !== 'service',
   );
-  const request = { direction: 'breaks', depth: 20, kind: 'service', limit: servicesMax };
+  const request = { direction: 'breaks', depth: 20, kind: ['service'], limit: servicesMax } as const;
   const { data } = useQuery({ ...queries.impact(ticket.id, request), enabled: isAbout });
   const named = new Set(links.map((link) => link.record.id));
   const service = ticket.fields.find((field) => field.name === 'service')?.value;
@@ -44,7 +44,7 @@ export function AffectedServices({ ticket, may }: AffectedServicesProps) {
     : [];
   const canAdd = may && offered.length > 0;
   const add = async () => {
-    const added: LinkedRecord[] = [];
+    const added: LinkedView[] = [];
     for (const one of offered) {
       if (!(await link({ as: affects, to: one.id }))) break;
       added.push(one);

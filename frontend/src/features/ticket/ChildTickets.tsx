@@ -3,8 +3,7 @@ import { useDebouncedValue } from '@mantine/hooks';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Ticket } from '@/bridge/contract';
-import type { TicketPart } from '@/bridge/contract.together';
+import type { PartView, TicketView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { rememberMany } from '@/state/bulk';
 import { useDraft } from '@/state/drafts';
@@ -20,10 +19,10 @@ import { toastDone, useUndo } from '@/records/useUndo';
 import { isElsewhere } from './redirect';
 import classes from './ticket.module.css';
 
-const isOpen = ({ statusPhase }: TicketPart): boolean => statusPhase === 'open' || statusPhase === 'paused';
+const isOpen = ({ statusPhase }: PartView): boolean => statusPhase === 'open' || statusPhase === 'paused';
 
 /** The tickets that are part of one, and the way to answer or resolve all that are open in one step. */
-export function Parts({ ticket }: { ticket: Ticket }) {
+export function Parts({ ticket }: { ticket: TicketView }) {
   const t = useText();
   const [asked, setAsked] = useState(false);
   const may = useMay('ticket.edit') && !isElsewhere(ticket) && !ticket.archived;
@@ -86,7 +85,7 @@ function isDraft(value: unknown): value is Draft {
 const nothing: Draft = { text: '', resolve: '', itself: false };
 const typingMs = 300;
 
-function AnswerForm({ ticket, close }: { ticket: Ticket; close: () => void }) {
+function AnswerForm({ ticket, close }: { ticket: TicketView; close: () => void }) {
   const t = useText();
   const client = useQueryClient();
   const undo = useUndo();

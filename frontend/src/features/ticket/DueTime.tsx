@@ -1,12 +1,12 @@
 import { Button, Group } from '@mantine/core';
 import { useState } from 'react';
-import type { Ticket } from '@/bridge/contract';
+import type { TicketView } from '@/bridge/api.gen';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { ReasonedForm } from '@/records/fields/OverrideForm';
 
 /** The way to set when a ticket is due by hand, and back to what its service level says. */
-export function DueTime({ ticket, edits }: { ticket: Ticket; edits: RecordEdits }) {
+export function DueTime({ ticket, edits }: { ticket: TicketView; edits: RecordEdits }) {
   const t = useText();
   const [open, setOpen] = useState(false);
   const due = ticket.fields.find((field) => field.name === 'due_set');

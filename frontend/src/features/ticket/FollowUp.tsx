@@ -3,7 +3,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useRef } from 'react';
 import { api } from '@/bridge/api';
-import type { Ticket, Value } from '@/bridge/contract';
+import type { FieldValue, TicketView } from '@/bridge/api.gen';
 import { newId } from '@/lib/ids';
 import { showRecord } from '@/state/edits';
 import { useText } from '@/state/language';
@@ -29,11 +29,11 @@ const carried = [
   'tags',
 ];
 
-const isFilled = (value: Value): boolean =>
+const isFilled = (value: FieldValue): boolean =>
   value !== null && value !== '' && !(Array.isArray(value) && value.length === 0);
 
 /** What is closed stays closed: the way on is a new ticket, filled from the old one and linked with it. */
-export function FollowUp({ ticket }: { ticket: Ticket }) {
+export function FollowUp({ ticket }: { ticket: TicketView }) {
   const t = useText();
   const client = useQueryClient();
   const navigate = useNavigate();

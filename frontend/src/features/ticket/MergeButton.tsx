@@ -2,7 +2,7 @@ import { ActionIcon, Alert, Button, Tooltip } from '@mantine/core';
 import { IconArrowMerge } from '@tabler/icons-react';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { Ticket } from '@/bridge/contract';
+import type { TicketView } from '@/bridge/api.gen';
 import { changeMany } from '@/state/bulk';
 import { useText } from '@/state/language';
 import { useMay } from '@/state/queries';
@@ -16,7 +16,7 @@ import { isElsewhere } from './redirect';
 import classes from './ticket.module.css';
 
 /** The button that has a ticket go on in another one. */
-export function MergeButton({ ticket }: { ticket: Ticket }) {
+export function MergeButton({ ticket }: { ticket: TicketView }) {
   const t = useText();
   const [open, setOpen] = useState(false);
   const offered = useMay('ticket.edit') && !ticket.archived && !isElsewhere(ticket);
@@ -71,7 +71,7 @@ function UndoMerge({ ticket }: { ticket: Parameters<typeof numberOf>[0] & { id: 
 }
 
 /** The ticket that one goes on in, or those that go on in it. */
-export function Merged({ ticket }: { ticket: Ticket }) {
+export function Merged({ ticket }: { ticket: TicketView }) {
   const t = useText();
   const { mergedInto: into, merged } = ticket;
   return (

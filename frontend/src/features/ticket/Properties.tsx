@@ -2,7 +2,7 @@ import { Button, Tooltip } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
-import type { FieldState, Ticket } from '@/bridge/contract';
+import type { FieldView, TicketView } from '@/bridge/api.gen';
 import { newId } from '@/lib/ids';
 import { type RecordEdits, showRecord } from '@/state/edits';
 import { useText } from '@/state/language';
@@ -66,7 +66,7 @@ const elsewhere = new Set([
 ]);
 
 interface PropertiesProps {
-  ticket: Ticket;
+  ticket: TicketView;
   edits: RecordEdits;
   statusOpen: boolean;
   setStatusOpen: (open: boolean) => void;
@@ -86,7 +86,7 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
   );
   const filled = others.filter((field) => !isEmpty(field));
   const shown = more ? others : filled;
-  const property = (field: FieldState) => (
+  const property = (field: FieldView) => (
     <TicketProperty key={field.name} ticket={ticket} field={field} edits={edits} assignSignal={assignSignal} />
   );
   const status = named.get('status');
@@ -165,7 +165,7 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
   );
 }
 
-function isEmpty(field: FieldState): boolean {
+function isEmpty(field: FieldView): boolean {
   return (
     field.value === null ||
     field.value === '' ||
@@ -175,7 +175,7 @@ function isEmpty(field: FieldState): boolean {
 }
 
 /** The caller: a person, or a name as it was written, until somebody adds them to the people. */
-function Caller({ ticket, field, edits }: { ticket: Ticket; field: FieldState; edits: RecordEdits }) {
+function Caller({ ticket, field, edits }: { ticket: TicketView; field: FieldView; edits: RecordEdits }) {
   const t = useText();
   const mayAdd = useMay('person.edit');
   const addPerson = useAddPerson();
@@ -210,8 +210,8 @@ function TicketProperty({
   edits,
   assignSignal,
 }: {
-  ticket: Ticket;
-  field: FieldState;
+  ticket: TicketView;
+  field: FieldView;
   edits: RecordEdits;
   assignSignal: number;
 }) {
@@ -234,7 +234,7 @@ function TicketProperty({
 }
 
 /** Makes oneself the assignee; when two people do so apart, the first that is agreed on has it. */
-function TakeButton({ ticket, field }: { ticket: Ticket; field: FieldState }) {
+function TakeButton({ ticket, field }: { ticket: TicketView; field: FieldView }) {
   const t = useText();
   const me = useMyself();
   const client = useQueryClient();

@@ -2,7 +2,7 @@ import { Button } from '@mantine/core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { api } from '@/bridge/api';
-import type { Candidate, KnownError, RecordLinks, Ticket } from '@/bridge/contract';
+import type { Candidate, KnownError, LinkList, TicketView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { showRecord } from '@/state/edits';
 import { useText } from '@/state/language';
@@ -15,12 +15,12 @@ import { useLinking } from '@/records/page/Links';
 import classes from './ticket.module.css';
 
 interface ProblemBehindProps {
-  ticket: Ticket;
+  ticket: TicketView;
   /** begins a reply with a workaround */
   answer: (workaround: string) => void;
 }
 
-const causeIn = ({ links }: RecordLinks) => links.find((link) => link.as === 'caused_by')?.record;
+const causeIn = ({ links }: LinkList) => links.find((link) => link.as === 'caused_by')?.record;
 
 /**
  * What is behind an incident: a known error that fits, or the way to make a problem of it and of those that are alike. Once it is linked with one, `p` leads

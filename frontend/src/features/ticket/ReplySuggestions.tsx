@@ -1,5 +1,5 @@
 import { useDebouncedValue } from '@mantine/hooks';
-import type { KnownError, Ticket } from '@/bridge/contract';
+import type { KnownError, TicketView } from '@/bridge/api.gen';
 import { KnownErrors } from '@/entities/problem/KnownErrors';
 import { useLinking } from '@/records/page/Links';
 import { FittingArticles } from './SuggestedArticles';
@@ -13,7 +13,7 @@ const latestWords = (text: string): string =>
   text.slice(-lettersMax).trim().split(/\s+/).reverse().slice(0, wordsMax).join(' ');
 
 interface WritingHelpProps {
-  ticket: Ticket;
+  ticket: TicketView;
   text: string;
   add: (more: string) => void;
 }

@@ -1,7 +1,7 @@
 import { ActionIcon, Tooltip } from '@mantine/core';
 import { IconLink, IconLinkOff } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
-import type { Ticket } from '@/bridge/contract';
+import type { TicketView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { useKind } from '@/records/kinds';
@@ -13,7 +13,13 @@ const shownMax = 6;
 const relatesTo = 'relates_to';
 
 /** What the caller has in use, each with a click that says that the ticket is about it. */
-export function CallersDevices({ ticket, may }: { ticket: Ticket; /** this person may change links */ may: boolean }) {
+export function CallersDevices({
+  ticket,
+  may,
+}: {
+  ticket: TicketView;
+  /** this person may change links */ may: boolean;
+}) {
   const t = useText();
   const { detail } = useKind('asset');
   const caller = ticket.fields.find((field) => field.name === 'caller')?.value;

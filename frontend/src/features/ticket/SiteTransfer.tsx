@@ -3,7 +3,7 @@ import { IconArrowRight, IconBuildingCommunity } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Ticket } from '@/bridge/contract';
+import type { TicketView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { showRecord } from '@/state/edits';
 import { useText } from '@/state/language';
@@ -15,7 +15,7 @@ import { numberOf, RecordLink } from '@/records/links';
 import classes from './ticket.module.css';
 
 /** The button that moves a ticket to another site, where there is another one to move it to. */
-export function MoveButton({ ticket }: { ticket: Ticket }) {
+export function MoveButton({ ticket }: { ticket: TicketView }) {
   const t = useText();
   const [open, setOpen] = useState(false);
   const may = [useMay('ticket.edit'), useMay('ticket.create')].every(Boolean);
@@ -72,7 +72,7 @@ function MoveForm({
   places,
   close,
 }: {
-  ticket: Ticket;
+  ticket: TicketView;
   places: { code: string; name: string }[];
   close: () => void;
 }) {
@@ -119,7 +119,7 @@ function MoveForm({
 }
 
 /** Where a ticket went, in place of all that could be done with it; or where it came from. */
-export function Whereabouts({ ticket }: { ticket: Ticket }) {
+export function Whereabouts({ ticket }: { ticket: TicketView }) {
   const t = useText();
   const { movedTo, movedFrom } = ticket;
   return (

@@ -1,8 +1,7 @@
 import { Button } from '@mantine/core';
 import { keepPreviousData, useQuery, useQueryClient } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
-import type { Ticket } from '@/bridge/contract';
-import type { FittingArticle } from '@/bridge/contract.together';
+import type { FittingArticle, TicketView } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
@@ -11,7 +10,7 @@ import { RecordLink } from '@/records/links';
 import classes from './ticket.module.css';
 
 interface FittingArticlesProps {
-  ticket: Ticket;
+  ticket: TicketView;
   /** the words that they have to fit */
   about: string;
   /** the reply that they are offered for */

@@ -5,7 +5,8 @@ import { useNavigate } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
 import { api } from '@/bridge/api';
 import { nameWindow } from '@/bridge/window';
-import type { Change, Ticket } from '@/bridge/contract';
+import type { ChangeWish, TicketView } from '@/bridge/api.gen';
+import type { Mutation } from '@/bridge/types';
 import { queries } from '@/bridge/queries';
 import { useRecordEdits } from '@/state/edits';
 import { writeDraft } from '@/state/drafts';
@@ -65,13 +66,13 @@ export function TicketScreen({ id, focus }: { id: string; focus: TicketFocus }) 
 }
 
 /** What stays of a moved ticket has nothing to decide: the values that lost went along as a note. */
-function asLeft(ticket: Ticket): Ticket {
+function asLeft(ticket: TicketView): TicketView {
   return ticket.status.phase === 'moved'
     ? { ...ticket, fields: ticket.fields.map((field) => ({ ...field, conflicts: [] })) }
     : ticket;
 }
 
-function TicketPage({ ticket, focus }: { ticket: Ticket; focus: TicketFocus }) {
+function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus }) {
   const t = useText();
   const edits = useRecordEdits(ticket.id);
   useSeenMention(ticket);
@@ -128,10 +129,10 @@ function TicketPage({ ticket, focus }: { ticket: Ticket; focus: TicketFocus }) {
   const useParkedText = begin('note');
   const answerWith = begin('reply');
 
-  const say = (said: ComposerKind, entry: NewEntry, along: readonly Change[]) => {
+  const say = (said: ComposerKind, entry: NewEntry, along: readonly ChangeWish[]) => {
     if (along.length === 0) return said === 'reply' ? api.reply(ticket.id, entry) : api.note(ticket.id, entry);
     const { item, ...value } = entry;
-    const appended: Change = { op: 'append', field: said === 'reply' ? 'replies' : 'notes', item, value };
+    const appended: Mutation = { op: 'append', field: said === 'reply' ? 'replies' : 'notes', item, value };
     return api.change(ticket.id, { action: said, changes: [appended, ...along] });
   };
 
@@ -237,7 +238,7 @@ function TicketPage({ ticket, focus }: { ticket: Ticket; focus: TicketFocus }) {
   );
 }
 
-function Top({ ticket, number, conflicts }: { ticket: Ticket; number: string; conflicts: number }) {
+function Top({ ticket, number, conflicts }: { ticket: TicketView; number: string; conflicts: number }) {
   const t = useText();
   const navigate = useNavigate();
   const mayEdit = useMay('ticket.edit');

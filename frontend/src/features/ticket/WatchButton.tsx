@@ -1,5 +1,5 @@
 import { Button } from '@mantine/core';
-import type { FieldState } from '@/bridge/contract';
+import type { FieldView } from '@/bridge/api.gen';
 import { asList } from '@/state/changes';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
@@ -7,7 +7,7 @@ import { useMay, useMyself } from '@/state/queries';
 import { useShortcuts } from '@/state/shortcuts';
 
 /** Puts oneself among the watchers of a ticket, who find it under My work, or takes oneself out. */
-export function WatchButton({ field, edits }: { field: FieldState; edits: RecordEdits }) {
+export function WatchButton({ field, edits }: { field: FieldView; edits: RecordEdits }) {
   const t = useText();
   const me = useMyself()?.id ?? '';
   const offered = useMay('ticket.edit') && me !== '' && field.readOnly !== true;

@@ -1,14 +1,14 @@
 import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import type { Entry, FieldState, HistoryRow, KindDetail, Ticket } from '@/bridge/contract';
+import type { ChangeView, ConversationEntry, FieldView, KindDetail, TicketView } from '@/bridge/api.gen';
 import { handleKey } from '@/state/shortcuts';
 import { ana, field, meta, mia, problem, program, show, ticket } from '@test/world';
 import { spentShare } from './SlaTimers';
 import { weave } from '@/records/conversation/Conversation';
 import { TicketScreen } from './TicketScreen';
 
-const entry = (part: Partial<Entry>): Entry => ({
+const entry = (part: Partial<ConversationEntry>): ConversationEntry => ({
   item: 'i1',
   kind: 'reply',
   text: 'Hello',
@@ -18,7 +18,9 @@ const entry = (part: Partial<Entry>): Entry => ({
   pending: false,
   ...part,
 });
-const row = (part: Partial<HistoryRow>): HistoryRow => ({
+const row = (part: Partial<ChangeView>): ChangeView => ({
+  from: null,
+  to: null,
   edit: 'e1',
   commit: '1',
   at: '2026-03-10T11:10:00Z',
@@ -31,7 +33,7 @@ const row = (part: Partial<HistoryRow>): HistoryRow => ({
   ...part,
 });
 
-const answers = (shown: Ticket, more: Record<string, unknown> = {}) => ({
+const answers = (shown: TicketView, more: Record<string, unknown> = {}) => ({
   'GET /tickets/r1': shown,
   'GET /records/r1/history': { changes: [row({})] },
   'GET /meta': meta,
@@ -42,6 +44,7 @@ const answers = (shown: Ticket, more: Record<string, unknown> = {}) => ({
 
 /** The kind of problems, as somebody sees it who may make them. */
 const problems: KindDetail = {
+  shared: false,
   name: 'problem',
   label: 'Problem',
   prefix: 'PRB',
@@ -65,7 +68,7 @@ afterEach(() => {
   window.removeEventListener('keydown', handleKey);
 });
 
-async function open(shown: Ticket, more: Record<string, unknown> = {}) {
+async function open(shown: TicketView, more: Record<string, unknown> = {}) {
   const asked = program(answers(shown, more));
   window.addEventListener('keydown', handleKey);
   await show(<TicketScreen id="r1" focus="" />);
@@ -214,7 +217,7 @@ describe('the ticket page', () => {
           { key: '1', label: 'Critical' },
           { key: '2', label: 'High' },
         ],
-      } as Partial<FieldState>),
+      } as Partial<FieldView>),
       field('priority_reason', { value: '' }),
     ];
     const me = {

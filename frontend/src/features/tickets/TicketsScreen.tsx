@@ -1,5 +1,6 @@
 import { useNavigate } from '@tanstack/react-router';
-import type { RecordRow, TicketKind } from '@/bridge/contract';
+import type { RecordRow } from '@/bridge/api.gen';
+import type { TicketKind } from '@/bridge/ticketKinds';
 import type { Catalogue, Language } from '@/lib/i18n';
 import type { RecordQuery } from '@/lib/recordQuery';
 import { HandoverNotes } from '@/entities/ticket/ShiftNotes';

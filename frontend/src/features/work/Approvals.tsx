@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { AskedOf } from '@/bridge/contract.requests';
+import type { AskedOf } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { useLanguage, useText } from '@/state/language';
 import { Ago } from '@/ui/RelativeTime';

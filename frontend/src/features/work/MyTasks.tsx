@@ -1,7 +1,7 @@
 import { Checkbox } from '@mantine/core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
-import type { RecordRow } from '@/bridge/contract';
+import type { RecordRow } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import type { StandingView } from '@/lib/recordQuery';
 import { parseInstant } from '@/lib/time';

@@ -1,11 +1,11 @@
-import type { AttentionTicket, ShiftAttention } from '@/bridge/contract.together';
+import type { AttentionList, AttentionView } from '@/bridge/api.gen';
 import type { Catalogue } from '@/lib/i18n';
 import { exactTime } from '@/lib/time';
 import { numberOf } from '@/records/links';
 
 /** A line of Markdown for each ticket, with dates, since the note may be read on another day. Numbers become links there. */
-export function handoverLines(t: Catalogue, language: string, shift: ShiftAttention, now: Date): string {
-  const why = ({ heldUntil, due }: AttentionTicket) => {
+export function handoverLines(t: Catalogue, language: string, shift: AttentionList, now: Date): string {
+  const why = ({ heldUntil, due }: AttentionView) => {
     const at = new Date(heldUntil ?? due ?? now);
     const when = exactTime(at, language);
     if (heldUntil !== undefined) return t.handover.held(when);

@@ -1,7 +1,7 @@
 import { Alert, Stack } from '@mantine/core';
 import { IconAlertTriangle, IconCheck, IconClock, IconX } from '@tabler/icons-react';
 import type { ReactNode } from 'react';
-import type { Approval, Voter } from '@/bridge/contract.requests';
+import type { ApprovalView, Voter } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { Ago } from '@/ui/RelativeTime';
 import { Mark } from '@/ui/badges';
@@ -17,7 +17,7 @@ const looks = {
 } as const;
 
 /** Who has to agree to what a record asks for, who has, and until when; with the way to decide for whoever is asked. */
-export function ApprovalCard({ id, approval }: { id: string; approval: Approval }) {
+export function ApprovalCard({ id, approval }: { id: string; approval: ApprovalView }) {
   const t = useText();
   const [tone, icon] = looks[approval.outcome];
   return (

@@ -1,11 +1,11 @@
 import { Alert } from '@mantine/core';
 import { IconGavel } from '@tabler/icons-react';
-import type { Difference } from '@/bridge/contract';
+import type { DifferenceView } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { Differences } from '../fields/FieldDiff';
 
 /** What is different from what was decided on last. */
-export function SinceDecided({ changed }: { changed: readonly Difference[] }) {
+export function SinceDecided({ changed }: { changed: readonly DifferenceView[] }) {
   const t = useText();
   if (changed.length === 0) return null;
   return (

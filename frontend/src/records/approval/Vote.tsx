@@ -2,7 +2,7 @@ import { Button, Kbd, TextInput } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Approval } from '@/bridge/contract.requests';
+import type { ApprovalView } from '@/bridge/api.gen';
 import { showRecord } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
@@ -14,7 +14,7 @@ interface VoteProps {
   id: string;
   /** what it is called, where several stand below each other */
   about?: string;
-  approval: Approval;
+  approval: ApprovalView;
   /** y approves and d refuses */
   keyboard?: boolean;
   /** the meeting of the board in which it is said */

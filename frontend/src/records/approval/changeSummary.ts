@@ -1,4 +1,4 @@
-import type { ChangeBrief } from '@/bridge/contract';
+import type { ChangeBrief } from '@/bridge/api.gen';
 import type { Catalogue, Language } from '@/lib/i18n';
 import { dateOrTime } from '@/lib/time';
 

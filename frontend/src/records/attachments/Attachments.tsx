@@ -3,7 +3,7 @@ import { IconDownload, IconFile, IconPaperclip, IconX } from '@tabler/icons-reac
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Attachment } from '@/bridge/contract';
+import type { Attachment } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { fileShare, fileSize } from '@/lib/fileSize';

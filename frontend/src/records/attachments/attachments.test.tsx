@@ -1,7 +1,7 @@
 import { fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import type { Attachment, Upload } from '@/bridge/contract';
+import type { Attachment, Upload } from '@/bridge/api.gen';
 import { handleKey } from '@/state/shortcuts';
 import { sendings } from '@/state/uploads';
 import { ana, problem, program, show } from '@test/world';

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import type { ReadyReply } from '@/bridge/contract.together';
+import type { ReadyReply } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { type Offer, useOffer } from './useSuggestions';

@@ -1,7 +1,7 @@
 import { Button, Kbd, SegmentedControl, Textarea } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
 import { type KeyboardEvent, type ReactNode, useEffect, useState } from 'react';
-import type { Change, RecordView } from '@/bridge/contract';
+import type { ChangeWish, RecordView } from '@/bridge/api.gen';
 import { newId } from '@/lib/ids';
 import { useDraft } from '@/state/drafts';
 import { showRecord } from '@/state/edits';
@@ -23,7 +23,7 @@ interface Draft {
   item: string;
   text: string;
   /** what is changed with it, as a ready reply brought it along */
-  along?: { changes: Change[]; says: string[] };
+  along?: { changes: ChangeWish[]; says: string[] };
   mentions?: Mention[];
   files?: DraftFile[];
 }
@@ -49,7 +49,7 @@ interface ComposerProps {
   /** without it there is one kind to write */
   onKind?: (kind: ComposerKind) => void;
   /** stores what was written; the item makes the same text the same entry */
-  say: (kind: ComposerKind, entry: NewEntry, along: readonly Change[]) => Promise<RecordView>;
+  say: (kind: ComposerKind, entry: NewEntry, along: readonly ChangeWish[]) => Promise<RecordView>;
   /** the record can have attachments */
   takesFiles: boolean;
   /** rises when a shortcut asks to write */

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { IconChevronDown, IconChevronRight } from '@tabler/icons-react';
 import { useState } from 'react';
-import type { Entry, HistoryRow } from '@/bridge/contract';
+import type { ChangeView, ConversationEntry } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { wasRemoved } from '@/lib/erased';
 import { useText } from '@/state/language';
@@ -19,10 +19,10 @@ import classes from './conversation.module.css';
 
 const spoken = new Set(['replies', 'notes', 'title', 'number', 'mentioned']);
 
-export type Strand = { kind: 'said'; entry: Entry } | { kind: 'events'; rows: HistoryRow[] };
+export type Strand = { kind: 'said'; entry: ConversationEntry } | { kind: 'events'; rows: ChangeView[] };
 
 /** Replies and notes in order of time, with what happened between them gathered. */
-export function weave(entries: readonly Entry[], history: readonly HistoryRow[]): Strand[] {
+export function weave(entries: readonly ConversationEntry[], history: readonly ChangeView[]): Strand[] {
   const said: Strand[] = entries.map((entry) => ({ kind: 'said', entry }));
   const events: Strand[] = history
     .filter((row) => !spoken.has(row.field ?? ''))
@@ -39,7 +39,7 @@ export function weave(entries: readonly Entry[], history: readonly HistoryRow[])
 
 interface ConversationProps {
   id: string;
-  entries: readonly Entry[];
+  entries: readonly ConversationEntry[];
   /** somebody outside the team can be answered on it */
   answered: boolean;
 }
@@ -69,7 +69,7 @@ export function Conversation({ id, entries, answered }: ConversationProps) {
   );
 }
 
-function Said({ id, entry }: { id: string; entry: Entry }) {
+function Said({ id, entry }: { id: string; entry: ConversationEntry }) {
   const t = useText();
   const reply = entry.kind === 'reply';
   const name = authorOf(t, entry.by);
@@ -121,7 +121,7 @@ function Said({ id, entry }: { id: string; entry: Entry }) {
   );
 }
 
-function Events({ rows }: { rows: HistoryRow[] }) {
+function Events({ rows }: { rows: ChangeView[] }) {
   const t = useText();
   const [open, setOpen] = useState(false);
   const edits = editsOf(rows);

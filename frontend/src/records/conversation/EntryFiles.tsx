@@ -1,11 +1,11 @@
 import { Button, Group } from '@mantine/core';
 import { IconPaperclip } from '@tabler/icons-react';
-import type { Entry } from '@/bridge/contract';
+import type { ConversationEntry } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { saveAttachment } from '../attachments/saveAttachment';
 
 /** The files that were sent with a reply, or belong to a note. */
-export function EntryFiles({ id, entry }: { id: string; entry: Entry }) {
+export function EntryFiles({ id, entry }: { id: string; entry: ConversationEntry }) {
   const t = useText();
   const files = entry.files ?? [];
   if (files.length === 0) return null;

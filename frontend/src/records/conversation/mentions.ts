@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useRef } from 'react';
-import type { Change, RecordView } from '@/bridge/contract';
+import type { RecordView } from '@/bridge/api.gen';
+import type { Mutation } from '@/bridge/types';
 import { api } from '@/bridge/api';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
@@ -47,7 +48,7 @@ export function useMentions(text: string, take: (text: string, mention: Mention)
 }
 
 /** What mentions change beside the text. Who was taken out of it again is not bothered. */
-export function mentioning(text: string, mentions: readonly Mention[]): Change[] {
+export function mentioning(text: string, mentions: readonly Mention[]): Mutation[] {
   const meant = new Set(mentions.flatMap(({ id, name }) => (text.includes(`@${name}`) ? [id] : [])));
   return [...meant].map((id) => ({ op: 'add', field: 'mentioned', value: id }));
 }

@@ -1,7 +1,7 @@
 import { IconSitemap } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
-import type { Impact, ImpactNode } from '@/bridge/contract';
+import type { ImpactNode, ImpactView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { RecordLink } from '../links';
@@ -57,7 +57,7 @@ export function Around({ id }: { id: string }) {
 const byNotice = (a: ImpactNode, b: ImpactNode) =>
   Number(b.record.kind === 'service') - Number(a.record.kind === 'service') || a.steps - b.steps;
 
-function Side({ title, graph, none }: { title: string; graph: Impact; none: string }) {
+function Side({ title, graph, none }: { title: string; graph: ImpactView; none: string }) {
   const t = useText();
   const reached = graph.nodes.filter((node) => node.steps > 0);
   const shown = (graph.direction === 'breaks' ? reached.sort(byNotice) : reached).slice(0, shownMax);

@@ -1,5 +1,5 @@
 import { IconAlertTriangle, IconTool } from '@tabler/icons-react';
-import type { ImpactNode } from '@/bridge/contract';
+import type { ImpactNode } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { Mark } from '@/ui/badges';
 

@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core';
 import { IconGitMerge } from '@tabler/icons-react';
-import type { FieldState, HeldValue, Value } from '@/bridge/contract';
+import type { FieldValue, FieldView, Held } from '@/bridge/api.gen';
 import type { Catalogue } from '@/lib/i18n';
 import { toldApart } from '@/lib/diff';
 import { useText } from '@/state/language';
@@ -10,7 +10,7 @@ import { TextMerge } from './TextMerge';
 
 export interface Side {
   key: string;
-  value: Value;
+  value: FieldValue;
   display: string;
   by: string;
   at: string | null;
@@ -23,7 +23,7 @@ interface ConflictCardProps {
   label: string;
   shown: Side;
   others: Side[];
-  settle: (value: Value, display: string) => void;
+  settle: (value: FieldValue, display: string) => void;
   /** opens the field's editor, for a value that is neither */
   edit?: (() => void) | undefined;
   /** the values are long texts, to be merged */
@@ -107,11 +107,7 @@ export function wordsOf(t: Catalogue, type: string): ((display: string) => strin
 }
 
 /** One side of a conflict; words says what a value is called. */
-export function sideOf(
-  held: HeldValue,
-  unknown: string,
-  words: (display: string) => string = (display) => display,
-): Side {
+export function sideOf(held: Held, unknown: string, words: (display: string) => string = (display) => display): Side {
   return {
     key: held.edit,
     value: held.value,
@@ -131,10 +127,10 @@ export function FieldConflict({
   settle,
   edit,
 }: {
-  field: FieldState;
+  field: FieldView;
   label: string;
   display: string;
-  settle: (value: Value, display: string) => void;
+  settle: (value: FieldValue, display: string) => void;
   edit?: () => void;
 }) {
   const t = useText();

@@ -1,6 +1,6 @@
 import { Group, TextInput } from '@mantine/core';
 import { useState } from 'react';
-import type { Value } from '@/bridge/contract';
+import type { FieldValue } from '@/bridge/api.gen';
 import { fromLocalInput, parseInstant, toLocalInput } from '@/lib/time';
 import { dayMeant } from '@/lib/dateOnly';
 import { isDay } from '@/lib/days';
@@ -15,8 +15,8 @@ interface InstantInputProps {
   day: InputLook;
   /** the field means a day, which has no time */
   alone?: boolean;
-  value: Value;
-  onChange: (value: Value) => void;
+  value: FieldValue;
+  onChange: (value: FieldValue) => void;
 }
 
 /** A day, and the time of day where somebody knows it: a day alone is kept as its first minute, and shown without a time. */

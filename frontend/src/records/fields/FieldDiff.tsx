@@ -1,4 +1,4 @@
-import type { Difference } from '@/bridge/contract';
+import type { DifferenceView } from '@/bridge/api.gen';
 import { fieldLabel } from '@/lib/i18n';
 import { dayText, exactTime } from '@/lib/time';
 import { diffWords } from '@/lib/wordDiff';
@@ -8,7 +8,7 @@ import classes from './property.module.css';
 import merge from './textMerge.module.css';
 
 /** What a decision had not seen: each field as it was then, with what came and went since. */
-export function Differences({ changed }: { changed: readonly Difference[] }) {
+export function Differences({ changed }: { changed: readonly DifferenceView[] }) {
   const t = useText();
   const language = useLanguage();
   const read = (value: string, day = false) => {

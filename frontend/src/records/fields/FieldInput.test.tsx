@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { useState } from 'react';
 import { expect, it } from 'vitest';
 import { show } from '@test/world';
-import type { Value } from '@/bridge/contract';
+import type { FieldValue } from '@/bridge/api.gen';
 import { type Language, textsIn } from '@/lib/i18n';
 import { LanguageContext } from '@/state/language';
 import { FieldInput } from './FieldInput';
@@ -14,7 +14,7 @@ async function typeInto(type: FieldSpec['type'], language: Language, text: strin
   const name = type === 'text' ? 'unit_worth' : 'n';
   const spec: FieldSpec = { name, label: 'N', type, rule: 'register', choices: [], target: '', required: false };
   const Form = () => {
-    const [value, setValue] = useState<Value>(null);
+    const [value, setValue] = useState<FieldValue>(null);
     return (
       <LanguageContext value={language}>
         <form>

@@ -1,6 +1,6 @@
 import { Switch, TagsInput, Textarea, TextInput } from '@mantine/core';
 import { type ReactNode, useState } from 'react';
-import type { Value } from '@/bridge/contract';
+import type { FieldValue } from '@/bridge/api.gen';
 import { rateField } from '@/lib/numbers';
 import { asList } from '@/state/changes';
 import { useText } from '@/state/language';
@@ -15,8 +15,8 @@ import { AddingInput } from './CreatableRefInput';
 
 interface FieldInputProps {
   spec: FieldSpec;
-  value: Value;
-  onChange: (value: Value, display?: string) => void;
+  value: FieldValue;
+  onChange: (value: FieldValue, display?: string) => void;
   /** what a reference's record is called; without a value, words that were left without a choice */
   display?: string | undefined;
   /** words that nothing of the list was chosen for */
@@ -30,8 +30,8 @@ interface FieldInputProps {
   minRows?: number;
 }
 
-const text = (value: Value): string => (typeof value === 'string' ? value : '');
-const number = (value: Value): number | null => (typeof value === 'number' ? value : null);
+const text = (value: FieldValue): string => (typeof value === 'string' ? value : '');
+const number = (value: FieldValue): number | null => (typeof value === 'number' ? value : null);
 
 /** The input that a field's type and rule ask for, always with its label. */
 export function FieldInput(props: FieldInputProps) {

@@ -1,6 +1,6 @@
 import { Button, Group } from '@mantine/core';
 import { type KeyboardEvent, useEffect, useRef } from 'react';
-import type { FieldState } from '@/bridge/contract';
+import type { FieldView } from '@/bridge/api.gen';
 import { fieldLabel } from '@/lib/i18n';
 import { wasRemoved } from '@/lib/erased';
 import type { RecordEdits } from '@/state/edits';
@@ -15,7 +15,7 @@ import { useFieldEdit } from './useFieldEdit';
 
 interface LongTextProps {
   recordId: string;
-  field: FieldState;
+  field: FieldView;
   edits: RecordEdits;
   /** rendered by the program; without it the preview operation renders the text */
   html?: string | undefined;

@@ -1,6 +1,6 @@
 import { Button, Group } from '@mantine/core';
 import { type SubmitEvent, useState } from 'react';
-import type { FieldState, RecordView, Value } from '@/bridge/contract';
+import type { FieldValue, FieldView, RecordView } from '@/bridge/api.gen';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useMeta } from '@/state/queries';
@@ -14,8 +14,8 @@ interface ReasonedFormProps {
   action: string;
   record: RecordView;
   edits: RecordEdits;
-  shown: FieldState;
-  reason: FieldState;
+  shown: FieldView;
+  reason: FieldView;
   close: () => void;
 }
 
@@ -23,13 +23,13 @@ interface ReasonedFormProps {
 export function ReasonedForm({ title, action, record, edits, shown, reason, close }: ReasonedFormProps) {
   const t = useText();
   const meta = useMeta();
-  const [chosen, setChosen] = useState<Value>(shown.value);
-  const [why, setWhy] = useState<Value>(reason.value);
+  const [chosen, setChosen] = useState<FieldValue>(shown.value);
+  const [why, setWhy] = useState<FieldValue>(reason.value);
   const [tried, setTried] = useState(false);
   const [busy, setBusy] = useState(false);
   const specs = [shown, reason].map((field) => ({ ...specOf(t, meta, record.kind, field), required: true }));
   const values = [chosen, why];
-  const isBlank = (value: Value | undefined) => typeof value !== 'string' || value.trim() === '';
+  const isBlank = (value: FieldValue | undefined) => typeof value !== 'string' || value.trim() === '';
   const submit = async () => {
     setTried(true);
     if (values.some(isBlank) || busy) return;

@@ -1,6 +1,6 @@
 import { Button, CopyButton, Group } from '@mantine/core';
 import { IconHandStop } from '@tabler/icons-react';
-import type { Parked } from '@/bridge/contract';
+import type { Parked } from '@/bridge/api.gen';
 import { actionLabel, fieldLabel } from '@/lib/i18n';
 import { isTicket, useParkedActions, waysOf } from '@/state/parked';
 import { useText } from '@/state/language';

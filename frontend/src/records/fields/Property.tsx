@@ -1,6 +1,8 @@
 import { Button, Group } from '@mantine/core';
 import { type KeyboardEvent, type ReactNode, type Ref, useEffect, useRef } from 'react';
-import type { FieldRule, FieldState } from '@/bridge/contract';
+import type { FieldView } from '@/bridge/api.gen';
+import type { FieldRule } from '@/bridge/types';
+import { asList } from '@/state/changes';
 import { useLanguage, useText } from '@/state/language';
 import type { RecordEdits } from '@/state/edits';
 import { useMeta } from '@/state/queries';
@@ -18,7 +20,7 @@ import { PropertyValue } from './PropertyValue';
 interface PropertyProps {
   recordId: string;
   kind: string;
-  field: FieldState;
+  field: FieldView;
   edits: RecordEdits;
   /** in place of the plain value */
   show?: ReactNode;
@@ -82,13 +84,13 @@ export function Property({ recordId, kind, edits, show, extra, leads, addNew, op
   );
 }
 
-function ValueText({ spec, field, words }: { spec: FieldSpec; field: FieldState; words: string }) {
+function ValueText({ spec, field, words }: { spec: FieldSpec; field: FieldView; words: string }) {
   const t = useText();
   if (words === '') return <span className={classes.unset}>{t.common.noValue}</span>;
   if (spec.rule === 'set' && spec.type !== 'ref' && Array.isArray(field.value)) {
     return (
       <span className={classes.chips}>
-        {field.value.map((one) => (
+        {asList(field.value).map((one) => (
           <span key={one} className={classes.chip}>
             {spec.choices.find((c) => c.key === one)?.label ?? one}
           </span>

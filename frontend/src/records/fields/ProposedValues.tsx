@@ -1,4 +1,4 @@
-import type { ProposedValue } from '@/bridge/contract.waiting';
+import type { ProposedValue } from '@/bridge/api.gen';
 import { dayMeant } from '@/lib/dateOnly';
 import { fieldLabel } from '@/lib/i18n';
 import { dayText, exactTime } from '@/lib/time';

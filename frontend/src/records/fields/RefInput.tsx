@@ -2,7 +2,7 @@ import { useDebouncedValue } from '@mantine/hooks';
 import { useQueries, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { type ListKind, listPaths } from '@/bridge/api';
-import type { Hit } from '@/bridge/contract';
+import type { SearchHit } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { useStore } from '@/lib/store';
 import { useText } from '@/state/language';
@@ -28,7 +28,7 @@ interface Offered {
   settled: boolean;
 }
 
-const named = (record: Pick<Hit, 'id' | 'title' | 'number' | 'provisional'>): Option => ({
+const named = (record: Pick<SearchHit, 'id' | 'title' | 'number' | 'provisional'>): Option => ({
   value: record.id,
   label: `${numberOf(record)} ${record.title}`.trim(),
 });

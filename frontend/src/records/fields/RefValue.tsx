@@ -1,10 +1,11 @@
-import type { FieldState } from '@/bridge/contract';
+import type { FieldView } from '@/bridge/api.gen';
+import { asList } from '@/state/changes';
 import { PersonName } from '@/ui/badges';
 import { useTitles } from './RefInput';
 
 /** The records that a field refers to, by name. */
-export function RefShow({ field, person }: { field: FieldState; /** it is somebody */ person: boolean }) {
-  const ids = Array.isArray(field.value) ? field.value : [];
+export function RefShow({ field, person }: { field: FieldView; /** it is somebody */ person: boolean }) {
+  const ids = asList(field.value);
   const titles = useTitles(ids);
   if (Array.isArray(field.value)) return <span>{ids.map((id) => titles.get(id)).join(', ')}</span>;
   return person ? <PersonName name={field.display ?? ''} /> : <span>{field.display}</span>;

@@ -1,6 +1,6 @@
 import { TextInput } from '@mantine/core';
 import { useEffect, useRef } from 'react';
-import type { FieldState } from '@/bridge/contract';
+import type { FieldView } from '@/bridge/api.gen';
 import { fieldLabel } from '@/lib/i18n';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
@@ -17,7 +17,7 @@ export function TitleField({
   openSignal = 0,
 }: {
   recordId: string;
-  field: FieldState;
+  field: FieldView;
   edits: RecordEdits;
   openSignal?: number;
 }) {

@@ -1,7 +1,8 @@
-import type { Condition, Values } from '@/bridge/contract';
+import type { ShownWhen } from '@/bridge/api.gen';
+import type { Values } from '@/bridge/types';
 
 /** Whether what is filled in already has a field asked for. */
-export function isAskedWith(conditions: readonly Condition[] | null | undefined, values: Values): boolean {
+export function isAskedWith(conditions: readonly ShownWhen[] | null | undefined, values: Values): boolean {
   if (conditions === null || conditions === undefined || conditions.length === 0) return true;
   return conditions.some(({ field, values: wanted }) => wanted?.includes(String(values[field] ?? '')) === true);
 }

@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { keys } from '@/bridge/keys';
 import { newQueryClient } from '@/bridge/client';
-import type { FieldState } from '@/bridge/contract';
+import type { FieldView } from '@/bridge/api.gen';
 import { readDraft } from '@/state/drafts';
 import { useRecordEdits } from '@/state/edits';
 import { field, meta, mia, problem, program, record, show } from '@test/world';
@@ -20,7 +20,7 @@ afterEach(() => {
 
 const location = field('location', { label: 'Location', value: 'Floor 2', display: 'Floor 2', seen: ['e1'] });
 
-function Location({ with: shown }: { with: FieldState }) {
+function Location({ with: shown }: { with: FieldView }) {
   return <Property recordId="r1" kind="incident" field={shown} edits={useRecordEdits('r1')} />;
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Row } from '@/bridge/contract';
+import type { Row } from '@/bridge/api.gen';
 import { asOptions, offeredOf } from './refOptions';
 
 const row = (id: string, inactive?: boolean) =>

@@ -1,4 +1,4 @@
-import type { Row } from '@/bridge/contract';
+import type { Row } from '@/bridge/api.gen';
 import type { Option } from '@/ui/inputs/pickerOptions';
 
 /** Of people nobody means those who have left, unless they are typed: then they come last, marked. */

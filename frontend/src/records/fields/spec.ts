@@ -1,10 +1,12 @@
-import type { Choice, FieldRule, FieldState, FieldType, Meta, Value } from '@/bridge/contract';
+import type { Choice, FieldValue, FieldView, Meta } from '@/bridge/api.gen';
+import type { FieldRule, FieldType } from '@/bridge/types';
 import { type Catalogue, fieldLabel } from '@/lib/i18n';
 import { amountText } from '@/lib/money';
 import { rateField, rateText } from '@/lib/numbers';
 import { dateOrTime, dayText, parseInstant } from '@/lib/time';
 import { dayMeant } from '@/lib/dateOnly';
 import { siteZone, zoneNames } from '@/lib/zone';
+import { asList } from '@/state/changes';
 import { choicesOf, targetOf } from '@/state/queries';
 
 /** All that an input needs to know of a field. */
@@ -68,13 +70,13 @@ function listedChoices(meta: Meta | undefined, kind: string, name: string): Choi
   return [];
 }
 
-const presumptions: Record<string, Record<string, Value>> = {
+const presumptions: Record<string, Record<string, FieldValue>> = {
   person: { active: true },
   contract: { notice_unit: 'months', price_period: 'once' },
 };
 
 /** A field with what it stands for while nobody has said anything: somebody is active until they leave. */
-export function presumed<Field extends Pick<FieldState, 'name' | 'value'>>(kind: string, field: Field): Field {
+export function presumed<Field extends Pick<FieldView, 'name' | 'value'>>(kind: string, field: Field): Field {
   const value = presumptions[kind]?.[field.name];
   return value !== undefined && field.value === null ? { ...field, value } : field;
 }
@@ -83,13 +85,17 @@ export function presumed<Field extends Pick<FieldState, 'name' | 'value'>>(kind:
 export function valueText(
   t: Catalogue,
   language: string,
-  field: Pick<FieldState, 'type' | 'value' | 'display' | 'day'> & { name?: string },
+  field: Pick<FieldView, 'type' | 'value' | 'display' | 'day'> & { name?: string },
   choices: readonly Choice[],
 ): string {
   const { value, type, display } = field;
   if (value === null || value === '' || (Array.isArray(value) && value.length === 0)) return '';
   if (Array.isArray(value))
-    return display !== undefined && display !== '' ? display : value.map((one) => labelOf(choices, one)).join(', ');
+    return display !== undefined && display !== ''
+      ? display
+      : asList(value)
+          .map((one) => labelOf(choices, one))
+          .join(', ');
   switch (type) {
     case 'flag':
       return value === true ? t.common.yes : t.common.no;
@@ -115,6 +121,6 @@ export function labelOf(choices: readonly Choice[], key: string): string {
   return choices.find((one) => one.key === key)?.label ?? key;
 }
 
-export function emptyValue(spec: Pick<FieldSpec, 'rule'>): Value {
+export function emptyValue(spec: Pick<FieldSpec, 'rule'>): FieldValue {
   return spec.rule === 'set' ? [] : null;
 }

@@ -1,8 +1,10 @@
 import { expect, it } from 'vitest';
-import type { HistoryRow } from '@/bridge/contract';
+import type { ChangeView } from '@/bridge/api.gen';
 import { versionsOf } from './textVersions';
 
-const row = (part: Partial<HistoryRow>): HistoryRow => ({
+const row = (part: Partial<ChangeView>): ChangeView => ({
+  from: null,
+  to: null,
   edit: '1',
   commit: null,
   at: '2026-04-03T14:05:00Z',

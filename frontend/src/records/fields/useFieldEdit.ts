@@ -1,13 +1,14 @@
 import { useState } from 'react';
-import type { FieldState, Seen, Value } from '@/bridge/contract';
+import type { FieldValue, FieldView } from '@/bridge/api.gen';
+import type { Seen } from '@/bridge/types';
 import { wasRemoved } from '@/lib/erased';
 import type { Before } from '@/state/changes';
 import { dropDraft, readDraft, writeDraft } from '@/state/drafts';
 import type { RecordEdits } from '@/state/edits';
 
 interface KeptEdit {
-  value: Value;
-  before: Value;
+  value: FieldValue;
+  before: FieldValue;
   seen: Seen;
 }
 
@@ -23,7 +24,7 @@ function isKeptEdit(value: unknown): value is KeptEdit {
 }
 
 interface Editing {
-  value: Value;
+  value: FieldValue;
   display: string | undefined;
   before: Before;
 }
@@ -31,9 +32,9 @@ interface Editing {
 export interface FieldEdit {
   editing: Editing | null;
   begin: () => void;
-  change: (value: Value, display?: string) => void;
+  change: (value: FieldValue, display?: string) => void;
   /** stores it and closes; stays open when that fails */
-  commit: (value?: Value, display?: string) => Promise<void>;
+  commit: (value?: FieldValue, display?: string) => Promise<void>;
   /** closes; what was typed stays as a draft */
   leave: () => void;
   discard: () => void;
@@ -44,7 +45,7 @@ export interface FieldEdit {
  * One field edited in place. What its author saw is taken when editing begins, and kept with the draft, so that a change
  * made meanwhile by somebody else is never mistaken for seen.
  */
-export function useFieldEdit(recordId: string, field: FieldState, edits: RecordEdits): FieldEdit {
+export function useFieldEdit(recordId: string, field: FieldView, edits: RecordEdits): FieldEdit {
   const key = `${recordId}/${field.name}`;
   const [editing, setEditing] = useState<Editing | null>(null);
   const [hasDraft, setHasDraft] = useState(() => isKeptEdit(readDraft(key)));
@@ -66,14 +67,14 @@ export function useFieldEdit(recordId: string, field: FieldState, edits: RecordE
     setHasDraft(false);
     setEditing(null);
   };
-  const change = (value: Value, display?: string) => {
+  const change = (value: FieldValue, display?: string) => {
     setEditing((now) => {
       if (now === null) return null;
       writeDraft(key, { value, before: now.before.value, seen: now.before.seen } satisfies KeptEdit);
       return { ...now, value, display };
     });
   };
-  const commit = async (value?: Value, display?: string) => {
+  const commit = async (value?: FieldValue, display?: string) => {
     if (editing === null) return;
     const next = value === undefined ? editing.value : value;
     const shown = value === undefined ? editing.display : display;

@@ -2,7 +2,8 @@ import { Button, Group, Kbd, Select } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Kind, RecordView, Value, Values } from '@/bridge/contract';
+import type { FieldValue, RecordView } from '@/bridge/api.gen';
+import type { Kind, Values } from '@/bridge/types';
 import { keys } from '@/bridge/keys';
 import { newId } from '@/lib/ids';
 import { useDraft } from '@/state/drafts';
@@ -60,7 +61,7 @@ interface CreateFormProps {
   onBack: () => void;
 }
 
-const isBlank = (value: Value | undefined): boolean =>
+const isBlank = (value: FieldValue | undefined): boolean =>
   value === undefined || value === null || value === '' || (Array.isArray(value) && value.length === 0);
 
 /** A new record of a kind. What is typed survives leaving; creating again after an error makes no second record. */
@@ -116,7 +117,7 @@ export function CreateForm({
       moved.filter(([name]) => name !== changed && (isBlank(values[name]) || values[name] === before[name])),
     );
   };
-  const set = (spec: FieldSpec, value: Value, display?: string) => {
+  const set = (spec: FieldSpec, value: FieldValue, display?: string) => {
     const values = { ...draft.values, [spec.name]: value };
     setDraft({
       ...draft,

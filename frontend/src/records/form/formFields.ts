@@ -1,4 +1,4 @@
-import type { KindDetail, KindField } from '@/bridge/contract';
+import type { FieldMeta, KindDetail } from '@/bridge/api.gen';
 
 export interface FormFields {
   /** asked for at once, in this order */
@@ -15,7 +15,7 @@ const fewMax = 8;
 const ownPrefix = 'own_';
 
 /** What follows from others, or what the page has its own ways for. */
-function isAsked(field: KindField): boolean {
+function isAsked(field: FieldMeta): boolean {
   const own = ['entry', 'link'].includes(field.type) || ['number', 'list', 'state', 'counter'].includes(field.rule);
   return !own && !field.readOnly && !field.name.endsWith('_reason');
 }
@@ -24,7 +24,7 @@ function isAsked(field: KindField): boolean {
  * Tells the fields that matter from the first day: what a record needs, what the organisation added itself, what lists are filtered by, choices that no later
  * step asks for, and what is asked for because of a choice.
  */
-export function mattering(kind: KindDetail): (field: KindField) => boolean {
+export function mattering(kind: KindDetail): (field: FieldMeta) => boolean {
   const later = new Set(kind.states.flatMap((state) => state.steps.flatMap((step) => step.required)));
   return (field) =>
     field.required ||

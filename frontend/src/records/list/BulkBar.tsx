@@ -1,8 +1,9 @@
 import { Button, TextInput } from '@mantine/core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { type SubmitEvent, useEffect, useState } from 'react';
-import type { Change, KindDetail } from '@/bridge/contract';
-import { type Meant, togetherMax } from '@/bridge/contract.together';
+import type { KindDetail } from '@/bridge/api.gen';
+import type { BulkTarget, Mutation } from '@/bridge/types';
+import { bulkEditMax } from '@/bridge/api';
 import { queries } from '@/bridge/queries';
 import { changeMany } from '@/state/bulk';
 import { useText } from '@/state/language';
@@ -28,7 +29,7 @@ interface BulkProps {
   all: boolean;
   selectAll: () => void;
   /** all records of the list that the ids are from */
-  whole: Extract<Meant, { list: unknown }>;
+  whole: Extract<BulkTarget, { list: unknown }>;
   total: number;
   kind: KindDetail | undefined;
   dialog: BulkDialog;
@@ -49,11 +50,11 @@ export function BulkBar(props: BulkProps) {
   const me = useMyself();
   const client = useQueryClient();
   const undo = useUndo();
-  const macros = useQuery(queries.macros(whole.list.kind)).data ?? [];
+  const macros = useQuery(queries.macros(whole.list.kind ?? [])).data ?? [];
   const [busy, setBusy] = useState(false);
-  const meant: Meant = all ? whole : { records: ids };
+  const meant: BulkTarget = all ? whole : { records: ids };
   const size = all ? total : ids.length;
-  const tooMany = size > togetherMax;
+  const tooMany = size > bulkEditMax;
   const dialog = tooMany ? null : props.dialog;
   // A dialog that a key asked for meanwhile must not open once the list is narrower.
   useEffect(() => {
@@ -64,7 +65,7 @@ export function BulkBar(props: BulkProps) {
   const mayMakeProblems = useKind('problem').detail?.may.create === true;
   const { marked: More } = useKind(kind?.name ?? '');
 
-  const run = async (action: string, changes: readonly Change[], along?: { reply: string } | { macro: string }) => {
+  const run = async (action: string, changes: readonly Mutation[], along?: { reply: string } | { macro: string }) => {
     setDialog(null);
     setBusy(true);
     try {
@@ -102,7 +103,7 @@ export function BulkBar(props: BulkProps) {
       {bar && (
         <div className={classes.bulk} role="toolbar" aria-label={t.common.actions}>
           <strong className="num">{t.common.selected(size)}</strong>
-          {tooMany && <span role="alert">{t.records.bulkTooMany(togetherMax)}</span>}
+          {tooMany && <span role="alert">{t.records.bulkTooMany(bulkEditMax)}</span>}
           {!all && total > ids.length && (
             <Button variant="subtle" size="compact-sm" onClick={selectAll}>
               {t.records.bulkAll(total)}

@@ -3,8 +3,8 @@ import { useDebouncedValue } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Change, KindDetail, KindField, Value, Values } from '@/bridge/contract';
-import type { FieldEffect, ManyChanged, Meant } from '@/bridge/contract.together';
+import type { FieldEffect, FieldMeta, FieldValue, KindDetail, ManyChanged } from '@/bridge/api.gen';
+import type { BulkTarget, Mutation, Values } from '@/bridge/types';
 import { fieldLabel } from '@/lib/i18n';
 import { asList } from '@/state/changes';
 import { useText } from '@/state/language';
@@ -15,16 +15,16 @@ import type { ListWords } from './listDefinition';
 
 interface BulkChangeProps {
   kind: KindDetail;
-  meant: Meant;
+  meant: BulkTarget;
   words: ListWords;
-  submit: (action: string, changes: readonly Change[]) => void;
+  submit: (action: string, changes: readonly Mutation[]) => void;
 }
 
 const typingMs = 300;
 const namedMax = 3;
 
 /** Fields that many records can have in common. */
-const isCommon = (kind: KindDetail, field: KindField): boolean =>
+const isCommon = (kind: KindDetail, field: FieldMeta): boolean =>
   !field.readOnly &&
   field.name !== kind.title &&
   field.name !== 'merged_into' && // which has a dialog of its own
@@ -40,10 +40,10 @@ function askedBy(kind: KindDetail, state: string): string[] {
 }
 
 /** A priority follows from impact and urgency, unless somebody gives a reason for another one. */
-const isOverride = (field: KindField): boolean => field.name === 'priority' && field.readOnly;
+const isOverride = (field: FieldMeta): boolean => field.name === 'priority' && field.readOnly;
 
 /** The fields that have to be filled in with a value. */
-function askedWith(kind: KindDetail, field: KindField | undefined, value: Value): string[] {
+function askedWith(kind: KindDetail, field: FieldMeta | undefined, value: FieldValue): string[] {
   if (field !== undefined && isOverride(field)) return ['priority_reason'];
   return field?.rule === 'state' && typeof value === 'string' ? askedBy(kind, value) : [];
 }
@@ -53,7 +53,7 @@ export function BulkChange({ kind, meant, words, submit }: BulkChangeProps) {
   const t = useText();
   const meta = useMeta();
   const [name, setName] = useState<string | null>(null);
-  const [value, setValue] = useState<Value>(null);
+  const [value, setValue] = useState<FieldValue>(null);
   const [display, setDisplay] = useState('');
   const [along, setAlong] = useState<Values>({});
   const field = kind.fields.find((one) => one.name === name);
@@ -66,7 +66,7 @@ export function BulkChange({ kind, meant, words, submit }: BulkChangeProps) {
   const [settled] = useDebouncedValue(JSON.stringify(changes), typingMs);
   const plan = useQuery({
     queryKey: ['bulk', meant, settled],
-    queryFn: () => api.changeMany({ ...meant, action: 'edit', changes: JSON.parse(settled) as Change[], dry: true }),
+    queryFn: () => api.changeMany({ ...meant, action: 'edit', changes: JSON.parse(settled) as Mutation[], dry: true }),
     enabled: settled !== '[]',
     gcTime: 0,
   });
@@ -139,7 +139,7 @@ export function BulkChange({ kind, meant, words, submit }: BulkChangeProps) {
 }
 
 /** The steps that bring a record to what was chosen; what each of them shows now is filled in by the program. */
-function changesTo(field: KindField, value: Value, along: Values): Change[] {
+function changesTo(field: FieldMeta, value: FieldValue, along: Values): Mutation[] {
   if (field.rule === 'set') return asList(value).map((one) => ({ op: 'add', field: field.name, value: one }));
   if (isOverride(field) && value === null) return [];
   if (field.rule !== 'state')

@@ -2,7 +2,8 @@ import { Button, Group } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Macro, Meant } from '@/bridge/contract.together';
+import type { Macro } from '@/bridge/api.gen';
+import type { BulkTarget } from '@/bridge/types';
 import { useText } from '@/state/language';
 import { MacroList } from '@/records/macros/MacroList';
 import { Preview } from './BulkEdit';
@@ -10,7 +11,7 @@ import type { ListWords } from './listDefinition';
 
 interface BulkMacroProps {
   macros: readonly Macro[];
-  meant: Meant;
+  meant: BulkTarget;
   words: ListWords;
   submit: (macro: string) => void;
 }

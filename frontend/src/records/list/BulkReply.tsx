@@ -2,7 +2,7 @@ import { Button, Group, Select } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Meant } from '@/bridge/contract.together';
+import type { BulkTarget } from '@/bridge/types';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { Preview } from './BulkEdit';
@@ -11,7 +11,7 @@ import type { ListWords } from './listDefinition';
 interface BulkReplyProps {
   /** one of the records, for which the texts are shown */
   id: string;
-  meant: Meant;
+  meant: BulkTarget;
   words: ListWords;
   submit: (reply: string) => void;
 }

@@ -1,7 +1,7 @@
 import { Button, Checkbox, Popover, TextInput } from '@mantine/core';
 import { IconChevronDown } from '@tabler/icons-react';
 import { useState } from 'react';
-import type { Facet } from '@/bridge/contract';
+import type { FacetCount } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import classes from './records.module.css';
 
@@ -9,7 +9,7 @@ const searchFrom = 9;
 
 interface FacetFilterProps {
   label: string;
-  facets: readonly Facet[];
+  facets: readonly FacetCount[];
   /** its choices are words of the configuration, and no names that people gave */
   worded: boolean;
   chosen: readonly string[];

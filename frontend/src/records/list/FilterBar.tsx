@@ -2,7 +2,7 @@ import { Button, CloseButton, Menu, SegmentedControl, TextInput } from '@mantine
 import { useDebouncedCallback } from '@mantine/hooks';
 import { IconPlus, IconSearch } from '@tabler/icons-react';
 import { memo, type RefObject, useState } from 'react';
-import type { Facet, KindDetail } from '@/bridge/contract';
+import type { FacetCount, KindDetail } from '@/bridge/api.gen';
 import { type Catalogue, fieldLabel } from '@/lib/i18n';
 import { isFiltered, type RecordQuery, withFilter } from '@/lib/recordQuery';
 import { useText } from '@/state/language';
@@ -38,7 +38,7 @@ const stateField = (kind: KindDetail | undefined): string | undefined =>
 interface FilterBarProps {
   query: RecordQuery;
   /** by field what can be chosen */
-  facets: Record<string, Facet[]>;
+  facets: Record<string, FacetCount[]>;
   kind: KindDetail | undefined;
   onChange: (query: RecordQuery) => void;
   searchBox: RefObject<HTMLInputElement | null>;

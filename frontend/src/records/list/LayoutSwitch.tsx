@@ -1,6 +1,6 @@
 import { Button, Menu } from '@mantine/core';
 import { IconCalendar, IconLayoutGrid, IconLayoutKanban, IconList } from '@tabler/icons-react';
-import type { KindDetail } from '@/bridge/contract';
+import type { KindDetail } from '@/bridge/api.gen';
 import type { RecordQuery } from '@/lib/recordQuery';
 import { useText } from '@/state/language';
 import { filterName } from './FilterBar';

@@ -1,7 +1,7 @@
 import { useQueries, useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { type KeyboardEvent, type MouseEvent, type RefObject, useEffect, useRef, useState } from 'react';
-import type { Board, RecordDetail, Row } from '@/bridge/contract';
+import type { Board, RecordDetail, Row } from '@/bridge/api.gen';
 import { openTab } from '@/bridge/window';
 import { queries } from '@/bridge/queries';
 import { type RecordQuery, recordRequest, withFilter } from '@/lib/recordQuery';

@@ -3,7 +3,7 @@ import { IconChevronLeft, IconChevronRight } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { type KeyboardEvent, type MouseEvent, useEffect, useRef, useState } from 'react';
-import type { Calendar } from '@/bridge/contract';
+import type { Calendar } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { openTab } from '@/bridge/window';
 import { dayOf, dayWords, isDay, onDay, plusDays, plusMonths, shownDays } from '@/lib/days';
@@ -42,7 +42,7 @@ export function RecordCalendar(props: ShownRecords) {
   const [focused, setFocused] = useState<string | null>(null);
   const dragged = useRef<Entry | null>(null);
 
-  const by = query.by ?? kind?.dates[0] ?? 'due';
+  const by = query.by ?? kind?.dates?.[0] ?? 'due';
   const span = query.span ?? 'month';
   const at = query.at !== undefined && isDay(query.at) ? query.at : today;
   const { first, count } = shownDays(at, span);

@@ -1,7 +1,7 @@
 import { useQueries, useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { type ComponentType, type KeyboardEvent, type MouseEvent, useRef, useState } from 'react';
-import type { Row } from '@/bridge/contract';
+import type { Row } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { openTab } from '@/bridge/window';
 import { recordRequest } from '@/lib/recordQuery';

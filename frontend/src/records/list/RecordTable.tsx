@@ -2,7 +2,7 @@ import { Button, Checkbox, Popover } from '@mantine/core';
 import { IconColumns3 } from '@tabler/icons-react';
 import { useNavigate } from '@tanstack/react-router';
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
-import type { Facet, RecordRow, Row } from '@/bridge/contract';
+import type { FacetCount, RecordRow, Row } from '@/bridge/api.gen';
 import type { Catalogue, Language } from '@/lib/i18n';
 import { nextSort, recordParams, recordRequest } from '@/lib/recordQuery';
 import { formatSearch } from '@/lib/search';
@@ -267,8 +267,8 @@ export function RecordTable(props: ShownRecords) {
 }
 
 /** Says of each row which group it stands in, and at the first one how many there are. */
-function groupColumn(t: Catalogue, language: Language, label: string, groups: readonly Facet[]): RecordColumn {
-  const firsts = new Map<number, Facet>();
+function groupColumn(t: Catalogue, language: Language, label: string, groups: readonly FacetCount[]): RecordColumn {
+  const firsts = new Map<number, FacetCount>();
   let before = 0;
   for (const group of groups) {
     firsts.set(before, group);
@@ -289,7 +289,7 @@ function groupColumn(t: Catalogue, language: Language, label: string, groups: re
   };
 }
 
-function GroupCell({ group, first }: { group: Facet | undefined; first: boolean }) {
+function GroupCell({ group, first }: { group: FacetCount | undefined; first: boolean }) {
   const t = useText();
   const language = useLanguage();
   if (group === undefined) return null;

@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core';
 import { IconPlus } from '@tabler/icons-react';
 import type { ReactNode, RefObject } from 'react';
-import type { Facet, KindDetail } from '@/bridge/contract';
+import type { FacetCount, KindDetail } from '@/bridge/api.gen';
 import type { RecordQuery, Start } from '@/lib/recordQuery';
 import { useLanguage, useText } from '@/state/language';
 import type { SavedView } from '@/state/savedViews';
@@ -35,7 +35,7 @@ export interface ShownRecords {
 
 interface FrameProps extends ShownRecords {
   total: number | undefined;
-  facets: Record<string, Facet[]>;
+  facets: Record<string, FacetCount[]>;
   /** filters that mean nothing any more */
   leftOut: readonly string[];
   columns?: readonly string[];

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import type { KindDetail } from '@/bridge/contract';
+import type { KindDetail } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { isPlain, isSame, noView, type RecordQuery, type Start, untouched, usualStart } from '@/lib/recordQuery';
 import { useText } from '@/state/language';
@@ -50,7 +50,7 @@ export function withoutGone(
     gone.push(query.group);
     delete known.group;
   }
-  if (query.by !== undefined && !(query.as === 'calendar' ? kind.dates : kind.filters).includes(query.by)) {
+  if (query.by !== undefined && !(query.as === 'calendar' ? (kind.dates ?? []) : kind.filters).includes(query.by)) {
     gone.push(query.by);
     delete known.by;
   }

@@ -1,7 +1,7 @@
 import { Checkbox } from '@mantine/core';
 import { IconArrowDown, IconArrowUp } from '@tabler/icons-react';
 import { memo, type MouseEvent, type RefObject, useEffect, useMemo, useRef } from 'react';
-import type { RecordRow } from '@/bridge/contract';
+import type { RecordRow } from '@/bridge/api.gen';
 import { openTab } from '@/bridge/window';
 import { useText } from '@/state/language';
 import { usePathOf } from '@/records/kinds';

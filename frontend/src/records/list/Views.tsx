@@ -11,7 +11,7 @@ import {
   standingViews,
   untouched,
 } from '@/lib/recordQuery';
-import type { KindDetail } from '@/bridge/contract';
+import type { KindDetail } from '@/bridge/api.gen';
 import type { Catalogue } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { useMay } from '@/state/queries';
@@ -39,7 +39,7 @@ function standingOf(kind: KindDetail | undefined, start: Start): readonly Standi
     mine: staffed,
     unassigned: staffed,
     team: kind.filters.includes('team'),
-    overdue: kind.dates.includes('due'),
+    overdue: kind.dates?.includes('due') === true,
   };
   return standingViews.filter((view) => means[view] !== false);
 }

@@ -1,7 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
-import type { KindDetail, NextStatus, RecordDetail, Value } from '@/bridge/contract';
+import type { FieldValue, KindDetail, RecordDetail, Step } from '@/bridge/api.gen';
 import type { Catalogue } from '@/lib/i18n';
 import { changesOf } from '@/state/changes';
 import { saveEdit, useRecordEdits } from '@/state/edits';
@@ -10,7 +10,7 @@ import { toast, toastError } from '@/state/toasts';
 import { asksFirst, TransitionForm } from '@/records/workflow/TransitionForm';
 
 /** Whether a record may go to a column, and otherwise why not. */
-export type Way = { allowed: true; step?: NextStatus } | { allowed: false; why: string };
+export type Way = { allowed: true; step?: Step } | { allowed: false; why: string };
 
 const nothing = '-';
 
@@ -29,7 +29,7 @@ export function wayTo(t: Catalogue, record: RecordDetail, field: string, key: st
 interface AskedStep {
   record: RecordDetail;
   from: string;
-  step: NextStatus;
+  step: Step;
 }
 
 export interface Moves {
@@ -90,7 +90,7 @@ export const isMovable = (kind: KindDetail | undefined, date: string): boolean =
   kind?.fields.some((field) => field.name === date && !field.readOnly) === true && kind.may.edit;
 
 /** Sets a date as it was read a moment ago. */
-export async function setDate(client: ReturnType<typeof useQueryClient>, id: string, field: string, value: Value) {
+export async function setDate(client: ReturnType<typeof useQueryClient>, id: string, field: string, value: FieldValue) {
   const record = await readMoved(id);
   const now = record?.fields.find((one) => one.name === field);
   if (now !== undefined) await saveEdit(client, id, 'edit', changesOf(now, now, value));

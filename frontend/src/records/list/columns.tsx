@@ -1,6 +1,6 @@
 import { IconAlertTriangle, IconGitMerge, IconHandStop } from '@tabler/icons-react';
 import type { ReactNode } from 'react';
-import type { KindDetail, KindField, RecordRow, Value as FieldValue } from '@/bridge/contract';
+import type { FieldMeta, KindDetail, RecordRow } from '@/bridge/api.gen';
 import { type Catalogue, fieldLabel, type Language } from '@/lib/i18n';
 import { textWidth } from '@/lib/textWidth';
 import { parseInstant, relativeTime } from '@/lib/time';
@@ -164,11 +164,11 @@ function timeWords(language: Language, at: unknown): string {
 }
 
 /** Tells a time that is read as how far it is from now. What is planned is read by its date and hour. */
-const isMoment = (field: KindField): boolean =>
+const isMoment = (field: FieldMeta): boolean =>
   field.type === 'instant' && field.day !== true && !['start', 'end'].includes(field.name);
 
-function wordsOf(t: Catalogue, language: Language, row: RecordRow, field: KindField): string {
-  const value = (row.values[field.name] ?? null) as FieldValue;
+function wordsOf(t: Catalogue, language: Language, row: RecordRow, field: FieldMeta): string {
+  const value = row.values[field.name] ?? null;
   return valueText(
     t,
     language,
@@ -177,7 +177,7 @@ function wordsOf(t: Catalogue, language: Language, row: RecordRow, field: KindFi
   );
 }
 
-function Value({ row, field }: { row: RecordRow; field: KindField }) {
+function Value({ row, field }: { row: RecordRow; field: FieldMeta }) {
   const t = useText();
   const language = useLanguage();
   const value = row.values[field.name] ?? null;
@@ -317,7 +317,7 @@ export function chosenColumns(
 }
 
 /** Fields that no column has room for, or that stand in the title's. */
-const withoutColumn = (field: KindField, title: string): boolean =>
+const withoutColumn = (field: FieldMeta, title: string): boolean =>
   field.type === 'markdown' || field.rule === 'list' || field.name === title || field.name === 'tags';
 
 /** The columns that follow from what the program says of a kind. Those of `first` are there before anything is known of it. */

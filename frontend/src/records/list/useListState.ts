@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { Row } from '@/bridge/contract';
+import type { Row } from '@/bridge/api.gen';
 import { readStoredJson, writeStoredJson } from '@/lib/storage';
 import { placeIn, rememberPlace } from '@/state/listMemory';
 import type { RecordColumn } from './columns';

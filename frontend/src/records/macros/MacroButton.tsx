@@ -2,7 +2,7 @@ import { ActionIcon, Tooltip } from '@mantine/core';
 import { IconBolt } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { Macro } from '@/bridge/contract.together';
+import type { Macro } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { changeMany } from '@/state/bulk';
 import { useText } from '@/state/language';

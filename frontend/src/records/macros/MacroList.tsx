@@ -1,6 +1,6 @@
 import { Kbd } from '@mantine/core';
 import { useEffect, useRef } from 'react';
-import type { Macro } from '@/bridge/contract.together';
+import type { Macro } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import classes from './macros.module.css';
 

@@ -1,5 +1,5 @@
 import { Button } from '@mantine/core';
-import type { LinkedRecord } from '@/bridge/contract';
+import type { LinkedView } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { numberOf, RecordLink } from '../links';
 import { useLinking } from './Links';
@@ -9,7 +9,7 @@ interface CausesProps {
   id: string;
   /** what the record may be to those that are proposed */
   as: 'causes' | 'caused_by';
-  proposed: readonly LinkedRecord[];
+  proposed: readonly LinkedView[];
 }
 
 /** Records that may be the cause of one, or its effect; a click says that they are. */

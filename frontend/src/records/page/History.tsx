@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import type { HistoryRow, Ref } from '@/bridge/contract';
+import type { ChangeView, NewestChange, Ref } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { groupRuns } from '@/lib/groups';
 import { didLabel, fieldLabel } from '@/lib/i18n';
@@ -44,7 +44,7 @@ function cut(text: string, language: string): string {
 }
 
 /** What is kept for the machine, such as a figure of a log or what only the recovery key opens, has no words. */
-function hasWords(row: HistoryRow): boolean {
+function hasWords(row: ChangeView): boolean {
   return (
     row.action !== 'keep_authority' &&
     row.action !== 'back_up' &&
@@ -59,19 +59,19 @@ function hasWords(row: HistoryRow): boolean {
 }
 
 /** The steps that rows of a history belong to, each with its rows. An import is one edit of many steps, each by its person at its time. */
-export function editsOf(rows: readonly HistoryRow[]): HistoryRow[][] {
+export function editsOf(rows: readonly ChangeView[]): ChangeView[][] {
   return groupRuns(rows, (row) => [row.edit, row.at, row.by?.id ?? ''].join(' '));
 }
 
 /** The same for work on many records: what one person imported in a run is one step, because nobody reads a thousand. */
-export function workOf(rows: readonly HistoryRow[]): HistoryRow[][] {
+export function workOf(rows: readonly ChangeView[]): ChangeView[][] {
   return groupRuns(rows, (row) =>
     row.action === 'import' ? `import ${row.by?.id ?? ''}` : [row.edit, row.at, row.by?.id ?? ''].join(' '),
   );
 }
 
 /** Several values of one field, such as tags, as one row. */
-function joined(rows: readonly HistoryRow[]): HistoryRow[] {
+function joined(rows: readonly ChangeView[]): ChangeView[] {
   return groupRuns(rows, (row) =>
     row.fromDisplay === undefined && row.from === undefined
       ? (row.field ?? '')
@@ -86,7 +86,7 @@ function joined(rows: readonly HistoryRow[]): HistoryRow[] {
 }
 
 /** One edit in words: who did what, and each field from what to what. */
-export function EditLine({ rows, withRecord = false }: { rows: readonly HistoryRow[]; withRecord?: boolean }) {
+export function EditLine({ rows, withRecord = false }: { rows: readonly ChangeView[]; withRecord?: boolean }) {
   const t = useText();
   const [first] = rows;
   if (first === undefined) return null;
@@ -95,7 +95,7 @@ export function EditLine({ rows, withRecord = false }: { rows: readonly HistoryR
   const listed = withRecord && born ? [] : parts.slice(0, withRecord ? partsMax : parts.length);
   const only = !born && listed.length === 1 && parts.length === 1 ? listed[0] : undefined;
   const removal = first.action === 'redact'; // what it says then is the reason
-  const nameOf = (row: HistoryRow) =>
+  const nameOf = (row: ChangeView) =>
     removal ? t.removal.why : only === undefined ? fieldLabel(t, row.field ?? '', row.label ?? row.field ?? '') : '';
   const lines = listed.map((row) => (
     <Part key={`${row.field ?? ''}-${shown(row.toDisplay, row.to)}`} row={row} name={nameOf(row)} />
@@ -142,7 +142,7 @@ export function EditLine({ rows, withRecord = false }: { rows: readonly HistoryR
   );
 }
 
-function recordsOf(rows: readonly HistoryRow[]): Ref[] {
+function recordsOf(rows: readonly (ChangeView & Partial<Pick<NewestChange, 'record'>>)[]): Ref[] {
   return [
     ...new Map(
       rows.flatMap((row) => (row.record === undefined ? [] : [[row.record.id, row.record] as const])),
@@ -155,7 +155,7 @@ const typed = new Set(['title', 'description', 'body', 'location', 'tags']);
 /** Fields in which they write Markdown; a line shows the words of it. */
 const marked = new Set(['replies', 'notes', 'description', 'body', 'features']);
 
-function Part({ row, name }: { row: HistoryRow; name: string }) {
+function Part({ row, name }: { row: ChangeView; name: string }) {
   const t = useText();
   const language = useLanguage();
   const named = (words: string) => (typed.has(row.field ?? '') ? words : t.common.word(words));
@@ -180,7 +180,7 @@ function Part({ row, name }: { row: HistoryRow; name: string }) {
   );
 }
 
-function ResultNote({ row }: { row: HistoryRow }) {
+function ResultNote({ row }: { row: ChangeView }) {
   const t = useText();
   if (row.commit === null) return <PendingDot />;
   if (row.result === null || row.result === 'applied') return null;

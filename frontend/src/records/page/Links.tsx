@@ -3,7 +3,7 @@ import { IconPlus, IconX } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { LinkedRecord, RecordLinks, RecordView } from '@/bridge/contract';
+import type { LinkList, LinkedView, RecordView } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { groupRuns } from '@/lib/groups';
@@ -36,7 +36,7 @@ export function useLinking(id: string) {
   return async (act: Act, away = false): Promise<boolean> => {
     try {
       const now = await (away ? api.unlink(id, act) : api.link(id, act));
-      client.setQueryData<RecordLinks>(keys.links(id), now);
+      client.setQueryData<LinkList>(keys.links(id), now);
       for (const one of [id, act.to]) void client.invalidateQueries({ queryKey: keys.record(one) });
       return true;
     } catch (error) {
@@ -70,7 +70,7 @@ export function Links({ record, may }: { record: RecordView; /** this person may
   );
   const all = data?.links ?? [];
   if (data === undefined || (all.length === 0 && !changeable)) return null;
-  const remove = async (as: string, other: LinkedRecord) => {
+  const remove = async (as: string, other: LinkedView) => {
     if (!(await act({ as, to: other.id }, true))) return;
     toast({
       tone: 'idle',
@@ -142,7 +142,7 @@ export function Links({ record, may }: { record: RecordView; /** this person may
   );
 }
 
-function Line({ other }: { other: LinkedRecord }) {
+function Line({ other }: { other: LinkedView }) {
   const t = useText();
   if (other.title === '' && other.kind === '') return <span className="faint">{t.links.unknown}</span>;
   return (
@@ -163,7 +163,7 @@ function Line({ other }: { other: LinkedRecord }) {
 
 interface LinkFormProps {
   record: RecordView;
-  meanings: RecordLinks['meanings'];
+  meanings: LinkList['meanings'];
   link: (act: Act) => Promise<boolean>;
   close: () => void;
 }

@@ -2,7 +2,8 @@ import { Button, Group } from '@mantine/core';
 import { useQueries, useQuery, useQueryClient } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Change, RecordView } from '@/bridge/contract';
+import type { RecordView } from '@/bridge/api.gen';
+import type { Mutation } from '@/bridge/types';
 import { queries } from '@/bridge/queries';
 import { ticketKinds } from '@/bridge/ticketKinds';
 import { changeMany } from '@/state/bulk';
@@ -15,7 +16,7 @@ import { toastDone, useUndo } from '../useUndo';
 /** How many of the chosen tickets are looked at for the one that was there first. */
 const lookedAt = 20;
 
-const mergedInto = (into: string | null): Change[] => [{ op: 'set', field: 'merged_into', value: into, seen: [] }];
+const mergedInto = (into: string | null): Mutation[] => [{ op: 'set', field: 'merged_into', value: into, seen: [] }];
 
 /** Has tickets that are the same matter go on as one: in any other ticket, or in the oldest of several. */
 export function MergeForm({ ids, close }: { ids: readonly string[]; close: (merged: boolean) => void }) {

@@ -2,7 +2,7 @@ import { ActionIcon, Button } from '@mantine/core';
 import { IconArrowLeft } from '@tabler/icons-react';
 import { useNavigate } from '@tanstack/react-router';
 import { type ReactNode, useEffect } from 'react';
-import type { FieldState, RecordView } from '@/bridge/contract';
+import type { FieldView, RecordView } from '@/bridge/api.gen';
 import { nameWindow } from '@/bridge/window';
 import { defaultSort } from '@/lib/recordQuery';
 import { type RecordEdits, useRecordEdits } from '@/state/edits';
@@ -41,7 +41,7 @@ interface RecordPageProps {
   children: (edits: RecordEdits) => ReactNode;
 }
 
-export function fieldNamed(record: RecordView, name: string): FieldState | undefined {
+export function fieldNamed(record: RecordView, name: string): FieldView | undefined {
   return record.fields.find((field) => field.name === name);
 }
 

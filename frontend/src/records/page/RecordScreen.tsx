@@ -2,7 +2,7 @@ import { Button, Tabs } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Change, KindDetail, RecordDetail } from '@/bridge/contract';
+import type { ChangeWish, KindDetail, RecordDetail } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { fieldLabel } from '@/lib/i18n';
 import { newId } from '@/lib/ids';
@@ -80,7 +80,7 @@ function Shown({ record: read, kind, detail }: { record: RecordDetail; kind: Kno
     setWriting((now) => ({ kind: 'note', round: now.round + 1, signal: now.signal + 1 }));
   };
   useSeenMention(record);
-  const say = (said: ComposerKind, { item, ...value }: NewEntry, along: readonly Change[]) =>
+  const say = (said: ComposerKind, { item, ...value }: NewEntry, along: readonly ChangeWish[]) =>
     api.change(record.id, {
       action: said,
       changes: [{ op: 'append', field: said === 'reply' ? 'replies' : 'notes', item, value }, ...along],

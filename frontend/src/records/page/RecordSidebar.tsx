@@ -2,7 +2,7 @@ import { ActionIcon, Button } from '@mantine/core';
 import { IconArrowUpRight } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
-import type { FieldState, KindDetail, RecordDetail } from '@/bridge/contract';
+import type { FieldView, KindDetail, RecordDetail } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { fieldLabel } from '@/lib/i18n';
 import type { RecordEdits } from '@/state/edits';
@@ -22,10 +22,10 @@ interface SideProps {
   record: RecordDetail;
   kind: KindDetail;
   edits: RecordEdits;
-  people: readonly FieldState[];
-  facts: readonly FieldState[];
+  people: readonly FieldView[];
+  facts: readonly FieldView[];
   /** shown when somebody asks for them */
-  more: readonly FieldState[];
+  more: readonly FieldView[];
   statusOpen: boolean;
   setStatusOpen: (open: boolean) => void;
 }
@@ -37,7 +37,7 @@ export function Side({ record, kind, edits, people, facts, more, statusOpen, set
   const mayOverride = useMay(`${kind.name}.override`);
   const state = record.fields.find((field) => field.rule === 'state');
   const phase = kind.states.find((one) => one.key === state?.value)?.phase ?? '';
-  const property = (field: FieldState) => (
+  const property = (field: FieldView) => (
     <AnyProperty key={field.name} record={record} kind={kind} field={field} edits={edits} />
   );
   return (
@@ -90,7 +90,7 @@ function Group({ title, children }: { title: string; children: ReactNode }) {
 
 interface StateProps {
   record: RecordDetail;
-  field: FieldState;
+  field: FieldView;
   phase: string;
   edits: RecordEdits;
   open: boolean;
@@ -133,7 +133,7 @@ function LinkTo({ id, kind, ...rest }: { id: string; kind: string; children?: Re
 interface AnyPropertyProps {
   record: RecordDetail;
   kind: KindDetail;
-  field: FieldState;
+  field: FieldView;
   edits: RecordEdits;
 }
 

@@ -3,7 +3,7 @@ import { IconArrowDown, IconArrowUp, IconPlus, IconClock } from '@tabler/icons-r
 import { type QueryClient, useQuery, useQueryClient } from '@tanstack/react-query';
 import { Fragment, type KeyboardEvent, useRef, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { RecordView, Task } from '@/bridge/contract';
+import type { RecordView, TaskView } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { newId } from '@/lib/ids';
@@ -25,10 +25,10 @@ import classes from './Tasks.module.css';
 const task = 'task';
 const failed = 'failed';
 
-export const isOver = ({ statusPhase }: Task): boolean => statusPhase === 'closed' || statusPhase === 'resolved';
+export const isOver = ({ statusPhase }: TaskView): boolean => statusPhase === 'closed' || statusPhase === 'resolved';
 
 /** Ticks a task off, or takes that back. It is read first, so that undoing knows how it was. */
-export async function tick(client: QueryClient, one: Pick<Task, 'id' | 'status'>): Promise<void> {
+export async function tick(client: QueryClient, one: Pick<TaskView, 'id' | 'status'>): Promise<void> {
   try {
     await client.fetchQuery(queries.detail(one.id));
     const from = one.status ?? '';
@@ -59,7 +59,7 @@ export function Tasks({ record, may, merged = [], checklist = false }: TasksProp
   const tasks = data?.tasks ?? [];
   if (data === undefined || (tasks.length === 0 && !changeable)) return null;
   // Only tasks of the same ticket have an order among themselves.
-  const sibling = (of: Task, at: number) => (tasks[at]?.on?.id === of.on?.id ? tasks[at]?.id : undefined);
+  const sibling = (of: TaskView, at: number) => (tasks[at]?.on?.id === of.on?.id ? tasks[at]?.id : undefined);
   const move = async (moved: string, before: string | undefined) => {
     try {
       await api.moveTask(moved, before);
@@ -95,7 +95,7 @@ export function Tasks({ record, may, merged = [], checklist = false }: TasksProp
 }
 
 interface LineProps {
-  task: Task;
+  task: TaskView;
   may: boolean;
   checklist: boolean;
   up: (() => void) | undefined;

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import type { KindDetail, KindField } from '@/bridge/contract';
+import type { FieldMeta, KindDetail } from '@/bridge/api.gen';
 import { field } from '@test/world';
 import { formFields } from '../form/formFields';
 import { groupFields } from './groupFields';
 
-const defined = (name: string, part: Partial<KindField> = {}): KindField => ({
+const defined = (name: string, part: Partial<FieldMeta> = {}): FieldMeta => ({
   name,
   label: name,
   type: 'text',
@@ -15,6 +15,8 @@ const defined = (name: string, part: Partial<KindField> = {}): KindField => ({
 });
 
 const problem: KindDetail = {
+  shared: false,
+  templates: [],
   name: 'problem',
   label: 'Problem',
   title: 'title',

@@ -1,20 +1,21 @@
-import type { FieldState, KindDetail, Values } from '@/bridge/contract';
+import type { FieldView, KindDetail } from '@/bridge/api.gen';
+import type { Values } from '@/bridge/types';
 import { isAskedWith } from '../fields/fieldConditions';
 import { mattering } from '../form/formFields';
 
 /** The fields of a record by where they stand on its page. */
 export interface GroupedFields {
   /** long texts, for the middle */
-  texts: FieldState[];
+  texts: FieldView[];
   /** long texts that nobody has written yet */
-  unwritten: FieldState[];
-  people: FieldState[];
-  facts: FieldState[];
+  unwritten: FieldView[];
+  people: FieldView[];
+  facts: FieldView[];
   /** what is empty and matters less */
-  more: FieldState[];
+  more: FieldView[];
 }
 
-export function isEmpty({ value }: Pick<FieldState, 'value'>): boolean {
+export function isEmpty({ value }: Pick<FieldView, 'value'>): boolean {
   return value === null || value === '' || value === 0 || (Array.isArray(value) && value.length === 0);
 }
 
@@ -25,7 +26,7 @@ const peopleKinds: readonly string[] = ['person', 'team'];
 const priorityFields: readonly string[] = ['priority', 'priority_reason'];
 
 /** What the page shows in its own way: the title, the number, the state, and what lists hold. */
-function isElsewhere(field: FieldState, kind: KindDetail): boolean {
+function isElsewhere(field: FieldView, kind: KindDetail): boolean {
   if (
     field.name === kind.title ||
     ['entry', 'link'].includes(field.type) ||
@@ -39,7 +40,7 @@ function isElsewhere(field: FieldState, kind: KindDetail): boolean {
  * Puts the fields into groups, each in the order of the kind's definition. An empty one is shown where it matters.
  */
 export function groupFields(
-  fields: readonly FieldState[],
+  fields: readonly FieldView[],
   kind: KindDetail,
   shows: readonly string[] = [],
 ): GroupedFields {

@@ -2,7 +2,7 @@ import { IconFileUnknown } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { Navigate, useNavigate } from '@tanstack/react-router';
 import { type ComponentType, type ReactNode, useMemo } from 'react';
-import type { KindDetail } from '@/bridge/contract';
+import type { KindDetail } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import type { Language, Words } from '@/lib/i18n';
 import { readRecordQuery, recordParams, usualStart } from '@/lib/recordQuery';

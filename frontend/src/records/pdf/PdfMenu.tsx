@@ -1,7 +1,7 @@
 import { ActionIcon, Menu, Tooltip } from '@mantine/core';
 import { IconPrinter } from '@tabler/icons-react';
 import { api } from '@/bridge/api';
-import type { RecordView } from '@/bridge/contract';
+import type { RecordView } from '@/bridge/api.gen';
 import { useLanguage, useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { useKind } from '../kinds';

@@ -1,4 +1,4 @@
-import type { KindDetail } from '@/bridge/contract';
+import type { KindDetail } from '@/bridge/api.gen';
 import { type Catalogue, fieldLabel, type Language } from '@/lib/i18n';
 import { siteZone } from '@/lib/zone';
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { Visit } from '@/bridge/contract.visits';
+import type { VisitView } from '@/bridge/api.gen';
 import { isUnderWay, minutesText, nextStep } from './steps';
 
-const visit = (times: Partial<Pick<Visit, 'setOff' | 'arrived' | 'left'>>): Visit => ({
+const visit = (times: Partial<Pick<VisitView, 'setOff' | 'arrived' | 'left'>>): VisitView => ({
   id: 'v',
   technician: null,
   mine: true,

@@ -1,7 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useRef } from 'react';
 import { api } from '@/bridge/api';
-import type { Visit } from '@/bridge/contract.visits';
+import type { VisitView } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { newId } from '@/lib/ids';
@@ -19,7 +19,7 @@ interface JobRecord {
 }
 
 /** Notes a step of this person's visit with the time that it is. A step after the end, or before anything, begins another visit. */
-export function useVisitStep(job: JobRecord, visit: Visit | null): (step: VisitStep) => Promise<void> {
+export function useVisitStep(job: JobRecord, visit: VisitView | null): (step: VisitStep) => Promise<void> {
   const client = useQueryClient();
   const me = useMyself();
   const busy = useRef(false);

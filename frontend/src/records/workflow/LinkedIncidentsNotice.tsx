@@ -1,4 +1,5 @@
-import type { Freed, Values } from '@/bridge/contract';
+import type { Freed } from '@/bridge/api.gen';
+import type { Values } from '@/bridge/types';
 import { useText } from '@/state/language';
 import { isAskedWith } from '../fields/fieldConditions';
 import classes from './LinkedIncidentsNotice.module.css';

@@ -1,6 +1,6 @@
 import { Button, Group } from '@mantine/core';
 import { useState } from 'react';
-import type { PriorityState, RecordView } from '@/bridge/contract';
+import type { PriorityView, RecordView } from '@/bridge/api.gen';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
@@ -20,7 +20,7 @@ export function Priority({
   may,
   edits,
 }: PriorityProps & {
-  priority: PriorityState;
+  priority: PriorityView;
   /** this person may choose another one, and the record is not closed */
   may: boolean;
 }) {

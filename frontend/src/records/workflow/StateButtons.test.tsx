@@ -1,7 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
-import type { NextStatus } from '@/bridge/contract';
+import type { Step } from '@/bridge/api.gen';
 import { useRecordEdits } from '@/state/edits';
 import { field, program, record, show } from '@test/world';
 import { StateButtons } from './StateButtons';
@@ -11,9 +11,9 @@ afterEach(() => {
 });
 
 const stage = field('stage', { rule: 'state', value: 'live', display: 'Live' });
-const step = (to: string, label: string): NextStatus => ({ to, label, allowed: true, required: [] });
+const step = (to: string, label: string): Step => ({ to, label, allowed: true, required: [] });
 
-function Service({ next }: { next: NextStatus[] }) {
+function Service({ next }: { next: Step[] }) {
   return (
     <StateButtons
       record={record([stage])}
@@ -25,7 +25,7 @@ function Service({ next }: { next: NextStatus[] }) {
   );
 }
 
-async function open(next: NextStatus[]) {
+async function open(next: Step[]) {
   const asked = program({ 'POST /records/r1/changes': record([stage]) });
   await show(<Service next={next} />);
   return () => asked.filter((one) => one.method === 'POST').length;
@@ -64,7 +64,7 @@ it('asks before something is retired, which is never the main button', async () 
 
 it('takes one step for a double click in the form that it asks with', async () => {
   const asking = step('live', 'Put live');
-  asking.required = [{ name: 'provider', label: 'Provider', type: 'text' }] as unknown as NextStatus['required'];
+  asking.required = [{ name: 'provider', label: 'Provider', type: 'text' }] as unknown as Step['required'];
   const steps = await open([asking]);
   await userEvent.dblClick(screen.getByRole('button', { name: 'Put live' }));
   const dialog = await screen.findByRole('dialog');

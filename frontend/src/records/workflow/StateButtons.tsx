@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core';
 import { useState } from 'react';
-import type { FieldState, NextStatus, RecordView } from '@/bridge/contract';
+import type { FieldView, RecordView, Step } from '@/bridge/api.gen';
 import { fieldLabel } from '@/lib/i18n';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
@@ -17,9 +17,9 @@ const retired = 'retired';
 
 interface StateButtonsProps {
   record: RecordView;
-  field: FieldState;
+  field: FieldView;
   /** the ways on from the state */
-  next: readonly NextStatus[];
+  next: readonly Step[];
   edits: RecordEdits;
   /** what the button to a state says */
   label: (to: string, name: string) => string;
@@ -28,11 +28,11 @@ interface StateButtonsProps {
 /** The state of a service or an article, with a button for each state that it may be moved to. */
 export function StateButtons({ record, field, next, edits, label }: StateButtonsProps) {
   const t = useText();
-  const [chosen, setChosen] = useState<NextStatus | null>(null);
+  const [chosen, setChosen] = useState<Step | null>(null);
   const steps = useSteps(record.id);
   const now = typeof field.value === 'string' ? field.value : '';
   const shown = field.display !== undefined && field.display !== '' ? field.display : now;
-  const move = (step: NextStatus) => {
+  const move = (step: Step) => {
     if (asksFirst(step)) setChosen(step);
     else steps.take(() => edits.save('transition', [{ op: 'transition', to: step.to, from: now, with: {} }]));
   };

@@ -1,7 +1,7 @@
 import { Button, Menu } from '@mantine/core';
 import { IconChevronDown } from '@tabler/icons-react';
 import { useState } from 'react';
-import type { NextStatus, RecordView } from '@/bridge/contract';
+import type { RecordView, Step } from '@/bridge/api.gen';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
@@ -14,7 +14,7 @@ interface StatusControlProps {
   record: RecordView;
   status: { key: string; label: string; phase: string };
   /** the ways on from it */
-  next: readonly NextStatus[];
+  next: readonly Step[];
   edits: RecordEdits;
   open: boolean;
   setOpen: (open: boolean) => void;
@@ -23,9 +23,9 @@ interface StatusControlProps {
 /** The status with the ways on from it: only those that the workflow allows, each asking for what it needs. */
 export function StatusControl({ record, status, next: ways, edits, open, setOpen }: StatusControlProps) {
   const t = useText();
-  const [chosen, setChosen] = useState<NextStatus | null>(null);
+  const [chosen, setChosen] = useState<Step | null>(null);
   const steps = useSteps(record.id);
-  const move = (next: NextStatus) => {
+  const move = (next: Step) => {
     if (asksFirst(next)) setChosen(next);
     else
       steps.take(() =>

@@ -1,6 +1,7 @@
 import { Alert, Button, Group } from '@mantine/core';
 import { type SubmitEvent, useRef, useState } from 'react';
-import type { FormField, NextStatus, RecordView, Values } from '@/bridge/contract';
+import type { FormField, RecordView, Step } from '@/bridge/api.gen';
+import type { Values } from '@/bridge/types';
 import { isTicketKind } from '@/bridge/ticketKinds';
 import { useDraft } from '@/state/drafts';
 import type { RecordEdits } from '@/state/edits';
@@ -27,13 +28,13 @@ function initialOf(record: RecordView, asked: readonly FormField[]): Values {
 }
 
 /** Whether a step is asked about before it is taken: it needs fields, or would leave tasks undone. */
-export const asksFirst = (next: NextStatus): boolean => (next.required ?? []).length > 0 || (next.tasks ?? 0) > 0;
+export const asksFirst = (next: Step): boolean => (next.required ?? []).length > 0 || (next.tasks ?? 0) > 0;
 
 interface TransitionFormProps {
   record: RecordView;
   /** the state that its author sees */
   from: string;
-  next: NextStatus;
+  next: Step;
   edits: RecordEdits;
   close: () => void;
 }

@@ -1,0 +1,87 @@
+/** Names for parts of the generated API types. Times are RFC 3339 text; ids, edit ids and 64-bit numbers are text. */
+import type {
+  ApprovalView,
+  Attachment,
+  BundleWish,
+  ChangeWish,
+  Choice,
+  Ending,
+  FieldValue,
+  FieldView,
+  FilePolicy,
+  FormState,
+  ImpactView,
+  Import,
+  ImportQuestion,
+  ImportWish,
+  LinkMeaning,
+  RecordList,
+  SayInputBody,
+  SyncStatus,
+} from './api.gen';
+import type { BodyOf, QueryOf } from './http';
+
+/** The name of a kind of record, such as `incident`. */
+export type Kind = string;
+
+/** Field values by field name. */
+export type Values = Record<string, FieldValue>;
+
+/** The ids of the edits that the author of a new edit had seen in a field. They are sent back unchanged. */
+export type Seen = FieldView['seen'];
+
+/** A mutation with one operation: the properties that it requires, and those that it allows. */
+type MutationOf<
+  Op extends ChangeWish['op'],
+  Needs extends keyof ChangeWish = never,
+  Allows extends keyof ChangeWish = never,
+> = { op: Op } & Required<Pick<ChangeWish, Needs>> & Pick<ChangeWish, Allows>;
+
+/** One step of an edit. The API describes a single flat object; this narrows it by operation. */
+export type Mutation =
+  | (MutationOf<'set', 'field' | 'seen'> & { value: FieldValue })
+  | (MutationOf<'text', 'field' | 'base' | 'seen'> & { value: string })
+  | (MutationOf<'add' | 'remove', 'field', 'seen'> & { value: string })
+  | (MutationOf<'append', 'field', 'item'> & { value: Omit<SayInputBody, 'item'> })
+  | MutationOf<'count', 'field' | 'delta'>
+  | (MutationOf<'transition', 'to' | 'from', 'sight'> & { with: Values })
+  | (MutationOf<'claim', 'field' | 'expected'> & { value: string })
+  | MutationOf<'archive'>
+  | MutationOf<'restore'>
+  | MutationOf<'settle', 'edit'>;
+
+export type FieldType = FieldView['type'];
+export type FieldRule = FieldView['rule'];
+export type Phase = NonNullable<Choice['phase']>;
+export type Meaning = Pick<LinkMeaning, 'as' | 'label'>;
+export type SyncState = SyncStatus['state'];
+export type ApprovalOutcome = ApprovalView['outcome'];
+export type AnswerError = FormState['wrong'][string];
+export type EndingType = Ending['what'];
+export type ImpactDirection = ImpactView['direction'];
+export type FileState = Attachment['state'];
+export type FileRetention = FilePolicy['keep'];
+export type BundleCommits = NonNullable<BundleWish['commits']>;
+export type ImportFormat = ImportWish['as'];
+export type ImportState = Import['state'];
+export type ImportTopic = ImportQuestion['about'];
+
+/** Selects and orders records; the kinds are given separately. */
+export type RecordFilter = Omit<QueryOf<'/records'>, 'kind'>;
+
+/** One page of a record list, with the property names that other pages have. */
+export type RecordPage = Omit<RecordList, 'records' | 'counts'> & {
+  rows: RecordList['records'];
+  facets: RecordList['counts'];
+};
+
+/** The user's corrections to how an imported table is interpreted. */
+export type ImportCorrections = Omit<BodyOf<'/imports/{id}/dry-run'>, 'mapping'>;
+
+type BulkRequest = BodyOf<'/records/changes'>;
+
+/** The records that a bulk edit applies to: selected ones, or all that match a list. */
+export type BulkTarget = Required<Pick<BulkRequest, 'records'>> | Required<Pick<BulkRequest, 'list'>>;
+
+/** What a bulk edit does to each record. */
+export type BulkEdit = Omit<BulkRequest, 'records' | 'list'> & { action: string };
