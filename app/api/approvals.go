@@ -226,13 +226,13 @@ func (s *Server) vote(ctx context.Context, in *voteInput) (*Body[RecordView], er
 	if state, err = v.Desk.Vote(ctx, v.Actor, state.ID, ballot); err != nil {
 		return nil, err
 	}
-	return Respond(v.RecordView(state), v.settleOutrun(ctx, state))
+	return Respond(v.RecordView(state), settleLateVotes(ctx, v, state))
 }
 
-// settleOutrun puts aside a person's votes on a record that came too late, once they have answered anew.
-func (v *Services) settleOutrun(ctx context.Context, state *record.State) error {
+// settleLateVotes puts aside a person's votes on a record that came too late, once they have answered anew.
+func settleLateVotes(ctx context.Context, v *Services, state *record.State) error {
 	var outrun []record.EditID
-	_, err := v.parked(ctx, func(p store.ParkedEdit) bool {
+	_, err := parkedViews(ctx, v, func(p store.ParkedEdit) bool {
 		late := p.Outcome.Reason != nil && p.Outcome.Reason.Code == string(desk.RoundClosed)
 		if late && p.Edit.Author == v.Actor.Person && p.Edit.Mutations[0].Record == state.ID {
 			outrun = append(outrun, p.Edit.ID)

@@ -148,14 +148,14 @@ func (s attachmentRoutes) listAttachments(ctx context.Context, in *ByID) (*Body[
 	if err != nil {
 		return nil, err
 	}
-	view := v.attachments(state)
+	view := attachmentList(v, state)
 	merged, err := v.Desk.Merged(state)
 	if err != nil {
 		return nil, err
 	}
 	for _, other := range merged {
 		on := v.Ref(other.ID)
-		for _, file := range v.attachments(other).Attachments {
+		for _, file := range attachmentList(v, other).Attachments {
 			file.On = on
 			view.Attachments = append(view.Attachments, file)
 		}
@@ -164,7 +164,7 @@ func (s attachmentRoutes) listAttachments(ctx context.Context, in *ByID) (*Body[
 	return Respond(view, nil)
 }
 
-func (v *Services) attachments(state *record.State) Attachments {
+func attachmentList(v *Services, state *record.State) Attachments {
 	tentative := map[record.EditID]bool{}
 	for _, edit := range v.Store.PendingOf(state.ID) {
 		tentative[edit.ID] = true
@@ -233,7 +233,7 @@ func (s attachmentRoutes) attach(ctx context.Context, in *attachInput) (*Body[At
 		return nil, err
 	}
 	if _, there := attachment.Find(state, item); there {
-		return Respond(v.attachments(state), nil)
+		return Respond(attachmentList(v, state), nil)
 	}
 	f := in.Body.file(item)
 	f.Signer, f.Signed = strings.TrimSpace(in.Body.Signer), in.Body.Signed
@@ -254,7 +254,7 @@ func (s attachmentRoutes) attach(ctx context.Context, in *attachInput) (*Body[At
 	if state, err = v.Desk.Attach(ctx, v.Actor, state.ID, f); err != nil {
 		return nil, err
 	}
-	return Respond(v.attachments(state), nil)
+	return Respond(attachmentList(v, state), nil)
 }
 
 func (s attachmentRoutes) cancelUpload(ctx context.Context, in *ByItem) (*Body[Upload], error) {
@@ -286,7 +286,7 @@ func (s attachmentRoutes) fetchAttachment(ctx context.Context, in *ByItem) (*Bod
 	if err := v.Files.Fetch(f.Blob); err != nil {
 		return nil, err
 	}
-	return Respond(v.attachments(state), nil)
+	return Respond(attachmentList(v, state), nil)
 }
 
 func (s attachmentRoutes) attachmentContent(ctx context.Context, in *ByItem) (*huma.StreamResponse, error) {
@@ -358,7 +358,7 @@ type filePolicyInput struct {
 	}
 }
 
-func (v *Services) filePolicy() (FilePolicy, error) {
+func filePolicyView(v *Services) (FilePolicy, error) {
 	policy, fixed := v.Files.Policy()
 	figures, err := v.Files.Figures()
 	view := FilePolicy{Keep: policy.Keep, Days: max(policy.Days, 1), Megabytes: max(policy.Megabytes, 1), Fixed: fixed, Figures: figures}
@@ -373,7 +373,7 @@ func (s attachmentRoutes) getFilePolicy(_ context.Context, _ *None) (*Body[FileP
 	if err != nil {
 		return nil, err
 	}
-	return Respond(v.filePolicy())
+	return Respond(filePolicyView(v))
 }
 
 func (s attachmentRoutes) putFilePolicy(_ context.Context, in *filePolicyInput) (*Body[FilePolicy], error) {
@@ -384,5 +384,5 @@ func (s attachmentRoutes) putFilePolicy(_ context.Context, in *filePolicyInput) 
 	if err := v.Files.SetPolicy(prefs.Files{Keep: in.Body.Keep, Days: in.Body.Days, Megabytes: in.Body.Megabytes}); err != nil {
 		return nil, err
 	}
-	return Respond(v.filePolicy())
+	return Respond(filePolicyView(v))
 }

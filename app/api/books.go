@@ -35,15 +35,6 @@ func (v *Services) Today(in Zoned) (sla.Date, *time.Location, error) {
 	return sla.DateOf(v.Now().In(zone)), zone, nil
 }
 
-// DateOf gives the day that a field names; zero where it is empty.
-func DateOf(state *record.State, field string, zone *time.Location) sla.Date {
-	value := state.Shown(field)
-	if len(value) == 0 {
-		return sla.Date{}
-	}
-	return sla.DateMeant(value.AsInstant().Time(), zone)
-}
-
 // FormatDate gives a date as 2026-12-31, and nothing for none.
 func FormatDate(day sla.Date) string {
 	if day.IsZero() {

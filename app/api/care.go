@@ -69,7 +69,7 @@ const cameFromThere = "No records are of the site %[1]s. Those that were brought
 	"and are found by their old numbers: search for %[1]s."
 
 // cameWithNumbers reports whether a record had such a number before.
-func (v *Services) cameWithNumbers(part string) bool {
+func cameWithNumbers(v *Services, part string) bool {
 	return slices.ContainsFunc(v.Tables.Renumbered(), func(one query.Renumbered) bool {
 		return slices.ContainsFunc(one.Former, func(number string) bool { return strings.Contains(number, part) })
 	})
@@ -96,10 +96,10 @@ func (s syncRoutes) care(ctx context.Context, _ *None) (*Body[Care], error) {
 	if err != nil {
 		return nil, err
 	}
-	return Respond(v.care(ctx))
+	return Respond(careView(ctx, v))
 }
 
-func (v *Services) care(ctx context.Context) (Care, error) {
+func careView(ctx context.Context, v *Services) (Care, error) {
 	care, err := v.Sync.Care(ctx)
 	if err != nil {
 		return care, err
@@ -112,12 +112,12 @@ func (v *Services) care(ctx context.Context) (Care, error) {
 	if !v.Sync.Status().ShutOut { // one that is out must neither be backed up nor begin the cluster anew
 		care.Checks = slices.Concat(care.Checks, care.recoverable(v.Now()), members.checks(v.Device.String()))
 	}
-	care.Checks = slices.Concat(care.Checks, deviceChecks(&health), v.newerChecks())
+	care.Checks = slices.Concat(care.Checks, deviceChecks(&health), newerChecks(v))
 	return care, nil
 }
 
 // newerChecks says that changes wait for an update. Those that do stay, so the oldest that wait tell.
-func (v *Services) newerChecks() []Check {
+func newerChecks(v *Services) []Check {
 	n := 0
 	for _, space := range v.Store.Spaces() {
 		for _, edit := range v.Store.PendingAfter(space, store.PendingCursor{}, newerLookedAt) {

@@ -102,11 +102,11 @@ func (s deviceRoutes) status(ctx context.Context, _ *None) (*Body[Status], error
 	if err != nil {
 		return nil, err
 	}
-	sync, err := v.syncStatus(ctx)
+	sync, err := syncStatusView(ctx, v)
 	if err != nil {
 		return nil, err
 	}
-	care, err := v.care(ctx)
+	care, err := careView(ctx, v)
 	return Respond(Status{sync, v.Tables.Counts(), care.Backup, care.Checks}, err)
 }
 
@@ -119,12 +119,12 @@ func (s deviceRoutes) doctor(ctx context.Context, _ *None) (*Body[Checkup], erro
 	if err != nil {
 		return nil, err
 	}
-	lost, err := v.lostAttachments()
+	lost, err := lostAttachments(v)
 	if err != nil {
 		return nil, err
 	}
 	findings = append(findings, lost...)
-	checkup := Checkup{Checks: []Check{v.checkData(len(findings))}}
+	checkup := Checkup{Checks: []Check{checkData(v, len(findings))}}
 	for _, finding := range findings {
 		checkup.Checks = append(checkup.Checks, Check{Name: "damage", Sentence: finding.What})
 	}
@@ -144,7 +144,7 @@ func setAside(folder string) string {
 	return "A part of the stored data was damaged. It comes back from what this computer noted and from other devices; the damaged files are kept in " + folder + "."
 }
 
-func (v *Services) checkData(findings int) Check {
+func checkData(v *Services, findings int) Check {
 	if findings > 0 {
 		return Check{
 			Name:     "data",

@@ -65,7 +65,7 @@ func (s *Server) listKinds(_ context.Context, _ *None) (*Body[KindList], error) 
 		if err != nil {
 			return nil, err
 		}
-		table, view := v.Tables.For(kind.Name), v.kind(kind)
+		table, view := v.Tables.For(kind.Name), kindView(v, kind)
 		for _, counted := range kind.Counted {
 			view.Fields = append(view.Fields, FieldMeta{
 				Name: counted.Name, Label: counted.Label, Type: string(record.TypeInteger), Rule: string(record.RuleCounter), ReadOnly: true,
@@ -73,8 +73,8 @@ func (s *Server) listKinds(_ context.Context, _ *None) (*Body[KindList], error) 
 		}
 		list.Kinds = append(list.Kinds, KindDetail{
 			KindView:  view,
-			States:    v.statesOf(kind.Name),
-			Asked:     v.asked(kind),
+			States:    statesOf(v, kind.Name),
+			Asked:     requiredFields(v, kind),
 			Filters:   table.Facets(),
 			Sorts:     promisedOnly(kind, table.Orders()),
 			Dates:     promisedOnly(kind, table.Dates()),
@@ -88,8 +88,8 @@ func (s *Server) listKinds(_ context.Context, _ *None) (*Body[KindList], error) 
 	return Respond(list, nil)
 }
 
-// asked names the fields that a new record of a kind needs: those of its definition, then those of its life cycle.
-func (v *Services) asked(kind *record.Kind) []string {
+// requiredFields names the fields that a new record of a kind needs: those of its definition, then those of its life cycle.
+func requiredFields(v *Services, kind *record.Kind) []string {
 	asked := []string{}
 	for _, field := range kind.Fields {
 		if field.Required && len(field.ShownWhen) == 0 {
@@ -121,7 +121,7 @@ func traitsOf(kind *record.Kind) []string {
 }
 
 // statesOf gives the states of a kind in the order of its definition.
-func (v *Services) statesOf(kind string) []StateDetail {
+func statesOf(v *Services, kind string) []StateDetail {
 	states := []StateDetail{}
 	machine, ok := v.Desk.Machine(kind)
 	if !ok {
@@ -144,7 +144,7 @@ func (v *Services) statesOf(kind string) []StateDetail {
 const sitesMax = 200
 
 // namedSites gives the organisation's sites by name.
-func (v *Services) namedSites() ([]SiteName, error) {
+func namedSites(v *Services) ([]SiteName, error) {
 	names := []SiteName{}
 	page, err := v.Tables.For("site").List(query.Request{Order: query.OrderTitle, Limit: sitesMax})
 	if err != nil {
@@ -205,9 +205,9 @@ func (s *Server) meta(_ context.Context, _ *None) (*Body[Meta], error) {
 	}
 	meta := Meta{Kinds: make([]KindView, 0, len(v.Kinds))}
 	for i := range v.Kinds {
-		meta.Kinds = append(meta.Kinds, v.kind(&v.Kinds[i]))
+		meta.Kinds = append(meta.Kinds, kindView(v, &v.Kinds[i]))
 	}
-	meta.Sites, err = v.namedSites()
+	meta.Sites, err = namedSites(v)
 	return Respond(meta, err)
 }
 
@@ -219,8 +219,8 @@ func shownWhen(field record.Definition) []ShownWhen {
 	return conditions
 }
 
-// kind describes a kind with its fields.
-func (v *Services) kind(kind *record.Kind) KindView {
+// kindView describes a kind with its fields.
+func kindView(v *Services, kind *record.Kind) KindView {
 	view := KindView{
 		Name: kind.Name, Label: kind.Label, Many: kind.Several(), Prefix: kind.Prefix, Shared: kind.Shared, Title: kind.Title,
 		Fields: make([]FieldMeta, 0, len(kind.Fields)),

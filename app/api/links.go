@@ -67,7 +67,7 @@ func (s *Server) listLinks(ctx context.Context, in *ByID) (*Body[LinkList], erro
 	if err != nil {
 		return nil, err
 	}
-	return Respond(v.links(state))
+	return Respond(linkList(v, state))
 }
 
 func (s *Server) addLink(ctx context.Context, in *linkInput) (*Body[LinkList], error) {
@@ -82,7 +82,7 @@ func (s *Server) addLink(ctx context.Context, in *linkInput) (*Body[LinkList], e
 	if state, err = v.Desk.Link(ctx, v.Actor, state.ID, in.Body.As, to); err != nil {
 		return nil, err
 	}
-	return Respond(v.links(state))
+	return Respond(linkList(v, state))
 }
 
 func (s *Server) removeLink(ctx context.Context, in *linkInput) (*Body[LinkList], error) {
@@ -97,12 +97,12 @@ func (s *Server) removeLink(ctx context.Context, in *linkInput) (*Body[LinkList]
 	if state, err = v.Desk.Unlink(ctx, v.Actor, state.ID, in.Body.As, to); err != nil {
 		return nil, err
 	}
-	return Respond(v.links(state))
+	return Respond(linkList(v, state))
 }
 
-func (v *Services) links(state *record.State) (LinkList, error) {
+func linkList(v *Services, state *record.State) (LinkList, error) {
 	list := LinkList{Links: []LinkView{}, Meanings: []LinkMeaning{}}
-	usual := v.usualLinks(state.Kind)
+	usual := usualLinks(v, state.Kind)
 	for _, meaning := range v.Desk.Meanings(state) {
 		list.Meanings = append(list.Meanings, LinkMeaning{As: meaning.Key, Label: meaning.Label, UsualWith: usual[meaning.Key]})
 	}
@@ -118,7 +118,7 @@ func (v *Services) links(state *record.State) (LinkList, error) {
 }
 
 // usualLinks gives the kinds with whose records one of a kind is mostly linked, by what it is to them.
-func (v *Services) usualLinks(name string) map[string][]string {
+func usualLinks(v *Services, name string) map[string][]string {
 	kinds := v.Desk.Kinds()
 	usual := map[string][]string{}
 	kind, known := kinds.Kind(name)

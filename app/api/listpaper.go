@@ -53,8 +53,8 @@ func (s *sheet) Write(cells []tabular.Cell) error {
 func (s *sheet) Close() error { return nil }
 
 // listPaper answers with a list as a document, exactly as it is chosen.
-func (v *Services) listPaper(
-	ctx context.Context, kind *record.Kind, in *exportRecordsInput, columns []tableColumn, ids []record.ID, reader Localizer,
+func listPaper(
+	ctx context.Context, v *Services, kind *record.Kind, in *exportRecordsInput, columns []tableColumn, ids []record.ID, reader Localizer,
 ) (*huma.StreamResponse, error) {
 	if len(ids) > paperRowsMax {
 		return nil, ProblemFrom(fault.Newf(
@@ -62,7 +62,7 @@ func (v *Services) listPaper(
 		))
 	}
 	gathered := &sheet{reader: reader}
-	if err := v.writeTable(ctx, gathered, columns, ids, reader); err != nil {
+	if err := writeTable(ctx, v, gathered, columns, ids, reader); err != nil {
 		return nil, ProblemFrom(err)
 	}
 	title := cmp.Or(in.Title, reader.Translate(kind.Label))

@@ -103,10 +103,10 @@ func (s *Server) ListPage(ctx context.Context, in *ListInput, kind string, other
 			return nil, err
 		}
 	}
-	v.applyView(table, in.View, &q)
+	applyView(v, table, in.View, &q)
 	if strings.TrimSpace(in.Q) != "" {
 		kinds := append([]string{kind}, others...)
-		if q.Only, err = v.found(ctx, in.Q, kinds...); err != nil {
+		if q.Only, err = searchIDs(ctx, v, in.Q, kinds...); err != nil {
 			return nil, err
 		}
 	}
@@ -124,13 +124,13 @@ func (s *Server) ListPage(ctx context.Context, in *ListInput, kind string, other
 	return Respond(v.page(table, kind, q, page), nil)
 }
 
-// found gives all records that a search finds, so that lists count and filter them like any others: those that say it, and those of somebody who is called so.
-func (v *Services) found(ctx context.Context, text string, kinds ...string) ([]record.ID, error) {
+// searchIDs gives all records that a search finds, so that lists count and filter them like any others: those that say it, and those of somebody who is called so.
+func searchIDs(ctx context.Context, v *Services, text string, kinds ...string) ([]record.ID, error) {
 	ids, err := v.Search.All(ctx, search.Request{Text: v.Desk.Sought(text), Kinds: kinds})
 	if err != nil {
 		return nil, err
 	}
-	theirs, err := v.ofPeople(ctx, text, kinds)
+	theirs, err := ofPeople(ctx, v, text, kinds)
 	return append(append([]record.ID{}, ids...), theirs...), err
 }
 
@@ -141,7 +141,7 @@ const namesakesMax = 20
 var mayBeSomebody = regexp.MustCompile(`\pL{2}|\d{6}`)
 
 // ofPeople gives the records that name somebody who is called so, such as the tickets of a caller.
-func (v *Services) ofPeople(ctx context.Context, text string, kinds []string) ([]record.ID, error) {
+func ofPeople(ctx context.Context, v *Services, text string, kinds []string) ([]record.ID, error) {
 	if !mayBeSomebody.MatchString(text) || slices.Contains(kinds, identity.Person) {
 		return nil, nil
 	}
@@ -183,7 +183,7 @@ func amongBoth(records, others []record.ID) []record.ID {
 
 // applyView adds the filters that a named view stands for. Records without a life cycle are always open, and whose they are is said by whoever works on them,
 // or owns them.
-func (v *Services) applyView(table *query.Table, view string, q *query.Request) {
+func applyView(v *Services, table *query.Table, view string, q *query.Request) {
 	facets, filters := table.Facets(), q.Filters
 	whose := trait.FieldAssignee
 	if !slices.Contains(facets, whose) {

@@ -9,19 +9,19 @@ import (
 )
 
 // lostAttachments gives a finding for each attachment that was set aside as damaged and that no device has replaced.
-func (v *Services) lostAttachments() ([]store.Finding, error) {
+func lostAttachments(v *Services) ([]store.Finding, error) {
 	damaged, err := v.Store.Blobs().ListDamaged()
 	findings := make([]store.Finding, 0, len(damaged))
 	for _, blob := range damaged {
 		findings = append(findings, store.Finding{What: fmt.Sprintf(
-			"%s is missing. Its damaged copy is %s. Connect a device that has the file, or attach it again.", v.attachmentLabel(blob.Missing), blob.Path,
+			"%s is missing. Its damaged copy is %s. Connect a device that has the file, or attach it again.", attachmentLabel(v, blob.Missing), blob.Path,
 		)})
 	}
 	return findings, err
 }
 
 // attachmentLabel names a file and its record, as far as they can still be read.
-func (v *Services) attachmentLabel(blob store.Missing) string {
+func attachmentLabel(v *Services, blob store.Missing) string {
 	if state, err := v.Store.View(blob.Record); err == nil && state != nil {
 		for _, file := range attachment.Of(state) {
 			if file.Blob == blob.Hash {

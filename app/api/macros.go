@@ -45,7 +45,7 @@ func (s *Server) macros(_ context.Context, in *macrosInput) (*Body[Macros], erro
 	all := Macros{Macros: []Macro{}}
 	for _, macro := range automation.Offered(v.Config.Words().Macros(), in.Kind) {
 		all.Macros = append(all.Macros, Macro{
-			Key: macro.Key, Label: macro.Label, Digit: macro.Digit, Kinds: macro.Kinds, Says: v.actionSaid(macro.Kinds[0], &macro.Do),
+			Key: macro.Key, Label: macro.Label, Digit: macro.Digit, Kinds: macro.Kinds, Says: actionSaid(v, macro.Kinds[0], &macro.Do),
 			Reply: macro.Do.Reply, Note: macro.Do.Note,
 		})
 	}
@@ -53,7 +53,7 @@ func (s *Server) macros(_ context.Context, in *macrosInput) (*Body[Macros], erro
 }
 
 // actionSaid puts what an action changes into words: "Status: On hold".
-func (v *Services) actionSaid(kindName string, do *automation.Action) []string {
+func actionSaid(v *Services, kindName string, do *automation.Action) []string {
 	said := []string{}
 	kind, known := v.Kinds.Kind(kindName)
 	if !known {
@@ -82,7 +82,7 @@ func (v *Services) actionSaid(kindName string, do *automation.Action) []string {
 }
 
 // macroCalled gives the macro with a key; nil for none.
-func (v *Services) macroCalled(key string) (*automation.Macro, error) {
+func macroCalled(v *Services, key string) (*automation.Macro, error) {
 	if key == "" {
 		return nil, nil
 	}

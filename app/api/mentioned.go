@@ -44,7 +44,7 @@ func (s *Server) listMentions(context.Context, *struct{}) (*Body[MentionList], e
 			return nil, err
 		}
 		if state != nil && !state.Archived {
-			list.Mentions = append(list.Mentions, v.mention(state))
+			list.Mentions = append(list.Mentions, mentionView(v, state))
 		}
 	}
 	slices.SortFunc(list.Mentions, func(a, b MentionView) int {
@@ -56,8 +56,8 @@ func (s *Server) listMentions(context.Context, *struct{}) (*Body[MentionList], e
 	return Respond(list, nil)
 }
 
-// mention finds what was said when the person of this device was mentioned last.
-func (v *Services) mention(state *record.State) MentionView {
+// mentionView finds what was said when the person of this device was mentioned last.
+func mentionView(v *Services, state *record.State) MentionView {
 	view := MentionView{Record: v.LinkedView(state.ID)}
 	var by []record.EditID
 	for _, element := range state.Fields[trait.FieldMentioned].Elements {

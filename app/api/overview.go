@@ -84,7 +84,7 @@ func (s *Server) board(ctx context.Context, in *boardInput) (*Body[Board], error
 	for _, choice := range v.Choices(kind.Name, in.By) {
 		phases[choice.Key] = choice.Phase
 	}
-	groups, err := table.Board(q, in.By, v.groupsOf(kind.Name, in.By))
+	groups, err := table.Board(q, in.By, groupsOf(v, kind.Name, in.By))
 	if err != nil {
 		return nil, err
 	}

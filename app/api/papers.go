@@ -103,7 +103,7 @@ func (s *Server) recordPaper(ctx context.Context, in *PDFInput) (*huma.StreamRes
 	if !in.Notes { // people are mentioned mostly in notes
 		view.Fields = slices.DeleteFunc(view.Fields, func(field FieldView) bool { return field.Name == trait.FieldMentioned })
 	}
-	facts, texts := v.onPaper(kind, &view, reader)
+	facts, texts := onPaper(v, kind, &view, reader)
 	p.Fields(facts)
 	for i, text := range texts {
 		if len(texts) > 1 || i > 0 {
@@ -123,7 +123,7 @@ func (s *Server) recordPaper(ctx context.Context, in *PDFInput) (*huma.StreamRes
 	if err != nil {
 		return nil, ProblemFrom(err)
 	}
-	v.conversationOnPaper(p, state, merged, reader, in.Notes)
+	conversationOnPaper(v, p, state, merged, reader, in.Notes)
 	var files []attachment.File
 	for _, one := range append([]*record.State{state}, merged...) {
 		if in.Notes {
@@ -149,10 +149,10 @@ var inHouse = []string{
 }
 
 // onPaper gives the short facts of a record and its texts, as far as somebody who is handed it wants them.
-func (v *Services) onPaper(kind *record.Kind, view *RecordView, reader Localizer) (facts, texts []pdf.Field) {
+func onPaper(v *Services, kind *record.Kind, view *RecordView, reader Localizer) (facts, texts []pdf.Field) {
 	for _, field := range view.Fields {
 		definition, defined := kind.Field(field.Name)
-		value := v.shownTo(reader, definition, &field)
+		value := shownTo(v, reader, definition, &field)
 		if !defined || value == "" || field.Name == kind.Title || slices.Contains(inHouse, field.Name) ||
 			v.Extensions.fieldHas(field.Name, Internal) || definition.Type == record.TypeEntry || definition.Type == record.TypeLink {
 			continue
@@ -174,7 +174,7 @@ func (v *Services) onPaper(kind *record.Kind, view *RecordView, reader Localizer
 }
 
 // shownTo gives a field's value in the reader's words.
-func (v *Services) shownTo(reader Localizer, definition record.Definition, field *FieldView) string {
+func shownTo(v *Services, reader Localizer, definition record.Definition, field *FieldView) string {
 	switch definition.Type {
 	case record.TypeInstant:
 		at, err := time.Parse(time.RFC3339, field.Display)
@@ -199,7 +199,7 @@ func (v *Services) shownTo(reader Localizer, definition record.Definition, field
 }
 
 func (v *Services) PrintTasks(p *pdf.Paper, state *record.State, reader Localizer) error {
-	list, err := v.tasks(state.ID)
+	list, err := taskList(v, state.ID)
 	if err != nil || len(list.Tasks) == 0 {
 		return err
 	}
@@ -219,7 +219,7 @@ func (v *Services) PrintTasks(p *pdf.Paper, state *record.State, reader Localize
 // escaping keeps what somebody typed into one line from being taken for Markdown.
 var escaping = strings.NewReplacer(`\`, `\\`, "*", `\*`, "_", `\_`, "`", "\\`", "[", `\[`, "<", `\<`, "~", `\~`)
 
-func (v *Services) conversationOnPaper(p *pdf.Paper, state *record.State, merged []*record.State, reader Localizer, notes bool) {
+func conversationOnPaper(v *Services, p *pdf.Paper, state *record.State, merged []*record.State, reader Localizer, notes bool) {
 	said := append(v.Conversation(state), v.MergedConversation(merged)...)
 	slices.SortStableFunc(said, CompareEntryTimes)
 	begun := false

@@ -18,13 +18,13 @@ func (v *Services) PriorityView(state *record.State) PriorityView {
 	key := state.Shown(trait.FieldPriority).AsText()
 	view := PriorityView{Key: key, Label: v.Label(state.Kind, trait.FieldPriority, key), Reason: state.Shown(trait.FieldPriorityReason).AsText()}
 	if view.Overridden = view.Reason != ""; !view.Overridden {
-		view.Reason = v.priorityReason(state)
+		view.Reason = priorityReason(v, state)
 	}
 	return view
 }
 
 // priorityReason says what impact and urgency a priority follows from, or that another tool gave it.
-func (v *Services) priorityReason(state *record.State) string {
+func priorityReason(v *Services, state *record.State) string {
 	impact, urgency := state.Shown(trait.FieldImpact).AsText(), state.Shown(trait.FieldUrgency).AsText()
 	if impact == "" || urgency == "" {
 		if len(state.Shown(trait.FieldPriority)) > 0 && len(state.Shown(trait.FieldSource)) > 0 {

@@ -40,7 +40,7 @@ type fieldProposal struct {
 }
 
 // proposedValues lists every field that an edit would change in the records as they are now.
-func (v *Services) proposedValues(edit *record.Edit) ([]ProposedValue, error) {
+func proposedValues(v *Services, edit *record.Edit) ([]ProposedValue, error) {
 	var proposals []*fieldProposal
 	for i := range edit.Mutations {
 		m := &edit.Mutations[i]
@@ -65,7 +65,7 @@ func (v *Services) proposedValues(edit *record.Edit) ([]ProposedValue, error) {
 		}
 		view := ProposedValue{
 			Field: p.definition.Name, Label: p.definition.Label, Type: string(p.definition.Type), Day: p.definition.Day, Effect: p.effect,
-			Current: v.valueWords(p, p.current), Proposed: v.valueWords(p, p.proposed),
+			Current: valueWords(v, p, p.current), Proposed: valueWords(v, p, p.proposed),
 		}
 		if p.record != edit.Mutations[0].Record {
 			view.Record = v.Ref(p.record)
@@ -164,14 +164,14 @@ func currentValues(state *record.State, definition record.Definition, m *record.
 	return values
 }
 
-func (v *Services) valueWords(p *fieldProposal, values []record.Value) []string {
+func valueWords(v *Services, p *fieldProposal, values []record.Value) []string {
 	words := []string{}
 	for _, value := range values {
 		switch {
 		case p.definition.Type == record.TypeEntry:
-			words = append(words, v.entryDetails(p, value)...)
+			words = append(words, entryDetails(v, p, value)...)
 		case p.definition.Type == record.TypeRef && v.Ref(value.AsRef()) != nil:
-			words = append(words, v.titleOrID(value.AsRef()))
+			words = append(words, titleOrID(v, value.AsRef()))
 		case p.definition.Type != record.TypeRef:
 			words = append(words, v.display(p.kind, p.definition, value))
 		}
@@ -179,7 +179,7 @@ func (v *Services) valueWords(p *fieldProposal, values []record.Value) []string 
 	return slices.DeleteFunc(words, func(word string) bool { return word == "" })
 }
 
-func (v *Services) titleOrID(id record.ID) string {
+func titleOrID(v *Services, id record.ID) string {
 	if ref := v.Ref(id); ref != nil {
 		return cmp.Or(ref.Title, ref.Number, ref.ID)
 	}
@@ -187,13 +187,13 @@ func (v *Services) titleOrID(id record.ID) string {
 }
 
 // entryDetails describes an entry of a list: a file by its name, a note by its text, an approval round by its approvers.
-func (v *Services) entryDetails(p *fieldProposal, value record.Value) (words []string) {
+func entryDetails(v *Services, p *fieldProposal, value record.Value) (words []string) {
 	text := value.AsNamed()[trait.ItemText].AsText()
 	switch p.definition.Name {
 	case trait.FieldApprovals:
 		for _, group := range approval.RoundIn(record.ID{}, value).Groups {
 			for _, seat := range group.Seats {
-				words = append(words, v.titleOrID(seat))
+				words = append(words, titleOrID(v, seat))
 			}
 		}
 		return words
@@ -205,7 +205,7 @@ func (v *Services) entryDetails(p *fieldProposal, value record.Value) (words []s
 	}
 	parts := plainEntry(value)
 	for _, name := range slices.Sorted(maps.Keys(parts)) {
-		words = append(words, name+": "+cmp.Or(v.titleOrID(value.AsNamed()[name].AsRef()), fmt.Sprint(parts[name])))
+		words = append(words, name+": "+cmp.Or(titleOrID(v, value.AsNamed()[name].AsRef()), fmt.Sprint(parts[name])))
 	}
 	return words
 }

@@ -23,7 +23,7 @@ func TestAProposalNamesFilesAndShowsWhatAnEmptyValueMeans(t *testing.T) {
 	} {
 		inactive.Archived = m.Op == record.OpRestore
 		v, p := &Services{}, propose(nil, kind, inactive, &m)[0]
-		if got := fmt.Sprint(p.effect, v.valueWords(p, p.current), v.valueWords(p, p.proposed)); got != want {
+		if got := fmt.Sprint(p.effect, valueWords(v, p, p.current), valueWords(v, p, p.proposed)); got != want {
 			t.Errorf("%s %s is listed as %s, want %s", m.Op, m.Field, got, want)
 		}
 	}

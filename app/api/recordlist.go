@@ -67,7 +67,7 @@ func (s *Server) listRecords(ctx context.Context, in *recordsInput) (*Body[Recor
 		return nil, err
 	}
 	if in.Group != "" {
-		q.GroupBy, q.Groups = in.Group, v.groupsOf(kind.Name, in.Group)
+		q.GroupBy, q.Groups = in.Group, groupsOf(v, kind.Name, in.Group)
 	}
 	table := v.Tables.For(kind.Name)
 	q.Order, q.Descending = orderCalled(table, in.Sort)
@@ -90,7 +90,7 @@ func (s *Server) listRecords(ctx context.Context, in *recordsInput) (*Body[Recor
 	if len(in.Kind) == 1 {
 		delete(shown.Facets, query.FacetKind)
 	}
-	v.importOf(in.Filter, shown.Total, shown.Facets)
+	importOf(v, in.Filter, shown.Total, shown.Facets)
 	zone, err := v.ZoneByName(in.Zone)
 	if err != nil {
 		return nil, err
@@ -103,7 +103,7 @@ func (s *Server) listRecords(ctx context.Context, in *recordsInput) (*Body[Recor
 		list.Groups = append(list.Groups, FacetCount{Key: group.Key, Label: v.facetLabel(kind.Name, in.Group, group.Key), Count: group.Count})
 	}
 	for i, row := range shown.Rows {
-		full, err := v.withValues(row, page.Rows[i].ID, in.Fields)
+		full, err := withValues(v, row, page.Rows[i].ID, in.Fields)
 		if err != nil {
 			return nil, err
 		}
@@ -117,7 +117,7 @@ func (v *Services) BuildQuery(ctx context.Context, op string, in *RecordsChoice)
 	for _, name := range in.Kind {
 		kind, known := v.Kinds.Kind(name)
 		if !known {
-			return nil, q, nil, v.unknownKind(op, name)
+			return nil, q, nil, unknownKind(v, op, name)
 		}
 		if first == nil {
 			first = kind
@@ -134,9 +134,9 @@ func (v *Services) BuildQuery(ctx context.Context, op string, in *RecordsChoice)
 	for _, filter := range in.Filter {
 		var err error
 		if id, of := strings.CutPrefix(filter, filterImport); of {
-			err = v.addImport(&q, id)
+			err = addImport(v, &q, id)
 		} else {
-			err = v.addFilter(&q, first, filter, zone)
+			err = addFilter(v, &q, first, filter, zone)
 		}
 		if err != nil && !in.Loose {
 			return nil, q, nil, err
@@ -148,9 +148,9 @@ func (v *Services) BuildQuery(ctx context.Context, op string, in *RecordsChoice)
 	if len(q.Filters[query.FacetKind]) == 0 {
 		q.Filters[query.FacetKind] = in.Kind // some kinds share a table
 	}
-	v.applyView(v.Tables.For(first.Name), in.View, &q)
+	applyView(v, v.Tables.For(first.Name), in.View, &q)
 	if strings.TrimSpace(in.Q) != "" {
-		found, err := v.found(ctx, in.Q, in.Kind...)
+		found, err := searchIDs(ctx, v, in.Q, in.Kind...)
 		if err != nil {
 			return nil, q, nil, err
 		}
@@ -162,7 +162,7 @@ func (v *Services) BuildQuery(ctx context.Context, op string, in *RecordsChoice)
 // filterImport begins the filter for what an import brought, or found here already.
 const filterImport = "import:"
 
-func (v *Services) addImport(q *query.Request, id string) error {
+func addImport(v *Services, q *query.Request, id string) error {
 	brought, err := v.Exchange.Brought(id)
 	if err == nil {
 		q.Only = amongBoth(brought, q.Only)
@@ -171,7 +171,7 @@ func (v *Services) addImport(q *query.Request, id string) error {
 }
 
 // importOf names the import that a list is filtered by, as one more thing that it can be filtered by.
-func (v *Services) importOf(filters []string, total int, counts map[string][]FacetCount) {
+func importOf(v *Services, filters []string, total int, counts map[string][]FacetCount) {
 	for _, filter := range filters {
 		if id, of := strings.CutPrefix(filter, filterImport); of {
 			if brought, err := v.Exchange.Import(id); err == nil {
@@ -183,7 +183,7 @@ func (v *Services) importOf(filters []string, total int, counts map[string][]Fac
 
 // groupsOf gives the keys of a field in the order in which people know them: its choices as the configuration has them, then all others by name, and nothing
 // last.
-func (v *Services) groupsOf(kind, field string) []string {
+func groupsOf(v *Services, kind, field string) []string {
 	var keys []string
 	for _, choice := range v.Choices(kind, field) {
 		keys = append(keys, choice.Key)
@@ -200,7 +200,7 @@ func (v *Services) groupsOf(kind, field string) []string {
 	return append(append(keys, others...), query.None)
 }
 
-func (v *Services) unknownKind(op, name string) error {
+func unknownKind(v *Services, op, name string) error {
 	names := make([]string, 0, len(v.Kinds))
 	for i := range v.Kinds {
 		names = append(names, v.Kinds[i].Name)
@@ -221,7 +221,7 @@ func offsetOf(op, cursor string) (int, error) {
 
 // withValues adds the values of a record's fields to its row: of those named, or of all. Where none are asked for the record is not read, and one that went
 // away meanwhile has none.
-func (v *Services) withValues(row Row, id record.ID, fields []string) (RecordRow, error) {
+func withValues(v *Services, row Row, id record.ID, fields []string) (RecordRow, error) {
 	full := RecordRow{Row: row, Values: map[string]any{}, Words: map[string]string{}}
 	if slices.Equal(fields, []string{query.None}) {
 		return full, nil
@@ -290,7 +290,7 @@ func orderCalled(table *query.Table, sort string) (order string, descending bool
 }
 
 // addFilter reads a filter such as "status:open", "assignee:me", "team:Network" or "due:..today".
-func (v *Services) addFilter(q *query.Request, kind *record.Kind, filter string, zone *time.Location) error {
+func addFilter(v *Services, q *query.Request, kind *record.Kind, filter string, zone *time.Location) error {
 	table := v.Tables.For(kind.Name)
 	facets, dates, figures := table.Facets(), table.Dates(), table.Figures()
 	name, word, separated := strings.Cut(filter, ":")
@@ -363,7 +363,7 @@ func (v *Services) FacetKeys(kind *record.Kind, facet, word string) ([]string, e
 			labels = append(labels, choice.Label)
 		}
 	}
-	if numbers := "-" + strings.ToUpper(word) + "-"; len(keys) == 0 && facet == query.FacetSite && v.cameWithNumbers(numbers) {
+	if numbers := "-" + strings.ToUpper(word) + "-"; len(keys) == 0 && facet == query.FacetSite && cameWithNumbers(v, numbers) {
 		return nil, fault.Newf(fault.Invalid, "api.keysOf", cameFromThere, word)
 	}
 	if len(keys) == 0 && word != query.None {

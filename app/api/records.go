@@ -131,7 +131,7 @@ func (s *Server) createRecord(ctx context.Context, in *createInput) (*Body[Recor
 		return nil, fault.Newf(fault.Invalid, "api.createRecord", "There is no kind of record called %q.", in.Kind)
 	}
 	for name, given := range in.Body.Fields {
-		if err := v.fillCreation(kind, &creation, name, given); err != nil {
+		if err := fillCreation(v, kind, &creation, name, given); err != nil {
 			return nil, err
 		}
 	}
@@ -139,7 +139,7 @@ func (s *Server) createRecord(ctx context.Context, in *createInput) (*Body[Recor
 	// The record may name its template instead of bringing the template's values.
 	if named := creation.Fields[v.presenter(kind.Name).TemplateField].AsText(); template == "" && named != "" {
 		template = named
-		if err := v.byTemplate(kind, &creation, template); err != nil {
+		if err := byTemplate(v, kind, &creation, template); err != nil {
 			return nil, err
 		}
 	}
@@ -155,7 +155,7 @@ func (s *Server) createRecord(ctx context.Context, in *createInput) (*Body[Recor
 }
 
 // byTemplate fills in what nobody did, as a template has it.
-func (v *Services) byTemplate(kind *record.Kind, creation *desk.Creation, key string) error {
+func byTemplate(v *Services, kind *record.Kind, creation *desk.Creation, key string) error {
 	for _, template := range v.Templates(kind.Name) {
 		if template.Key != key {
 			continue
@@ -164,7 +164,7 @@ func (v *Services) byTemplate(kind *record.Kind, creation *desk.Creation, key st
 			if len(creation.Fields[name]) > 0 || len(creation.Elements[name]) > 0 {
 				continue
 			}
-			if err := v.fillCreation(kind, creation, name, given); err != nil {
+			if err := fillCreation(v, kind, creation, name, given); err != nil {
 				return err
 			}
 		}
@@ -172,7 +172,7 @@ func (v *Services) byTemplate(kind *record.Kind, creation *desk.Creation, key st
 	return nil
 }
 
-func (v *Services) fillCreation(kind *record.Kind, creation *desk.Creation, name string, given any) error {
+func fillCreation(v *Services, kind *record.Kind, creation *desk.Creation, name string, given any) error {
 	name = kind.Called(name)
 	definition, ok := kind.Field(name)
 	if !ok {
@@ -286,22 +286,22 @@ func (s *Server) changeRecord(ctx context.Context, in *changeInput) (*Body[Recor
 	if err != nil {
 		return nil, err
 	}
-	state, err = v.change(ctx, state, in.Body.Action, in.Body.Changes)
+	state, err = applyEdit(ctx, v, state, in.Body.Action, in.Body.Changes)
 	if err != nil {
 		return nil, err
 	}
 	return Respond(v.RecordView(state), nil)
 }
 
-// change makes one edit of the wished steps.
-func (v *Services) change(ctx context.Context, state *record.State, action string, wishes []ChangeWish) (*record.State, error) {
+// applyEdit makes one edit of the wished steps.
+func applyEdit(ctx context.Context, v *Services, state *record.State, action string, wishes []ChangeWish) (*record.State, error) {
 	kind, known := v.Kinds.Kind(state.Kind)
 	if !known {
 		return nil, fault.New(fault.NewerFormat, "api.change", "This record was made by a newer Holdfast. Update this device to change it.")
 	}
 	intent := desk.Intent{Record: state.ID, Action: action}
 	for i := range wishes {
-		members, err := v.membersWith(kind, &wishes[i])
+		members, err := membersWith(v, kind, &wishes[i])
 		if err != nil {
 			return nil, err
 		}
@@ -319,7 +319,7 @@ func (v *Services) change(ctx context.Context, state *record.State, action strin
 }
 
 // membersWith takes out of a step what it adds to sets, which is a change of its own ahead of the step.
-func (v *Services) membersWith(kind *record.Kind, wish *ChangeWish) ([]record.Mutation, error) {
+func membersWith(v *Services, kind *record.Kind, wish *ChangeWish) ([]record.Mutation, error) {
 	var added []record.Mutation
 	for name, given := range wish.With {
 		definition, known := kind.Field(kind.Called(name))
@@ -454,12 +454,12 @@ func (s *Server) recordHistory(ctx context.Context, in *ByID) (*Body[History], e
 	}
 	history := History{Changes: make([]ChangeView, 0, len(changes))}
 	for i := range changes {
-		history.Changes = append(history.Changes, v.changeView(state.Kind, &changes[i]))
+		history.Changes = append(history.Changes, changeView(v, state.Kind, &changes[i]))
 	}
 	return Respond(history, nil)
 }
 
-func (v *Services) changeView(kindName string, change *record.Change) ChangeView {
+func changeView(v *Services, kindName string, change *record.Change) ChangeView {
 	view := ChangeView{
 		Edit: change.Edit.String(), At: change.At.Time(), By: v.Ref(change.Author), Device: v.device(change.Edit.Device),
 		Action: change.Action, Field: change.Field,

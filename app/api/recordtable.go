@@ -68,7 +68,7 @@ func (s *Server) exportRecords(ctx context.Context, in *exportRecordsInput) (*hu
 	}
 	reader := Localizer{German: in.Language == "de", Location: zone, Overrides: ParseOverrides(in.Words)}
 	if in.Format == "pdf" {
-		return v.listPaper(ctx, kind, in, columns, ids, reader)
+		return listPaper(ctx, v, kind, in, columns, ids, reader)
 	}
 	begin, media := tabular.WriteSeparated, "text/csv; charset=utf-8"
 	if in.Format == "xlsx" {
@@ -80,7 +80,7 @@ func (s *Server) exportRecords(ctx context.Context, in *exportRecordsInput) (*hu
 		if err != nil {
 			return err
 		}
-		if err := v.writeTable(ctx, table, columns, ids, reader); err != nil {
+		if err := writeTable(ctx, v, table, columns, ids, reader); err != nil {
 			return err
 		}
 		return table.Close()
@@ -148,7 +148,7 @@ func tableColumns(op string, kind *record.Kind, wanted, headings []string) ([]ta
 }
 
 // writeTable writes the headings and a row for each record that is still there.
-func (v *Services) writeTable(ctx context.Context, table tabular.Writer, columns []tableColumn, ids []record.ID, reader Localizer) error {
+func writeTable(ctx context.Context, v *Services, table tabular.Writer, columns []tableColumn, ids []record.ID, reader Localizer) error {
 	cells := make([]tabular.Cell, len(columns))
 	for i, column := range columns {
 		cells[i] = tabular.Cell{Text: column.heading}
@@ -172,7 +172,7 @@ func (v *Services) writeTable(ctx context.Context, table tabular.Writer, columns
 			continue
 		}
 		for i, column := range columns {
-			cells[i] = v.tableCell(kind, state, column.name, reader)
+			cells[i] = tableCell(v, kind, state, column.name, reader)
 		}
 		if err := table.Write(cells); err != nil {
 			return err
@@ -182,7 +182,7 @@ func (v *Services) writeTable(ctx context.Context, table tabular.Writer, columns
 }
 
 // tableCell gives what a record has in a column, as an import reads it back.
-func (v *Services) tableCell(kind *record.Kind, state *record.State, column string, reader Localizer) tabular.Cell {
+func tableCell(v *Services, kind *record.Kind, state *record.State, column string, reader Localizer) tabular.Cell {
 	zone := reader.Location
 	switch column {
 	case query.OrderCreated:
@@ -213,7 +213,7 @@ func (v *Services) tableCell(kind *record.Kind, state *record.State, column stri
 	if definition.Rule == record.RuleSet {
 		words := make([]string, 0, len(field.Elements))
 		for _, element := range field.Elements {
-			words = append(words, v.saidTo(reader, kind, definition, element.Value))
+			words = append(words, saidTo(v, reader, kind, definition, element.Value))
 		}
 		return tabular.Cell{Text: strings.Join(words, "; ")}
 	}
@@ -226,11 +226,11 @@ func (v *Services) tableCell(kind *record.Kind, state *record.State, column stri
 	case definition.Type == record.TypeInstant:
 		return tabular.Cell{At: value.AsInstant().Time().In(zone)}
 	}
-	return tabular.Cell{Text: v.saidTo(reader, kind, definition, value), Number: definition.Type == record.TypeInteger || definition.Type == record.TypeMoney}
+	return tabular.Cell{Text: saidTo(v, reader, kind, definition, value), Number: definition.Type == record.TypeInteger || definition.Type == record.TypeMoney}
 }
 
 // saidTo gives a value in the reader's words. What somebody typed stays as it is.
-func (v *Services) saidTo(reader Localizer, kind *record.Kind, definition record.Definition, value record.Value) string {
+func saidTo(v *Services, reader Localizer, kind *record.Kind, definition record.Definition, value record.Value) string {
 	words := v.ExportValue(kind, definition, value)
 	if definition.Type == record.TypeChoice || definition.Type == record.TypeFlag {
 		return reader.Override(words)

@@ -13,13 +13,13 @@ import (
 
 // withRecordIDs replaces the names of records among the values of a template or canned response by their ids. A name that does not mean
 // exactly one record stays, and is refused when it is saved.
-func (v *Services) withRecordIDs(kind, file string, values map[string]any) {
+func withRecordIDs(v *Services, kind, file string, values map[string]any) {
 	for field, value := range values {
-		values[field] = v.recordID(kind, file, field, value)
+		values[field] = recordID(v, kind, file, field, value)
 	}
 }
 
-func (v *Services) recordID(kind, file, field string, value any) any {
+func recordID(v *Services, kind, file, field string, value any) any {
 	name, _ := value.(string)
 	if id, found := v.referencedIn(kind, file, field, name); found {
 		return id.String()
@@ -41,36 +41,17 @@ func (v *Services) referencedIn(kind, file, field, name string) (record.ID, bool
 	return record.ID{}, false
 }
 
-// replies gives the canned responses for a kind.
-func (v *Services) replies(kind string) []ReadyReply {
+// cannedResponses gives the canned responses for a kind.
+func cannedResponses(v *Services, kind string) []ReadyReply {
 	replies := v.Config.Words().Replies(kind)
 	for _, reply := range replies {
 		for i := range reply.Changes {
 			change := &reply.Changes[i]
-			change.Value = v.recordID(kind, reply.File, change.Field, change.Value)
-			v.withRecordIDs(kind, reply.File, change.With)
+			change.Value = recordID(v, kind, reply.File, change.Field, change.Value)
+			withRecordIDs(v, kind, reply.File, change.With)
 		}
 	}
 	return replies
-}
-
-// MemoizeByID finds out once for each asset what takes a walk through its relations.
-func MemoizeByID[T any](find func(record.ID) T) func(record.ID) T {
-	found := map[record.ID]T{}
-	return func(id record.ID) T {
-		if _, known := found[id]; !known {
-			found[id] = find(id)
-		}
-		return found[id]
-	}
-}
-
-// TimeOrZero gives an instant as rules reckon with it; the zero time where there is none.
-func TimeOrZero(at clock.Stamp) time.Time {
-	if at == 0 {
-		return time.Time{}
-	}
-	return at.Time()
 }
 
 func (v *Services) InPhase(state *record.State, phase workflow.Phase) bool {

@@ -37,7 +37,7 @@ func (s syncRoutes) editMark(ctx context.Context, _ *struct{}) (*Body[EditMark],
 			note(edit.ID)
 		}
 	}
-	_, err = v.parked(ctx, func(p store.ParkedEdit) bool {
+	_, err = parkedViews(ctx, v, func(p store.ParkedEdit) bool {
 		note(p.Edit.ID)
 		return false
 	})
@@ -50,7 +50,7 @@ func (s syncRoutes) editMark(ctx context.Context, _ *struct{}) (*Body[EditMark],
 }
 
 // refusedAfter gives the parked edits that the actor made on this device after a mark.
-func (v *Services) refusedAfter(ctx context.Context, mark *EditMark) ([]RefusedEdit, error) {
+func refusedAfter(ctx context.Context, v *Services, mark *EditMark) ([]RefusedEdit, error) {
 	earlier := map[record.Incarnation]uint64{}
 	for _, text := range mark.After {
 		id, err := record.ParseEditID(text)
@@ -60,11 +60,11 @@ func (v *Services) refusedAfter(ctx context.Context, mark *EditMark) ([]RefusedE
 		earlier[id.Incarnation] = id.Sequence
 	}
 	var refused []RefusedEdit
-	_, err := v.parked(ctx, func(p store.ParkedEdit) bool {
+	_, err := parkedViews(ctx, v, func(p store.ParkedEdit) bool {
 		if id := p.Edit.ID; id.Device != v.Device || p.Edit.Author != v.Actor.Person || id.Sequence <= earlier[id.Incarnation] {
 			return false
 		}
-		one := RefusedEdit{Edit: p.Edit.ID.String(), Reason: v.parkedView(p).Reason}
+		one := RefusedEdit{Edit: p.Edit.ID.String(), Reason: parkedView(v, p).Reason}
 		for i := range p.Edit.Mutations {
 			if id := p.Edit.Mutations[i].Record.String(); !slices.Contains(one.Records, id) {
 				one.Records = append(one.Records, id)

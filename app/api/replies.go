@@ -41,18 +41,18 @@ func (s *Server) readyReplies(ctx context.Context, in *ByID) (*Body[ReadyReplies
 		return nil, err
 	}
 	all := ReadyReplies{Replies: []ReadyReply{}}
-	said := v.wordFor(state)
-	for _, reply := range v.replies(state.Kind) {
-		reply.Text, reply.Says = automation.Fill(strings.TrimSpace(reply.Text), said), v.changesSaid(state.Kind, reply.Changes)
+	said := wordFor(v, state)
+	for _, reply := range cannedResponses(v, state.Kind) {
+		reply.Text, reply.Says = automation.Fill(strings.TrimSpace(reply.Text), said), changesSaid(v, state.Kind, reply.Changes)
 		all.Replies = append(all.Replies, reply)
 	}
 	return Respond(all, nil)
 }
 
-// sending gives what a ready text says on a record, and what it changes there.
-func (v *Services) sending(kind *record.Kind, state *record.State, key string) ([]record.Mutation, error) {
+// replyMutations gives what a ready text says on a record, and what it changes there.
+func replyMutations(v *Services, kind *record.Kind, state *record.State, key string) ([]record.Mutation, error) {
 	const op = "api.sending"
-	replies := v.replies(kind.Name)
+	replies := cannedResponses(v, kind.Name)
 	at := slices.IndexFunc(replies, func(reply ReadyReply) bool { return reply.Key == key })
 	if at < 0 || !kind.Has(trait.Discussed) {
 		return nil, fault.Newf(fault.Invalid, op, "There is no ready text %q for records such as %s.", key, kind.Label)
@@ -69,14 +69,14 @@ func (v *Services) sending(kind *record.Kind, state *record.State, key string) (
 	if replies[at].Note {
 		list = trait.FieldNotes
 	}
-	text := automation.Fill(strings.TrimSpace(replies[at].Text), v.wordFor(state))
+	text := automation.Fill(strings.TrimSpace(replies[at].Text), wordFor(v, state))
 	return append(mutations, record.Mutation{
 		Op: record.OpAppend, Field: list, Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(text)}),
 	}), nil
 }
 
 // wordFor gives what a text can say of its record, by the placeholder, and who writes it.
-func (v *Services) wordFor(state *record.State) func(placeholder string) string {
+func wordFor(v *Services, state *record.State) func(placeholder string) string {
 	words := v.Desk.Words(state)
 	return func(placeholder string) string {
 		switch placeholder {
@@ -92,7 +92,7 @@ func (v *Services) wordFor(state *record.State) func(placeholder string) string 
 }
 
 // changesSaid puts the changes of a reply into words: "Status: On hold".
-func (v *Services) changesSaid(kindName string, changes []ChangeWish) []string {
+func changesSaid(v *Services, kindName string, changes []ChangeWish) []string {
 	said := []string{}
 	kind, known := v.Kinds.Kind(kindName)
 	if !known {

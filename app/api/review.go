@@ -52,14 +52,14 @@ func (s *Server) review(ctx context.Context, in *reviewInput) (*Body[Review], er
 		return nil, err
 	}
 	review := Review{Conflicts: []ConflictView{}, Parked: []Parked{}}
-	fields, err := v.conflicted(ctx)
+	fields, err := conflictedFields(ctx, v)
 	if err != nil {
 		return nil, err
 	}
 	for _, one := range fields {
-		review.Conflicts = append(review.Conflicts, v.conflictView(one))
+		review.Conflicts = append(review.Conflicts, conflictView(v, one))
 	}
-	if review.Parked, err = v.reviewable(ctx); err != nil {
+	if review.Parked, err = reviewableEdits(ctx, v); err != nil {
 		return nil, err
 	}
 	if in.Mine {
@@ -76,8 +76,8 @@ type conflictedField struct {
 	definition record.Definition
 }
 
-// conflicted gives the fields that hold several values, of every record whose kind is known.
-func (v *Services) conflicted(ctx context.Context) ([]conflictedField, error) {
+// conflictedFields gives the fields that hold several values, of every record whose kind is known.
+func conflictedFields(ctx context.Context, v *Services) ([]conflictedField, error) {
 	ids, err := v.Store.Conflicted(ctx)
 	if err != nil {
 		return nil, err
@@ -102,7 +102,7 @@ func (v *Services) conflicted(ctx context.Context) ([]conflictedField, error) {
 	return all, nil
 }
 
-func (v *Services) conflictView(one conflictedField) ConflictView {
+func conflictView(v *Services, one conflictedField) ConflictView {
 	state, definition := one.state, one.definition
 	field := state.Fields[definition.Name]
 	view := ConflictView{
@@ -119,25 +119,25 @@ func (v *Services) conflictView(one conflictedField) ConflictView {
 }
 
 func (v *Services) ParkedEdits(ctx context.Context, id record.ID) ([]Parked, error) {
-	return v.parked(ctx, func(p store.ParkedEdit) bool {
+	return parkedViews(ctx, v, func(p store.ParkedEdit) bool {
 		return !quarantined(p) && slices.ContainsFunc(p.Edit.Mutations, func(m record.Mutation) bool { return m.Record == id })
 	})
 }
 
-// reviewable gives the parked edits that this person decides on: those of compromised devices are for whoever may shut devices out.
-func (v *Services) reviewable(ctx context.Context) ([]Parked, error) {
+// reviewableEdits gives the parked edits that this person decides on: those of compromised devices are for whoever may shut devices out.
+func reviewableEdits(ctx context.Context, v *Services) ([]Parked, error) {
 	may, err := v.Desk.May(v.Actor.Person, []string{policy.DeviceRevoke})
 	if err != nil {
 		return nil, err
 	}
-	return v.parked(ctx, func(p store.ParkedEdit) bool { return may[policy.DeviceRevoke] || !quarantined(p) })
+	return parkedViews(ctx, v, func(p store.ParkedEdit) bool { return may[policy.DeviceRevoke] || !quarantined(p) })
 }
 
 func quarantined(p store.ParkedEdit) bool {
 	return p.Outcome.Reason != nil && p.Outcome.Reason.Code == desk.DeviceCompromised
 }
 
-func (v *Services) parked(ctx context.Context, keep func(store.ParkedEdit) bool) ([]Parked, error) {
+func parkedViews(ctx context.Context, v *Services, keep func(store.ParkedEdit) bool) ([]Parked, error) {
 	views := []Parked{}
 	for cursor, first := "", true; first || cursor != ""; first = false {
 		edits, next, err := v.Store.Parked(ctx, cursor)
@@ -147,8 +147,8 @@ func (v *Services) parked(ctx context.Context, keep func(store.ParkedEdit) bool)
 		cursor = next
 		for _, parked := range edits {
 			if len(parked.Edit.Mutations) > 0 && keep(parked) {
-				view := v.parkedView(parked)
-				if view.Proposed, err = v.proposedValues(parked.Edit); err != nil {
+				view := parkedView(v, parked)
+				if view.Proposed, err = proposedValues(v, parked.Edit); err != nil {
 					return nil, err
 				}
 				if view.Reason.Code == string(desk.JudgedChanged) || view.Reason.Code == string(desk.RoundClosed) {
@@ -163,11 +163,11 @@ func (v *Services) parked(ctx context.Context, keep func(store.ParkedEdit) bool)
 	return views, nil
 }
 
-func (v *Services) parkedView(parked store.ParkedEdit) Parked {
+func parkedView(v *Services, parked store.ParkedEdit) Parked {
 	view := Parked{
 		Edit: parked.Edit.ID.String(), Record: *v.Ref(parked.Edit.Mutations[0].Record), Action: parked.Edit.Action,
 		By: v.Ref(parked.Edit.Author), At: parked.Edit.Time.Time(), Device: v.device(parked.Edit.ID.Device).Name,
-		Texts: v.textsOf(parked.Edit), Mine: parked.Edit.Author == v.Actor.Person,
+		Texts: textsOf(v, parked.Edit), Mine: parked.Edit.Author == v.Actor.Person,
 	}
 	view.Kept = slices.ContainsFunc(parked.Outcome.Writes, func(w record.Write) bool { return w.Field == record.FieldNotes })
 	if parked.Outcome.Reason != nil {
@@ -215,7 +215,7 @@ func (s *Server) newest(ctx context.Context, in *newestInput) (*Body[Newest], er
 			return nil, err
 		}
 		for i := range changes {
-			newest.Changes = append(newest.Changes, NewestChange{v.changeView(row.Kind, &changes[i]), *v.Ref(row.ID)})
+			newest.Changes = append(newest.Changes, NewestChange{changeView(v, row.Kind, &changes[i]), *v.Ref(row.ID)})
 		}
 	}
 	slices.SortStableFunc(newest.Changes, func(a, b NewestChange) int { return b.At.Compare(a.At) })

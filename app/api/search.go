@@ -64,7 +64,7 @@ func (s *Server) search(ctx context.Context, in *searchInput) (*Body[SearchResul
 		sortPreferredFirst(hits, func(id record.ID) bool { return v.presenter(v.KindOf(id)).PreferredByNumber })
 	}
 	for _, hit := range hits {
-		if view, ok := v.hit(hit, in.Q); ok {
+		if view, ok := searchHitView(v, hit, in.Q); ok {
 			result.Hits = append(result.Hits, view)
 		}
 	}
@@ -106,7 +106,7 @@ func sortPreferredFirst(hits []search.Hit, preferred func(record.ID) bool) {
 	})
 }
 
-func (v *Services) hit(hit search.Hit, text string) (SearchHit, bool) {
+func searchHitView(v *Services, hit search.Hit, text string) (SearchHit, bool) {
 	row, ok := v.Tables.Row(hit.ID)
 	if !ok {
 		return SearchHit{}, false
@@ -177,7 +177,7 @@ func runeAt(text string, at int) int {
 }
 
 // textsOf gives what a person typed into an edit, by field.
-func (v *Services) textsOf(edit *record.Edit) []TypedText {
+func textsOf(v *Services, edit *record.Edit) []TypedText {
 	texts := []TypedText{}
 	add := func(kind *record.Kind, field string, value record.Value) {
 		text := cmp.Or(value.AsText(), value.AsNamed()["text"].AsText())

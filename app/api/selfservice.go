@@ -23,7 +23,7 @@ func (v *Services) Numbered(number string) *record.State {
 func (v *Services) Templated(kind, key string) (desk.Creation, error) {
 	c := desk.Creation{Kind: kind, Fields: map[string]record.Value{}, Elements: map[string][]record.Value{}, Tasks: v.Config.Words().Tasks(kind, key)}
 	definition, _ := v.Desk.Kinds().Kind(kind)
-	err := v.byTemplate(definition, &c, key)
+	err := byTemplate(v, definition, &c, key)
 	return c, err
 }
 

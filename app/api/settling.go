@@ -48,25 +48,25 @@ func (s syncRoutes) settle(ctx context.Context, in *settleInput) (*Body[Settled]
 	if in.Body.Seconds > 0 {
 		within = time.Duration(in.Body.Seconds) * time.Second
 	}
-	agreed, err := v.settle(ctx, within)
+	agreed, err := awaitCommit(ctx, v, within)
 	status := v.Sync.Status()
 	settled := Settled{Agreed: agreed, Waiting: v.Store.PendingCount(), Sentence: status.Sentence, Inactive: status.Inactive}
 	if err == nil && in.Body.Mark != nil {
-		settled.Refused, err = v.refusedAfter(ctx, in.Body.Mark)
+		settled.Refused, err = refusedAfter(ctx, v, in.Body.Mark)
 	}
 	return Respond(settled, err)
 }
 
-// settle waits for the last change of this device in each space: those before it are decided first.
-func (v *Services) settle(ctx context.Context, within time.Duration) (agreed bool, err error) {
-	last, err := v.lastOwn()
+// awaitCommit waits for the last change of this device in each space: those before it are decided first.
+func awaitCommit(ctx context.Context, v *Services, within time.Duration) (agreed bool, err error) {
+	last, err := lastOwn(v)
 	if err != nil {
 		return false, err
 	}
 	lap := time.NewTicker(settleLap)
 	defer lap.Stop()
 	for begun := v.Now(); ; {
-		for len(last) > 0 && !v.isPending(last[0]) {
+		for len(last) > 0 && !isPending(v, last[0]) {
 			last = last[1:]
 		}
 		waited := v.Now().Sub(begun)
@@ -84,13 +84,13 @@ func (v *Services) settle(ctx context.Context, within time.Duration) (agreed boo
 	}
 }
 
-func (v *Services) isPending(id record.EditID) bool {
+func isPending(v *Services, id record.EditID) bool {
 	_, pending := v.Store.PendingEdit(id)
 	return pending
 }
 
 // lastOwn gives this device's last undecided change of each space, without those that wait for a record which is gone and what stands behind them.
-func (v *Services) lastOwn() ([]record.EditID, error) {
+func lastOwn(v *Services) ([]record.EditID, error) {
 	var last []record.EditID
 	for _, space := range v.Store.Spaces() {
 		var own record.EditID
@@ -98,7 +98,7 @@ func (v *Services) lastOwn() ([]record.EditID, error) {
 			if edit.ID.Device != v.Device {
 				continue
 			}
-			lacked, err := v.lacks(edit)
+			lacked, err := missingRecords(v, edit)
 			if err != nil {
 				return nil, err
 			}

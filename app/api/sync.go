@@ -182,11 +182,11 @@ func (s syncRoutes) syncStatus(ctx context.Context, _ *None) (*Body[SyncStatus],
 	if err != nil {
 		return nil, err
 	}
-	return Respond(v.syncStatus(ctx))
+	return Respond(syncStatusView(ctx, v))
 }
 
-// syncStatus completes what the syncer says with what the store and the tables know.
-func (v *Services) syncStatus(ctx context.Context) (SyncStatus, error) {
+// syncStatusView completes what the syncer says with what the store and the tables know.
+func syncStatusView(ctx context.Context, v *Services) (SyncStatus, error) {
 	status := v.Sync.Status()
 	status.Waiting = v.Store.PendingCount()
 	status.Device.Person, status.Device.Site = v.Ref(v.Actor.Person), v.Actor.Site
@@ -212,7 +212,7 @@ func (v *Services) syncStatus(ctx context.Context) (SyncStatus, error) {
 			), Generation: generation.Name(f.Generation), Commit: number(f.Commit), Digest: f.Digest.String(), Pending: v.Store.PendingIn(f.Space),
 		})
 	}
-	decisions, err := v.decisions(ctx)
+	decisions, err := countDecisions(ctx, v)
 	status.Decisions = decisions
 	status.Sentence = withDecisions(status.State, status.Sentence, decisions)
 	return status, err
@@ -232,13 +232,13 @@ func withDecisions(state, sentence string, decisions int) string {
 	return fmt.Sprintf("%s %d things need your decision.", sentence, decisions)
 }
 
-// decisions counts what the review shows: a record whose title and text are both in conflict counts twice.
-func (v *Services) decisions(ctx context.Context) (int, error) {
-	conflicts, err := v.conflicted(ctx)
+// countDecisions counts what the review shows: a record whose title and text are both in conflict counts twice.
+func countDecisions(ctx context.Context, v *Services) (int, error) {
+	conflicts, err := conflictedFields(ctx, v)
 	if err != nil {
 		return 0, err
 	}
-	parked, err := v.reviewable(ctx)
+	parked, err := reviewableEdits(ctx, v)
 	return len(conflicts) + len(parked), err
 }
 
@@ -297,7 +297,7 @@ func (s syncRoutes) switchSync(ctx context.Context, op string, act func(Sync) er
 	if err := act(v.Sync); err != nil {
 		return nil, err
 	}
-	return Respond(v.syncStatus(ctx))
+	return Respond(syncStatusView(ctx, v))
 }
 
 func (s syncRoutes) members(ctx context.Context, _ *None) (*Body[Members], error) {

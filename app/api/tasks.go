@@ -59,7 +59,7 @@ func (s *Server) listTasks(ctx context.Context, in *ByID) (*Body[TaskList], erro
 	if err != nil {
 		return nil, err
 	}
-	return Respond(v.tasks(state.ID))
+	return Respond(taskList(v, state.ID))
 }
 
 func (s *Server) moveTask(ctx context.Context, in *moveTaskInput) (*Body[None], error) {
@@ -76,7 +76,7 @@ func (s *Server) moveTask(ctx context.Context, in *moveTaskInput) (*Body[None], 
 	return Respond(None{}, v.Desk.MoveTask(ctx, v.Actor, state.ID, before))
 }
 
-func (v *Services) tasks(of record.ID) (TaskList, error) {
+func taskList(v *Services, of record.ID) (TaskList, error) {
 	list := TaskList{Tasks: []TaskView{}}
 	tasks, err := v.Desk.TasksWithMerged(of)
 	open := map[record.ID]string{}

@@ -93,7 +93,7 @@ func (s *Server) changeMany(ctx context.Context, in *changeManyInput) (*Body[Man
 	if len(in.Body.Changes) == 0 && in.Body.Reply == "" && in.Body.Macro == "" {
 		return nil, fault.New(fault.Invalid, op, "Say what is to change.")
 	}
-	macro, err := v.macroCalled(in.Body.Macro)
+	macro, err := macroCalled(v, in.Body.Macro)
 	if err != nil {
 		return nil, err
 	}
@@ -121,12 +121,12 @@ func (s *Server) changeMany(ctx context.Context, in *changeManyInput) (*Body[Man
 			typed = append(typed, mutation)
 		}
 		if in.Body.Reply != "" {
-			if preset, err = v.sending(kind, state, in.Body.Reply); err != nil {
+			if preset, err = replyMutations(v, kind, state, in.Body.Reply); err != nil {
 				return nil, err
 			}
 		}
 		if macro != nil {
-			done, err := v.Desk.MacroChanges(v.Actor, state, macro, v.wordFor(state))
+			done, err := v.Desk.MacroChanges(v.Actor, state, macro, wordFor(v, state))
 			if err != nil {
 				unfit = append(unfit, desk.Unfit{Record: id, Why: err})
 				continue
@@ -181,7 +181,7 @@ const refusedShown = 20
 
 func (v *Services) BulkResult(result *desk.Together) ManyChanged {
 	view := ManyChanged{Changed: len(result.Changed), Same: result.Same, Refused: len(result.Refused), Reasons: []Refusal{}, Edits: []MadeOn{}}
-	view.Fields = v.fieldEffects(result.Fields)
+	view.Fields = fieldEffects(v, result.Fields)
 	places := map[string]int{}
 	for _, unfit := range result.Refused {
 		sentence := fault.SentenceOf(unfit.Why)
@@ -206,7 +206,7 @@ func (v *Services) BulkResult(result *desk.Together) ManyChanged {
 	return view
 }
 
-func (v *Services) fieldEffects(effects []desk.FieldEffect) []FieldEffect {
+func fieldEffects(v *Services, effects []desk.FieldEffect) []FieldEffect {
 	views := []FieldEffect{}
 	for _, effect := range effects {
 		kind, known := v.Kinds.Kind(effect.Kind)

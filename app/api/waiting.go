@@ -39,15 +39,15 @@ func (s syncRoutes) waiting(_ context.Context, in *waitingInput) (*Body[Waiting]
 	if err != nil {
 		return nil, err
 	}
-	return Respond(v.waiting(in.Limit))
+	return Respond(pendingEdits(v, in.Limit))
 }
 
-func (v *Services) waiting(most int) (Waiting, error) {
+func pendingEdits(v *Services, most int) (Waiting, error) {
 	waiting := Waiting{Edits: []WaitingEdit{}, Total: v.Store.PendingCount()}
 	for _, space := range v.Store.Spaces() {
 		stuck := map[record.Incarnation]string{}
 		for _, edit := range v.Store.PendingAfter(space, store.PendingCursor{}, most) {
-			view, err := v.waitingEdit(edit)
+			view, err := waitingEdit(v, edit)
 			if err != nil {
 				return waiting, err
 			}
@@ -62,15 +62,15 @@ func (v *Services) waiting(most int) (Waiting, error) {
 	return waiting, nil
 }
 
-func (v *Services) waitingEdit(edit *record.Edit) (WaitingEdit, error) {
+func waitingEdit(v *Services, edit *record.Edit) (WaitingEdit, error) {
 	view := WaitingEdit{
 		Edit: edit.ID.String(), Action: edit.Action, At: edit.Time.Time(), By: v.Ref(edit.Author), Device: v.device(edit.ID.Device).Name,
-		Newer: v.newer(edit), Texts: v.textsOf(edit), Lacks: []string{},
+		Newer: v.newer(edit), Texts: textsOf(v, edit), Lacks: []string{},
 	}
 	if len(edit.Mutations) > 0 {
 		view.Record = *v.Ref(edit.Mutations[0].Record)
 	}
-	lacked, err := v.lacks(edit)
+	lacked, err := missingRecords(v, edit)
 	for _, id := range lacked {
 		view.Lacks = append(view.Lacks, id.String())
 	}
@@ -82,8 +82,8 @@ func (v *Services) newer(edit *record.Edit) bool {
 	return record.Newer(edit) || !v.Kinds.Understands(edit)
 }
 
-// lacks gives the records that an edit changes, that are not there, and that no edit which waits as well is about to make.
-func (v *Services) lacks(edit *record.Edit) ([]record.ID, error) {
+// missingRecords gives the records that an edit changes, that are not there, and that no edit which waits as well is about to make.
+func missingRecords(v *Services, edit *record.Edit) ([]record.ID, error) {
 	lacked, err := record.Lacks(v.Store, edit)
 	return slices.DeleteFunc(lacked, func(id record.ID) bool {
 		return slices.ContainsFunc(v.Store.PendingOf(id), func(other *record.Edit) bool { return other.Creates(id) })
@@ -115,7 +115,7 @@ func (s syncRoutes) giveUp(ctx context.Context, in *giveUpInput) (*Body[Waiting]
 		if edit == nil {
 			return nil, fault.New(fault.NotFound, op, "This change is not on this device any more. Somebody may have given it up already.")
 		}
-		lacked, err := v.lacks(edit)
+		lacked, err := missingRecords(v, edit)
 		if err != nil {
 			return nil, err
 		}
@@ -127,7 +127,7 @@ func (s syncRoutes) giveUp(ctx context.Context, in *giveUpInput) (*Body[Waiting]
 	if err := v.Desk.GiveUp(ctx, v.Actor, edits); err != nil {
 		return nil, err
 	}
-	return Respond(v.waiting(waitingShown))
+	return Respond(pendingEdits(v, waitingShown))
 }
 
 // waitingShown is how many waiting changes an answer to giving some up shows.

@@ -123,7 +123,7 @@ func (v *Services) Label(kind, field, key string) string {
 func (v *Services) Templates(kind string) []FormTemplate {
 	templates := append([]FormTemplate{}, v.Config.Words().Templates(kind)...)
 	for _, template := range templates {
-		v.withRecordIDs(kind, template.File, template.Fields)
+		withRecordIDs(v, kind, template.File, template.Fields)
 	}
 	return templates
 }

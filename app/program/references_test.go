@@ -8,7 +8,7 @@ import (
 
 	"holdfast/app/api"
 	catalogapi "holdfast/backend/itsm/catalog/httpapi"
-	changeapi "holdfast/backend/itsm/change/httpapi"
+	changeservice "holdfast/backend/itsm/change/service"
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
@@ -119,7 +119,7 @@ func TestRulesMacrosTemplatesAgreementsAndBlackoutsSurviveRenames(t *testing.T) 
 			t.Errorf("want an agreement: %t; the clocks are %+v", want, clocks)
 		}
 	}
-	freeze := changeapi.WindowsOf(p.site.desk, p.site.tables, p.site.config.Words().Changes())[0]
+	freeze := changeservice.WindowsOf(p.site.desk, p.site.tables, p.site.config.Words().Changes())[0]
 	if !freeze.Fits(stateWithID(p, router).ID) || freeze.Fits(stateWithID(p, otherRouter).ID) {
 		t.Error("the blackout did not stay with the renamed asset")
 	}

@@ -70,3 +70,11 @@ func (h *Hybrid) Astray() bool {
 	defer h.mu.Unlock()
 	return h.last > At(h.wall()).Add(2*limit.ClockStepMax)
 }
+
+// TimeOrZero gives an instant as rules reckon with it; the zero time where there is none.
+func TimeOrZero(at Stamp) time.Time {
+	if at == 0 {
+		return time.Time{}
+	}
+	return at.Time()
+}

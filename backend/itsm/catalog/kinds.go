@@ -112,3 +112,8 @@ func Lifecycles() []workflow.Definition {
 		},
 	}}
 }
+
+// IsOrderable reports whether a service is live: nothing is asked of one that is planned or retired.
+func IsOrderable(service *record.State) bool {
+	return service.Kind == Service && !service.Archived && service.Shown(FieldStage).AsText() == StageLive
+}

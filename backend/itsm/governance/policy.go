@@ -72,3 +72,10 @@ func Readings(policy *record.State) map[record.ID]time.Time {
 	}
 	return read
 }
+
+// HasUnpublishedDraft reports whether the draft of a policy differs from the version in force.
+func HasUnpublishedDraft(policy *record.State) bool {
+	published, _ := trait.Said(InForceOf(policy).Value)
+	draft := policy.Text(FieldText)
+	return draft != "" && draft != published
+}

@@ -7,14 +7,12 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/app/api"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/query"
-	"holdfast/backend/engine/record"
 	"holdfast/backend/format/tabular"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/asset/depreciation"
@@ -101,37 +99,6 @@ func (s routes) registerDepreciation(router huma.API) {
 	api.Handle(router, http.MethodGet, "/assets/{id}/value", "get-value", "What an asset is worth, year by year", s.value)
 }
 
-// planOf reads how an asset is written off, and the fields that are missing for it.
-func planOf(state *record.State, monthsOf func(class string) int, zone *time.Location) (depreciation.Plan, []string) {
-	plan := depreciation.Plan{
-		Price: state.Shown(asset.FieldPrice).AsInteger(), Rest: state.Shown(asset.FieldRestValue).AsInteger(),
-		Months: int(min(max(state.Shown(asset.FieldLifeMonths).AsInteger(), 0), lifeMonthsMax)),
-		Bought: api.DateOf(state, asset.FieldPurchasedAt, zone), Left: api.DateOf(state, asset.FieldLeftOn, zone),
-	}
-	if len(state.Shown(asset.FieldLifeMonths)) == 0 {
-		plan.Months = monthsOf(state.Shown(asset.FieldClass).AsText())
-	}
-	if status := state.Fields[asset.FieldStatus]; plan.Left.IsZero() && len(status.Values) > 0 && status.Values[0].Value.AsText() == asset.Disposed {
-		plan.Left = sla.DateOf(api.OriginTime(status.Values[0].Origin).In(zone))
-	}
-	lacking := []string{}
-	for _, one := range []struct {
-		field string
-		there bool
-	}{
-		{asset.FieldPrice, plan.Price > 0}, {asset.FieldPurchasedAt, !plan.Bought.IsZero()}, {asset.FieldLifeMonths, plan.Months > 0},
-		{asset.FieldRestValue, plan.Rest >= 0 && plan.Rest <= max(plan.Price, 0)},
-	} {
-		if !one.there {
-			lacking = append(lacking, one.field)
-		}
-	}
-	return plan, lacking
-}
-
-// lifeMonthsMax is a hundred years: more is a slip of the key.
-const lifeMonthsMax = 1200
-
 func bookYear(entry depreciation.Entry) BookYear {
 	return BookYear{
 		Year: yearCalled(entry.Year), First: api.FormatDate(entry.Year.First), Last: api.FormatDate(entry.Year.Last),
@@ -158,7 +125,7 @@ func (s routes) value(ctx context.Context, in *valueInput) (*api.Body[ValueView]
 		return nil, err
 	}
 	books, monthsOf := v.Config.Words().Books()
-	plan, lacking := planOf(state, monthsOf, zone)
+	plan, lacking := depreciation.PlanOf(state, monthsOf, zone)
 	view := ValueView{
 		Lacking: lacking, Currency: books.Currency, Price: plan.Price, Months: plan.Months, Left: api.FormatDate(plan.Left), Years: []BookYear{}, Value: plan.Value(today),
 	}
@@ -256,7 +223,7 @@ func valuesIn(ctx context.Context, v *api.Services, in *valuesInput) (ValueList,
 		if state == nil || state.Archived {
 			continue
 		}
-		plan, _ := planOf(state, monthsOf, zone)
+		plan, _ := depreciation.PlanOf(state, monthsOf, zone)
 		entry, here := plan.In(year)
 		if !here {
 			continue

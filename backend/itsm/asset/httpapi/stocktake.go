@@ -124,14 +124,14 @@ func counting(v *api.Services, of *record.State) (*count, error) {
 	}
 	c := &count{Services: v, place: of.Shown(stocktake.FieldPlace).AsText(), by: map[record.ID]string{}, found: map[record.ID][]string{}}
 	states := map[record.ID]*record.State{of.ID: of}
-	walks := []stocktake.Walk{walkOf(of)}
+	walks := []stocktake.Walk{stocktake.WalkOf(of)}
 	for _, id := range v.Tables.For(stocktake.Round).Having(nil) {
 		state, err := v.Store.View(id)
 		if err != nil {
 			return nil, err
 		}
 		if state != nil && !state.Archived && id != of.ID {
-			states[id], walks = state, append(walks, walkOf(state))
+			states[id], walks = state, append(walks, stocktake.WalkOf(state))
 		}
 	}
 	for _, walk := range stocktake.Together(of.ID, walks) {
@@ -143,10 +143,6 @@ func counting(v *api.Services, of *record.State) (*count, error) {
 		c.lookAgain(state)
 	}
 	return c, nil
-}
-
-func walkOf(state *record.State) stocktake.Walk {
-	return stocktake.Walk{ID: state.ID, Place: state.Shown(stocktake.FieldPlace).AsText(), Begun: state.Created.When().Time()}
 }
 
 // lookAgain sorts the codes that a round did not know: devices that were added at another desk may have come since.

@@ -40,3 +40,8 @@ func Together(of record.ID, walks []Walk) []Walk {
 	}
 	return here[from:]
 }
+
+// WalkOf reads a stock-take round from its record.
+func WalkOf(state *record.State) Walk {
+	return Walk{ID: state.ID, Place: state.Shown(FieldPlace).AsText(), Begun: state.Created.When().Time()}
+}

@@ -101,7 +101,7 @@ func (s routes) forms(ctx context.Context, in *formsInput) (*api.Body[RequestFor
 // FormsOf gives what can be asked for with a service.
 func FormsOf(v *api.Services, service *record.State) []RequestForm {
 	all := []RequestForm{}
-	if !orderable(service) {
+	if !catalog.IsOrderable(service) {
 		return all
 	}
 	forms := v.Config.Words().Forms()
@@ -116,11 +116,6 @@ func FormsOf(v *api.Services, service *record.State) []RequestForm {
 // offers reports whether a form belongs to a service.
 func offers(v *api.Services, service *record.State, f *form.Form) bool {
 	return f.ForAllServices() || v.Desk.Refers(service, f.File, f.Services...)
-}
-
-// orderable reports whether a service is live: nothing is asked of one that is planned or retired.
-func orderable(service *record.State) bool {
-	return service.Kind == catalog.Service && !service.Archived && service.Shown(catalog.FieldStage).AsText() == catalog.StageLive
 }
 
 func formView(f *form.Form) RequestForm {
@@ -220,7 +215,7 @@ func Order(v *api.Services, service *record.State, key string, caller record.ID,
 	if err != nil {
 		return desk.Creation{}, err
 	}
-	if !orderable(service) || !offers(v, service, f) {
+	if !catalog.IsOrderable(service) || !offers(v, service, f) {
 		return desk.Creation{}, fault.New(fault.Conflict, op, "The service does not offer this now. Ask whoever owns it.")
 	}
 	given := maps.Clone(typed)

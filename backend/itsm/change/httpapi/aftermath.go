@@ -263,7 +263,7 @@ func (s routes) changeSuccess(_ context.Context, in *successInput) (*api.Body[Tr
 	table, since := v.Tables.For(change.Change), v.Now().AddDate(0, 0, -in.Days)
 	ended := slices.DeleteFunc(table.Having(map[string][]string{trait.FieldStatus: {change.Review, change.Closed}}), func(id record.ID) bool {
 		row, listed := table.Row(id)
-		return !listed || api.TimeOrZero(table.Date(&row, trait.FieldEnd)).Before(since)
+		return !listed || clock.TimeOrZero(table.Date(&row, trait.FieldEnd)).Before(since)
 	})
 	return api.Respond(TrackRecordView(trackRecord(v, ended)), nil)
 }

@@ -5,12 +5,13 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/change"
+	changeservice "holdfast/backend/itsm/change/service"
 )
 
 // surroundings returns what changes are checked against from now on. It is gathered once per reading, when first needed.
 func surroundings(r *api.Reading) *change.Surroundings {
 	return api.Memo(r, func() *change.Surroundings {
-		return SurroundingsOf(r.Desk, r.Tables, r.Config.Words().Changes(), r.AsOf)
+		return changeservice.SurroundingsOf(r.Desk, r.Tables, r.Config.Words().Changes(), r.AsOf)
 	})
 }
 

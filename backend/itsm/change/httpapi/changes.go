@@ -18,6 +18,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/change"
+	changeservice "holdfast/backend/itsm/change/service"
 )
 
 // ClashView is something that a change gets in the way of.
@@ -122,7 +123,7 @@ func (s routes) clashes(ctx context.Context, in *clashesInput) (*api.Body[ClashL
 	if phase := v.Desk.PhaseOf(state); phase != string(workflow.Open) && phase != string(workflow.Paused) || state.Shown(trait.FieldStatus).AsText() == change.Review {
 		return api.Respond(list, nil)
 	}
-	around := SurroundingsOf(v.Desk, v.Tables, v.Config.Words().Changes(), slices.MinFunc([]time.Time{planned.Start, v.Now()}, time.Time.Compare))
+	around := changeservice.SurroundingsOf(v.Desk, v.Tables, v.Config.Words().Changes(), slices.MinFunc([]time.Time{planned.Start, v.Now()}, time.Time.Compare))
 	for _, clash := range around.Clashes(planned) {
 		list.Clashes = append(list.Clashes, clashView(v, &clash))
 	}
@@ -181,7 +182,7 @@ func (s routes) clashingChanges(_ context.Context, _ *struct{}) (*api.Body[Clash
 	}
 	all := ClashingChanges{Changes: []ClashingChange{}}
 	table := v.Tables.For(change.Change)
-	around := SurroundingsOf(v.Desk, v.Tables, v.Config.Words().Changes(), v.Now())
+	around := changeservice.SurroundingsOf(v.Desk, v.Tables, v.Config.Words().Changes(), v.Now())
 	me := v.Actor.Person.String()
 	mine := map[record.ID]bool{}
 	for _, field := range []string{trait.FieldOwner, change.FieldImplementer} {

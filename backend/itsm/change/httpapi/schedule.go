@@ -9,11 +9,13 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/change"
+	changeservice "holdfast/backend/itsm/change/service"
 	"holdfast/backend/service/sla"
 )
 
@@ -71,7 +73,7 @@ func (s routes) schedule(_ context.Context, in *scheduleInput) (*api.Body[Schedu
 		return nil, fault.New(fault.Invalid, op, "A schedule covers up to 100 days, and ends after it begins.")
 	}
 	rules := v.Config.Words().Changes()
-	schedule := Schedule{Rows: scheduleRows(v, in, SurroundingsOf(v.Desk, v.Tables, rules, in.From)), Periods: []SchedulePeriod{}, Holidays: []ScheduleHoliday{}}
+	schedule := Schedule{Rows: scheduleRows(v, in, changeservice.SurroundingsOf(v.Desk, v.Tables, rules, in.From)), Periods: []SchedulePeriod{}, Holidays: []ScheduleHoliday{}}
 	zone := v.Zone()
 	for noon := in.From.Add(12 * time.Hour); noon.Before(in.To); noon = noon.Add(24 * time.Hour) {
 		day := sla.DateOf(noon.In(zone))
@@ -98,11 +100,11 @@ func changesBetween(v *api.Services, from, to time.Time) iter.Seq2[*query.Row, *
 			if !listed {
 				continue
 			}
-			start, end := api.TimeOrZero(table.Date(&row, trait.FieldStart)), api.TimeOrZero(table.Date(&row, trait.FieldEnd))
+			start, end := clock.TimeOrZero(table.Date(&row, trait.FieldStart)), clock.TimeOrZero(table.Date(&row, trait.FieldEnd))
 			if start.IsZero() || !start.Before(to) || !end.After(from) || end.Before(start) {
 				continue
 			}
-			if !yield(&row, new(plannedRow(table, &row))) {
+			if !yield(&row, new(changeservice.PlannedRow(table, &row))) {
 				return
 			}
 		}

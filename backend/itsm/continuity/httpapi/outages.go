@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/continuity/outage"
@@ -25,7 +26,7 @@ func reportedOutages(r *api.Reading, from time.Time) (known []knownOutage) {
 	table := r.Tables.For(outage.Kind)
 	for _, id := range table.Having(nil) {
 		row, listed := table.Row(id)
-		if !listed || (outage.Outage{To: api.TimeOrZero(table.Date(&row, trait.FieldEnd))}).Over(from) || r.Shelf.One(id) == nil {
+		if !listed || (outage.Outage{To: clock.TimeOrZero(table.Date(&row, trait.FieldEnd))}).Over(from) || r.Shelf.One(id) == nil {
 			continue
 		}
 		state := r.Shelf.One(id)
@@ -70,7 +71,7 @@ func alertedOutages(r *api.Reading, from time.Time) (known []knownOutage) {
 			if !listed {
 				continue
 			}
-			one := outage.Outage{Extent: outage.Down, From: api.TimeOrZero(table.Date(&row, trait.FieldStart)), To: api.TimeOrZero(table.Date(&row, trait.FieldEnd))}
+			one := outage.Outage{Extent: outage.Down, From: clock.TimeOrZero(table.Date(&row, trait.FieldStart)), To: clock.TimeOrZero(table.Date(&row, trait.FieldEnd))}
 			if slices.Contains(table.Values(&row, alert.FieldHandling), alert.Silenced) {
 				one.Extent, one.Announced = outage.Maintenance, true
 			}

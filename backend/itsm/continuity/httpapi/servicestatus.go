@@ -86,7 +86,7 @@ func statusBoard(r *api.Reading, days int) *StatusBoard {
 
 // FillOutages lists those on a board that were not over at an instant, and gives them by the services that they hit.
 func FillOutages(r *api.Reading, board *StatusBoard, from time.Time) map[record.ID][]outage.Outage {
-	hitWith, outages := api.MemoizeByID(func(service record.ID) []record.ID { return servicesHitWith(r, service) }), map[record.ID][]outage.Outage{}
+	hitWith, outages := impact.MemoizeByID(func(service record.ID) []record.ID { return servicesHitWith(r, service) }), map[record.ID][]outage.Outage{}
 	for _, one := range slices.Concat(reportedOutages(r, from), eventOutages(r, from), alertedOutages(r, from)) {
 		var hit []record.ID
 		for _, named := range one.services {

@@ -99,7 +99,7 @@ func termsOf(v *api.Services, state *record.State, today sla.Date, zone *time.Lo
 	}
 	notice := terms.NoticeUntil()
 	view := TermsView{
-		End: api.FormatDate(terms.End), NoticeUntil: api.FormatDate(notice), NoticeGiven: api.FormatDate(api.DateOf(state, contract.FieldNoticeGiven, zone)),
+		End: api.FormatDate(terms.End), NoticeUntil: api.FormatDate(notice), NoticeGiven: api.FormatDate(sla.FieldDate(state, contract.FieldNoticeGiven, zone)),
 		Yearly: state.Shown(contract.FieldYearly).AsInteger(), Currency: books.Currency, Chain: []api.LinkedView{},
 	}
 	if !notice.IsZero() {
@@ -188,7 +188,7 @@ func (s routes) renew(ctx context.Context, in *termsInput) (*api.Body[api.Record
 			creation.Fields[field] = value
 		}
 	}
-	start, end := nextTerm(contract.TermsOf(state.Shown, zone), api.DateOf(state, contract.FieldStart, zone), today)
+	start, end := contract.NextTerm(contract.TermsOf(state.Shown, zone), sla.FieldDate(state, contract.FieldStart, zone), today)
 	creation.Fields[contract.FieldStart] = api.DateValue(start, zone)
 	if !end.IsZero() {
 		creation.Fields[contract.FieldEnd] = api.DateValue(end, zone)
@@ -211,25 +211,6 @@ func (s routes) renew(ctx context.Context, in *termsInput) (*api.Body[api.Record
 		return nil, err
 	}
 	return api.Respond(v.RecordView(made), nil)
-}
-
-// nextTerm gives when the contract after one begins and ends: it follows at once, and runs for as long.
-func nextTerm(terms contract.Terms, start, today sla.Date) (from, until sla.Date) {
-	if terms.End.IsZero() {
-		return today, sla.Date{}
-	}
-	from = terms.End.Add(1)
-	if terms.GoesOn() {
-		return from, terms.Renewed().End
-	}
-	if start.IsZero() || !start.Before(from) {
-		return from, sla.Date{}
-	}
-	const monthsOfYear = 12
-	if months := (from.Year-start.Year)*monthsOfYear + int(from.Month) - int(start.Month); months > 0 && start.AddMonths(months) == from {
-		return from, from.AddMonths(months).Add(-1)
-	}
-	return from, from.Add(start.DaysUntil(terms.End))
 }
 
 func (s routes) reminders(_ context.Context, in *api.Zoned) (*api.Body[ReminderList], error) {

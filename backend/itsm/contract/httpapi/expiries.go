@@ -182,7 +182,7 @@ func ending(v *api.Services, state *record.State, what, date string, today sla.D
 	if state == nil || state.Archived || v.InPhase(state, workflow.Closed) {
 		return nil
 	}
-	last := api.DateOf(state, date, zone)
+	last := sla.FieldDate(state, date, zone)
 	one := &Ending{
 		Record: v.LinkedView(state.ID), What: what, On: api.FormatDate(last), DaysLeft: today.DaysUntil(last), Owner: v.Ref(state.Shown(trait.FieldOwner).AsRef()),
 		Cost: state.Shown("price").AsInteger(),

@@ -6,7 +6,6 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/danielgtaylor/huma/v2"
 
@@ -94,10 +93,10 @@ func (s routes) licencePositions(_ context.Context, in *api.Zoned) (*api.Body[Li
 		if err != nil {
 			return nil, err
 		}
-		if state == nil || state.Archived || seen[poolOf(state)] {
+		if state == nil || state.Archived || seen[licence.PoolOf(state)] {
 			continue
 		}
-		seen[poolOf(state)] = true
+		seen[licence.PoolOf(state)] = true
 		position, err := ComputeLicencePosition(v, state, *in)
 		if err != nil {
 			return nil, err
@@ -111,23 +110,13 @@ func (s routes) licencePositions(_ context.Context, in *api.Zoned) (*api.Body[Li
 	return api.Respond(list, nil)
 }
 
-// metricOf gives what the seats of a licence are counted by.
-func metricOf(state *record.State) string {
-	return cmp.Or(state.Shown(licence.FieldMetric).AsText(), licence.PerDevice)
-}
-
-// poolOf tells the licences that are counted together: those for the same program, by the same measure.
-func poolOf(state *record.State) string {
-	return metricOf(state) + " " + strings.ToLower(strings.TrimSpace(state.Shown(licence.FieldProgram).AsText()))
-}
-
 func ComputeLicencePosition(v *api.Services, state *record.State, in api.Zoned) (LicencePosition, error) {
 	today, zone, err := v.Today(in)
 	if err != nil {
 		return LicencePosition{}, err
 	}
 	position := LicencePosition{
-		Program: state.Shown(licence.FieldProgram).AsText(), Metric: metricOf(state), Parts: []LicencePart{}, Uses: []LicenceUse{},
+		Program: state.Shown(licence.FieldProgram).AsText(), Metric: licence.MetricOf(state), Parts: []LicencePart{}, Uses: []LicenceUse{},
 	}
 	pool, err := pool(v, state)
 	if err != nil {
@@ -139,7 +128,7 @@ func ComputeLicencePosition(v *api.Services, state *record.State, in api.Zoned) 
 	}
 	owned := make([]licence.Owned, len(pool))
 	for i, one := range pool {
-		owned[i] = ownedIn(one, zone)
+		owned[i] = licence.OwnedIn(one, zone)
 		counts := !today.Before(owned[i].From) && (owned[i].Until.IsZero() || !owned[i].Until.Before(today))
 		position.Parts = append(position.Parts, LicencePart{*v.Ref(one.ID), owned[i].Seats, api.FormatDate(owned[i].Until), counts})
 	}
@@ -157,17 +146,6 @@ func ComputeLicencePosition(v *api.Services, state *record.State, in api.Zoned) 
 	return position, nil
 }
 
-// seatsMax bounds what somebody types as a number of seats.
-const seatsMax = 1_000_000
-
-func ownedIn(state *record.State, zone *time.Location) licence.Owned {
-	return licence.Owned{
-		Seats: int(min(max(state.Shown(licence.FieldSeats).AsInteger(), 0), seatsMax)), Edition: strings.TrimSpace(state.Shown(licence.FieldEdition).AsText()),
-		Version: state.Shown(licence.FieldVersion).AsText(), Rule: licence.VersionRule(state.Shown(licence.FieldVersionRule).AsText()),
-		From: api.DateOf(state, licence.FieldValidFrom, zone), Until: api.DateOf(state, licence.FieldValidUntil, zone),
-	}
-}
-
 // pool gives all licences that are counted together with one, by what they are called.
 func pool(v *api.Services, state *record.State) ([]*record.State, error) {
 	var pool []*record.State
@@ -176,7 +154,7 @@ func pool(v *api.Services, state *record.State) ([]*record.State, error) {
 		if err != nil {
 			return nil, err
 		}
-		if other != nil && (!other.Archived || other.ID == state.ID) && poolOf(other) == poolOf(state) {
+		if other != nil && (!other.Archived || other.ID == state.ID) && licence.PoolOf(other) == licence.PoolOf(state) {
 			pool = append(pool, other)
 		}
 	}
@@ -192,7 +170,7 @@ func usesOf(v *api.Services, program, metric string, pool []*record.State) ([]Li
 	}
 	switch metric {
 	case licence.PerCore:
-		rule := coresOf(pool)
+		rule := licence.CoresOf(pool)
 		for i := range installed {
 			installed[i].Seats = rule.Seats(max(installed[i].processors, 1), installed[i].cores)
 		}
@@ -204,18 +182,6 @@ func usesOf(v *api.Services, program, metric string, pool []*record.State) ([]Li
 		uses[i] = installed[i].LicenceUse
 	}
 	return uses, nil
-}
-
-// coresOf gives how the maker of a program counts cores: as the first licence says that says anything.
-func coresOf(pool []*record.State) licence.Cores {
-	rule := licence.Cores{}
-	for _, one := range pool {
-		figure := func(field string) int { return int(min(max(one.Shown(field).AsInteger(), 0), seatsMax)) }
-		if rule == (licence.Cores{}) {
-			rule = licence.Cores{Pack: figure(licence.FieldPack), PerProcessor: figure(licence.FieldPerProcessor), PerServer: figure(licence.FieldPerServer)}
-		}
-	}
-	return rule
 }
 
 // byPerson counts each person once, however many devices they have it on. A device that nobody has counts as somebody.
@@ -300,7 +266,7 @@ func installations(v *api.Services, program string) ([]installation, error) {
 				return nil, err
 			}
 			if device != nil {
-				add(device, newestOf(program, asset.Installed(device)))
+				add(device, licence.NewestInstalled(program, asset.Installed(device)))
 			}
 		}
 	}
@@ -328,15 +294,4 @@ func installations(v *api.Services, program string) ([]installation, error) {
 		return cmp.Or(strings.Compare(strings.ToLower(a.Device.Title), strings.ToLower(b.Device.Title)), strings.Compare(a.Device.ID, b.Device.ID))
 	})
 	return found, nil
-}
-
-// newestOf gives the newest version of a program that a device has.
-func newestOf(program string, installed []asset.Program) asset.Program {
-	var newest asset.Program
-	for _, one := range installed {
-		if licence.Fits(program, one.Name) && (newest.Name == "" || licence.Newer(one.Version, newest.Version)) {
-			newest = one
-		}
-	}
-	return newest
 }

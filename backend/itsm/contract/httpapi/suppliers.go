@@ -190,7 +190,7 @@ func ScoreDeliveries(ctx context.Context, v *api.Services, view *ScoreView, name
 		if !v.InPhase(state, workflow.Closed) {
 			view.Assets++
 		}
-		expected := api.DateOf(state, asset.FieldExpectedOn, zone)
+		expected := sla.FieldDate(state, asset.FieldExpectedOn, zone)
 		if state.Shown(asset.FieldStatus).AsText() == asset.Ordered {
 			view.Assets--
 			view.Awaited++

@@ -52,12 +52,12 @@ func Ledger(r *api.Reading, from, to sla.Date, reader api.Localizer) (entries []
 	for _, state := range r.Shelf.All(finance.KindExpense, nil) {
 		payments = append(payments, finance.Payment{
 			Of: state, Source: finance.Expenses, Services: []record.ID{state.Ref(trait.FieldService)}, Cents: state.Integer(finance.FieldAmount),
-			Currency: state.Text(finance.FieldCurrency), On: api.DateOf(state, finance.FieldPaidOn, zone), Months: int(min(state.Integer(finance.FieldMonths), finance.MonthsMax)),
+			Currency: state.Text(finance.FieldCurrency), On: sla.FieldDate(state, finance.FieldPaidOn, zone), Months: int(min(state.Integer(finance.FieldMonths), finance.MonthsMax)),
 		})
 	}
 	var rates []finance.Rate
 	for _, state := range r.Shelf.All(finance.KindRate, nil) {
-		rates = append(rates, finance.Rate{Currency: state.Text(finance.FieldCurrency), Worth: state.Text(finance.FieldRate), From: api.DateOf(state, finance.FieldFrom, zone)})
+		rates = append(rates, finance.Rate{Currency: state.Text(finance.FieldCurrency), Worth: state.Text(finance.FieldRate), From: sla.FieldDate(state, finance.FieldFrom, zone)})
 	}
 	books, _ := r.Config.Words().Books()
 	entries, unrated := finance.Ledger(slices.DeleteFunc(payments, func(p finance.Payment) bool { return !r.InSites(p.Of) }), books.Currency, rates, from, to)

@@ -71,19 +71,13 @@ func yetToRead(r *api.Reading, policy *record.State) (readers []record.ID) {
 	return readers
 }
 
-func hasUnpublished(policy *record.State) bool {
-	published, _ := trait.Said(governance.InForceOf(policy).Value)
-	draft := policy.Text(governance.FieldText)
-	return draft != "" && draft != published
-}
-
 func getPolicy(ctx context.Context, r *api.Reading, in *api.ByID) (PolicyView, error) {
 	state, err := r.Find(ctx, governance.KindPolicy, in.ID)
 	if err != nil {
 		return PolicyView{}, err
 	}
 	read := governance.Readings(state)
-	view := PolicyView{Versions: []PolicyVersion{}, Readers: []PolicyReader{}, Unpublished: hasUnpublished(state), Read: !read[r.Actor.Person].IsZero()}
+	view := PolicyView{Versions: []PolicyVersion{}, Readers: []PolicyReader{}, Unpublished: governance.HasUnpublishedDraft(state), Read: !read[r.Actor.Person].IsZero()}
 	for i, item := range slices.Backward(state.Fields[governance.FieldVersions].Items) {
 		text, _ := trait.Said(item.Value)
 		view.Versions = append(view.Versions, PolicyVersion{item.ID.String(), i + 1, item.When().Time(), r.Desk.NameOf(item.Author), r.RenderMarkdown(text)})
@@ -97,7 +91,7 @@ func getPolicy(ctx context.Context, r *api.Reading, in *api.ByID) (PolicyView, e
 
 func publishPolicy(ctx context.Context, r *api.Reading, in *api.ByID) (api.RecordView, error) {
 	state, err := r.Find(ctx, governance.KindPolicy, in.ID)
-	if err != nil || !hasUnpublished(state) {
+	if err != nil || !governance.HasUnpublishedDraft(state) {
 		return api.RecordView{}, cmp.Or[error](err, fault.New(fault.Invalid, "api.publishPolicy", "The draft has nothing new to publish."))
 	}
 	return r.RecordResponse(r.Desk.Append(ctx, r.Actor, state, governance.FieldVersions, record.Named(map[string]record.Value{trait.ItemText: state.Shown(governance.FieldText)})))

@@ -138,7 +138,7 @@ func BuildTicketView(ctx context.Context, v *api.Services, state *record.State) 
 	status := state.Shown(trait.FieldStatus).AsText()
 	view := TicketView{
 		RecordView: v.RecordView(state),
-		Status:     api.StatusView{status, v.Label(state.Kind, trait.FieldStatus, status), v.Desk.PhaseOf(state)},
+		Status:     api.StatusView{Key: status, Label: v.Label(state.Kind, trait.FieldStatus, status), Phase: v.Desk.PhaseOf(state)},
 		Priority:   v.PriorityView(state),
 		Clocks:     clocks(v, state),
 	}

@@ -1,10 +1,12 @@
-package httpapi
+package service
 
 import (
 	"slices"
 	"time"
 
-	"holdfast/app/api"
+	"github.com/google/uuid"
+
+	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/impact"
 	"holdfast/backend/engine/query"
@@ -22,13 +24,13 @@ const nearSteps = 2
 // SurroundingsOf gives what a change that is done in a span of time, or later, is held against: the other planned ones, the times for maintenance and the
 // blackouts, and how assets hang together.
 func SurroundingsOf(d *desk.Desk, tables *query.Tables, rules *change.Rules, from time.Time) *change.Surroundings {
-	around := &change.Surroundings{Near: api.MemoizeByID(func(of record.ID) []record.ID { return near(tables, of) })}
+	around := &change.Surroundings{Near: impact.MemoizeByID(func(of record.ID) []record.ID { return near(tables, of) })}
 	table := tables.For(change.Change)
 	underWay := []string{string(workflow.Open), string(workflow.Paused)}
 	for _, id := range table.Having(map[string][]string{query.FacetPhase: underWay}) {
 		row, listed := table.Row(id)
-		if listed && api.TimeOrZero(table.Date(&row, trait.FieldEnd)).After(from) && !slices.Contains(table.Values(&row, trait.FieldStatus), change.Review) {
-			around.Others = append(around.Others, plannedRow(table, &row))
+		if listed && clock.TimeOrZero(table.Date(&row, trait.FieldEnd)).After(from) && !slices.Contains(table.Values(&row, trait.FieldStatus), change.Review) {
+			around.Others = append(around.Others, PlannedRow(table, &row))
 		}
 	}
 	around.Windows = WindowsOf(d, tables, rules)
@@ -41,25 +43,26 @@ func WindowsOf(d *desk.Desk, tables *query.Tables, rules *change.Rules) (windows
 		period := &rules.Periods[i]
 		window := change.Window{Label: period.Label, Blackout: period.Blackout, Times: period.Times}
 		if !period.ForAll() {
-			window.Fits = api.MemoizeByID(func(id record.ID) bool { return inPeriod(d, tables, period, id) })
+			window.Fits = impact.MemoizeByID(func(id record.ID) bool { return inPeriod(d, tables, period, id) })
 		}
 		windows = append(windows, window)
 	}
 	return windows
 }
 
-func plannedRow(table *query.Table, row *query.Row) change.Planned {
+// PlannedRow reads the schedule of a change from its list row.
+func PlannedRow(table *query.Table, row *query.Row) change.Planned {
 	planned := change.Planned{
-		ID: row.ID, Start: api.TimeOrZero(table.Date(row, trait.FieldStart)), End: api.TimeOrZero(table.Date(row, trait.FieldEnd)),
+		ID: row.ID, Start: clock.TimeOrZero(table.Date(row, trait.FieldStart)), End: clock.TimeOrZero(table.Date(row, trait.FieldEnd)),
 		Emergency: slices.Contains(table.Values(row, change.FieldType), change.Emergency),
 	}
 	for _, key := range table.Values(row, change.FieldAssets) {
-		if id, err := api.ParseID(key); err == nil {
+		if id, err := uuid.Parse(key); err == nil {
 			planned.Assets = append(planned.Assets, id)
 		}
 	}
 	for _, key := range table.Values(row, change.FieldImplementer) {
-		if id, err := api.ParseID(key); err == nil {
+		if id, err := uuid.Parse(key); err == nil {
 			planned.Implementer = id
 		}
 	}
