@@ -64,7 +64,7 @@ func WithSite(site api.FirstSite) Option { return func(o *options) { o.site = si
 // WithSample adds the sample organisation.
 func WithSample() Option { return func(o *options) { o.site.Sample = true } }
 
-// Joinable allows [App.Join]. Such a site is founded for the test instead of being cloned: clones share their keys, so the devices of
+// Joinable allows [App.AddDesktop]. Such a site is founded for the test instead of being cloned: clones share their keys, so the devices of
 // parallel tests would discover each other and sync.
 func Joinable() Option { return func(o *options) { o.joinable = true } }
 

@@ -33,7 +33,7 @@ func TestRunJobsUsesTheInjectedClock(t *testing.T) {
 
 func TestJoinedDeviceSyncsAndSharesTheClock(t *testing.T) {
 	ana := apptest.New(t, apptest.Joinable(), apptest.Frozen())
-	ben := ana.Join(t, "Ben")
+	ben := ana.AddDesktop(t, "Ben")
 	id := ana.ReportIncident(t)
 	waittest.True(t, "the incident to reach Ben", func() bool { return ben.Has(id) })
 	if ana.Clock.Advance(time.Hour); !ben.Services().Now().Equal(ana.Clock.Now()) {

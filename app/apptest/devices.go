@@ -22,7 +22,7 @@ var Office = api.FirstSite{Name: "Berlin office", Code: "BER", Person: "Ana", Be
 func NewOffice(t testing.TB) (ana, ben, cem *App) {
 	t.Helper()
 	ana = New(t, Joinable(), FrozenAt(OfficeStart), WithSite(Office))
-	return ana, ana.Join(t, "Ben"), ana.Join(t, "Cem")
+	return ana, ana.AddDesktop(t, "Ben"), ana.AddDesktop(t, "Cem")
 }
 
 // NewNodePair returns the two sync nodes of a new site once both are Raft voters. Neither belongs to a person.
@@ -40,8 +40,8 @@ func NewNodePair(t testing.TB) (first, second *App) {
 	return first, second
 }
 
-// Join enrols a new desktop for a technician with the given name. The site must have been created with [Joinable].
-func (a *App) Join(t testing.TB, person string) *App {
+// AddDesktop enrols a new desktop for a technician with the given name. The site must have been created with [Joinable].
+func (a *App) AddDesktop(t testing.TB, person string) *App {
 	t.Helper()
 	return a.enrol(t, program.Desktop, person)
 }
@@ -61,7 +61,7 @@ func (a *App) enrol(t testing.TB, role program.Role, person string) *App {
 		return err, err == nil
 	})
 	other := open(t, t.TempDir(), role, a.Clock)
-	if _, err := other.Program.Join(t.Context(), api.Joining{Invite: invite.Text, Person: person}); err != nil {
+	if _, err := other.Join(t.Context(), api.Joining{Invite: invite.Text, Person: person}); err != nil {
 		t.Fatal(err)
 	}
 	return other

@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
+	"testing"
 )
 
 // root is the nearest folder above the working directory that holds go.mod. Go runs each test in its package's folder.
@@ -24,3 +25,13 @@ func Repository(path string) string { return filepath.Join(root(), filepath.From
 
 // Shared returns the absolute path of a file in the folder "shared" beside the repository, which holds the corpora and released data.
 func Shared(path string) string { return Repository("../shared/" + path) }
+
+// ReadShared returns the contents of a file in the folder "shared", and fails the test if it cannot be read.
+func ReadShared(t testing.TB, path string) string {
+	t.Helper()
+	raw, err := os.ReadFile(Shared(path))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(raw)
+}

@@ -1,0 +1,92 @@
+// Package integrationtest connects a test site to real mail and directory servers on loopback. It serves the tests of every area that
+// sends or receives mail.
+package integrationtest
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/google/uuid"
+
+	"holdfast/app/apptest"
+	"holdfast/app/remote/remotetest"
+	"holdfast/backend/core/waittest"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/format/mail"
+)
+
+// MailSite is a site with a frozen clock and the mailbox help@northlake.example.
+type MailSite struct {
+	*apptest.App
+	IMAP    *remotetest.IMAP
+	SMTP    *remotetest.SMTP
+	Mailbox string // the id of the mailbox record
+}
+
+// NewMailSite marks the test as parallel, starts an IMAP and an SMTP server, and connects a new site to them.
+func NewMailSite(t testing.TB) *MailSite {
+	t.Helper()
+	apptest.Parallel(t)
+	s := &MailSite{IMAP: remotetest.StartIMAP(t), SMTP: remotetest.StartSMTP(t)}
+	s.App = apptest.New(t, apptest.Frozen()) // after the servers, so that it is closed before them
+	s.Mailbox = Connect(t, s.App, "mailbox", apptest.Fields{
+		"email": "help@northlake.example", "imap_server": s.IMAP.Address, "smtp_server": s.SMTP.Address,
+	})
+	return s
+}
+
+// Connect creates a connection of the given kind with the certificate and the password of the test servers, and returns its id.
+func Connect(t testing.TB, p *apptest.App, kind string, fields apptest.Fields) string {
+	t.Helper()
+	fields["title"] = "Northlake IT"
+	fields["trusted_certificate"], _ = remotetest.Certificate()
+	id := p.Create(t, kind, fields)
+	p.WaitCommitted(t)
+	apptest.Post[any](t, p, "/connections/"+id+"/secret", apptest.Fields{"secret": remotetest.Password})
+	p.WaitCommitted(t)
+	return id
+}
+
+// Message returns a raw mail with a unique Message-ID. headers are further header lines, separated by CRLF.
+func Message(from, headers, text string) string {
+	return fmt.Sprintf("From: %s\r\nMessage-ID: <%s@test.example>\r\n%s\r\n\r\n%s\r\n", from, uuid.New(), headers, text)
+}
+
+// Receive delivers raw mails to the inbox, waits until the site has read them and returns all incidents.
+func (s *MailSite) Receive(t testing.TB, mails ...string) []*record.State {
+	t.Helper()
+	for _, raw := range mails {
+		s.IMAP.Deliver(t, raw)
+	}
+	waittest.Equal(t, "the number of unread mails", 0, func() int { return s.IMAP.Unread(t) })
+	if s.Services().Sync.Status().Decisions > 0 {
+		t.Errorf("the system's own edits need a person's review: %s", s.Body(t, "/conflicts"))
+	}
+	return s.Desk().Shelf().All("incident", nil)
+}
+
+// CountDeliveries returns the number of outgoing deliveries with a status such as "waiting", "sent" or "failed".
+func (s *MailSite) CountDeliveries(status string) int {
+	return len(s.Tables().For("delivery").Having(map[string][]string{"delivery_status": {status}}))
+}
+
+// WaitForDeliveries waits until exactly want deliveries have the given status.
+func (s *MailSite) WaitForDeliveries(t testing.TB, status string, want int) {
+	t.Helper()
+	waittest.Equal(t, "the number of "+status+" deliveries", want, func() int { return s.CountDeliveries(status) })
+}
+
+// Sent waits until at least total deliveries exist, whatever their status. It then advances the clock by a minute so that they are due,
+// and returns the mails that have gone out since the last call.
+func (s *MailSite) Sent(t testing.TB, total int) []*mail.Mail {
+	t.Helper()
+	waittest.For(t, fmt.Sprintf("at least %d deliveries", total), func() (int, bool) {
+		count := s.Tables().For("delivery").Len()
+		return count, count >= total
+	})
+	s.WaitCommitted(t)
+	s.Clock.Advance(time.Minute)
+	s.WaitForDeliveries(t, "waiting", 0)
+	return s.SMTP.Take(t)
+}
