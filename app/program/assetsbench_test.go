@@ -1,6 +1,7 @@
 package program
 
 import (
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"testing"
@@ -66,4 +67,15 @@ func BenchmarkAssets(b *testing.B) {
 			}
 		})
 	}
+}
+
+// inventoryOf is what an agent tells of a laptop with a screen.
+func inventoryOf(name, model string, programs ...string) []byte {
+	var software []map[string]string
+	for _, program := range programs {
+		software = append(software, map[string]string{"name": program})
+	}
+	listed, _ := json.Marshal(software)
+	return fmt.Appendf(nil, `{"deviceid": "agent", "content": {"hardware": {"name": %[1]q, "chassis_type": "Notebook"},
+		"bios": {"ssn": "SN-%[1]s", "smodel": %[2]q}, "monitors": [{"serial": "M-%[1]s"}], "antivirus": [{"enabled": true}], "softwares": %[3]s}}`, name, model, listed)
 }

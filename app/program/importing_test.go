@@ -3,13 +3,8 @@ package program
 import (
 	"bytes"
 	"context"
-	"log/slog"
-	"net/http"
-	"net/http/httptest"
-	"strings"
 	"testing"
 
-	"holdfast/app/api"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
@@ -89,33 +84,5 @@ func TestAPersonWorksWhileAnImportRuns(t *testing.T) {
 	}
 	if result := came(t, imports, running, "done").Result; result.Create["incident"] != count || made < 3 {
 		t.Errorf("%d tickets were imported, and %d of a person agreed meanwhile", result.Create["incident"], made)
-	}
-}
-
-// The pieces of a file are taken without the checks that other bodies go through, so what may be wrong with one is looked at on its own.
-func TestPiecesOfAFileAreBounded(t *testing.T) {
-	p := founded(t, t.TempDir())
-	defer shutAt(t, p)
-	x, err := p.Services().Exchange.Begin(t.Context(), api.ImportWish{As: "jsonl", Name: "tickets.jsonl", Size: 1 << 20})
-	if err != nil {
-		t.Fatal(err)
-	}
-	handler := api.New(api.Config{Modules: APIModules(), Program: p, Log: slog.New(slog.DiscardHandler)})
-	for name, c := range map[string]struct {
-		body  string
-		taken bool
-	}{
-		"no JSON":          {`{"data": "AA`, false},
-		"no base64":        {`{"data": "?"}`, false},
-		"more than agreed": {`{"data": "` + strings.Repeat("AAAA", limit.BlobChunkBytes/3+1) + `"}`, false},
-		"a whole piece":    {`{"data": "` + strings.Repeat("AAAA", limit.BlobChunkBytes/3) + `"}`, true},
-	} {
-		answer := httptest.NewRecorder()
-		request := httptest.NewRequest(http.MethodPut, api.Base+"/imports/"+x.ID+"/chunks/0", strings.NewReader(c.body))
-		request.Header.Set("Content-Type", "application/json")
-		handler.ServeHTTP(answer, request)
-		if taken := answer.Code == http.StatusOK; taken != c.taken || !taken && answer.Code/100 != 4 {
-			t.Errorf("%s: the answer is %d %s", name, answer.Code, answer.Body)
-		}
 	}
 }

@@ -1,0 +1,39 @@
+package importtests_test
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+
+	"holdfast/app/api"
+	"holdfast/app/apptest"
+	"holdfast/backend/core/limit"
+)
+
+// The pieces of a file are taken without the checks that other bodies go through, so what may be wrong with one is looked at on its own.
+func TestPiecesOfAFileAreBounded(t *testing.T) {
+	p := apptest.New(t)
+	x, err := p.Services().Exchange.Begin(t.Context(), api.ImportWish{As: "jsonl", Name: "tickets.jsonl", Size: 1 << 20})
+	if err != nil {
+		t.Fatal(err)
+	}
+	handler := p.Handler()
+	for name, c := range map[string]struct {
+		body  string
+		taken bool
+	}{
+		"no JSON":          {`{"data": "AA`, false},
+		"no base64":        {`{"data": "?"}`, false},
+		"more than agreed": {`{"data": "` + strings.Repeat("AAAA", limit.BlobChunkBytes/3+1) + `"}`, false},
+		"a whole piece":    {`{"data": "` + strings.Repeat("AAAA", limit.BlobChunkBytes/3) + `"}`, true},
+	} {
+		answer := httptest.NewRecorder()
+		request := httptest.NewRequest(http.MethodPut, api.Base+"/imports/"+x.ID+"/chunks/0", strings.NewReader(c.body))
+		request.Header.Set("Content-Type", "application/json")
+		handler.ServeHTTP(answer, request)
+		if taken := answer.Code == http.StatusOK; taken != c.taken || !taken && answer.Code/100 != 4 {
+			t.Errorf("%s: the answer is %d %s", name, answer.Code, answer.Body)
+		}
+	}
+}

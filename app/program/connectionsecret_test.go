@@ -1,0 +1,48 @@
+package program
+
+import (
+	"testing"
+
+	"github.com/google/uuid"
+
+	"holdfast/app/api"
+	"holdfast/app/remote/remotetest"
+	"holdfast/backend/core/fault"
+	integrationapi "holdfast/backend/itsm/integration/httpapi"
+)
+
+func connect(t testing.TB, p *Program, kind string, fields facts) string {
+	t.Helper()
+	fields["title"] = "Northlake IT"
+	fields["trusted_certificate"], _ = remotetest.Certificate()
+	id := asked[api.RecordView](t, p, "POST", "/records/"+kind, facts{"fields": fields}).ID
+	agreed(t, p)
+	asked[integrationapi.ConnectionSecret](t, p, "POST", "/connections/"+id+"/secret", facts{"secret": remotetest.Password})
+	agreed(t, p)
+	return id
+}
+
+func TestANodeThatComesLaterGetsTheSecret(t *testing.T) {
+	first, second, _ := twoNodes(t, func(*Program) []string { return nil })
+	id := connect(t, first, "mailbox", facts{"email": "help@northlake.example"})
+	caughtUp(t, second, first)
+	desktop := joined(t, first, t.TempDir())
+	defer shutAt(t, desktop)
+	third := openAt(t, t.TempDir())
+	defer shutAt(t, third)
+	third.config.Role = Node
+	if _, err := third.Join(t.Context(), api.Joining{Invite: inviteFor(t, first, "node")}); err != nil {
+		t.Fatal(err)
+	}
+	mailbox := first.site.desk.Shelf().One(uuid.MustParse(id))
+	for _, node := range []*Program{second, third} {
+		until(t, node, func() bool {
+			secret, _ := node.site.connector.Secret(mailbox)
+			return secret == remotetest.Password
+		})
+	}
+	caughtUp(t, desktop, first)
+	if _, err := desktop.site.connector.Secret(mailbox); !fault.Is(err, fault.Forbidden) {
+		t.Errorf("a desktop opens it: %v", err)
+	}
+}

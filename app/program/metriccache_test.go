@@ -1,0 +1,89 @@
+package program
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"net/url"
+	"os"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	reportingapi "holdfast/backend/itsm/reporting/httpapi"
+	"holdfast/backend/service/metrics"
+)
+
+func broughtIn(t testing.TB, p *Program, file string) {
+	running := begun(t, p.Services().Exchange, []byte(file))
+	if err := p.Services().Exchange.Run(t.Context(), running); err != nil {
+		t.Fatal(err)
+	}
+	came(t, p.Services().Exchange, running, "done")
+	agreed(t, p)
+}
+
+// threeYears gives a table of tickets as another tool would write it.
+func threeYears(count int) string {
+	random, lines := rand.New(rand.NewPCG(3, 3)), []string{"Number,Title,Status,Created,Resolved at,Team,Priority,Caller"}
+	for i := range count {
+		opened := time.Now().Add(-time.Duration(24+random.IntN(3*365*24)) * time.Hour)
+		status, resolved := "Closed", opened.Add(time.Duration(random.IntN(1400))*time.Minute).Format(time.RFC3339)
+		if i%50 == 0 {
+			status, resolved = "In progress", ""
+		}
+		lines = append(lines, fmt.Sprintf("T%d,Fault,%s,%s,%s,Team %d,%d,User %d", i, status, opened.Format(time.RFC3339), resolved, i%12, 1+i%4, i%120))
+	}
+	return strings.Join(lines, "\n")
+}
+
+func TestFiguresOfTheFileAreThoseMadeAnew(t *testing.T) {
+	folder := t.TempDir()
+	p := founded(t, folder)
+	broughtIn(t, p, threeYears(2000))
+	want := figured(t, p, "resolution?by=team")
+	reportOnly(t, p)
+	for _, damaged := range []bool{false, true} {
+		shutAt(t, p)
+		if _, err := os.Stat(p.path(figuresFile)); err != nil || damaged && os.Truncate(p.path(figuresFile), 999) != nil {
+			t.Fatal(err)
+		}
+		p = openAt(t, folder)
+		saysAll(t, figured(t, p, "resolution?by=team")+figured(t, p, "backlog"), want+"|41|")
+	}
+	shutAt(t, p)
+}
+
+// BenchmarkDashboards asks for all tiles of each at once, as a window does, beside 100,000 tickets of three years.
+func BenchmarkDashboards(b *testing.B) {
+	p := founded(b, b.TempDir())
+	defer shutAt(b, p)
+	broughtIn(b, p, threeYears(100_000))
+	for _, name := range []string{"first", "after a start"} {
+		b.Run(name, func(b *testing.B) {
+			for b.Loop() {
+				p.site.services.Tally = p.site.newTally()
+				asked[reportingapi.Report](b, p, "GET", "/reports/created", nil)
+			}
+		})
+	}
+	for _, board := range metrics.UsualDashboards() {
+		for _, period := range []string{board.Period, "all", board.Period + "&where=team=Team+3"} {
+			b.Run(board.Key+"/"+period, func(b *testing.B) {
+				for b.Loop() {
+					var tiles sync.WaitGroup
+					for _, tile := range board.Tiles {
+						tiles.Go(func() {
+							question := url.Values{"by": {tile.By}, "where": tile.Where}
+							if f, _ := metrics.Called(tile.Figure); !f.Ahead() {
+								question.Set("period", period)
+							}
+							ask(b, p, "GET", "/reports/"+tile.Figure+"?"+question.Encode(), nil)
+						})
+					}
+					tiles.Wait()
+				}
+			})
+		}
+	}
+}

@@ -1,0 +1,226 @@
+package recordtests_test
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/google/uuid"
+
+	"holdfast/app/api"
+	"holdfast/app/apptest"
+	"holdfast/backend/core/waittest"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	changeapi "holdfast/backend/itsm/change/httpapi"
+	"holdfast/backend/itsm/finance"
+	"holdfast/backend/itsm/governance"
+	"holdfast/backend/itsm/ticket"
+)
+
+// clients makes records as a client does that knows nothing but what the API says of their kinds.
+type clients struct {
+	kinds []api.KindDetail
+	made  map[string][2]string // two records of a kind, which fields of others name
+}
+
+// particulars are values of fields that do not take any of their type.
+var particulars = map[string][2]string{
+	governance.FieldRate:    {"0.3", "2"},
+	identity.FieldZone:      {"Europe/Paris", "Asia/Tokyo"},
+	finance.FieldRate:       {"0.9", "1,1"},
+	governance.FieldRecords: {"incident", "request"},
+	governance.FieldAwareAt: {"2026-03-10T12:00:00Z", "2026-03-11T12:00:00Z"}, // before anybody is told
+}
+
+// value gives one of two values that a field can hold.
+func (c *clients) value(t *testing.T, p *apptest.App, field api.FieldMeta, which int) any {
+	t.Helper()
+	if len(field.Choices) > 0 {
+		return field.Choices[which%len(field.Choices)].Key
+	}
+	if both, particular := particulars[field.Name]; particular {
+		return both[which]
+	}
+	switch record.Type(field.Type) {
+	case record.TypeText, record.TypeMarkdown, record.TypeChoice:
+		return []string{"one", "two"}[which]
+	case record.TypeRef:
+		return c.two(t, p, cmp.Or(field.Target, "incident"))[which]
+	case record.TypeFlag:
+		return which == 0
+	case record.TypeInteger, record.TypeMoney:
+		return which + 1
+	case record.TypeInstant: // ahead: the leader ends what has expired, and would be a third party to the conflict
+		return time.Now().UTC().Truncate(24*time.Hour).AddDate(0, 0, 30+which).Format(time.RFC3339)
+	}
+	return map[string]any{"text": []string{"one", "two"}[which]}
+}
+
+// change gives the mutations with which somebody changes a field who has seen no value of it.
+func (c *clients) change(t *testing.T, p *apptest.App, field api.FieldMeta, which int) []any {
+	t.Helper()
+	change := map[string]any{"op": "set", "field": field.Name, "value": c.value(t, p, field, which), "seen": []string{}}
+	if field.Rule == string(record.RuleText) {
+		change["op"], change["base"] = "text", ""
+	}
+	changes := []any{change}
+	if reason := reasons[field.Name]; reason != "" {
+		changes = append(changes, map[string]any{"op": "set", "field": reason, "value": "The director asked for it.", "seen": []string{}})
+	}
+	return changes
+}
+
+// reasons are the fields that say why another one is set by hand.
+var reasons = map[string]string{trait.FieldPriority: trait.FieldPriorityReason, ticket.FieldDueSet: ticket.FieldDueReason}
+
+// two gives two records of a kind, and makes them where there are none.
+func (c *clients) two(t *testing.T, p *apptest.App, kind string) [2]string {
+	t.Helper()
+	if both, done := c.made[kind]; done {
+		return both
+	}
+	c.made[kind] = [2]string{} // for kinds that name each other
+	c.made[kind] = [2]string{c.make(t, p, kind, 0), c.make(t, p, kind, 1)}
+	return c.made[kind]
+}
+
+// make makes a record with what its kind asks for, and gives its id.
+func (c *clients) make(t *testing.T, p *apptest.App, name string, which int) string {
+	t.Helper()
+	at := slices.IndexFunc(c.kinds, func(k api.KindDetail) bool { return k.Name == name })
+	kind := c.kinds[at]
+	fields := map[string]any{}
+	for _, field := range kind.Fields {
+		if slices.Contains(kind.Asked, field.Name) {
+			fields[field.Name] = c.value(t, p, field, which)
+		}
+	}
+	return apptest.Post[api.RecordView](t, p, "/records/"+name, map[string]any{"fields": fields}).ID
+}
+
+// conflictsOf gives what the review shows of a record, by field.
+func conflictsOf(t *testing.T, p *apptest.App, id record.ID) map[string]api.ConflictView {
+	t.Helper()
+	found := map[string]api.ConflictView{}
+	for _, one := range apptest.Get[api.Review](t, p, "/conflicts").Conflicts {
+		if one.Record.ID == id.String() {
+			found[one.Field] = one
+		}
+	}
+	return found
+}
+
+// contending are the rules by which a field keeps the values of people who did not see each other's.
+var contending = []record.Rule{record.RuleRegister, record.RuleText, record.RuleUnique}
+
+// Whatever counts as a conflict on a record is shown among the decisions, and can be settled there: in every kind and field that two people can change at once.
+func TestEveryConflictIsShownAndCanBeSettled(t *testing.T) {
+	p := apptest.New(t)
+	c := &clients{kinds: apptest.Get[api.KindList](t, p, "/kinds").Kinds, made: map[string][2]string{}}
+	for _, kind := range c.kinds {
+		if !kind.May.Create {
+			t.Logf("%s: nobody makes one", kind.Name)
+			continue
+		}
+		id := record.ID(uuid.MustParse(c.make(t, p, kind.Name, 0)))
+		refused := map[string]string{}
+		for _, field := range kind.Fields {
+			from := c
+			if field.Name == "includes" { // a step cannot include the plans that it belongs to
+				from = &clients{kinds: c.kinds, made: map[string][2]string{}}
+			}
+			for which := range 2 {
+				change := map[string]any{"changes": from.change(t, p, field, which)}
+				if answer := p.Request(t, http.MethodPost, "/records/"+id.String()+"/changes", change); answer.Code != http.StatusOK {
+					refused[field.Name] = answer.Body.String()
+				}
+			}
+		}
+		p.WaitCommitted(t)
+		state, err := p.Store().View(id)
+		if err != nil {
+			t.Fatal(err)
+		}
+		shown := conflictsOf(t, p, id)
+		for _, field := range kind.Fields {
+			held := state.Fields[field.Name]
+			if kind.Name == governance.KindGrant && slices.Contains([]string{governance.FieldHolder, governance.FieldRight}, field.Name) {
+				apptest.AssertContains(t, refused[field.Name], "stays as it was requested") // nobody can change these, so no two can
+				continue
+			}
+			if len(held.Conflicts()) == 0 {
+				if !field.ReadOnly && slices.Contains(contending, record.Rule(field.Rule)) {
+					t.Errorf("%s: the test brings no conflict about in %s: %.300s", kind.Name, field.Name, refused[field.Name])
+				}
+				continue
+			}
+			conflict, listed := shown[field.Name]
+			if !listed {
+				t.Errorf("%s: the conflict in %s is not shown", kind.Name, field.Name)
+				continue
+			}
+			settle := map[string]any{"op": "set", "field": field.Name, "value": conflict.Others[0].Value, "seen": conflict.Seen}
+			if conflict.Rule == string(record.RuleText) {
+				settle = map[string]any{"op": "text", "field": field.Name, "value": conflict.Others[0].Value, "base": conflict.Shown.Value, "seen": conflict.Seen}
+			}
+			answer := p.Request(t, http.MethodPost, "/records/"+id.String()+"/changes", map[string]any{"action": "settle", "changes": []any{settle}})
+			p.WaitCommitted(t)
+			if _, still := conflictsOf(t, p, id)[field.Name]; still {
+				t.Errorf("%s: the conflict in %s cannot be settled: %s", kind.Name, field.Name, answer.Body)
+			}
+		}
+	}
+}
+
+// One archives a ticket that another goes on with, neither knowing of the other.
+func TestAnArchivedTicketThatOthersChangedIsSettled(t *testing.T) {
+	p := apptest.New(t, apptest.Joinable())
+	q := p.AddDesktop(t, "Ben")
+	p.Promote(t, q)
+	for _, archived := range []bool{true, false} {
+		id := p.ReportIncident(t)
+		q.WaitForField(t, id.String(), "title", apptest.ReportedTitle)
+		p.WaitCommitted(t)
+		q.GoOffline(t)
+		q.Mutate(t, id, record.Mutation{Op: record.OpArchive})
+		p.Rename(t, id, "Goes on")
+		q.GoOnline(t)
+		q.WaitCommitted(t)
+		q.WaitForField(t, id.String(), "title", "Goes on")
+		conflict, shown := conflictsOf(t, q, id)[record.FieldArchived]
+		if !shown {
+			t.Fatal("nobody sees that it is archived and goes on")
+		}
+		if conflict.Shown.By == nil || len(conflict.Others) != 1 || conflict.Others[0].By == nil {
+			t.Errorf("it does not say who: %+v", conflict)
+		}
+		q.Request(t, http.MethodPost, "/records/"+id.String()+"/changes", map[string]any{"action": "settle", "changes": []any{map[string]any{"op": "set", "field": "archived", "value": archived, "seen": conflict.Seen}}})
+		waittest.For(t, "no conflicts on either device", func() (any, bool) {
+			here := conflictsOf(t, p, id)
+			there := conflictsOf(t, q, id)
+			return []any{here, there}, len(here) == 0 && len(there) == 0
+		})
+		state, err := p.Store().View(id)
+		if err != nil || state.Archived != archived {
+			t.Errorf("it is archived: %v, want %v (%v)", state.Archived, archived, err)
+		}
+	}
+}
+
+// Somebody answers what a change risks, one question after the other: nobody else has a say in it.
+func TestAnswersAboutARiskAreNoConflict(t *testing.T) {
+	p := apptest.New(t)
+	c := &clients{kinds: apptest.Get[api.KindList](t, p, "/kinds").Kinds, made: map[string][2]string{}}
+	id := c.make(t, p, "change", 0)
+	risk := apptest.Get[changeapi.RiskView](t, p, "/changes/"+id+"/risk")
+	for _, question := range risk.Questions {
+		risk = apptest.Post[changeapi.RiskView](t, p, "/changes/"+id+"/risk", map[string]any{"answers": map[string]int{question.Key: 1}})
+	}
+	if open := conflictsOf(t, p, record.ID(uuid.MustParse(id))); len(open) > 0 || risk.Risk == "" {
+		t.Errorf("the risk is %q, and these wait for a decision: %v", risk.Risk, open)
+	}
+}

@@ -1,0 +1,50 @@
+package recordtests_test
+
+import (
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+
+	"holdfast/app/api"
+	"holdfast/app/apptest"
+	"holdfast/backend/core/waittest"
+)
+
+// The board names who has an asset, and a new link with a ticket begins as what problems mostly are to them.
+func TestCardsAndLinksSayWhatTheirKindMeans(t *testing.T) {
+	p := apptest.New(t)
+	me := p.Actor().Person.String()
+	laptop := apptest.Post[api.RecordView](t, p, "/records/asset", apptest.CreateBody("name", "nb-1", "class", "laptop", "user", me))
+	var card *api.Row
+	waittest.For(t, "the laptop's card", func() (any, bool) {
+		board := apptest.Get[api.Board](t, p, "/board?kind=asset&by=status")
+		for _, column := range board.Columns {
+			for i := range column.Records {
+				if column.Records[i].ID == laptop.ID {
+					card = &column.Records[i]
+				}
+			}
+		}
+		return board, card != nil
+	})
+	if card.User == nil || card.User.ID != me {
+		t.Errorf("the card names %+v", card.User)
+	}
+	problem := apptest.Post[api.RecordView](t, p, "/records/problem", apptest.CreateBody("title", "Batteries swell"))
+	for _, meaning := range apptest.Get[api.LinkList](t, p, "/records/"+problem.ID+"/links").Meanings {
+		if slices.Contains(meaning.UsualWith, "incident") != (meaning.As == "causes") {
+			t.Errorf("%+v", meaning)
+		}
+	}
+}
+
+// Whoever writes what nobody can choose hears it as their own mistake, with what there is.
+func TestAWrongChoiceIsRefusedWithWhatIsAllowed(t *testing.T) {
+	p := apptest.New(t)
+	wrong := apptest.CreateBody("title", "Pump", "impact", "medium")
+	answer := p.Request(t, http.MethodPost, "/records/problem", wrong)
+	if answer.Code != http.StatusUnprocessableEntity || !strings.Contains(answer.Body.String(), "2 (Medium)") {
+		t.Errorf("answered with %d %s", answer.Code, answer.Body)
+	}
+}

@@ -1,0 +1,115 @@
+package module_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"holdfast/app/api"
+	"holdfast/app/apptest"
+	"holdfast/app/imports"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/testinput"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/exchange"
+	"holdfast/backend/itsm/asset"
+)
+
+// expectAssets compares the number of assets, and fields of some of them by name.
+func expectAssets(t *testing.T, p *apptest.App, count int, want map[string]map[string]string) {
+	t.Helper()
+	p.WaitCommitted(t)
+	p.AwaitLists(t.Context())
+	all := assets(t, p, "")
+	if len(all) != count {
+		t.Errorf("there are %d assets, want %d", len(all), count)
+	}
+	for name, fields := range want {
+		if all[name] == nil {
+			t.Errorf("there is no asset %s", name)
+			continue
+		}
+		for field, value := range fields {
+			if got := all[name][field]; got != value {
+				t.Errorf("the %s of %s is %q, want %q", field, name, got, value)
+			}
+		}
+	}
+}
+
+// The expected values are model-labelled from the files.
+func TestInventoriesOfComputersSwitchesAndPrintersAreImported(t *testing.T) {
+	p := apptest.New(t)
+	files := []string{"faults/switch.json", "faults/placeholder-tag-1.json", "faults/placeholder-tag-2.json"}
+	for name := range strings.FieldsSeq(`computer_1 computer_1_partial_cpu computer_1_partial_softs computer_2 computer_2_partial_vms
+		networkequipment_3 networkequipment_5 printer_1 printer_3`) {
+		files = append(files, "corpora/glpi-inventory/"+name+".json")
+	}
+	for _, file := range files {
+		if plan := p.ImportDetected(t, testinput.ReadShared(t, file)).Plan; plan.Failed > 0 || len(plan.Warnings) > 0 {
+			t.Errorf("%s: errors %+v, warnings %+v", file, plan.Errors, plan.Warnings)
+		}
+	}
+	for _, partial := range []string{`"bios": {"ssn": "640HP72"}`, `"hardware": {"name": "glpixps"}`, `"versionclient": "1"`} {
+		file := `{"deviceid": "glpixps-2018-07-09-09-07-13", "partial": true, "content": {` + partial + `}}`
+		if plan := p.ImportDetected(t, file).Plan; plan.Skip != 1 || plan.Change > 0 || len(plan.Create) > 0 {
+			t.Errorf("an inventory of only %s would do %+v", partial, plan)
+		}
+	}
+	expectAssets(t, p, 10, map[string]map[string]string{
+		"sw-hall":      {"class": "Network device", "serial": "FX100A", "model": "M1", "manufacturer": "Maker", "own_ip_address": "192.0.2.7"},
+		"pc1":          {"class": "Laptop", "serial": "PF77K1", "asset_tag": ""},
+		"pc2":          {"class": "Laptop", "serial": "PF77K2", "asset_tag": ""},
+		"glpixps":      {"class": "Laptop", "serial": "640HP72", "model": "XPS 13 9350", "own_disk": "256", "own_memory": "8"},
+		"COMP1":        {"asset_tag": "COMP1", "serial": "2FAGP34"},
+		"HP-2530-48G":  {"serial": "CN5BFP62CP", "own_firmware": "YA.15.12.0015", "own_ports": "52", "own_mac_address": "b0:5a:da:10:10:80"},
+		"DGS-3420-52T": {"serial": "R3843D1000001", "location": "WOB Serverraum", "manufacturer": "D-Link"},
+		"NPIF2BE10":    {"class": "Printer", "serial": "PHCVN191TG", "model": "HP LaserJet M507", "own_ip_address": "10.59.29.175"},
+		"MX5970":       {"class": "Printer", "serial": "SDFSDF9874"},
+	})
+
+	empty, err := imports.ReadInventory(strings.NewReader(`{"deviceid": "new-2026-01-01-10-00-00", "content": {"versionclient": "1"}}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := p.TakeInventories(t.Context(), empty)[0]; !strings.Contains(fault.SentenceOf(err), "no device name") {
+		t.Errorf("an empty inventory is answered with %v", err)
+	}
+}
+
+func TestPlaceholdersAndSharedTagsBlockNoDevice(t *testing.T) {
+	p := apptest.New(t)
+	report := func(name, serial, tag string) *api.ImportPlan {
+		const file = `{"deviceid": "a", "content": {"hardware": {"name": %q}, "bios": {"ssn": %q, "assettag": %q}}}`
+		return p.ImportDetected(t, fmt.Sprintf(file, name, serial, tag)).Plan
+	}
+	// Earlier releases stored the placeholders that an import brought.
+	for name, tag := range map[string]string{"old-1": "No Asset Information", "old-2": "Asset-1234567890"} {
+		report(name, "SER-"+name, "")
+		old := assetCalled(t, p, name)
+		stored := old.Setting(asset.FieldTag, record.Text(tag))
+		stored.On = old.Created.When()
+		item := exchange.Item{Mutations: []record.Mutation{stored}}
+		if _, err := p.Store().Append(t.Context(), item.Draft(old.Space, p.Actor().Person)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	expectAssets(t, p, 2, map[string]map[string]string{"old-1": {"asset_tag": "No Asset Information"}})
+	report("new-1", "SER-1", "No Asset Information")
+	report("new-2", "SYS-1234567890", "No Asset Information")
+	report("new-3", "SYS-1234567890", "Asset-1234567890")
+	report("old-1", "SER-old-1", "No Asset Information")
+	report("renamed", "SER-old-2", "A-7")
+	if warnings := report("clone", "SER-2", "A-7").Warnings; len(warnings) != 1 || warnings[0].Cause != "shared_tag" {
+		t.Errorf("a tag that another device has gives the warnings %+v", warnings)
+	}
+	listed := p.ImportDetected(t, "Name,Asset Tag\nrow-1,No Asset Tag\nrow-2,No Asset Tag\n").Plan
+	if len(listed.Warnings) != 1 || listed.Warnings[0].Cause != "placeholder" || listed.Warnings[0].Count != 2 {
+		t.Errorf("placeholders in a table give the warnings %+v", listed.Warnings)
+	}
+	none := map[string]string{"asset_tag": "", "serial": ""}
+	expectAssets(t, p, 8, map[string]map[string]string{
+		"new-1": {"asset_tag": "", "serial": "SER-1"}, "new-2": none, "new-3": none, "row-1": none, "row-2": none,
+		"old-1": {"asset_tag": ""}, "renamed": {"asset_tag": "A-7"}, "clone": {"asset_tag": "", "serial": "SER-2"},
+	})
+}

@@ -1,0 +1,123 @@
+package module_test
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+
+	"holdfast/app/api"
+	"holdfast/app/apptest"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
+	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+)
+
+// asks makes a request for something at a price, up for approval.
+func asks(t *testing.T, p *apptest.App, price string) record.ID {
+	t.Helper()
+	service, err := p.Desk().Create(
+		t.Context(),
+		p.Actor(),
+		desk.Creation{Kind: "service", Fields: map[string]record.Value{"title": record.Text("Laptops")}},
+	)
+	if err != nil {
+		t.Fatal(err)
+	}
+	state, err := p.Desk().Create(t.Context(), p.Actor(), desk.Creation{Kind: "request", Fields: map[string]record.Value{
+		"title": record.Text("A laptop"), "description": record.Text(price),
+		"caller": record.Ref(p.Actor().Person), "channel": record.Text("phone"), "service": record.Ref(service.ID),
+	}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	take(t, p, state.ID, "awaiting_approval")
+	return state.ID
+}
+
+func take(t *testing.T, p *apptest.App, id record.ID, status string) {
+	t.Helper()
+	state, err := p.Store().View(id)
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Mutate(t, id, record.Mutation{Op: record.OpTransition, Field: "status", From: state.Shown("status").AsText(), Value: record.Text(status)})
+}
+
+func reprice(t *testing.T, p *apptest.App, id record.ID, price string) {
+	t.Helper()
+	state, err := p.Store().View(id)
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Mutate(t, id, record.Mutation{
+		Op:    record.OpText,
+		Field: "description",
+		Value: record.Text(price),
+		Base:  state.Shown("description"),
+		Seen:  state.SeenIn("description"),
+	})
+}
+
+func statusAt(t *testing.T, p *apptest.App, id record.ID) string {
+	t.Helper()
+	return p.Record(t, id.String()).Text("status")
+}
+
+// Somebody approves a request for 900 without a network, while others make it 9,000.
+func TestARequestThatChangedIsApprovedAgain(t *testing.T) {
+	p := apptest.New(t, apptest.Joinable())
+	q := p.AddDesktop(t, "Ben")
+	p.Promote(t, q)
+	id := asks(t, p, "900")
+	q.WaitForStatus(t, id.String(), "awaiting_approval")
+	p.WaitCommitted(t)
+	q.GoOffline(t)
+	take(t, q, id, "approved")
+	reprice(t, p, id, "9,000")
+	p.WaitCommitted(t)
+	q.GoOnline(t)
+	q.WaitCommitted(t)
+	ticket := apptest.Get[ticketapi.TicketView](t, q, "/tickets/"+id.String())
+	if ticket.Status.Key != "awaiting_approval" || len(ticket.Parked) != 1 {
+		t.Fatalf("the request is %s with %d parked changes", ticket.Status.Key, len(ticket.Parked))
+	}
+	if changed := ticket.Parked[0].Changed; len(changed) != 1 || changed[0].Then != "900" || changed[0].Now != "9,000" {
+		t.Errorf("it says that this changed: %+v", changed)
+	}
+
+	q.Request(t, http.MethodPost, "/sync/retry", map[string]string{"edit": ticket.Parked[0].Edit})
+	p.WaitForStatus(t, id.String(), "approved")
+	p.WaitCommitted(t)
+	reprice(t, p, id, "90,000")
+	q.WaitForStatus(t, id.String(), "awaiting_approval")
+	if changed := apptest.Get[ticketapi.TicketView](t, q, "/tickets/"+id.String()).SinceDecided; len(changed) != 1 || changed[0].Then != "9,000" ||
+		changed[0].Now != "90,000" {
+		t.Errorf("since the approval, it says, this changed: %+v", changed)
+	}
+}
+
+// A page still shows a request for 900 when somebody approves it there; the device holds by then that it costs 9,000.
+func TestAnApprovalIsBoundToWhatThePageShowed(t *testing.T) {
+	p := apptest.New(t)
+	id := asks(t, p, "900")
+	page := apptest.Get[ticketapi.TicketView](t, p, "/tickets/"+id.String())
+	approve := func(sight string) map[string]any {
+		return map[string]any{"changes": []map[string]any{{"op": "transition", "to": "approved", "sight": sight}}}
+	}
+	path := "/records/" + id.String() + "/changes"
+	reprice(t, p, id, "9,000")
+	if answer := p.Request(t, http.MethodPost, path, approve(page.Sight)); answer.Code != http.StatusConflict ||
+		!strings.Contains(answer.Body.String(), string(desk.JudgedChanged)) || statusAt(t, p, id) != "awaiting_approval" {
+		t.Errorf("an approval of what it said before gave %d %s, and it is %s", answer.Code, answer.Body, statusAt(t, p, id))
+	}
+	if answer := p.Request(t, http.MethodPost, path, approve("nonsense")); answer.Code != http.StatusUnprocessableEntity {
+		t.Errorf("something else than a sight gave %d %s", answer.Code, answer.Body)
+	}
+	p.Request(t, http.MethodPost, path, approve(apptest.Get[ticketapi.TicketView](t, p, "/tickets/"+id.String()).Sight))
+	p.WaitForStatus(t, id.String(), "approved")
+	p.WaitCommitted(t)
+
+	earlier := asks(t, p, "900") // clients that know of no sight go on working
+	apptest.Post[api.RecordView](t, p, "/records/"+earlier.String()+"/changes", approve(""))
+	p.WaitForStatus(t, earlier.String(), "approved")
+}

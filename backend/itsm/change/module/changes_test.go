@@ -1,0 +1,296 @@
+package module_test
+
+import (
+	"io"
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/uuid"
+
+	"holdfast/app/api"
+	"holdfast/app/apptest"
+	"holdfast/app/gateway"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/waittest"
+	"holdfast/backend/desk"
+	changeapi "holdfast/backend/itsm/change/httpapi"
+	"holdfast/backend/itsm/change/release"
+)
+
+// changeFor is a change of a service that has all that its approval asks for, planned for tomorrow.
+func changeFor(t *testing.T, p *apptest.App, kind, service string, more map[string]any) string {
+	t.Helper()
+	start := p.Clock.Now().Add(30 * time.Hour)
+	fields := apptest.Fields{
+		"title": "New firmware", "type": kind, "services": []string{service}, "start": start, "end": start.Add(time.Hour), "implementer": p.Actor().Person,
+		"risk": "high", "plan": "Load it", "test_plan": "Call", "backout_plan": "Load the old one", "outage": true, "clash_reason": "Known",
+	}
+	maps.Copy(fields, more)
+	return p.Create(t, "change", fields)
+}
+
+func TestABoardDecidesInItsMeetingForThoseWhoAreThere(t *testing.T) {
+	ana, ben, cem := apptest.NewOffice(t)
+	ana.PublishFile(t, "approvals/change.yaml", "groups: [{label: Board, people: [Ana, Cem], quorum: all}]\n")
+	ana.Publish(t)
+	service := ana.Create(t, "service", map[string]any{"title": "Telephony"})
+	held := ana.Create(t, "meeting", map[string]any{"title": "Board", "chair": ana.Actor().Person, "least_risk": "high"})
+	ana.Transition(t, held, "in_session")
+	ben.WaitForStatus(t, held, "in_session")
+	cem.WaitForStatus(t, held, "in_session")
+	slight, grave := changeFor(t, ben, "normal", service, map[string]any{"risk": "low"}), changeFor(t, ben, "normal", service, nil)
+	ben.Transition(t, slight, "assess", "authorize")
+	ben.Transition(t, grave, "assess", "authorize")
+	ben.WaitCommitted(t)
+	ana.WaitForStatus(t, grave, "authorize")
+	agenda := func() changeapi.Agenda {
+		return apptest.Get[changeapi.Agenda](t, ana, "/meetings/"+held+"/agenda")
+	}
+	if items := agenda().Items; len(items) != 1 || items[0].Change.ID != grave || items[0].Part != "decide" || len(items[0].SpeakFor) > 0 {
+		t.Fatalf("the agenda is %+v", items)
+	}
+	forCem := func(id string) error {
+		_, err := ana.Desk().Vote(t.Context(), ana.Actor(), uuid.MustParse(id), desk.Ballot{Yes: true, Seat: cem.Actor().Person, Meeting: uuid.MustParse(held)})
+		return err
+	}
+	if !fault.Is(forCem(grave), fault.Forbidden) {
+		t.Fatal("the chair answers for a member who is not there")
+	}
+	apptest.Post[api.RecordView](t, cem, "/meetings/"+held+"/attendance", map[string]any{"present": true})
+	cem.WaitCommitted(t)
+	apptest.Post[api.RecordView](t, ana, "/records/"+grave+"/vote", map[string]any{"approve": true, "meeting": held})
+	apptest.Post[api.RecordView](t, ana, "/meetings/"+held+"/minutes", map[string]any{"change": grave, "text": "Agreed: at night"})
+	ana.Transition(t, held, "held")
+	ana.WaitForStatus(t, grave, "scheduled")
+	ben.WaitForStatus(t, grave, "scheduled")
+	if items := agenda().Items; len(items) != 1 || items[0].Part != "discussed" || !slices.Equal(items[0].Minutes, []string{"Agreed: at night"}) {
+		t.Errorf("the minutes are %+v", items)
+	}
+	if !fault.Is(forCem(slight), fault.Forbidden) {
+		t.Error("the chair answers for a member after the meeting")
+	}
+}
+
+func TestAnApprovalWhoseTimeIsOverGoesToThoseAbove(t *testing.T) {
+	ana, ben, _ := apptest.NewOffice(t)
+	ana.PublishFile(t, "approvals/change.yaml", "days: 2\ngroups: [{label: Board, people: [Cem]}]\n")
+	ana.Publish(t)
+	service := ana.Create(t, "service", map[string]any{"title": "Telephony"})
+	ben.WaitForStatus(t, service, "")
+	id := changeFor(t, ben, "normal", service, nil)
+	ben.Transition(t, id, "assess", "authorize")
+	ben.WaitCommitted(t)
+	ana.WaitForStatus(t, id, "authorize")
+	if early := apptest.Get[api.AskedOfYou](t, ana, "/approvals").Records; len(early) > 0 {
+		t.Fatalf("she is asked while Cem has time: %+v", early)
+	}
+	ana.Clock.Advance(49 * time.Hour)
+	if !ana.ApprovePending(t).Escalated {
+		t.Error("nothing says why she is asked")
+	}
+	ana.WaitCommitted(t)
+	ana.WaitForStatus(t, id, "scheduled")
+
+	ana.Edit(t, id, map[string]any{"op": "add", "field": "assets", "value": ana.Create(t, "asset", map[string]any{"name": "pbx", "class": "server"})})
+	ana.WaitForStatus(t, id, "authorize")
+	if since := apptest.Get[api.RecordDetail](t, ana, "/records/"+id).SinceDecided; len(since) != 1 || since[0].Now != "pbx" {
+		t.Errorf("as the difference it shows %+v", since)
+	}
+}
+
+func TestWhatFollowsAChangeCountsAgainstTheNextOne(t *testing.T) {
+	p := apptest.New(t, apptest.Frozen())
+	p.PublishFile(t, "templates/kinds/disk.yaml", "label: Disk\nkind: change\nfields: {type: standard, reason: One has failed}\ntasks: [{title: Swap it}]\n")
+	p.Publish(t)
+	mia := p.Create(t, "person", map[string]any{"title": "Mia", "email": "mia@example.org"})
+	service := p.Create(t, "service", map[string]any{"title": "Files"})
+	server := p.Create(t, "asset", map[string]any{"name": "srv-1", "class": "server"})
+	guest := p.Create(t, "asset", map[string]any{"name": "vm-1", "class": "virtual_machine", "user": mia})
+	link := func(from, as, to string) {
+		apptest.Post[api.LinkList](t, p, "/records/"+from+"/links", map[string]any{"as": as, "to": to})
+		p.WaitCommitted(t)
+		p.AwaitLists(t.Context())
+	}
+	link(guest, "runs_on", server)
+	incident := func(hoursLater time.Duration) string {
+		p.Clock.Advance(hoursLater * time.Hour)
+		id := p.Create(t, "incident", map[string]any{"title": "Slow", "caller": mia, "channel": "phone"})
+		link(id, "relates_to", guest)
+		return id
+	}
+	disk := func() string {
+		return changeFor(t, p, "standard", service, map[string]any{"procedure": "disk", "assets": []string{server}, "close_code": "successful", "timing_reason": "Early"})
+	}
+	incident(0)
+	id := disk()
+	for _, step := range [][2]string{{"scheduled", "Not available meanwhile: Files.\n\nWhy: One has failed"}, {"implement", "has begun"}, {"review", "is done"}} {
+		p.Transition(t, id, step[0])
+		notice := apptest.Get[changeapi.ChangeNotice](t, p, "/changes/"+id+"/notice")
+		if notice.Sent || !strings.Contains(notice.Text, step[1]) || !slices.Equal(notice.Addresses, []string{"mia@example.org"}) {
+			t.Errorf("the notice in %s is %+v", step[0], notice)
+		}
+		apptest.Post[api.RecordView](t, p, "/changes/"+id+"/notice", map[string]any{"text": notice.Text})
+	}
+	soon, late := incident(71), incident(2)
+	if tasks, _ := p.Desk().Tasks(uuid.MustParse(id)); len(tasks) != 1 {
+		t.Errorf("its procedure brought %d tasks", len(tasks))
+	}
+	if found := apptest.Get[changeapi.Aftermath](t, p, "/changes/"+id+"/aftermath").Suspects; len(found) != 1 || found[0].ID != soon {
+		t.Errorf("proposed are %+v", found)
+	}
+	for ticket, want := range map[string]int{soon: 1, late: 0} {
+		if got := apptest.Get[changeapi.RecentChanges](t, p, "/tickets/"+ticket+"/recent-changes").Changes; len(got) != want {
+			t.Errorf("a ticket is offered %+v, want %d", got, want)
+		}
+	}
+	for range 2 {
+		p.Transition(t, disk(), "scheduled", "implement", "review")
+	}
+	link(soon, "caused_by", id)
+	if got := apptest.Get[changeapi.TrackRecordView](t, p, "/changes/success"); got != (changeapi.TrackRecordView{Done: 3, Successful: 2}) {
+		t.Errorf("the success rate is %+v", got)
+	}
+	risk := apptest.Post[changeapi.RiskView](t, p, "/changes/"+disk()+"/risk", map[string]any{"answers": map[string]int{"history": 0}})
+	if history := risk.Questions[4]; *history.Answer != 2 || history.Past.By != "procedure" {
+		t.Errorf("two of three count as %d: %+v", *history.Answer, history.Past)
+	}
+}
+
+func TestACalendarSubscribesToChangesAndWindows(t *testing.T) {
+	p := apptest.New(t, apptest.WithSite(apptest.Office), apptest.FrozenAt(apptest.OfficeStart))
+	p.PublishFile(t, "changes/periods/night.yaml", "label: Night\nevery: month\ndays: [last sunday]\nhours: 01:00-04:00\nzone: Europe/Berlin\n")
+	p.Publish(t)
+	id := changeFor(t, p, "normal", p.Create(t, "service", map[string]any{"title": "Files"}), map[string]any{"cancel_reason": "Not needed"})
+	p.Transition(t, id, "cancelled")
+	p.WaitForStatus(t, id, "cancelled")
+	answer, err := http.Get(p.ServeGateway(t, map[string]http.Handler{"changes.ics": gateway.ChangeCalendar(p.Handler())})["changes.ics"])
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer answer.Body.Close()
+	file, _ := io.ReadAll(answer.Body)
+	for _, want := range []string{
+		"UID:" + id, "DTSTART:20261024T180000Z", "STATUS:CANCELLED",
+		"DTSTART:20261024T230000Z\r\nDTEND:20261025T030000Z", "DTSTART:20270328T000000Z\r\nDTEND:20270328T020000Z", // four hours, and two
+	} {
+		if !strings.Contains(string(file), want) {
+			t.Errorf("the calendar lacks %q:\n%s", want, file)
+		}
+	}
+}
+
+func TestNothingIsDoneAtATimeOrWithAChangeThatNobodyApproved(t *testing.T) {
+	p := apptest.New(t, apptest.WithSite(apptest.Office), apptest.FrozenAt(apptest.OfficeStart))
+	p.PublishFile(t, "changes/periods/freeze.yaml", "label: Freeze\nblackout: true\ntimes: [{from: 2026-10-23, to: 2026-10-23}]\n")
+	p.Publish(t)
+	refused := func(path string, in any, want string) {
+		t.Helper()
+		if answer := p.Request(t, "POST", path, in); answer.Code == http.StatusOK || !strings.Contains(answer.Body.String(), want) {
+			t.Errorf("%d %.300s, want %q", answer.Code, answer.Body, want)
+		}
+	}
+	step := func(id, to, want string) {
+		t.Helper()
+		refused("/records/"+id+"/changes", map[string]any{"changes": []any{map[string]any{"op": "transition", "to": to}}}, want)
+	}
+	refused("/records/change", apptest.CreateBody("title", "x", "type", "normal", "start", "2026-12-30T00:00:00Z", "end", "2026-12-28T00:00:00Z"), "before the start")
+	id := changeFor(t, p, "normal", p.Create(t, "service", map[string]any{"title": "Files"}), nil)
+	if mine := apptest.Get[changeapi.ClashList](t, p, "/changes/"+id+"/clashes"); len(mine.Clashes) > 0 {
+		t.Fatalf("it is planned into %+v", mine)
+	}
+	rollout := p.Create(t, "release", map[string]any{"title": "5.2", "changes": []string{id}, "start": p.Clock.Now(), "end": p.Clock.Now(), "backout_plan": "5.1"})
+	p.Transition(t, rollout, release.Build, release.Test, release.Approve, release.Ready)
+	step(rollout, release.Deploy, "approved first, or taken out: New firmware.")
+	p.Transition(t, id, "assess", "authorize", "scheduled")
+	p.Transition(t, rollout, release.Deploy)
+	step(id, "implement", "Nothing is changed during “Freeze”")
+	p.Clock.Advance(20 * time.Hour)
+	step(id, "implement", "outside of the planned time")
+	p.Clock.Advance(10 * time.Hour)
+	p.Transition(t, id, "implement")
+}
+
+func TestAVoteThatWasOutrunShowsWhatChangedUntilItIsGivenAnew(t *testing.T) {
+	ana, ben, _ := apptest.NewOffice(t)
+	ana.PublishFile(t, "approvals/change.yaml", "groups: [{label: Board, people: [Ben]}]\n")
+	ana.Publish(t)
+	id := changeFor(t, ana, "normal", ana.Create(t, "service", map[string]any{"title": "Files"}), nil)
+	ana.Transition(t, id, "assess", "authorize")
+	waittest.Equal(t, "the number of Ben's pending approvals", 1, func() int {
+		return len(apptest.Get[api.AskedOfYou](t, ben, "/approvals").Records)
+	})
+	ben.GoOffline(t)
+	ben.ApprovePending(t)
+	ana.Rename(t, uuid.MustParse(id), "Other firmware")
+	ana.WaitCommitted(t)
+	ben.GoOnline(t)
+	ben.WaitCommitted(t)
+	parked := func() []api.Parked { return apptest.Get[api.RecordDetail](t, ben, "/records/"+id).Parked }
+	if got := parked(); len(got) != 1 || len(got[0].Changed) != 1 || got[0].Changed[0].Now != "Other firmware" {
+		t.Fatalf("parked is %+v", got)
+	}
+	ben.ApprovePending(t)
+	ben.WaitCommitted(t)
+	ben.WaitForStatus(t, id, "scheduled")
+	if got := parked(); len(got) > 0 {
+		t.Errorf("still parked is %+v", got)
+	}
+}
+
+func TestTwoOfAnEmergencyBoardApproveWithoutANodeAndTheReviewIsDueInFiveWorkingDays(t *testing.T) {
+	ana, ben, cem := apptest.NewOffice(t)
+	dora := ana.AddDesktop(t, "Dora")
+	ana.PublishFile(t, "approvals/change.yaml", "groups: [{label: Emergency board, people: [Ana, Cem, Dora], quorum: \"2\"}]\n")
+	ana.Publish(t)
+	service := ana.Create(t, "service", map[string]any{"title": "Telephony"})
+	configurationCommit := func(p *apptest.App) string {
+		status, err := p.Services().Config.Status(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		return status.Commit
+	}
+	for _, p := range []*apptest.App{ben, cem, dora} {
+		p.WaitForStatus(t, service, "")
+		waittest.Equal(t, "the configuration in force", configurationCommit(ana), func() string { return configurationCommit(p) })
+	}
+	ana.GoOffline(t)
+	id := changeFor(t, ben, "emergency", service, map[string]any{"start": ana.Clock.Now(), "end": ana.Clock.Now().Add(time.Hour), "close_code": "successful"})
+	ben.Transition(t, id, "authorize")
+	cem.ApprovePending(t)
+	cem.WaitForStatus(t, id, "authorize")
+	dora.WaitForStatus(t, id, "authorize")
+	waittest.Equal(t, "the number of votes that Dora sees", 1, func() int {
+		return apptest.Get[api.RecordDetail](t, dora, "/records/"+id).Approval.Groups[0].Yes
+	})
+	dora.ApprovePending(t)
+	ben.WaitForStatus(t, id, "scheduled")
+	ben.Transition(t, id, "implement", "review")
+	if heard, _ := ana.Store().View(uuid.MustParse(id)); heard != nil {
+		t.Fatal("the node was not away")
+	}
+
+	ana.GoOnline(t)
+	ben.WaitCommitted(t)
+	if detail := apptest.Get[api.RecordDetail](t, ben, "/records/"+id); len(detail.Parked) > 0 || detail.Approval.Outcome != "approved" {
+		t.Errorf("the node comes to %+v, and parks %+v", detail.Approval, detail.Parked)
+	}
+	if due := apptest.Get[changeapi.DueReviews](t, ben, "/changes/reviews").Reviews; len(due) != 1 || due[0].By.Format(time.DateOnly) != "2026-10-30" {
+		t.Errorf("to be reviewed are %+v", due)
+	}
+}
+
+func TestAStepTakesOneMemberOfASetAlong(t *testing.T) {
+	p := apptest.New(t, apptest.Frozen())
+	service := p.Create(t, "service", apptest.Fields{"title": "Telephony"})
+	id := changeFor(t, p, "normal", service, apptest.Fields{"services": []string{}})
+	p.Edit(t, id, apptest.Fields{"op": "transition", "to": "assess", "with": apptest.Fields{"services": service}})
+	p.WaitCommitted(t)
+	if state, _ := p.Store().View(uuid.MustParse(id)); state.Shown("status").AsText() != "assess" || len(state.Refs("services")) != 1 {
+		t.Errorf("it is %s with %v", state.Shown("status").AsText(), state.Refs("services"))
+	}
+}

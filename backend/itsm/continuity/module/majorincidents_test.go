@@ -1,0 +1,70 @@
+package module_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/uuid"
+
+	"holdfast/app/api"
+	"holdfast/app/apptest"
+	continuityapi "holdfast/backend/itsm/continuity/httpapi"
+)
+
+func TestAMajorIncidentFromItsRuleToItsReview(t *testing.T) {
+	p := apptest.New(t, apptest.Frozen())
+	p.PublishFile(t, "continuity/major-incidents.yaml", "parts: 2\ncontinuity_classes: [critical]\n")
+	p.Publish(t)
+	me, service := p.Actor().Person, p.Create(t, "service", apptest.Fields{"title": "Mail", "continuity_class": "critical"})
+	reported := func() string {
+		return p.Create(t, "incident", apptest.Fields{"title": "Secret", "caller": me, "channel": "phone", "impact": "1", "urgency": "1", "service": service})
+	}
+	incident := reported()
+	for range 2 {
+		apptest.Post[any](t, p, "/records/"+reported()+"/links", apptest.Fields{"as": "part_of", "to": incident})
+	}
+	candidates := func() []continuityapi.MajorCandidate {
+		return apptest.Get[continuityapi.MajorCandidates](t, p, "/majors/candidates").Candidates
+	}
+	if found := candidates(); len(found) != 3 || !slices.Equal(found[2].Reasons, []string{"priority", "service", "parts"}) {
+		t.Fatalf("proposed are %+v", found)
+	}
+	id := apptest.Post[api.RecordView](t, p, "/tickets/"+incident+"/major", nil).ID
+	if found := candidates(); len(found) > 0 {
+		t.Errorf("still proposed: %+v", found)
+	}
+	roles := apptest.Fields{"major_lead": me, "major_technical": me, "major_communication": me, "major_scribe": me}
+	p.Edit(t, id, apptest.Fields{"op": "transition", "to": "active", "with": roles})
+	if ticket, _ := p.Store().View(uuid.MustParse(incident)); !ticket.Shown("major").AsFlag() {
+		t.Error("its ticket would close by itself")
+	}
+	tell := func(text string) continuityapi.MajorView {
+		apptest.Post[api.RecordView](t, p, "/majors/"+id+"/updates", apptest.Fields{"text": text, "callers": true, "public": true, "heading": "<b>No mail"})
+		return apptest.Get[continuityapi.MajorView](t, p, "/majors/"+id)
+	}
+	if view := tell("<script>x</script>\n\nWe are at it"); view.Updates[0].Tickets != 3 || view.UpdateDue.Sub(view.Updates[0].At) != 30*time.Minute || !view.Yours {
+		t.Errorf("%+v", view)
+	}
+	page := p.Body(t, "/continuity/status/page?language=de")
+	apptest.AssertContains(t, page, "&lt;b&gt;No mail", "Geht nicht: Mail.", "Nächste Meldung", "We are at it")
+	if strings.Contains(page, "<script") || strings.Contains(page, "Secret") {
+		t.Error("the status page has a script, or the title of the ticket")
+	}
+
+	p.Clock.Advance(time.Hour)
+	p.Transition(t, id, "resolved")
+	p.Clock.Advance(time.Hour)
+	if view := tell("It works"); view.Public || view.ReviewDue.IsZero() || !view.UpdateDue.IsZero() {
+		t.Errorf("%+v", view)
+	}
+	if board := apptest.Get[continuityapi.StatusBoard](t, p, "/continuity/status"); len(board.Past) != 1 || *board.Services[0].Availability != 99.861 {
+		t.Errorf("%+v", board)
+	}
+	p.Edit(t, id, apptest.Fields{"op": "transition", "to": "reviewed", "with": apptest.Fields{"result": "The disk was full"}})
+	action := p.Create(t, "task", apptest.Fields{"title": "Watch the disk", "task_for": id})
+	p.AssertRefused(t, "/records/"+id+"/changes", apptest.EditBody(apptest.Fields{"op": "transition", "to": "closed"}), "Watch the disk")
+	p.Transition(t, action, "done")
+	p.Transition(t, id, "closed")
+}

@@ -1,0 +1,171 @@
+package module_test
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"testing"
+	"time"
+
+	"holdfast/app/api"
+	"holdfast/app/apptest"
+	"holdfast/backend/format/pdf/pdftest"
+	continuityapi "holdfast/backend/itsm/continuity/httpapi"
+)
+
+func planStep(t *testing.T, p *apptest.App, plan, title string, minutes int, more apptest.Fields) string {
+	t.Helper()
+	fields := apptest.Fields{"of_plan": plan, "title": title, "step_minutes": minutes}
+	maps.Copy(fields, more)
+	return p.Create(t, "plan_step", fields)
+}
+
+func started(t *testing.T, p *apptest.App, plan string) string {
+	t.Helper()
+	p.AwaitLists(t.Context())
+	return apptest.Post[api.RecordView](t, p, "/plans/"+plan+"/start", apptest.Fields{"occasion": "exercise"}).ID
+}
+
+func TestAPlanSaysWhatIsWrongWithIt(t *testing.T) {
+	p := apptest.New(t, apptest.Frozen())
+	me, role := p.Actor().Person, p.Create(t, "plan_role", apptest.Fields{"title": "Servers"})
+	inner := p.Create(t, "plan", apptest.Fields{"title": "Basics"})
+	planStep(t, p, inner, "Network", 60, nil)
+	planStep(t, p, inner, "Storage", 45, nil)
+	outer := p.Create(t, "plan", apptest.Fields{"title": "Data centre", "owner": me, "lead_role": role})
+	declare := planStep(t, p, outer, "Declare", 15, nil)
+	basics := planStep(t, p, outer, "Basics", 0, apptest.Fields{"includes": inner, "step_after": []string{declare}})
+	database := planStep(t, p, outer, "Database", 140, apptest.Fields{"step_after": []string{basics}})
+
+	p.AssertRefused(t, "/records/"+declare+"/changes", apptest.EditBody(apptest.Fields{"op": "add", "field": "step_after", "value": database}),
+		"Database → Basics → Declare → Database. Do not let “Declare” wait for “Database”.")
+	p.AssertRefused(t, "/records/plan_step", apptest.Fields{"fields": apptest.Fields{"title": "All", "of_plan": inner, "includes": outer}}, "These plans include each other")
+	p.AssertRefused(t, "/records/"+outer+"/changes", apptest.EditBody(apptest.Fields{"op": "transition", "to": "in_force"}), "holds the role “Servers”")
+	p.Edit(t, role, apptest.Fields{"op": "set", "field": "held_by", "value": me})
+	p.Transition(t, outer, "in_force")
+	view := apptest.Get[continuityapi.PlanView](t, p, "/plans/"+outer+"/course")
+	if view.Recovery != 260 || len(view.Findings) != 2 || !slices.Equal(view.Steps[3].After, []int{2, 3}) {
+		t.Fatalf("%+v", view)
+	}
+	apptest.AssertContains(t, view.Findings[1].Sentence, "has both “Network” and “Storage”, which waits 60 min")
+
+	p.Edit(t, basics, apptest.Fields{"op": "archive"})
+	if view = apptest.Get[continuityapi.PlanView](t, p, "/plans/"+outer+"/course"); view.Recovery != 155 || !slices.Equal(view.Steps[1].After, []int{1}) {
+		t.Errorf("without the step between: %+v", view)
+	}
+
+	for _, runbook := range apptest.Get[api.Runbooks](t, p, "/plans/runbooks").Runbooks {
+		id := apptest.Post[api.RecordView](t, p, "/plans/from-runbook", apptest.Fields{"path": runbook.Path}).ID
+		steps := apptest.Get[continuityapi.PlanView](t, p, "/plans/"+id+"/course").Steps
+		if len(steps) == 0 || steps[len(steps)-1].HTML == "" || runbook.Path == "holdfast/lost-majority.md" && len(steps) != 5 {
+			t.Errorf("%s gives %+v", runbook.Path, steps)
+		}
+	}
+}
+
+func TestAPlanStartedApartIsOneEvent(t *testing.T) {
+	ana, ben, cem := apptest.NewOffice(t)
+	service := ana.Create(t, "service", apptest.Fields{"title": "Shop", "continuity_class": "critical"})
+	role := ana.Create(t, "plan_role", apptest.Fields{"title": "Servers", "held_by": ben.Actor().Person})
+	plan := ana.Create(t, "plan", apptest.Fields{"title": "Power", "owner": ana.Actor().Person, "lead_role": role, "restores": []string{service}})
+	call, boot := planStep(t, ana, plan, "Call", 10, nil), planStep(t, ana, plan, "Boot", 30, nil)
+	if unproven := apptest.Get[continuityapi.Readiness](t, ana, "/continuity/readiness").Unproven; len(unproven) != 1 || !unproven[0].Planned {
+		t.Errorf("never exercised: %+v", unproven)
+	}
+	ana.Transition(t, plan, "in_force")
+	ben.WaitForStatus(t, plan, "in_force")
+	cem.WaitForStatus(t, plan, "in_force")
+	sharing := func(how string) {
+		ben.Request(t, "POST", "/sync/"+how, nil)
+		cem.Request(t, "POST", "/sync/"+how, nil)
+	}
+	sharing("pause")
+	ana.Clock.Advance(72 * time.Hour)
+	ben.Edit(t, boot, apptest.Fields{"op": "add", "field": "step_after", "value": call})
+	cem.Edit(t, call, apptest.Fields{"op": "add", "field": "step_after", "value": boot})
+	extra := planStep(t, cem, plan, "Air the room", 70, nil)
+	tick := func(p *apptest.App, event, step, text string, after time.Duration) {
+		ana.Clock.Advance(after)
+		apptest.Post[continuityapi.EventView](t, p, "/continuity/events/"+event+"/ticks", apptest.Fields{"step": step, "what": "done", "text": text})
+	}
+	bens := started(t, ben, plan)
+	tick(ben, bens, call, "", 10*time.Minute)
+	cems := started(t, cem, plan)
+	tick(cem, cems, call, "", time.Minute)
+	tick(cem, cems, extra, "", 0)
+	tick(ben, bens, boot, "No key for the rack", 54*time.Minute)
+	sharing("resume")
+	ben.WaitCommitted(t)
+	cem.WaitCommitted(t)
+
+	view := apptest.Get[continuityapi.EventView](t, ana, "/continuity/events/"+cems)
+	if len(view.Records) != 2 || len(view.Timeline) != 6 || view.Open != 0 || len(view.Steps[0].People) != 2 || started(t, ana, plan) != bens {
+		t.Fatalf("%+v", view)
+	}
+	ana.Transition(t, bens, "cancelled")
+	if left := apptest.Get[continuityapi.EventView](t, ana, "/continuity/events/"+cems); !left.Ended.IsZero() || len(left.Timeline) != 6 {
+		t.Errorf("after a double was called off: %+v", left)
+	}
+	ana.Transition(t, bens, "active")
+	ana.Transition(t, cems, "validated")
+	ana.Edit(t, cems, apptest.Fields{"op": "transition", "to": "closed", "with": apptest.Fields{"result": "Hang a key by the door"}})
+	ana.WaitCommitted(t)
+	ana.WaitForStatus(t, bens, "closed")
+	apptest.AssertContains(t, pdftest.Text(ana.Request(t, "GET", "/continuity/events/"+bens+"/report", nil).Body.Bytes()),
+		"1 h 5 min", "1 h, missed by 5 min", "2. Boot Ben 25 min", "No key for the rack", "Hang a key by the door")
+	if ready := apptest.Get[continuityapi.Readiness](t, ana, "/continuity/readiness"); len(ready.Unproven) > 0 || ready.Plans[0].Due.Year() != ana.Clock.Now().Year()+1 {
+		t.Errorf("after the exercise: %+v", ready)
+	}
+
+	// The circle that both closed is named, and stops nobody.
+	apptest.AssertContains(t, apptest.Get[continuityapi.PlanView](t, ana, "/plans/"+plan+"/course").Findings[0].Sentence, "wait for each other")
+	ana.Clock.Advance(time.Hour)
+	if next := apptest.Get[continuityapi.EventView](t, ana, "/continuity/events/"+started(t, ana, plan)); len(next.Records) != 1 || next.Open != 3 {
+		t.Errorf("the next event: %+v", next)
+	}
+
+	apptest.Post[api.RecordView](t, ana, "/plans/"+plan+"/start", apptest.Fields{"occasion": "real"})
+	if current := apptest.Get[continuityapi.StatusBoard](t, ana, "/continuity/status").Current; len(current) != 1 || current[0].Expected.Sub(current[0].Start) != 110*time.Minute {
+		t.Errorf("the status in an exercise and an emergency: %+v", current)
+	}
+
+	for op, role := range map[string]string{"add": "requester", "remove": "technician"} {
+		ana.Edit(t, cem.Actor().Person.String(), apptest.Fields{"op": op, "field": "roles", "value": role})
+	}
+	ana.WaitCommitted(t)
+	cem.CatchUpWith(t, ana)
+	fromPaper := apptest.Fields{"step": extra, "what": "done", "by": ben.Actor().Person}
+	view = apptest.Post[continuityapi.EventView](t, cem, "/continuity/events/"+started(t, cem, plan)+"/ticks", fromPaper)
+	if line := view.Timeline[1]; line.By.Title != "Ben" || line.EnteredBy.Title != "Cem" {
+		t.Errorf("a requester enters what Ben did: %+v", line)
+	}
+	cem.AssertRefused(t, "/records/plan_step", apptest.Fields{"fields": apptest.Fields{"title": "Go home", "of_plan": plan}}, "forbidden")
+
+	asksBen := func() bool { return apptest.Get[continuityapi.Emergencies](t, ben, "/continuity/now").Confirm != nil }
+	before := asksBen()
+	apptest.Post[api.RecordView](t, ben, "/continuity/contacts/confirm", apptest.Fields{"phone": "0170 555"})
+	ben.WaitCommitted(t)
+	after := asksBen()
+	cem.AssertRefused(t, "/records/"+ben.Actor().Person.String()+"/changes", apptest.EditBody(apptest.Fields{"op": "set", "field": "emergency_phone", "value": "1"}), "forbidden")
+	ana.Clock.Advance(185 * 24 * time.Hour)
+	if !before || after || !asksBen() {
+		t.Errorf("Ben is asked for his number at first: %v, then: %v, after half a year: %v", before, after, asksBen())
+	}
+}
+
+func TestAnAnalysisNamesWhatContradictsIt(t *testing.T) {
+	p := apptest.New(t, apptest.Frozen())
+	database := p.Create(t, "service", apptest.Fields{"title": "Database", "continuity_class": "essential"})
+	stock := p.Create(t, "service", apptest.Fields{"title": "Stock", "depends_on": []string{database}})
+	shop := p.Create(t, "service", apptest.Fields{"title": "Shop", "depends_on": []string{stock}})
+	p.Create(t, "bia", apptest.Fields{"title": "Stock", "service": stock, "rpo_minutes": 30})
+	id := p.Create(t, "bia", apptest.Fields{"title": "Shop", "service": shop, "rto_minutes": 60, "rpo_minutes": 0, "law_unbearable": "15"})
+	var got []string
+	for _, one := range apptest.Get[continuityapi.Analysis](t, p, "/continuity/analyses/"+id).Contradictions {
+		got = append(got, fmt.Sprintf("%s %s %d %d", one.Kind, cmp.Or(one.On, &one.Analysis).Title, one.Wanted, one.Promised))
+	}
+	if want := []string{"harm Shop 15 60", "rpo Stock 0 30", "rto Database 60 480"}; !slices.Equal(got, want) {
+		t.Errorf("%q, want %q", got, want)
+	}
+}

@@ -1,0 +1,89 @@
+package module_test
+
+import (
+	"testing"
+	"time"
+
+	"holdfast/app/apptest"
+	contractapi "holdfast/backend/itsm/contract/httpapi"
+)
+
+// renewedContract returns a contract whose first term of three years ended with 2026 and was renewed by a year on 1 October.
+func renewedContract(t *testing.T, leader *apptest.App) string {
+	t.Helper()
+	id := leader.Create(t, "contract", apptest.Fields{
+		"title": "Care", "supplier": leader.Create(t, "supplier", apptest.Fields{"title": "Brightline"}), "owner": leader.Actor().Person,
+		"start": "2024-01-01T00:00:00Z", "end": "2026-12-31T00:00:00Z", "notice": 3, "renewal": "by_months", "renewal_months": 12,
+	})
+	leader.Transition(t, id, "under_review", "approved", "active")
+	leader.WaitCommitted(t)
+	return id
+}
+
+func renewAutomatically(t *testing.T, leader *apptest.App, id string) {
+	t.Helper()
+	leader.RunJobs(t)
+	leader.WaitForText(t, "/records/"+id, `"value":"2027-12-3`)
+}
+
+func endOfContract(t *testing.T, p *apptest.App, id string) string {
+	t.Helper()
+	terms := apptest.Get[contractapi.TermsView](t, p, "/contracts/"+id+"/terms?zone=UTC")
+	return terms.End + " " + terms.NoticeUntil
+}
+
+func TestTheDayOfNoticeDecidesTheEndHoweverLateItIsEntered(t *testing.T) {
+	p := apptest.New(t, apptest.FrozenAt(time.Date(2026, 10, 20, 10, 0, 0, 0, time.UTC)))
+	id := renewedContract(t, p)
+	renewAutomatically(t, p, id)
+	for _, one := range []struct{ field, day, want string }{
+		{"notice_given_on", "2026-09-30", "2026-12-31 2026-09-30"},
+		{"notice_given_on", "2026-10-01", "2027-12-31 2027-09-30"},
+		{"notice_given_on", "2024-05-01", "2026-12-31 2026-09-30"}, // never before the end of the agreed term
+		{"end", "2026-11-30", "2026-11-30 2026-08-31"},
+		{"notice_given_on", "2026-10-05", "2026-11-30 2026-08-31"}, // a negotiated end stays
+	} {
+		p.Set(t, id, one.field, one.day+"T00:00:00Z")
+		if got := endOfContract(t, p, id); got != one.want {
+			t.Errorf("with %s %s, end and notice deadline are %s, want %s", one.field, one.day, got, one.want)
+		}
+	}
+}
+
+func TestNoticeEnteredOfflineTakesBackTheRenewalMadeMeanwhile(t *testing.T) {
+	ana, ben, _ := apptest.NewOffice(t)
+	id := renewedContract(t, ana)
+	ben.WaitForStatus(t, id, "active")
+	ben.GoOffline(t)
+	ben.Edit(t, id, apptest.Fields{"op": "set", "field": "notice_given_on", "value": "2026-09-28T00:00:00Z"})
+	renewAutomatically(t, ana, id)
+	ben.GoOnline(t)
+	ben.WaitCommitted(t)
+	if got := endOfContract(t, ana, id); got != "2026-12-31 2026-09-30" {
+		t.Errorf("end and notice deadline are %s", got)
+	}
+}
+
+func TestACorrectionMakesAnExpiredContractActiveAgain(t *testing.T) {
+	p := apptest.New(t, apptest.FrozenAt(time.Date(2026, 12, 26, 10, 0, 0, 0, time.UTC)))
+	id := p.Create(t, "contract", apptest.Fields{
+		"title": "Care", "supplier": p.Create(t, "supplier", apptest.Fields{"title": "Brightline"}), "owner": p.Actor().Person,
+		"start": "2024-12-01T00:00:00Z", "end": "2025-11-30T00:00:00Z", "notice": 3, "renewal": "by_months", "renewal_months": 12,
+	})
+	p.Transition(t, id, "under_review", "approved", "active")
+	for _, correction := range []struct {
+		field string
+		value any
+	}{{"notice_given_on", "2026-09-15T00:00:00Z"}, {"notice_given_on", nil}, {"end", "2027-11-30T00:00:00Z"}} {
+		p.Set(t, id, "notice_given_on", "2026-08-15T00:00:00Z")
+		p.RunJobs(t)
+		p.RequireStatus(t, id, "expired")
+		p.Set(t, id, "notice_given_on", "2026-08-20T00:00:00Z")
+		p.RequireStatus(t, id, "expired")
+		p.Set(t, id, correction.field, correction.value)
+		p.RunJobs(t)
+		p.RequireStatus(t, id, "active")
+		apptest.AssertContains(t, endOfContract(t, p, id), "2027-11-30 2027-08-31")
+		p.WaitForText(t, "/endings?days=365", "Care")
+	}
+}

@@ -1,0 +1,116 @@
+package module_test
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/uuid"
+
+	"holdfast/app/apptest"
+	"holdfast/app/remote/remotetest"
+	"holdfast/backend/core/testinput"
+	"holdfast/backend/core/waittest"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/format/mail"
+	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/service/sla"
+)
+
+func TestTheSampleMails(t *testing.T) {
+	o := integrationtest.NewMailSite(t)
+	p := o.App
+	p.Create(t, "person", apptest.Fields{"title": "Ben", "email": "Ben.Adeyemi@northlake.example", "roles": []string{"technician"}})
+	gone := p.Create(t, "person", apptest.Fields{"title": "J", "email": "j.lindqvist@kestrel.example"})
+	p.WaitCommitted(t)
+	var mails []string
+	files, _ := filepath.Glob(testinput.Repository("backend/format/mail/testdata/*.eml"))
+	for _, file := range files {
+		raw, _ := os.ReadFile(file)
+		mails = append(mails, strings.ReplaceAll(string(raw), "LYO-00042", "LYO-00001"))
+	}
+	first := o.Receive(t, mails[0])[0].ID.String()
+	p.Edit(t, first, apptest.Fields{"op": "transition", "to": "on_hold", "with": apptest.Fields{"hold_reason": "Asked back"}})
+	held := o.Receive(t, mails[2:5]...)[0]
+	if held.Text("status") != "on_hold" || p.Desk().Clocks(held, p.Clock.Now())[0].Condition == sla.Met {
+		t.Errorf("a supplier, an absence and a bounce leave it %s, with %+v", held.Text("status"), p.Desk().Clocks(held, p.Clock.Now())[0])
+	}
+	all := o.Receive(t, append(mails, integrationtest.Message("help@northlake.example", "Subject: Our own", "x"), "no mail at all")...)
+	if len(all) != 10 || all[0].Text("status") != "in_progress" || len(all[0].Fields["replies"].Items) != 2 || len(all[8].Refs("watchers")) != 10 {
+		t.Fatalf("%d tickets, the first %s", len(all), all[0].Text("status"))
+	}
+	for i, wanted := range map[int][]string{
+		0: {"Maren Okaför", "Zählerstände", `"quoted":"Von:`, "Automatic mail from", "j.lindqvist@kestrel.example did not arrive"},
+		1: {"meter P2-002.png"}, 2: {`img src=\"` + attachment.Path(all[2].ID, attachment.Of(all[2])[0].ID)}, 8: {"118 others"}, 9: {"original.eml"},
+	} {
+		path := all[i].ID.String()
+		apptest.AssertContains(t, p.Body(t, "/records/"+path)+p.Body(t, "/records/"+path+"/attachments"), wanted...)
+	}
+	apptest.AssertContains(t, p.Desk().NameOf(all[6].Ref("caller"))+" by "+p.Desk().NameOf(all[6].Created.Author), "Jonas Weiß by Ben")
+	apptest.AssertContains(t, p.Body(t, "/records/"+all[7].ID.String()+"/traffic"), `"start":"2026-12-21T13:00:00Z"`)
+	if receipts := o.Sent(t, 9); len(receipts) != 9 || identity.Address(p.Desk().Shelf().One(uuid.MustParse(gone))) != "" {
+		t.Errorf("%d mails went out, or the bounce marked nobody", len(receipts))
+	}
+}
+
+func TestAConversationByMail(t *testing.T) {
+	o := integrationtest.NewMailSite(t)
+	p := o.App
+	question := integrationtest.Message("eva@k.example", "Cc: unknown@k.example\r\nSubject: Scanner", "It jams")
+	id := o.Receive(t, question)[0].ID.String()
+	if receipt := o.Sent(t, 1)[0]; !receipt.Reaction || receipt.Subject != "Re: [INC-LYO-00001] Scanner" {
+		t.Errorf("%+v", receipt)
+	}
+	o.SMTP.Stop()
+	p.Comment(t, id, "notes", "She broke it")
+	p.Comment(t, id, "replies", "Which tray?")
+	p.Comment(t, id, "replies", "And since when?")
+	o.WaitForDeliveries(t, "waiting", 4)
+	o.Clock.Advance(time.Minute)
+	p.WaitForText(t, "/connections", "does not answer")
+	o.SMTP.Start(t)
+	out := o.Sent(t, 5)
+	if len(out) != 1 || out[0].Automatic || out[0].References[0] != mail.Read([]byte(question)).ID || strings.Contains(out[0].Text, "broke") || o.CountDeliveries("failed") != 2 {
+		t.Fatalf("%d mails, the first %+v", len(out), cmp.Or(out...))
+	}
+	apptest.AssertContains(t, out[0].Text, "Which tray? Ana And since when?")
+	all := o.Receive(t, integrationtest.Message("eva@k.example", "In-Reply-To: <"+out[0].ID+">", "Tray 2"), integrationtest.Message("EVA@k.example", "Subject: INC-LYO-00001", "Monday"),
+		integrationtest.Message("stranger@k.example", "Subject: INC-LYO-00001", "Tell me"))
+	if len(all) != 2 || len(all[0].Fields["replies"].Items) != 4 || len(record.LinksOf(all[1])) != 1 {
+		t.Errorf("%d tickets, the first with %d replies", len(all), len(all[0].Fields["replies"].Items))
+	}
+}
+
+func TestAMachineThatAnswersEveryReceiptGetsTen(t *testing.T) {
+	o := integrationtest.NewMailSite(t)
+	for range 12 {
+		o.IMAP.Deliver(t, integrationtest.Message("desk@supplier.example", "Subject: We have your mail", "x"))
+	}
+	if out := o.Sent(t, 12); len(out) != 10 {
+		t.Errorf("%d receipts", len(out))
+	}
+	var export strings.Builder
+	if err := o.Services().Exchange.Export(t.Context(), &export, false); err != nil || strings.Contains(export.String(), "sealed") {
+		t.Errorf("the export has the secret: %v", err)
+	}
+	o.Set(t, o.Mailbox, "imap_server", o.SMTP.Address)
+	o.WaitForText(t, "/connections", "given for another server")
+}
+
+// BenchmarkMailBurst takes a thousand mails of as many senders from Dovecot.
+func BenchmarkMailBurst(b *testing.B) {
+	server, p := remotetest.StartIMAP(b), apptest.New(b)
+	for i := range 1000 * b.N {
+		server.Deliver(b, integrationtest.Message(fmt.Sprint("user", i, "@northlake.example"), "Subject: No network", strings.Repeat("It has not worked since this morning. ", 20)))
+	}
+	b.ResetTimer()
+	integrationtest.Connect(b, p, "mailbox", apptest.Fields{"email": "help@northlake.example", "imap_server": server.Address})
+	waittest.Equal(b, "the number of incidents", 1000*b.N, func() int { return p.Tables().For("incident").Len() })
+	b.StopTimer()
+}

@@ -1,0 +1,73 @@
+package module_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"holdfast/app/apptest"
+	"holdfast/backend/core/waittest"
+	"holdfast/backend/format/mail"
+	"holdfast/backend/itsm/integration/integrationtest"
+	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+)
+
+// sentTo lets the time of so many waiting deliveries come, and returns the raw mails by recipient.
+func sentTo(t *testing.T, o *integrationtest.MailSite, waiting int) map[string]string {
+	t.Helper()
+	waittest.For(t, fmt.Sprintf("at least %d waiting deliveries", waiting), func() (any, bool) {
+		count := o.CountDeliveries("waiting")
+		return count, count >= waiting
+	})
+	o.Clock.Advance(time.Minute)
+	o.WaitForDeliveries(t, "waiting", 0)
+	mails := map[string]string{}
+	for _, raw := range o.SMTP.TakeRaw(t) {
+		mails[mail.Read([]byte(raw)).Others[0].Email] += strings.ReplaceAll(raw, "=\n", "")
+	}
+	return mails
+}
+
+func TestEveryRequesterOfMergedTicketsIsAnsweredSeparately(t *testing.T) {
+	o := integrationtest.NewMailSite(t)
+	p := o.App
+	const eva, tom = "eva@k.example", "tom@other.example"
+	target := o.Receive(t, integrationtest.Message(eva, "Subject: No network", "Since nine"))[0].ID
+	o.Clock.Advance(time.Second)
+	merged := o.Receive(t, integrationtest.Message(tom, "Cc: cc@other.example\r\nSubject: Drive is gone", "Help"))[1].ID
+	p.Comment(t, target.String(), "replies", "Only for Eva")
+	sentTo(t, o, 3)
+
+	p.Merge(t, merged, target.String())
+	guide := p.AttachItem(t, target.String(), "guide.txt", "text/plain", []byte("Restart"))
+	apptest.Post[ticketapi.TicketView](t, p, "/tickets/"+target.String()+"/reply", apptest.Fields{"text": "We are on it", "files": []string{guide}})
+	out := sentTo(t, o, 3)
+	apptest.AssertContains(t, out[eva], "We are on it", "[INC-LYO-00001] No network", "guide.txt")
+	apptest.AssertContains(t, out[tom], "We are on it", "[INC-LYO-00002] Drive is gone", "guide.txt")
+	apptest.AssertContains(t, out["cc@other.example"], "We are on it")
+	apptest.AssertOmits(t, out[tom], eva, "Only for Eva", "No network")
+
+	// Neither gets what the other writes, by mail or in the portal.
+	answer := integrationtest.Message(tom, "In-Reply-To: <"+mail.Read([]byte(out[tom])).ID+">", "Still gone")
+	o.Receive(t, answer)
+	integrationtest.Connect(t, p, "portal", apptest.Fields{})
+	browser := servePortal(t, p)
+	asEva, asTom := signedInByMail(t, o, browser, eva), signedInByMail(t, o, browser, tom)
+	asEva.sees("records/"+target.String(), "text=Call+me+at+home")
+	asTom.sees("records/"+merged.String(), "text=Any+news")
+	service := p.Create(t, "service", apptest.Fields{"title": "Network"})
+	p.Edit(t, target.String(), apptest.Fields{"op": "transition", "to": "resolved", "with": apptest.Fields{
+		"service": service, "resolution_code": "solved", "resolution_text": "Switch replaced",
+	}})
+	out = sentTo(t, o, 2)
+	apptest.AssertContains(t, out[eva], "INC-LYO-00001 is resolved", "Switch replaced")
+	apptest.AssertContains(t, out[tom], "INC-LYO-00002 is resolved", "Switch replaced")
+	apptest.AssertOmits(t, out[eva]+asEva.sees("records/"+target.String(), ""), tom, mail.Read([]byte(answer)).ID, "Still gone", "Any news")
+	apptest.AssertOmits(t, out[tom]+asTom.sees("records/"+merged.String(), "", "We are on it", "Any news", "Switch replaced"), eva, "Call me")
+
+	third := o.Receive(t, integrationtest.Message("zoe@k.example", "Subject: Me too", "x"))[2].ID
+	if done := p.Merge(t, third, target.String()); done.Refused != 1 || !strings.Contains(done.Reasons[0].Sentence, "Reopen") {
+		t.Errorf("an open ticket was merged into a resolved one: %+v", done)
+	}
+}

@@ -1,0 +1,119 @@
+package module_test
+
+import (
+	"io"
+	"net/http"
+	"net/http/cookiejar"
+	"net/http/httptest"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"holdfast/app/apptest"
+	"holdfast/app/portal"
+	"holdfast/app/remote/remotetest"
+	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/integration/integrationtest"
+)
+
+// visitor is a browser without scripts.
+type visitor struct {
+	http.Client
+	t       *testing.T
+	address string
+}
+
+func servePortal(t *testing.T, p *apptest.App) func() *visitor {
+	server := httptest.NewUnstartedServer(nil)
+	address := "http://" + server.Listener.Addr().String() + connection.PortalPath
+	server.Config.Handler = portal.New(portal.Config{Node: p.Connector, Secret: []byte("test"), Address: address})
+	server.Start()
+	t.Cleanup(server.Close)
+	return func() *visitor {
+		jar, _ := cookiejar.New(nil)
+		return &visitor{http.Client{Jar: jar}, t, address}
+	}
+}
+
+// sees opens a page, or sends a form where there is one, and gives the page that comes.
+func (v *visitor) sees(page, form string, wanted ...string) string {
+	v.t.Helper()
+	request, _ := http.NewRequest(map[bool]string{true: "GET", false: "POST"}[form == ""], v.address+page, strings.NewReader(form))
+	request.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+	answer, err := v.Do(request)
+	if err != nil {
+		v.t.Fatal(err)
+	}
+	defer answer.Body.Close()
+	html, _ := io.ReadAll(answer.Body)
+	apptest.AssertContains(v.t, string(html), wanted...)
+	return string(html)
+}
+
+func TestThePortalShowsEachTheirOwn(t *testing.T) {
+	o := integrationtest.NewMailSite(t)
+	p := o.App
+	team := p.Create(t, "team", apptest.Fields{"title": "Billing"})
+	eva := p.Create(t, "person", apptest.Fields{"title": "Eva", "email": "eva@k.example", "team": team})
+	p.Create(t, "person", apptest.Fields{"title": "Colleague", "email": "user1@northlake.example", "team": team})
+	for title, shown := range map[string]bool{"VPN at home": true, "VPN admin passwords": false} {
+		p.Transition(t, p.Create(t, "article", apptest.Fields{"title": title, "body": "x", "in_portal": shown}), "published")
+	}
+	integrationtest.Connect(t, p, "portal", apptest.Fields{"portal_directory": connectDirectory(t, p, 3)})
+	browser := servePortal(t, p)
+	guest, colleague, other := browser(), browser(), browser()
+	guest.sees("report", "", "Sign in")
+	guest.sees("sign-in/mail", "email=stranger@k.example", "If we know")
+	guest.sees("sign-in/mail", "email=Eva@k.example", "If we know")
+	mails := o.SMTP.Take(t)
+	link := regexp.MustCompile(`sign-in/link/\w+`).FindString(mails[0].Text)
+	other.sees(link, "", "Go on")
+	guest.sees(link, "go", "What does not work?")
+	other.sees(link, "go", "was used")
+	for range 2 {
+		guest.sees("report", "once=1&title=<b>Scanner&text=<script>", "&lt;b&gt;Scanner", "&lt;script&gt;")
+	}
+	if p.WaitCommitted(t); p.Tables().For("incident").Len() != 1 {
+		t.Fatal("a double click reports twice")
+	}
+	id := p.Services().Numbered("INC-LYO-00001").ID.String()
+	p.Comment(t, id, "notes", "She broke it")
+	p.Comment(t, id, "replies", "Which tray?")
+	p.Edit(t, id, apptest.Fields{"op": "transition", "to": "on_hold", "with": apptest.Fields{"hold_reason": "Asked back"}})
+	seen := guest.sees("records/"+id, "text=Tray+2", "Which tray?", "Tray 2", "In progress")
+	guest.sees("articles", "", "no such page")
+
+	for _, wrong := range []string{"login=user1&password=", "login=user1&password=guess", "login=*1&password=" + remotetest.Password} {
+		colleague.sees("sign-in/directory", wrong, "is wrong")
+	}
+	colleague.sees("sign-in/directory", "login=user1&password="+remotetest.Password, "Colleague")
+	colleague.sees("tickets", "", "Scanner", "Eva")
+	other.sees("sign-in/directory", "login=user2&password="+remotetest.Password, "User 2")
+	p.WaitCommitted(t)
+	other.sees("tickets", "", "Nothing yet")
+	other.sees("records/"+id, "", "no such page")
+	other.sees("records/"+id, "text=x", "no such page")
+	if seen += other.sees("articles?q=vpn", "", "VPN at home"); strings.Contains(seen, "broke") || strings.Contains(seen, "admin") || len(mails) != 1 {
+		t.Errorf("%d links; it shows %s", len(mails), seen)
+	}
+	for range 5 {
+		other.sees("sign-in/directory", "login=user0&password=guess")
+	}
+	other.sees("sign-in/directory", "login=user0&password="+remotetest.Password, "too often")
+	p.Set(t, eva, "active", false)
+	guest.sees("records/"+id, "", "Mail me a link")
+	o.Clock.Advance(9 * time.Hour)
+	colleague.sees("", "", "Mail me a link")
+}
+
+func TestACutOffPortalTakesReports(t *testing.T) {
+	first, second := apptest.NewNodePair(t)
+	integrationtest.Connect(t, first, "portal", apptest.Fields{"portal_directory": connectDirectory(t, first, 2)})
+	second.CatchUpWith(t, first)
+	first.Stop(t)
+	second.AwaitLists(t.Context())
+	browser := servePortal(t, second)()
+	browser.sees("sign-in/directory", "login=user1&password="+remotetest.Password, "User 1")
+	browser.sees("report", "title=No+line", "provisional", "-~")
+}

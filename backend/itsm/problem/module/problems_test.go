@@ -1,0 +1,75 @@
+package module_test
+
+import (
+	"net/url"
+	"strings"
+	"testing"
+
+	"holdfast/app/api"
+	"holdfast/app/apptest"
+	"holdfast/backend/core/waittest"
+	problemapi "holdfast/backend/itsm/problem/httpapi"
+	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+)
+
+// Two incidents of a day that say the same are proposed, become a problem with one step, and their callers hear of the workaround; who types the same again is
+// shown it.
+func TestFromSimilarIncidentsToAKnownError(t *testing.T) {
+	p := apptest.New(t)
+	me := p.Actor().Person.String()
+	service := apptest.Post[api.RecordView](t, p, "/records/service", apptest.CreateBody("title", "Remote access"))
+	for _, title := range []string{"VPN drops every hour", "VPN drops when moving office", "Printer jam"} {
+		apptest.Post[api.RecordView](t, p, "/records/incident", apptest.CreateBody("title", title, "caller", me, "channel", "phone", "service", service.ID))
+	}
+	candidates := func() []problemapi.Candidate {
+		return apptest.Get[problemapi.CandidateList](t, p, "/problems/candidates").Candidates
+	}
+	waittest.Equal(t, "the number of problem candidates", 1, func() int { return len(candidates()) })
+	found := candidates()[0]
+	if len(found.Incidents) != 2 || found.Reason != "2 incidents within a day with Remote access that all say “vpn drops”." {
+		t.Fatalf("proposed %+v", found)
+	}
+
+	made := apptest.Post[api.RecordView](t, p, "/problems/behind", map[string]any{"incidents": []string{found.Incidents[0].ID, found.Incidents[1].ID}})
+	waittest.Equal(t, "the number of problem candidates", 0, func() int { return len(candidates()) })
+	if links := apptest.Get[api.LinkList](t, p, "/records/"+found.Incidents[0].ID+"/links").Links; len(links) != 1 ||
+		links[0].Record.ID != made.ID ||
+		links[0].As != "caused_by" {
+		t.Errorf("the incident's links are %+v", links)
+	}
+	for field, value := range map[string]string{"cause": "A timer", "workaround": "Dial in **again**"} {
+		apptest.Post[api.RecordView](t, p, "/records/"+made.ID+"/changes", map[string]any{"changes": []any{map[string]any{"op": "text", "field": field, "value": value}}})
+	}
+	known := func(text, service string) []problemapi.KnownError {
+		return apptest.Get[problemapi.KnownErrorList](t, p, "/problems/known-errors?service="+service+"&text="+url.QueryEscape(text)).Errors
+	}
+	waittest.Equal(t, "the number of matching known errors", 1, func() int { return len(known("my VPN drops again", "")) })
+	if shown := known("", service.ID); len(shown) != 1 || !strings.Contains(shown[0].Workaround, "<strong>again</strong>") || shown[0].Problem.ID != made.ID {
+		t.Errorf("of the service: %+v", shown)
+	}
+	if others := known("The coffee machine is broken", ""); len(others) != 0 {
+		t.Errorf("shown for something else: %+v", others)
+	}
+	sending := func() problemapi.WorkaroundView {
+		return apptest.Get[problemapi.WorkaroundView](t, p, "/problems/"+made.ID+"/workaround")
+	}
+	if seen := sending(); len(seen.To) != 2 || seen.To[0].Caller == "" || seen.Told != 0 || !strings.Contains(seen.HTML, "<strong>again</strong>") {
+		t.Errorf("before it is sent, it reads %+v", seen)
+	}
+	if told := apptest.Post[problemapi.Told](t, p, "/problems/"+made.ID+"/workaround", map[string]any{}); told.Told != 2 {
+		t.Errorf("%d callers were told", told.Told)
+	}
+	if seen := sending(); len(seen.To) != 0 || seen.Told != 2 {
+		t.Errorf("who was told is offered again: %+v", seen)
+	}
+	later := apptest.Post[api.RecordView](t, p, "/records/incident", apptest.CreateBody("title", "VPN down", "caller", me, "channel", "phone"))
+	apptest.Post[api.LinkList](t, p, "/records/"+later.ID+"/links", map[string]string{"as": "caused_by", "to": made.ID})
+	waittest.Equal(t, "the number of requesters to notify", 1, func() int { return len(sending().To) })
+	if told := apptest.Post[problemapi.Told](t, p, "/problems/"+made.ID+"/workaround", map[string]any{}); told.Told != 1 {
+		t.Errorf("%d callers were told, only the later one had not been", told.Told)
+	}
+	if said := apptest.Get[ticketapi.TicketView](t, p, "/tickets/"+found.Incidents[1].ID).Conversation; len(said) != 1 ||
+		!strings.Contains(said[0].HTML, "again") {
+		t.Errorf("the caller reads %+v", said)
+	}
+}

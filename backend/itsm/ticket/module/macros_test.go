@@ -1,0 +1,72 @@
+package module_test
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+	"testing"
+
+	"holdfast/app/api"
+	"holdfast/app/apptest"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+)
+
+// Those of the starter are on the keys 1 to 3.
+func TestAMacroChangesAndWritesOnManyTicketsAndIsTakenBackInOneStep(t *testing.T) {
+	p := apptest.New(t)
+	var offered api.Macros
+	if err := json.Unmarshal(p.Request(t, "GET", "/macros?kind=incident", nil).Body.Bytes(), &offered); err != nil || len(offered.Macros) != 3 {
+		t.Fatalf("offered are %+v: %v", offered, err)
+	}
+	taking := offered.Macros[0]
+	if taking.Key != "take-over" || taking.Digit != 1 || !slices.Contains(taking.Says, "Status: In progress") {
+		t.Errorf("the first one is %+v", taking)
+	}
+	ids := []record.ID{p.ReportIncident(t), p.ReportIncident(t), p.ReportIncident(t)}
+	closed := ids[2]
+	p.CommitMutations(t, closed, apptest.StatusMutation("new", "cancelled", record.Pair{Field: "cancel_reason", Value: record.Text("Twice")}))
+	wish := map[string]any{"records": []string{ids[0].String(), ids[1].String(), closed.String()}, "action": "macro", "macro": taking.Key, "dry": true}
+	if plan := apptest.Post[api.ManyChanged](t, p, "/records/changes", wish); plan.Changed != 2 || plan.Refused != 1 || plan.Reasons[0].Records[0].ID != closed.String() {
+		t.Errorf("the preview says %+v", plan)
+	}
+	delete(wish, "dry")
+	done := apptest.Post[api.ManyChanged](t, p, "/records/changes", wish)
+	me := p.Actor().Person
+	for _, id := range ids[:2] {
+		state, err := p.Store().View(id)
+		if err != nil {
+			t.Fatal(err)
+		}
+		said := state.Fields[trait.FieldReplies].Items
+		if state.Shown(trait.FieldStatus).AsText() != "in_progress" || state.Shown(trait.FieldAssignee).AsRef() != me || len(said) != 1 {
+			t.Fatalf("after the macro the ticket is %v for %v with %d replies", state.Shown(trait.FieldStatus), state.Shown(trait.FieldAssignee), len(said))
+		}
+		text := said[0].Value.AsNamed()[trait.ItemText].AsText()
+		if strings.Contains(text, "{") || !strings.Contains(text, state.Shown(trait.FieldTitle).AsText()) {
+			t.Errorf("it says %q", text)
+		}
+	}
+	p.WaitCommitted(t)
+	if back := apptest.Post[api.ManyChanged](t, p, "/records/changes/undo", map[string]any{"edits": done.Edits}); back.Changed != 2 {
+		t.Errorf("taken back: %+v", back)
+	}
+	state, err := p.Store().View(ids[0])
+	if err != nil || state.Shown(trait.FieldStatus).AsText() != "new" || state.Shown(trait.FieldAssignee).AsRef() != (record.ID{}) {
+		t.Errorf("after taking it back the ticket is %v: %v", state.Shown(trait.FieldStatus), err)
+	}
+}
+
+func TestAMacroLeavesRecordsOfOtherKindsAsTheyAreAndSaysWhy(t *testing.T) {
+	p := apptest.New(t)
+	id := p.ReportIncident(t)
+	wish := map[string]any{"records": []string{id.String(), p.Actor().Person.String()}, "macro": "everybody-affected"}
+	done := apptest.Post[api.ManyChanged](t, p, "/records/changes", wish)
+	if done.Changed != 1 || done.Refused != 1 || !strings.Contains(done.Reasons[0].Sentence, "not for records of this kind") {
+		t.Errorf("%+v", done)
+	}
+	state, err := p.Store().View(id)
+	if err != nil || state.Shown(trait.FieldPriority).AsText() != "1" || len(state.Fields[trait.FieldNotes].Items) != 1 {
+		t.Errorf("its priority is %v: %v", state.Shown(trait.FieldPriority), err)
+	}
+}

@@ -1,0 +1,81 @@
+package module_test
+
+import (
+	"testing"
+	"time"
+
+	"holdfast/app/apptest"
+	"holdfast/backend/core/clock"
+	"holdfast/backend/core/waittest"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+)
+
+// Scenario 32: two devices put one ticket on hold and take it up again while neither is in touch, over the end of summer time. Whoever comes back first, all
+// replicas name one instant at which the promise is broken, and note once that it was.
+func TestAClockThatTwoDevicesStopApartRunsOutAtOneInstant(t *testing.T) {
+	t.Parallel()
+	hold := apptest.StatusMutation("in_progress", "on_hold", record.Pair{Field: trait.FieldHoldReason, Value: record.Text("caller")})
+	for _, first := range []string{"the one that stopped it first", "the one that stopped it last"} {
+		t.Run(first+" comes back first", func(t *testing.T) {
+			p, a, b := apptest.NewOffice(t)
+			everyone := []*apptest.App{p, a, b}
+			id := a.ReportIncident(t)
+			a.CommitMutations(t, id, record.Mutation{Op: record.OpSet, Field: trait.FieldImpact, Value: record.Text("2")},
+				record.Mutation{Op: record.OpSet, Field: trait.FieldUrgency, Value: record.Text("2")})
+			a.CommitMutations(t, id, apptest.StatusMutation("new", "in_progress"))
+			b.CatchUpWith(t, a)
+			b.WaitCommitted(t)
+			waittest.Equal(t, "the due time on the second device", a.NextDue(t, id), func() clock.Stamp { return b.NextDue(t, id) })
+			before := a.NextDue(t, id)
+			if before == 0 {
+				t.Fatal("nothing is promised")
+			}
+			for _, d := range everyone[1:] {
+				d.GoOffline(t)
+			}
+			p.Clock.Advance(time.Hour)
+			a.Mutate(t, id, hold)
+			p.Clock.Advance(time.Hour)
+			b.Mutate(t, id, hold)
+			p.Clock.Advance(3 * 24 * time.Hour) // over the night of the change and a working day
+			b.Mutate(t, id, apptest.StatusMutation("on_hold", "in_progress"))
+			p.Clock.Advance(time.Hour)
+			a.Mutate(t, id, apptest.StatusMutation("on_hold", "in_progress"))
+			order := []*apptest.App{a, b}
+			if first != "the one that stopped it first" {
+				order = []*apptest.App{b, a}
+			}
+			for _, d := range order {
+				d.GoOnline(t)
+				d.WaitCommitted(t)
+			}
+			space := record.SiteSpace("BER")
+			waittest.For(t, "all devices to be at the same commit", func() (any, bool) {
+				leader := p.Store().Frontier(space)
+				onA := a.Store().Frontier(space)
+				onB := b.Store().Frontier(space)
+				return []any{leader, onA, onB}, leader == onA && leader == onB
+			})
+			due := p.NextDue(t, id)
+			if due <= before {
+				t.Errorf("due at %v, and at %v before it was on hold", due.Time(), before.Time())
+			}
+			for _, d := range everyone {
+				if at := d.NextDue(t, id); at != due {
+					t.Errorf("due at %v for one and at %v for another", due.Time(), at.Time())
+				}
+			}
+			p.Clock.Advance(due.Time().Sub(p.Clock.Now()) + time.Minute)
+			p.RunJobs(t)
+			waittest.For(t, "one breach on both desktops", func() (any, bool) {
+				onA := noted(t, a, id)
+				onB := noted(t, b, id)
+				return []any{onA, onB}, len(onA) == 1 && len(onB) == 1
+			})
+			if got := noted(t, p, id); len(got) != 1 {
+				t.Errorf("noted are %v", got)
+			}
+		})
+	}
+}

@@ -1,0 +1,36 @@
+package module_test
+
+import (
+	"net/url"
+	"slices"
+	"testing"
+
+	"holdfast/app/api"
+	"holdfast/app/apptest"
+)
+
+// Whoever looks for a caller in the list of tickets types the name, as a keyboard without umlauts has it, the address or the number on the telephone's display.
+func TestAListFindsTicketsByThePeopleOnThem(t *testing.T) {
+	p := apptest.New(t)
+	p.ImportTable(t, "person", "Name,E-mail,Phone\nJörg Weiß,joerg@lake.example,+49 30 5550147\nAna Lima,ana@lake.example,\n", api.ImportCorrections{})
+	p.ImportDetected(t, "Title,Caller,Assignee,Priority\nScanner fails,Jörg Weiß,Ana Lima,High\nLamp breaks,Ana Lima,,Low\nAsk Weissmann,,,Low\n")
+	for text, want := range map[string][]string{
+		"jorg weiss":       {"Scanner fails"},
+		"Joerg":            {"Scanner fails"},
+		"5550147":          {"Scanner fails"},
+		"ana@lake.example": {"Lamp breaks", "Scanner fails"},
+		"lima":             {"Lamp breaks", "Scanner fails"},
+		"weiss":            {"Ask Weissmann", "Scanner fails"},
+		"scanner":          {"Scanner fails"},
+		"lamp":             {"Lamp breaks"},
+		"nobody":           {},
+	} {
+		titles := []string{}
+		for _, row := range apptest.Get[api.Page](t, p, "/tickets?view=all&q="+url.QueryEscape(text)).Rows {
+			titles = append(titles, row.Title)
+		}
+		if slices.Sort(titles); !slices.Equal(titles, want) {
+			t.Errorf("%q finds %q, want %q", text, titles, want)
+		}
+	}
+}

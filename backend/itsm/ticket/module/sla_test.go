@@ -1,0 +1,145 @@
+package module_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/uuid"
+
+	"holdfast/app/apptest"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/ticket"
+	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	"holdfast/backend/service/sla"
+)
+
+func clocksOf(t *testing.T, p *apptest.App, id record.ID, now time.Time) map[sla.Metric]sla.Clock {
+	t.Helper()
+	state, err := p.Store().View(id)
+	if err != nil {
+		t.Fatal(err)
+	}
+	clocks := map[sla.Metric]sla.Clock{}
+	for _, clock := range p.Desk().Clocks(state, now) {
+		clocks[clock.Metric] = clock
+	}
+	return clocks
+}
+
+func TestAStoppedClockKeepsTheVersionThatItStoppedUnder(t *testing.T) {
+	p := apptest.New(t, apptest.Frozen())
+	p.PublishFile(t, "sla/standard.yaml", "label: Standard\nkind: incident\ndefault: true\npromises:\n"+promisesOf("4 hours", "24 hours"))
+	made, err := p.Desk().Create(t.Context(), p.Actor(), desk.Creation{Kind: ticket.Incident, Fields: map[string]record.Value{
+		"title": record.Text("No signal"), "caller_name": record.Text("Ben"), "channel": record.Text("phone"),
+	}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	id := made.ID
+	p.Clock.Advance(2 * time.Hour)
+	p.CommitMutations(t, id, record.Mutation{
+		Op: record.OpAppend, Field: trait.FieldReplies, Item: uuid.New(),
+		Value: record.Named(map[string]record.Value{trait.ItemText: record.Text("Look at the cable")}),
+	})
+	p.Clock.Advance(time.Hour)
+	p.PublishFile(t, "sla/standard.yaml", "label: Standard\nkind: incident\ndefault: true\npromises:\n"+promisesOf("1 hour", "2 hours"))
+	p.Clock.Advance(time.Minute)
+	got := clocksOf(t, p, id, p.Clock.Now())
+	if c := got[sla.FirstResponse]; c.Condition != sla.Met || len(c.Breaches) > 0 || c.Deadline.Explanation.Target.String() != "4 hours" {
+		t.Errorf("answered in time by what was promised then: %+v", c)
+	}
+	if c := got[sla.Resolution]; len(c.Breaches) != 1 || c.Deadline.Explanation.Target.String() != "2 hours" {
+		t.Errorf("what is open goes by what is promised now: %+v", c)
+	}
+}
+
+// promisesOf promises the same for all priorities.
+func promisesOf(response, resolution string) string {
+	var lines strings.Builder
+	for _, priority := range []string{"1", "2", "3", "4", "5"} {
+		lines.WriteString("  - {priority: \"" + priority + "\", first_response: " + response + ", resolution: " + resolution + "}\n")
+	}
+	return lines.String()
+}
+
+func TestStepsOfAServiceLevelAreNotedOnce(t *testing.T) {
+	p := apptest.New(t, apptest.Frozen())
+	p.PublishFile(t, "sla/standard.yaml", "label: Standard\nkind: incident\ndefault: true\npromises:\n"+promisesOf("4 hours", "10 hours"))
+	id := p.ReportIncident(t)
+	look := func(want int) {
+		t.Helper()
+		p.RunJobs(t)
+		state, err := p.Store().Committed(id)
+		if err != nil || len(state.Fields[ticket.FieldReminders].Items) != want {
+			t.Errorf("%d steps are noted, want %d; %v", len(state.Fields[ticket.FieldReminders].Items), want, err)
+		}
+	}
+	p.Clock.Advance(6 * time.Hour)
+	look(0)
+	p.PublishFile(t, "levels/standard.yaml", "keep_informed: true\n")
+	look(1)
+	told := func(want string) {
+		t.Helper()
+		notices := apptest.Get[ticketapi.ClockNotices](t, p, "/clock-notices")
+		got := ""
+		for _, one := range notices.Notices {
+			got += one.Clock + " " + one.Step + ";"
+		}
+		if got != want {
+			t.Errorf("whoever has it is told %q, want %q", got, want)
+		}
+	}
+	told("")
+	p.CommitMutations(t, id, record.Mutation{Op: record.OpSet, Field: trait.FieldAssignee, Value: record.Ref(p.Actor().Person)})
+	p.AwaitLists(t.Context())
+	told("resolution 50%;")
+	p.Clock.Advance(2 * time.Hour)
+	look(2)
+	told("resolution 75%;")
+}
+
+func TestWhatADraftWouldChangeForOpenTickets(t *testing.T) {
+	p := apptest.New(t, apptest.Frozen())
+	const file = "sla/standard.yaml"
+	level := func(resolution string) string {
+		return "label: Standard\nkind: incident\ndefault: true\npromises:\n" + promisesOf("4 hours", resolution)
+	}
+	p.PublishFile(t, file, level("10 hours"))
+	p.ReportIncident(t)
+	p.AwaitLists(t.Context())
+	configuration := p.Services().Config
+	for resolution, want := range map[string][2]int{"10 hours": {0, 0}, "3 hours": {1, 0}, "90 hours": {0, 0}} { // the answer is due before the solution
+		got, err := configuration.Effects(t.Context(), file, level(resolution), false)
+		if err != nil || got.Tickets != 1 || [2]int{got.Earlier, got.Later} != want {
+			t.Errorf("with %s: %+v, %v", resolution, got, err)
+		}
+	}
+	none, err := configuration.Effects(t.Context(), file, "label: Standard\nkind: incident\ndefault: true\npromises: []\n", false)
+	if err != nil || none.Later != 1 || none.Examples[0].After != nil {
+		t.Errorf("with nothing promised: %+v, %v", none, err)
+	}
+	if _, err := configuration.Effects(t.Context(), file, "label: 1\n", false); err == nil {
+		t.Error("a draft with mistakes has effects")
+	}
+}
+
+func TestACalendarsFormShowsWhenItOpensNext(t *testing.T) {
+	p := apptest.New(t, apptest.Frozen())
+	configuration := p.Services().Config
+	file, err := configuration.File(t.Context(), "calendars/office.yaml", "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	form, err := configuration.Form(t.Context(), file.Path, file.Text, nil)
+	if err != nil || form.Text != file.Text || len(form.Opens) != 10 || form.Value["zone"] != "Europe/Berlin" {
+		t.Fatalf("%+v, %v", form, err)
+	}
+	form.Value["zone"] = "Europe/Berlim"
+	wrong, err := configuration.Form(t.Context(), file.Path, file.Text, form.Value)
+	if err != nil || len(wrong.Problems) != 1 || !strings.Contains(wrong.Text, "# Single dates") {
+		t.Errorf("%+v, %v", wrong, err)
+	}
+}

@@ -1,0 +1,45 @@
+package module_test
+
+import (
+	"regexp"
+	"testing"
+	"time"
+
+	"holdfast/app/apptest"
+	"holdfast/backend/engine/record"
+	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+)
+
+func resolutionClock(t *testing.T, p *apptest.App, id record.ID) ticketapi.Clock {
+	t.Helper()
+	for _, clock := range apptest.Get[ticketapi.TicketView](t, p, "/tickets/"+id.String()).Clocks {
+		if clock.Name == "resolution" {
+			return clock
+		}
+	}
+	t.Fatal("the ticket has no resolution clock")
+	return ticketapi.Clock{}
+}
+
+func TestABriefHoldIsExplainedAsBriefAndACancelledTicketIsNotMet(t *testing.T) {
+	p := apptest.New(t, apptest.Frozen())
+	id, late := p.ReportIncident(t), p.ReportIncident(t)
+	longPause := regexp.MustCompile(`Paused.*\d+h\d+m`)
+	p.CommitMutations(t, id, apptest.StatusMutation("new", "on_hold", record.Pair{Field: "hold_reason", Value: record.Text("Parts")}))
+	p.Clock.Advance(5 * time.Second)
+	if clock := resolutionClock(t, p, id); clock.State != "paused" || longPause.MatchString(clock.Explain) {
+		t.Errorf("on hold: %+v", clock)
+	}
+	p.CommitMutations(t, id, apptest.StatusMutation("on_hold", "cancelled", record.Pair{Field: "cancel_reason", Value: record.Text("Not needed")}))
+	p.Clock.Advance(40 * 24 * time.Hour)
+	for _, clock := range apptest.Get[ticketapi.TicketView](t, p, "/tickets/"+id.String()).Clocks {
+		if clock.State != "cancelled" || longPause.MatchString(clock.Explain) {
+			t.Errorf("cancelled: %+v", clock)
+		}
+	}
+	p.CommitMutations(t, late, apptest.StatusMutation("new", "in_progress"))
+	resolveIt(t, p, late)
+	if clock := resolutionClock(t, p, late); clock.State != "breached" {
+		t.Errorf("resolved after 40 days: %+v", clock)
+	}
+}
