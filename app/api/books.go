@@ -14,13 +14,6 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// Books say how the organisation reckons the value of what it owns.
-type Books struct {
-	YearBegins int           // the month in which its fiscal year begins, 1 to 12
-	Currency   string        // such as EUR; "": nobody has said
-	WorkDays   *sla.Calendar // on which letters are sent; nil: every day
-}
-
 // Zoned says where days begin and end.
 type Zoned struct {
 	Zone string `query:"zone" doc:"where days begin and end, such as Europe/Berlin; the site's zone when it is left out"`

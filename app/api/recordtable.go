@@ -15,8 +15,8 @@ import (
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/tabular"
-	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/sla"
 )
 
@@ -188,7 +188,7 @@ func tableCell(v *Services, kind *record.Kind, state *record.State, column strin
 	case query.OrderCreated:
 		return tabular.Cell{At: OriginTime(state.Created).In(zone)}
 	case query.OrderChanged:
-		return tabular.Cell{At: state.LastChange(ticket.NotedByClocks...).Time().In(zone)}
+		return tabular.Cell{At: state.LastChange(trait.SLALogFields...).Time().In(zone)}
 	case "due":
 		if row, listed := v.Tables.Row(state.ID); listed && row.Due != 0 {
 			return tabular.Cell{At: row.Due.Time().In(zone)}

@@ -14,7 +14,6 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/automation"
 )
 
@@ -69,7 +68,7 @@ func (v *Services) RecordView(state *record.State) RecordView {
 	view := RecordView{
 		ID: state.ID.String(), Kind: state.Kind, Space: string(state.Space), Site: state.Space.Site(),
 		Provisional: v.Provisional(state), Title: state.Shown(kind.Title).AsText(), Archived: state.Archived, Pending: state.Pending,
-		CreatedAt: OriginTime(state.Created), CreatedBy: v.Ref(openedBy(state)), ChangedAt: state.LastChange(ticket.NotedByClocks...).Time(),
+		CreatedAt: OriginTime(state.Created), CreatedBy: v.Ref(openedBy(state)), ChangedAt: state.LastChange(trait.SLALogFields...).Time(),
 		Fields: make([]FieldView, 0, len(kind.Fields)), DuplicateOf: []Ref{}, Newer: !known || v.holdsNewer(kind, state),
 		Sight: base64.RawURLEncoding.EncodeToString(v.Desk.Sight(state)),
 	}

@@ -4,12 +4,9 @@ import (
 	"cmp"
 	"slices"
 
+	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/change"
-	"holdfast/backend/itsm/continuity/major"
-	"holdfast/backend/itsm/governance"
-	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/service/automation"
 	"holdfast/backend/service/form"
 	"holdfast/backend/service/metrics"
@@ -19,6 +16,8 @@ import (
 
 // Words gives what the published configuration calls things. It is immutable.
 type Words interface {
+	// Configuration returns the published configuration. An area reads its own section from it with the accessor of its config package.
+	Configuration() *config.Configuration
 	// Choices gives the keys that a field of a kind takes, in the order to show; nil for a field that takes any.
 	Choices(kind, field string) []Choice
 	// Templates gives the templates for new records of a kind.
@@ -31,25 +30,14 @@ type Words interface {
 	Macros() []automation.Macro
 	// Forms gives what people fill in to ask for something. Nobody may change them.
 	Forms() []form.Form
-	// Changes gives how risky changes are, who decides on them and when they are made. Nobody may change it.
-	Changes() *change.Rules
 	// Dashboards gives those of the configuration. Nobody may change them.
 	Dashboards() []metrics.Dashboard
-	Frameworks() ([]governance.Framework, error)
 	// Clockwork changes with whatever gives tickets other phases or clocks.
 	Clockwork() string
-	// Wording gives what mails say. Nobody may change it.
-	Wording() notification.Wording
-	// Majors gives which incidents are proposed as major ones. Nobody may change it.
-	Majors() *major.Rules
 	// Calendar gives a calendar by its key; nil, which is always open, for any other.
 	Calendar(key string) *sla.Calendar
 	// Letterhead gives what stands above documents; an empty organisation where the configuration says nothing.
 	Letterhead() (organisation string, lines []string)
-	// Books gives how the value of assets is reckoned, and over how many months those of a class are written off.
-	Books() (books Books, monthsOf func(class string) int)
-	// Subclasses returns the key of an asset class and of all classes below it.
-	Subclasses(class string) []string
 	// Agreements gives within which time a team has agreed to be done with its tickets.
 	Agreements(isTeam func(file, name string) bool) []AgreedTarget
 }

@@ -13,7 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/engine/config"
+	"holdfast/backend/itsm"
 	"holdfast/backend/service/sla"
 )
 
@@ -71,7 +71,7 @@ func (e *environment) explain(ctx context.Context, flags explainFlags) error {
 	if err != nil {
 		return misuse{err}
 	}
-	folder, err := config.ReadFolder(ctx, flags.config)
+	folder, err := itsm.ConfigSchema().ReadFolder(ctx, flags.config)
 	if err != nil {
 		return err
 	}

@@ -17,6 +17,7 @@ import (
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/itsm/integration/connection"
 	"holdfast/backend/itsm/people/notification"
+	"holdfast/backend/itsm/people/peopleconfig"
 	"holdfast/backend/itsm/ticket"
 )
 
@@ -55,7 +56,7 @@ func (p *postman) heading(about *record.State) string {
 }
 
 func (p *postman) say(one *telling, occasion, text string) string {
-	return p.Services.Config.Words().Wording().Say(cmp.Or(one.to.Text(identity.FieldLanguage), p.of.Text(identity.FieldLanguage)), occasion, notification.Facts{
+	return peopleconfig.Wording(p.Services.Config.Words().Configuration()).Say(cmp.Or(one.to.Text(identity.FieldLanguage), p.of.Text(identity.FieldLanguage)), occasion, notification.Facts{
 		Name: one.to.Text(identity.FieldTitle), Number: cmp.Or(one.about.Text(trait.FieldNumber), p.heading(one.about)), Title: one.about.Text(trait.FieldTitle),
 		By: cmp.Or(p.desk.NameOf(one.Author), p.of.Text(trait.FieldTitle)), Text: text,
 	})

@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/markdown"
+	"holdfast/backend/itsm"
 )
 
 // configuration is the repository of configuration and runbooks on this device: the published branch, which follows the cluster's branch table, and the draft
@@ -200,7 +201,7 @@ func (c *configuration) enforce(ctx context.Context, commit config.Hash) error {
 	if err != nil {
 		return err
 	}
-	value, problems := config.Load(tree)
+	value, problems := itsm.ConfigSchema().Load(tree)
 	if len(problems) > 0 {
 		return fault.Newf(fault.Invalid, "program.enforce", "The published configuration has a mistake in %s, line %d: %s The one before it stays in force.",
 			problems[0].File, problems[0].Line, problems[0].What)
@@ -241,7 +242,7 @@ func (c *configuration) logMapping(text string) (config.Mapping, string, error) 
 	}
 	tree := maps.Clone(force.tree)
 	tree[logMappingFile] = text
-	loaded, problems := config.Load(tree)
+	loaded, problems := itsm.ConfigSchema().Load(tree)
 	if len(problems) > 0 {
 		return config.Mapping{}, text, fault.Newf(fault.Invalid, "program.logMapping", "Line %d of the mapping: %s", problems[0].Line, problems[0].What)
 	}

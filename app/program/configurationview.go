@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record/textmerge"
+	"holdfast/backend/itsm"
 )
 
 // entry says who makes a version now.
@@ -49,12 +50,12 @@ func (c *configuration) Status(ctx context.Context) (api.ConfigStatus, error) {
 	if err != nil {
 		return api.ConfigStatus{}, err
 	}
-	_, problems, notices := config.Check(tree)
+	_, problems, notices := itsm.ConfigSchema().Check(tree)
 	status := api.ConfigStatus{
 		Branch: branchMain, Commit: string(force.commit), PublishedAt: &published, By: version.Author,
 		Problems: problemsOf(problems), Notices: problemsOf(notices), Files: filesOf(tree, force.tree), Unused: []api.ConfigPlace{},
 	}
-	for _, place := range tree.Unused() {
+	for _, place := range itsm.ConfigSchema().UnusedFiles(tree) {
 		status.Unused = append(status.Unused, api.ConfigPlace{Pattern: place.Pattern, Means: place.Means})
 	}
 	for _, file := range status.Files {
@@ -113,7 +114,7 @@ func kindOf(name string) string {
 // File gives one file of the draft, or of a commit.
 func (c *configuration) File(ctx context.Context, name, commit string) (api.ConfigFile, error) {
 	const op = "program.File"
-	name = config.PlaceOf(name)
+	name = itsm.ConfigSchema().StoredPath(name)
 	from, err := c.named(commit)
 	if err != nil {
 		return api.ConfigFile{}, err
@@ -127,7 +128,7 @@ func (c *configuration) File(ctx context.Context, name, commit string) (api.Conf
 		return api.ConfigFile{}, fault.New(fault.NotFound, op, "This version of the configuration has no file "+name+".")
 	}
 	file := api.ConfigFile{Path: name, Text: text, Commit: string(from)}
-	if schema, ok := config.SchemaOf(name); ok {
+	if schema, ok := itsm.ConfigSchema().Describe(name); ok {
 		file.Schema = schema.Means
 	}
 	return file, nil
@@ -135,8 +136,8 @@ func (c *configuration) File(ctx context.Context, name, commit string) (api.Conf
 
 // Shape says what a file may contain.
 func (c *configuration) Shape(name string) api.ConfigShape {
-	schema, _ := config.SchemaOf(config.PlaceOf(name))
-	return api.ConfigShape{Means: schema.Means, Outline: schema.Outline(), Begin: config.Begin(name)}
+	schema, _ := itsm.ConfigSchema().Describe(itsm.ConfigSchema().StoredPath(name))
+	return api.ConfigShape{Means: schema.Means, Outline: schema.Outline(), Begin: itsm.ConfigSchema().InitialText(name)}
 }
 
 // named gives a commit by its name; the draft for none.
@@ -154,7 +155,7 @@ func (c *configuration) named(commit string) (config.Hash, error) {
 // made the file since, nothing is overwritten.
 func (c *configuration) Edit(ctx context.Context, name, text, base string) (api.ConfigEdited, error) {
 	const op = "program.Edit"
-	name = config.PlaceOf(name)
+	name = itsm.ConfigSchema().StoredPath(name)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	draft, err := c.repository.Head(branchDraft)
@@ -193,7 +194,7 @@ func (c *configuration) drafted(ctx context.Context, commit config.Hash) (api.Co
 	if err != nil {
 		return api.ConfigEdited{}, err
 	}
-	_, problems, notices := config.Check(tree)
+	_, problems, notices := itsm.ConfigSchema().Check(tree)
 	return api.ConfigEdited{Commit: string(commit), Problems: problemsOf(problems), Notices: problemsOf(notices)}, nil
 }
 

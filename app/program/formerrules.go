@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm"
 )
 
 // formerRules are the rulebooks of versions that are no longer in force, as far as somebody asked for them.
@@ -81,7 +82,7 @@ func (c *configuration) readRulebook(commit config.Hash) *desk.Rulebook {
 		c.site.program.config.Log.Warn("a former version of the configuration cannot be read; clocks go by the present one", "error", err)
 		return nil
 	}
-	value, problems := config.Load(tree)
+	value, problems := itsm.ConfigSchema().Load(tree)
 	if len(problems) > 0 {
 		return nil
 	}

@@ -16,6 +16,8 @@ import (
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/format/icalendar"
+	"holdfast/backend/itsm"
+	"holdfast/backend/itsm/change/changeconfig"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/sla"
 )
@@ -25,7 +27,7 @@ const opensShown = 10
 
 // Form reads a file for a form, or writes a form's value into it. Nothing is saved.
 func (c *configuration) Form(ctx context.Context, name, text string, value map[string]any) (api.ConfigForm, error) {
-	schema, known := config.SchemaOf(name)
+	schema, known := itsm.ConfigSchema().Describe(name)
 	if !known {
 		return api.ConfigForm{}, fault.Newf(fault.Invalid, "program.Form", "A file at %s has no meaning, so it has no form.", name)
 	}
@@ -45,7 +47,7 @@ func (c *configuration) Form(ctx context.Context, name, text string, value map[s
 			form.Value = said
 		}
 	}
-	loaded, problems := config.Load(tree)
+	loaded, problems := itsm.ConfigSchema().Load(tree)
 	form.Problems = problemsOf(slices.DeleteFunc(problems, func(p config.Mistake) bool { return p.File != name }))
 	if path.Dir(name) == "recurring" && len(problems) == 0 {
 		form.Opens, form.Zone = comesNext(loaded, strings.TrimSuffix(path.Base(name), path.Ext(name)), c.site.program.config.Wall())
@@ -69,7 +71,7 @@ func (c *configuration) Form(ctx context.Context, name, text string, value map[s
 // periodsAhead gives the next times of a period for changes, within a year.
 func periodsAhead(loaded *config.Configuration, key string, now time.Time) []api.OpenSpan {
 	next := []api.OpenSpan{}
-	for _, period := range loaded.Changes.Periods {
+	for _, period := range changeconfig.Rules(loaded).Periods {
 		if period.Key != key {
 			continue
 		}
@@ -102,7 +104,7 @@ func (c *configuration) draftWith(ctx context.Context, name, text string) (confi
 	}
 	tree, err := c.repository.ReadTree(ctx, draft)
 	if err == nil && name != "" {
-		tree[config.PlaceOf(name)] = text
+		tree[itsm.ConfigSchema().StoredPath(name)] = text
 	}
 	return tree, err
 }
@@ -128,7 +130,7 @@ func (c *configuration) Effects(ctx context.Context, name, text string, all bool
 	if err != nil {
 		return api.LevelEffects{}, err
 	}
-	loaded, problems := config.Load(tree)
+	loaded, problems := itsm.ConfigSchema().Load(tree)
 	if len(problems) > 0 {
 		return api.LevelEffects{}, fault.Newf(fault.Invalid, "program.Effects", "%s, line %d: %s", problems[0].File, problems[0].Line, problems[0].What)
 	}

@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/change/changeconfig"
 	"holdfast/backend/itsm/change/release"
 	changeservice "holdfast/backend/itsm/change/service"
 	"holdfast/backend/itsm/governance"
@@ -36,7 +37,7 @@ func (s *site) objectToPlan(planned *change.Planned) (lacking []string, why stri
 	if !planned.End.IsZero() && planned.End.Before(planned.Start) {
 		return nil, desk.EndsBeforeItBegins
 	}
-	around := changeservice.SurroundingsOf(s.desk, s.tables, &s.config.force.Load().value.Changes, planned.Start.Add(-time.Hour))
+	around := changeservice.SurroundingsOf(s.desk, s.tables, changeconfig.Rules(s.config.force.Load().value), planned.Start.Add(-time.Hour))
 	for _, clash := range around.Clashes(planned) {
 		if clash.Reason == change.InBlackout && !clash.Overrides {
 			return nil, change.BlackoutRefusal(clash.Label)
@@ -51,7 +52,7 @@ func (s *site) changeWindows() []change.Window {
 	if s.tables == nil || s.config == nil {
 		return nil
 	}
-	return changeservice.WindowsOf(s.desk, s.tables, &s.config.force.Load().value.Changes)
+	return changeservice.WindowsOf(s.desk, s.tables, changeconfig.Rules(s.config.force.Load().value))
 }
 
 // readyAhead is how long before its start people may get ready for a change.

@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm"
 )
 
 // Publish checks the draft and offers it to the cluster. Where the branch moved meanwhile, both are merged first. Without a network the publication waits.
@@ -100,7 +101,7 @@ func (c *configuration) offer(ctx context.Context, message string) (api.Publicat
 	if err != nil {
 		return api.Publication{}, none, err
 	}
-	if _, problems := config.Load(tree); len(problems) > 0 {
+	if _, problems := itsm.ConfigSchema().Load(tree); len(problems) > 0 {
 		return api.Publication{State: "refused", Commit: string(draft), Problems: problemsOf(problems)}, none, nil
 	}
 	pack, err := c.repository.Pack(ctx, shared(from), []config.Hash{draft})

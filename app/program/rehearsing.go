@@ -9,10 +9,10 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm"
 	"holdfast/backend/service/automation"
 )
 
@@ -26,7 +26,7 @@ func (c *configuration) Rehearse(ctx context.Context, name, text string, all boo
 	if err != nil {
 		return api.Rehearsal{}, err
 	}
-	loaded, problems := config.Load(tree)
+	loaded, problems := itsm.ConfigSchema().Load(tree)
 	if len(problems) > 0 {
 		return api.Rehearsal{}, fault.Newf(fault.Invalid, op, "%s, line %d: %s", problems[0].File, problems[0].Line, problems[0].What)
 	}

@@ -7,6 +7,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/engine/config"
+	"holdfast/backend/itsm"
 )
 
 // StarterNews names the files of the starter pack that the draft lacks, or could add to.
@@ -41,6 +42,6 @@ func (c *configuration) starterNews(ctx context.Context) (draft config.Hash, tre
 	if tree, err = c.repository.ReadTree(ctx, draft); err != nil {
 		return draft, nil, nil, err
 	}
-	news, err = config.StarterNews(tree)
+	news, err = itsm.ConfigSchema().StarterNews(tree)
 	return draft, tree, news, err
 }

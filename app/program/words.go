@@ -11,10 +11,9 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/asset/assetconfig"
 	"holdfast/backend/itsm/change"
-	"holdfast/backend/itsm/continuity/major"
-	"holdfast/backend/itsm/governance"
-	"holdfast/backend/itsm/people/notification"
+	"holdfast/backend/itsm/change/changeconfig"
 	"holdfast/backend/service/automation"
 	"holdfast/backend/service/form"
 	"holdfast/backend/service/metrics"
@@ -24,6 +23,9 @@ import (
 
 // words gives the API what a configuration calls things.
 type words struct{ of *config.Configuration }
+
+// Configuration returns the configuration itself.
+func (w words) Configuration() *config.Configuration { return w.of }
 
 // Choices gives the keys that a field takes.
 func (w words) Choices(kind, field string) []api.Choice {
@@ -106,27 +108,12 @@ func (w words) Macros() []automation.Macro { return w.of.Macros }
 // Forms gives what people can fill in.
 func (w words) Forms() []form.Form { return w.of.Forms }
 
-// Majors gives the rules for major incidents.
-func (w words) Majors() *major.Rules { return &w.of.Majors }
-
 // Calendar gives a calendar by its key.
 func (w words) Calendar(key string) *sla.Calendar { return w.of.Calendars[key] }
-
-// Changes gives the rules for changes.
-func (w words) Changes() *change.Rules { return &w.of.Changes }
 
 func (w words) Letterhead() (organisation string, lines []string) {
 	return w.of.Letterhead.Organisation, w.of.Letterhead.Lines
 }
-
-// Books gives how the value of assets is reckoned, and over how many months those of a class are written off.
-func (w words) Books() (books api.Books, monthsOf func(class string) int) {
-	books = api.Books{YearBegins: w.of.Books.YearBegins, Currency: w.of.Books.Currency, WorkDays: w.of.Books.WorkDays}
-	return books, func(class string) int { return w.of.Books.MonthsOf(w.of.Classes, class) }
-}
-
-// Subclasses returns the key of an asset class and of all classes below it.
-func (w words) Subclasses(class string) []string { return asset.Sorts(w.of.Classes, class) }
 
 // Agreements gives what teams have agreed to, with the service level that it belongs to.
 func (w words) Agreements(isTeam func(file, name string) bool) []api.AgreedTarget {
@@ -158,7 +145,7 @@ func rulebookOf(c *config.Configuration, version string) *desk.Rulebook {
 		Fields: c.Fields, Workflows: c.Workflows, Priorities: c.Priorities, Policy: c.Policy, Reminds: c.SLA.Remind(),
 		Automation: c.Automation, Recurring: c.Recurring, Approvals: c.Approvals,
 		Follows: map[string]func(desk.Said) map[string]record.Value{change.Change: func(said desk.Said) map[string]record.Value {
-			return c.Changes.Follows(said.Value, change.FactsOf(said.Value, said.Elements, said.Of, said.Written))
+			return changeconfig.Rules(c).Follows(said.Value, change.FactsOf(said.Value, said.Elements, said.Of, said.Written))
 		}},
 		Choices: func(kind, field string) []record.Choice {
 			var choices []record.Choice
@@ -175,7 +162,7 @@ func rulebookOf(c *config.Configuration, version string) *desk.Rulebook {
 			}
 			return nil
 		},
-		Relations: func(class string) []string { return asset.RelationsOf(c.Classes, class) },
+		Relations: func(class string) []string { return asset.RelationsOf(assetconfig.Classes(c), class) },
 		Promise: func(kind, named, priority string) (*sla.Promise, string, sla.ChangeRule) {
 			policy, promise, ok := c.SLA.Choose(kind, named, priority)
 			if !ok {
@@ -186,14 +173,8 @@ func rulebookOf(c *config.Configuration, version string) *desk.Rulebook {
 	}
 }
 
-// Wording gives what mails say.
-func (w words) Wording() notification.Wording { return w.of.Wording }
-
 // Dashboards gives those of the configuration.
 func (w words) Dashboards() []metrics.Dashboard { return w.of.Dashboards }
 
 // Clockwork names the version of life cycles and service levels.
 func (w words) Clockwork() string { return w.of.Clockwork }
-
-// Frameworks gives the library that controls refer to.
-func (w words) Frameworks() ([]governance.Framework, error) { return w.of.Frameworks() }

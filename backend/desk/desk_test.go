@@ -17,6 +17,7 @@ import (
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm"
 )
 
 // bench is a desk on a store that decides every edit at once, as the group of a desktop on its own does.
@@ -132,7 +133,7 @@ var starterRules = sync.OnceValues(func() (*config.Configuration, error) {
 	if err != nil {
 		return nil, err
 	}
-	loaded, problems := config.Load(tree)
+	loaded, problems := itsm.ConfigSchema().Load(tree)
 	if len(problems) > 0 {
 		return nil, fmt.Errorf("the starter pack has mistakes: %v", problems)
 	}

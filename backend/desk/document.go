@@ -11,12 +11,11 @@ import (
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/markdown"
-	"holdfast/backend/itsm/ticket"
 )
 
 // Document gives what is searched of a record: its title, its numbers, and the text of every searchable field.
 func (d *Desk) Document(state *record.State) search.Document {
-	changed := state.LastChange(ticket.NotedByClocks...) // as lists show it: of what was imported, in the tool that it comes from
+	changed := state.LastChange(trait.SLALogFields...) // as lists show it: of what was imported, in the tool that it comes from
 	document := search.Document{ID: state.ID, Kind: state.Kind, Changed: changed.Time(), Done: d.isOver(state), Gone: state.Archived}
 	kind, known := d.catalogue().Kind(state.Kind)
 	if !known || kind.Has(trait.Clerical) {

@@ -53,7 +53,7 @@ func TestWhatAnImportBringsLateIsNotedAsItComes(t *testing.T) {
 		if c.status != "closed" && len(b.owed(id)) > 0 {
 			t.Errorf("%s, reported %v ago: %d edits are still owed", c.status, c.ago, len(b.owed(id)))
 		}
-		if got := b.committed[id].LastChange(ticket.NotedByClocks...).Time(); !got.Equal(b.committed[id].Created.When().Time()) {
+		if got := b.committed[id].LastChange(trait.SLALogFields...).Time(); !got.Equal(b.committed[id].Created.When().Time()) {
 			t.Errorf("%s, reported %v ago: it was changed at %v, when nobody did anything", c.status, c.ago, got)
 		}
 		if b.MayOweBreaches(b.committed[id]) {

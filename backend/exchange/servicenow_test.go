@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange"
+	"holdfast/backend/itsm"
 	"holdfast/backend/itsm/ticket"
 )
 
@@ -39,7 +40,7 @@ func mapping(t testing.TB) config.Mapping {
 	if err != nil {
 		t.Fatal(err)
 	}
-	loaded, problems := config.Load(tree)
+	loaded, problems := itsm.ConfigSchema().Load(tree)
 	if len(problems) > 0 {
 		t.Fatal(problems)
 	}

@@ -19,6 +19,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/exchange"
+	"holdfast/backend/itsm"
 )
 
 var rewrite = flag.Bool("rewrite", false, "write what tables become beside them, to be read before it is kept")
@@ -35,7 +36,7 @@ func newTables(t testing.TB, here population) *tables {
 	if err != nil {
 		t.Fatal(err)
 	}
-	made, problems := config.Load(tree)
+	made, problems := itsm.ConfigSchema().Load(tree)
 	if len(problems) > 0 {
 		t.Fatal(problems)
 	}

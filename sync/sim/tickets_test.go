@@ -18,6 +18,7 @@ import (
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/store"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm"
 	"holdfast/backend/itsm/ticket"
 )
 
@@ -38,7 +39,7 @@ func newTickets(t *testing.T, seed uint64) *tickets {
 	if err != nil {
 		t.Fatal(err)
 	}
-	loaded, problems := config.Load(tree)
+	loaded, problems := itsm.ConfigSchema().Load(tree)
 	if len(problems) > 0 {
 		t.Fatal(problems)
 	}

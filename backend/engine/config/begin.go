@@ -5,25 +5,24 @@ import (
 	"slices"
 	"strings"
 
-	"holdfast/backend/area"
 	"holdfast/backend/engine/workflow"
 )
 
-// Begin gives the text that a new file begins with, so that nobody writes from nothing what the program does already: the built-in life cycle of a kind. Most
+// InitialText gives the text that a new file begins with, so that nobody writes from nothing what the program does already: the built-in life cycle of a kind. Most
 // files begin empty.
-func Begin(file string) string {
-	schema, known := SchemaOf(PlaceOf(file))
-	if !known || schema.Pattern != filesLifecycle {
+func (s *Schema) InitialText(file string) string {
+	described, known := s.Describe(s.StoredPath(file))
+	if !known || described.Pattern != filesLifecycle {
 		return ""
 	}
 	kind := strings.TrimSuffix(path.Base(file), ".yaml")
-	all := area.Lifecycles()
+	all := s.Workflows
 	at := slices.IndexFunc(all, func(d workflow.Definition) bool { return d.Kind == kind })
 	if at < 0 {
 		return ""
 	}
 	value, _ := plain(written(all[at])).(map[string]any)
-	return strings.Join(renderMap(value, schema.Shape, ""), "\n") + "\n"
+	return strings.Join(renderMap(value, described.Shape, ""), "\n") + "\n"
 }
 
 // written gives a life cycle as its file says it, without what is left out there.

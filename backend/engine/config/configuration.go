@@ -4,20 +4,14 @@ package config
 
 import (
 	"cmp"
+	"path"
 	"slices"
 	"time"
 
-	"holdfast/backend/area"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/priority"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/workflow"
-	"holdfast/backend/itsm/asset"
-	"holdfast/backend/itsm/change"
-	"holdfast/backend/itsm/continuity/major"
-	"holdfast/backend/itsm/governance"
-	"holdfast/backend/itsm/people/notification"
-	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/approval"
 	"holdfast/backend/service/automation"
 	"holdfast/backend/service/form"
@@ -28,6 +22,18 @@ import (
 
 // Tree is one version of the configuration: the content of each file by its path, with slashes.
 type Tree map[string]string
+
+// Matching returns the sorted paths that match a pattern in the syntax of path.Match.
+func (t Tree) Matching(pattern string) []string {
+	var files []string
+	for file := range t {
+		if matches, err := path.Match(pattern, file); err == nil && matches {
+			files = append(files, file)
+		}
+	}
+	slices.Sort(files)
+	return files
+}
 
 // Mistake is one thing that is wrong in a file.
 type Mistake struct {
@@ -41,36 +47,33 @@ type Mistake struct {
 
 // Configuration is one valid version. Nobody may change it, so it is safe for concurrent use.
 type Configuration struct {
-	Workflows     map[string]*workflow.Machine // by the kind of record
-	Priorities    *priority.Matrix
-	Categories    []Category
-	Lists         map[string][]Choice // choices of fields such as channel and resolution_code, by the field
-	Calendars     map[string]*sla.Calendar
-	SLA           sla.Policies
-	Policy        *policy.Policy
-	Templates     []Template
-	Replies       []Reply
-	Macros        []automation.Macro
-	Forms         []form.Form
-	Letterhead    Letterhead
-	Automation    []automation.Rule
-	Recurring     []automation.Recurring
-	Changes       change.Rules
-	Mappings      map[string]Mapping
-	Runbooks      []Runbook
-	Classes       []asset.Class               // of assets, by what people call them
-	Approvals     map[string]*approval.Policy // by the kind of record: who decides on those that no form asks for
-	Books         Books
-	OwnFrameworks []governance.Framework
-	Dashboards    []metrics.Dashboard
-	Clockwork     string // changes with whatever gives tickets other phases or clocks
-	Wording       notification.Wording
-	Majors        major.Rules
+	Workflows  map[string]*workflow.Machine // by the kind of record
+	Priorities *priority.Matrix
+	Categories []Category
+	Lists      map[string][]Choice // choices of fields such as channel and resolution_code, by the field
+	Calendars  map[string]*sla.Calendar
+	SLA        sla.Policies
+	Policy     *policy.Policy
+	Templates  []Template
+	Replies    []Reply
+	Macros     []automation.Macro
+	Forms      []form.Form
+	Letterhead Letterhead
+	Automation []automation.Rule
+	Recurring  []automation.Recurring
+	Mappings   map[string]Mapping
+	Runbooks   []Runbook
+	Approvals  map[string]*approval.Policy // by the kind of record: who decides on those that no form asks for
+	Dashboards []metrics.Dashboard
+	Clockwork  string // changes with whatever gives tickets other phases or clocks
 	// Fields are the organisation's own, by kind.
 	Fields map[string][]record.Definition
 	kinds  record.Catalogue // with these, once everything is loaded
 	// Notices name what is passed over in the files: names that this version does not know, perhaps because a newer one wrote them.
 	Notices []Mistake
+
+	schema   *Schema
+	sections map[string]any // the value of each Section, by its name
 }
 
 // Category is one entry of the tree of categories.
@@ -165,7 +168,7 @@ func (c *Configuration) Kinds() record.Catalogue {
 	if c.kinds != nil {
 		return c.kinds
 	}
-	return area.Kinds().With(c.Fields)
+	return c.schema.Kinds.With(c.Fields)
 }
 
 // Choices gives what people can choose in a field of a kind of record, in display order; nil for a field that takes any text.
@@ -182,21 +185,19 @@ func (c *Configuration) Choices(kind, field string) []Choice {
 		return levelChoices(c.Priorities.Urgencies())
 	case "priority":
 		return levelChoices(c.Priorities.Priorities())
-	case "category":
-		return c.categoryChoices(kind)
-	case asset.FieldClass:
-		return c.classChoices()
-	case change.FieldProcedure:
-		return c.procedureChoices()
 	case "roles":
 		return c.roleChoices()
 	case "hours":
 		return c.calendarChoices()
-	case "sla", ticket.FieldAgreedLevel:
-		return c.slaChoices()
-	default:
-		return slices.Clone(c.Lists[field])
+	case "sla":
+		return c.SLAChoices()
 	}
+	for _, section := range c.schema.Sections {
+		if source, ok := section.Choices[field]; ok {
+			return source(c, kind)
+		}
+	}
+	return slices.Clone(c.Lists[field])
 }
 
 // fixedChoices gives those that the definition of the field names itself.
@@ -225,38 +226,6 @@ func (c *Configuration) stateChoices(kind string) []Choice {
 	return choices
 }
 
-func (c *Configuration) categoryChoices(kind string) []Choice {
-	if !ticket.Is(kind) {
-		return nil
-	}
-	var choices []Choice
-	for _, category := range c.Categories {
-		choices = append(choices, Choice{Key: category.Key, Label: category.Label})
-	}
-	return choices
-}
-
-// procedureChoices are the templates of standard changes.
-func (c *Configuration) procedureChoices() []Choice {
-	var choices []Choice
-	for _, t := range c.Templates {
-		if t.Kind == change.Change && t.Fields[change.FieldType] == change.Standard {
-			choices = append(choices, Choice{Key: t.Key, Label: t.Label, Means: t.Description})
-		}
-	}
-	return choices
-}
-
-func (c *Configuration) classChoices() []Choice {
-	var choices []Choice
-	for _, class := range c.Classes {
-		if !class.Unused {
-			choices = append(choices, Choice{Key: class.Key, Label: class.Label, Icon: asset.IconOf(c.Classes, class.Key)})
-		}
-	}
-	return choices
-}
-
 func (c *Configuration) roleChoices() []Choice {
 	var choices []Choice
 	for _, r := range c.Policy.Roles() {
@@ -274,7 +243,8 @@ func (c *Configuration) calendarChoices() []Choice {
 	return choices
 }
 
-func (c *Configuration) slaChoices() []Choice {
+// SLAChoices returns the SLA policies as choices.
+func (c *Configuration) SLAChoices() []Choice {
 	var choices []Choice
 	for _, p := range c.SLA {
 		choices = append(choices, Choice{Key: p.Key, Label: p.Label})

@@ -24,15 +24,15 @@ const (
 	documentDepthMax  = 12   // levels that the shapes never reach
 )
 
-// place is a position in a file, counted from 1.
-type place struct{ line, column int }
+// Position is a position in a file, counted from 1.
+type Position struct{ line, column int }
 
-// document is one file of YAML that was read, with the place of everything in it.
-type document struct {
+// Document is one file of YAML that was read, with the place of everything in it.
+type Document struct {
 	path       string
 	text       string
 	offset     int // lines of the file before text
-	places     map[string]place
+	places     map[string]Position
 	problems   []Mistake
 	notices    []Mistake
 	unreadable bool     // it is no YAML
@@ -41,9 +41,9 @@ type document struct {
 
 // readDocument parses a file, holds it against a shape and decodes it into target. Of a document with problems target gets what fits, in its place, so that the
 // rules find the other mistakes at once; of one that is no YAML it gets nothing.
-func readDocument(path, content string, offset int, shape Shape, target any) *document {
+func readDocument(path, content string, offset int, shape Shape, target any) *Document {
 	content = quoteHours(content)
-	d := &document{path: path, text: content, offset: offset, places: map[string]place{}}
+	d := &Document{path: path, text: content, offset: offset, places: map[string]Position{}}
 	root, ok := d.parse()
 	if !ok {
 		d.unreadable = true
@@ -94,9 +94,9 @@ func parseFile(content string) (file *ast.File, err error) {
 }
 
 // parse gives the root of the one YAML document in the file.
-func (d *document) parse() (ast.Node, bool) {
+func (d *Document) parse() (ast.Node, bool) {
 	if what, at := tooMuch(d.text); what != "" {
-		d.add(at, what, nil)
+		d.AddProblemAt(at, what, nil)
 		return nil, false
 	}
 	file, err := parseFile(d.text)
@@ -105,57 +105,57 @@ func (d *document) parse() (ast.Node, bool) {
 		return nil, false
 	}
 	if len(file.Docs) != 1 || file.Docs[0].Body == nil {
-		d.add(place{1, 1}, "The file must hold one YAML document that is not empty.", nil)
+		d.AddProblemAt(Position{1, 1}, "The file must hold one YAML document that is not empty.", nil)
 		return nil, false
 	}
 	return file.Docs[0].Body, true
 }
 
 // tooMuch looks for text that is made to be dear to parse.
-func tooMuch(content string) (what string, at place) {
+func tooMuch(content string) (what string, at Position) {
 	if len(content) > documentBytesMax {
-		return fmt.Sprintf("The file is larger than %d KiB.", documentBytesMax>>10), place{1, 1}
+		return fmt.Sprintf("The file is larger than %d KiB.", documentBytesMax>>10), Position{1, 1}
 	}
 	nested := 0
 	for i, line := range strings.Split(content, "\n") {
 		if len(line) > documentLineMax {
-			return fmt.Sprintf("The line is longer than %d bytes.", documentLineMax), place{i + 1, 1}
+			return fmt.Sprintf("The line is longer than %d bytes.", documentLineMax), Position{i + 1, 1}
 		}
 		if strings.ContainsRune(line, '\t') && strings.TrimLeft(line, " \t") != strings.TrimLeft(line, " ") {
-			return "The line is indented with a tab; YAML wants spaces.", place{i + 1, 1}
+			return "The line is indented with a tab; YAML wants spaces.", Position{i + 1, 1}
 		}
 		nested += strings.Count(line, "[") + strings.Count(line, "{") - strings.Count(line, "]") - strings.Count(line, "}")
 		if nested > documentNestedMax || strings.Count(line, "- -") > documentDepthMax || strings.Count(line, "? ") > documentDepthMax {
-			return "The file nests too deeply.", place{i + 1, 1}
+			return "The file nests too deeply.", Position{i + 1, 1}
 		}
 	}
-	return "", place{}
+	return "", Position{}
 }
 
-// add notes a problem at a place of the text.
-func (d *document) add(at place, what string, allowed []string) {
+// AddProblemAt notes a problem at a place of the text.
+func (d *Document) AddProblemAt(at Position, what string, allowed []string) {
 	d.problems = append(d.problems, Mistake{File: d.path, Line: max(at.line, 1) + d.offset, Column: max(at.column, 1), What: what, Allowed: allowed})
 }
 
-// notice notes something at a place of the text that is passed over.
-func (d *document) notice(at place, what string, allowed []string) {
+// AddNoticeAt notes something at a place of the text that is passed over.
+func (d *Document) AddNoticeAt(at Position, what string, allowed []string) {
 	d.notices = append(d.notices, Mistake{File: d.path, Line: max(at.line, 1) + d.offset, Column: max(at.column, 1), What: what, Allowed: allowed})
 }
 
 // note adds findings of the rules, each at the place that its path leads to or at the nearest place above.
-func (d *document) note(findings ...finding.Finding) {
+func (d *Document) note(findings ...finding.Finding) {
 	for _, f := range findings {
 		if f.Notice {
-			d.notice(d.find(f.Path), f.What, f.Allowed)
+			d.AddNoticeAt(d.Locate(f.Path), f.What, f.Allowed)
 			continue
 		}
-		d.wrong(f.Path, f.What, f.Allowed)
+		d.AddProblem(f.Path, f.What, f.Allowed)
 	}
 }
 
-// wrong notes what a rule finds, at the place that a path leads to. What may only follow from something that was not read there is left until that is mended:
+// AddProblem notes what a rule finds, at the place that a path leads to. What may only follow from something that was not read there is left until that is mended:
 // what holds it, what lies in it, and names that nothing has where a key was not read.
-func (d *document) wrong(path, what string, allowed []string) {
+func (d *Document) AddProblem(path, what string, allowed []string) {
 	for _, misread := range d.misread {
 		if within(path, misread) || within(misread, path) {
 			return
@@ -164,8 +164,11 @@ func (d *document) wrong(path, what string, allowed []string) {
 	if len(allowed) > 0 && d.keyless() {
 		return
 	}
-	d.add(d.find(path), what, allowed)
+	d.AddProblemAt(d.Locate(path), what, allowed)
 }
+
+// HasProblems reports whether a problem has been found in the document so far.
+func (d *Document) HasProblems() bool { return len(d.problems) > 0 }
 
 // within reports whether a path leads to a place or into it.
 func within(path, place string) bool {
@@ -174,11 +177,11 @@ func within(path, place string) bool {
 }
 
 // keyless reports whether one of the names that others refer to was not read.
-func (d *document) keyless() bool {
+func (d *Document) keyless() bool {
 	return slices.ContainsFunc(d.misread, func(path string) bool { return strings.HasSuffix(path, ".key") })
 }
 
-func (d *document) find(path string) place {
+func (d *Document) Locate(path string) Position {
 	for {
 		if at, known := d.places[path]; known {
 			return at
@@ -192,13 +195,13 @@ func (d *document) find(path string) place {
 }
 
 // refuse notes an error of the YAML library.
-func (d *document) refuse(err error) {
+func (d *Document) refuse(err error) {
 	var detailed yaml.Error
 	if !errors.As(err, &detailed) {
-		d.add(place{1, 1}, "The file cannot be read as YAML.", nil)
+		d.AddProblemAt(Position{1, 1}, "The file cannot be read as YAML.", nil)
 		return
 	}
-	d.add(placeOf(detailed.GetToken()), "The file cannot be read as YAML: "+sentence(detailed.GetMessage()), nil)
+	d.AddProblemAt(placeOf(detailed.GetToken()), "The file cannot be read as YAML: "+sentence(detailed.GetMessage()), nil)
 }
 
 func sentence(message string) string {
@@ -206,56 +209,56 @@ func sentence(message string) string {
 	return strings.TrimSuffix(first, ".") + "."
 }
 
-func placeOf(t *token.Token) place {
+func placeOf(t *token.Token) Position {
 	if t == nil || t.Position == nil {
-		return place{1, 1}
+		return Position{1, 1}
 	}
-	return place{t.Position.Line, t.Position.Column}
+	return Position{t.Position.Line, t.Position.Column}
 }
 
-// fail notes an error of the rules that has no place of its own.
-func (d *document) fail(path string, err error) {
+// AddError notes an error of the rules that has no place of its own.
+func (d *Document) AddError(path string, err error) {
 	if err != nil {
-		d.wrong(path, fault.SentenceOf(err), nil)
+		d.AddProblem(path, fault.SentenceOf(err), nil)
 	}
 }
 
-// unique notes keys that stand twice in the list at path.
-func (d *document) unique(path string, keys []string) {
+// CheckUniqueKeys notes keys that stand twice in the list at path.
+func (d *Document) CheckUniqueKeys(path string, keys []string) {
 	for i, key := range keys {
 		if slices.Contains(keys[:i], key) {
-			d.wrong(fmt.Sprintf("%s[%d].key", path, i), fmt.Sprintf("%q is given twice.", key), nil)
+			d.AddProblem(fmt.Sprintf("%s[%d].key", path, i), fmt.Sprintf("%q is given twice.", key), nil)
 		}
 	}
 }
 
-// known notes entries of the list at path that are none of the allowed, and reports whether there were none; what says what they should be.
-func (d *document) known(path string, entries, allowed []string, what string) bool {
+// CheckAllAllowed notes entries of the list at path that are none of the allowed, and reports whether there were none; what says what they should be.
+func (d *Document) CheckAllAllowed(path string, entries, allowed []string, what string) bool {
 	all := true
 	for i, entry := range entries {
-		all = d.one(fmt.Sprintf("%s[%d]", path, i), entry, allowed, what) && all
+		all = d.CheckAllowed(fmt.Sprintf("%s[%d]", path, i), entry, allowed, what) && all
 	}
 	return all
 }
 
-// passUnknown gives the entries of the list at path that are among the known ones, and notes the others as passed over.
-func (d *document) passUnknown(path string, entries, known []string, what string) []string {
+// DropUnknown gives the entries of the list at path that are among the known ones, and notes the others as passed over.
+func (d *Document) DropUnknown(path string, entries, known []string, what string) []string {
 	var kept []string
 	for i, entry := range entries {
 		if slices.Contains(known, entry) {
 			kept = append(kept, entry)
 			continue
 		}
-		d.notice(d.find(fmt.Sprintf("%s[%d]", path, i)), fmt.Sprintf("There is no %s %q; it is passed over.", what, entry), known)
+		d.AddNoticeAt(d.Locate(fmt.Sprintf("%s[%d]", path, i)), fmt.Sprintf("There is no %s %q; it is passed over.", what, entry), known)
 	}
 	return kept
 }
 
-// one notes a value at path that is none of the allowed.
-func (d *document) one(path, entry string, allowed []string, what string) bool {
+// CheckAllowed notes a value at path that is none of the allowed.
+func (d *Document) CheckAllowed(path, entry string, allowed []string, what string) bool {
 	if slices.Contains(allowed, entry) {
 		return true
 	}
-	d.wrong(path, fmt.Sprintf("There is no %s %q.", what, entry), allowed)
+	d.AddProblem(path, fmt.Sprintf("There is no %s %q.", what, entry), allowed)
 	return false
 }

@@ -26,7 +26,7 @@ type Folder struct {
 
 // ReadFolder reads the configuration in a folder and changes nothing there. The folder is one with the files themselves, a data folder of Holdfast, or the
 // repository in that.
-func ReadFolder(ctx context.Context, dir string) (Folder, error) {
+func (s *Schema) ReadFolder(ctx context.Context, dir string) (Folder, error) {
 	const op = "config.ReadFolder"
 	info, err := os.Stat(dir)
 	if err != nil {
@@ -40,7 +40,7 @@ func ReadFolder(ctx context.Context, dir string) (Folder, error) {
 			return readPublished(ctx, repository)
 		}
 	}
-	tree, err := readFiles(ctx, dir)
+	tree, err := s.readFiles(ctx, dir)
 	if err != nil {
 		return Folder{}, err
 	}
@@ -68,7 +68,7 @@ func readPublished(ctx context.Context, dir string) (Folder, error) {
 }
 
 // readFiles reads the files that have a meaning to Holdfast.
-func readFiles(ctx context.Context, dir string) (Tree, error) {
+func (s *Schema) readFiles(ctx context.Context, dir string) (Tree, error) {
 	const op = "config.ReadFolder"
 	tree := Tree{}
 	err := filepath.WalkDir(dir, func(file string, entry fs.DirEntry, err error) error {
@@ -86,11 +86,11 @@ func readFiles(ctx context.Context, dir string) (Tree, error) {
 			}
 			return nil
 		}
-		if _, meant := SchemaOf(PlaceOf(name)); !meant {
+		if _, meant := s.Describe(s.StoredPath(name)); !meant {
 			return nil
 		}
 		content, err := readBounded(file)
-		tree[PlaceOf(name)] = content
+		tree[s.StoredPath(name)] = content
 		return err
 	})
 	if err != nil {
@@ -124,24 +124,24 @@ func checksum(tree Tree) string {
 // CalendarNamed gives one calendar by its key or its label. Mistakes in other files do not matter to it.
 func (t Tree) CalendarNamed(name string) (*sla.Calendar, error) {
 	const op = "config.CalendarNamed"
-	l := &loader{tree: t, made: &Configuration{Calendars: map[string]*sla.Calendar{}}}
+	l := &Loader{schema: &Schema{}, tree: t, config: &Configuration{Calendars: map[string]*sla.Calendar{}}}
 	l.each(filesCalendar, l.calendar)
-	keys := sortedKeys(l.made.Calendars)
+	keys := sortedKeys(l.config.Calendars)
 	if len(keys) == 0 {
 		return nil, fault.New(fault.NotFound, op, "There is no calendar in this folder. Calendars are files such as calendars/office.yaml.")
 	}
 	at := slices.Index(keys, name)
 	if at < 0 {
-		at = slices.IndexFunc(keys, func(key string) bool { c := l.made.Calendars[key]; return c != nil && c.Label() == name })
+		at = slices.IndexFunc(keys, func(key string) bool { c := l.config.Calendars[key]; return c != nil && c.Label() == name })
 	}
 	if at < 0 {
 		return nil, fault.Newf(fault.NotFound, op, "There is no calendar %q. There are: %s.", name, strings.Join(keys, ", "))
 	}
-	if calendar := l.made.Calendars[keys[at]]; calendar != nil {
+	if calendar := l.config.Calendars[keys[at]]; calendar != nil {
 		return calendar, nil
 	}
 	for _, p := range l.problems {
-		if keyOf(p.File) == keys[at] {
+		if KeyOf(p.File) == keys[at] {
 			return nil, fault.Newf(fault.Invalid, op, "The calendar has a mistake in %s, line %d: %s", p.File, p.Line, p.What)
 		}
 	}

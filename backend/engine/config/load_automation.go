@@ -6,41 +6,40 @@ import (
 
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/automation"
 )
 
 func automationShape() Shape {
 	conditions := func(means string) Shape {
-		return mapOf(means, list("one of them is enough", text("a choice's key, a name, a part of a text, yes, no, or none for nothing")))
+		return MapOf(means, List("one of them is enough", Text("a choice's key, a name, a part of a text, yes, no, or none for nothing")))
 	}
-	return group(
+	return Object(
 		"",
-		must("label", text("what it does, as people would say it")),
-		may("kinds", list("left out: incidents and requests", text("a kind of record"))),
-		must(
+		Required("label", Text("what it does, as people would say it")),
+		Optional("kinds", List("left out: incidents and requests", Text("a kind of record"))),
+		Required(
 			"when",
-			list(
+			List(
 				"what has to happen",
-				choice("changed: so that the conditions hold; answered: by whoever asked; quiet: for the time in after", automation.Events()...),
+				OneOf("changed: so that the conditions hold; answered: by whoever asked; quiet: for the time in after", automation.Events()...),
 			),
 		),
-		may("after", text("with quiet: how long nobody has touched it, such as 4 hours or 3 working days")),
-		may("calendar", text("in whose open time that is; left out: open all the time")),
-		may("if", conditions("all have to hold, by the name of the field")),
-		may("unless", conditions("none may hold, by the name of the field")),
-		must("then", actionShape("what whoever asked is told. {caller}, {number}, {title} and {service} are filled in")),
+		Optional("after", Text("with quiet: how long nobody has touched it, such as 4 hours or 3 working days")),
+		Optional("calendar", Text("in whose open time that is; left out: open all the time")),
+		Optional("if", conditions("all have to hold, by the name of the field")),
+		Optional("unless", conditions("none may hold, by the name of the field")),
+		Required("then", actionShape("what whoever asked is told. {caller}, {number}, {title} and {service} are filled in")),
 	)
 }
 
 // actionShape is what rules and macros do. reply says what a reply is.
 func actionShape(reply string) Shape {
-	return group("what is done",
-		may("status", text("the state that it goes to")),
-		may("fields", mapOf("values by the name of the field", text("a choice's key, a name or a text"))),
-		may("tags", list("", text("a tag"))),
-		may("reply", text(reply)),
-		may("note", text("what colleagues are told, with the same words filled in")),
+	return Object("what is done",
+		Optional("status", Text("the state that it goes to")),
+		Optional("fields", MapOf("values by the name of the field", Text("a choice's key, a name or a text"))),
+		Optional("tags", List("", Text("a tag"))),
+		Optional("reply", Text(reply)),
+		Optional("note", Text("what colleagues are told, with the same words filled in")),
 	)
 }
 
@@ -65,18 +64,18 @@ type automationFile struct {
 	Then     actionFile          `yaml:"then"`
 }
 
-func (l *loader) automation(file string) {
+func (l *Loader) automation(file string) {
 	var content automationFile
-	d := l.read(file, &content)
+	d := l.Read(file, &content)
 	if d == nil {
 		return
 	}
-	defer l.keep(d)
-	rule := automation.Rule{Key: keyOf(file), Label: content.Label, Kinds: content.Kinds, Calendar: l.calendarNamed(d, "calendar", content.Calendar)}
+	defer l.Collect(d)
+	rule := automation.Rule{Key: KeyOf(file), Label: content.Label, Kinds: content.Kinds, Calendar: l.ResolveCalendar(d, "calendar", content.Calendar)}
 	if len(rule.Kinds) == 0 {
-		rule.Kinds = []string{ticket.Incident, ticket.Request}
+		rule.Kinds = l.schema.ticketKinds()
 	}
-	if !d.known("kinds", rule.Kinds, l.stagedKinds(), "kind with a life cycle") {
+	if !d.CheckAllAllowed("kinds", rule.Kinds, l.stagedKinds(), "kind with a life cycle") {
 		return
 	}
 	for _, event := range content.When {
@@ -84,20 +83,20 @@ func (l *loader) automation(file string) {
 	}
 	quiet := slices.Contains(rule.On, automation.Quiet)
 	if rule.After = d.target("after", content.After); quiet != (content.After != "") {
-		d.wrong("when", "Quiet and after belong together: after says for how long nobody has touched the record.", nil)
+		d.AddProblem("when", "Quiet and after belong together: after says for how long nobody has touched the record.", nil)
 	}
 	if slices.Contains(rule.On, automation.Changed) && len(content.If)+len(content.Unless) == 0 {
-		d.wrong("when", "Say in if which change is meant: without a condition, every one would be.", nil)
+		d.AddProblem("when", "Say in if which change is meant: without a condition, every one would be.", nil)
 	}
 	rule.If, rule.Unless = l.ruleConditions(d, "if", &rule, content.If), l.ruleConditions(d, "unless", &rule, content.Unless)
 	rule.Do = l.action(d, rule.Kinds[0], &content.Then)
-	l.made.Automation = append(l.made.Automation, rule)
+	l.config.Automation = append(l.config.Automation, rule)
 }
 
 // action reads what is done, held against the fields and states of a kind.
-func (l *loader) action(d *document, kind string, then *actionFile) automation.Action {
+func (l *Loader) action(d *Document, kind string, then *actionFile) automation.Action {
 	if states := l.stateKeys[kind]; then.Status != "" && len(states) > 0 {
-		d.one("then.status", then.Status, states, "state")
+		d.CheckAllowed("then.status", then.Status, states, "state")
 	}
 	do := automation.Action{
 		File:   d.path,
@@ -105,15 +104,15 @@ func (l *loader) action(d *document, kind string, then *actionFile) automation.A
 		Fields: l.filledInAt(d, "then.fields", kind, then.Fields, l.fieldNames(kind)),
 	}
 	if do.Status == "" && len(do.Fields)+len(do.Tags) == 0 && do.Reply == "" && do.Note == "" {
-		d.wrong("then", "It does nothing. Say status, fields, tags, reply or note.", nil)
+		d.AddProblem("then", "It does nothing. Say status, fields, tags, reply or note.", nil)
 	}
 	return do
 }
 
 // stagedKinds gives the kinds of records that follow a life cycle.
-func (l *loader) stagedKinds() []string {
+func (l *Loader) stagedKinds() []string {
 	var names []string
-	for _, kind := range l.made.Kinds() {
+	for _, kind := range l.config.Kinds() {
 		if kind.Has(trait.Staged) {
 			names = append(names, kind.Name)
 		}
@@ -122,12 +121,12 @@ func (l *loader) stagedKinds() []string {
 }
 
 // ruleConditions reads the conditions of a rule. Their fields are those of all its kinds.
-func (l *loader) ruleConditions(d *document, path string, rule *automation.Rule, given map[string][]string) []record.Condition {
+func (l *Loader) ruleConditions(d *Document, path string, rule *automation.Rule, given map[string][]string) []record.Condition {
 	var conditions []record.Condition
 	for _, word := range slices.Sorted(maps.Keys(given)) {
 		name := l.called(rule.Kinds[0], []string{word})[0]
 		for _, kind := range rule.Kinds {
-			if !d.one(path+"."+word, name, l.fieldNames(kind), "field") {
+			if !d.CheckAllowed(path+"."+word, name, l.fieldNames(kind), "field") {
 				return nil
 			}
 		}

@@ -12,29 +12,29 @@ import (
 )
 
 func dashboardShape() Shape {
-	return group("",
-		must("label", text("what people look for")),
-		may("roles", list("to whom it is offered; left out: to everybody", text("a role's key"))),
-		must("period", text("such as 30d, last_month, 12m")),
-		must("tiles", list("in their order", group("",
-			must("figure", choice("what it shows", metrics.Names()...)),
-			may("by", text("such as team, or time")),
-			may("where", list("of which records", text("such as priority=1"))),
+	return Object("",
+		Required("label", Text("what people look for")),
+		Optional("roles", List("to whom it is offered; left out: to everybody", Text("a role's key"))),
+		Required("period", Text("such as 30d, last_month, 12m")),
+		Required("tiles", List("in their order", Object("",
+			Required("figure", OneOf("what it shows", metrics.Names()...)),
+			Optional("by", Text("such as team, or time")),
+			Optional("where", List("of which records", Text("such as priority=1"))),
 		))),
 	)
 }
 
-func (l *loader) dashboard(file string) {
-	one := metrics.Dashboard{Key: keyOf(file)}
-	d := l.read(file, &one)
+func (l *Loader) dashboard(file string) {
+	one := metrics.Dashboard{Key: KeyOf(file)}
+	d := l.Read(file, &one)
 	if d == nil {
 		return
 	}
-	defer l.keep(d)
+	defer l.Collect(d)
 	if err := one.Check(); err != nil {
-		d.wrong("tiles", fault.SentenceOf(err), nil)
+		d.AddProblem("tiles", fault.SentenceOf(err), nil)
 	}
-	l.made.Dashboards = append(l.made.Dashboards, one)
+	l.config.Dashboards = append(l.config.Dashboards, one)
 }
 
 // clockwork gives a checksum of the files by which tickets have their phases and clocks.

@@ -6,12 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"holdfast/backend/area"
 	"holdfast/backend/engine/record"
 )
 
-// ownField is a field as people define it.
-type ownField struct {
+// CustomField is a field as people define it.
+type CustomField struct {
 	Key       string              `yaml:"key"`
 	Label     string              `yaml:"label"`
 	Type      string              `yaml:"type"`
@@ -44,68 +43,60 @@ var ownTypes = map[string]record.Type{
 // ownKey is what a key may look like, so that it can stand in filters, columns and commands.
 var ownKey = regexp.MustCompile(`^[a-z][a-z0-9_]{0,40}$`)
 
-func kindNames() []string {
-	names := make([]string, 0, len(area.Kinds()))
-	for _, kind := range area.Kinds() {
-		names = append(names, kind.Name)
-	}
-	return names
-}
-
-func fieldsShape() Shape {
-	return group("",
-		must("kinds", list("the kinds of records that have the fields", text("one of "+strings.Join(kindNames(), ", ")))),
-		must("fields", list("in the order in which people see them", fieldShape(
-			may("shown_when", mapOf("by the name of another field: the values with which this one is asked for", list("", text("a value")))),
+func (s *Schema) fieldsShape() Shape {
+	return Object("",
+		Required("kinds", List("the kinds of records that have the fields", Text("one of "+strings.Join(s.KindNames(), ", ")))),
+		Required("fields", List("in the order in which people see them", CustomFieldShape(
+			Optional("shown_when", MapOf("by the name of another field: the values with which this one is asked for", List("", Text("a value")))),
 		))),
 	)
 }
 
-// fieldShape is what a field may say of itself, with what is only said of it in some files.
-func fieldShape(further ...Field) Shape {
-	return group("", append([]Field{
-		must("key", text("stable: records hold it; small letters, digits and _")),
-		must("label", text("what people call it")),
-		must("type", choice("what it holds", fieldText, fieldLong, fieldNumber, fieldMoney, fieldDate, fieldChoice, fieldPerson, fieldRecord, fieldYesNo)),
-		may("unit", text("of a number: what it counts, such as GB")),
-		may("choices", list("of a choice: what can be chosen", group("",
-			must("key", text("stable: records hold it")), must("label", text("what people call it")), may("means", text("one line that helps to choose")),
+// CustomFieldShape is what a field may say of itself, with what is only said of it in some files.
+func CustomFieldShape(further ...Field) Shape {
+	return Object("", append([]Field{
+		Required("key", Text("stable: records hold it; small letters, digits and _")),
+		Required("label", Text("what people call it")),
+		Required("type", OneOf("what it holds", fieldText, fieldLong, fieldNumber, fieldMoney, fieldDate, fieldChoice, fieldPerson, fieldRecord, fieldYesNo)),
+		Optional("unit", Text("of a number: what it counts, such as GB")),
+		Optional("choices", List("of a choice: what can be chosen", Object("",
+			Required("key", Text("stable: records hold it")), Required("label", Text("what people call it")), Optional("means", Text("one line that helps to choose")),
 		))),
-		may("record", text("of a record: its kind")),
-		may("required", flag("whether a new record must have it")),
-		may("unique", flag("whether no two records may have the same value; of a text or number")),
+		Optional("record", Text("of a record: its kind")),
+		Optional("required", Flag("whether a new record must have it")),
+		Optional("unique", Flag("whether no two records may have the same value; of a text or number")),
 	}, further...)...)
 }
 
 // fields loads fields of one's own for some kinds.
-func (l *loader) fields(file string) {
+func (l *Loader) fields(file string) {
 	var content struct {
-		Kinds  []string   `yaml:"kinds"`
-		Fields []ownField `yaml:"fields"`
+		Kinds  []string      `yaml:"kinds"`
+		Fields []CustomField `yaml:"fields"`
 	}
-	d := l.read(file, &content)
+	d := l.Read(file, &content)
 	if d == nil {
 		return
 	}
-	defer l.keep(d)
-	names := kindNames()
+	defer l.Collect(d)
+	names := l.schema.KindNames()
 	if len(content.Kinds) == 0 && len(d.misread) == 0 {
-		d.notice(d.find("kinds"), "No kind of record is named, so nothing has these fields.", names)
+		d.AddNoticeAt(d.Locate("kinds"), "No kind of record is named, so nothing has these fields.", names)
 	}
-	kinds := d.passUnknown("kinds", content.Kinds, names, "kind of record")
+	kinds := d.DropUnknown("kinds", content.Kinds, names, "kind of record")
 	for i, own := range content.Fields {
-		definition, ok := own.definition(d, fmt.Sprintf("fields[%d]", i), names)
+		definition, ok := own.Definition(d, fmt.Sprintf("fields[%d]", i), names)
 		if !ok {
 			continue
 		}
 		for _, kind := range kinds {
-			if slices.ContainsFunc(l.made.Fields[kind], func(f record.Definition) bool { return f.Name == definition.Name }) {
-				d.wrong(fmt.Sprintf("fields[%d].key", i), fmt.Sprintf("%q is given twice for the kind %s.", own.Key, kind), nil)
+			if slices.ContainsFunc(l.config.Fields[kind], func(f record.Definition) bool { return f.Name == definition.Name }) {
+				d.AddProblem(fmt.Sprintf("fields[%d].key", i), fmt.Sprintf("%q is given twice for the kind %s.", own.Key, kind), nil)
 				continue
 			}
-			l.made.Fields[kind] = append(l.made.Fields[kind], definition)
+			l.config.Fields[kind] = append(l.config.Fields[kind], definition)
 			for _, on := range sortedKeys(own.ShownWhen) {
-				at := d.find(fmt.Sprintf("fields[%d].shown_when.%s", i, on))
+				at := d.Locate(fmt.Sprintf("fields[%d].shown_when.%s", i, on))
 				l.shownWhen = append(
 					l.shownWhen,
 					dependence{kind, definition.Name, on, own.ShownWhen[on], Mistake{File: file, Line: at.line, Column: at.column}},
@@ -115,11 +106,11 @@ func (l *loader) fields(file string) {
 	}
 }
 
-// definition gives the field as records know it; false after a fault was noted.
-func (f *ownField) definition(d *document, path string, kinds []string) (record.Definition, bool) {
+// Definition gives the field as records know it; false after a fault was noted.
+func (f *CustomField) Definition(d *Document, path string, kinds []string) (record.Definition, bool) {
 	made := record.Definition{Name: record.OwnPrefix + f.Key, Label: f.Label, Type: ownTypes[f.Type], Rule: record.RuleRegister, Required: f.Required}
 	refuse := func(at, what string, allowed []string) (record.Definition, bool) {
-		d.wrong(path+"."+at, what, allowed)
+		d.AddProblem(path+"."+at, what, allowed)
 		return made, false
 	}
 	if !ownKey.MatchString(f.Key) {
@@ -173,20 +164,20 @@ type dependence struct {
 }
 
 // conditions finds the fields that others depend on, which may be one's own and stand in any file, and tells those that no record of the kind can have.
-func (l *loader) conditions() {
-	kinds := l.made.Kinds()
+func (l *Loader) conditions() {
+	kinds := l.config.Kinds()
 	for _, one := range l.shownWhen {
 		kind, known := kinds.Kind(one.kind)
 		if !known {
 			continue
 		}
-		at := slices.IndexFunc(l.made.Fields[one.kind], func(f record.Definition) bool { return f.Name == one.field })
-		field := &l.made.Fields[one.kind][at]
+		at := slices.IndexFunc(l.config.Fields[one.kind], func(f record.Definition) bool { return f.Name == one.field })
+		field := &l.config.Fields[one.kind][at]
 		name := kind.Called(one.on)
 		if _, there := kind.Field(name); !there {
 			notice := one.at
 			notice.What = fmt.Sprintf("%s has no field %q; it never asks for %s there.", kind.Label, one.on, field.Label)
-			l.made.Notices = append(l.made.Notices, notice)
+			l.config.Notices = append(l.config.Notices, notice)
 		}
 		if choices := l.choosable(kind, name); len(choices) > 0 {
 			for _, value := range one.values {
@@ -194,7 +185,7 @@ func (l *loader) conditions() {
 					notice := one.at
 					notice.What = fmt.Sprintf("%s of %s is never %q; that never asks for %s.", one.on, kind.Label, value, field.Label)
 					notice.Allowed = choices
-					l.made.Notices = append(l.made.Notices, notice)
+					l.config.Notices = append(l.config.Notices, notice)
 				}
 			}
 		}
@@ -208,14 +199,14 @@ func (l *loader) conditions() {
 }
 
 // choosable gives what a field can be, as records hold it; nil for one that takes anything, and where the file that says it is missing or wrong.
-func (l *loader) choosable(kind *record.Kind, name string) []string {
+func (l *Loader) choosable(kind *record.Kind, name string) []string {
 	definition, _ := kind.Field(name)
 	var keys []string
 	switch {
 	case definition.Rule == record.RuleState && len(l.stateKeys[kind.Name]) > 0:
 		return l.stateKeys[kind.Name]
 	case definition.Rule == record.RuleState:
-		for _, built := range area.Lifecycles() {
+		for _, built := range l.schema.Workflows {
 			for _, state := range built.States {
 				if built.Kind == kind.Name {
 					keys = append(keys, state.Key)
@@ -227,7 +218,7 @@ func (l *loader) choosable(kind *record.Kind, name string) []string {
 			keys = append(keys, choice.Key)
 		}
 	default:
-		for _, choice := range l.made.Lists[name] {
+		for _, choice := range l.config.Lists[name] {
 			keys = append(keys, choice.Key)
 		}
 	}

@@ -8,42 +8,42 @@ import (
 )
 
 func formShape() Shape {
-	when := mapOf("only when each question named has one of the answers", list("", text("a choice's key, yes, or * for any answer")))
-	once, monthly := may("price", text("what it costs once, such as 900 or 12.50")), may("monthly", text("what it costs each month"))
-	return group("",
-		must("label", text("what people call it")),
-		may("description", text("when to use it")),
-		must("services", list("those on whose page it is offered", text("a service's name, or * for all"))),
-		may("category", text("a category's key, for the request")),
-		may("subcategory", text("a name")),
-		must("title", text("of the request; {key} stands for the answer to a question")),
-		may("currency", text("such as EUR")),
-		may("price_words", group("what people call the prices",
-			may("once", text("left out: once")),
-			may("monthly", text("left out: monthly")),
+	when := MapOf("only when each question named has one of the answers", List("", Text("a choice's key, yes, or * for any answer")))
+	once, monthly := Optional("price", Text("what it costs once, such as 900 or 12.50")), Optional("monthly", Text("what it costs each month"))
+	return Object("",
+		Required("label", Text("what people call it")),
+		Optional("description", Text("when to use it")),
+		Required("services", List("those on whose page it is offered", Text("a service's name, or * for all"))),
+		Optional("category", Text("a category's key, for the request")),
+		Optional("subcategory", Text("a name")),
+		Required("title", Text("of the request; {key} stands for the answer to a question")),
+		Optional("currency", Text("such as EUR")),
+		Optional("price_words", Object("what people call the prices",
+			Optional("once", Text("left out: once")),
+			Optional("monthly", Text("left out: monthly")),
 		)),
-		must("questions", list("in the order in which they are asked", group("",
-			must("key", text("stable: conditions and the title name it")),
-			must("label", text("the question")),
-			must("type", choice("what the answer is", form.Types()...)),
-			may("hint", text("one line that helps to answer")),
-			may("required", flag("whether nobody can go on without an answer")),
-			may("choices", list("of a choice", group("", must("key", text("stable")), must("label", text("what people call it")), once, monthly))),
+		Required("questions", List("in the order in which they are asked", Object("",
+			Required("key", Text("stable: conditions and the title name it")),
+			Required("label", Text("the question")),
+			Required("type", OneOf("what the answer is", form.Types()...)),
+			Optional("hint", Text("one line that helps to answer")),
+			Optional("required", Flag("whether nobody can go on without an answer")),
+			Optional("choices", List("of a choice", Object("", Required("key", Text("stable")), Required("label", Text("what people call it")), once, monthly))),
 			once, monthly,
-			may("min", integer("the smallest number")),
-			may("max", integer("the largest number")),
-			may("when", when),
+			Optional("min", Integer("the smallest number")),
+			Optional("max", Integer("the largest number")),
+			Optional("when", when),
 		))),
-		may("approval", approvalShape("who has to agree; left out: nobody", may("when", when))),
-		may("tasks", list("what has to be done once everybody has agreed", group("",
-			must("key", text("stable: other tasks name it")),
-			must("label", text("what has to be done; {key} stands for the answer to a question")),
-			may("description", text("how")),
-			may("team", text("the team's name; left out: the one that has the request")),
-			may("after", list("the tasks that have to be done before", text("a task's key"))),
-			may("when", when),
+		Optional("approval", approvalShape("who has to agree; left out: nobody", Optional("when", when))),
+		Optional("tasks", List("what has to be done once everybody has agreed", Object("",
+			Required("key", Text("stable: other tasks name it")),
+			Required("label", Text("what has to be done; {key} stands for the answer to a question")),
+			Optional("description", Text("how")),
+			Optional("team", Text("the team's name; left out: the one that has the request")),
+			Optional("after", List("the tasks that have to be done before", Text("a task's key"))),
+			Optional("when", when),
 		))),
-		may("done", text("what the caller is told when all tasks are done; left out: their names")),
+		Optional("done", Text("what the caller is told when all tasks are done; left out: their names")),
 	)
 }
 
@@ -90,16 +90,16 @@ type formFile struct {
 	Done string `yaml:"done"`
 }
 
-func (l *loader) form(file string) {
+func (l *Loader) form(file string) {
 	var content formFile
-	d := l.read(file, &content)
+	d := l.Read(file, &content)
 	if d == nil {
 		return
 	}
-	defer l.keep(d)
+	defer l.Collect(d)
 	made := form.Form{
 		File: d.path,
-		Key:  keyOf(file), Label: content.Label, Description: content.Description, Services: content.Services, Category: content.Category,
+		Key:  KeyOf(file), Label: content.Label, Description: content.Description, Services: content.Services, Category: content.Category,
 		Subcategory: content.Subcategory, Title: content.Title, Currency: content.Currency,
 		Once: cmp.Or(content.PriceWords.Once, "once"), Monthly: cmp.Or(content.PriceWords.Monthly, "monthly"),
 	}
@@ -123,21 +123,21 @@ func (l *loader) form(file string) {
 	made.Done = content.Done
 	made.Approval = l.approval(d, "approval.", content.Approval)
 	d.note(made.Check()...)
-	if content.Category != "" && len(l.made.Categories) > 0 {
-		keys := make([]string, len(l.made.Categories))
-		for i, c := range l.made.Categories {
+	if content.Category != "" && len(l.config.Categories) > 0 {
+		keys := make([]string, len(l.config.Categories))
+		for i, c := range l.config.Categories {
 			keys[i] = c.Key
 		}
-		d.one("category", content.Category, keys, "category")
+		d.CheckAllowed("category", content.Category, keys, "category")
 	}
-	l.made.Forms = append(l.made.Forms, made)
+	l.config.Forms = append(l.config.Forms, made)
 }
 
-func (d *document) price(path, price, eachMonth string) form.Price {
+func (d *Document) price(path, price, eachMonth string) form.Price {
 	once, fits := form.ParseMoney(price)
 	monthly, fit := form.ParseMoney(eachMonth)
 	if !fits || !fit {
-		d.wrong(path, "A price is written as 900 or 12.50.", nil)
+		d.AddProblem(path, "A price is written as 900 or 12.50.", nil)
 	}
 	return form.Price{Once: once, Monthly: monthly}
 }

@@ -29,15 +29,15 @@ type calendarFile struct {
 	} `yaml:"closures"`
 }
 
-func (l *loader) calendar(file string) {
+func (l *Loader) calendar(file string) {
 	var content calendarFile
-	d := l.read(file, &content)
+	d := l.Read(file, &content)
 	if d == nil {
-		l.made.Calendars[keyOf(file)] = nil
+		l.config.Calendars[KeyOf(file)] = nil
 		return
 	}
-	defer l.keep(d)
-	rules := sla.Rules{Key: keyOf(file), Label: content.Label, Zone: d.zone("zone", content.Zone)}
+	defer l.Collect(d)
+	rules := sla.Rules{Key: KeyOf(file), Label: content.Label, Zone: d.zone("zone", content.Zone)}
 	for i, day := range weekdays() {
 		rules.Week[(i+1)%7] = d.windows("week."+day, content.Week[day])
 	}
@@ -51,65 +51,65 @@ func (l *loader) calendar(file string) {
 		path := fmt.Sprintf("closures[%d]", i)
 		rules.Closures = append(rules.Closures, sla.Closure{From: d.yearDay(path+".from", c.From), To: d.yearDay(path+".to", c.To), Name: c.Name})
 	}
-	l.made.Calendars[keyOf(file)] = nil
+	l.config.Calendars[KeyOf(file)] = nil
 	if len(d.problems) > 0 {
 		return
 	}
 	made, err := sla.NewCalendar(rules)
-	d.fail("week", err)
-	l.made.Calendars[keyOf(file)] = made
+	d.AddError("week", err)
+	l.config.Calendars[KeyOf(file)] = made
 }
 
-func (d *document) zone(path, name string) *time.Location {
+func (d *Document) zone(path, name string) *time.Location {
 	zone, err := time.LoadLocation(name)
 	if err != nil || name == "" || name == "Local" {
-		d.wrong(path, fmt.Sprintf("There is no time zone %q; give an IANA name such as Europe/Berlin.", name), nil)
+		d.AddProblem(path, fmt.Sprintf("There is no time zone %q; give an IANA name such as Europe/Berlin.", name), nil)
 		return nil
 	}
 	return zone
 }
 
-func (d *document) date(path, text string) sla.Date {
+func (d *Document) date(path, text string) sla.Date {
 	date, err := sla.ParseDate(text)
 	if err != nil {
-		d.wrong(path, fmt.Sprintf("%q is not a date such as 2026-12-24.", text), nil)
+		d.AddProblem(path, fmt.Sprintf("%q is not a date such as 2026-12-24.", text), nil)
 	}
 	return date
 }
 
 // yearDay reads "12-24"; 02-29 is a day too.
-func (d *document) yearDay(path, text string) sla.YearDay {
+func (d *Document) yearDay(path, text string) sla.YearDay {
 	day, err := time.Parse(time.DateOnly, "2024-"+text)
 	if err != nil {
-		d.wrong(path, fmt.Sprintf("%q is not a month and a day such as 12-24.", text), nil)
+		d.AddProblem(path, fmt.Sprintf("%q is not a month and a day such as 12-24.", text), nil)
 	}
 	return sla.YearDay{Month: day.Month(), Day: day.Day()}
 }
 
-func (d *document) windows(path string, texts []string) []sla.Window {
+func (d *Document) windows(path string, texts []string) []sla.Window {
 	var windows []sla.Window
 	for i, text := range texts {
 		open, close, _ := strings.Cut(text, "-")
-		from, okFrom := timeOfDay(open)
-		to, okTo := timeOfDay(close)
-		if !okFrom || !okTo || from == secondsPerDay || from == to {
-			d.wrong(fmt.Sprintf("%s[%d]", path, i), fmt.Sprintf("%q is not a time of opening such as 08:00-18:00.", text), nil)
+		from, okFrom := ParseTimeOfDay(open)
+		to, okTo := ParseTimeOfDay(close)
+		if !okFrom || !okTo || from == SecondsPerDay || from == to {
+			d.AddProblem(fmt.Sprintf("%s[%d]", path, i), fmt.Sprintf("%q is not a time of opening such as 08:00-18:00.", text), nil)
 			continue
 		}
 		if to < from {
-			to += secondsPerDay
+			to += SecondsPerDay
 		}
 		windows = append(windows, sla.Window{Open: from, Close: to})
 	}
 	return windows
 }
 
-const secondsPerDay = 24 * 60 * 60
+const SecondsPerDay = 24 * 60 * 60
 
-// timeOfDay reads "08:00"; "24:00" is the day's end.
-func timeOfDay(text string) (seconds int, ok bool) {
+// ParseTimeOfDay reads "08:00"; "24:00" is the day's end.
+func ParseTimeOfDay(text string) (seconds int, ok bool) {
 	if text == "24:00" {
-		return secondsPerDay, true
+		return SecondsPerDay, true
 	}
 	t, err := time.Parse("15:04", text)
 	if err != nil || len(text) != len("15:04") {
@@ -139,29 +139,29 @@ type promiseFile struct {
 // noCalendar stands for "open all the time" where a promise departs from its policy's calendar.
 const noCalendar = "none"
 
-func (l *loader) sla(file string) {
+func (l *Loader) sla(file string) {
 	var content slaFile
-	d := l.read(file, &content)
+	d := l.Read(file, &content)
 	if d == nil {
 		return
 	}
-	defer l.keep(d)
-	p := sla.Policy{Key: keyOf(file), Label: content.Label, Kind: content.Kind, Default: content.Default, OnChange: sla.Retroactive}
+	defer l.Collect(d)
+	p := sla.Policy{Key: KeyOf(file), Label: content.Label, Kind: content.Kind, Default: content.Default, OnChange: sla.Retroactive}
 	if content.OnChange != "" {
 		p.OnChange = sla.ChangeRule(content.OnChange)
 	}
-	standard := l.calendarNamed(d, "calendar", content.Calendar)
+	standard := l.ResolveCalendar(d, "calendar", content.Calendar)
 	var priorities []string
 	for i, promise := range content.Promises {
 		path := fmt.Sprintf("promises[%d]", i)
 		l.checkPriority(d, path+".priority", promise.Priority)
 		if slices.Contains(priorities, promise.Priority) {
-			d.wrong(path+".priority", fmt.Sprintf("The priority %q is promised twice.", promise.Priority), nil)
+			d.AddProblem(path+".priority", fmt.Sprintf("The priority %q is promised twice.", promise.Priority), nil)
 		}
 		priorities = append(priorities, promise.Priority)
 		calendar := standard
 		if promise.Calendar != "" {
-			calendar = l.calendarNamed(d, path+".calendar", promise.Calendar)
+			calendar = l.ResolveCalendar(d, path+".calendar", promise.Calendar)
 		}
 		p.Promises = append(p.Promises, sla.Promise{
 			Priority: promise.Priority, Calendar: calendar,
@@ -170,38 +170,38 @@ func (l *loader) sla(file string) {
 			Resolution:    d.target(path+".resolution", promise.Resolution),
 		})
 	}
-	l.made.SLA = append(l.made.SLA, p)
+	l.config.SLA = append(l.config.SLA, p)
 }
 
-// calendarNamed gives the calendar of a key; nil, which is open all the time, for none.
-func (l *loader) calendarNamed(d *document, path, key string) *sla.Calendar {
+// ResolveCalendar gives the calendar of a key; nil, which is open all the time, for none.
+func (l *Loader) ResolveCalendar(d *Document, path, key string) *sla.Calendar {
 	if key == "" || key == noCalendar {
 		return nil
 	}
-	calendar, known := l.made.Calendars[key]
+	calendar, known := l.config.Calendars[key]
 	if !known {
 		keys := []string{noCalendar}
-		for k := range l.made.Calendars {
+		for k := range l.config.Calendars {
 			keys = append(keys, k)
 		}
 		slices.Sort(keys)
-		d.one(path, key, keys, "calendar")
+		d.CheckAllowed(path, key, keys, "calendar")
 	}
 	return calendar
 }
 
-func (l *loader) checkPriority(d *document, path, key string) {
-	if l.made.Priorities == nil {
+func (l *Loader) checkPriority(d *Document, path, key string) {
+	if l.config.Priorities == nil {
 		return
 	}
 	var keys []string
-	for _, level := range l.made.Priorities.Priorities() {
+	for _, level := range l.config.Priorities.Priorities() {
 		keys = append(keys, level.Key)
 	}
-	d.one(path, key, keys, "priority")
+	d.CheckAllowed(path, key, keys, "priority")
 }
 
-func (d *document) target(path, text string) sla.Target {
+func (d *Document) target(path, text string) sla.Target {
 	if text == "" {
 		return sla.Target{}
 	}
@@ -213,14 +213,14 @@ func (d *document) target(path, text string) sla.Target {
 	if _, bare := strconv.Atoi(text); bare != nil {
 		allowed = append(allowed, "minute", "hour", "working day", "working day, end of day")
 	}
-	d.wrong(path, fault.SentenceOf(err), allowed)
+	d.AddProblem(path, fault.SentenceOf(err), allowed)
 	return sla.Target{}
 }
 
 // defaults refuses two default service levels of one kind.
-func (l *loader) defaults() {
+func (l *Loader) defaults() {
 	first := map[string]string{}
-	for _, p := range l.made.SLA {
+	for _, p := range l.config.SLA {
 		if !p.Default {
 			continue
 		}

@@ -4,16 +4,15 @@ import (
 	"fmt"
 	"slices"
 
-	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/automation"
 )
 
 func macroShape() Shape {
-	return group("",
-		must("label", text("what people look for")),
-		may("kinds", list("left out: incidents and requests", text("a kind of record"))),
-		may("digit", integer("the key from 1 to 9 that does it once the list is open; left out: the next free one")),
-		must("then", actionShape("what whoever asked is told. {caller}, {number}, {title}, {service} and {me} are filled in")),
+	return Object("",
+		Required("label", Text("what people look for")),
+		Optional("kinds", List("left out: incidents and requests", Text("a kind of record"))),
+		Optional("digit", Integer("the key from 1 to 9 that does it once the list is open; left out: the next free one")),
+		Required("then", actionShape("what whoever asked is told. {caller}, {number}, {title}, {service} and {me} are filled in")),
 	)
 }
 
@@ -25,30 +24,30 @@ type macroFile struct {
 	Then  actionFile `yaml:"then"`
 }
 
-func (l *loader) macro(file string) {
+func (l *Loader) macro(file string) {
 	var content macroFile
-	d := l.read(file, &content)
+	d := l.Read(file, &content)
 	if d == nil {
 		return
 	}
-	defer l.keep(d)
-	macro := automation.Macro{Key: keyOf(file), Label: content.Label, Kinds: content.Kinds, Digit: content.Digit}
+	defer l.Collect(d)
+	macro := automation.Macro{Key: KeyOf(file), Label: content.Label, Kinds: content.Kinds, Digit: content.Digit}
 	if len(macro.Kinds) == 0 {
-		macro.Kinds = []string{ticket.Incident, ticket.Request}
+		macro.Kinds = l.schema.ticketKinds()
 	}
-	if !d.known("kinds", macro.Kinds, l.stagedKinds(), "kind with a life cycle") {
+	if !d.CheckAllAllowed("kinds", macro.Kinds, l.stagedKinds(), "kind with a life cycle") {
 		return
 	}
 	if macro.Digit < 0 || macro.Digit > automation.DigitMax {
-		d.wrong("digit", fmt.Sprintf("The digit is a key from 1 to %d.", automation.DigitMax), nil)
+		d.AddProblem("digit", fmt.Sprintf("The digit is a key from 1 to %d.", automation.DigitMax), nil)
 	}
-	for i := range l.made.Macros {
-		other := &l.made.Macros[i]
+	for i := range l.config.Macros {
+		other := &l.config.Macros[i]
 		shared := slices.ContainsFunc(other.Kinds, func(kind string) bool { return slices.Contains(macro.Kinds, kind) })
 		if macro.Digit != 0 && macro.Digit == other.Digit && shared {
-			d.wrong("digit", fmt.Sprintf("%q has this digit already. Choose another one, or leave it out.", other.Label), nil)
+			d.AddProblem("digit", fmt.Sprintf("%q has this digit already. Choose another one, or leave it out.", other.Label), nil)
 		}
 	}
 	macro.Do = l.action(d, macro.Kinds[0], &content.Then)
-	l.made.Macros = append(l.made.Macros, macro)
+	l.config.Macros = append(l.config.Macros, macro)
 }

@@ -38,21 +38,21 @@ const (
 const usualApprovalState = "awaiting_approval"
 
 func mannerShape() Shape {
-	target := text("such as 30 minutes, 4 hours, 2 working days, or 1 working day, end of day")
-	return group("",
-		may("keep_informed", flag("whether the next update is due again after each answer, also when the customer asks nothing")),
-		may("when_reopened", choice("the time for a solution: what was left of it, or all of it again; left out: "+reopenedGoesOn, reopenedGoesOn, reopenedAnew)),
-		may("approval", target),
-		may("approval_state", text("the state in which a ticket waits for the decision; left out: "+usualApprovalState)),
-		may("steps", list("on the way of a clock, each noted once on the ticket; left out: 50%, 75%, 90% and 100% of the time for a solution", group("",
-			must("clock", choice("which one", clockNames()...)),
-			must("at", list("", text("such as 75%, 30 minutes before or 2 hours after"))),
+	target := Text("such as 30 minutes, 4 hours, 2 working days, or 1 working day, end of day")
+	return Object("",
+		Optional("keep_informed", Flag("whether the next update is due again after each answer, also when the customer asks nothing")),
+		Optional("when_reopened", OneOf("the time for a solution: what was left of it, or all of it again; left out: "+reopenedGoesOn, reopenedGoesOn, reopenedAnew)),
+		Optional("approval", target),
+		Optional("approval_state", Text("the state in which a ticket waits for the decision; left out: "+usualApprovalState)),
+		Optional("steps", List("on the way of a clock, each noted once on the ticket; left out: 50%, 75%, 90% and 100% of the time for a solution", Object("",
+			Required("clock", OneOf("which one", clockNames()...)),
+			Required("at", List("", Text("such as 75%, 30 minutes before or 2 hours after"))),
 		))),
-		may("agreements", list("how long teams and suppliers may have a ticket", group("",
-			must("team", text("the team's name")),
-			must("within", target),
-			may("calendar", text("a calendar's key; left out: open all the time")),
-			may("priorities", list("left out: all", text("a priority's key"))),
+		Optional("agreements", List("how long teams and suppliers may have a ticket", Object("",
+			Required("team", Text("the team's name")),
+			Required("within", target),
+			Optional("calendar", Text("a calendar's key; left out: open all the time")),
+			Optional("priorities", List("left out: all", Text("a priority's key"))),
 		))),
 	)
 }
@@ -66,16 +66,16 @@ func clockNames() []string {
 }
 
 // manner adds what such a file says to the service level of the same name.
-func (l *loader) manner(file string) {
+func (l *Loader) manner(file string) {
 	var content mannerFile
-	d := l.read(file, &content)
+	d := l.Read(file, &content)
 	if d == nil {
 		return
 	}
-	defer l.keep(d)
-	at := slices.IndexFunc(l.made.SLA, func(p sla.Policy) bool { return p.Key == keyOf(file) })
+	defer l.Collect(d)
+	at := slices.IndexFunc(l.config.SLA, func(p sla.Policy) bool { return p.Key == KeyOf(file) })
 	if at < 0 {
-		d.notice(place{1, 1}, fmt.Sprintf("There is no service level %q in sla/, so this file does nothing.", keyOf(file)), l.levelKeys())
+		d.AddNoticeAt(Position{1, 1}, fmt.Sprintf("There is no service level %q in sla/, so this file does nothing.", KeyOf(file)), l.levelKeys())
 		return
 	}
 	manner := sla.Manner{
@@ -90,13 +90,13 @@ func (l *loader) manner(file string) {
 	for i, a := range content.Agreements {
 		path := fmt.Sprintf("agreements[%d]", i)
 		agreements[i] = sla.PartyTarget{
-			File: d.path, Party: a.Team, Calendar: l.calendarNamed(d, path+".calendar", a.Calendar), Target: d.target(path+".within", a.Within),
+			File: d.path, Party: a.Team, Calendar: l.ResolveCalendar(d, path+".calendar", a.Calendar), Target: d.target(path+".within", a.Within),
 		}
 		for n, priority := range a.Priorities {
 			l.checkPriority(d, fmt.Sprintf("%s.priorities[%d]", path, n), priority)
 		}
 	}
-	promises := l.made.SLA[at].Promises
+	promises := l.config.SLA[at].Promises
 	for i := range promises {
 		promises[i].Manner, promises[i].Approval = manner, approval
 		for n, agreed := range agreements {
@@ -107,15 +107,15 @@ func (l *loader) manner(file string) {
 	}
 }
 
-func (l *loader) levelKeys() []string {
+func (l *Loader) levelKeys() []string {
 	var keys []string
-	for _, p := range l.made.SLA {
+	for _, p := range l.config.SLA {
 		keys = append(keys, p.Key)
 	}
 	return keys
 }
 
-func (d *document) steps(content *mannerFile) []sla.Reminder {
+func (d *Document) steps(content *mannerFile) []sla.Reminder {
 	if content.Steps == nil {
 		return sla.UsualReminders()
 	}
@@ -124,7 +124,7 @@ func (d *document) steps(content *mannerFile) []sla.Reminder {
 		for n, text := range s.At {
 			step, err := sla.ParseReminder(sla.Metric(s.Clock), text)
 			if err != nil {
-				d.wrong(fmt.Sprintf("steps[%d].at[%d]", i, n), fault.SentenceOf(err), nil)
+				d.AddProblem(fmt.Sprintf("steps[%d].at[%d]", i, n), fault.SentenceOf(err), nil)
 				continue
 			}
 			steps = append(steps, step)

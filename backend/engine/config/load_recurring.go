@@ -4,24 +4,23 @@ import (
 	"slices"
 
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/automation"
 )
 
-func recurringShape() Shape {
-	return group("",
-		must("label", text("what people call it")),
-		must("every", choice("how often it comes", automation.Periods()...)),
-		may("interval", integer("every how many of them: 2 weeks are every other week")),
-		may("days", list("of a week: monday; of a month: 15, last, first monday, last friday; of a year: 12-24", text("a day"))),
-		must("at", text("the time of day, such as 08:00")),
-		must("calendar", text("a calendar's key: its closed days and its time zone count")),
-		may("closed", choice("what becomes of a closed day; left out: "+string(automation.ShiftAfter), automation.Shifts()...)),
-		may("from", text("the first day that counts, such as 2026-12-24")),
-		may("kind", text("the kind of record that is made; left out: "+ticket.Request)),
-		may("sites", list("left out: each site", text("a site's code"))),
-		must("fields", mapOf("what it says, by the name of the field", text("a choice's key, a name or a text"))),
-		may("tags", list("", text("a tag"))),
+func (s *Schema) recurringShape() Shape {
+	return Object("",
+		Required("label", Text("what people call it")),
+		Required("every", OneOf("how often it comes", automation.Periods()...)),
+		Optional("interval", Integer("every how many of them: 2 weeks are every other week")),
+		Optional("days", List("of a week: monday; of a month: 15, last, first monday, last friday; of a year: 12-24", Text("a day"))),
+		Required("at", Text("the time of day, such as 08:00")),
+		Required("calendar", Text("a calendar's key: its closed days and its time zone count")),
+		Optional("closed", OneOf("what becomes of a closed day; left out: "+string(automation.ShiftAfter), automation.Shifts()...)),
+		Optional("from", Text("the first day that counts, such as 2026-12-24")),
+		Optional("kind", Text("the kind of record that is made; left out: "+s.DefaultRecurringKind)),
+		Optional("sites", List("left out: each site", Text("a site's code"))),
+		Required("fields", MapOf("what it says, by the name of the field", Text("a choice's key, a name or a text"))),
+		Optional("tags", List("", Text("a tag"))),
 	)
 }
 
@@ -41,44 +40,44 @@ type recurringFile struct {
 	Tags     []string          `yaml:"tags"`
 }
 
-func (l *loader) recurring(file string) {
-	content := recurringFile{Kind: ticket.Request, Closed: string(automation.ShiftAfter)}
-	d := l.read(file, &content)
+func (l *Loader) recurring(file string) {
+	content := recurringFile{Kind: l.schema.DefaultRecurringKind, Closed: string(automation.ShiftAfter)}
+	d := l.Read(file, &content)
 	if d == nil {
 		return
 	}
-	defer l.keep(d)
-	if !d.one("kind", content.Kind, l.stagedKinds(), "kind with a life cycle") {
+	defer l.Collect(d)
+	if !d.CheckAllowed("kind", content.Kind, l.stagedKinds(), "kind with a life cycle") {
 		return
 	}
-	seconds, isTime := timeOfDay(content.At)
-	if !isTime || seconds == secondsPerDay {
-		d.wrong("at", "The time of day is written as 08:00.", nil)
+	seconds, isTime := ParseTimeOfDay(content.At)
+	if !isTime || seconds == SecondsPerDay {
+		d.AddProblem("at", "The time of day is written as 08:00.", nil)
 	}
 	when := automation.Repetition{Every: content.Every, Interval: content.Interval, Days: content.Days, Seconds: seconds, Closed: automation.Shift(content.Closed)}
 	if content.From != "" {
 		when.From = d.date("from", content.From)
 	}
-	calendar := l.calendarNamed(d, "calendar", content.Calendar)
+	calendar := l.ResolveCalendar(d, "calendar", content.Calendar)
 	if calendar == nil && content.Calendar == noCalendar {
-		d.wrong("calendar", "A time of day needs a calendar with its time zone.", l.calendarKeys())
+		d.AddProblem("calendar", "A time of day needs a calendar with its time zone.", l.CalendarKeys())
 	}
 	plan, err := automation.NewPlan(when, calendar)
-	d.fail("days", err)
+	d.AddError("days", err)
 	made := automation.Recurring{
 		File: d.path,
-		Key:  keyOf(file), Label: content.Label, Kind: content.Kind, Sites: content.Sites, Tags: content.Tags, Plan: plan,
+		Key:  KeyOf(file), Label: content.Label, Kind: content.Kind, Sites: content.Sites, Tags: content.Tags, Plan: plan,
 		Fields: l.filledIn(d, content.Kind, content.Fields, l.fieldNames(content.Kind)),
 	}
 	if made.Fields[trait.FieldTitle] == "" {
-		d.wrong("fields", "Give it a title: people find it by that.", nil)
+		d.AddProblem("fields", "Give it a title: people find it by that.", nil)
 	}
-	l.made.Recurring = append(l.made.Recurring, made)
+	l.config.Recurring = append(l.config.Recurring, made)
 }
 
-func (l *loader) calendarKeys() []string {
+func (l *Loader) CalendarKeys() []string {
 	var keys []string
-	for key := range l.made.Calendars {
+	for key := range l.config.Calendars {
 		keys = append(keys, key)
 	}
 	slices.Sort(keys)

@@ -8,69 +8,69 @@ import (
 
 	"holdfast/backend/core/finding"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/change"
-	"holdfast/backend/itsm/ticket"
 )
 
-func (l *loader) template(file string) {
-	content := Template{Key: keyOf(file), File: file}
-	d := l.read(file, &content)
+func (l *Loader) template(file string) {
+	content := Template{Key: KeyOf(file), File: file}
+	d := l.Read(file, &content)
 	if d == nil {
 		return
 	}
-	defer l.keep(d)
+	defer l.Collect(d)
 	names := slices.DeleteFunc(l.fieldNames(content.Kind), func(name string) bool {
 		return slices.Contains([]string{trait.FieldNumber, trait.FieldStatus, trait.FieldPriority, trait.FieldSource}, name)
 	})
 	content.Fields = l.filledIn(d, content.Kind, content.Fields, names)
-	if content.Kind == change.Change && content.Fields[change.FieldType] == change.Standard {
-		content.Fields[change.FieldProcedure] = content.Key // whoever works by it says so
+	for _, section := range l.schema.Sections {
+		if section.CompleteTemplate != nil {
+			section.CompleteTemplate(&content)
+		}
 	}
 	if len(content.Tasks) > 0 && path.Dir(file) != path.Dir(filesLaterTemplate) {
-		l.made.Notices = append(l.made.Notices, ofFile(
+		l.config.Notices = append(l.config.Notices, ofFile(
 			file, "Devices with the first release of Holdfast stop following the configuration because of this file. Keep it at templates/kinds/"+path.Base(file)+".",
 		))
 	}
 	for i := range content.Tasks {
 		content.Tasks[i].File = file
 	}
-	l.made.Templates = append(l.made.Templates, content)
+	l.config.Templates = append(l.config.Templates, content)
 }
 
-func (l *loader) reply(file string) {
-	content := Reply{Key: keyOf(file), File: file}
-	d := l.read(file, &content)
+func (l *Loader) reply(file string) {
+	content := Reply{Key: KeyOf(file), File: file}
+	d := l.Read(file, &content)
 	if d == nil {
 		return
 	}
-	defer l.keep(d)
+	defer l.Collect(d)
 	kind := content.Kind
 	if kind == "" {
-		kind = ticket.Incident // what the fields and states of a reply for all are held against
+		kind = l.schema.DefaultTicketKind // what the fields and states of a reply for all are held against
 	}
 	if states := l.stateKeys[kind]; content.Status != "" && len(states) > 0 {
-		d.one("status", content.Status, states, "state")
+		d.CheckAllowed("status", content.Status, states, "state")
 	}
 	content.Fields = l.filledIn(d, kind, content.Fields, l.fieldNames(kind))
-	l.made.Replies = append(l.made.Replies, content)
+	l.config.Replies = append(l.config.Replies, content)
 }
 
-func (l *loader) letterhead(file string) {
-	if d := l.read(file, &l.made.Letterhead); d != nil {
-		l.keep(d)
+func (l *Loader) letterhead(file string) {
+	if d := l.Read(file, &l.config.Letterhead); d != nil {
+		l.Collect(d)
 	}
 }
 
 // filledIn gives the values that a text fills in by the names that records know, without those of fields that are none of the known ones.
-func (l *loader) filledIn(d *document, kind string, given map[string]string, known []string) map[string]string {
+func (l *Loader) filledIn(d *Document, kind string, given map[string]string, known []string) map[string]string {
 	return l.filledInAt(d, "fields", kind, given, known)
 }
 
-func (l *loader) filledInAt(d *document, at, kind string, given map[string]string, known []string) map[string]string {
+func (l *Loader) filledInAt(d *Document, at, kind string, given map[string]string, known []string) map[string]string {
 	values := make(map[string]string, len(given))
 	for _, word := range sortedKeys(given) {
 		path := at + "." + word
-		for _, name := range d.passUnknown(path, l.called(kind, []string{word}), known, "field") {
+		for _, name := range d.DropUnknown(path, l.called(kind, []string{word}), known, "field") {
 			values[name] = given[word]
 			l.checkValue(d, path, kind, name, given[word])
 		}
@@ -79,11 +79,11 @@ func (l *loader) filledInAt(d *document, at, kind string, given map[string]strin
 }
 
 // checkValue tells a value that nobody could choose in the field.
-func (l *loader) checkValue(d *document, path, kind, field, value string) {
-	if l.made.Priorities == nil || l.made.Policy == nil || value == "" {
+func (l *Loader) checkValue(d *Document, path, kind, field, value string) {
+	if l.config.Priorities == nil || l.config.Policy == nil || value == "" {
 		return
 	}
-	choices := l.made.Choices(kind, field)
+	choices := l.config.Choices(kind, field)
 	if len(choices) == 0 {
 		return
 	}
@@ -91,7 +91,7 @@ func (l *loader) checkValue(d *document, path, kind, field, value string) {
 	for i, c := range choices {
 		keys[i] = c.Key
 	}
-	d.one(path, value, keys, "choice")
+	d.CheckAllowed(path, value, keys, "choice")
 }
 
 // mappingFile is a mapping as people write it.
@@ -113,15 +113,15 @@ type mappingFile struct {
 	Facts      []string          `yaml:"facts"`
 }
 
-func (l *loader) mapping(file string) {
+func (l *Loader) mapping(file string) {
 	var m mappingFile
-	d := l.read(file, &m)
+	d := l.Read(file, &m)
 	if d == nil {
 		return
 	}
-	defer l.keep(d)
+	defer l.Collect(d)
 	made := Mapping{
-		Key: keyOf(file), Label: m.Label, Missing: m.Missing, Zone: d.zone("zone", m.Zone), Number: m.Number, Step: m.Step, StepAt: m.StepAt,
+		Key: KeyOf(file), Label: m.Label, Missing: m.Missing, Zone: d.zone("zone", m.Zone), Number: m.Number, Step: m.Step, StepAt: m.StepAt,
 		StepBy: m.StepBy, OpenedAt: m.OpenedAt, OpenedBy: m.OpenedBy, StateField: m.State, States: m.States, Title: m.Title, Fields: m.Fields, Facts: m.Facts,
 	}
 	layout, ok := dateLayout(m.DateFormat)
@@ -130,18 +130,18 @@ func (l *loader) mapping(file string) {
 	}
 	made.DateLayout = layout
 	for _, name := range sortedKeys(m.States) {
-		if states := l.stateKeys[ticket.Incident]; len(states) > 0 {
-			d.one("states."+name, m.States[name], states, "state")
+		if states := l.stateKeys[l.schema.DefaultTicketKind]; len(states) > 0 {
+			d.CheckAllowed("states."+name, m.States[name], states, "state")
 		}
 	}
 	for i, f := range m.Fields {
 		path := fmt.Sprintf("fields[%d]", i)
-		d.one(path+".field", f.Field, l.fieldNames(ticket.Incident), "field")
+		d.CheckAllowed(path+".field", f.Field, l.fieldNames(l.schema.DefaultTicketKind), "field")
 		for _, source := range sortedKeys(f.Values) {
-			l.checkValue(d, path+".values."+source, ticket.Incident, f.Field, f.Values[source])
+			l.checkValue(d, path+".values."+source, l.schema.DefaultTicketKind, f.Field, f.Values[source])
 		}
 	}
-	l.made.Mappings[made.Key] = made
+	l.config.Mappings[made.Key] = made
 }
 
 // dateLayout turns "DD-MM-YYYY hh:mm" into the layout of Go's time package. A format needs year, month and day.
@@ -155,7 +155,7 @@ func dateLayout(format string) (string, bool) {
 }
 
 // runbook loads Markdown whose head, between two lines of three dashes, is YAML.
-func (l *loader) runbook(file string) {
+func (l *Loader) runbook(file string) {
 	const fence = "---\n"
 	content := l.tree[file]
 	rest, begun := strings.CutPrefix(content, fence)
@@ -165,8 +165,8 @@ func (l *loader) runbook(file string) {
 		return
 	}
 	made := Runbook{Path: file, Body: strings.TrimLeft(body, "\n")}
-	d := readDocument(file, head+"\n", 1, shapeOf(file), &made)
-	defer l.keep(d)
+	d := readDocument(file, head+"\n", 1, l.schema.shapeOf(file), &made)
+	defer l.Collect(d)
 	if d.unreadable {
 		return
 	}
@@ -180,7 +180,7 @@ func (l *loader) runbook(file string) {
 	if strings.TrimSpace(made.Body) == "" {
 		d.note(finding.Finding{Path: "title", What: "The runbook has a head and nothing to do."})
 	}
-	l.made.Runbooks = append(l.made.Runbooks, made)
+	l.config.Runbooks = append(l.config.Runbooks, made)
 }
 
 func sortedKeys[V any](m map[string]V) []string {

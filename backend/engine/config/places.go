@@ -2,18 +2,18 @@ package config
 
 import (
 	"path"
+	"slices"
 	"strings"
 
-	"holdfast/backend/area"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/ticket"
 )
 
-// PlaceOf gives where a file is kept that people know by another path. The first released program takes in no configuration that has files of unknown names in
-// its folders, and passes over folders that it does not know: the life cycles of later kinds lie in one of these, so that such devices go on following.
-func PlaceOf(file string) string {
+// StoredPath returns the path at which a file is stored, given the path by which people know it. The first release rejects a configuration
+// with unknown file names in the folders that it knows, but ignores unknown folders. The workflows of kinds that were added later are
+// therefore stored in a new folder, so that devices with that release keep following the configuration.
+func (s *Schema) StoredPath(file string) string {
 	folder, name := path.Split(file)
-	if kind, yaml := strings.CutSuffix(name, ".yaml"); yaml && folder == folderLifecycles+"/" && !ticket.Is(kind) {
+	if kind, isYAML := strings.CutSuffix(name, ".yaml"); isYAML && folder == folderLifecycles+"/" && !s.hasOwnWorkflowFile(kind) {
 		return pathOfLifecycle(kind)
 	}
 	return file
@@ -21,12 +21,20 @@ func PlaceOf(file string) string {
 
 func pathOfLifecycle(kind string) string { return strings.Replace(filesLifecycle, "*", kind, 1) }
 
-// laterKinds names the kinds with a life cycle that the first released program has no file for.
-func laterKinds() []string {
+// hasOwnWorkflowFile reports whether a section declares the workflow file of a kind, directly in the workflows folder.
+func (s *Schema) hasOwnWorkflowFile(kind string) bool {
+	file := folderLifecycles + "/" + kind + ".yaml"
+	return slices.ContainsFunc(s.Sections, func(section Section) bool {
+		return slices.ContainsFunc(section.Files, func(shape FileShape) bool { return shape.Pattern == file })
+	})
+}
+
+// laterKinds returns the kinds with a workflow for which the first release has no file.
+func (s *Schema) laterKinds() []string {
 	var kinds []string
-	for _, kind := range area.Kinds() {
+	for _, kind := range s.Kinds {
 		for _, field := range kind.Fields {
-			if field.Rule == record.RuleState && !ticket.Is(kind.Name) {
+			if field.Rule == record.RuleState && !s.hasOwnWorkflowFile(kind.Name) {
 				kinds = append(kinds, kind.Name)
 			}
 		}

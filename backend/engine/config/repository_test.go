@@ -18,6 +18,15 @@ import (
 	"holdfast/backend/engine/config"
 )
 
+func starter(t testing.TB) config.Tree {
+	t.Helper()
+	tree, err := config.Starter()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return tree
+}
+
 func open(t testing.TB, dir string) *config.Repository {
 	t.Helper()
 	r, err := config.Open(context.Background(), dir, slog.New(slog.DiscardHandler))

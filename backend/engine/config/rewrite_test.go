@@ -40,7 +40,7 @@ func rewritten(t *testing.T, change func(value map[string]any)) string {
 	}
 	value := read.(map[string]any)
 	change(value)
-	schema, _ := config.SchemaOf("calendars/office.yaml")
+	schema, _ := new(config.Schema).Describe("calendars/office.yaml")
 	text, err := config.Rewrite(commented, value, schema.Shape)
 	if err != nil {
 		t.Fatal(err)
@@ -97,7 +97,7 @@ func TestAFormLeavesEveryOtherLineAlone(t *testing.T) {
 
 func TestAFormWritesLongTextsAsPeopleDo(t *testing.T) {
 	const before = "label: Ask back # by Mara\ntext: |\n  Hello {caller},\n\n  which one?\n# since May\nstatus: on_hold\n"
-	schema, _ := config.SchemaOf("replies/ask.yaml")
+	schema, _ := new(config.Schema).Describe("replies/ask.yaml")
 	for text, want := range map[string]string{
 		"Hello {caller},\n\n  which of them?\n": "text: |\n  Hello {caller},\n\n    which of them?\n",
 		"Hello {caller},\nwhich?":               "text: |-\n  Hello {caller},\n  which?\n",
@@ -111,7 +111,7 @@ func TestAFormWritesLongTextsAsPeopleDo(t *testing.T) {
 }
 
 func TestWhateverAFormSaysIsReadBack(t *testing.T) {
-	schema, _ := config.SchemaOf("calendars/office.yaml")
+	schema, _ := new(config.Schema).Describe("calendars/office.yaml")
 	text := rapid.OneOf(rapid.String(), rapid.SampledFrom([]string{"yes", "1", "# no", "a: b", "08:00-12:00", "Ténérife, x", " x", "", "-", "12e3", "~", "{}"}))
 	rapid.Check(t, func(t *rapid.T) {
 		day := map[string]any{"date": text.Draw(t, "date"), "name": text.Draw(t, "name"), "windows": []any{text.Draw(t, "hours"), "08:00-12:00"}}

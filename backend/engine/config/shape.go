@@ -30,22 +30,22 @@ type Field struct {
 	Shape    Shape  `json:"shape"`
 }
 
-func group(means string, fields ...Field) Shape {
+func Object(means string, fields ...Field) Shape {
 	return Shape{Type: ShapeObject, Means: means, Fields: fields}
 }
-func list(means string, item Shape) Shape { return Shape{Type: ShapeList, Means: means, Item: &item} }
-func mapOf(means string, item Shape) Shape {
+func List(means string, item Shape) Shape { return Shape{Type: ShapeList, Means: means, Item: &item} }
+func MapOf(means string, item Shape) Shape {
 	return Shape{Type: ShapeMap, Means: means, Item: &item}
 }
-func text(means string) Shape    { return Shape{Type: ShapeText, Means: means} }
-func integer(means string) Shape { return Shape{Type: ShapeInteger, Means: means} }
-func flag(means string) Shape    { return Shape{Type: ShapeFlag, Means: means} }
-func choice(means string, choices ...string) Shape {
+func Text(means string) Shape    { return Shape{Type: ShapeText, Means: means} }
+func Integer(means string) Shape { return Shape{Type: ShapeInteger, Means: means} }
+func Flag(means string) Shape    { return Shape{Type: ShapeFlag, Means: means} }
+func OneOf(means string, choices ...string) Shape {
 	return Shape{Type: ShapeChoice, Means: means, Choices: choices}
 }
 
-func must(name string, shape Shape) Field { return Field{name, true, shape} }
-func may(name string, shape Shape) Field  { return Field{name, false, shape} }
+func Required(name string, shape Shape) Field { return Field{name, true, shape} }
+func Optional(name string, shape Shape) Field { return Field{name, false, shape} }
 
 func (s *Shape) field(name string) (Shape, bool) {
 	for _, f := range s.Fields {

@@ -13,7 +13,7 @@ var growing = []string{"forms", "templates", "templates/kinds", "replies", "macr
 
 // StarterNews gives what the starter pack has by now and a configuration lacks, as the files that would change: new ones, and roles.yaml with the roles that it has
 // no entry for. What is there stays as it is, and what would not fit is left out. The files are in the language in which the configuration was begun.
-func StarterNews(tree Tree) (Tree, error) {
+func (s *Schema) StarterNews(tree Tree) (Tree, error) {
 	starter, err := starterLike(tree)
 	if err != nil {
 		return nil, err
@@ -24,11 +24,11 @@ func StarterNews(tree Tree) (Tree, error) {
 			news[file] = text
 		}
 	}
-	if roles := withNewRoles(tree[fileRoles], starter[fileRoles]); roles != tree[fileRoles] {
+	if roles := s.withNewRoles(tree[fileRoles], starter[fileRoles]); roles != tree[fileRoles] {
 		news[fileRoles] = roles
 	}
 	for len(news) > 0 {
-		_, problems := Load(tree.with(news))
+		_, problems := s.Load(tree.with(news))
 		unfit := 0
 		for _, problem := range problems {
 			if _, added := news[problem.File]; added {
@@ -81,7 +81,7 @@ func (t Tree) with(others Tree) Tree {
 }
 
 // withNewRoles adds the roles that a file lacks, after its own; the text as it is where that cannot be read.
-func withNewRoles(text, starter string) string {
+func (s *Schema) withNewRoles(text, starter string) string {
 	own, ownRoles := rolesIn(text)
 	_, offered := rolesIn(starter)
 	if own == nil {
@@ -96,7 +96,7 @@ func withNewRoles(text, starter string) string {
 		return text
 	}
 	own["roles"] = append(ownRoles, lacked...)
-	if written, err := Rewrite(text, own, shapeOf(fileRoles)); err == nil {
+	if written, err := Rewrite(text, own, s.shapeOf(fileRoles)); err == nil {
 		return written
 	}
 	return text

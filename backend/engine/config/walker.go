@@ -10,12 +10,12 @@ import (
 
 // walker holds a parsed file against a shape and remembers where everything stands.
 type walker struct {
-	document *document
+	document *Document
 }
 
 // refuse notes that what stands at a path does not fit its shape. It gives the nothing that is read there.
 func (w *walker) refuse(n ast.Node, path string, shape Shape, what string) any {
-	w.document.add(startOf(n), what, shape.Choices)
+	w.document.AddProblemAt(startOf(n), what, shape.Choices)
 	w.misread(path, shape)
 	return nil
 }
@@ -28,7 +28,7 @@ func (w *walker) misread(path string, shape Shape) {
 }
 
 // startOf gives where a node begins: for a mapping its first key, not its first colon.
-func startOf(n ast.Node) place {
+func startOf(n ast.Node) Position {
 	switch v := n.(type) {
 	case *ast.MappingNode:
 		if !v.IsFlowStyle && len(v.Values) > 0 {
@@ -116,7 +116,7 @@ func (w *walker) entries(n ast.Node, path string, shape Shape, depth int) any {
 			inner, known = shape.field(name)
 		}
 		if !known {
-			w.document.notice(startOf(pair), fmt.Sprintf("%q is not known here and does nothing.", name), shape.names())
+			w.document.AddNoticeAt(startOf(pair), fmt.Sprintf("%q is not known here and does nothing.", name), shape.names())
 			continue
 		}
 		if value := w.value(pair.Value, at, inner, depth+1); value != nil {
@@ -125,7 +125,7 @@ func (w *walker) entries(n ast.Node, path string, shape Shape, depth int) any {
 	}
 	for _, f := range shape.Fields {
 		if f.Required && !slices.Contains(seen, f.Name) {
-			w.document.add(startOf(n), fmt.Sprintf("%q is missing here.", f.Name), nil)
+			w.document.AddProblemAt(startOf(n), fmt.Sprintf("%q is missing here.", f.Name), nil)
 			w.misread(strings.TrimPrefix(path+"."+f.Name, "."), f.Shape)
 		}
 	}

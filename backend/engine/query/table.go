@@ -10,7 +10,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/engine/trait"
 )
 
 // Source is what a row is made from.
@@ -257,7 +257,7 @@ func (t *Table) prepare(source *Source) prepared {
 		row: Row{
 			ID: state.ID, Kind: state.Kind, Space: state.Space, Provisional: source.Provisional,
 			Number: state.Shown("number").AsText(), Title: state.Shown(t.titles[state.Kind]).AsText(),
-			Created: state.Created.When(), Changed: state.LastChange(ticket.NotedByClocks...), Edited: state.Changed.At,
+			Created: state.Created.When(), Changed: state.LastChange(trait.SLALogFields...), Edited: state.Changed.At,
 			Due: source.Due, Pending: state.Pending > 0, Conflicts: source.Conflicts, Parked: source.Parked,
 		},
 		values: make([][]string, len(t.spec.Facets)),

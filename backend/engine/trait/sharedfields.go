@@ -10,3 +10,13 @@ const (
 	FieldResolutionText = "resolution_text"
 	FieldRejectReason   = "reject_reason"
 )
+
+// Names of the lists in which the SLA clocks of a Promised kind log what happened.
+const (
+	FieldBreaches  = "breaches"
+	FieldReminders = "reminders"
+	FieldTerms     = "terms"
+)
+
+// SLALogFields are written as time passes, not by people, so an edit to them does not count as the last change of a record.
+var SLALogFields = []string{FieldBreaches, FieldReminders, FieldTerms}

@@ -4,6 +4,7 @@ package area
 import (
 	"holdfast/app/api"
 	"holdfast/backend/desk"
+	"holdfast/backend/engine/config"
 )
 
 // Module is everything that one ITSM area adds to the program. Every part is optional.
@@ -13,4 +14,7 @@ type Module struct {
 
 	// API holds the area's routes and what it adds to the generic record routes.
 	API api.Module
+
+	// Config holds the area's configuration files.
+	Config []config.Section
 }

@@ -9,14 +9,12 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 )
 
 // FieldBreaches is the list of what was noted of broken promises: that one was broken, and that it turned out not to have been. Nothing in it is ever taken
 // out.
-const FieldBreaches = "breaches"
-
-// NotedByClocks are the lists in which stands what time made of a ticket's promises.
-var NotedByClocks = []string{FieldBreaches, FieldReminders, FieldTerms}
+const FieldBreaches = trait.FieldBreaches
 
 // Names in the map of its items.
 const (

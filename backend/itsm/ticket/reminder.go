@@ -9,10 +9,11 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 )
 
 // FieldReminders is the list of the steps that a ticket's clocks have come to, each once for a cycle.
-const FieldReminders = "reminders"
+const FieldReminders = trait.FieldReminders
 
 // itemStep names the step in the map of its items.
 const itemStep = "step"

@@ -9,12 +9,13 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 )
 
 // Fields of the promises that are made for a ticket.
 const (
 	// FieldTerms is the list of what held for a ticket's promises until a change. What holds now follows from its other fields.
-	FieldTerms = "terms"
+	FieldTerms = trait.FieldTerms
 	// FieldDueSet is the instant at which a person says that a ticket is due, in the place of the one that follows from its service level.
 	FieldDueSet = "due_set"
 	// FieldDueReason says why.

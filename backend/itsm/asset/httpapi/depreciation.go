@@ -16,6 +16,7 @@ import (
 	"holdfast/backend/format/tabular"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/asset/depreciation"
+	"holdfast/backend/itsm/finance/financeconfig"
 	"holdfast/backend/service/sla"
 )
 
@@ -124,8 +125,8 @@ func (s routes) value(ctx context.Context, in *valueInput) (*api.Body[ValueView]
 	if err != nil {
 		return nil, err
 	}
-	books, monthsOf := v.Config.Words().Books()
-	plan, lacking := depreciation.PlanOf(state, monthsOf, zone)
+	books := financeconfig.BooksOf(v.Config.Words().Configuration())
+	plan, lacking := depreciation.PlanOf(state, books.DepreciationMonths, zone)
 	view := ValueView{
 		Lacking: lacking, Currency: books.Currency, Price: plan.Price, Months: plan.Months, Left: api.FormatDate(plan.Left), Years: []BookYear{}, Value: plan.Value(today),
 	}
@@ -189,7 +190,7 @@ func valuesIn(ctx context.Context, v *api.Services, in *valuesInput) (ValueList,
 	if err != nil {
 		return ValueList{}, err
 	}
-	books, monthsOf := v.Config.Words().Books()
+	books := financeconfig.BooksOf(v.Config.Words().Configuration())
 	year := depreciation.YearOf(today, books.YearBegins)
 	if in.Year != 0 {
 		year = depreciation.YearCalled(in.Year, books.YearBegins)
@@ -223,7 +224,7 @@ func valuesIn(ctx context.Context, v *api.Services, in *valuesInput) (ValueList,
 		if state == nil || state.Archived {
 			continue
 		}
-		plan, _ := depreciation.PlanOf(state, monthsOf, zone)
+		plan, _ := depreciation.PlanOf(state, books.DepreciationMonths, zone)
 		entry, here := plan.In(year)
 		if !here {
 			continue

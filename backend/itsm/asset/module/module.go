@@ -2,7 +2,9 @@
 package module
 
 import (
+	"holdfast/backend/engine/config"
 	"holdfast/backend/itsm/area"
+	"holdfast/backend/itsm/asset/assetconfig"
 	assetapi "holdfast/backend/itsm/asset/httpapi"
 )
 
@@ -13,7 +15,7 @@ func Module() area.Module {
 
 		API: assetapi.Module(),
 
-		// config
+		Config: []config.Section{assetconfig.Section()},
 
 		// jobs
 	}

@@ -10,6 +10,7 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	catalogapi "holdfast/backend/itsm/catalog/httpapi"
+	"holdfast/backend/itsm/change/changeconfig"
 	changeservice "holdfast/backend/itsm/change/service"
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
@@ -118,7 +119,7 @@ func TestRulesMacrosTemplatesAgreementsAndBlackoutsSurviveRenames(t *testing.T) 
 			t.Errorf("want an agreement: %t; the clocks are %+v", want, clocks)
 		}
 	}
-	freeze := changeservice.WindowsOf(p.Desk(), p.Tables(), p.Services().Config.Words().Changes())[0]
+	freeze := changeservice.WindowsOf(p.Desk(), p.Tables(), changeconfig.Rules(p.Services().Config.Words().Configuration()))[0]
 	if !freeze.Fits(p.Record(t, router).ID) || freeze.Fits(p.Record(t, otherRouter).ID) {
 		t.Error("the blackout did not stay with the renamed asset")
 	}

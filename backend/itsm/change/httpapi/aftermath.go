@@ -18,6 +18,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/change/changeconfig"
 	"holdfast/backend/itsm/ticket"
 )
 
@@ -198,7 +199,7 @@ func reviewBy(v *api.Services, state *record.State) *time.Time {
 	if !change.IsEmergency(state.Shown) || state.Shown(trait.FieldStatus).AsText() != change.Review || end == 0 {
 		return nil
 	}
-	return new(v.Config.Words().Changes().ReviewDue(end.Time()))
+	return new(changeconfig.Rules(v.Config.Words().Configuration()).ReviewDue(end.Time()))
 }
 
 func (s routes) dueReviews(_ context.Context, _ *api.None) (*api.Body[DueReviews], error) {

@@ -5,13 +5,14 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/change/changeconfig"
 	changeservice "holdfast/backend/itsm/change/service"
 )
 
 // surroundings returns what changes are checked against from now on. It is gathered once per reading, when first needed.
 func surroundings(r *api.Reading) *change.Surroundings {
 	return api.Memo(r, func() *change.Surroundings {
-		return changeservice.SurroundingsOf(r.Desk, r.Tables, r.Config.Words().Changes(), r.AsOf)
+		return changeservice.SurroundingsOf(r.Desk, r.Tables, changeconfig.Rules(r.Config.Words().Configuration()), r.AsOf)
 	})
 }
 

@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/engine/query"
 	"holdfast/backend/format/icalendar"
 	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/change/changeconfig"
 	"holdfast/backend/service/sla"
 )
 
@@ -68,7 +69,7 @@ func (s routes) changeCalendar(_ context.Context, _ *api.None) (*huma.StreamResp
 	for row, planned := range changesBetween(v, from, to) {
 		events = append(events, eventOf(v, row, planned))
 	}
-	for _, period := range v.Config.Words().Changes().Periods {
+	for _, period := range changeconfig.Rules(v.Config.Words().Configuration()).Periods {
 		for _, span := range period.Times.SpansBetween(from, to) {
 			events = append(events, icalendar.Event{
 				UID: fmt.Sprintf("%s-%d@holdfast", period.Key, span.From.Unix()), Summary: period.Label, Status: icalendar.Confirmed,
@@ -107,7 +108,7 @@ func (s routes) periodTimes(_ context.Context, in *periodTimesInput) (*api.Body[
 	if err != nil {
 		return nil, err
 	}
-	zone, err := v.ZoneByName(cmp.Or(in.Body.Zone, v.Config.Words().Changes().Office.Zone().String()))
+	zone, err := v.ZoneByName(cmp.Or(in.Body.Zone, changeconfig.Rules(v.Config.Words().Configuration()).Office.Zone().String()))
 	if err != nil {
 		return nil, err
 	}

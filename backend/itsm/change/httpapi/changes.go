@@ -18,6 +18,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/change/changeconfig"
 	changeservice "holdfast/backend/itsm/change/service"
 )
 
@@ -123,7 +124,7 @@ func (s routes) clashes(ctx context.Context, in *clashesInput) (*api.Body[ClashL
 	if phase := v.Desk.PhaseOf(state); phase != string(workflow.Open) && phase != string(workflow.Paused) || state.Shown(trait.FieldStatus).AsText() == change.Review {
 		return api.Respond(list, nil)
 	}
-	around := changeservice.SurroundingsOf(v.Desk, v.Tables, v.Config.Words().Changes(), slices.MinFunc([]time.Time{planned.Start, v.Now()}, time.Time.Compare))
+	around := changeservice.SurroundingsOf(v.Desk, v.Tables, changeconfig.Rules(v.Config.Words().Configuration()), slices.MinFunc([]time.Time{planned.Start, v.Now()}, time.Time.Compare))
 	for _, clash := range around.Clashes(planned) {
 		list.Clashes = append(list.Clashes, clashView(v, &clash))
 	}
@@ -182,7 +183,7 @@ func (s routes) clashingChanges(_ context.Context, _ *struct{}) (*api.Body[Clash
 	}
 	all := ClashingChanges{Changes: []ClashingChange{}}
 	table := v.Tables.For(change.Change)
-	around := changeservice.SurroundingsOf(v.Desk, v.Tables, v.Config.Words().Changes(), v.Now())
+	around := changeservice.SurroundingsOf(v.Desk, v.Tables, changeconfig.Rules(v.Config.Words().Configuration()), v.Now())
 	me := v.Actor.Person.String()
 	mine := map[record.ID]bool{}
 	for _, field := range []string{trait.FieldOwner, change.FieldImplementer} {
@@ -209,7 +210,7 @@ func (s routes) risk(ctx context.Context, in *api.ByID) (*api.Body[RiskView], er
 }
 
 func riskOf(v *api.Services, state *record.State) RiskView {
-	scale := &v.Config.Words().Changes().Scale
+	scale := &changeconfig.Rules(v.Config.Words().Configuration()).Scale
 	answers := change.Answers(state.Shown(change.FieldRiskAnswers))
 	said := v.Desk.SaidOn(state)
 	facts := change.FactsOf(said.Value, said.Elements, said.Of, said.Written)

@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/change/changeconfig"
 	changeservice "holdfast/backend/itsm/change/service"
 	"holdfast/backend/service/sla"
 )
@@ -72,7 +73,7 @@ func (s routes) schedule(_ context.Context, in *scheduleInput) (*api.Body[Schedu
 	if length := in.To.Sub(in.From); length <= 0 || length > scheduleMost {
 		return nil, fault.New(fault.Invalid, op, "A schedule covers up to 100 days, and ends after it begins.")
 	}
-	rules := v.Config.Words().Changes()
+	rules := changeconfig.Rules(v.Config.Words().Configuration())
 	schedule := Schedule{Rows: scheduleRows(v, in, changeservice.SurroundingsOf(v.Desk, v.Tables, rules, in.From)), Periods: []SchedulePeriod{}, Holidays: []ScheduleHoliday{}}
 	zone := v.Zone()
 	for noon := in.From.Add(12 * time.Hour); noon.Before(in.To); noon = noon.Add(24 * time.Hour) {

@@ -2,7 +2,9 @@
 package module
 
 import (
+	"holdfast/backend/engine/config"
 	"holdfast/backend/itsm/area"
+	"holdfast/backend/itsm/change/changeconfig"
 	changeapi "holdfast/backend/itsm/change/httpapi"
 )
 
@@ -13,7 +15,7 @@ func Module() area.Module {
 
 		API: changeapi.Module(),
 
-		// config
+		Config: []config.Section{changeconfig.Section()},
 
 		// jobs
 	}

@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/continuity/continuityconfig"
 	"holdfast/backend/itsm/continuity/major"
 	"holdfast/backend/itsm/ticket"
 )
@@ -79,7 +80,7 @@ func majorReasons(r *api.Reading, row *query.Row) []string {
 		class = r.Shelf.One(id).Shown(catalog.FieldContinuityClass).AsText()
 	}
 	// A link is kept by either of its records, and most incidents have too few to be read for them.
-	rules, parts := r.Config.Words().Majors(), 0
+	rules, parts := continuityconfig.MajorIncidentRules(r.Config.Words().Configuration()), 0
 	if len(table.Values(row, record.FieldLinks))+len(r.Tables.Pointing(row.ID)) >= rules.Parts {
 		parts = len(r.Shelf.LinkedAs(link.HasPart, row.ID))
 	}

@@ -11,6 +11,8 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/change/changeconfig"
+	"holdfast/backend/itsm/continuity/continuityconfig"
 	"holdfast/backend/itsm/continuity/major"
 	"holdfast/backend/itsm/continuity/outage"
 	"holdfast/backend/itsm/ticket"
@@ -68,9 +70,9 @@ func (s routes) registerMajors(router huma.API) {
 
 func openMajor(r *api.Reading, state *record.State) OpenMajor {
 	words := r.Config.Words()
-	view := OpenMajor{Major: r.LinkedView(state.ID), UpdateDue: words.Majors().UpdateDue(state)}
+	view := OpenMajor{Major: r.LinkedView(state.ID), UpdateDue: continuityconfig.MajorIncidentRules(words.Configuration()).UpdateDue(state)}
 	if resolved := major.Since(state, major.Resolved); !resolved.IsZero() {
-		view.ReviewDue = words.Changes().ReviewDue(resolved)
+		view.ReviewDue = changeconfig.Rules(words.Configuration()).ReviewDue(resolved)
 	}
 	holds := func(role string) bool { return state.Shown(role).AsRef() == r.Actor.Person }
 	view.Yours = holds(major.FieldLead) || holds(major.FieldCommunication) && !view.UpdateDue.IsZero()
@@ -112,7 +114,7 @@ func tell(ctx context.Context, r *api.Reading, in *tellInput) (api.RecordView, e
 	}
 	telling := desk.Telling{
 		Update:  major.Update{Text: in.Body.Text, Public: in.Body.Public, Others: in.Body.Others},
-		Callers: in.Body.Callers, Heading: in.Body.Heading, Next: r.AsOf.Add(r.Config.Words().Majors().Interval(state)),
+		Callers: in.Body.Callers, Heading: in.Body.Heading, Next: r.AsOf.Add(continuityconfig.MajorIncidentRules(r.Config.Words().Configuration()).Interval(state)),
 	}
 	if err := r.Desk.Tell(ctx, r.Actor, state, telling); err != nil {
 		return api.RecordView{}, err

@@ -2,7 +2,9 @@
 package module
 
 import (
+	"holdfast/backend/engine/config"
 	"holdfast/backend/itsm/area"
+	"holdfast/backend/itsm/continuity/continuityconfig"
 	continuityapi "holdfast/backend/itsm/continuity/httpapi"
 )
 
@@ -13,7 +15,7 @@ func Module() area.Module {
 
 		API: continuityapi.Module(),
 
-		// config
+		Config: []config.Section{continuityconfig.Section()},
 
 		// jobs
 	}

@@ -19,6 +19,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/contract"
+	"holdfast/backend/itsm/finance/financeconfig"
 	"holdfast/backend/service/sla"
 )
 
@@ -92,7 +93,7 @@ func (s routes) terms(ctx context.Context, in *termsInput) (*api.Body[TermsView]
 }
 
 func termsOf(v *api.Services, state *record.State, today sla.Date, zone *time.Location) TermsView {
-	books, _ := v.Config.Words().Books()
+	books := financeconfig.BooksOf(v.Config.Words().Configuration())
 	terms := contract.TermsOf(state.Shown, zone)
 	if v.InPhase(state, workflow.Open) && len(state.Shown(contract.FieldNoticeGiven)) == 0 {
 		terms = terms.On(today) // the leader writes it down within a minute

@@ -19,6 +19,7 @@ import (
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/contract"
 	"holdfast/backend/itsm/contract/licence"
+	"holdfast/backend/itsm/finance/financeconfig"
 	"holdfast/backend/service/sla"
 )
 
@@ -122,7 +123,7 @@ func endingsIn(v *api.Services, in *endingInput) (EndingList, error) {
 	if err != nil {
 		return EndingList{}, err
 	}
-	books, _ := v.Config.Words().Books()
+	books := financeconfig.BooksOf(v.Config.Words().Configuration())
 	list := EndingList{Days: in.Days, Currency: books.Currency, Sums: []EndingSum{}, Endings: []Ending{}}
 	last := today.Add(in.Days)
 	until := query.Range{To: clock.At(last.Add(1).WindowStart(zone))}

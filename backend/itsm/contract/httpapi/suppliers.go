@@ -20,6 +20,7 @@ import (
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/contract"
 	"holdfast/backend/itsm/contract/supplier"
+	"holdfast/backend/itsm/finance/financeconfig"
 	"holdfast/backend/itsm/ticket"
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 	"holdfast/backend/service/sla"
@@ -75,7 +76,7 @@ func (s routes) score(ctx context.Context, in *termsInput) (*api.Body[ScoreView]
 	if err != nil {
 		return nil, err
 	}
-	books, _ := v.Config.Words().Books()
+	books := financeconfig.BooksOf(v.Config.Words().Configuration())
 	view := ScoreView{Contacts: []ticketapi.Contact{}, Targets: []api.AgreedTarget{}, Contracts: []api.LinkedView{}, Currency: books.Currency}
 	for _, element := range state.Fields[supplier.FieldContacts].Elements {
 		person, err := v.Store.View(element.Value.AsRef())

@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/itsm/catalog/customer"
 	"holdfast/backend/itsm/contract"
 	"holdfast/backend/itsm/finance"
+	"holdfast/backend/itsm/finance/financeconfig"
 )
 
 // BillingHistory lists the effective-dated prices and shares of a record.
@@ -64,7 +65,7 @@ func versionText(r *api.Reading, kind string, input finance.Input, v finance.Ver
 	if v.Archived() {
 		return reader.Translate("Archived")
 	}
-	books, _ := r.Config.Words().Books()
+	books := financeconfig.BooksOf(r.Config.Words().Configuration())
 	var parts []string
 	for _, field := range input.Fields {
 		if len(v.Values[field]) == 0 {

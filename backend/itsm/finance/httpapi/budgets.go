@@ -9,6 +9,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/itsm/finance"
+	"holdfast/backend/itsm/finance/financeconfig"
 	"holdfast/backend/service/metrics"
 	"holdfast/backend/service/sla"
 )
@@ -40,7 +41,7 @@ func (s routes) registerBudgets(router huma.API) {
 }
 
 func ListBudgets(ctx context.Context, r *api.Reading, in *BudgetsInput, reader api.Localizer) (BudgetList, error) {
-	books, _ := r.Config.Words().Books()
+	books := financeconfig.BooksOf(r.Config.Words().Configuration())
 	list, budgets := BudgetList{Currency: books.Currency, Budgets: []BudgetLine{}}, budgets(r, reader.Location)
 	on, err := api.ParsePeriodBound(in.On, r.AsOf, reader.Location)
 	if err != nil || len(budgets) == 0 {

@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/itsm/contract"
 	"holdfast/backend/itsm/contract/licence"
 	"holdfast/backend/itsm/finance"
+	"holdfast/backend/itsm/finance/financeconfig"
 	"holdfast/backend/itsm/ticket/visit"
 	"holdfast/backend/service/metrics"
 	"holdfast/backend/service/sla"
@@ -59,7 +60,7 @@ func Ledger(r *api.Reading, from, to sla.Date, reader api.Localizer) (entries []
 	for _, state := range r.Shelf.All(finance.KindRate, nil) {
 		rates = append(rates, finance.Rate{Currency: state.Text(finance.FieldCurrency), Worth: state.Text(finance.FieldRate), From: sla.FieldDate(state, finance.FieldFrom, zone)})
 	}
-	books, _ := r.Config.Words().Books()
+	books := financeconfig.BooksOf(r.Config.Words().Configuration())
 	entries, unrated := finance.Ledger(slices.DeleteFunc(payments, func(p finance.Payment) bool { return !r.InSites(p.Of) }), books.Currency, rates, from, to)
 	for _, p := range slices.CompactFunc(unrated, func(a, b *finance.Payment) bool { return a.Of == b.Of }) {
 		notes = append(notes, reader.Translatef("Left out: a payment in %s on %s, for lack of an exchange rate.", p.Currency, reader.Date(p.On.Midnight(zone))))

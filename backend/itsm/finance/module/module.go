@@ -2,7 +2,9 @@
 package module
 
 import (
+	"holdfast/backend/engine/config"
 	"holdfast/backend/itsm/area"
+	"holdfast/backend/itsm/finance/financeconfig"
 	financeapi "holdfast/backend/itsm/finance/httpapi"
 )
 
@@ -13,7 +15,7 @@ func Module() area.Module {
 
 		API: financeapi.Module(),
 
-		// config
+		Config: []config.Section{financeconfig.Section()},
 
 		// jobs
 	}

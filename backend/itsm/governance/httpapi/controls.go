@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/governance"
+	"holdfast/backend/itsm/governance/governanceconfig"
 	reportingapi "holdfast/backend/itsm/reporting/httpapi"
 )
 
@@ -144,7 +145,7 @@ func oneControl(ctx context.Context, r *api.Reading, in *api.LocalizedByID, read
 	}
 	view := controlView(ctx, r, state, reader)
 	view.Evidence = r.LinkedViews(r.Shelf.Naming(governance.KindEvidence, governance.FieldControl, state.ID))
-	frameworks, err := r.Config.Words().Frameworks()
+	frameworks, err := governanceconfig.Frameworks(r.Config.Words().Configuration())
 	for _, written := range governance.Served(state) {
 		view.Serves = append(view.Serves, requirementMeant(frameworks, written, reader))
 	}

@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/governance"
+	"holdfast/backend/itsm/governance/governanceconfig"
 )
 
 // FrameworkCoverage says what serves each entry of a framework.
@@ -45,7 +46,7 @@ func (s routes) registerCoverage(router huma.API) {
 }
 
 func coverage(ctx context.Context, r *api.Reading, in *coverageInput, reader api.Localizer) (view FrameworkCoverage, err error) {
-	frameworks, err := r.Config.Words().Frameworks()
+	frameworks, err := governanceconfig.Frameworks(r.Config.Words().Configuration())
 	var keys []string
 	for _, one := range frameworks {
 		keys, view.Frameworks = append(keys, one.Key), append(view.Frameworks, api.Choice{Key: one.Key, Label: one.Label})

@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/asset/assetconfig"
 	"holdfast/backend/itsm/governance"
 	reportingapi "holdfast/backend/itsm/reporting/httpapi"
 )
@@ -129,7 +130,7 @@ func listedFindings(ctx context.Context, r *api.Reading, indicator governance.In
 			hasData[id] = true
 		}
 		var classes []string
-		for _, class := range r.Config.Words().Subclasses(indicator.Class) {
+		for _, class := range asset.Sorts(assetconfig.Classes(r.Config.Words().Configuration()), indicator.Class) {
 			classes = append(classes, asset.FieldClass+":"+class)
 		}
 		found.unknown, err = allWritten(ctx, r, indicator.Expected, reader, classes...)

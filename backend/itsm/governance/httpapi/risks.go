@@ -17,6 +17,7 @@ import (
 	"holdfast/backend/itsm/continuity/outage"
 	"holdfast/backend/itsm/contract"
 	"holdfast/backend/itsm/contract/supplier"
+	"holdfast/backend/itsm/finance/financeconfig"
 	"holdfast/backend/itsm/governance"
 	reportingapi "holdfast/backend/itsm/reporting/httpapi"
 	"holdfast/backend/service/metrics"
@@ -82,7 +83,7 @@ func oneRisk(ctx context.Context, r *api.Reading, in *api.LocalizedByID, reader 
 		return RatedRisk{}, err
 	}
 	view := risk(ctx, r, state, reader)
-	books, _ := r.Config.Words().Books()
+	books := financeconfig.BooksOf(r.Config.Words().Configuration())
 	view.Currency = books.Currency
 	for _, one := range append([]*record.State{state}, r.Shelf.Naming(governance.KindAlternative, governance.FieldRisk, state.ID)...) {
 		left := view.Now // doing nothing keeps the controls that hold

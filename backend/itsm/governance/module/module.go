@@ -2,7 +2,9 @@
 package module
 
 import (
+	"holdfast/backend/engine/config"
 	"holdfast/backend/itsm/area"
+	"holdfast/backend/itsm/governance/governanceconfig"
 	governanceapi "holdfast/backend/itsm/governance/httpapi"
 )
 
@@ -13,7 +15,7 @@ func Module() area.Module {
 
 		API: governanceapi.Module(),
 
-		// config
+		Config: []config.Section{governanceconfig.Section()},
 
 		// jobs
 	}

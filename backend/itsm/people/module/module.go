@@ -2,8 +2,10 @@
 package module
 
 import (
+	"holdfast/backend/engine/config"
 	"holdfast/backend/itsm/area"
 	peopleapi "holdfast/backend/itsm/people/httpapi"
+	"holdfast/backend/itsm/people/peopleconfig"
 )
 
 // Module returns everything that the people area adds to the program.
@@ -13,7 +15,7 @@ func Module() area.Module {
 
 		API: peopleapi.Module(),
 
-		// config
+		Config: []config.Section{peopleconfig.Section()},
 
 		// jobs
 	}

@@ -20,6 +20,7 @@ import (
 	"holdfast/backend/format/mail"
 	"holdfast/backend/format/tabular"
 	"holdfast/backend/itsm/catalog/customer"
+	"holdfast/backend/itsm/finance/financeconfig"
 	"holdfast/backend/itsm/reporting"
 	"holdfast/backend/service/metrics"
 )
@@ -142,7 +143,7 @@ func reportCells(r *api.Reading, reports []Report, reader api.Localizer) (rows [
 			if row.Key != "" {
 				unit = report.RowUnit
 			}
-			if books, _ := r.Config.Words().Books(); unit == metrics.Money {
+			if books := financeconfig.BooksOf(r.Config.Words().Configuration()); unit == metrics.Money {
 				unit = cmp.Or(books.Currency, unit)
 			}
 			count := tabular.Cell{Text: strconv.Itoa(row.Count), Number: true}

@@ -10,6 +10,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/finance/financeconfig"
 	"holdfast/backend/itsm/ticket"
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 	"holdfast/backend/service/metrics"
@@ -26,7 +27,7 @@ func (k *reckoning) text(value *float64, unit string) string {
 	case unit == metrics.Percent:
 		return number(*value, 1) + " %"
 	case unit == metrics.Money:
-		books, _ := k.Config.Words().Books()
+		books := financeconfig.BooksOf(k.Config.Words().Configuration())
 		return api.JoinNonEmpty(" ", number(*value, 2), books.Currency)
 	case unit == metrics.Score && *value > 0:
 		return "+" + number(*value, 0)

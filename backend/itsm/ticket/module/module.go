@@ -2,8 +2,10 @@
 package module
 
 import (
+	"holdfast/backend/engine/config"
 	"holdfast/backend/itsm/area"
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	"holdfast/backend/itsm/ticket/ticketconfig"
 )
 
 // Module returns everything that the ticket area adds to the program.
@@ -13,7 +15,7 @@ func Module() area.Module {
 
 		API: ticketapi.Module(),
 
-		// config
+		Config: []config.Section{ticketconfig.Section()},
 
 		// jobs
 	}

@@ -1,10 +1,20 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { textsIn } from '.';
 
+/** Returns the first capture group of every match in the given Go files. */
+function findAll(files: string[], pattern: RegExp): string[] {
+  return files.flatMap((file) => [...readFileSync(file, 'utf8').matchAll(pattern)].map((found) => found[1] ?? ''));
+}
+
 it('says in German what each file of the configuration may contain', () => {
-  const shapes = readFileSync('../backend/engine/config/shapes.go', 'utf8');
-  const sentences = [...shapes.matchAll(/^\t\t\{file\w+, "([^"]+)"/gm)].map((found) => found[1] ?? '');
-  expect(sentences.length).toBeGreaterThan(15);
-  for (const sentence of sentences) expect(textsIn('de').errors.said('', sentence), sentence).not.toBe(sentence);
+  const ofEngine = findAll(['../backend/engine/config/shapes.go'], /^\t\t\{\w+, "([^"]+)"/gm);
+  const sections = readdirSync('../backend/itsm', { recursive: true, encoding: 'utf8' })
+    .filter((file) => /config[\\/]\w+\.go$/.test(file))
+    .map((file) => `../backend/itsm/${file}`);
+  const ofAreas = findAll(sections, /^\t+Means: +"([^"]+)"/gm);
+  expect(ofEngine.length).toBeGreaterThan(15);
+  expect(ofAreas.length).toBeGreaterThan(8);
+  for (const sentence of [...ofEngine, ...ofAreas])
+    expect(textsIn('de').errors.said('', sentence), sentence).not.toBe(sentence);
 });

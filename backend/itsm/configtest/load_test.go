@@ -1,4 +1,4 @@
-package config_test
+package configtest_test
 
 import (
 	"fmt"
@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/priority"
 	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm"
 	"holdfast/backend/service/sla"
 )
 
@@ -28,7 +29,7 @@ func starter(t testing.TB) config.Tree {
 
 func load(t testing.TB, tree config.Tree) *config.Configuration {
 	t.Helper()
-	made, problems := config.Load(tree)
+	made, problems := itsm.ConfigSchema().Load(tree)
 	if len(problems) > 0 {
 		t.Fatalf("problems %+v", problems)
 	}
@@ -266,7 +267,7 @@ func TestProblemsNameFileLineAndWhatIsAllowed(t *testing.T) {
 			if word, marked := strings.CutPrefix(c.place, "@"); marked {
 				c.place = placeOf(tree[c.file], word)
 			}
-			made, problems := config.Load(tree)
+			made, problems := itsm.ConfigSchema().Load(tree)
 			if made != nil || len(problems) == 0 {
 				t.Fatal("it was accepted")
 			}
@@ -313,9 +314,9 @@ func TestUnknownNamesAreNotices(t *testing.T) {
 
 // The first released program refuses files of unknown names in the folders that it knows, and passes over other folders.
 func TestTheLifeCycleOfALaterKindLiesWhereOldDevicesPassOver(t *testing.T) {
-	place := config.PlaceOf("workflows/problem.yaml")
-	if place != "workflows/kinds/problem.yaml" || config.PlaceOf("workflows/incident.yaml") != "workflows/incident.yaml" ||
-		config.PlaceOf("sla/x.yaml") != "sla/x.yaml" {
+	place := itsm.ConfigSchema().StoredPath("workflows/problem.yaml")
+	if place != "workflows/kinds/problem.yaml" || itsm.ConfigSchema().StoredPath("workflows/incident.yaml") != "workflows/incident.yaml" ||
+		itsm.ConfigSchema().StoredPath("sla/x.yaml") != "sla/x.yaml" {
 		t.Fatalf("kept at %s", place)
 	}
 	const cycle = "states:\n  - {key: new, label: Noticed, phase: open, initial: true}\n  - {key: done, label: Done, phase: closed}\ntransitions:\n  - {from: new, to: done, label: End}\n"
@@ -372,7 +373,7 @@ func TestAServiceLevelSaysMoreInAFileOfItsOwn(t *testing.T) {
 		t.Errorf("steps %v", promise.Manner.Steps)
 	}
 	tree["levels/standard.yaml"] = "steps:\n  - {clock: resolution, at: [soon]}\nagreements:\n  - {team: Network, within: 2 days}\n"
-	if _, problems := config.Load(tree); len(problems) != 2 || problems[0].Line != 2 || problems[1].Line != 4 {
+	if _, problems := itsm.ConfigSchema().Load(tree); len(problems) != 2 || problems[0].Line != 2 || problems[1].Line != 4 {
 		t.Errorf("problems %+v", problems)
 	}
 }
@@ -381,7 +382,7 @@ func TestHoursMayStandWithinBraces(t *testing.T) {
 	tree := starter(t)
 	tree["calendars/nested.yaml"] = "label: Nested\nzone: UTC\nweek: {monday: [08:00-12:00, 13:00-17:00]}\n" +
 		"exceptions:\n  - {date: 2026-12-24, name: Half a day, windows: [08:00-12:00]}\n"
-	made, problems := config.Load(tree)
+	made, problems := itsm.ConfigSchema().Load(tree)
 	if len(problems) > 0 {
 		t.Fatal(problems)
 	}
@@ -396,11 +397,11 @@ func TestFilesThatAreMissing(t *testing.T) {
 	tree["surveys/close.yaml"] = "a folder of a newer version"
 	load(t, tree)
 	delete(tree, "roles.yaml")
-	_, problems := config.Load(tree)
+	_, problems := itsm.ConfigSchema().Load(tree)
 	if len(problems) != 1 || problems[0].File != "roles.yaml" || !strings.Contains(problems[0].What, "The file is missing.") {
 		t.Errorf("%+v", problems)
 	}
-	if made, problems := config.Load(nil); made != nil || len(problems) != 6 {
+	if made, problems := itsm.ConfigSchema().Load(nil); made != nil || len(problems) != 6 {
 		t.Errorf("nothing at all: %+v", problems)
 	}
 }
@@ -419,7 +420,7 @@ func TestWhatNewTicketsHaveWhereNobodySaysOtherwise(t *testing.T) {
 		t.Errorf("of a file that names one: %+v", got)
 	}
 	tree["defaults/tickets.yaml"] = "urgency: \"3\"\nimpact: high\n"
-	_, problems := config.Load(tree)
+	_, problems := itsm.ConfigSchema().Load(tree)
 	if len(problems) != 1 || problems[0].File != "defaults/tickets.yaml" || problems[0].Line != 2 || len(problems[0].Allowed) != 3 {
 		t.Errorf("an impact that there is not: %+v", problems)
 	}
@@ -428,7 +429,7 @@ func TestWhatNewTicketsHaveWhereNobodySaysOtherwise(t *testing.T) {
 func TestOnlyOneServiceLevelIsTheDefault(t *testing.T) {
 	tree := starter(t)
 	tree["sla/critical.yaml"] += "default: true\n"
-	_, problems := config.Load(tree)
+	_, problems := itsm.ConfigSchema().Load(tree)
 	if len(problems) != 1 || problems[0].File != "sla/standard.yaml" || !strings.Contains(problems[0].What, `"critical" is it already`) {
 		t.Errorf("%+v", problems)
 	}
@@ -439,7 +440,7 @@ func TestAllProblemsAreToldAtOnce(t *testing.T) {
 	tree["roles.yaml"] += "  - key: extra\n    label: Extra\n    may: [fly]\n  - key: more\n    lable: More\n    may: []\n"
 	tree["priorities.yaml"] = strings.Replace(tree["priorities.yaml"], `  - ["3", "4", "5"]`, `  - ["3", "4", "6"]`, 1)
 	tree["sla/request.yaml"] = strings.ReplaceAll(tree["sla/request.yaml"], "1 hour", "1")
-	_, problems := config.Load(tree)
+	_, problems := itsm.ConfigSchema().Load(tree)
 	var places []string
 	for _, p := range problems {
 		places = append(places, fmt.Sprintf("%s:%d", p.File, p.Line))
@@ -451,15 +452,15 @@ func TestAllProblemsAreToldAtOnce(t *testing.T) {
 
 func TestSchemasDescribeEveryFileOfTheStarter(t *testing.T) {
 	for file := range starter(t) {
-		if s, ok := config.SchemaOf(file); !ok || s.Means == "" {
+		if s, ok := itsm.ConfigSchema().Describe(file); !ok || s.Means == "" {
 			t.Errorf("%s has no description", file)
 		}
 	}
-	if _, ok := config.SchemaOf("surveys/x.yaml"); ok {
+	if _, ok := itsm.ConfigSchema().Describe("surveys/x.yaml"); ok {
 		t.Error("an unknown file is described")
 	}
-	if len(config.Schemas()) != 33 {
-		t.Errorf("%d descriptions", len(config.Schemas()))
+	if len(itsm.ConfigSchema().Files()) != 33 {
+		t.Errorf("%d descriptions", len(itsm.ConfigSchema().Files()))
 	}
 }
 
@@ -477,7 +478,7 @@ func TestHostileYAMLIsRefusedAtOnce(t *testing.T) {
 		tree := starter(t)
 		tree["roles.yaml"] = content
 		start := time.Now()
-		made, problems := config.Load(tree)
+		made, problems := itsm.ConfigSchema().Load(tree)
 		if made != nil || len(problems) == 0 {
 			t.Errorf("%s: accepted", name)
 		}
@@ -509,7 +510,7 @@ func FuzzLoad(f *testing.F) {
 		tree := maps.Clone(original)
 		path := paths[int(which)%len(paths)]
 		tree[path] = content
-		made, problems := config.Load(tree)
+		made, problems := itsm.ConfigSchema().Load(tree)
 		if (made == nil) == (len(problems) == 0) {
 			t.Fatalf("neither or both: %v", problems)
 		}

@@ -1,4 +1,4 @@
-package config_test
+package configtest_test
 
 import (
 	"slices"
@@ -7,7 +7,9 @@ import (
 
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm"
 	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/asset/assetconfig"
 )
 
 // asked names the attributes that an asset of a class is asked for.
@@ -51,7 +53,7 @@ func TestAClassHasTheAttributesOfWhatItIsASortOf(t *testing.T) {
 	if got := asked(t, made, "printer"); !slices.Equal(got, []string{"ip_address", "mac_address"}) {
 		t.Errorf("a printer has %v", got)
 	}
-	if got := asset.RelationsOf(made.Classes, "drone"); !slices.Contains(got, "hosts") || slices.Contains(got, "runs_on") {
+	if got := asset.RelationsOf(assetconfig.Classes(made), "drone"); !slices.Contains(got, "hosts") || slices.Contains(got, "runs_on") {
 		t.Errorf("a drone can be %v", got)
 	}
 	kind, _ := made.Kinds().Kind(asset.Asset)
@@ -91,7 +93,7 @@ func TestWhatIsWrongWithAClassIsTold(t *testing.T) {
 	} {
 		tree := starter(t)
 		tree["classes/drone.yaml"] = file
-		if _, problems := config.Load(tree); len(problems) != 1 || problems[0].File != "classes/drone.yaml" ||
+		if _, problems := itsm.ConfigSchema().Load(tree); len(problems) != 1 || problems[0].File != "classes/drone.yaml" ||
 			!strings.Contains(problems[0].What, want) {
 			t.Errorf("%s\ngives %+v", file, problems)
 		}

@@ -1,4 +1,4 @@
-package config_test
+package configtest_test
 
 import (
 	"slices"
@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"holdfast/backend/engine/config"
+	"holdfast/backend/itsm"
 )
 
 func TestARuleAndARecurringTicketSayWhatIsWrongWithThem(t *testing.T) {
@@ -39,7 +40,7 @@ func TestARuleAndARecurringTicketSayWhatIsWrongWithThem(t *testing.T) {
 	} {
 		tree := starter(t)
 		tree[c.file] = strings.Replace(c.content, c.written, c.become, 1)
-		_, problems := config.Load(tree)
+		_, problems := itsm.ConfigSchema().Load(tree)
 		told := slices.ContainsFunc(problems, func(m config.Mistake) bool { return strings.Contains(m.What, c.said) && m.File == c.file })
 		if c.said == "" && len(problems) > 0 || c.said != "" && !told {
 			t.Errorf("%q in place of %q: %v, want a word on %q", c.become, c.written, problems, c.said)

@@ -1,4 +1,4 @@
-package config_test
+package configtest_test
 
 import (
 	"maps"
@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"holdfast/backend/engine/config"
+	"holdfast/backend/itsm"
 )
 
 func TestAFormSaysWhatIsWrongWithIt(t *testing.T) {
@@ -25,7 +26,7 @@ func TestAFormSaysWhatIsWrongWithIt(t *testing.T) {
 		}[written]
 		content := strings.Replace(tree["forms/laptop.yaml"], written, become, 1)
 		wrong["forms/laptop.yaml"] = content
-		_, problems := config.Load(wrong)
+		_, problems := itsm.ConfigSchema().Load(wrong)
 		if !slices.ContainsFunc(problems, func(m config.Mistake) bool { return strings.Contains(m.What, said) && m.File == "forms/laptop.yaml" }) {
 			t.Errorf("%s: %v", written, problems)
 		}

@@ -1,4 +1,4 @@
-package config_test
+package configtest_test
 
 import (
 	"maps"
@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"holdfast/backend/engine/config"
+	"holdfast/backend/itsm"
 )
 
 // A site that began with an older starter pack gets what came since, in its language, and keeps what it changed.
@@ -16,7 +17,7 @@ func TestAnOlderSiteGetsWhatTheStarterHasByNow(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if news, err := config.StarterNews(whole); err != nil || len(news) > 0 {
+		if news, err := itsm.ConfigSchema().StarterNews(whole); err != nil || len(news) > 0 {
 			t.Errorf("%s: a new site lacks %v: %v", language, slices.Collect(maps.Keys(news)), err)
 		}
 		old := maps.Clone(whole)
@@ -26,7 +27,7 @@ func TestAnOlderSiteGetsWhatTheStarterHasByNow(t *testing.T) {
 		old["forms/laptop.yaml"] += "# ours\n"
 		at := strings.LastIndex(old["roles.yaml"], "\n  - key:")
 		old["roles.yaml"] = "# our roles\n" + old["roles.yaml"][:at+1]
-		news, err := config.StarterNews(old)
+		news, err := itsm.ConfigSchema().StarterNews(old)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -46,7 +47,7 @@ func TestWhatDoesNotFitASiteIsNotOffered(t *testing.T) {
 	tree := starter(t)
 	delete(tree, "macros/waits-for-parts.yaml")
 	tree["workflows/incident.yaml"] = strings.ReplaceAll(tree["workflows/incident.yaml"], "on_hold", "parked")
-	news, err := config.StarterNews(tree)
+	news, err := itsm.ConfigSchema().StarterNews(tree)
 	if err != nil || len(news) > 0 {
 		t.Errorf("offered are %v: %v", slices.Collect(maps.Keys(news)), err)
 	}

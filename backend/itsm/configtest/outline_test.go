@@ -1,9 +1,9 @@
-package config_test
+package configtest_test
 
 import (
 	"testing"
 
-	"holdfast/backend/engine/config"
+	"holdfast/backend/itsm"
 )
 
 func TestAnOutlineShowsEveryNameAndWhatItTakes(t *testing.T) {
@@ -30,7 +30,7 @@ promises:
       means: … (optional)`,
 		"README.md": "",
 	} {
-		if schema, _ := config.SchemaOf(file); schema.Outline() != want {
+		if schema, _ := itsm.ConfigSchema().Describe(file); schema.Outline() != want {
 			t.Errorf("%s may hold\n%s\nwant\n%s", file, schema.Outline(), want)
 		}
 	}

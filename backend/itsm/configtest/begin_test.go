@@ -1,4 +1,4 @@
-package config_test
+package configtest_test
 
 import (
 	"reflect"
@@ -7,6 +7,7 @@ import (
 	"holdfast/backend/area"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm"
 	"holdfast/backend/itsm/ticket"
 )
 
@@ -21,17 +22,17 @@ func TestANewFileOfALifeCycleSaysWhatIsBuiltIn(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		tree[config.PlaceOf(file)] = config.Begin(file)
-		loaded, problems := config.Load(tree)
+		tree[itsm.ConfigSchema().StoredPath(file)] = itsm.ConfigSchema().InitialText(file)
+		loaded, problems := itsm.ConfigSchema().Load(tree)
 		if len(problems) > 0 {
-			t.Errorf("%s begins with %s\n%v", file, config.Begin(file), problems)
+			t.Errorf("%s begins with %s\n%v", file, itsm.ConfigSchema().InitialText(file), problems)
 			continue
 		}
 		if want, err := workflow.New(builtIn); err != nil || !reflect.DeepEqual(loaded.Workflows[builtIn.Kind], want) {
 			t.Errorf("%s says\n%+v\nand built in is\n%+v, %v", file, loaded.Workflows[builtIn.Kind], want, err)
 		}
 	}
-	if text := config.Begin("replies/hello.yaml"); text != "" {
+	if text := itsm.ConfigSchema().InitialText("replies/hello.yaml"); text != "" {
 		t.Errorf("a ready text begins with %q", text)
 	}
 }

@@ -1,4 +1,4 @@
-package config_test
+package configtest_test
 
 import (
 	"fmt"
@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"holdfast/backend/engine/config"
+	"holdfast/backend/itsm"
 )
 
 // told gives mistakes as "line: what", with what was probably meant.
@@ -40,7 +41,7 @@ fields:
   - {key: since, label: Since, type: date, requried: true, unique: yess}
   - {key: owner, label: Owner, type: record, record: persn}
 `
-	_, mistakes, notices := config.Check(tree)
+	_, mistakes, notices := itsm.ConfigSchema().Check(tree)
 	want := []string{
 		`3: "Floor" is no key: it takes small letters, digits and _, and begins with a letter.`,
 		"4: type needs one of text, long_text, number, money, date, choice, person, record, yes_no. Did you mean number?",
@@ -77,7 +78,7 @@ func TestOneMistakeIsToldOnce(t *testing.T) {
 			t.Fatalf("%s does not say %q", c.file, c.text)
 		}
 		tree[c.file] = strings.Replace(tree[c.file], c.text, c.written, 1)
-		_, mistakes := config.Load(tree)
+		_, mistakes := itsm.ConfigSchema().Load(tree)
 		if len(mistakes) != 1 || mistakes[0].File != c.file || mistakes[0].What != c.want {
 			t.Errorf("%s with %q: %+v", c.file, c.written, mistakes)
 		}
@@ -98,7 +99,7 @@ func TestAnySpoiltLineIsSurvived(t *testing.T) {
 				}
 				tree := maps.Clone(whole)
 				tree[file] = strings.Join(slices.Concat(lines[:i], []string{spoilt}, lines[i+1:]), "\n")
-				if made, mistakes := config.Load(tree); (made == nil) != (len(mistakes) > 0) {
+				if made, mistakes := itsm.ConfigSchema().Load(tree); (made == nil) != (len(mistakes) > 0) {
 					t.Errorf("%s:%d as %q: %v, %v", file, i+1, spoilt, made != nil, mistakes)
 				}
 			}

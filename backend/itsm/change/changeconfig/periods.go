@@ -1,0 +1,146 @@
+package changeconfig
+
+import (
+	"cmp"
+	"fmt"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/itsm/asset/assetconfig"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/service/automation"
+	"holdfast/backend/service/sla"
+	"slices"
+	"strings"
+	"time"
+)
+
+func periodShape() config.Shape {
+	return config.Object("",
+		config.Required("label", config.Text("what people call it")),
+		config.Optional("blackout", config.Flag("whether nothing is changed then; left out: it is the time for maintenance, and changes belong into it")),
+		config.Optional("calendar", config.Text("a calendar's key: its open time is meant")),
+		config.Optional("times", config.List("instead of a calendar, for single times", config.Object("",
+			config.Required("from", config.Text("such as 2026-12-18 or 2026-12-18 22:00")),
+			config.Required("to", config.Text("the last day, or the instant at which it ends")),
+		))),
+		config.Optional("every", config.OneOf("instead of a calendar, for times that come back", automation.Periods()...)),
+		config.Optional("days", config.List("with every. Of a week: sunday; of a month: 15, last, second tuesday; of a year: 12-24", config.Text("a day"))),
+		config.Optional("hours", config.Text("with every: such as 22:00-02:00; left out: the whole day")),
+		config.Optional("zone", config.Text("the IANA time zone of these times; left out: that of the calendar office")),
+		config.Optional("classes", config.List("only for assets of these classes", config.Text("a class's key"))),
+		config.Optional("assets", config.List("only for these", config.Text("an asset tag, a number or a name"))),
+		config.Optional("services", config.List("only for what these run on", config.Text("a service's name"))),
+	)
+}
+
+// loadPeriod loads one maintenance window or blackout period. It returns false if the file does not say when the period is.
+func loadPeriod(l *config.Loader, file string) (change.Period, bool) {
+	var content struct {
+		Label    string `yaml:"label"`
+		Blackout bool   `yaml:"blackout"`
+		Calendar string `yaml:"calendar"`
+		Times    []struct {
+			From string `yaml:"from"`
+			To   string `yaml:"to"`
+		} `yaml:"times"`
+		Every    string   `yaml:"every"`
+		Days     []string `yaml:"days"`
+		Hours    string   `yaml:"hours"`
+		Zone     string   `yaml:"zone"`
+		Classes  []string `yaml:"classes"`
+		Assets   []string `yaml:"assets"`
+		Services []string `yaml:"services"`
+	}
+	d := l.Read(file, &content)
+	if d == nil {
+		return change.Period{}, false
+	}
+	defer l.Collect(d)
+	period := change.Period{
+		File: file,
+		Key:  config.KeyOf(file), Label: content.Label, Blackout: content.Blackout,
+		Classes: content.Classes, Assets: content.Assets, Services: content.Services,
+	}
+	d.CheckAllAllowed("classes", content.Classes, assetconfig.ClassKeys(l.Configuration()), "class")
+	ways := slices.DeleteFunc([]bool{content.Calendar != "", len(content.Times) > 0, content.Every != ""}, func(given bool) bool { return !given })
+	switch {
+	case len(ways) != 1:
+		d.AddProblem("label", "Say when it is in one way: with every, with single times, or with a calendar.", nil)
+		return change.Period{}, false
+	case content.Every != "":
+		period.Times = parseRecurrence(d, automation.Repetition{Every: content.Every, Days: content.Days}, content.Hours, resolveZone(l, d, content.Zone))
+	case content.Calendar != "":
+		calendar := l.ResolveCalendar(d, "calendar", content.Calendar)
+		if calendar == nil {
+			if !d.HasProblems() {
+				d.AddProblem("calendar", "This calendar is open all the time. Name one that says when changes are made.", l.CalendarKeys())
+			}
+			return change.Period{}, false
+		}
+		period.Times = calendar
+	default:
+		zone := resolveZone(l, d, content.Zone)
+		var spans change.Spans
+		for i, t := range content.Times {
+			path := fmt.Sprintf("times[%d]", i)
+			from, _ := parseDateOrTime(d, path+".from", t.From, zone)
+			to, wholeDay := parseDateOrTime(d, path+".to", t.To, zone)
+			if wholeDay {
+				to = to.AddDate(0, 0, 1)
+			}
+			if !d.HasProblems() && !from.Before(to) {
+				d.AddProblem(path+".to", "It ends before it begins.", nil)
+			}
+			spans = append(spans, sla.Span{From: from, To: to})
+		}
+		period.Times = change.Joined(spans)
+	}
+	return period, true
+}
+
+// parseRecurrence parses the times of a recurring period. It recurs on public holidays too.
+func parseRecurrence(d *config.Document, when automation.Repetition, hours string, zone *time.Location) change.Times {
+	opens, closes, _ := strings.Cut(cmp.Or(hours, "00:00-24:00"), "-")
+	from, begins := config.ParseTimeOfDay(strings.TrimSpace(opens))
+	until, ends := config.ParseTimeOfDay(strings.TrimSpace(closes))
+	if !begins || !ends || from == config.SecondsPerDay {
+		d.AddProblem("hours", "Write the hours as 22:00-02:00.", nil)
+	}
+	if len(when.Days) == 0 && when.Every != "day" {
+		d.AddProblem("every", "Say on which days it is.", nil)
+	}
+	if until <= from {
+		until += config.SecondsPerDay
+	}
+	when.Seconds = from
+	plan, err := automation.NewPlan(when, sla.Always(zone))
+	d.AddError("days", err)
+	return change.Repeated{Starts: plan.Between, Until: until}
+}
+
+// resolveZone returns the named time zone. The default is the zone of the office calendar, or UTC if there is none.
+func resolveZone(l *config.Loader, d *config.Document, name string) *time.Location {
+	if name == "" {
+		if office := l.Configuration().Calendars["office"]; office != nil {
+			return office.Zone()
+		}
+		return time.UTC
+	}
+	zone, err := time.LoadLocation(name)
+	if err != nil {
+		d.AddProblem("zone", "This is no time zone. Write it as Europe/Berlin.", nil)
+		return time.UTC
+	}
+	return zone
+}
+
+// parseDateOrTime parses a date with an optional time of day. wholeDay is true if the text has no time.
+func parseDateOrTime(d *config.Document, path, text string, zone *time.Location) (at time.Time, wholeDay bool) {
+	if at, err := time.ParseInLocation(time.DateOnly, text, zone); err == nil {
+		return at, true
+	}
+	at, err := time.ParseInLocation("2006-01-02 15:04", text, zone)
+	if err != nil {
+		d.AddProblem(path, "Write it as 2026-12-18, or as 2026-12-18 22:00.", nil)
+	}
+	return at, false
+}

@@ -1,0 +1,129 @@
+// Package changeconfig loads the configuration of change management: risk assessment, maintenance windows, blackout periods and the
+// procedures of standard changes.
+package changeconfig
+
+import (
+	"fmt"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/itsm/change"
+)
+
+const (
+	sectionName = "changes"
+	rulesFile   = "changes/rules.yaml"
+	periodFiles = "changes/periods/*.yaml"
+
+	maxQuestionWeight = 10
+)
+
+// Section describes the change files, and makes the templates of standard changes available as procedures.
+func Section() config.Section {
+	return config.Section{
+		Name: sectionName,
+		Files: []config.FileShape{
+			{
+				Pattern: rulesFile,
+				Means:   "How risky a change is, and who decides on it.",
+				Shape:   rulesShape(),
+				Order:   290,
+			},
+			{
+				Pattern: periodFiles,
+				Means:   "When changes are made, or when none are.",
+				Shape:   periodShape(),
+				Order:   300,
+			},
+		},
+		Load: func(l *config.Loader) any {
+			rules := loadRules(l)
+			for _, file := range l.Tree().Matching(periodFiles) {
+				if period, ok := loadPeriod(l, file); ok {
+					rules.Periods = append(rules.Periods, period)
+				}
+			}
+			return rules
+		},
+		Choices:          map[string]config.ChoiceSource{change.FieldProcedure: procedureChoices},
+		CompleteTemplate: nameProcedure,
+	}
+}
+
+// Rules returns the risk scale and the change periods. Callers must not modify them.
+func Rules(c *config.Configuration) *change.Rules {
+	return config.SectionValue[*change.Rules](c, sectionName)
+}
+
+// isProcedure reports whether a template creates a standard change.
+func isProcedure(t *config.Template) bool {
+	return t.Kind == change.Change && t.Fields[change.FieldType] == change.Standard
+}
+
+// nameProcedure makes the template of a standard change record itself as the procedure that the change follows.
+func nameProcedure(t *config.Template) {
+	if isProcedure(t) {
+		t.Fields[change.FieldProcedure] = t.Key
+	}
+}
+
+// procedureChoices returns the templates of standard changes.
+func procedureChoices(c *config.Configuration, _ string) []config.Choice {
+	var choices []config.Choice
+	for _, t := range c.Templates {
+		if isProcedure(&t) {
+			choices = append(choices, config.Choice{Key: t.Key, Label: t.Label, Means: t.Description})
+		}
+	}
+	return choices
+}
+
+var changeRisks = []string{string(change.Low), string(change.Moderate), string(change.High), string(change.VeryHigh)}
+
+func rulesShape() config.Shape {
+	return config.Object("",
+		config.Optional("questions", config.List("whose answers make up the risk; left out: seven usual ones", config.Object("",
+			config.Required("key", config.Text("stable: changes hold the answers by it")),
+			config.Required("label", config.Text("the question")),
+			config.Required("weight", config.Integer("how much it counts, from 1 to 10")),
+			config.Required("answers", config.List("four, from the most harmless to the gravest", config.Text("an answer"))),
+		))),
+		config.Optional("conditions", config.List("the first that fits raises the risk, whatever the answers say; left out: two usual ones", config.Object("",
+			config.Required("label", config.Text("what people read as the reason")),
+			config.Optional("if", config.MapOf("each field named has one of these; service_class is the continuity class of any affected service", config.List("", config.Text("a choice's key, yes or no")))),
+			config.Optional("notice_hours", config.Integer("only when it begins sooner than this after somebody wrote it down")),
+			config.Required("risk", config.OneOf("at least", changeRisks...)),
+		))),
+	)
+}
+
+// loadRules loads the risk questions and conditions. Whatever the file leaves out keeps its default.
+func loadRules(l *config.Loader) *change.Rules {
+	rules := &change.Rules{Scale: change.Usual(), Office: l.Configuration().Calendars["office"]}
+	var content struct {
+		Questions  []change.Question  `yaml:"questions"`
+		Conditions []change.Condition `yaml:"conditions"`
+	}
+	d := l.Read(rulesFile, &content)
+	if d == nil {
+		return rules
+	}
+	defer l.Collect(d)
+	keys := make([]string, len(content.Questions))
+	for i, question := range content.Questions {
+		keys[i] = question.Key
+		path := fmt.Sprintf("questions[%d]", i)
+		if len(question.Answers) != change.AnswersEach {
+			d.AddProblem(path+".answers", "A question has four answers, from the most harmless to the gravest.", nil)
+		}
+		if question.Weight < 1 || question.Weight > maxQuestionWeight {
+			d.AddProblem(path+".weight", "A question counts from 1 to 10.", nil)
+		}
+	}
+	d.CheckUniqueKeys("questions", keys)
+	if content.Questions != nil {
+		rules.Scale.Questions = content.Questions
+	}
+	if content.Conditions != nil {
+		rules.Scale.Conditions = content.Conditions
+	}
+	return rules
+}

@@ -1,0 +1,55 @@
+// Package continuityconfig loads the rules for major incidents.
+package continuityconfig
+
+import (
+	"holdfast/backend/engine/config"
+	"holdfast/backend/itsm/continuity/major"
+	"strconv"
+)
+
+const (
+	sectionName        = "major incidents"
+	majorIncidentsFile = "continuity/major-incidents.yaml"
+)
+
+// Section describes the file with the rules for major incidents.
+func Section() config.Section {
+	return config.Section{
+		Name: sectionName,
+		Files: []config.FileShape{{
+			Pattern: majorIncidentsFile,
+			Means:   "Which incidents are proposed as major ones, and how often people hear of one.",
+			Shape:   rulesShape(),
+			Order:   240,
+		}},
+		Load: func(l *config.Loader) any { return loadRules(l) },
+	}
+}
+
+// MajorIncidentRules returns which incidents are proposed as major ones and how often updates are due. Callers must not modify the rules.
+func MajorIncidentRules(c *config.Configuration) *major.Rules {
+	return config.SectionValue[*major.Rules](c, sectionName)
+}
+
+func rulesShape() config.Shape {
+	return config.Object("",
+		config.Optional("priorities", config.List("incidents of these priorities are proposed; left out: 1", config.Text("a priority's key"))),
+		config.Optional("continuity_classes", config.List("and those whose service has one of these classes; left out: none", config.Text("such as critical"))),
+		config.Optional("parts", config.Integer("and those with so many parts or more; 0: never; left out: 5")),
+		config.Optional("update_minutes", config.Integer("how often people are told how it stands; left out: 30")),
+	)
+}
+
+// loadRules loads the rules. Whatever the file leaves out keeps its default.
+func loadRules(l *config.Loader) *major.Rules {
+	rules := major.UsualRules()
+	d := l.Read(majorIncidentsFile, &rules)
+	if d == nil {
+		return &rules
+	}
+	defer l.Collect(d)
+	if rules.UpdateMinutes < 1 || rules.UpdateMinutes > major.UpdateMinutesMax {
+		d.AddProblem("update_minutes", "People are told every 1 to "+strconv.Itoa(major.UpdateMinutesMax)+" minutes.", nil)
+	}
+	return &rules
+}

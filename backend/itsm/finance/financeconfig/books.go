@@ -1,0 +1,114 @@
+// Package financeconfig loads the accounting settings of a configuration: fiscal year, currency and depreciation periods.
+package financeconfig
+
+import (
+	"holdfast/backend/engine/config"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/asset/assetconfig"
+	"holdfast/backend/service/sla"
+	"maps"
+	"slices"
+	"strconv"
+)
+
+const (
+	sectionName = "books"
+	booksFile   = "finance/books.yaml"
+
+	monthsPerYear         = 12
+	maxDepreciationMonths = 1200 // more than a hundred years is a typing error
+)
+
+// Section describes the file with the accounting settings.
+func Section() config.Section {
+	return config.Section{
+		Name: sectionName,
+		Files: []config.FileShape{{
+			Pattern: booksFile,
+			Means:   "How the value of assets is reckoned, when the fiscal year begins, and on which days letters are sent.",
+			Shape:   booksShape(),
+			Order:   250,
+		}},
+		Load: func(l *config.Loader) any { return loadBooks(l) },
+	}
+}
+
+// Books holds the organisation's accounting settings.
+type Books struct {
+	YearBegins int            // first month of the fiscal year, 1 to 12
+	WrittenOff map[string]int // depreciation period in months, by asset class
+	WorkDays   *sla.Calendar  // the days on which letters are sent; nil means every day
+	Currency   string         // such as EUR; empty if not configured
+	classes    []asset.Class
+}
+
+// BooksOf returns the accounting settings of a configuration.
+func BooksOf(c *config.Configuration) Books { return config.SectionValue[Books](c, sectionName) }
+
+// DepreciationMonths returns the depreciation period of an asset class, or 0 if its assets keep their value. A class without a period of its
+// own inherits that of its nearest ancestor.
+func (b Books) DepreciationMonths(class string) int {
+	for _, ancestor := range asset.Lineage(b.classes, class) {
+		if months, ok := b.WrittenOff[ancestor.Key]; ok {
+			return months
+		}
+	}
+	return 0
+}
+
+func booksShape() config.Shape {
+	return config.Object("",
+		config.Optional("year_begins", config.Integer("the month in which the fiscal year begins, 1 to 12; left out: 1")),
+		config.Optional("currency", config.Text("what prices are in, such as EUR")),
+		config.Optional("work_days", config.Text("a calendar's key: notice has to be sent on a day on which it is open; left out: any day")),
+		config.Optional("written_off", config.MapOf("by class of asset, with all sorts of it: over how many months it is written off", config.Integer("months; 0: it keeps its value"))),
+	)
+}
+
+// loadBooks loads the accounting settings. A site without the file gets those of the starter configuration.
+func loadBooks(l *config.Loader) Books {
+	tree := l.Tree()
+	if _, exists := tree[booksFile]; !exists {
+		var err error
+		if tree, err = config.Starter(); err != nil {
+			l.AddFileProblem(booksFile, "What new sites begin with cannot be read.")
+			return Books{}
+		}
+	}
+	content := struct {
+		YearBegins *int           `yaml:"year_begins"`
+		Currency   string         `yaml:"currency"`
+		WorkDays   string         `yaml:"work_days"`
+		WrittenOff map[string]int `yaml:"written_off"`
+	}{}
+	d := l.ReadText(booksFile, tree[booksFile], &content)
+	if d == nil {
+		return Books{}
+	}
+	defer l.Collect(d)
+	books := Books{YearBegins: 1, Currency: content.Currency, WrittenOff: content.WrittenOff, classes: assetconfig.Classes(l.Configuration())}
+	if begins := content.YearBegins; begins != nil {
+		if books.YearBegins = *begins; *begins < 1 || *begins > monthsPerYear {
+			d.AddProblem("year_begins", strconv.Itoa(*begins)+" is no month: January is 1, December 12.", nil)
+		}
+	}
+	calendars := l.Configuration().Calendars
+	if content.WorkDays != "" {
+		if calendar, known := calendars[content.WorkDays]; known {
+			books.WorkDays = calendar
+		} else {
+			d.AddNoticeAt(d.Locate("work_days"), "There is no calendar "+strconv.Quote(content.WorkDays)+", so every day counts.", slices.Sorted(maps.Keys(calendars)))
+		}
+	}
+	classes := assetconfig.ClassKeys(l.Configuration())
+	for _, key := range slices.Sorted(maps.Keys(content.WrittenOff)) {
+		at := d.Locate("written_off." + key)
+		if months := content.WrittenOff[key]; months < 0 || months > maxDepreciationMonths {
+			d.AddProblemAt(at, "Something is written off over 0 to "+strconv.Itoa(maxDepreciationMonths)+" months.", nil)
+		}
+		if !slices.Contains(classes, key) {
+			d.AddNoticeAt(at, "There is no class "+strconv.Quote(key)+" of assets. It is passed over.", classes)
+		}
+	}
+	return books
+}

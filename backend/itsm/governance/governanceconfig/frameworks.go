@@ -1,0 +1,75 @@
+// Package governanceconfig provides the compliance frameworks that controls refer to: the built-in ones and the organisation's own.
+package governanceconfig
+
+import (
+	"embed"
+	"errors"
+	"github.com/goccy/go-yaml"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/itsm/governance"
+)
+
+const (
+	sectionName    = "frameworks"
+	frameworkFiles = "frameworks/*.yaml"
+)
+
+//go:embed frameworks
+var builtIn embed.FS
+
+// Section describes the files with the organisation's own frameworks.
+func Section() config.Section {
+	return config.Section{
+		Name: sectionName,
+		Files: []config.FileShape{{
+			Pattern: frameworkFiles,
+			Means:   "Requirements that controls serve.",
+			Shape:   frameworkShape(),
+			Order:   180,
+		}},
+		Load: func(l *config.Loader) any { return loadFrameworks(l) },
+	}
+}
+
+// Frameworks returns the built-in frameworks, overlaid with the organisation's own.
+func Frameworks(c *config.Configuration) (all []governance.Framework, err error) {
+	for _, key := range []string{"cobit", "iso27001", "itil"} {
+		framework := governance.Framework{Key: key}
+		text, err := builtIn.ReadFile("frameworks/" + key + ".yaml")
+		if err := errors.Join(err, yaml.Unmarshal(text, &framework)); err != nil {
+			return nil, err
+		}
+		all = append(all, framework)
+	}
+	for _, custom := range config.SectionValue[[]governance.Framework](c, sectionName) {
+		all = governance.Laid(all, custom)
+	}
+	return all, nil
+}
+
+func frameworkShape() config.Shape {
+	return config.Object("",
+		config.Required("label", config.Text("what people look for")),
+		config.Required("entries", config.List("in their order", config.Object("",
+			config.Required("number", config.Text("what controls name it by")),
+			config.Required("title", config.Text("what it demands")),
+			config.Optional("title_de", config.Text("the same in German")),
+			config.Optional("tier", config.OneOf("how far Holdfast serves it", governance.Tiers()...)),
+			config.Optional("indicator", config.OneOf("its live evidence", governance.IndicatorKeys()...)),
+			config.Optional("kinds", config.List("the records that serve it", config.Text("such as change"))),
+		))),
+	)
+}
+
+// loadFrameworks loads the organisation's own frameworks, in the order of their file names.
+func loadFrameworks(l *config.Loader) []governance.Framework {
+	var frameworks []governance.Framework
+	for _, file := range l.Tree().Matching(frameworkFiles) {
+		framework := governance.Framework{Key: config.KeyOf(file)}
+		if d := l.Read(file, &framework); d != nil {
+			l.Collect(d)
+			frameworks = append(frameworks, framework)
+		}
+	}
+	return frameworks
+}

@@ -1,0 +1,59 @@
+// Package peopleconfig loads the organisation's own wording of notification mails.
+package peopleconfig
+
+import (
+	"holdfast/backend/engine/config"
+	"holdfast/backend/itsm/people/notification"
+	"maps"
+	"slices"
+)
+
+const (
+	sectionName = "mail wording"
+	wordingFile = "mail/wording.yaml"
+)
+
+// Section describes the file with the wording of notification mails.
+func Section() config.Section {
+	return config.Section{
+		Name: sectionName,
+		Files: []config.FileShape{{
+			Pattern: wordingFile,
+			Means:   "What mails say, by language and occasion.",
+			Shape:   wordingShape(),
+			Order:   230,
+		}},
+		Load: func(l *config.Loader) any { return loadWording(l) },
+	}
+}
+
+// Wording returns the custom mail texts by language and occasion. Callers must not modify them.
+func Wording(c *config.Configuration) notification.Wording {
+	return config.SectionValue[notification.Wording](c, sectionName)
+}
+
+func wordingShape() config.Shape {
+	texts := config.Object("texts in this language")
+	for _, occasion := range notification.Worded() {
+		texts.Fields = append(texts.Fields, config.Optional(occasion, config.Text("Markdown with {name}, {number}, {title}, {by}, {text}")))
+	}
+	return config.Object("", config.Optional("en", texts), config.Optional("de", texts))
+}
+
+// loadWording loads and validates the mail texts. It returns nil if the site has no such file.
+func loadWording(l *config.Loader) notification.Wording {
+	var wording notification.Wording
+	d := l.Read(wordingFile, &wording)
+	if d == nil {
+		return wording
+	}
+	defer l.Collect(d)
+	for _, language := range slices.Sorted(maps.Keys(wording)) {
+		for _, occasion := range slices.Sorted(maps.Keys(wording[language])) {
+			if problem := notification.Mistake(occasion, wording[language][occasion]); problem != "" {
+				d.AddProblem(language+"."+occasion, problem, nil)
+			}
+		}
+	}
+	return wording
+}
