@@ -12,16 +12,16 @@ import (
 )
 
 const (
-	appendQueue    = 256      // callers of Append that wait without holding each other up
-	groupBytesMax  = 4 << 20  // what one sync of the journal takes at most, besides its first save
-	appendBytesMax = 64 << 20 // what one call of Append may save
+	appendQueue    = 256      // calls of Append that can be queued without blocking
+	groupBytesMax  = 4 << 20  // maximum bytes covered by one journal sync, not counting its first save
+	appendBytesMax = 64 << 20 // maximum bytes saved by one call of Append
 	saltBytes      = 16
 )
 
-// appendRequest is one call of Append on its way through the appender.
+// appendRequest is one call of Append, queued for the appender goroutine.
 type appendRequest struct {
 	drafts  []record.Draft
-	reissue []reissue // beside drafts, or nil
+	reissue []reissue // parallel to drafts, or nil
 	done    chan appendResult
 
 	ids   []record.EditID
@@ -29,10 +29,10 @@ type appendRequest struct {
 	save  save
 }
 
-// reissue says that a draft is an edit of this device that lost its id.
+// reissue marks a draft as the resubmission of a local edit whose id was taken by other content.
 type reissue struct {
 	lost lostEdit
-	time clock.Stamp // the author's; it stays
+	time clock.Stamp // the original edit's time, which is preserved
 }
 
 type appendResult struct {
@@ -40,8 +40,9 @@ type appendResult struct {
 	err error
 }
 
-// Append makes the drafts of one call one or more signed batches of this device: durable in the journal when it returns, folded into the views, announced. The
-// ids come back in the drafts' order. All drafts are saved or none. Callers that append at once share one sync. The drafts must not be changed afterwards.
+// Append saves the drafts as one or more signed batches of this device and returns their ids in order. When it returns, the edits are
+// durable in the journal, visible in views and published to subscribers. Either all drafts are saved or none. Concurrent callers share
+// one sync. The drafts must not be modified afterwards.
 func (s *Store) Append(ctx context.Context, drafts ...record.Draft) ([]record.EditID, error) {
 	if len(drafts) == 0 {
 		return nil, nil
@@ -58,7 +59,7 @@ func (s *Store) append(ctx context.Context, r *appendRequest) ([]record.EditID, 
 		return nil, errClosed
 	}
 	select {
-	case result := <-r.done: // from here on it is soon saved or refused, and the caller must learn which
+	case result := <-r.done: // ctx is ignored from here on: the save will soon succeed or fail, and the caller must learn which
 		return result.ids, result.err
 	case <-s.stop:
 	}
@@ -71,9 +72,9 @@ func (s *Store) append(ctx context.Context, r *appendRequest) ([]record.EditID, 
 	}
 }
 
-// appendLoop is the one goroutine that writes the journal.
+// appendLoop is the appender, the only goroutine that writes the journal.
 func (s *Store) appendLoop() {
-	tidy, lost := s.tidy, s.lost
+	tidy, lost := s.trimSignal, s.reissueSignal
 	if s.cfg.ByHand {
 		tidy, lost = nil, nil
 	}
@@ -85,11 +86,11 @@ func (s *Store) appendLoop() {
 			s.trimJournal()
 		case <-lost:
 			s.reissueLost()
-		case done := <-s.settling:
-			s.chores()
+		case done := <-s.settleRequests:
+			s.runPendingWork()
 			close(done)
 		case r := <-s.requests:
-			small, large := s.gather(r)
+			small, large := s.collectRequests(r)
 			for _, group := range [][]*appendRequest{small, large} {
 				if len(group) > 0 {
 					s.appendGroup(group)
@@ -99,10 +100,11 @@ func (s *Store) appendLoop() {
 	}
 }
 
-// gather takes the callers that came while the last group was being written. What people do goes before what an import or the system saves in large steps.
-func (s *Store) gather(first *appendRequest) (small, large []*appendRequest) {
+// collectRequests drains the requests that queued up during the previous write and splits them by size, so that interactive saves are
+// written before the bulk saves of an import or the system.
+func (s *Store) collectRequests(first *appendRequest) (small, large []*appendRequest) {
 	sort := func(r *appendRequest) {
-		if len(r.drafts) < massEdits {
+		if len(r.drafts) < bulkSaveEdits {
 			small = append(small, r)
 		} else {
 			large = append(large, r)
@@ -114,7 +116,7 @@ func (s *Store) gather(first *appendRequest) (small, large []*appendRequest) {
 		case r := <-s.requests:
 			sort(r)
 			for i := range r.drafts {
-				size += draftBytes(&r.drafts[i])
+				size += estimateDraftBytes(&r.drafts[i])
 			}
 		default:
 			return small, large
@@ -123,8 +125,8 @@ func (s *Store) gather(first *appendRequest) (small, large []*appendRequest) {
 	return small, large
 }
 
-// draftBytes estimates an edit's size.
-func draftBytes(d *record.Draft) int {
+// estimateDraftBytes estimates an edit's size.
+func estimateDraftBytes(d *record.Draft) int {
 	size := 256
 	for i := range d.Mutations {
 		size += 64 + len(d.Mutations[i].Value) + len(d.Mutations[i].Base)
@@ -132,15 +134,15 @@ func draftBytes(d *record.Draft) int {
 	return size
 }
 
-// appendGroup seals, writes and syncs a group of saves, shows them and answers the callers.
+// appendGroup seals a group of saves, writes them with one journal sync, makes them visible and replies to the callers.
 func (s *Store) appendGroup(group []*appendRequest) {
-	s.setClockRight()
-	s.dropRenewed()
+	s.resetSkewedClock()
+	s.dropEndedIncarnations()
 	staged := map[record.Space]ownTail{}
 	var sealed []*appendRequest
 	var saves []save
 	for _, r := range group {
-		if err := s.sealAll(r, staged); err != nil {
+		if err := s.sealDrafts(r, staged); err != nil {
 			r.done <- appendResult{err: err}
 			continue
 		}
@@ -151,28 +153,29 @@ func (s *Store) appendGroup(group []*appendRequest) {
 	}
 	shown, copyNow := false, false
 	err := s.writeJournal(saves, func() {
-		if shown = eachAlone(sealed); shown {
-			copyNow = s.show(sealed)
+		if shown = canPublishBeforeSync(sealed); shown {
+			copyNow = s.publishSaves(sealed)
 		}
 	})
 	if err != nil {
-		s.refuse(sealed, shown, err)
+		s.failSaves(sealed, shown, err)
 		return
 	}
-	maps.Copy(s.own, staged)
-	s.health.journal.Store(s.journal.bytes())
+	maps.Copy(s.ownTails, staged)
+	s.health.journalBytes.Store(s.journal.totalBytes())
 	if !shown {
-		copyNow = s.show(sealed)
+		copyNow = s.publishSaves(sealed)
 	}
 	for _, r := range sealed {
 		r.done <- appendResult{ids: r.ids}
 	}
 	if copyNow {
-		s.copySaved()
+		s.flushSaves()
 	}
-	s.askAgain()
+	s.retryReissue()
 }
 
+// writeJournal checks for disk space and appends the saves to the journal. See journal.append for written.
 func (s *Store) writeJournal(saves []save, written func()) error {
 	size := 0
 	for i := range saves {
@@ -180,37 +183,37 @@ func (s *Store) writeJournal(saves []save, written func()) error {
 			size += len(saves[i].edits[n].Sealed.Header) + len(saves[i].edits[n].Sealed.Payload)
 		}
 	}
-	if err := s.journalRoom.check(size); err != nil {
+	if err := s.journalDiskGuard.check(size); err != nil {
 		return err
 	}
 	return s.journal.append(saves, written)
 }
 
-// sealAll seals one call's drafts: those of one space are chained and signed in batches. staged moves on only when all went well.
-func (s *Store) sealAll(r *appendRequest, staged map[record.Space]ownTail) error {
+// sealDrafts seals the drafts of one request, chaining and signing them in batches per space. staged is updated only on success.
+func (s *Store) sealDrafts(r *appendRequest, staged map[record.Space]ownTail) error {
 	mine := maps.Clone(staged)
 	left := map[record.Space]int{}
 	for i := range r.drafts {
 		left[r.drafts[i].Space]++
 	}
-	batches := map[record.Space]*batch{}
+	batches := map[record.Space]*unsignedBatch{}
 	size := 0
 	for i := range r.drafts {
 		d := &r.drafts[i]
-		if err := s.retiring(d.Space); err != nil {
+		if err := s.checkNotRetired(d.Space); err != nil {
 			return err
 		}
-		tail, err := s.ownIn(d.Space, mine)
+		tail, err := s.ownTailIn(d.Space, mine)
 		if err != nil {
 			return fault.Wrap(err, fault.Internal, "store.Append", "This computer gave no random numbers. Nothing was saved.")
 		}
 		b := batches[d.Space]
 		if b == nil {
-			b = &batch{}
+			b = &unsignedBatch{}
 			batches[d.Space] = b
 		}
 		left[d.Space]--
-		if mine[d.Space], err = s.sealOne(r, i, tail, b, left[d.Space] == 0); err != nil {
+		if mine[d.Space], err = s.sealDraft(r, i, tail, b, left[d.Space] == 0); err != nil {
 			return err
 		}
 		last := &r.edits[len(r.edits)-1].Sealed
@@ -222,10 +225,12 @@ func (s *Store) sealAll(r *appendRequest, staged map[record.Space]ownTail) error
 	return nil
 }
 
-// batch counts what has been sealed since the last signature.
-type batch struct{ edits, bytes int }
+// unsignedBatch counts the edits and bytes sealed since the last signature.
+type unsignedBatch struct{ edits, bytes int }
 
-func (s *Store) sealOne(r *appendRequest, at int, tail ownTail, b *batch, last bool) (ownTail, error) {
+// sealDraft seals the draft at index at as the successor of tail and returns the new tail. It signs the edit if it is the last one or
+// fills the batch.
+func (s *Store) sealDraft(r *appendRequest, at int, tail ownTail, b *unsignedBatch, last bool) (ownTail, error) {
 	d := &r.drafts[at]
 	h := record.Header{
 		Format: record.FormatVersion, ID: record.EditID{Incarnation: tail.Incarnation, Sequence: tail.Sequence + 1}, Previous: tail.Hash,
@@ -238,7 +243,7 @@ func (s *Store) sealOne(r *appendRequest, at int, tail ownTail, b *batch, last b
 	}
 	p := record.Payload{Salt: make([]byte, saltBytes), Mutations: d.Mutations, Blobs: d.Blobs}
 	if r.reissue != nil {
-		p.Mutations = renameSeen(d.Mutations, r.reissue[:at], r.ids)
+		p.Mutations = remapSeenIDs(d.Mutations, r.reissue[:at], r.ids)
 	}
 	if _, err := io.ReadFull(s.cfg.Random, p.Salt); err != nil {
 		return tail, fault.Wrap(err, fault.Internal, "store.Append", "This computer gave no random numbers. Nothing was saved.")
@@ -252,20 +257,21 @@ func (s *Store) sealOne(r *appendRequest, at int, tail ownTail, b *batch, last b
 	b.bytes += len(sealed.Header) + len(sealed.Payload)
 	if last || b.edits >= limit.BatchEdits || b.bytes >= limit.BatchBytes {
 		sealed.Signature = s.cfg.Device.Sign(hash[:])
-		*b = batch{}
+		*b = unsignedBatch{}
 	}
-	edit, err := record.Open(sealed) // what cannot be read again must not be saved
+	edit, err := record.Open(sealed) // never save an edit that cannot be decoded again
 	if err != nil {
 		return tail, err
 	}
 	if edit.Unreadable != "" {
 		return tail, fault.New(fault.Invalid, "store.Append", edit.Unreadable)
 	}
-	r.take(edit, at)
+	r.addEdit(edit, at)
 	return ownTail{tail.Incarnation, h.ID.Sequence, hash}, nil
 }
 
-func (r *appendRequest) take(e *record.Edit, at int) {
+// addEdit records e, the sealed form of the draft at index at, in the request and its journal save.
+func (r *appendRequest) addEdit(e *record.Edit, at int) {
 	r.ids, r.edits = append(r.ids, e.ID), append(r.edits, e)
 	entry := journalEdit{Sealed: e.Sealed}
 	if r.reissue != nil {
@@ -274,34 +280,35 @@ func (r *appendRequest) take(e *record.Edit, at int) {
 	r.save.edits, r.save.headers = append(r.save.edits, entry), append(r.save.headers, e.Header)
 }
 
-// now issues a stamp later than everything that was committed here, whatever the wall clock says.
+// now returns a stamp later than every commit in this store, even if the wall clock is behind.
 func (s *Store) now() clock.Stamp {
 	at := s.hybrid.Load().Now()
-	if floor := s.newestCommit(); at <= floor {
+	if floor := s.newestCommitTime(); at <= floor {
 		s.hybrid.Store(clock.NewHybrid(s.cfg.Wall, floor))
 		at = s.hybrid.Load().Now()
 	}
 	return at
 }
 
-// setClockRight lets stamps follow the wall clock again after it was wrong and was set right, as soon as nothing that this device wrote meanwhile is tentative:
-// until then what it writes must come after that. Other replicas may still hold such edits as tentative, so new incarnations begin: an incarnation's stamps
-// only rise.
-func (s *Store) setClockRight() {
+// resetSkewedClock moves the hybrid clock back to the wall clock after a wrong wall clock was corrected. It waits until none of the
+// edits written with the wrong time is tentative, because later edits must sort after those. Other replicas may still hold them as
+// tentative, and stamps must increase within an incarnation, so new incarnations are started.
+func (s *Store) resetSkewedClock() {
 	if !s.hybrid.Load().Astray() {
 		return
 	}
-	floor := s.newestCommit()
+	floor := s.newestCommitTime()
 	right := clock.NewHybrid(s.cfg.Wall, floor)
-	if right.Astray() || s.tentativeAbove(floor) {
+	if right.Astray() || s.hasFutureOwnEdit(floor) {
 		return
 	}
 	s.hybrid.Store(right)
-	s.renewAll()
+	s.startNewIncarnations()
 }
 
-// tentativeAbove reports whether an own edit with a later stamp than floor, and than the wall clock could give, is tentative.
-func (s *Store) tentativeAbove(floor clock.Stamp) bool {
+// hasFutureOwnEdit reports whether a tentative edit of this device is stamped later than both floor and anything the wall clock could
+// produce.
+func (s *Store) hasFutureOwnEdit(floor clock.Stamp) bool {
 	bound := max(floor, clock.At(s.cfg.Wall()).Add(limit.ClockStepMax))
 	s.mu.RLock()
 	defer s.mu.RUnlock()
@@ -313,7 +320,7 @@ func (s *Store) tentativeAbove(floor clock.Stamp) bool {
 	return false
 }
 
-func (s *Store) newestCommit() (newest clock.Stamp) {
+func (s *Store) newestCommitTime() (newest clock.Stamp) {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
 	for _, f := range s.frontiers {
@@ -324,10 +331,10 @@ func (s *Store) newestCommit() (newest clock.Stamp) {
 
 // trimJournal removes the segments whose edits are all committed, after those commits are durable.
 func (s *Store) trimJournal() {
-	done := func(at spaced, sequence uint64) bool {
+	done := func(at spaceIncarnation, sequence uint64) bool {
 		s.mu.RLock()
 		defer s.mu.RUnlock()
-		return at.Device != s.device || !s.closed && s.decided(at) >= sequence
+		return at.Device != s.device || !s.closed && s.decidedSequence(at) >= sequence
 	}
 	if s.rotate.Swap(false) {
 		if err := s.journal.close(); err != nil {
@@ -337,5 +344,5 @@ func (s *Store) trimJournal() {
 	if err := s.journal.trim(done, s.syncDatabase); err != nil {
 		s.cfg.Log.Warn("The journal could not be trimmed; it will be tried again.", "error", err)
 	}
-	s.health.journal.Store(s.journal.bytes())
+	s.health.journalBytes.Store(s.journal.totalBytes())
 }

@@ -8,17 +8,18 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Apply writes one entry of outcomes: all of it with the frontier and at in one step, or nothing. It is false, with nothing written, when the entry was
-// evaluated at another commit number or generation than the space stands at. An entry at or before RaftPosition is true without being applied again. An entry
-// without edits and with a higher generation, evaluated where the space stands, raises the generation. An Edits[i] without bytes stands for an edit that is
-// held as tentative. An error means that the entry breaks a rule (the same everywhere) or that the disk fails (nothing is written).
+// Apply atomically writes one entry of outcomes together with the new frontier and the Raft position at. It returns false and writes
+// nothing if the entry was evaluated at a commit number or generation other than the space's current one. An entry at or before
+// RaftPosition returns true without being applied again. An entry without edits that has a higher generation and was evaluated at the
+// current commit raises the generation. An empty Edits[i] refers to an edit held here as tentative.
+// An error means that the entry is invalid (on every replica alike) or that the disk failed; nothing is written.
 func (s *Store) Apply(ctx context.Context, entry record.Entry, at RaftPosition) (bool, error) {
 	return s.ApplyRun(ctx, []record.Entry{entry}, at)
 }
 
-// ApplyRun is Apply for entries of one space that follow each other, in one step: what they come to is what applying them one by one comes to, all of it or
-// nothing. at is the last one's. It is false, with nothing written, when one of them is not due; an error may be about any of them. Only the first may raise
-// the generation.
+// ApplyRun atomically applies consecutive entries of one space, with the same result as applying them one by one. at is the position of
+// the last entry. It returns false and writes nothing if any entry does not follow its predecessor; an error may concern any of them.
+// Only the first entry may raise the generation.
 func (s *Store) ApplyRun(ctx context.Context, entries []record.Entry, at RaftPosition) (bool, error) {
 	if len(entries) == 0 {
 		return true, nil
@@ -27,22 +28,22 @@ func (s *Store) ApplyRun(ctx context.Context, entries []record.Entry, at RaftPos
 	if err != nil {
 		return false, err
 	}
-	redacts, err := alone(entries, decoded)
+	redacts, err := checkRedactionEntries(entries, decoded)
 	if err != nil {
 		return false, err
 	}
 	if redacts && len(entries) > 1 {
-		return s.applySteps(ctx, entries, at)
+		return s.applyOneByOne(ctx, entries, at)
 	}
 	s.writing.Lock()
 	defer s.writing.Unlock()
-	if err := s.mend(); err != nil {
+	if err := s.repairIfBroken(); err != nil {
 		return false, err
 	}
 	if at.Index != 0 && at.Index <= s.raft.Index {
 		return true, nil
 	}
-	frontier, due := s.next(&entries[0])
+	frontier, due := s.startingFrontier(&entries[0])
 	if !due {
 		return false, nil
 	}
@@ -61,7 +62,7 @@ func (s *Store) ApplyRun(ctx context.Context, entries []record.Entry, at RaftPos
 	return true, nil
 }
 
-// decodeEntries reads the outcomes of entries, one after the other, and checks what does not depend on where the space stands.
+// decodeEntries decodes the outcomes of all entries, in order, and performs the checks that do not depend on the space's state.
 func decodeEntries(ctx context.Context, entries []record.Entry) ([]decision, error) {
 	var decoded []decision
 	for i := range entries {
@@ -75,16 +76,16 @@ func decodeEntries(ctx context.Context, entries []record.Entry) ([]decision, err
 			)
 		}
 		if len(entry.Edits) != len(entry.Outcomes) {
-			return nil, brokenEntry("it has %d edits and %d outcomes", len(entry.Edits), len(entry.Outcomes))
+			return nil, errInvalidEntry("it has %d edits and %d outcomes", len(entry.Edits), len(entry.Outcomes))
 		}
 		for n := range entry.Outcomes {
 			decoded = append(decoded, decision{raw: entry.Outcomes[n], sealed: entry.Edits[n]})
 		}
 	}
-	return decoded, parallel(ctx, len(decoded), func(i int) error { return decoded[i].read() })
+	return decoded, parallel(ctx, len(decoded), func(i int) error { return decoded[i].decodeOutcome() })
 }
 
-func brokenEntry(format string, args ...any) error {
+func errInvalidEntry(format string, args ...any) error {
 	return fault.New(
 		fault.Invalid,
 		"store.Apply",
@@ -101,19 +102,19 @@ type decision struct {
 	sealed  record.Sealed
 }
 
-// read decodes what does not depend on the store's state.
-func (d *decision) read() error {
+// decodeOutcome decodes the outcome and checks that it refers to the accompanying edit.
+func (d *decision) decodeOutcome() error {
 	if err := record.DecodeOutcome(d.raw, &d.outcome); err != nil {
 		return err
 	}
 	if len(d.sealed.Header) > 0 && d.sealed.Hash() != d.outcome.Hash {
-		return brokenEntry("an outcome names another edit than the one beside it")
+		return errInvalidEntry("an outcome names another edit than the one beside it")
 	}
 	return nil
 }
 
-// next gives the frontier that an entry starts from; false when the entry is not due there.
-func (s *Store) next(entry *record.Entry) (record.Frontier, bool) {
+// startingFrontier returns the frontier that an entry starts from and reports whether the entry can be applied there.
+func (s *Store) startingFrontier(entry *record.Entry) (record.Frontier, bool) {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
 	f, found := s.frontiers[entry.Space]
@@ -127,54 +128,54 @@ func (s *Store) next(entry *record.Entry) (record.Frontier, bool) {
 	return f, due
 }
 
-// applier works a run of entries out into rows.
+// applier computes the database rows for a run of entries.
 type applier struct {
 	store    *Store
 	reader   *reader
 	entries  []record.Entry
-	entry    *record.Entry // the one at work
+	entry    *record.Entry // the entry being processed
 	frontier record.Frontier
 
-	change    change
-	states    map[record.ID]*recordInWork
-	order     []record.ID // of states, by first touch: rows come out in one order everywhere
-	sequences map[record.Incarnation]committedSequence
-	released  map[*record.Edit]bool
-	named     map[record.Hash]bool // blobs that this entry names first
-	lost      bool                 // an edit of this device lost its id
-	copied    bool                 // an edit of this device was committed that it does not hold: another copy of it is at work
+	update      storeUpdate
+	states      map[record.ID]*workingRecord
+	order       []record.ID // keys of states in order of first use, so that every replica produces rows in the same order
+	sequences   map[record.Incarnation]committedSequence
+	released    map[*record.Edit]bool
+	newBlobs    map[record.Hash]bool // blobs first referenced by this run
+	lostOwnEdit bool                 // an edit of this device lost its id to other content
+	sawClone    bool                 // an unknown edit of this device was committed, so a clone of the device exists
 }
 
-// recordInWork is a committed record while an entry is applied to it.
-type recordInWork struct {
-	state    *record.State
-	before   record.Hash
-	existed  bool
-	conflict bool // before
+// workingRecord is the working copy of a committed record while entries are applied to it.
+type workingRecord struct {
+	state       *record.State
+	oldDigest   record.Hash
+	existed     bool
+	hadConflict bool // whether the record had a conflict before the run
 }
 
 func newApplier(s *Store, r *reader, entries []record.Entry, frontier record.Frontier) *applier {
 	return &applier{
 		store: s, reader: r, entries: entries, entry: &entries[0], frontier: frontier,
-		states: map[record.ID]*recordInWork{}, sequences: map[record.Incarnation]committedSequence{}, released: map[*record.Edit]bool{},
-		named: map[record.Hash]bool{},
+		states: map[record.ID]*workingRecord{}, sequences: map[record.Incarnation]committedSequence{}, released: map[*record.Edit]bool{},
+		newBlobs: map[record.Hash]bool{},
 	}
 }
 
-// run works all entries out; false when one of them does not follow the one before it.
+// run computes the rows of all entries. It returns false if an entry does not follow its predecessor.
 func (a *applier) run(ctx context.Context, decoded []decision) (bool, error) {
-	a.resolve(decoded)
-	err := parallel(ctx, len(decoded), func(i int) error { return decoded[i].open() })
+	a.matchTentativeEdits(decoded)
+	err := parallel(ctx, len(decoded), func(i int) error { return decoded[i].decodeEdit() })
 	if err != nil {
 		return false, err
 	}
 	for i := range a.entries {
-		if a.entry = &a.entries[i]; i > 0 && !a.follows() {
+		if a.entry = &a.entries[i]; i > 0 && !a.entryFollowsFrontier() {
 			return false, nil
 		}
 		n := len(a.entry.Outcomes)
 		for k := range decoded[:n] {
-			if err := a.one(&decoded[k]); err != nil {
+			if err := a.applyOutcome(&decoded[k]); err != nil {
 				return false, err
 			}
 		}
@@ -185,20 +186,20 @@ func (a *applier) run(ctx context.Context, decoded []decision) (bool, error) {
 		return false, err
 	}
 	for incarnation, c := range a.sequences {
-		a.change.set.put(incarnationKey(famSequence, a.entry.Space, incarnation), c.encode())
+		a.update.set.put(incarnationKey(famSequence, a.entry.Space, incarnation), c.encode())
 	}
-	a.change.frontier = &a.frontier
-	return true, a.change.set.putEncoded(spaceKey(famFrontier, a.entry.Space), a.frontier)
+	a.update.frontier = &a.frontier
+	return true, a.update.set.putEncoded(spaceKey(famFrontier, a.entry.Space), a.frontier)
 }
 
-// follows reports whether the entry at work stands where those before it lead to.
-func (a *applier) follows() bool {
+// entryFollowsFrontier reports whether the current entry was evaluated at the frontier that the preceding entries produced.
+func (a *applier) entryFollowsFrontier() bool {
 	e, f := a.entry, &a.frontier
 	return e.Space == a.entries[0].Space && e.Generation == f.Generation && e.EvaluatedAt == f.Commit && (e.Before == record.Hash{} || e.Before == f.Chain)
 }
 
-// resolve finds the tentative edits that the outcomes are about: no need to decode them again.
-func (a *applier) resolve(decoded []decision) {
+// matchTentativeEdits links outcomes to the tentative edits already in memory, which saves decoding them again.
+func (a *applier) matchTentativeEdits(decoded []decision) {
 	a.store.mu.RLock()
 	defer a.store.mu.RUnlock()
 	for i := range decoded {
@@ -208,7 +209,7 @@ func (a *applier) resolve(decoded []decision) {
 			continue
 		}
 		if len(d.sealed.Header) > 0 && !bytes.Equal(d.sealed.Payload, held.Sealed.Payload) {
-			continue // redacted here or there: the entry decides
+			continue // one copy is redacted; the entry's version wins
 		}
 		if len(d.sealed.Header) == 0 {
 			d.sealed = held.Sealed
@@ -217,8 +218,9 @@ func (a *applier) resolve(decoded []decision) {
 	}
 }
 
-// open decodes an edit that was not held. One that breaks a bound has an outcome all the same, but no history: its header is enough.
-func (d *decision) open() error {
+// decodeEdit decodes the edit unless it was found in memory. An edit that exceeds a limit still has an outcome but no history, so its
+// header is enough.
+func (d *decision) decodeEdit() error {
 	switch {
 	case d.edit != nil:
 	case len(d.sealed.Header) == 0:
@@ -241,16 +243,16 @@ func (d *decision) open() error {
 	return nil
 }
 
-// one works out one outcome.
-func (a *applier) one(d *decision) error {
+// applyOutcome validates one outcome and computes its sequence, history, state and log rows.
+func (a *applier) applyOutcome(d *decision) error {
 	o := &d.outcome
 	if o.Commit != a.frontier.Commit+1 {
-		return brokenEntry("commit %d stands where %d belongs", o.Commit, a.frontier.Commit+1)
+		return errInvalidEntry("commit %d stands where %d belongs", o.Commit, a.frontier.Commit+1)
 	}
 	if d.header.ID != o.Edit || d.header.Space != a.entry.Space {
-		return brokenEntry("an outcome names another edit or space than the edit beside it")
+		return errInvalidEntry("an outcome names another edit or space than the edit beside it")
 	}
-	if err := a.advance(d); err != nil {
+	if err := a.advanceSequence(d); err != nil {
 		return err
 	}
 	a.frontier.Commit = o.Commit
@@ -258,7 +260,7 @@ func (a *applier) one(d *decision) error {
 	if err := a.writeHistory(d); err != nil {
 		return err
 	}
-	if err := a.write(o); err != nil {
+	if err := a.updateRecords(o); err != nil {
 		return err
 	}
 	if o.Redacts != nil {
@@ -269,10 +271,10 @@ func (a *applier) one(d *decision) error {
 	return a.writeCommit(d)
 }
 
-// write gives the records that the outcome touches their new states.
-func (a *applier) write(o *record.Outcome) error {
+// updateRecords applies the outcome's writes to the working copies of the records.
+func (a *applier) updateRecords(o *record.Outcome) error {
 	states, err := o.Apply(func(id record.ID) (*record.State, error) {
-		w, err := a.record(id)
+		w, err := a.loadRecord(id)
 		if err != nil {
 			return nil, err
 		}
@@ -280,15 +282,15 @@ func (a *applier) write(o *record.Outcome) error {
 	})
 	for id, state := range states {
 		if state.Space != a.entry.Space {
-			return brokenEntry("an outcome writes a record of another space")
+			return errInvalidEntry("an outcome writes a record of another space")
 		}
 		a.states[id].state = state
 	}
 	return err
 }
 
-// advance moves the incarnation's committed sequence on: its edits are committed in their order, each once.
-func (a *applier) advance(d *decision) error {
+// advanceSequence advances the incarnation's committed sequence, checking that its edits are committed in order and exactly once.
+func (a *applier) advanceSequence(d *decision) error {
 	incarnation := d.header.ID.Incarnation
 	c, found := a.sequences[incarnation]
 	if !found {
@@ -299,62 +301,63 @@ func (a *applier) advance(d *decision) error {
 		c, _ = decodeSequence(raw)
 	}
 	if d.header.ID.Sequence != c.Sequence+1 || d.header.Previous != c.Hash {
-		return brokenEntry("edit %s does not follow number %d of its device", d.header.ID, c.Sequence)
+		return errInvalidEntry("edit %s does not follow number %d of its device", d.header.ID, c.Sequence)
 	}
 	a.sequences[incarnation] = committedSequence{d.header.ID.Sequence, d.outcome.Hash}
-	return a.release(d)
+	return a.removeTentative(d)
 }
 
-// release takes the decided edit out of the tentative ones. Where other content stands under its id, that and what follows it lost: it is set aside.
-func (a *applier) release(d *decision) error {
-	key := spaced{a.entry.Space, d.header.ID.Incarnation}
+// removeTentative removes the committed edit from the tentative set. If different content is held under its id, that edit and its
+// successors are quarantined.
+func (a *applier) removeTentative(d *decision) error {
+	key := spaceIncarnation{a.entry.Space, d.header.ID.Incarnation}
 	held := a.store.pending.find(a.entry.Space, d.header.ID)
 	tail := a.store.pending.tails[key]
 	if held == nil {
 		if d.header.ID.Device == a.store.device {
-			a.copied = true
-			a.store.lacked(&a.change.set, d.header.Time)
+			a.sawClone = true
+			a.store.noteMissingOwnEdit(&a.update.set, d.header.Time)
 		}
 		if len(tail) == 0 || tail[0].ID.Sequence != d.header.ID.Sequence+1 || tail[0].Previous == d.outcome.Hash {
 			return nil
 		}
-		return a.setAside(tail) // it stood behind a gap, and hangs on an edit that lost its id
+		return a.quarantineEdits(tail) // the tail came after a gap and depends on an edit that lost its id
 	}
 	if a.released[held] {
 		return nil
 	}
 	if held.Sealed.Hash() == d.outcome.Hash {
 		a.released[held] = true
-		a.change.gone = append(a.change.gone, held)
-		if key := editKey(famTentative, a.entry.Space, held.ID); !a.store.owed.has(key) {
-			a.change.set.remove(key)
+		a.update.removed = append(a.update.removed, held)
+		if key := editKey(famTentative, a.entry.Space, held.ID); !a.store.deferred.has(key) {
+			a.update.set.remove(key)
 		}
 		return nil
 	}
-	return a.setAside(tail[d.header.ID.Sequence-tail[0].ID.Sequence:])
+	return a.quarantineEdits(tail[d.header.ID.Sequence-tail[0].ID.Sequence:])
 }
 
-// setAside takes edits that cannot have their ids out of the tentative ones.
-func (a *applier) setAside(edits []*record.Edit) error {
+// quarantineEdits moves edits that lost their ids from the tentative set to the quarantine.
+func (a *applier) quarantineEdits(edits []*record.Edit) error {
 	for _, e := range edits {
 		mine := e.ID.Device == a.store.device
-		a.lost = a.lost || mine
+		a.lostOwnEdit = a.lostOwnEdit || mine
 		a.released[e] = true
-		a.change.gone = append(a.change.gone, e)
-		a.change.set.remove(editKey(famTentative, a.entry.Space, e.ID))
-		if err := a.store.quarantine(&a.change.set, e, mine); err != nil {
+		a.update.removed = append(a.update.removed, e)
+		a.update.set.remove(editKey(famTentative, a.entry.Space, e.ID))
+		if err := a.store.quarantine(&a.update.set, e, mine); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// record gives the committed record to work on, reading it once.
-func (a *applier) record(id record.ID) (*recordInWork, error) {
+// loadRecord returns the working copy of a committed record, reading it on first use.
+func (a *applier) loadRecord(id record.ID) (*workingRecord, error) {
 	if w := a.states[id]; w != nil {
 		return w, nil
 	}
-	w := &recordInWork{}
+	w := &workingRecord{}
 	raw, err := a.reader.get("store.Apply", recordKey(famState, a.entry.Space, id))
 	if err != nil {
 		return nil, err
@@ -363,7 +366,7 @@ func (a *applier) record(id record.ID) (*recordInWork, error) {
 		if w.state, err = record.DecodeState(raw); err != nil {
 			return nil, err
 		}
-		w.existed, w.before, w.conflict = true, record.DigestOf(raw), conflicted(w.state)
+		w.existed, w.oldDigest, w.hadConflict = true, record.DigestOf(raw), hasConflict(w.state)
 	}
 	a.states[id] = w
 	a.order = append(a.order, id)

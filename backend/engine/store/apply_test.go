@@ -263,7 +263,7 @@ func TestALargeChangeIsFinishedAtOpening(t *testing.T) {
 		set.put(metaKey(fmt.Sprintf("large %02d", i)), []byte(strings.Repeat("x", 100<<10)))
 	}
 	set.remove(metaKey("large 00"))
-	if set.fits() {
+	if set.fitsOneTransaction() {
 		t.Fatal("the set is not large")
 	}
 	must(t, s.db.prepareRedo(set.rows))

@@ -12,7 +12,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// writeStates puts the rows of the records that an entry touched, and keeps the digest and the index of conflicts.
+// writeStates adds the rows of the modified records and updates the digest and the conflict index.
 func (a *applier) writeStates() error {
 	for _, id := range a.order {
 		w := a.states[id]
@@ -21,23 +21,23 @@ func (a *applier) writeStates() error {
 		}
 		raw := record.EncodeState(w.state)
 		if w.existed {
-			a.frontier.Digest = a.frontier.Digest.Minus(w.before)
+			a.frontier.Digest = a.frontier.Digest.Minus(w.oldDigest)
 		}
 		a.frontier.Digest = a.frontier.Digest.Plus(record.DigestOf(raw))
-		a.change.set.put(recordKey(famState, a.entry.Space, id), raw)
-		a.change.records = append(a.change.records, id)
-		switch now := conflicted(w.state); {
-		case now && !w.conflict:
-			a.change.set.put(recordKey(famConflict, a.entry.Space, id), nil)
-		case !now && w.conflict:
-			a.change.set.remove(recordKey(famConflict, a.entry.Space, id))
+		a.update.set.put(recordKey(famState, a.entry.Space, id), raw)
+		a.update.records = append(a.update.records, id)
+		switch now := hasConflict(w.state); {
+		case now && !w.hadConflict:
+			a.update.set.put(recordKey(famConflict, a.entry.Space, id), nil)
+		case !now && w.hadConflict:
+			a.update.set.remove(recordKey(famConflict, a.entry.Space, id))
 		}
 	}
 	return nil
 }
 
-// conflicted reports whether a person has something to settle on a record.
-func conflicted(s *record.State) bool {
+// hasConflict reports whether a record has a conflict or a duplicate value that a person must resolve.
+func hasConflict(s *record.State) bool {
 	for _, f := range s.Fields {
 		if len(f.Conflicts()) > 0 {
 			return true
@@ -51,11 +51,11 @@ func conflicted(s *record.State) bool {
 	return false
 }
 
-// writeHistory puts the rows of what the outcome changes, before it changes it.
+// writeHistory adds the outcome's history rows. It must run before the records are updated.
 func (a *applier) writeHistory(d *decision) error {
 	var failed error
 	before := func(id record.ID) *record.State {
-		w, err := a.record(id)
+		w, err := a.loadRecord(id)
 		if err != nil {
 			failed = cmp.Or(failed, err)
 			return nil
@@ -67,22 +67,22 @@ func (a *applier) writeHistory(d *decision) error {
 		return failed
 	}
 	for _, id := range slices.SortedFunc(maps.Keys(rows), compareIDs) {
-		a.change.set.put(historyKey(a.entry.Space, id, d.outcome.Commit), record.EncodeChanges(rows[id]))
-		a.change.records = append(a.change.records, id)
+		a.update.set.put(historyKey(a.entry.Space, id, d.outcome.Commit), record.EncodeChanges(rows[id]))
+		a.update.records = append(a.update.records, id)
 	}
-	// Whoever settles a parked edit changes nothing in its record, but the record no longer shows that edit.
+	// Resolving a parked edit does not modify its record, but the record's view no longer shows that edit.
 	for i := range d.edit.Mutations {
-		a.change.records = append(a.change.records, d.edit.Mutations[i].Record)
+		a.update.records = append(a.update.records, d.edit.Mutations[i].Record)
 	}
 	return nil
 }
 
 func compareIDs(x, y record.ID) int { return bytes.Compare(x[:], y[:]) }
 
-// writeCommit puts the rows of the log and of the parked edits.
+// writeCommit adds the outcome's log rows and updates the index of parked edits.
 func (a *applier) writeCommit(d *decision) error {
 	o := &d.outcome
-	set := &a.change.set
+	set := &a.update.set
 	row, err := record.Encode(Commit{Outcome: d.raw, Sealed: d.sealed, Time: a.entry.Time, Generation: a.entry.Generation})
 	if err != nil {
 		return fault.Wrap(err, fault.Internal, "store.Apply", "An outcome could not be stored. Nothing was changed.")
@@ -101,58 +101,59 @@ func (a *applier) writeCommit(d *decision) error {
 	return nil
 }
 
-// writeBlobs notes the blobs that an edit names. The first edit that names one stays, so that a later one cannot say other things of it.
+// writeBlobs indexes the blobs that an edit references. The first reference wins, so a later edit cannot assign a blob to another
+// record.
 func (a *applier) writeBlobs(e *record.Edit) error {
-	about := subject(e)
+	about := firstRecordOf(e)
 	for _, h := range e.Blobs {
 		key := append(spaceKey(famBlob, a.entry.Space), h[:]...)
 		known, err := a.reader.get("store.Apply", key)
 		if err != nil {
 			return err
 		}
-		if len(known) == 0 && !a.named[h] {
-			a.change.set.put(key, about[:])
-			a.named[h] = true
+		if len(known) == 0 && !a.newBlobs[h] {
+			a.update.set.put(key, about[:])
+			a.newBlobs[h] = true
 		}
-		a.change.blobs = append(a.change.blobs, Missing{h, about})
+		a.update.blobs = append(a.update.blobs, Missing{h, about})
 	}
 	return nil
 }
 
-// finishApply writes what the applier worked out.
+// finishApply commits the rows that the applier computed and triggers the follow-up work.
 func (s *Store) finishApply(a *applier, at RaftPosition) error {
 	if at.Index != 0 {
-		a.change.raft = &at
-		if err := a.change.set.putEncoded([]byte{famRaft}, at); err != nil {
+		a.update.raft = &at
+		if err := a.update.set.putEncoded([]byte{famRaft}, at); err != nil {
 			return err
 		}
 	}
-	a.change.records, a.change.states = unique(a.change.records), a.states
-	if err := s.commit(&a.change); err != nil {
+	a.update.records, a.update.states = sortedUniqueIDs(a.update.records), a.states
+	if err := s.commit(&a.update); err != nil {
 		return err
 	}
 	s.hybrid.Load().Observe(a.entry.Time)
-	if len(a.change.gone) > 0 {
-		signal(s.tidy)
+	if len(a.update.removed) > 0 {
+		signal(s.trimSignal)
 	}
-	if a.change.redacted != nil {
-		signal(s.purge)
+	if a.update.redacted != nil {
+		signal(s.purgeSignal)
 	}
-	if a.lost || a.copied {
-		s.renewAll()
+	if a.lostOwnEdit || a.sawClone {
+		s.startNewIncarnations()
 	}
-	if a.lost {
-		signal(s.lost)
+	if a.lostOwnEdit {
+		signal(s.reissueSignal)
 	}
 	return nil
 }
 
-func unique(ids []record.ID) []record.ID {
+func sortedUniqueIDs(ids []record.ID) []record.ID {
 	slices.SortFunc(ids, compareIDs)
 	return slices.Compact(ids)
 }
 
-// signal wakes the goroutine behind c unless it is awake already.
+// signal sends on c without blocking; a signal that is already pending is enough.
 func signal(c chan struct{}) {
 	select {
 	case c <- struct{}{}:
@@ -160,14 +161,14 @@ func signal(c chan struct{}) {
 	}
 }
 
-// NotePosition records a Raft position whose entry changes no space.
+// NotePosition records the Raft position of a log entry that changes no space.
 func (s *Store) NotePosition(ctx context.Context, at RaftPosition) error {
 	s.writing.Lock()
 	defer s.writing.Unlock()
 	if at.Index <= s.RaftPosition().Index {
 		return nil
 	}
-	c := change{raft: &at}
+	c := storeUpdate{raft: &at}
 	if err := c.set.putEncoded([]byte{famRaft}, at); err != nil {
 		return err
 	}

@@ -14,29 +14,28 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// damagedPrefix begins the name of a blob that failed its check. It is kept beside the downloads until an intact copy arrives: it may be
-// the only one.
+// damagedPrefix starts the file name of a blob that failed verification. The file is kept with the downloads until an intact copy
+// arrives, because it may be the only copy.
 const damagedPrefix = "damaged-"
 
 func (b *Blobs) damagedPath(h record.Hash) string {
-	return filepath.Join(b.folder, partialName, damagedPrefix+b.shelf.name(h))
+	return filepath.Join(b.folder, partialName, damagedPrefix+b.storage.fileName(h))
 }
 
-// Open checks a blob's whole content against its hash and opens it for reading at any offset. Close it. A damaged blob is set aside and
-// requested from peers again; until it is back it gives fault.NotFound like any file that is not here, with a sentence that names the
-// damage.
+// Open verifies a blob against its hash and opens it for random access. The caller must close it. A damaged blob is moved aside and
+// requested from peers again; until it is replaced, Open returns fault.NotFound with a message that mentions the damage.
 func (b *Blobs) Open(h record.Hash) (io.ReadSeekCloser, error) {
 	checked, err := os.Stat(b.path(h))
 	if err != nil {
-		return nil, b.absent(h, err)
+		return nil, b.openError(h, err)
 	}
 	f, err := b.openVerified(h)
 	if fault.Is(err, fault.Corrupt) {
-		b.setAside(h, checked)
+		b.moveDamagedAside(h, checked)
 		return nil, errDamagedBlob()
 	}
 	if err != nil {
-		return nil, b.absent(h, err)
+		return nil, b.openError(h, err)
 	}
 	return f, nil
 }
@@ -44,15 +43,15 @@ func (b *Blobs) Open(h record.Hash) (io.ReadSeekCloser, error) {
 // Reopen opens a blob without checking it. It is for the later chunks of a transfer that began with Open, whose receiver checks the hash
 // too.
 func (b *Blobs) Reopen(h record.Hash) (io.ReadSeekCloser, error) {
-	f, err := b.shelf.read(b.path(h))
+	f, err := b.storage.openRead(b.path(h))
 	if err != nil {
-		return nil, b.absent(h, err)
+		return nil, b.openError(h, err)
 	}
 	return f, nil
 }
 
 func (b *Blobs) openVerified(h record.Hash) (blobFile, error) {
-	f, err := b.shelf.read(b.path(h))
+	f, err := b.storage.openRead(b.path(h))
 	if err != nil {
 		return nil, err
 	}
@@ -69,18 +68,18 @@ func (b *Blobs) openVerified(h record.Hash) (blobFile, error) {
 	return f, nil
 }
 
-// intact reports whether a blob is here and passes its check.
-func (b *Blobs) intact(h record.Hash) bool {
+// isIntact reports whether a blob is here and passes its check.
+func (b *Blobs) isIntact(h record.Hash) bool {
 	f, err := b.Open(h)
 	return err == nil && f.Close() == nil
 }
 
-// absent explains why a blob could not be opened.
-func (b *Blobs) absent(h record.Hash, err error) error {
+// openError converts the error from opening a blob into a fault that distinguishes a damaged blob from a missing one.
+func (b *Blobs) openError(h record.Hash, err error) error {
 	if _, aside := os.Stat(b.damagedPath(h)); aside == nil && errors.Is(err, fs.ErrNotExist) {
 		return errDamagedBlob()
 	}
-	return b.missing(err)
+	return b.notFoundError(err)
 }
 
 func errDamagedBlob() error {
@@ -88,8 +87,9 @@ func errDamagedBlob() error {
 		"This device's copy of the attachment is damaged. It is downloaded again as soon as a device that has it is connected.")
 }
 
-// setAside takes the file that failed its check out of use and requests the blob again. A copy that has replaced it meanwhile stays.
-func (b *Blobs) setAside(h record.Hash, checked fs.FileInfo) {
+// moveDamagedAside renames the file that failed verification and requests the blob again. It does nothing if the file has been replaced
+// since it was checked.
+func (b *Blobs) moveDamagedAside(h record.Hash, checked fs.FileInfo) {
 	b.mu.Lock()
 	current, err := os.Stat(b.path(h))
 	if err != nil || !os.SameFile(checked, current) {
@@ -100,7 +100,7 @@ func (b *Blobs) setAside(h record.Hash, checked fs.FileInfo) {
 	notify := b.onDamage
 	b.mu.Unlock()
 	if err == nil {
-		b.forgetWanted()
+		b.invalidateIndex()
 		err = b.Wish(h)
 	}
 	b.store.cfg.Log.Warn("An attachment is damaged and is requested from other devices.", "hash", h, "error", err)
@@ -118,7 +118,7 @@ func (b *Blobs) OnDamage(notify func()) {
 
 // DamagedBlob is a blob that failed its check and has not been replaced yet.
 type DamagedBlob struct {
-	Missing        // zero where no held edit names it
+	Missing        // zero if no stored edit references the blob
 	Path    string // where the damaged copy is kept
 }
 
@@ -128,7 +128,7 @@ func (b *Blobs) Damaged() (int, error) {
 	return len(paths), err
 }
 
-// ListDamaged gives the blobs that Damaged counts. Verify does not see them, because they are out of use.
+// ListDamaged returns the blobs that Damaged counts. Verify does not see them, because they have been moved aside.
 func (b *Blobs) ListDamaged() ([]DamagedBlob, error) {
 	paths, err := b.damagedPaths()
 	if err != nil || len(paths) == 0 {
@@ -157,8 +157,8 @@ func (b *Blobs) damagedPaths() (paths []string, err error) {
 	return paths, folderFault(err, "store.Blobs.Damaged", b.folder)
 }
 
-// dropDamaged removes the damaged copy of a blob that is intact again.
-func (b *Blobs) dropDamaged(h record.Hash) error {
+// removeDamagedCopy removes the damaged copy of a blob that is intact again.
+func (b *Blobs) removeDamagedCopy(h record.Hash) error {
 	if err := os.Remove(b.damagedPath(h)); !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}

@@ -17,38 +17,40 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Blobs keeps files under the SHA-256 of their content, at most limit.BlobBytesMax each. A file that stands under its name is whole: downloads grow beside it.
+// Blobs stores files of up to limit.BlobBytesMax under the SHA-256 of their content. A file under its final name is always complete;
+// partial downloads are kept in a separate folder.
 type Blobs struct {
-	folder string
-	shelf  shelf
-	store  *Store
-	room   *room
+	folder    string
+	storage   blobStorage
+	store     *Store
+	diskGuard *diskGuard
 
-	mu    sync.Mutex // of what follows
-	wants wanted
-	// redacted are removed for good: they are not wanted, and nobody may hand them in again.
+	mu    sync.Mutex // guards the fields below
+	index missingIndex
+	// redacted holds the erased blobs. They are never requested and cannot be stored again.
 	redacted map[record.Hash]bool
-	partial  map[record.Hash]*download
-	uploads  map[record.ID]*download
+	partial  map[record.Hash]*partialFile
+	uploads  map[record.ID]*partialFile
 	onDamage func()
 }
 
-// download is a file in the making; its running hash makes the last check cheap.
-type download struct {
+// partialFile is an incomplete download or upload. Its running hash makes the final check cheap.
+type partialFile struct {
 	mu   sync.Mutex
 	size int64
-	sum  hash.Hash // nil: what stands on disk was not read yet
+	sum  hash.Hash // nil until the bytes already on disk have been hashed
 }
 
 const partialName = "partial"
 
-func (b *Blobs) prepare() error {
+// initialize creates the blob folders, removes abandoned temporary files and encrypts any leftover plaintext blobs.
+func (b *Blobs) initialize() error {
 	var err error
-	if b.folder, b.shelf, err = newShelf(&b.store.cfg); err != nil {
+	if b.folder, b.storage, err = newBlobStorage(&b.store.cfg); err != nil {
 		return err
 	}
-	b.partial, b.uploads = map[record.Hash]*download{}, map[record.ID]*download{}
-	for _, name := range []string{partialName, heldName} {
+	b.partial, b.uploads = map[record.Hash]*partialFile{}, map[record.ID]*partialFile{}
+	for _, name := range []string{partialName, holdersFolder} {
 		if err := os.MkdirAll(filepath.Join(b.folder, name), folderMode); err != nil {
 			return folderFault(err, "store.Open", b.folder)
 		}
@@ -57,40 +59,40 @@ func (b *Blobs) prepare() error {
 	if err != nil {
 		return err
 	}
-	for _, name := range left { // Put was cut short: nobody knows its hash
+	for _, name := range left { // left by an interrupted Put, so the hash is unknown
 		if err := os.Remove(name); err != nil {
 			return folderFault(err, "store.Open", b.folder)
 		}
 	}
-	return errors.Join(b.dropOldUploads(), b.sealPlain())
+	return errors.Join(b.dropOldUploads(), b.encryptPlaintextBlobs())
 }
 
 const putPrefix = "put-"
 
 func (b *Blobs) path(h record.Hash) string {
-	name := b.shelf.name(h)
+	name := b.storage.fileName(h)
 	return filepath.Join(b.folder, name[:2], name)
 }
 
 func (b *Blobs) partialPath(h record.Hash) string {
-	return filepath.Join(b.folder, partialName, b.shelf.name(h))
+	return filepath.Join(b.folder, partialName, b.storage.fileName(h))
 }
 
-// Put stores the content of r. What was removed for good is forbidden.
+// Put stores the content of r and returns its hash and size. Erased content is rejected as fault.Forbidden.
 func (b *Blobs) Put(ctx context.Context, r io.Reader) (record.Hash, int64, error) {
 	const op = "store.Blobs.Put"
 	temporary, err := os.CreateTemp(filepath.Join(b.folder, partialName), putPrefix+"*")
-	if err = errors.Join(err, closeIf(temporary)); err != nil {
+	if err = errors.Join(err, closeIfOpen(temporary)); err != nil {
 		return record.Hash{}, 0, folderFault(err, op, b.folder)
 	}
 	path := temporary.Name()
 	defer os.Remove(path)
-	f, err := b.shelf.extend(path)
+	f, err := b.storage.openAppend(path)
 	if err != nil {
 		return record.Hash{}, 0, folderFault(err, op, b.folder)
 	}
 	sum := sha256.New()
-	size, err := appendAll(f, io.TeeReader(io.LimitReader(roomReader{b.room, contextReader{ctx, r}}, limit.BlobBytesMax+1), sum))
+	size, err := appendAll(f, io.TeeReader(io.LimitReader(diskGuardReader{b.diskGuard, contextReader{ctx, r}}, limit.BlobBytesMax+1), sum))
 	if err == nil {
 		err = f.Sync()
 	}
@@ -98,13 +100,13 @@ func (b *Blobs) Put(ctx context.Context, r io.Reader) (record.Hash, int64, error
 		return record.Hash{}, 0, folderFault(err, op, b.folder)
 	}
 	if size > limit.BlobBytesMax {
-		return record.Hash{}, 0, tooLarge(op)
+		return record.Hash{}, 0, errBlobTooLarge(op)
 	}
 	h := record.Hash(sum.Sum(nil))
-	return h, size, b.place(path, h, size)
+	return h, size, b.install(path, h, size)
 }
 
-// appendAll appends what r gives, a piece of the disk's at a time.
+// appendAll appends everything from r to f in chunks and returns the number of bytes.
 func appendAll(f blobFile, r io.Reader) (size int64, err error) {
 	piece := make([]byte, limit.BlobChunkBytes)
 	for {
@@ -122,7 +124,7 @@ func appendAll(f blobFile, r io.Reader) (size int64, err error) {
 	}
 }
 
-// contextReader ends with the context.
+// contextReader is a reader that fails once its context is done.
 type contextReader struct {
 	ctx context.Context
 	r   io.Reader
@@ -135,24 +137,24 @@ func (c contextReader) Read(p []byte) (int, error) {
 	return c.r.Read(p)
 }
 
-// roomReader ends when the disk has no room for what it reads.
-type roomReader struct {
-	room *room
-	r    io.Reader
+// diskGuardReader is a reader that fails when the disk has no room for the bytes being read.
+type diskGuardReader struct {
+	guard *diskGuard
+	r     io.Reader
 }
 
-func (r roomReader) Read(p []byte) (int, error) {
-	if err := r.room.check(len(p)); err != nil {
+func (r diskGuardReader) Read(p []byte) (int, error) {
+	if err := r.guard.check(len(p)); err != nil {
 		return 0, err
 	}
 	return r.r.Read(p)
 }
 
-// place puts a synced file of size bytes under its name, durably. One that was removed for good meanwhile is removed again: whoever did that may have looked
-// for it already.
-func (b *Blobs) place(from string, h record.Hash, size int64) error {
+// install durably moves a synced file of size bytes to the blob's final name. If the blob was erased in the meantime it is deleted
+// again, because the purge may already have looked for it.
+func (b *Blobs) install(from string, h record.Hash, size int64) error {
 	to := b.path(h)
-	err := b.shelf.finish(from, h, size)
+	err := b.storage.finish(from, h, size)
 	if err == nil {
 		err = os.MkdirAll(filepath.Dir(to), folderMode)
 	}
@@ -166,15 +168,15 @@ func (b *Blobs) place(from string, h record.Hash, size int64) error {
 		err = diskfile.SyncFolder(b.folder)
 	}
 	if err == nil {
-		err = b.dropDamaged(h)
+		err = b.removeDamagedCopy(h)
 	}
 	if err == nil {
 		b.mu.Lock()
-		delete(b.wants.missing, h)
-		b.wants.revision++
+		delete(b.index.missing, h)
+		b.index.revision++
 		b.mu.Unlock()
-		if b.refuses(h) {
-			return errors.Join(errRemoved("store.Blobs"), b.remove([]record.Hash{h}))
+		if b.isRedacted(h) {
+			return errors.Join(errBlobErased("store.Blobs"), b.remove([]record.Hash{h}))
 		}
 	}
 	return folderFault(err, "store.Blobs", b.folder)
@@ -190,12 +192,13 @@ func (b *Blobs) Has(h record.Hash) bool {
 func (b *Blobs) Size(h record.Hash) (int64, error) {
 	info, err := os.Stat(b.path(h))
 	if err != nil {
-		return 0, b.missing(err)
+		return 0, b.notFoundError(err)
 	}
-	return b.shelf.size(info.Size()), nil
+	return b.storage.contentSize(info.Size()), nil
 }
 
-func (b *Blobs) missing(err error) error {
+// notFoundError converts a file system error into a fault; a missing file becomes fault.NotFound.
+func (b *Blobs) notFoundError(err error) error {
 	if errors.Is(err, fs.ErrNotExist) {
 		return fault.Wrap(
 			err,
@@ -207,21 +210,22 @@ func (b *Blobs) missing(err error) error {
 	return folderFault(err, "store.Blobs", b.folder)
 }
 
-// Partial gives how many bytes of an unfinished download are here.
+// Partial returns the number of bytes received so far of an unfinished download.
 func (b *Blobs) Partial(h record.Hash) int64 {
-	d := b.download(h)
+	d := b.findDownload(h)
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return d.size
 }
 
-func (b *Blobs) download(h record.Hash) *download {
+// findDownload returns the state of a download, recovering it from disk if an earlier run started it.
+func (b *Blobs) findDownload(h record.Hash) *partialFile {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	d := b.partial[h]
 	if d == nil {
-		d = &download{}
-		if size, err := b.left(b.partialPath(h), 0); err == nil {
+		d = &partialFile{}
+		if size, err := b.recoverPartial(b.partialPath(h), 0); err == nil {
 			d.size = size
 			b.partial[h] = d
 		}
@@ -229,72 +233,75 @@ func (b *Blobs) download(h record.Hash) *download {
 	return d
 }
 
-// left gives how many bytes an earlier run left of a file in the making; the last tail of them count only where it is certain that they are whole.
-func (b *Blobs) left(path string, tail int64) (int64, error) {
+// recoverPartial repairs a partial file left by an earlier run and returns its content size. The last tail bytes are kept only if they
+// are certain to be intact.
+func (b *Blobs) recoverPartial(path string, tail int64) (int64, error) {
 	if _, err := os.Stat(path); err != nil {
 		return 0, err
 	}
-	if err := b.shelf.mend(path, tail); err != nil {
+	if err := b.storage.repairTail(path, tail); err != nil {
 		return 0, err
 	}
 	info, err := os.Stat(path)
 	if err != nil {
 		return 0, err
 	}
-	return b.shelf.size(info.Size()), nil
+	return b.storage.contentSize(info.Size()), nil
 }
 
-func (b *Blobs) forget(h record.Hash) {
+func (b *Blobs) forgetDownload(h record.Hash) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	delete(b.partial, h)
 }
 
-// WriteChunk stores bytes of a blob of total bytes at offset, which must be Partial's (else a conflict fault); done says that the blob is whole and verified.
-// Wrong content is dropped with a corrupt fault, and so is more content than total. What was removed for good is forbidden.
+// WriteChunk stores part of a blob of total bytes. offset must equal Partial, or the fault is a conflict. done reports that the blob is
+// complete and verified. Content with the wrong hash, or longer than total, is discarded with a corrupt fault. Erased content is
+// forbidden.
 func (b *Blobs) WriteChunk(ctx context.Context, h record.Hash, offset, total int64, chunk []byte) (done bool, err error) {
 	const op = "store.Blobs.WriteChunk"
 	if total < 0 || total > limit.BlobBytesMax || offset < 0 || offset+int64(len(chunk)) > total {
 		return false, fault.New(fault.Invalid, op, "A piece of an attached file does not fit its size. It was refused.")
 	}
-	if b.refuses(h) { // while it was on its way
-		return false, errRemoved(op)
+	if b.isRedacted(h) { // erased during the transfer
+		return false, errBlobErased(op)
 	}
 	if b.Has(h) {
 		return true, nil
 	}
-	d := b.begin(h)
+	d := b.beginDownload(h)
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if d.size > total { // whoever sent the first part lied
-		defer b.forget(h)
-		return false, b.damaged(op, h)
+	if d.size > total { // the sender of the earlier chunks gave a wrong size
+		defer b.forgetDownload(h)
+		return false, b.resetCorruptDownload(op, h)
 	}
 	if offset != d.size {
 		return false, fault.Newf(fault.Conflict, op, "The piece of the attached file starts at %d, but %d bytes are here.", offset, d.size)
 	}
-	if err := b.extend(ctx, d, b.partialPath(h), chunk); err != nil {
+	if err := b.appendChunk(ctx, d, b.partialPath(h), chunk); err != nil {
 		return false, err
 	}
 	if d.size < total {
 		return false, nil
 	}
-	defer b.forget(h)
+	defer b.forgetDownload(h)
 	if record.Hash(d.sum.Sum(nil)) != h {
-		return false, b.damaged(op, h)
+		return false, b.resetCorruptDownload(op, h)
 	}
-	return true, b.place(b.partialPath(h), h, total)
+	return true, b.install(b.partialPath(h), h, total)
 }
 
-// damaged empties a download whose bytes are wrong. The empty file stays: it says that the blob was begun, and so is wanted.
-func (b *Blobs) damaged(op string, h record.Hash) error {
+// resetCorruptDownload truncates a download with wrong content and returns a corrupt fault. The empty file remains to mark the blob as
+// requested.
+func (b *Blobs) resetCorruptDownload(op string, h record.Hash) error {
 	return errors.Join(
 		fault.New(fault.Corrupt, op, "The attached file arrived damaged. It was dropped and will be asked for again."), os.Truncate(b.partialPath(h), 0))
 }
 
-// begin is download for a writer: the entry stays, so that two writers meet on its lock.
-func (b *Blobs) begin(h record.Hash) *download {
-	d := b.download(h)
+// beginDownload is findDownload for writers: it registers the entry so that concurrent writers share its lock.
+func (b *Blobs) beginDownload(h record.Hash) *partialFile {
+	d := b.findDownload(h)
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if known := b.partial[h]; known != nil {
@@ -304,17 +311,17 @@ func (b *Blobs) begin(h record.Hash) *download {
 	return d
 }
 
-// extend appends a chunk durably to the file at path.
-func (b *Blobs) extend(ctx context.Context, d *download, path string, chunk []byte) error {
-	if err := b.room.check(len(chunk)); err != nil {
+// appendChunk durably appends a chunk to the partial file at path.
+func (b *Blobs) appendChunk(ctx context.Context, d *partialFile, path string, chunk []byte) error {
+	if err := b.diskGuard.check(len(chunk)); err != nil {
 		return err
 	}
-	f, err := b.shelf.extend(path)
+	f, err := b.storage.openAppend(path)
 	if err != nil {
 		return folderFault(err, "store.Blobs.WriteChunk", b.folder)
 	}
 	defer f.Close()
-	if err := f.Cut(d.size); err != nil || f.Size() < d.size { // what a failed write left behind does not count
+	if err := f.Cut(d.size); err != nil || f.Size() < d.size { // discard anything left by a failed write
 		return folderFault(errors.Join(err, io.ErrUnexpectedEOF), "store.Blobs.WriteChunk", b.folder)
 	}
 	if d.sum == nil {

@@ -169,7 +169,7 @@ func TestPlainFilesOfAnEncryptedFolderAreSealed(t *testing.T) {
 	must(t, err)
 	done := handIn(t, s.Blobs(), []byte("sealed before the stop"), 100)
 	must(t, s.Close())
-	older := &Blobs{folder: filepath.Join(cfg.Dir, blobsName), shelf: plainShelf{}}
+	older := &Blobs{folder: filepath.Join(cfg.Dir, blobsName), storage: plainStorage{}}
 	content := map[record.Hash][]byte{done: []byte("sealed before the stop")}
 	for _, text := range []string{"one", "two", ""} {
 		content[sha256.Sum256([]byte(text))] = []byte(text)
@@ -179,7 +179,7 @@ func TestPlainFilesOfAnEncryptedFolderAreSealed(t *testing.T) {
 		must(t, os.WriteFile(older.path(hash), raw, fileMode))
 	}
 	one, begun := record.Hash(sha256.Sum256([]byte("one"))), record.Hash{7}
-	for name, raw := range map[string][]byte{older.heldPath(one): []byte(strings.Repeat("ab", len(record.DeviceID{}))), older.partialPath(begun): []byte("beg"), older.uploadPath(newID()): []byte("up")} {
+	for name, raw := range map[string][]byte{older.holderPath(one): []byte(strings.Repeat("ab", len(record.DeviceID{}))), older.partialPath(begun): []byte("beg"), older.uploadPath(newID()): []byte("up")} {
 		must(t, os.MkdirAll(filepath.Dir(name), folderMode))
 		must(t, os.WriteFile(name, raw, fileMode))
 	}

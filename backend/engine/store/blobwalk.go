@@ -15,8 +15,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// walk hands every whole file to see, ordered by name.
-func (b *Blobs) walk(ctx context.Context, op string, see func(path string) error) error {
+// walk calls visit with the path of every complete blob file, in name order.
+func (b *Blobs) walk(ctx context.Context, op string, visit func(path string) error) error {
 	return filepath.WalkDir(b.folder, func(path string, entry fs.DirEntry, err error) error {
 		if err == nil {
 			err = ctx.Err()
@@ -25,22 +25,22 @@ func (b *Blobs) walk(ctx context.Context, op string, see func(path string) error
 			return folderFault(err, op, b.folder)
 		}
 		if entry.IsDir() {
-			if entry.Name() == partialName || entry.Name() == heldName {
+			if entry.Name() == partialName || entry.Name() == holdersFolder {
 				return fs.SkipDir
 			}
 			return nil
 		}
-		return see(path)
+		return visit(path)
 	})
 }
 
-// Each hands every whole file's hash to yield, once and in no meaningful order; an error of yield ends the walk. A file that is too damaged to say what it is
-// is left out, and set aside to be requested again.
+// Each calls yield once with the hash of every complete blob, in no particular order, and stops at the first error. A file too damaged
+// to identify is skipped, moved aside and requested again.
 func (b *Blobs) Each(ctx context.Context, yield func(record.Hash) error) error {
 	return b.walk(ctx, "store.Blobs.Each", func(path string) error {
-		hash, whole, err := b.shelf.is(path)
+		hash, whole, err := b.storage.identify(path)
 		if fault.Is(err, fault.Corrupt) || err == nil && !whole {
-			return b.setAsideUnlabelled(path)
+			return b.moveUnlabelledAside(path)
 		}
 		if err != nil {
 			return folderFault(err, "store.Blobs.Each", b.folder)
@@ -49,24 +49,24 @@ func (b *Blobs) Each(ctx context.Context, yield func(record.Hash) error) error {
 	})
 }
 
-// setAsideUnlabelled sets aside an encrypted file whose label cannot be read, if a held edit names it.
-func (b *Blobs) setAsideUnlabelled(path string) error {
+// moveUnlabelledAside moves aside an encrypted file whose label cannot be read, if a stored edit references it.
+func (b *Blobs) moveUnlabelledAside(path string) error {
 	named, err := b.Named()
 	for _, one := range named {
 		if b.path(one.Hash) != path {
 			continue
 		}
 		if info, err := os.Stat(path); err == nil {
-			b.setAside(one.Hash, info)
+			b.moveDamagedAside(one.Hash, info)
 		}
 	}
 	return err
 }
 
-// verify reports the blobs whose content is not what their name says.
+// verify reports every blob whose content does not match its name.
 func (b *Blobs) verify(ctx context.Context, report func(sentence string)) error {
 	return b.walk(ctx, "store.Verify", func(path string) error {
-		sound, err := b.sound(ctx, path)
+		sound, err := b.verifyFile(ctx, path)
 		if err == nil && !sound {
 			report("The attached file " + path + " is damaged.")
 		}
@@ -74,15 +74,16 @@ func (b *Blobs) verify(ctx context.Context, report func(sentence string)) error 
 	})
 }
 
-func (b *Blobs) sound(ctx context.Context, path string) (bool, error) {
-	hash, whole, err := b.shelf.is(path)
+// verifyFile reports whether the file at path has the content that its name and label claim.
+func (b *Blobs) verifyFile(ctx context.Context, path string) (bool, error) {
+	hash, whole, err := b.storage.identify(path)
 	if fault.Is(err, fault.Corrupt) || err == nil && !whole {
 		return false, nil
 	}
 	if err != nil {
 		return false, folderFault(err, "store.Verify", b.folder)
 	}
-	f, err := b.shelf.read(path)
+	f, err := b.storage.openRead(path)
 	if err != nil {
 		return false, folderFault(err, "store.Verify", b.folder)
 	}
@@ -92,24 +93,24 @@ func (b *Blobs) sound(ctx context.Context, path string) (bool, error) {
 	if fault.Is(err, fault.Corrupt) {
 		return false, nil
 	}
-	return record.Hash(sum.Sum(nil)) == hash && filepath.Base(path) == b.shelf.name(hash), folderFault(err, "store.Verify", b.folder)
+	return record.Hash(sum.Sum(nil)) == hash && filepath.Base(path) == b.storage.fileName(hash), folderFault(err, "store.Verify", b.folder)
 }
 
-// sealPlain takes over what an older program kept in the clear beside an encrypted store: whole files are sealed, one after the other, and what was on its way
-// in is asked for again. A stop in between is gone on with at the next start.
-func (b *Blobs) sealPlain() error {
-	if _, sealed := b.shelf.(sealedShelf); !sealed {
+// encryptPlaintextBlobs migrates blobs that an older release stored unencrypted in an encrypted store. Complete files are encrypted one
+// by one and partial downloads are requested again. An interrupted migration resumes at the next start.
+func (b *Blobs) encryptPlaintextBlobs() error {
+	if _, sealed := b.storage.(encryptedStorage); !sealed {
 		return nil
 	}
-	plain := &Blobs{folder: filepath.Join(b.store.cfg.Dir, blobsName), shelf: plainShelf{}, store: b.store, room: b.room}
+	plain := &Blobs{folder: filepath.Join(b.store.cfg.Dir, blobsName), storage: plainStorage{}, store: b.store, diskGuard: b.diskGuard}
 	if _, err := os.Stat(plain.folder); errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
 	b.store.cfg.Log.Info("The attached files of this encrypted folder stood in the clear; they are encrypted now.")
 	err := plain.walk(context.Background(), "store.Open", func(path string) error {
-		hash, whole, err := plain.shelf.is(path)
+		hash, whole, err := plain.storage.identify(path)
 		if err == nil && whole && !b.Has(hash) {
-			err = b.sealOne(path, hash)
+			err = b.encryptFile(path, hash)
 		}
 		if keeper, known := plain.Keeper(hash); err == nil && known {
 			err = b.NoteHeld(hash, keeper)
@@ -117,7 +118,7 @@ func (b *Blobs) sealPlain() error {
 		return errors.Join(err, os.Remove(path))
 	})
 	if err == nil {
-		err = plain.wishesTo(b)
+		err = plain.copyRequestsTo(b)
 	}
 	if err == nil {
 		err = os.RemoveAll(plain.folder)
@@ -125,8 +126,8 @@ func (b *Blobs) sealPlain() error {
 	return folderFault(err, "store.Open", b.folder)
 }
 
-// sealOne seals a file's bytes as they are: one that was damaged stays so, and is told as before.
-func (b *Blobs) sealOne(path string, hash record.Hash) error {
+// encryptFile encrypts a file without verifying it, so a damaged blob stays damaged and is still reported.
+func (b *Blobs) encryptFile(path string, hash record.Hash) error {
 	from, err := os.Open(path)
 	if err != nil {
 		return err
@@ -136,22 +137,22 @@ func (b *Blobs) sealOne(path string, hash record.Hash) error {
 	if err := os.Remove(temporary); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	to, err := b.shelf.extend(temporary)
+	to, err := b.storage.openAppend(temporary)
 	if err != nil {
 		return err
 	}
-	size, err := appendAll(to, roomReader{b.room, from})
+	size, err := appendAll(to, diskGuardReader{b.diskGuard, from})
 	if err == nil {
 		err = to.Sync()
 	}
 	if err = errors.Join(err, to.Close()); err != nil {
 		return err
 	}
-	return b.place(temporary, hash, size)
+	return b.install(temporary, hash, size)
 }
 
-// wishesTo wishes for what was wished for here, or begun.
-func (b *Blobs) wishesTo(other *Blobs) error {
+// copyRequestsTo requests in other every blob that was requested or partly downloaded here.
+func (b *Blobs) copyRequestsTo(other *Blobs) error {
 	entries, err := os.ReadDir(filepath.Join(b.folder, partialName))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil

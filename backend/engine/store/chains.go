@@ -8,8 +8,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Chains gives the chain at each of the newest commits of a space, the last one at its frontier: at most so many, and only those that the log here proves. It
-// proves none where it no longer begins with the space.
+// Chains returns the chain hashes of up to most of a space's newest commits, ending at its frontier. The hashes are recomputed from the
+// local log, so it returns none if the start of the log has been trimmed.
 func (s *Store) Chains(ctx context.Context, space record.Space, most int) ([]record.Hash, error) {
 	const op = "store.Chains"
 	front := s.Frontier(space)

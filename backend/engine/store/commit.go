@@ -7,125 +7,128 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// change is one step of the store: the rows to write, and what memory must follow.
-type change struct {
+// storeUpdate is one atomic step of the store: the rows to write and the matching changes to in-memory state.
+type storeUpdate struct {
 	set      writeSet
-	arrived  []*record.Edit // become tentative
-	gone     []*record.Edit // are tentative no longer
-	records  []record.ID    // touched besides those that arrived and gone name
+	added    []*record.Edit // edits that become tentative
+	removed  []*record.Edit // edits that stop being tentative
+	records  []record.ID    // affected records in addition to those named by added and removed
 	frontier *record.Frontier
 	raft     *RaftPosition
-	blobs    []Missing                   // named by edits that were not held before
-	redacted *redacted                   // what the change removes for good, of the space of frontier
-	states   map[record.ID]*recordInWork // committed by it
+	blobs    []Missing                    // blobs referenced by edits that are new to this store
+	redacted *redactionRow                // what the update erases in the space of frontier
+	states   map[record.ID]*workingRecord // the record states that the update commits
 
-	holdsBack  bool         // some of what arrived is told later: see heldBack
-	everything bool         // more changed than records can say
-	opens      record.Space // readers may see this space from now on
-	previews   map[record.ID]*record.State
-	shows      record.Space // readers may see the records of this space from now on; the rest of it is still on its way
+	delaysNotification bool         // some added records are published later; see delayedNotifications
+	everything         bool         // more changed than records can list
+	importedSpace      record.Space // the import of this space is complete and readers may see it
+	previews           map[record.ID]*record.State
+	revealedSpace      record.Space // readers may see this space's records, although the rest is still being imported
 }
 
-// commit writes a change and makes it visible in one step, then announces it. The caller holds writing.
-func (s *Store) commit(c *change) error {
-	if err := s.mend(); err != nil {
+// commit writes an update, makes it visible atomically and notifies subscribers. The caller holds writing.
+func (s *Store) commit(c *storeUpdate) error {
+	if err := s.repairIfBroken(); err != nil {
 		return err
 	}
-	if err := s.room.check(c.set.bytes); err != nil {
+	if err := s.diskGuard.check(c.set.bytes); err != nil {
 		return err
 	}
 	s.mu.Lock()
 	err := s.writeLocked(c)
 	if err == nil {
-		s.remember(c)
+		s.updateMemory(c)
 	}
 	s.mu.Unlock()
 	if err == nil {
-		s.announce(c)
-		s.askAgain()
+		s.notifySubscribers(c)
+		s.retryReissue()
 	}
 	return err
 }
 
-func (s *Store) writeLocked(c *change) error {
+// writeLocked writes the update's rows and marks the store as broken if a multi-transaction write fails. The caller holds writing and
+// mu.
+func (s *Store) writeLocked(c *storeUpdate) error {
 	err := s.db.write(&c.set)
-	s.broken = err != nil && !c.set.fits()
+	s.broken = err != nil && !c.set.fitsOneTransaction()
 	return err
 }
 
-// remember makes memory follow a change. The caller holds writing and mu.
-func (s *Store) remember(c *change) {
-	s.pending.remove(c.gone)
-	for _, e := range c.gone {
-		s.owed.drop(editKey(famTentative, e.Space, e.ID))
+// updateMemory applies an update to the in-memory state. The caller holds writing and mu.
+func (s *Store) updateMemory(c *storeUpdate) {
+	s.pending.remove(c.removed)
+	for _, e := range c.removed {
+		s.deferred.drop(editKey(famTentative, e.Space, e.ID))
 	}
-	for _, e := range c.arrived {
+	for _, e := range c.added {
 		s.pending.add(e)
-		s.blobs.want(namedBy(e))
+		s.blobs.addMissing(blobsReferencedBy(e))
 	}
-	s.blobs.want(c.blobs)
-	for _, id := range c.touched() {
+	s.blobs.addMissing(c.blobs)
+	for _, id := range c.affectedRecords() {
 		delete(s.views, id)
 		s.recent.drop(id)
 	}
 	if c.redacted == nil {
-		s.recent.keep(c.states)
+		s.recent.addAll(c.states)
 	}
 	if c.frontier != nil {
 		s.frontiers[c.frontier.Space] = *c.frontier
 	}
 	if c.redacted != nil {
 		s.redactions.add(c.frontier.Space, c.redacted)
-		s.blobs.refuse(s.redactions.blobs)
+		s.blobs.setRedacted(s.redactions.blobs)
 	}
 	if c.raft != nil {
 		s.raft = *c.raft
 	}
-	delete(s.imports, c.opens)
-	delete(s.shown, c.opens)
-	if c.shows != "" {
-		s.shown[c.shows] = true
-		s.forgetPreviews(c.shows)
+	delete(s.imports, c.importedSpace)
+	delete(s.shown, c.importedSpace)
+	if c.revealedSpace != "" {
+		s.shown[c.revealedSpace] = true
+		s.dropPreviews(c.revealedSpace)
 	}
-	s.forgetPreviews(c.opens)
+	s.dropPreviews(c.importedSpace)
 	maps.Copy(s.previews, c.previews)
 	if c.everything {
 		clear(s.views)
-		s.recent = recent{}
-		s.blobs.forgetWanted()
+		s.recent = recentCache{}
+		s.blobs.invalidateIndex()
 	}
 	s.revision++
 }
 
-func (c *change) touched() []record.ID {
+func (c *storeUpdate) affectedRecords() []record.ID {
 	ids := slices.Clone(c.records)
-	for _, e := range c.arrived {
-		ids = append(ids, touched(e)...)
+	for _, e := range c.added {
+		ids = append(ids, affectedRecords(e)...)
 	}
-	for _, e := range c.gone {
-		ids = append(ids, touched(e)...)
+	for _, e := range c.removed {
+		ids = append(ids, affectedRecords(e)...)
 	}
 	return ids
 }
 
-// announce tells the subscribers of a change that readers can see by now. The caller holds writing, so announcements keep their order.
-func (s *Store) announce(c *change) {
+// notifySubscribers publishes an update that readers can already see. The caller holds writing, which keeps notifications in order.
+func (s *Store) notifySubscribers(c *storeUpdate) {
 	s.mu.RLock()
-	news := ChangeSet{Revision: s.revision, Records: c.touched(), Everything: c.everything, Pending: s.pending.count}
+	changes := ChangeSet{Revision: s.revision, Records: c.affectedRecords(), Everything: c.everything, Pending: s.pending.count}
 	s.mu.RUnlock()
-	if c.holdsBack {
-		news.Records = slices.DeleteFunc(news.Records, s.held.has)
+	if c.delaysNotification {
+		changes.Records = slices.DeleteFunc(changes.Records, s.delayed.has)
 	} else {
-		s.held.told(news.Records)
+		s.delayed.remove(changes.Records)
 	}
 	if c.frontier != nil {
-		news.Moved = []record.Space{c.frontier.Space}
+		changes.Moved = []record.Space{c.frontier.Space}
 	}
-	s.news.publish(news)
+	s.subscribers.publish(changes)
 }
 
-// mend brings memory and database together again after a large write was cut short by a failing disk. The caller holds writing.
-func (s *Store) mend() error {
+// repairIfBroken finishes a large write that a disk failure interrupted and reloads the in-memory state. It does nothing on a healthy
+// store and fails on a closed one. The caller holds writing.
+func (s *Store) repairIfBroken() error {
 	if s.isClosed() {
 		return errClosed
 	}
@@ -142,21 +145,21 @@ func (s *Store) mend() error {
 		return err
 	}
 	for key, tail := range tails {
-		s.keepOwn(key, tail)
+		s.restoreOwnTail(key, tail)
 	}
 	s.broken = false
-	s.blobs.forgetWanted()
+	s.blobs.invalidateIndex()
 	s.revision++
-	s.news.publish(ChangeSet{Revision: s.revision, Everything: true, Pending: s.pending.count})
+	s.subscribers.publish(ChangeSet{Revision: s.revision, Everything: true, Pending: s.pending.count})
 	return nil
 }
 
-// keepOwn puts edits of this device back that the database does not hold (yet): they are in the journal.
-func (s *Store) keepOwn(key spaced, tail []*record.Edit) {
+// restoreOwnTail adds back to memory this device's edits that are in the journal but not yet in the database.
+func (s *Store) restoreOwnTail(key spaceIncarnation, tail []*record.Edit) {
 	if key.Device != s.device {
 		return
 	}
-	held, _ := s.heldEnd(key.space, key.Incarnation)
+	held, _ := s.lastHeld(key.space, key.Incarnation)
 	for _, e := range tail {
 		if e.ID.Sequence > held {
 			s.pending.add(e)
@@ -170,7 +173,7 @@ func (s *Store) isClosed() bool {
 	return s.closed
 }
 
-// syncDatabase makes what Badger holds durable.
+// syncDatabase makes everything written to Badger durable.
 func (s *Store) syncDatabase() error {
 	r, err := s.reader()
 	if err != nil {

@@ -217,7 +217,7 @@ func TestATornEndIsCutOff(t *testing.T) {
 		raw, err := os.ReadFile(name)
 		must(t, err)
 		must(t, os.WriteFile(name, append(raw, torn...), fileMode))
-		must(t, os.RemoveAll(filepath.Join(dir, databases)))
+		must(t, os.RemoveAll(filepath.Join(dir, databasesName)))
 		s, err := Open(context.Background(), configIn(dir, device))
 		must(t, err)
 		told.check(t, s)
@@ -250,7 +250,7 @@ func TestADamagedJournalIsSetAsideAndTold(t *testing.T) {
 	if len(s.Health().Damage) != 1 || !isSentence(s.Health().Damage[0]) {
 		t.Errorf("damage %q", s.Health().Damage)
 	}
-	if _, err := os.Stat(name + asideMark + "0"); err != nil {
+	if _, err := os.Stat(name + damagedMark + "0"); err != nil {
 		t.Error(err)
 	}
 	must(t, s.Close())

@@ -19,7 +19,7 @@ func TestDamageOfARunningDatabaseIsNamed(t *testing.T) {
 	commitAll(t, s)
 	must(t, s.Close())
 	s = openStore(t, configIn(dir, device))
-	tables, err := filepath.Glob(filepath.Join(dir, databases, "*", "*.sst"))
+	tables, err := filepath.Glob(filepath.Join(dir, databasesName, "*", "*.sst"))
 	if err != nil || len(tables) == 0 {
 		t.Fatalf("there are no tables: %v", err)
 	}

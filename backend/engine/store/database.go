@@ -21,46 +21,49 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// The database's sizes: small tables keep memory bounded. Many new ones are joined at a time, and into few levels, since each joining writes anew what is there
-// already: with Badger's own sizes that took most of an import. Badger takes at most 15 % of memTableBytes in one transaction; what is larger goes through redo
-// rows.
+// Database sizes. Small tables keep memory bounded. Many tables are compacted at once and into few levels, because each compaction
+// rewrites existing data; with Badger's defaults that took most of an import's time. Badger accepts at most 15 % of memTableBytes in
+// one transaction, so larger writes go through redo rows.
 const (
-	memTableBytes   = 8 << 20
-	levelZeroTables = 10
-	baseLevelBytes  = 48 << 20
-	valueFileBytes  = 32 << 20
-	cacheBytes      = 16 << 20
-	txnBytesMax     = 1 << 20
-	txnRowsMax      = 10_000
-	redoRowBytes    = 512 << 10
-	tablesByHand    = 1000
+	memTableBytes          = 8 << 20
+	levelZeroTables        = 10
+	baseLevelBytes         = 48 << 20
+	valueFileBytes         = 32 << 20
+	cacheBytes             = 16 << 20
+	txnBytesMax            = 1 << 20
+	txnRowsMax             = 10_000
+	redoRowBytes           = 512 << 10
+	manualCompactionTables = 1000
 )
 
-// The relations that the sizes must keep, checked by the compiler.
+// Compile-time checks of the relations between the sizes.
 const (
 	_ = uint(memTableBytes*15/100 - txnBytesMax)
-	_ = uint(journalReserveBytes - levelZeroTables*memTableBytes/2 - baseLevelBytes) // new tables take half of what they took in memory
+	// a table takes half as much space on disk as in memory
+	_ = uint(journalReserveBytes - levelZeroTables*memTableBytes/2 - baseLevelBytes)
 	_ = uint(txnBytesMax - 4*limit.EntryBytes)
 	_ = uint(valueFileBytes - 2*limit.EditBytesMax)
 )
 
-// WrongKey: the database is encrypted with another key than Config.Key, or not at all.
+// WrongKey means that the database is encrypted with a key other than Config.Key, or is not encrypted.
 const WrongKey fault.Code = "wrong_key"
 
-// KeyUncertain: the database does not open with Config.Key, and nothing tells whether that is the wrong one or the database's own list of keys is damaged.
+// KeyUncertain means that the database does not open with Config.Key, and it is unknown whether the key is wrong or Badger's key
+// registry is damaged.
 const KeyUncertain fault.Code = "key_uncertain"
 
-// database is one open Badger folder. users counts those that read it, so that a restore closes it behind the last one.
+// database is one open Badger folder. users counts its readers, so that a restore can close it after the last one finishes.
 type database struct {
 	*badger.DB
-	folder  string
-	files   FileSystem
-	durable durable
-	users   sync.WaitGroup
+	folder string
+	files  FileSystem
+	synced syncedFiles
+	users  sync.WaitGroup
 }
 
+// openDatabase opens the Badger folder and finishes any large write that was interrupted.
 func openDatabase(cfg *Config, folder string) (*database, error) {
-	db, err := openWith(databaseOptions(cfg, folder))
+	db, err := openBadger(databaseOptions(cfg, folder))
 	if err != nil {
 		return nil, err
 	}
@@ -68,23 +71,25 @@ func openDatabase(cfg *Config, folder string) (*database, error) {
 	if err := db.redo(); err != nil {
 		return nil, errors.Join(err, db.Close())
 	}
-	if err := keepRegistry(folder); err != nil {
+	if err := backUpRegistry(folder); err != nil {
 		cfg.Log.Warn("The copy of the database's keys could not be renewed.", "folder", folder, "error", err)
 	}
 	return db, nil
 }
 
-func openWith(o badger.Options) (db *database, err error) {
+// openBadger opens Badger after checking the tables, if the options ask for that. It reports damage, including panics, as
+// fault.Corrupt.
+func openBadger(o badger.Options) (db *database, err error) {
 	defer func() {
 		if p := recover(); p != nil { // Badger panics on some kinds of damage
-			db, err = nil, corruptDatabase(fmt.Errorf("panic: %v", p), o.Dir)
+			db, err = nil, errCorruptDatabase(fmt.Errorf("panic: %v", p), o.Dir)
 		}
 	}()
-	if err := dropUnborn(o.Dir); err != nil {
+	if err := removeEmptyLogs(o.Dir); err != nil {
 		return nil, folderFault(err, "store.Open", o.Dir)
 	}
 	if o.ChecksumVerificationMode == options.OnTableRead {
-		err := adoptStrays(o)
+		err := adoptOrphanTables(o)
 		if err == nil {
 			err = checkTables(o)
 		}
@@ -100,8 +105,9 @@ func openWith(o badger.Options) (db *database, err error) {
 	return &database{DB: opened, folder: o.Dir, files: Disk{}}, nil
 }
 
-// dropUnborn removes log files without a byte, which a kill leaves between their making and their first write: Badger does not open a folder with one.
-func dropUnborn(folder string) error {
+// removeEmptyLogs removes empty log files, which remain if the process is killed between creating and first writing one. Badger refuses
+// to open a folder that contains one.
+func removeEmptyLogs(folder string) error {
 	entries, err := os.ReadDir(folder)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
@@ -122,9 +128,9 @@ func dropUnborn(folder string) error {
 }
 
 func databaseOptions(cfg *Config, folder string) badger.Options {
-	joins := cmp.Or(cfg.joins, levelZeroTables)
+	joins := cmp.Or(cfg.compactionTables, levelZeroTables)
 	o := badger.DefaultOptions(folder).
-		WithLogger(quietLogger{cfg.Log}).
+		WithLogger(badgerLogger{cfg.Log}).
 		WithMetricsEnabled(false).
 		WithMemTableSize(memTableBytes).
 		WithNumMemtables(2).
@@ -142,29 +148,30 @@ func databaseOptions(cfg *Config, folder string) badger.Options {
 	if cfg.Key != nil {
 		o = o.WithEncryptionKey(cfg.Key)
 	}
-	if cfg.ByHand { // which tables there are must not hang on when the database gets round to joining them
-		o = o.WithNumCompactors(0).WithNumLevelZeroTables(tablesByHand).WithNumLevelZeroTablesStall(2 * tablesByHand)
+	if cfg.ByHand { // the set of tables must not depend on the timing of compactions
+		o = o.WithNumCompactors(0).WithNumLevelZeroTables(manualCompactionTables).WithNumLevelZeroTablesStall(2 * manualCompactionTables)
 	}
 	return o
 }
 
-// openFault sorts what Badger says when it cannot open: only damage may lead to the folder being set aside.
+// openFault classifies an error from opening Badger. Only real damage may be reported as corrupt, because that causes the folder to be
+// moved aside.
 func openFault(err error, folder string) error {
 	var number syscall.Errno
 	switch {
 	case errors.Is(err, badger.ErrEncryptionKeyMismatch):
-		return wrongKey(err)
+		return errWrongKey(err)
 	case errors.As(err, &number) && !errors.Is(err, fs.ErrNotExist):
 		return folderFault(err, "store.Open", folder)
 	}
-	return corruptDatabase(err, folder)
+	return errCorruptDatabase(err, folder)
 }
 
-func corruptDatabase(err error, folder string) error {
+func errCorruptDatabase(err error, folder string) error {
 	return fault.Wrap(err, fault.Corrupt, "store.Open", "The database in "+folder+" is damaged.")
 }
 
-// readFault gives an error that Badger returns for a read its code.
+// readFault wraps a Badger read error as fault.Corrupt. Nil and existing faults pass through.
 func (db *database) readFault(err error, op string) error {
 	if err == nil {
 		return nil
@@ -207,7 +214,7 @@ func get(txn *badger.Txn, key []byte) (value []byte, err error) {
 	return value, err
 }
 
-// scan calls f with each row of a prefix, ascending; f may keep key and value.
+// scan calls f for each row with the prefix, in ascending order. f may retain key and value.
 func scan(txn *badger.Txn, prefix []byte, f func(key, value []byte) error) error {
 	return scanFrom(txn, prefix, prefix, f)
 }
@@ -216,7 +223,7 @@ func scan(txn *badger.Txn, prefix []byte, f func(key, value []byte) error) error
 var errStop = errors.New("stop")
 
 func scanFrom(txn *badger.Txn, prefix, from []byte, f func(key, value []byte) error) error {
-	// Badger's prefetching starts a goroutine for each row, whose value nearly always stands beside its key.
+	// Prefetching is off: it starts a goroutine per row, although the value is nearly always stored next to its key.
 	it := txn.NewIterator(badger.IteratorOptions{Prefix: prefix})
 	defer it.Close()
 	for it.Seek(from); it.Valid(); it.Next() {
@@ -249,7 +256,7 @@ func scanKeys(txn *badger.Txn, prefix []byte, f func(key []byte) error) error {
 	return nil
 }
 
-// writeSet collects rows that are written all or not at all. A nil value deletes.
+// writeSet collects rows that are written atomically. A nil value deletes the row.
 type writeSet struct {
 	rows  []Row
 	bytes int
@@ -278,15 +285,17 @@ func (w *writeSet) putEncoded(key []byte, v any) error {
 	return nil
 }
 
-// fits reports whether the set goes into one transaction.
-func (w *writeSet) fits() bool { return w.bytes <= txnBytesMax && len(w.rows) <= txnRowsMax }
+// fitsOneTransaction reports whether the set is small enough for a single Badger transaction.
+func (w *writeSet) fitsOneTransaction() bool {
+	return w.bytes <= txnBytesMax && len(w.rows) <= txnRowsMax
+}
 
-// write makes all rows of the set durable as far as Badger does, or none.
+// write stores all rows of the set or none. They are only as durable as Badger makes them; see Sync.
 func (db *database) write(w *writeSet) error {
 	if len(w.rows) == 0 {
 		return nil
 	}
-	if w.fits() {
+	if w.fitsOneTransaction() {
 		return db.transact(w.rows)
 	}
 	if err := db.prepareRedo(w.rows); err != nil {
@@ -324,7 +333,7 @@ func writeFault(err error, folder string) error {
 	return folderFault(err, "store", folder)
 }
 
-// batches cuts rows into pieces of at most size bytes, but at least one row each.
+// batches splits rows into slices of about size bytes at most, each with at least one row.
 func batches(rows []Row, size int) iter.Seq[[]Row] {
 	return func(yield func([]Row) bool) {
 		for len(rows) > 0 {
@@ -341,8 +350,8 @@ func batches(rows []Row, size int) iter.Seq[[]Row] {
 	}
 }
 
-// prepareRedo stores the rows of a large set aside, and as the last step the marker that makes them count. From then on the set is written, also when the
-// program stops: opening finishes it.
+// prepareRedo stores a large set as redo rows and then writes the marker that commits them. Once the marker exists the set survives a
+// crash, because opening the database finishes it.
 func (db *database) prepareRedo(rows []Row) error {
 	n := 0
 	for batch := range batches(rows, redoRowBytes) {
@@ -358,7 +367,7 @@ func (db *database) prepareRedo(rows []Row) error {
 	return db.transact([]Row{{[]byte{famRedo}, binary.BigEndian.AppendUint32(nil, uint32(n))}})
 }
 
-// redo finishes a large set whose marker is there. Writing its rows again does no harm.
+// redo writes the rows of a large set if its marker exists. It is idempotent.
 func (db *database) redo() error {
 	count, err := db.redoCount()
 	if err != nil {
@@ -403,7 +412,7 @@ func (db *database) redoBatch(n int) error {
 	return nil
 }
 
-// dropRedo removes the marker first: rows without it mean nothing.
+// dropRedo deletes the redo rows. The marker goes first, because rows without it are ignored.
 func (db *database) dropRedo() error {
 	keys := []Row{{Key: []byte{famRedo}}}
 	err := db.View(func(txn *badger.Txn) error {

@@ -9,14 +9,15 @@ import (
 	"sync"
 )
 
-// durable knows which of the database's files need no further sync: nothing is written to them any more, and all of it has reached the disk.
-type durable struct {
+// syncedFiles lists the database files that need no further sync because they are immutable and already on disk.
+type syncedFiles struct {
 	mu    sync.Mutex
 	files map[string]bool
 }
 
-// Sync makes everything durable that was written before: whoever calls it lets go of the other copy then. Badger's own Sync covers only the log that it writes
-// to at the moment. The one before it, whose rows may not be in a table yet, is left to the operating system, and on Windows so is everything.
+// Sync makes all earlier writes durable, so that the caller may discard its own copy of them. Badger's Sync covers only the active
+// write-ahead log. It leaves the previous log, whose rows may not be in a table yet, to the operating system, and on Windows it syncs
+// nothing.
 func (db *database) Sync() error {
 	if err := db.DB.Sync(); err != nil {
 		return err
@@ -24,8 +25,8 @@ func (db *database) Sync() error {
 	if err := flushMapped(db.folder); err != nil {
 		return err
 	}
-	db.durable.mu.Lock()
-	defer db.durable.mu.Unlock()
+	db.synced.mu.Lock()
+	defer db.synced.mu.Unlock()
 	for {
 		moved, err := db.syncFiles()
 		if err != nil || !moved {
@@ -34,28 +35,28 @@ func (db *database) Sync() error {
 	}
 }
 
-// syncFiles syncs what Badger leaves out. It is true where a log went meanwhile: its rows are in a table that may not have been looked at. The caller holds
-// durable.mu.
+// syncFiles syncs the files that Badger does not. moved is true if a file disappeared meanwhile: its rows are now in a table that may
+// have been missed. The caller holds synced.mu.
 func (db *database) syncFiles() (moved bool, err error) {
 	entries, err := db.files.ReadDir(db.folder)
 	if err != nil {
 		return false, err
 	}
 	active := ""
-	for _, e := range entries { // they are sorted, and Badger counts its logs with leading zeros
+	for _, e := range entries { // entries are sorted, and Badger numbers its logs with leading zeros
 		if filepath.Ext(e.Name()) == logSuffix {
 			active = e.Name()
 		}
 	}
-	known := db.durable.files
-	db.durable.files = map[string]bool{}
+	known := db.synced.files
+	db.synced.files = map[string]bool{}
 	for _, e := range entries {
 		name := e.Name()
 		if known[name] {
-			db.durable.files[name] = true
+			db.synced.files[name] = true
 			continue
 		}
-		if !leftOut(name, name == active) {
+		if !needsExplicitSync(name, name == active) {
 			continue
 		}
 		err := db.syncFile(name)
@@ -67,7 +68,7 @@ func (db *database) syncFiles() (moved bool, err error) {
 			return false, err
 		}
 		if name != active && filepath.Ext(name) != valuesSuffix {
-			db.durable.files[name] = true
+			db.synced.files[name] = true
 		}
 	}
 	return moved, nil
@@ -80,8 +81,9 @@ const (
 	tableSuffix  = ".sst"
 )
 
-// leftOut reports whether Badger leaves it to the operating system when a file reaches the disk. On macOS it syncs, but not through the disk's own memory.
-func leftOut(name string, active bool) bool {
+// needsExplicitSync reports whether Badger leaves syncing a file to the operating system. On macOS Badger syncs, but does not flush the
+// drive's cache.
+func needsExplicitSync(name string, active bool) bool {
 	switch filepath.Ext(name) {
 	case logSuffix:
 		return !active || runtime.GOOS != "linux"
@@ -99,14 +101,14 @@ func (db *database) syncFile(name string) error {
 	return errors.Join(f.Sync(), f.Close())
 }
 
-// Close closes the database. What it held is durable then.
+// Close closes the database and makes its content durable.
 func (db *database) Close() error {
 	err := db.DB.Close()
 	if runtime.GOOS == "linux" {
 		return err
 	}
-	db.durable.mu.Lock()
-	defer db.durable.mu.Unlock()
+	db.synced.mu.Lock()
+	defer db.synced.mu.Unlock()
 	_, syncErr := db.syncFiles()
 	return errors.Join(err, syncErr)
 }

@@ -69,7 +69,7 @@ func TestSyncCoversWhatIsInNoTableYet(t *testing.T) {
 	cfg := configIn(t.TempDir(), newSigner("A"))
 	// Two tables are taken in, the next one has to wait until these are joined, which is done by hand. So the rows of the full log behind it are in no table.
 	options := databaseOptions(&cfg, folder).WithNumCompactors(0).WithNumLevelZeroTables(1).WithNumLevelZeroTablesStall(2)
-	db, err := openWith(options)
+	db, err := openBadger(options)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -107,7 +107,7 @@ func TestSyncCoversWhatIsInNoTableYet(t *testing.T) {
 	if err := db.Close(); err != nil {
 		t.Error(err)
 	}
-	again, err := openWith(databaseOptions(&cfg, after))
+	again, err := openBadger(databaseOptions(&cfg, after))
 	if err != nil {
 		t.Fatal(err)
 	}

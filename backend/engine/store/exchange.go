@@ -10,14 +10,14 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Commit is one step of a space's agreed order, as sessions pass it on.
+// Commit is one element of a space's committed log, in the form that sync sessions exchange.
 type Commit struct {
 	Outcome    []byte        `cbor:"1,keyasint"` // the encoded record.Outcome, exactly as chained
 	Sealed     record.Sealed `cbor:"2,keyasint"` // a session may leave it empty where the receiver holds the edit
 	Time       clock.Stamp   `cbor:"3,keyasint"`
 	Generation uint64        `cbor:"4,keyasint"`
-	// Redacted says that the content was removed for good: Outcome is a stub, Sealed has no payload, and After is the chain behind this step. Sessions never
-	// pass such a step on.
+	// Redacted means that the content was erased: Outcome is a stub, Sealed has no payload, and After is the chain hash after this
+	// commit. Sessions never send such a commit.
 	Redacted bool        `cbor:"5,keyasint,omitempty"`
 	After    record.Hash `cbor:"6,keyasint,omitzero"`
 }
@@ -29,7 +29,7 @@ type Tail struct {
 	Held        uint64             `cbor:"3,keyasint"` // highest sequence held; greater than Committed
 }
 
-// Frontier says how far the replica is in a space; Commit is zero for a space without commits.
+// Frontier returns the replica's position in a space. Commit is zero for a space without commits.
 func (s *Store) Frontier(space record.Space) record.Frontier {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
@@ -65,13 +65,13 @@ func (s *Store) Spaces() []record.Space {
 	return slices.Compact(all)
 }
 
-// Commits gives commits of a space from number from on (from itself included), as many as fit into maxBytes but at least one if there is one. Code trimmed when
-// from is no longer kept, or stands before a step whose content was removed.
+// Commits returns a space's commits starting at number from: as many as fit in maxBytes, but at least one if any exists. It fails with
+// Trimmed if from is no longer in the log or is at or before a redacted commit.
 func (s *Store) Commits(space record.Space, from uint64, maxBytes int) ([]Commit, error) {
-	return s.commits(space, from, maxBytes, false)
+	return s.readCommits(space, from, maxBytes, false)
 }
 
-func (s *Store) commits(space record.Space, from uint64, maxBytes int, removed bool) ([]Commit, error) {
+func (s *Store) readCommits(space record.Space, from uint64, maxBytes int, includeRedacted bool) ([]Commit, error) {
 	const op = "store.Commits"
 	s.mu.RLock()
 	f, last := s.frontiers[space], s.redactions.last[space]
@@ -84,8 +84,8 @@ func (s *Store) commits(space record.Space, from uint64, maxBytes int, removed b
 	if from == 0 || from > f.Commit {
 		return nil, nil
 	}
-	if !removed && from <= last {
-		return nil, trimmedLog(op, from, space)
+	if !includeRedacted && from <= last {
+		return nil, errLogTrimmed(op, from, space)
 	}
 	var out []Commit
 	size := 0
@@ -104,16 +104,17 @@ func (s *Store) commits(space record.Space, from uint64, maxBytes int, removed b
 		return nil
 	})
 	if err == nil && len(out) == 0 {
-		return nil, trimmedLog(op, from, space)
+		return nil, errLogTrimmed(op, from, space)
 	}
 	return out, r.db.readFault(err, op)
 }
 
-func trimmedLog(op string, from uint64, space record.Space) error {
+func errLogTrimmed(op string, from uint64, space record.Space) error {
 	return fault.Newf(Trimmed, op, "The agreed changes from number %d of %q are no longer kept one by one. Take a snapshot of the space instead.", from, space)
 }
 
-// LogStart gives the number of the first commit of a space that Commits can give; one more than the frontier's when none is kept.
+// LogStart returns the number of the first commit of a space that Commits can return, or the frontier's number plus one if there is
+// none.
 func (s *Store) LogStart(space record.Space) (uint64, error) {
 	s.mu.RLock()
 	start, last := s.frontiers[space].Commit+1, s.redactions.last[space]
@@ -141,7 +142,7 @@ func (r *reader) commitOf(space record.Space, id record.EditID) (*Commit, error)
 	if len(raw) == 8 {
 		row, err = r.get(op, numberKey(famCommit, space, binary.BigEndian.Uint64(raw)))
 	}
-	for _, family := range []byte{famParked, famOwn} { // they outlive the log
+	for _, family := range []byte{famParked, famOwn} { // these rows survive log trimming
 		if err == nil && row == nil {
 			row, err = r.get(op, editKey(family, space, id))
 		}
@@ -153,7 +154,7 @@ func (r *reader) commitOf(space record.Space, id record.EditID) (*Commit, error)
 	return c, record.Decode(row, c)
 }
 
-// commitOf is the reader's, as of now.
+// commitOf calls reader.commitOf on a fresh reader.
 func (s *Store) commitOf(space record.Space, id record.EditID) (*Commit, error) {
 	r, err := s.reader()
 	if err != nil {
@@ -200,19 +201,19 @@ func (s *Store) HeldSequence(space record.Space, i record.Incarnation) uint64 {
 	if s.closed {
 		return 0
 	}
-	held, _ := s.joinedEnd(space, i)
+	held, _ := s.lastContiguous(space, i)
 	return held
 }
 
-// EditsFrom gives tentative edits of an incarnation from a sequence on, as many as fit into maxBytes (but at least one batch), ending on a signed edit. From at
-// or below the committed sequence starts behind it.
+// EditsFrom returns an incarnation's tentative edits starting at sequence from, or after the committed sequence if that is later. It
+// returns as many as fit in maxBytes, but at least one batch, and always ends on a signed edit.
 func (s *Store) EditsFrom(space record.Space, i record.Incarnation, from uint64, maxBytes int) ([]record.Sealed, error) {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
 	if s.closed {
 		return nil, errClosed
 	}
-	tail := s.pending.tails[spaced{space, i}]
+	tail := s.pending.tails[spaceIncarnation{space, i}]
 	if len(tail) == 0 || from > tail[len(tail)-1].ID.Sequence {
 		return nil, nil
 	}

@@ -124,7 +124,7 @@ func (d *faultyDisk) afterStop(t testing.TB, dir string, db bool) string {
 		name, err := filepath.Rel(dir, path)
 		must(t, err)
 		switch {
-		case name == lockName || !db && (name == currentName || strings.HasPrefix(name, databases)):
+		case name == lockName || !db && (name == currentName || strings.HasPrefix(name, databasesName)):
 			return nil
 		case entry.IsDir():
 			return os.MkdirAll(filepath.Join(to, name), folderMode)

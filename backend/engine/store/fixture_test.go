@@ -40,7 +40,7 @@ const lyon = record.Space("site/LYO")
 
 // configIn joins tables early, so that small stores have several levels.
 func configIn(dir string, device signer) Config {
-	return Config{Dir: dir, Device: device, joins: 5}
+	return Config{Dir: dir, Device: device, compactionTables: 5}
 }
 
 func openStore(t testing.TB, cfg Config) *Store {

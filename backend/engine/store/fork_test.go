@@ -50,7 +50,7 @@ func cloned(t testing.TB, device signer) (a, a2 *Store) {
 func sameFolder(t testing.TB, dir string) {
 	t.Helper()
 	m := readMarker(t, dir)
-	must(t, leaveCleanMarker(dir, m.Own, m.JournalBytes))
+	must(t, writeCleanMarker(dir, m.Own, m.JournalBytes))
 }
 
 func readMarker(t testing.TB, dir string) (m cleanMarker) {

@@ -16,30 +16,30 @@ import (
 
 // Health is what a person or a monitor should know about the store.
 type Health struct {
-	ClockSuspicion string   // a sentence when the device's clock looks wrong, or ""
+	ClockSuspicion string   // a warning if the device's clock looks wrong, or ""
 	FolderWarning  string   // a sentence when the folder looks unsuitable (network drive), or ""
-	Rebuilt        string   // where a damaged database was set aside, until Completed, or ""
-	Damage         []string // sentences about damaged files of the journal that were set aside at Open
-	Forks          int      // runs since Open that showed that a device was copied or restored; Quarantine lists the edits
-	Quarantined    int      // edits set aside, those offered again included
+	Rebuilt        string   // the path of a damaged database that was moved aside, until MarkComplete is called; otherwise ""
+	Damage         []string // messages about damaged files found at Open
+	Forks          int      // runs of edits received since Open that revealed a cloned or restored device; Quarantine lists the edits
+	Quarantined    int      // quarantined edits, including those already reissued
 	Pending        int
 	DatabaseBytes  int64
 	JournalBytes   int64
-	DiskFull       bool // something was refused, and will be until there is space
-	Decayed        bool // the last look at the open database's tables found damage; the next Open sets it aside
+	DiskFull       bool // a write was refused, and writes will fail until space is freed
+	Decayed        bool // the last check of the open database's tables found damage; the next Open moves the database aside
 }
 
-// incompleteName is the named value that says where a damaged database lies since which this replica was not seen to be whole.
+// incompleteName is the metadata key that holds the path of a damaged database until the replica is known to have caught up again.
 const incompleteName = "store/incomplete"
 
-// Incomplete gives where a damaged database was set aside, at this Open or an earlier one, when nobody has said since then that the replica holds again what
-// others hold; "" otherwise. Faults: those of reading.
+// Incomplete returns the path of a damaged database that was moved aside at this or an earlier Open, or "" if there is none or
+// MarkComplete has been called since.
 func (s *Store) Incomplete() (string, error) {
 	raw, err := s.Meta(incompleteName)
 	return string(raw), err
 }
 
-// Completed notes that the replica holds again what others hold.
+// MarkComplete records that the replica has recovered everything that its peers hold.
 func (s *Store) Completed(ctx context.Context) error {
 	aside, err := s.Incomplete()
 	if err == nil && aside != "" {
@@ -51,39 +51,40 @@ func (s *Store) Completed(ctx context.Context) error {
 	return err
 }
 
-// CaughtUp reports whether a database that was rebuilt at this Open is as far in every space as the damaged one was. False where that cannot be told.
+// CaughtUp reports whether a database rebuilt at this Open has reached the damaged one's position in every space. It is false if that
+// position is unknown.
 func (s *Store) CaughtUp() bool {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
-	for space, commit := range s.health.before {
+	for space, commit := range s.health.commitsBeforeDamage {
 		if s.frontiers[space].Commit < commit {
 			return false
 		}
 	}
-	return s.health.before[record.Organisation] > 0
+	return s.health.commitsBeforeDamage[record.Organisation] > 0
 }
 
-// healthNotes is what only Open and the writers know.
-type healthNotes struct {
-	folder  string
-	rebuilt string
-	// completed says that nothing is missing any more since then.
-	completed atomic.Bool
-	opening   []string // what was mended before the database could be opened
-	damage    []string
-	forks     atomic.Int64
-	decayed   atomic.Bool
-	before    map[record.Space]uint64 // how far the damaged database was in each space, as far as that could be read
-	journal   atomic.Int64
+// healthState holds the facts for Health that Open and the writers collect.
+type healthState struct {
+	folderWarning string
+	rebuilt       string
+	// completed is set once the rebuilt database has caught up.
+	completed           atomic.Bool
+	openRepairs         []string // messages about repairs made before the database was opened
+	damage              []string
+	forks               atomic.Int64
+	tablesDamaged       atomic.Bool
+	commitsBeforeDamage map[record.Space]uint64 // the damaged database's last commit in each space, where readable
+	journalBytes        atomic.Int64
 }
 
-// Health gives the store's condition without reading much.
+// Health returns the store's condition. It is cheap to call.
 func (s *Store) Health() Health {
 	h := Health{
-		ClockSuspicion: suspicion(s.cfg.Wall(), s.newestCommit()), FolderWarning: s.health.folder, Damage: s.health.damage,
+		ClockSuspicion: clockWarning(s.cfg.Wall(), s.newestCommitTime()), FolderWarning: s.health.folderWarning, Damage: s.health.damage,
 		Forks: int(
 			s.health.forks.Load(),
-		), JournalBytes: s.health.journal.Load(), Decayed: s.health.decayed.Load(), DiskFull: s.room.full.Load() || s.journalRoom.full.Load(),
+		), JournalBytes: s.health.journalBytes.Load(), Decayed: s.health.tablesDamaged.Load(), DiskFull: s.diskGuard.full.Load() || s.journalDiskGuard.full.Load(),
 	}
 	if !s.health.completed.Load() {
 		h.Rebuilt = s.health.rebuilt
@@ -110,19 +111,20 @@ func (s *Store) countQuarantined() (n int) {
 	return n
 }
 
-// A clock beyond these is taken for wrong: more than a year behind the newest commit, or more than ten years after this program was made.
+// The clock is considered wrong if it is more than a year behind the newest commit or more than ten years past this program's release.
 const (
 	clockBehindMax = 365 * 24 * time.Hour
-	madeIn         = 2026
+	releaseYear    = 2026
 	clockAheadMax  = 10 // years
 )
 
-func suspicion(now time.Time, newest clock.Stamp) string {
+// clockWarning returns a message if the wall clock looks wrong, or "".
+func clockWarning(now time.Time, newest clock.Stamp) string {
 	if newest != 0 && newest.Time().Sub(now) > clockBehindMax {
 		return fmt.Sprintf("This computer's clock says %s, but changes from %s are here already. Set the clock; nothing is refused because of it.",
 			now.Format(time.DateOnly), newest.Time().Format(time.DateOnly))
 	}
-	if now.Year() > madeIn+clockAheadMax {
+	if now.Year() > releaseYear+clockAheadMax {
 		return fmt.Sprintf(
 			"This computer's clock says %s, which is far in the future. Set the clock; nothing is refused because of it.",
 			now.Format(time.DateOnly),
@@ -139,14 +141,14 @@ func networkWarning(dir string) string {
 	return "The data folder " + dir + " is on a network drive. Holdfast may lose work there when the network fails; move it to this computer's own disk."
 }
 
-// Finding is one thing that Verify found wrong.
+// Finding is one problem that Verify found.
 type Finding struct {
-	Space record.Space // "" when it is about no space
+	Space record.Space // "" if the problem concerns no particular space
 	What  string       // a sentence
 }
 
-// Verify reads everything: checksums, the digest and the chain of every space against its frontier, blobs against their names. No findings means that all is
-// well.
+// Verify checks the whole store: table checksums, each space's digest and chain against its frontier, and each blob against its hash.
+// It returns no findings if the store is intact.
 func (s *Store) Verify(ctx context.Context) ([]Finding, error) {
 	r, err := s.reader()
 	if err != nil {
@@ -155,7 +157,7 @@ func (s *Store) Verify(ctx context.Context) ([]Finding, error) {
 	defer r.close()
 	var found []Finding
 	report := func(space record.Space, what string) { found = append(found, Finding{space, what}) }
-	if !s.tablesWhole(r.db) {
+	if !s.tablesIntact(r.db) {
 		report("", "The database in "+r.db.folder+" fails its checksums. Start Holdfast again: it sets that part aside and brings back what is missing. "+
 			"One of several nodes does so by itself.")
 	}
@@ -173,28 +175,29 @@ func (s *Store) Verify(ctx context.Context) ([]Finding, error) {
 	return found, s.blobs.verify(ctx, func(what string) { report("", what) })
 }
 
-// Look reads the open database's tables against their checksums, for the hours in which nobody works. Health says what it found.
+// CheckTables verifies the checksums of the open database's tables and records the result for Health. It is meant for idle hours.
 func (s *Store) Look() error {
 	r, err := s.reader()
 	if err != nil {
 		return err
 	}
 	defer r.close()
-	s.tablesWhole(r.db)
+	s.tablesIntact(r.db)
 	return nil
 }
 
-func (s *Store) tablesWhole(db *database) bool {
+// tablesIntact verifies the database's tables, records the result for Health and reports whether they passed.
+func (s *Store) tablesIntact(db *database) bool {
 	err := db.verifyTables()
 	if err != nil {
 		s.cfg.Log.Error("The database fails its checksums.", "error", err)
 	}
-	s.health.decayed.Store(err != nil)
+	s.health.tablesDamaged.Store(err != nil)
 	return err == nil
 }
 
-// verifyTables reads all tables against their checksums. Badger (4.9.6) follows a nil pointer over a block that it cannot unfold, instead of saying that it is
-// damaged.
+// verifyTables verifies the checksums of all tables. It recovers from panics because Badger 4.9.6 dereferences a nil pointer on a block
+// that it cannot decompress.
 func (db *database) verifyTables() (err error) {
 	defer func() {
 		if wrong := recover(); wrong != nil {
@@ -204,7 +207,7 @@ func (db *database) verifyTables() (err error) {
 	return db.VerifyChecksum()
 }
 
-// verifySpace recomputes a space's digest, and its chain where the whole log is kept.
+// verifySpace recomputes a space's digest and, if the log is complete, its chain.
 func (r *reader) verifySpace(ctx context.Context, space record.Space, report func(record.Space, string)) error {
 	var frontier record.Frontier
 	raw, err := r.get("store.Verify", spaceKey(famFrontier, space))
@@ -241,7 +244,7 @@ func (r *reader) verifyChain(ctx context.Context, frontier record.Frontier, repo
 			return err
 		}
 		if next == 1 && o.Commit > 1 {
-			return errStop // the log was cut: its start is not here to compute from
+			return errStop // the log was trimmed, so the chain cannot be computed from its start
 		}
 		if o.Commit != next || c.Sealed.Hash() != o.Hash {
 			report(frontier.Space, fmt.Sprintf("Commit %d of its log is missing or altered.", next))
@@ -249,7 +252,7 @@ func (r *reader) verifyChain(ctx context.Context, frontier record.Frontier, repo
 		}
 		if chain, next = record.ChainHash(chain, c.Outcome), next+1; c.Redacted {
 			if chain = c.After; chain == (record.Hash{}) {
-				return errStop // decided by a leader that no longer kept the steps before it
+				return errStop // redacted by a leader that no longer had the earlier commits
 			}
 		}
 		return ctx.Err()

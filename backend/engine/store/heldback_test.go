@@ -38,7 +38,7 @@ func TestALargeSaveIsToldOnceItIsDecided(t *testing.T) {
 	s := openStore(t, configIn(t.TempDir(), newSigner("A")))
 	changes := s.Subscribe(16)
 	defer changes.Close()
-	drafts, ids := manyNew(3 * massEdits)
+	drafts, ids := manyNew(3 * bulkSaveEdits)
 	_, err := s.Append(t.Context(), drafts...)
 	must(t, err)
 	if set := <-changes.C(); len(set.Records) > 0 || set.Pending != len(ids) {
@@ -63,7 +63,7 @@ func TestALargeSaveThatNobodyDecidesIsToldAllTheSame(t *testing.T) {
 	s := openStore(t, configIn(t.TempDir(), newSigner("A")))
 	changes := s.Subscribe(16)
 	defer changes.Close()
-	drafts, ids := manyNew(2 * massEdits)
+	drafts, ids := manyNew(2 * bulkSaveEdits)
 	_, err := s.Append(t.Context(), drafts...)
 	must(t, err)
 	told := gathered(t, changes, len(ids))

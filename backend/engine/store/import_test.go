@@ -399,7 +399,7 @@ func TestHistoryWaitsForThoseWhoReadAllRecords(t *testing.T) {
 
 func TestWalksAreWaitedForUntilTheLastEnds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		var w walks
+		var w scanTracker
 		start := time.Now()
 		w.wait(t.Context(), time.Minute)
 		w.begin()

@@ -12,8 +12,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// cleanMarker is what a clean Close leaves behind: where this device's incarnations stand. Without it (first run, crash, restore of a running store's files),
-// or in another folder than it was written for (a copy), every space begins a new incarnation.
+// cleanMarker is written by a clean Close and records the end of each of this device's incarnations. If it is missing (first run,
+// crash, files restored from a running store) or was written for another folder (a copy), every space starts a new incarnation.
 type cleanMarker struct {
 	FolderDevice uint64                   `cbor:"1,keyasint"`
 	FolderNumber uint64                   `cbor:"2,keyasint"`
@@ -21,7 +21,7 @@ type cleanMarker struct {
 	JournalBytes int64                    `cbor:"4,keyasint"` // of the last segment
 }
 
-func leaveCleanMarker(dir string, own map[record.Space]ownTail, journalBytes int64) error {
+func writeCleanMarker(dir string, own map[record.Space]ownTail, journalBytes int64) error {
 	device, number, err := folderIdentity(dir)
 	if err != nil {
 		return folderFault(err, "store.Close", dir)
@@ -33,7 +33,8 @@ func leaveCleanMarker(dir string, own map[record.Space]ownTail, journalBytes int
 	return diskfile.Replace(filepath.Join(dir, cleanName), raw, fileMode)
 }
 
-// takeCleanMarker reads the marker and removes it durably, before anything is written.
+// takeCleanMarker reads the marker and durably removes it, before anything else is written. It returns the zero marker if there is no
+// valid one.
 func takeCleanMarker(dir string) (cleanMarker, error) {
 	var m cleanMarker
 	path := filepath.Join(dir, cleanName)
@@ -60,12 +61,12 @@ func takeCleanMarker(dir string) (cleanMarker, error) {
 	return m, nil
 }
 
-// ownIn gives where this device's next edit of a space goes, beginning a new incarnation when there is none to go on with.
-func (s *Store) ownIn(space record.Space, staged map[record.Space]ownTail) (ownTail, error) {
+// ownTailIn returns the tail that this device's next edit in a space follows, starting a new incarnation if there is none to continue.
+func (s *Store) ownTailIn(space record.Space, staged map[record.Space]ownTail) (ownTail, error) {
 	if tail, found := staged[space]; found {
 		return tail, nil
 	}
-	if tail, found := s.own[space]; found {
+	if tail, found := s.ownTails[space]; found {
 		return tail, nil
 	}
 	var raw [8]byte
@@ -75,18 +76,18 @@ func (s *Store) ownIn(space record.Space, staged map[record.Space]ownTail) (ownT
 	return ownTail{Incarnation: record.Incarnation{Device: s.device, Number: binary.BigEndian.Uint64(raw[:])}}, nil
 }
 
-// dropRenewed forgets the incarnations that must not be continued.
-func (s *Store) dropRenewed() {
+// dropEndedIncarnations forgets this device's incarnations if startNewIncarnations was called.
+func (s *Store) dropEndedIncarnations() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.renew {
-		s.own, s.renew = map[record.Space]ownTail{}, false
+	if s.needsNewIncarnations {
+		s.ownTails, s.needsNewIncarnations = map[record.Space]ownTail{}, false
 	}
 }
 
-// renewAll makes this device begin new incarnations in all spaces.
-func (s *Store) renewAll() {
+// startNewIncarnations makes this device's next edit in every space start a new incarnation.
+func (s *Store) startNewIncarnations() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.renew = true
+	s.needsNewIncarnations = true
 }

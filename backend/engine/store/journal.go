@@ -13,30 +13,33 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// The journal's format. A segment is its head (magic, then the size of the segment before it, so that a torn end is told from a lost one), then frames. A frame
-// is the length of its body and the body's CRC-32C, each in four little-endian bytes, then the body: a journalFrame in CBOR, encrypted when the store is.
+// The journal's file format. A segment consists of a header and frames. The header holds the magic and the size of the previous
+// segment, which distinguishes a torn write from lost data. A frame holds the body's length and CRC-32C, each as four little-endian
+// bytes, and then the body: a journalFrame in CBOR, encrypted if the store is.
 const (
 	segmentMagic     = "HFJ1"
 	segmentHeadBytes = len(segmentMagic) + 8
 	segmentSuffix    = ".log"
-	segmentBytes     = 8 << 20 // where a new segment begins
+	segmentBytes     = 8 << 20 // size at which a new segment is started
 	frameHeadBytes   = 8
 	frameBytesMax    = 8 << 20
-	frameEditsBytes  = 1 << 20 // where a large save goes on in another frame
-	// spareBytes is how many zeros a save that makes the file longer leaves behind its frames. What is written over them is synced without the file system's
-	// own journal, which may first have to write what others left to do. Zeros are no frame, so the segment ends before them.
-	spareBytes = 64 << 10
+	frameEditsBytes  = 1 << 20 // size at which a large save continues in another frame
+	// preallocateBytes is the number of zeros written after the frames whenever a save extends the file. Overwriting them can be synced
+	// without the file system's own journal, which may first have to flush other files. Zeros are not a valid frame, so readers stop
+	// there.
+	preallocateBytes = 64 << 10
 )
 
-// journalFrame is a save, or a piece of one.
+// journalFrame holds a save or part of one.
 type journalFrame struct {
 	Edits []journalEdit `cbor:"1,keyasint"`
-	More  bool          `cbor:"2,keyasint,omitempty"` // the next frame belongs to the same save: both count, or none
+	// the save continues in the next frame; it counts only if all its frames are intact
+	More bool `cbor:"2,keyasint,omitempty"`
 }
 
 type journalEdit struct {
 	Sealed record.Sealed `cbor:"1,keyasint"`
-	// Lost is set on an edit that is offered again under a new id because another took its id.
+	// Lost names the original of an edit that is reissued under a new id.
 	Lost *lostEdit `cbor:"2,keyasint,omitempty"`
 }
 
@@ -50,32 +53,35 @@ type lostEdit struct {
 type journal struct {
 	files  FileSystem
 	folder string
-	seal   cipher.AEAD // nil: plain
+	seal   cipher.AEAD // nil if the store is not encrypted
 	random io.Reader
 
-	segments []*segment // oldest first; the last is written to while file is set
-	file     File       // nil: the next append begins a new segment
-	filled   int64      // how long the file is, its spare zeros among it
-	damage   []string   // sentences about segments that were set aside at opening
+	segments  []*segment // oldest first; the last is written to while file is set
+	file      File       // nil: the next append begins a new segment
+	fileBytes int64      // the file's length, including preallocated zeros
+	damage    []string   // messages about damaged segments found when opening
 }
 
-// segment is what must be known of a segment to tell when it may go.
+// segment holds what is needed to decide when a journal file can be deleted.
 type segment struct {
 	number int
-	bytes  int64 // all of it whole and synced
-	newest map[spaced]uint64
+	bytes  int64 // length of the intact, synced content
+	newest map[spaceIncarnation]uint64
 }
 
-// spaced is an incarnation with its space.
-type spaced struct {
+// spaceIncarnation identifies an incarnation within a space.
+type spaceIncarnation struct {
 	space record.Space
 	record.Incarnation
 }
 
-func newSegment(number int) *segment { return &segment{number: number, newest: map[spaced]uint64{}} }
+func newSegment(number int) *segment {
+	return &segment{number: number, newest: map[spaceIncarnation]uint64{}}
+}
 
-func (g *segment) note(e *record.Header) {
-	key := spaced{e.Space, e.ID.Incarnation}
+// trackEdit records that the segment contains the edit with header e.
+func (g *segment) trackEdit(e *record.Header) {
+	key := spaceIncarnation{e.Space, e.ID.Incarnation}
 	g.newest[key] = max(g.newest[key], e.ID.Sequence)
 }
 
@@ -83,18 +89,18 @@ func (j *journal) path(number int) string {
 	return filepath.Join(j.folder, fmt.Sprintf("%08d%s", number, segmentSuffix))
 }
 
-func (j *journal) bytes() (sum int64) {
+func (j *journal) totalBytes() (sum int64) {
 	for _, g := range j.segments {
 		sum += g.bytes
 	}
 	return sum
 }
 
-// append writes saves, each whole or not at all, and syncs once. In between it calls written, unless that is nil: the saves outlive the program by then, but
-// not the computer. When it fails, nothing of them counts, unless errors.Is(err, errUncertain): then they may turn up again after a restart, so their ids must
-// not be used for anything else.
+// append writes the saves, each atomically, and syncs once. Between writing and syncing it calls written, if not nil; by then the saves
+// survive a process crash but not a power failure. On error none of the saves count, except that with errUncertain they may reappear
+// after a restart, so their ids must not be reused.
 func (j *journal) append(saves []save, written func()) error {
-	if err := j.ready(); err != nil {
+	if err := j.ensureSegment(); err != nil {
 		return err
 	}
 	var raw []byte
@@ -114,43 +120,43 @@ func (j *journal) append(saves []save, written func()) error {
 		err = j.file.Sync()
 	}
 	if err != nil {
-		return j.takeBack(g, err)
+		return j.rollBack(g, err)
 	}
 	g.bytes += int64(len(raw))
 	for _, s := range saves {
 		for i := range s.headers {
-			g.note(&s.headers[i])
+			g.trackEdit(&s.headers[i])
 		}
 	}
 	return nil
 }
 
-// write puts frames that end at end into the file, and spare zeros behind them where the file would have to grow.
+// write writes frames that end at offset end, and preallocates zeros after them if the file has to grow.
 func (j *journal) write(raw []byte, end int64) error {
-	if end <= j.filled {
+	if end <= j.fileBytes {
 		_, err := j.file.Write(raw)
 		return err
 	}
-	if _, err := j.file.Write(append(raw, make([]byte, spareBytes)...)); err != nil {
+	if _, err := j.file.Write(append(raw, make([]byte, preallocateBytes)...)); err != nil {
 		return err
 	}
-	j.filled = end + spareBytes
+	j.fileBytes = end + preallocateBytes
 	_, err := j.file.Seek(end, io.SeekStart)
 	return err
 }
 
-// save is what one caller of Append wants to have written.
+// save holds the edits of one call of Append.
 type save struct {
 	edits   []journalEdit
 	headers []record.Header
 }
 
-// errUncertain marks a failed append whose bytes could not be taken back.
+// errUncertain marks a failed append whose bytes could not be rolled back.
 var errUncertain = errors.New("the journal could not be cut back")
 
-// takeBack cuts off what a failed append wrote. Where even that fails, the segment is left behind and the next append begins another.
-func (j *journal) takeBack(g *segment, cause error) error {
-	j.filled = g.bytes
+// rollBack truncates what a failed append wrote. If that fails too, the segment is abandoned and the next append starts a new one.
+func (j *journal) rollBack(g *segment, cause error) error {
+	j.fileBytes = g.bytes
 	err := j.file.Truncate(g.bytes)
 	if err == nil {
 		err = j.file.Sync()
@@ -166,8 +172,8 @@ func (j *journal) takeBack(g *segment, cause error) error {
 	return errors.Join(cause, errUncertain, err)
 }
 
-// ready makes sure that the last segment can be written to.
-func (j *journal) ready() error {
+// ensureSegment starts a new segment if none is open or the current one is full.
+func (j *journal) ensureSegment() error {
 	if j.file != nil && j.segments[len(j.segments)-1].bytes < segmentBytes {
 		return nil
 	}
@@ -195,7 +201,7 @@ func (j *journal) ready() error {
 		j.file.Close()
 	}
 	g.bytes = int64(segmentHeadBytes)
-	j.file, j.filled, j.segments = f, g.bytes, append(j.segments, g)
+	j.file, j.fileBytes, j.segments = f, g.bytes, append(j.segments, g)
 	return nil
 }
 
@@ -225,7 +231,7 @@ func (j *journal) encode(edits []journalEdit) ([]byte, error) {
 	return out, nil
 }
 
-// castagnoli is the table of CRC-32C, which processors compute themselves.
+// castagnoli is the table for CRC-32C, which is hardware-accelerated.
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
 func (j *journal) encrypt(body []byte) ([]byte, error) {
@@ -236,10 +242,11 @@ func (j *journal) encrypt(body []byte) ([]byte, error) {
 	return j.seal.Seal(nonce, nonce, body, nil), nil
 }
 
-// trim removes the oldest segments as long as done says that nothing in them is needed. before is called once ahead of the first removal.
-func (j *journal) trim(done func(spaced, uint64) bool, before func() error) error {
+// trim deletes the oldest segments for as long as done reports that all their edits are no longer needed. It calls before once, ahead
+// of the first deletion.
+func (j *journal) trim(done func(spaceIncarnation, uint64) bool, before func() error) error {
 	n := 0
-	for n < len(j.segments) && !(n == len(j.segments)-1 && j.file != nil) && j.segments[n].finished(done) {
+	for n < len(j.segments) && !(n == len(j.segments)-1 && j.file != nil) && j.segments[n].isObsolete(done) {
 		n++
 	}
 	if n == 0 {
@@ -257,7 +264,8 @@ func (j *journal) trim(done func(spaced, uint64) bool, before func() error) erro
 	return j.files.SyncFolder(j.folder)
 }
 
-func (g *segment) finished(done func(spaced, uint64) bool) bool {
+// isObsolete reports whether done holds for the newest edit of every incarnation in the segment.
+func (g *segment) isObsolete(done func(spaceIncarnation, uint64) bool) bool {
 	for at, sequence := range g.newest {
 		if !done(at, sequence) {
 			return false
@@ -266,8 +274,8 @@ func (g *segment) finished(done func(spaced, uint64) bool) bool {
 	return true
 }
 
-// lastBytes gives the size of the last segment, zero without one.
-func (j *journal) lastBytes() int64 {
+// lastSegmentBytes gives the size of the last segment, zero without one.
+func (j *journal) lastSegmentBytes() int64 {
 	if len(j.segments) == 0 {
 		return 0
 	}

@@ -18,10 +18,11 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// registryCopy stands beside Badger's key registry, the only place of the keys that a database's tables are encrypted with.
+// registryCopy is the backup of Badger's key registry, which is the only place that holds the keys of the database's tables.
 const registryCopy = badger.KeyRegistryFileName + ".copy"
 
-// keyCheck is what KEYCHECK holds: a value that only the store's key gives and that says nothing of the key, or that there is none; and its own checksum.
+// keyCheck returns the content of KEYCHECK: a value derived from the key that does not reveal it ("plain" without a key), followed by a
+// checksum.
 func keyCheck(key []byte) ([]byte, error) {
 	text := "plain"
 	if key != nil {
@@ -39,9 +40,9 @@ func checksumLine(text string) string {
 	return "\n" + hex.EncodeToString(sum[:4]) + "\n"
 }
 
-// provesKey reports whether the folder says that key is the one it is locked with, or that it is plain and key is nil. It says nothing where an older program
-// made it, or when KEYCHECK is damaged. Another key is a WrongKey fault.
-func provesKey(dir string, key []byte) (bool, error) {
+// verifyKey reports whether KEYCHECK confirms key; a nil key matches an unencrypted folder. It returns false without an error if the
+// file is missing (older releases) or damaged, and a WrongKey fault if the file belongs to another key.
+func verifyKey(dir string, key []byte) (bool, error) {
 	raw, err := os.ReadFile(filepath.Join(dir, keyCheckName))
 	if errors.Is(err, fs.ErrNotExist) {
 		return false, nil
@@ -54,12 +55,12 @@ func provesKey(dir string, key []byte) (bool, error) {
 		return err == nil, err
 	}
 	if text, _, found := bytes.Cut(raw, []byte("\n")); found && string(raw) == string(text)+checksumLine(string(text)) {
-		return false, wrongKey(nil)
+		return false, errWrongKey(nil)
 	}
 	return false, nil
 }
 
-func wrongKey(err error) error {
+func errWrongKey(err error) error {
 	return &fault.Fault{
 		Code:     WrongKey,
 		Op:       "store.Open",
@@ -68,8 +69,8 @@ func wrongKey(err error) error {
 	}
 }
 
-// noteKey has the folder say from now on which key opens it.
-func noteKey(dir string, key []byte) error {
+// writeKeyCheck writes the KEYCHECK file for key.
+func writeKeyCheck(dir string, key []byte) error {
 	check, err := keyCheck(key)
 	if err != nil {
 		return err
@@ -77,13 +78,14 @@ func noteKey(dir string, key []byte) error {
 	return diskfile.Replace(filepath.Join(dir, keyCheckName), check, fileMode)
 }
 
-// sortKeyFault tells a damaged key registry from a wrong key: with a key that is proven it is damage.
-func sortKeyFault(err error, proven bool, folder string) error {
+// classifyKeyFault refines a WrongKey fault from Badger: if KEYCHECK confirmed the key, the registry is damaged; otherwise the cause is
+// uncertain.
+func classifyKeyFault(err error, proven bool, folder string) error {
 	switch {
 	case !fault.Is(err, WrongKey):
 		return err
 	case proven:
-		return corruptDatabase(err, folder)
+		return errCorruptDatabase(err, folder)
 	}
 	return fault.Wrap(
 		err,
@@ -94,21 +96,21 @@ func sortKeyFault(err error, proven bool, folder string) error {
 	)
 }
 
-// mendRegistry puts the copy of a damaged or missing key registry back, where the key is proven, and gives a sentence about it. What it cannot mend is found
-// when the database opens.
-func mendRegistry(folder string, key []byte) (said string, err error) {
-	if _, err := os.Stat(filepath.Join(folder, badger.ManifestFilename)); err != nil || registryOpens(folder, key) {
+// repairRegistry restores a damaged or missing key registry from its backup and returns a message about the repair, or "". The key must
+// have been verified. Damage that it cannot repair is detected when the database opens.
+func repairRegistry(folder string, key []byte) (message string, err error) {
+	if _, err := os.Stat(filepath.Join(folder, badger.ManifestFilename)); err != nil || canOpenRegistry(folder, key) {
 		return "", nil
 	}
 	kept, err := os.ReadFile(filepath.Join(folder, registryCopy))
-	if key != nil && (err != nil || !registryWhole(kept)) {
+	if key != nil && (err != nil || !isRegistryIntact(kept)) {
 		return "", nil
 	}
 	name := filepath.Join(folder, badger.KeyRegistryFileName)
-	if err := diskfile.Rename(name, name+asideMark+"0"); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := diskfile.Rename(name, name+damagedMark+"0"); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return "", folderFault(err, "store.Open", folder)
 	}
-	if key != nil { // a plain database's registry says nothing: Badger makes it anew
+	if key != nil { // an unencrypted database's registry holds nothing, and Badger recreates it
 		if err := diskfile.Replace(name, kept, fileMode); err != nil {
 			return "", err
 		}
@@ -116,10 +118,11 @@ func mendRegistry(folder string, key []byte) (said string, err error) {
 	return "The file " + badger.KeyRegistryFileName + " of the database was damaged. Its copy was put in its place; nothing was lost.", nil
 }
 
-// registryOpens reports whether Badger can read the folder's registry with key. Its lengths are checked first: Badger believes them.
-func registryOpens(folder string, key []byte) bool {
+// canOpenRegistry reports whether Badger can read the folder's registry with key. The lengths are checked first, because Badger trusts
+// them.
+func canOpenRegistry(folder string, key []byte) bool {
 	raw, err := os.ReadFile(filepath.Join(folder, badger.KeyRegistryFileName))
-	if err != nil || !registryWhole(raw) {
+	if err != nil || !isRegistryIntact(raw) {
 		return false
 	}
 	keys, err := badger.OpenKeyRegistry(badger.KeyRegistryOptions{Dir: folder, ReadOnly: true, EncryptionKey: key})
@@ -129,9 +132,9 @@ func registryOpens(folder string, key []byte) bool {
 	return keys.Close() == nil
 }
 
-// registryWhole checks a registry's entries against their checksums: 28 bytes of head, then entries of a length and a CRC-32C, each in four big-endian bytes,
-// and that many bytes.
-func registryWhole(raw []byte) bool {
+// isRegistryIntact verifies a registry's checksums. The file has a 28-byte header, then entries that consist of a length and a CRC-32C,
+// each as four big-endian bytes, and the data.
+func isRegistryIntact(raw []byte) bool {
 	const head, entryHead = 28, 8
 	if len(raw) < head {
 		return false
@@ -150,10 +153,10 @@ func registryWhole(raw []byte) bool {
 	return true
 }
 
-// keepRegistry renews the copy of an encrypted database's registry.
-func keepRegistry(folder string) error {
+// backUpRegistry updates the backup of the database's key registry.
+func backUpRegistry(folder string) error {
 	raw, err := os.ReadFile(filepath.Join(folder, badger.KeyRegistryFileName))
-	if err != nil || !registryWhole(raw) {
+	if err != nil || !isRegistryIntact(raw) {
 		return err
 	}
 	kept, err := os.ReadFile(filepath.Join(folder, registryCopy))

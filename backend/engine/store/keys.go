@@ -52,13 +52,14 @@ const (
 	famRedoRows   = 'K'
 )
 
-// spaceFamilies are the families that make up a space's committed state, ascending; its frontier travels beside them.
+// spaceFamilies lists, in ascending order, the key families that make up a space's committed state. The frontier is transferred
+// separately.
 const spaceFamilies = "BCDEHPQSX"
 
-// maxKeyBytes is above every key's length.
+// maxKeyBytes is an upper bound on the length of any key.
 const maxKeyBytes = 192
 
-// stagedKey is where a row waits that is to take the place of the one under key.
+// stagedKey returns the key under which an imported row is staged before it replaces the row at key.
 func stagedKey(key []byte) []byte {
 	return append(append(make([]byte, 0, 1+len(key)), famStaged), key...)
 }
@@ -97,7 +98,7 @@ func metaKey(name string) []byte { return append([]byte{famMeta}, name...) }
 
 func redoKey(n int) []byte { return binary.BigEndian.AppendUint32([]byte{famRedoRows}, uint32(n)) }
 
-// splitSpace takes family and space off a key of a space.
+// splitSpace parses a per-space key and returns the space and the bytes after it.
 func splitSpace(key []byte) (space record.Space, rest []byte, ok bool) {
 	if len(key) < 2 || len(key) < 2+int(key[1]) {
 		return "", nil, false
@@ -106,7 +107,7 @@ func splitSpace(key []byte) (space record.Space, rest []byte, ok bool) {
 	return record.Space(key[2:end]), key[end:], true
 }
 
-// splitEdit reads the edit id at the start of what splitSpace left; a sequence row has no sequence.
+// splitEdit parses the edit id at the start of the rest that splitSpace returned. For a sequence row, Sequence is zero.
 func splitEdit(rest []byte) (record.EditID, bool) {
 	var id record.EditID
 	if len(rest) < 24 {

@@ -13,24 +13,24 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// formatVersion is the newest folder layout and key layout that this program writes; it opens all up to it.
-//
-//	1: the first.
+// formatVersion is the version of the folder and key layout that this release writes. It opens every version up to this one. Version 1
+// is the first.
 const formatVersion = 1
 
 // The data folder. DESIGN.md says what each part is for.
 const (
-	formatName   = "FORMAT"   // formatVersion in decimal
-	lockName     = "LOCK"     // locked while a program has the folder open
-	currentName  = "CURRENT"  // name of the active folder below db
-	keyCheckName = "KEYCHECK" // which key the folder is locked with, without saying the key; tells a wrong key from damage
-	salvageName  = "SALVAGE"  // there only while a damaged database is replaced: the name under which it is set aside, below db
-	cleanName    = "CLEAN"    // there only between a clean Close and the next Open: where this device's incarnations stand
-	journalName  = "journal"  // segments 00000001.log, 00000002.log …
-	databases    = "db"       // one Badger folder; others are leftovers (removed) or were set aside (kept)
-	blobsName    = "blobs"    // ab/abcdef…: whole blobs; partial/abcdef…: downloads; held/abcdef…: who else keeps the blob
-	sealedName   = "sealed"   // the same for a store with a key: encrypted, under names that only the key tells
-	asideMark    = ".damaged-"
+	formatName    = "FORMAT"   // formatVersion in decimal
+	lockName      = "LOCK"     // locked while a program has the folder open
+	currentName   = "CURRENT"  // name of the active folder below db
+	keyCheckName  = "KEYCHECK" // identifies the folder's key without revealing it; distinguishes a wrong key from damage
+	salvageName   = "SALVAGE"  // exists only while a damaged database is being replaced; holds its new name below db
+	cleanName     = "CLEAN"    // exists only between a clean Close and the next Open; holds the ends of this device's incarnations
+	journalName   = "journal"  // segments 00000001.log, 00000002.log …
+	databasesName = "db"       // the active Badger folder, leftovers (deleted) and damaged ones (kept)
+	// ab/abcdef…: complete blobs; partial/abcdef…: downloads; held/abcdef…: another device that holds the blob
+	blobsName   = "blobs"
+	sealedName  = "sealed" // the same for an encrypted store, with file names derived from the key
+	damagedMark = ".damaged-"
 )
 
 const (
@@ -38,10 +38,12 @@ const (
 	fileMode   = 0o600
 )
 
-// formatUnspared is the layout of folders whose FORMAT has no spare: no program wrote a later one without.
-const formatUnspared = 1
+// formatWithoutBackup is the version of folders whose FORMAT has no backup copy; every release that writes a later version also writes
+// the copy.
+const formatWithoutBackup = 1
 
-// checkFormat reads FORMAT, or writes it in an empty folder. A damaged one says again what it said, so that a newer program's data is never taken for older.
+// checkFormat checks FORMAT, or creates it in a new folder. A damaged file is restored to its original version, so that a newer
+// release's data is never mistaken for older data.
 func checkFormat(dir string) error {
 	path := filepath.Join(dir, formatName)
 	_, err := diskfile.Load(path, fileMode, readFormat)
@@ -58,8 +60,8 @@ func checkFormat(dir string) error {
 		)
 	}
 	version := formatVersion
-	if _, used := os.Stat(filepath.Join(dir, databases)); used == nil {
-		version = formatUnspared
+	if _, used := os.Stat(filepath.Join(dir, databasesName)); used == nil {
+		version = formatWithoutBackup
 	}
 	return folderFault(diskfile.Renew(path, []byte(strconv.Itoa(version)+"\n"), fileMode), "store.Open", dir)
 }
@@ -79,7 +81,8 @@ func readFormat(path string) (int, error) {
 	return version, err
 }
 
-// readNumber reads a file that holds a number above 0 in a line of its own. Without the line's end it was cut, and may have been a longer one.
+// readNumber reads a file that holds one line with a positive number. A missing newline means that the file was truncated and the
+// number may have been longer.
 func readNumber(path string) (int, error) {
 	raw, err := os.ReadFile(path)
 	if err != nil {
@@ -93,8 +96,8 @@ func readNumber(path string) (int, error) {
 	return number, nil
 }
 
-// currentDatabase gives the name of the active database folder, making the first one's name durable in a new data folder. Where CURRENT is damaged, its spare
-// tells, or the folders that there are: the oldest is whole, as one that is to take its place may not be filled yet.
+// currentDatabase returns the name of the active database folder, and creates CURRENT in a new data folder. If CURRENT is damaged it
+// uses the backup copy, or else the oldest existing folder, because a newer one may be a replacement that is only partly filled.
 func currentDatabase(dir string) (string, error) {
 	path := filepath.Join(dir, currentName)
 	current, err := readNumber(path)
@@ -123,9 +126,9 @@ func switchDatabase(dir, name string) error {
 	return diskfile.ReplaceBoth(filepath.Join(dir, currentName), []byte(name+"\n"), fileMode)
 }
 
-// databaseNumbers gives the database folders that are neither set aside nor anything else.
+// databaseNumbers returns the numbers of the database folders, excluding damaged ones that were moved aside.
 func databaseNumbers(dir string) (numbers []int, err error) {
-	entries, err := os.ReadDir(filepath.Join(dir, databases))
+	entries, err := os.ReadDir(filepath.Join(dir, databasesName))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, folderFault(err, "store.Open", dir)
 	}
@@ -137,15 +140,15 @@ func databaseNumbers(dir string) (numbers []int, err error) {
 	return numbers, nil
 }
 
-// nextDatabase gives a folder name that was never used: one more than the highest, those set aside included.
+// nextDatabase returns an unused folder name: the highest number plus one, counting damaged folders too.
 func nextDatabase(dir string) string {
-	entries, err := os.ReadDir(filepath.Join(dir, databases))
+	entries, err := os.ReadDir(filepath.Join(dir, databasesName))
 	if err != nil {
 		return "1"
 	}
 	highest := 0
 	for _, e := range entries {
-		name, _, _ := strings.Cut(e.Name(), asideMark)
+		name, _, _ := strings.Cut(e.Name(), damagedMark)
 		if n, err := strconv.Atoi(name); err == nil {
 			highest = max(highest, n)
 		}
@@ -153,9 +156,10 @@ func nextDatabase(dir string) string {
 	return strconv.Itoa(highest + 1)
 }
 
-// dropLeftovers removes database folders that a restore left behind before or after it switched CURRENT. Damaged ones stay.
-func dropLeftovers(dir, current string) error {
-	entries, err := os.ReadDir(filepath.Join(dir, databases))
+// removeStaleDatabases deletes the database folders that a restore left behind before or after switching CURRENT. Damaged ones are
+// kept.
+func removeStaleDatabases(dir, current string) error {
+	entries, err := os.ReadDir(filepath.Join(dir, databasesName))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
@@ -166,14 +170,14 @@ func dropLeftovers(dir, current string) error {
 		if _, err := strconv.Atoi(e.Name()); err != nil || e.Name() == current {
 			continue
 		}
-		if err := os.RemoveAll(filepath.Join(dir, databases, e.Name())); err != nil {
+		if err := os.RemoveAll(filepath.Join(dir, databasesName, e.Name())); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// folderFault gives an error of the file system the code and the sentence that fit.
+// folderFault wraps a file system error in a fault with a matching code and message. Nil and existing faults pass through.
 func folderFault(err error, op, path string) error {
 	if err == nil {
 		return nil

@@ -14,15 +14,16 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Retire refuses new edits of this device in the spaces named, and in no others, until it is called again: the device is about to leave them. It is forgotten
-// by Close.
+// Retire makes Append reject edits in exactly the given spaces, which the device is about to leave. Each call replaces the previous
+// list, and the list is not persisted.
 func (s *Store) Retire(spaces ...record.Space) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.retired = spaces
 }
 
-func (s *Store) retiring(space record.Space) error {
+// checkNotRetired returns a forbidden fault if Retire has blocked edits in the space.
+func (s *Store) checkNotRetired(space record.Space) error {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
 	if !slices.Contains(s.retired, space) {
@@ -36,15 +37,16 @@ func (s *Store) retiring(space record.Space) error {
 	)
 }
 
-// Leave removes everything that is held of the spaces: records, history, log, tentative edits of others, and the files that only they name. What is left goes
-// into a new database, so that nothing of them stays on the disk; a crash leaves them whole or gone, but for the files, which go first: whoever leaves again
-// leaves nothing. Edits of this device that are not decided yet are a conflict: then nothing is done.
+// Leave deletes everything stored for the spaces: records, history, log, other devices' tentative edits, and blobs that no other space
+// references. The remaining rows are copied to a new database so that no trace stays on disk. After a crash the spaces are either
+// intact or gone, except that blobs are deleted first; calling Leave again finishes the job. If this device has uncommitted edits in
+// the spaces, Leave does nothing and returns a conflict.
 func (s *Store) Leave(ctx context.Context, spaces ...record.Space) error {
 	if err := s.leave(ctx, spaces); err != nil {
 		return err
 	}
-	s.rotate.Store(true) // the journal may hold edits of the spaces, decided as they are
-	signal(s.tidy)
+	s.rotate.Store(true) // the journal may still hold committed edits of the spaces
+	signal(s.trimSignal)
 	return s.Settle(ctx)
 }
 
@@ -52,7 +54,7 @@ func (s *Store) leave(ctx context.Context, spaces []record.Space) error {
 	const op = "store.Leave"
 	s.writing.Lock()
 	defer s.writing.Unlock()
-	if err := s.mend(); err != nil {
+	if err := s.repairIfBroken(); err != nil {
 		return err
 	}
 	s.mu.RLock()
@@ -63,36 +65,36 @@ func (s *Store) leave(ctx context.Context, spaces []record.Space) error {
 		}
 	}
 	s.mu.RUnlock()
-	files, err := s.filesOnlyOf(spaces)
+	files, err := s.blobsExclusiveTo(spaces)
 	if err != nil {
 		return err
 	}
-	// The files go first: nothing tells of them any more once the rows are gone.
+	// Delete the blobs first: once the rows are gone, nothing refers to them.
 	if err := s.blobs.remove(files); err != nil {
 		return err
 	}
 	return s.rebuild(func(fresh *database) error {
-		w := &rowCopy{fresh: fresh, room: s.room}
-		if err := s.copyRows(ctx, op, w, func(key []byte) []byte { return outside(key, spaces) }); err != nil {
+		w := &rowCopier{fresh: fresh, diskGuard: s.diskGuard}
+		if err := s.copyRows(ctx, op, w, func(key []byte) []byte { return keyUnlessInSpaces(key, spaces) }); err != nil {
 			return err
 		}
-		if err := s.keepDecided(w, spaces); err != nil {
+		if err := s.saveLeftSequences(w, spaces); err != nil {
 			return err
 		}
 		return w.flush()
 	})
 }
 
-// ofSpaces are the families whose rows go with a space that is left.
-const ofSpaces = spaceFamilies + "FIOTZ"
+// familiesDeletedOnLeave lists the key families whose rows are deleted when their space is left.
+const familiesDeletedOnLeave = spaceFamilies + "FIOTZ"
 
-// outside gives a row's key unless the row is one of the spaces.
-func outside(key []byte, spaces []record.Space) []byte {
+// keyUnlessInSpaces returns key, or nil if the row belongs to one of the spaces.
+func keyUnlessInSpaces(key []byte, spaces []record.Space) []byte {
 	named := key
 	if key[0] == famStaged {
 		named = key[1:]
 	}
-	if bytes.IndexByte([]byte(ofSpaces), named[0]) < 0 {
+	if bytes.IndexByte([]byte(familiesDeletedOnLeave), named[0]) < 0 {
 		return key
 	}
 	if space, _, ok := splitSpace(named); ok && slices.Contains(spaces, space) {
@@ -101,9 +103,10 @@ func outside(key []byte, spaces []record.Space) []byte {
 	return key
 }
 
-// keepDecided notes how far this device's own edits of the spaces are decided. The journal may hold them for a while, and they must not come back from it as
-// tentative; whoever takes part in a space again follows its commits from the first one, so the rows of the committed state cannot say it.
-func (s *Store) keepDecided(w *rowCopy, spaces []record.Space) error {
+// saveLeftSequences records how far this device's edits in the spaces are committed, so that those still in the journal are not
+// replayed as tentative. The committed-sequence rows cannot serve for this, because a device that rejoins a space applies its commits
+// from the first one.
+func (s *Store) saveLeftSequences(w *rowCopier, spaces []record.Space) error {
 	return s.db.view("store.Leave", func(txn *badger.Txn) error {
 		for _, space := range spaces {
 			err := scan(txn, append(spaceKey(famSequence, space), s.device[:]...), func(key, value []byte) error {
@@ -115,7 +118,7 @@ func (s *Store) keepDecided(w *rowCopy, spaces []record.Space) error {
 				}
 				before, _ := decodeSequence(raw)
 				if now, found := decodeSequence(value); !found || now.Sequence <= before.Sequence {
-					return nil // left before it had caught up
+					return nil // the space was left again before it had caught up
 				}
 				return w.put(key, value)
 			})
@@ -127,9 +130,9 @@ func (s *Store) keepDecided(w *rowCopy, spaces []record.Space) error {
 	})
 }
 
-// decided gives the highest sequence of an incarnation of this device that needs no journal: committed, or committed when its space was left. The caller holds
-// mu, or is alone.
-func (s *Store) decided(at spaced) uint64 {
+// decidedSequence returns the highest sequence of one of this device's incarnations that no longer needs the journal, because it is
+// committed or was committed when its space was left. The caller holds mu or has exclusive access.
+func (s *Store) decidedSequence(at spaceIncarnation) uint64 {
 	sequence := s.committedSequence(at.space, at.Incarnation).Sequence
 	err := s.db.View(func(txn *badger.Txn) error {
 		raw, err := get(txn, incarnationKey(famLeft, at.space, at.Incarnation))
@@ -143,8 +146,8 @@ func (s *Store) decided(at spaced) uint64 {
 	return sequence
 }
 
-// filesOnlyOf gives the blobs that edits of the spaces name and no others.
-func (s *Store) filesOnlyOf(spaces []record.Space) ([]record.Hash, error) {
+// blobsExclusiveTo returns the blobs that are referenced by edits in the given spaces and in no others.
+func (s *Store) blobsExclusiveTo(spaces []record.Space) ([]record.Hash, error) {
 	ours, others := map[record.Hash]bool{}, map[record.Hash]bool{}
 	note := func(space record.Space, hash record.Hash) {
 		if slices.Contains(spaces, space) {
@@ -179,7 +182,7 @@ func (s *Store) filesOnlyOf(spaces []record.Space) ([]record.Hash, error) {
 	return only, err
 }
 
-// remove deletes blobs, whole ones and downloads.
+// remove deletes blobs together with their partial and damaged copies.
 func (b *Blobs) remove(hashes []record.Hash) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -18,8 +18,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// complete checks the config and fills in what may be left out.
-func (c *Config) complete() error {
+// validateAndSetDefaults validates the configuration and fills in the optional fields.
+func (c *Config) validateAndSetDefaults() error {
 	refuse := func(why string) error { return fault.New(fault.Invalid, "store.Open", why) }
 	switch {
 	case c.Dir == "":
@@ -44,13 +44,13 @@ func (c *Config) complete() error {
 	return nil
 }
 
-// load builds what is kept in memory from the database. Views and tentative edits of before are forgotten.
+// load rebuilds the in-memory state from the database, discarding cached views and the previous tentative edits.
 func (s *Store) load() error {
 	s.frontiers = map[record.Space]record.Frontier{}
 	s.pending = newPendingSet()
 	s.views = map[record.ID]*record.State{}
-	s.recent = recent{}
-	s.places = map[record.ID]record.Space{}
+	s.recent = recentCache{}
+	s.spaceHints = map[record.ID]record.Space{}
 	s.previews = map[record.ID]*record.State{}
 	s.imports, s.shown = map[record.Space]bool{}, map[record.Space]bool{}
 	s.raft = RaftPosition{}
@@ -75,14 +75,14 @@ func (s *Store) load() error {
 			return err
 		}
 		edits, err := loadTentative(txn)
-		s.arrange(edits)
+		s.setTentative(edits)
 		return err
 	})
 }
 
 func (s *Store) loadImports(txn *badger.Txn) error {
 	return scan(txn, []byte{famImport}, func(key, value []byte) error {
-		var begun importing
+		var begun importMarker
 		space, _, ok := splitSpace(key)
 		if !ok {
 			return nil
@@ -97,13 +97,14 @@ func (s *Store) loadImports(txn *badger.Txn) error {
 	})
 }
 
-// loadTentative reads the tentative edits; keys ascend, so those of one incarnation come in order. What is decided is jumped over: its rows were removed, but
-// the database goes on holding them until it joins its tables, and there may be millions. One can also be left where the database's copy of a saved edit came
-// late.
+// loadTentative reads the tentative edits, ordered by sequence within each incarnation. It seeks past committed sequences: Badger keeps
+// their tombstones until compaction, and there may be millions. A live row for a committed edit can also remain if its deferred write
+// came late.
 func loadTentative(txn *badger.Txn) (edits []*record.Edit, err error) {
-	var at spaced
+	var at spaceIncarnation
 	var decided uint64
-	rows := txn.NewIterator(badger.IteratorOptions{Prefix: []byte{famTentative}, AllVersions: true}) // with the removed ones, so that it stops at each
+	// include tombstones, so that the iterator stops at them and can seek
+	rows := txn.NewIterator(badger.IteratorOptions{Prefix: []byte{famTentative}, AllVersions: true})
 	defer rows.Close()
 	var last []byte
 	for rows.Rewind(); rows.Valid(); {
@@ -114,7 +115,7 @@ func loadTentative(txn *badger.Txn) (edits []*record.Edit, err error) {
 			rows.Next()
 			continue
 		}
-		if here := (spaced{space, id.Incarnation}); here != at {
+		if here := (spaceIncarnation{space, id.Incarnation}); here != at {
 			raw, err := get(txn, incarnationKey(famSequence, space, id.Incarnation))
 			if err != nil {
 				return nil, err
@@ -153,16 +154,16 @@ func decodeTentative(value []byte) (*record.Edit, error) {
 	return record.Open(sealed)
 }
 
-// arrange makes edits, each once and in any order, the tentative ones. What stands behind a gap of an incarnation cannot be offered to anybody yet: it stays
-// out until what is missing comes back.
-func (s *Store) arrange(edits []*record.Edit) {
+// setTentative replaces the tentative set with edits, which must be distinct but may be in any order. Edits that follow a gap in their
+// incarnation cannot be sent to anyone, so they are left out until the missing ones return.
+func (s *Store) setTentative(edits []*record.Edit) {
 	slices.SortFunc(edits, func(a, b *record.Edit) int {
 		return cmp.Or(cmp.Compare(a.Space, b.Space), a.ID.Compare(b.ID))
 	})
 	s.pending = newPendingSet()
 	const missing = "Some changes of this device are missing from its journal. They come back from other devices that hold them."
 	for _, e := range edits {
-		tail := s.pending.tails[spaced{e.Space, e.ID.Incarnation}]
+		tail := s.pending.tails[spaceIncarnation{e.Space, e.ID.Incarnation}]
 		if n := len(tail); n > 0 && (tail[n-1].ID.Sequence+1 != e.ID.Sequence || tail[n-1].Sealed.Hash() != e.Previous) {
 			if !slices.Contains(s.health.damage, missing) {
 				s.health.damage = append(s.health.damage, missing)
@@ -174,26 +175,27 @@ func (s *Store) arrange(edits []*record.Edit) {
 	}
 }
 
-// replay opens the journal and adds the edits that the database lacks: Badger syncs nothing on Windows, and may have been set aside.
-func (s *Store) replay(ctx context.Context, clean cleanMarker) error {
+// replayJournal opens the journal and adds the edits that the database lacks, for example because Badger does not sync on Windows or a
+// damaged database was replaced.
+func (s *Store) replayJournal(ctx context.Context, clean cleanMarker) error {
 	seal, err := journalCipher(s.cfg.Key)
 	if err != nil {
 		return err
 	}
 	var kept []*record.Edit
-	seen := map[record.Hash]bool{}    // a segment that was rescued may stand twice
-	lost := map[spacedEdit]lostEdit{} // by the id under which a lost edit was offered again
-	decided := map[spaced]uint64{}    // how far each incarnation is
+	seen := map[record.Hash]bool{}           // the edits of a rescued segment may appear twice
+	lost := map[spaceEditID]lostEdit{}       // keyed by the id under which the lost edit was reissued
+	decided := map[spaceIncarnation]uint64{} // cache of decidedSequence
 	each := func(e journalEdit, h *record.Header) error {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
 		if e.Lost != nil {
-			lost[spacedEdit{h.Space, h.ID}] = *e.Lost
+			lost[spaceEditID{h.Space, h.ID}] = *e.Lost
 		}
-		at := spaced{h.Space, h.ID.Incarnation}
+		at := spaceIncarnation{h.Space, h.ID.Incarnation}
 		if _, known := decided[at]; !known {
-			decided[at] = s.decided(at)
+			decided[at] = s.decidedSequence(at)
 		}
 		if decided[at] >= h.ID.Sequence || s.pending.find(h.Space, h.ID) != nil {
 			return nil
@@ -209,22 +211,22 @@ func (s *Store) replay(ctx context.Context, clean cleanMarker) error {
 	if err != nil {
 		return folderFault(err, "store.Open", filepath.Join(s.cfg.Dir, journalName))
 	}
-	s.health.damage = append(slices.Clone(s.health.opening), s.journal.damage...)
-	s.health.journal.Store(s.journal.bytes())
-	if kept, err = s.withoutLost(kept, lost); err != nil {
+	s.health.damage = append(slices.Clone(s.health.openRepairs), s.journal.damage...)
+	s.health.journalBytes.Store(s.journal.totalBytes())
+	if kept, err = s.excludeLostEdits(kept, lost); err != nil {
 		return err
 	}
-	if err := s.adopt(kept, lost); err != nil {
+	if err := s.adoptJournalEdits(kept, lost); err != nil {
 		return err
 	}
-	s.own = clean.Own
-	s.checkOwn()
+	s.ownTails = clean.Own
+	s.dropStaleOwnTails()
 	s.startClock()
 	return nil
 }
 
-// withoutLost leaves out the journal's edits that lost their ids: those that were set aside, and those that are offered again under other ids.
-func (s *Store) withoutLost(kept []*record.Edit, lost map[spacedEdit]lostEdit) ([]*record.Edit, error) {
+// excludeLostEdits filters out the journal's edits that lost their ids, that is, those quarantined or reissued.
+func (s *Store) excludeLostEdits(kept []*record.Edit, lost map[spaceEditID]lostEdit) ([]*record.Edit, error) {
 	gone := map[lostEdit]bool{}
 	for _, was := range lost {
 		gone[was] = true
@@ -246,40 +248,40 @@ func (s *Store) withoutLost(kept []*record.Edit, lost map[spacedEdit]lostEdit) (
 	return left, err
 }
 
-// spacedEdit is an edit's id with its space.
-type spacedEdit struct {
+// spaceEditID is an edit's id with its space.
+type spaceEditID struct {
 	space record.Space
 	record.EditID
 }
 
-// adopt adds edits of the journal to memory and database.
-func (s *Store) adopt(kept []*record.Edit, lost map[spacedEdit]lostEdit) error {
-	s.settleReissued(lost)
+// adoptJournalEdits adds edits replayed from the journal to memory and to the database.
+func (s *Store) adoptJournalEdits(kept []*record.Edit, lost map[spaceEditID]lostEdit) error {
+	s.recordReissues(lost)
 	for _, e := range kept {
-		s.oweEdit(e)
+		s.deferEditRow(e)
 	}
 	if len(kept) > 0 {
 		for _, tail := range s.pending.tails {
 			kept = append(kept, tail...)
 		}
-		s.arrange(kept)
+		s.setTentative(kept)
 	}
-	return s.payOwed()
+	return s.flushDeferred()
 }
 
-// checkOwn drops clean incarnations that the data contradicts: something longer is known.
-func (s *Store) checkOwn() {
-	if s.own == nil {
-		s.own = map[record.Space]ownTail{}
+// dropStaleOwnTails forgets the incarnations from the clean marker whose end does not match the stored edits.
+func (s *Store) dropStaleOwnTails() {
+	if s.ownTails == nil {
+		s.ownTails = map[record.Space]ownTail{}
 	}
-	for space, tail := range s.own {
-		if held, hash := s.heldEnd(space, tail.Incarnation); held != tail.Sequence || hash != tail.Hash || tail.Incarnation.Device != s.device {
-			delete(s.own, space)
+	for space, tail := range s.ownTails {
+		if held, hash := s.lastHeld(space, tail.Incarnation); held != tail.Sequence || hash != tail.Hash || tail.Incarnation.Device != s.device {
+			delete(s.ownTails, space)
 		}
 	}
 }
 
-// startClock makes sure that no stamp is issued at or below what is stored.
+// startClock starts the hybrid clock above every commit and every tentative edit of this device.
 func (s *Store) startClock() {
 	var floor clock.Stamp
 	for _, f := range s.frontiers {
@@ -293,13 +295,14 @@ func (s *Store) startClock() {
 			floor = max(floor, e.Time)
 		}
 	}
-	s.opened = floor
+	s.newestAtOpen = floor
 	s.hybrid.Store(clock.NewHybrid(s.cfg.Wall, floor))
 }
 
-// heldEnd gives the highest sequence of an incarnation that is held or committed, and the hash of that edit. The caller holds mu, or is alone.
-func (s *Store) heldEnd(space record.Space, i record.Incarnation) (uint64, record.Hash) {
-	if tail := s.pending.tails[spaced{space, i}]; len(tail) > 0 {
+// lastHeld returns the sequence and hash of an incarnation's newest tentative or committed edit. The caller holds mu or has exclusive
+// access.
+func (s *Store) lastHeld(space record.Space, i record.Incarnation) (uint64, record.Hash) {
+	if tail := s.pending.tails[spaceIncarnation{space, i}]; len(tail) > 0 {
 		last := tail[len(tail)-1]
 		return last.ID.Sequence, last.Sealed.Hash()
 	}
@@ -307,17 +310,18 @@ func (s *Store) heldEnd(space record.Space, i record.Incarnation) (uint64, recor
 	return c.Sequence, c.Hash
 }
 
-// joinedEnd is heldEnd for others: tentative edits behind a gap, which a damaged database can leave, do not count, so that what is missing is sent again.
-func (s *Store) joinedEnd(space record.Space, i record.Incarnation) (uint64, record.Hash) {
+// lastContiguous is like lastHeld but ignores tentative edits after a gap, which a damaged database can leave, so that peers send the
+// missing edits again.
+func (s *Store) lastContiguous(space record.Space, i record.Incarnation) (uint64, record.Hash) {
 	c := s.committedSequence(space, i)
-	if tail := s.pending.tails[spaced{space, i}]; len(tail) > 0 && tail[0].ID.Sequence <= c.Sequence+1 {
+	if tail := s.pending.tails[spaceIncarnation{space, i}]; len(tail) > 0 && tail[0].ID.Sequence <= c.Sequence+1 {
 		last := tail[len(tail)-1]
 		return last.ID.Sequence, last.Sealed.Hash()
 	}
 	return c.Sequence, c.Hash
 }
 
-// committedSequence reads how far an incarnation is committed. An unreadable row counts as nothing: Verify reports it.
+// committedSequence returns an incarnation's newest committed edit. An unreadable row counts as absent; Verify reports it.
 func (s *Store) committedSequence(space record.Space, i record.Incarnation) (c committedSequence) {
 	err := s.db.View(func(txn *badger.Txn) error {
 		raw, err := get(txn, incarnationKey(famSequence, space, i))

@@ -8,7 +8,7 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// lockFolder makes sure that one program at a time works on the folder. Closing the file releases it.
+// lockFolder takes the exclusive lock that keeps other processes out of the folder. Closing the file releases it.
 func lockFolder(dir string) (*os.File, error) {
 	f, err := os.OpenFile(filepath.Join(dir, lockName), os.O_RDWR|os.O_CREATE, fileMode)
 	if err != nil {

@@ -9,13 +9,14 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// lockFile takes the operating system's lock on an open file; it goes when the file is closed or the process ends. held: another has it.
+// lockFile takes an exclusive lock that lasts until the file is closed or the process exits. held reports that another process has the
+// lock.
 func lockFile(f *os.File) (held bool, err error) {
 	err = unix.Flock(int(f.Fd()), unix.LOCK_EX|unix.LOCK_NB)
 	return errors.Is(err, unix.EWOULDBLOCK), err
 }
 
-// folderIdentity names a folder as the disk knows it, so that a copy of the folder is told from the folder itself.
+// folderIdentity returns a folder's device and inode numbers, which distinguish it from a copy.
 func folderIdentity(path string) (device, file uint64, err error) {
 	var stat unix.Stat_t
 	if err := unix.Stat(path, &stat); err != nil {

@@ -7,7 +7,8 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-// lockFile takes the operating system's lock on an open file; it goes when the file is closed or the process ends. held: another has it.
+// lockFile takes an exclusive lock that lasts until the file is closed or the process exits. held reports that another process has the
+// lock.
 func lockFile(f *os.File) (held bool, err error) {
 	const whole = ^uint32(0)
 	err = windows.LockFileEx(
@@ -21,7 +22,7 @@ func lockFile(f *os.File) (held bool, err error) {
 	return errors.Is(err, windows.ERROR_LOCK_VIOLATION), err
 }
 
-// folderIdentity names a folder as the disk knows it, so that a copy of the folder is told from the folder itself.
+// folderIdentity returns a folder's volume serial number and file index, which distinguish it from a copy.
 func folderIdentity(path string) (device, file uint64, err error) {
 	name, err := windows.UTF16PtrFromString(path)
 	if err != nil {

@@ -12,7 +12,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// ParkedEdit is an edit that the group did not apply, or could not evaluate, and that nobody has settled yet.
+// ParkedEdit is an edit that the leader rejected or could not evaluate, and that nobody has resolved yet.
 type ParkedEdit struct {
 	Edit    *record.Edit
 	Outcome *record.Outcome
@@ -30,9 +30,10 @@ func (s *Store) PendingEdit(id record.EditID) (*record.Edit, bool) {
 	return nil, false
 }
 
-// Outcome gives the group's decision on an edit; false while there is none, or when the log was trimmed behind it and the edit is not parked.
+// Outcome returns the leader's decision on an edit. It returns false if there is none yet, or if the commit was trimmed from the log
+// and the edit is not parked.
 func (s *Store) Outcome(edit record.EditID) (*record.Outcome, bool) {
-	c, err := s.committedEdit(edit)
+	c, err := s.findCommit(edit)
 	if err != nil || c == nil {
 		return nil, false
 	}
@@ -43,20 +44,20 @@ func (s *Store) Outcome(edit record.EditID) (*record.Outcome, bool) {
 	return o, true
 }
 
-// Edit gives an edit, tentative or committed as far as the log reaches back; nil, nil when it is not kept.
+// Edit returns a tentative edit or a committed one that is still in the log; otherwise nil, nil.
 func (s *Store) Edit(id record.EditID) (*record.Edit, error) {
 	if e, found := s.PendingEdit(id); found {
 		return e, nil
 	}
-	c, err := s.committedEdit(id)
+	c, err := s.findCommit(id)
 	if err != nil || c == nil {
 		return nil, err
 	}
 	return record.Open(c.Sealed)
 }
 
-// committedEdit looks for an edit's commit in all spaces.
-func (s *Store) committedEdit(id record.EditID) (*Commit, error) {
+// findCommit looks for an edit's commit in all spaces.
+func (s *Store) findCommit(id record.EditID) (*Commit, error) {
 	s.mu.RLock()
 	spaces := s.spacesLocked(record.ID{})
 	r, err := s.readerLocked()
@@ -73,8 +74,8 @@ func (s *Store) committedEdit(id record.EditID) (*Commit, error) {
 	return nil, nil
 }
 
-// Parked gives at most limit.PageRowsMax parked and poisonous edits that nobody settled, after cursor ("" is the first page), and the next cursor ("" at the
-// end).
+// Parked returns a page of up to limit.PageRowsMax unresolved parked and poison edits, and the cursor of the next page. The cursor is
+// "" for the first page and after the last.
 func (s *Store) Parked(ctx context.Context, cursor string) ([]ParkedEdit, string, error) {
 	const op = "store.Parked"
 	from, err := hex.DecodeString(cursor)
@@ -97,16 +98,16 @@ func (s *Store) Parked(ctx context.Context, cursor string) ([]ParkedEdit, string
 			return errStop
 		}
 		if space, _, _ := splitSpace(key); !slices.Contains(spaces, space) {
-			return nil // half of a space is none
+			return nil // skip spaces that are only partly imported
 		}
-		p, err := parkedOf(value)
+		p, err := decodeParkedEdit(value)
 		page = append(page, p)
 		return err
 	})
 	return page, next, r.db.readFault(err, op)
 }
 
-func parkedOf(row []byte) (ParkedEdit, error) {
+func decodeParkedEdit(row []byte) (ParkedEdit, error) {
 	var c Commit
 	p := ParkedEdit{Outcome: &record.Outcome{}}
 	if err := record.Decode(row, &c); err != nil {
@@ -116,7 +117,7 @@ func parkedOf(row []byte) (ParkedEdit, error) {
 		return p, err
 	}
 	edit, err := record.Open(c.Sealed)
-	if err != nil { // a poisonous edit may be unreadable: its header names it all the same
+	if err != nil { // a poison edit may be unreadable, but its header still identifies it
 		edit = &record.Edit{Sealed: c.Sealed}
 		err = record.Decode(c.Sealed.Header, &edit.Header)
 	}
@@ -124,11 +125,12 @@ func parkedOf(row []byte) (ParkedEdit, error) {
 	return p, err
 }
 
-// Refused reports whether the group has decided on a record's creation, and it did not come about: the record is not there, and its history tells of what was
-// parked.
+// CreationRejected reports whether the leader rejected a record's creation: the record does not exist, but it has history rows for the
+// parked edit.
 func (s *Store) Refused(space record.Space, id record.ID) (bool, error) {
 	committed, err := s.CommittedIn(space, id)
-	if err != nil || committed != nil || s.Frontier(space).Commit == 0 { // the rows of a space that is coming in tell nothing yet
+	// the rows of a space that is being imported are not conclusive
+	if err != nil || committed != nil || s.Frontier(space).Commit == 0 {
 		return false, err
 	}
 	r, err := s.reader()
@@ -136,12 +138,12 @@ func (s *Store) Refused(space record.Space, id record.ID) (bool, error) {
 		return false, err
 	}
 	defer r.close()
-	told := false
+	hasHistory := false
 	err = scanKeys(r.txn, recordKey(famHistory, space, id), func([]byte) error {
-		told = true
+		hasHistory = true
 		return errStop
 	})
-	return told, r.db.readFault(err, "store.Refused")
+	return hasHistory, r.db.readFault(err, "store.Refused")
 }
 
 // Conflicted gives the ids of all records whose committed state holds an open conflict or a duplicate, by space and id.
@@ -191,14 +193,15 @@ func (s *Store) History(ctx context.Context, id record.ID) ([]record.Change, err
 	if len(tentative) == 0 {
 		return all, nil
 	}
-	committed, err := s.find(r, spaces, id)
+	committed, err := s.findCommitted(r, spaces, id)
 	if err != nil {
 		return nil, err
 	}
 	return append(all, tentativeChanges(id, committed, tentative)...), nil
 }
 
-// EachOverwritten goes through the committed changes of all records that took a value's place, in one pass over the disk. An error of yield ends it.
+// EachOverwritten calls yield for every committed history row that replaced an earlier value, in one pass over the database. It stops
+// at the first error.
 func (s *Store) EachOverwritten(ctx context.Context, yield func(record.ID, *record.Change) error) error {
 	s.mu.RLock()
 	spaces := s.spacesLocked(record.ID{})
@@ -226,7 +229,7 @@ func (s *Store) EachOverwritten(ctx context.Context, yield func(record.ID, *reco
 	return nil
 }
 
-// tentativeChanges derives the rows of tentative edits, each on top of those before it.
+// tentativeChanges computes the history rows of tentative edits, applying each on top of the previous ones.
 func tentativeChanges(id record.ID, state *record.State, tentative []*record.Edit) []record.Change {
 	var all []record.Change
 	for _, e := range tentative {
@@ -242,7 +245,7 @@ func tentativeChanges(id record.ID, state *record.State, tentative []*record.Edi
 	return all
 }
 
-// Meta gives a named value of the program, nil when there is none.
+// Meta returns a local metadata value, or nil if there is none.
 func (s *Store) Meta(name string) ([]byte, error) {
 	r, err := s.reader()
 	if err != nil {
@@ -252,17 +255,17 @@ func (s *Store) Meta(name string) ([]byte, error) {
 	return r.get("store.Meta", metaKey(name))
 }
 
-// metaBytesMax bounds a named value.
+// metaBytesMax is the maximum size of a metadata value.
 const metaBytesMax = 64 << 10
 
-// SetMeta stores a named value of the program, at most 64 KiB under a name of at most limit.NameBytesMax bytes, durably; nil removes it.
+// SetMeta durably stores a local metadata value of up to 64 KiB under a name of up to limit.NameBytesMax bytes. A nil value deletes it.
 func (s *Store) SetMeta(ctx context.Context, name string, value []byte) error {
 	if len(name) == 0 || len(name) > limit.NameBytesMax || len(value) > metaBytesMax {
 		return fault.New(fault.Invalid, "store.SetMeta", "The name or the value of a setting is too long.")
 	}
 	s.writing.Lock()
 	defer s.writing.Unlock()
-	var c change
+	var c storeUpdate
 	if value == nil {
 		c.set.remove(metaKey(name))
 	} else {
@@ -274,7 +277,7 @@ func (s *Store) SetMeta(ctx context.Context, name string, value []byte) error {
 	return s.syncDatabase()
 }
 
-// MetaNames gives the names with a prefix, ordered.
+// MetaNames returns the sorted metadata names that start with prefix.
 func (s *Store) MetaNames(prefix string) ([]string, error) {
 	r, err := s.reader()
 	if err != nil {

@@ -24,7 +24,7 @@ import (
 type manifest struct {
 	path    string
 	missing bool
-	end     int64 // behind the last whole set of changes
+	end     int64 // offset after the last intact change set
 	tables  map[uint64]badger.TableManifest
 }
 
@@ -44,44 +44,45 @@ func readManifest(o badger.Options) (manifest, error) {
 	return m, err
 }
 
-// stray is a table that lies in a database folder and is not named by the manifest.
-type stray struct {
+// orphanTable is a table file that the manifest does not list.
+type orphanTable struct {
 	id     uint64
-	key    uint64 // the number of the data key that it is encrypted with; 0: none
+	key    uint64 // id of the data key that encrypts it, or 0
 	newest uint64 // the version of its newest row
-	wrong  error  // it cannot be read
+	err    error  // why it cannot be read, or nil
 }
 
-// strays gives the tables that the manifest does not name, in the order of their numbers. Badger removes them when it opens the folder.
-func (m *manifest) strays(o badger.Options) ([]stray, error) {
+// orphanTables returns the tables that the manifest does not list, ordered by id. Badger deletes them when it opens the folder.
+func (m *manifest) orphanTables(o badger.Options) ([]orphanTable, error) {
 	entries, err := os.ReadDir(o.Dir)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
-	var all []stray
+	var all []orphanTable
 	for _, e := range entries {
 		id, isTable := table.ParseFileID(e.Name())
 		if _, named := m.tables[id]; isTable && !named {
-			all = append(all, stray{id: id})
+			all = append(all, orphanTable{id: id})
 		}
 	}
 	if len(all) == 0 {
 		return nil, nil
 	}
-	keys, err := dataKeys(o)
+	keys, err := openKeyRegistry(o)
 	if err != nil {
 		return nil, err
 	}
 	defer keys.Close()
 	for i := range all {
-		all[i].read(o, keys)
+		all[i].inspect(o, keys)
 	}
-	slices.SortFunc(all, func(a, b stray) int { return cmp.Compare(a.id, b.id) })
+	slices.SortFunc(all, func(a, b orphanTable) int { return cmp.Compare(a.id, b.id) })
 	return all, nil
 }
 
-// read looks with which of the folder's keys the table is whole: only a manifest would say.
-func (s *stray) read(o badger.Options, keys *badger.KeyRegistry) {
+// inspect finds the table's key and newest version by trying each of the folder's keys, since only the manifest records which one is
+// right.
+func (s *orphanTable) inspect(o badger.Options, keys *badger.KeyRegistry) {
 	o.ChecksumVerificationMode = options.OnTableRead
 	if len(o.EncryptionKey) > 0 {
 		s.key = 1
@@ -89,44 +90,44 @@ func (s *stray) read(o badger.Options, keys *badger.KeyRegistry) {
 	for ; ; s.key++ {
 		key, err := keys.DataKey(s.key)
 		if err != nil {
-			s.wrong = cmp.Or(s.wrong, err)
+			s.err = cmp.Or(s.err, err)
 			return
 		}
-		indexes, err := indexCache(o)
+		indexes, err := newIndexCache(o)
 		if err != nil {
-			s.wrong = err
+			s.err = err
 			return
 		}
-		s.newest, s.wrong = checkTable(table.NewFilename(s.id, o.Dir), o, o.Compression, key, indexes)
+		s.newest, s.err = checkTable(table.NewFilename(s.id, o.Dir), o, o.Compression, key, indexes)
 		indexes.Close()
-		if s.wrong == nil {
+		if s.err == nil {
 			return
 		}
 	}
 }
 
-// adoptStrays puts tables back that a manifest without its end does not name any more. A stop also leaves tables that are not named: those that were being
-// written, and those that were already joined to others. They hold no row that is newer than all rows of the named ones, or one that is in a log of Badger too,
-// so that it does no harm to name them.
-func adoptStrays(o badger.Options) error {
+// adoptOrphanTables adds back to a truncated manifest the tables that it no longer lists. A crash also leaves unlisted tables: those
+// being written and those already compacted. Such a table either has no row newer than the listed tables, and is skipped, or its rows
+// are in Badger's write-ahead log too, so that listing it is harmless.
+func adoptOrphanTables(o badger.Options) error {
 	m, err := readManifest(o)
 	if err != nil {
 		return err
 	}
-	all, err := m.strays(o)
+	all, err := m.orphanTables(o)
 	if err != nil || len(all) == 0 {
 		return err
 	}
-	named, err := newestNamed(o)
+	named, err := newestListedVersion(o)
 	if err != nil {
 		return err
 	}
-	var adopted []stray
+	var adopted []orphanTable
 	for _, s := range all {
 		switch {
-		case s.wrong != nil && m.missing:
-			return fmt.Errorf("the manifest is missing, and a table is damaged: %w", s.wrong)
-		case s.wrong == nil && s.newest > named:
+		case s.err != nil && m.missing:
+			return fmt.Errorf("the manifest is missing, and a table is damaged: %w", s.err)
+		case s.err == nil && s.newest > named:
 			adopted = append(adopted, s)
 		}
 	}
@@ -134,11 +135,12 @@ func adoptStrays(o badger.Options) error {
 		return nil
 	}
 	o.Logger.Warningf("The database's list of its tables lacked %d of them; they were put back.", len(adopted))
-	return m.change(nil, adopted)
+	return m.appendChangeSet(nil, adopted)
 }
 
-// newestNamed gives the version of the newest row of all tables that the manifest names and that can be opened; the others are found when all are checked.
-func newestNamed(o badger.Options) (newest uint64, err error) {
+// newestListedVersion returns the newest row version in the listed tables. It skips tables that cannot be opened; the full check finds
+// those.
+func newestListedVersion(o badger.Options) (newest uint64, err error) {
 	var mu sync.Mutex
 	o.ChecksumVerificationMode = options.NoVerification
 	err = eachTable(o, func(_, version uint64, wrong error) error {
@@ -152,48 +154,48 @@ func newestNamed(o badger.Options) (newest uint64, err error) {
 	return newest, err
 }
 
-// leaveOut makes a folder that was set aside readable: tables that cannot even be opened leave the manifest and get another name, as some would end the program
-// and others keep Badger from opening anything; those that only a lost part of the manifest named are named again, and a manifest that cannot be read is made
-// anew from the tables that there are.
-func leaveOut(o badger.Options) error {
+// prepareForSalvage makes a damaged folder readable. Tables that cannot be opened are removed from the manifest and renamed, because
+// they would crash the process or stop Badger from opening. Intact unlisted tables are listed again, and an unreadable manifest is
+// rebuilt from the existing tables.
+func prepareForSalvage(o badger.Options) error {
 	m, err := readManifest(o)
 	if err != nil {
-		if err := setFileAside(m.path); err != nil {
+		if err := renameAsDamaged(m.path); err != nil {
 			return err
 		}
 		if m, err = readManifest(o); err != nil {
 			return err
 		}
 	}
-	bad, err := unreadable(o)
+	bad, err := unreadableTables(o)
 	if err != nil {
 		return err
 	}
-	all, err := m.strays(o)
+	all, err := m.orphanTables(o)
 	if err != nil {
 		return err
 	}
-	var adopted []stray
+	var adopted []orphanTable
 	for _, s := range all {
-		if s.wrong == nil {
+		if s.err == nil {
 			adopted = append(adopted, s)
-		} else if err := setFileAside(table.NewFilename(s.id, o.Dir)); err != nil {
+		} else if err := renameAsDamaged(table.NewFilename(s.id, o.Dir)); err != nil {
 			return err
 		}
 	}
 	for _, id := range bad {
-		if err := setFileAside(table.NewFilename(id, o.Dir)); err != nil {
+		if err := renameAsDamaged(table.NewFilename(id, o.Dir)); err != nil {
 			return err
 		}
 	}
 	if len(bad)+len(adopted) == 0 {
 		return nil
 	}
-	return m.change(bad, adopted)
+	return m.appendChangeSet(bad, adopted)
 }
 
-// unreadable gives the named tables that cannot be opened.
-func unreadable(o badger.Options) ([]uint64, error) {
+// unreadableTables returns the ids of the listed tables that cannot be opened.
+func unreadableTables(o badger.Options) ([]uint64, error) {
 	var mu sync.Mutex
 	bad := map[uint64]bool{}
 	err := eachTable(o, func(id, _ uint64, wrong error) error {
@@ -207,15 +209,15 @@ func unreadable(o badger.Options) ([]uint64, error) {
 	return slices.Sorted(maps.Keys(bad)), err
 }
 
-func setFileAside(name string) error {
-	if err := diskfile.Rename(name, name+asideMark+"0"); err != nil && !errors.Is(err, fs.ErrNotExist) {
+func renameAsDamaged(name string) error {
+	if err := diskfile.Rename(name, name+damagedMark+"0"); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
 	return nil
 }
 
-// Of Badger's manifest: its head, which ends in the number of the format, and the numbers of fields and values in the encoding of protocol buffers
-// (ManifestChangeSet).
+// Constants of Badger's manifest format: the header, which ends with the format version, and the protocol buffer tags and values of
+// ManifestChangeSet.
 const (
 	manifestHead     = "Bdgr\x00\x00\x00\x08"
 	changesField     = 1<<3 | 2
@@ -223,20 +225,20 @@ const (
 	operationField   = 2 << 3
 	keyField         = 4 << 3
 	compressionField = 6 << 3
-	leaveOperation   = 1
+	deleteOperation  = 1
 )
 
-// change adds one set of changes behind what can be read of a manifest: tables that leave, and tables that come to level 0, where Badger looks at the versions
-// of rows.
-func (m *manifest) change(leave []uint64, come []stray) error {
+// appendChangeSet appends one change set after the intact part of the manifest. It removes the tables in remove and adds those in adopt
+// at level 0, where Badger resolves overlapping rows by version.
+func (m *manifest) appendChangeSet(remove []uint64, adopt []orphanTable) error {
 	var set []byte
 	add := func(change []byte) {
 		set = append(binary.AppendUvarint(append(set, changesField), uint64(len(change))), change...)
 	}
-	for _, id := range leave {
-		add(append(binary.AppendUvarint([]byte{idField}, id), operationField, leaveOperation))
+	for _, id := range remove {
+		add(append(binary.AppendUvarint([]byte{idField}, id), operationField, deleteOperation))
 	}
-	for _, s := range come {
+	for _, s := range adopt {
 		change := binary.AppendUvarint([]byte{idField}, s.id)
 		change = binary.AppendUvarint(append(change, keyField), s.key)
 		add(append(change, compressionField, byte(options.Snappy)))

@@ -43,7 +43,7 @@ func TestAManifestWithoutItsEndLosesNothing(t *testing.T) {
 				}
 				must(t, s.Close())
 			}
-			raw, err := os.ReadFile(filepath.Join(cfg.Dir, databases, "1", badger.ManifestFilename))
+			raw, err := os.ReadFile(filepath.Join(cfg.Dir, databasesName, "1", badger.ManifestFilename))
 			must(t, err)
 			borders := bordersOf(raw)
 			if len(borders) < rounds+3 || borders[len(borders)-1] != len(raw) {
@@ -70,7 +70,7 @@ func openWithManifest(t *testing.T, cfg Config, what string, manifest []byte, co
 	t.Helper()
 	copied := filepath.Join(t.TempDir(), "copied")
 	must(t, os.CopyFS(copied, os.DirFS(cfg.Dir)))
-	name := filepath.Join(copied, databases, "1", badger.ManifestFilename)
+	name := filepath.Join(copied, databasesName, "1", badger.ManifestFilename)
 	if manifest == nil {
 		must(t, os.Remove(name))
 	} else {

@@ -2,5 +2,5 @@
 
 package store
 
-// flushMapped has nothing to do where syncing a file covers what was written through memory.
+// flushMapped does nothing on systems where syncing a file also covers writes through memory maps.
 func flushMapped(string) error { return nil }

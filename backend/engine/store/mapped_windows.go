@@ -14,10 +14,10 @@ const memMapped = 0x40000 // MEM_MAPPED
 
 var getMappedFileName = windows.NewLazySystemDLL("kernel32.dll").NewProc("K32GetMappedFileNameW")
 
-// flushMapped hands what was written through memory to the files below folder, so that syncing them covers it. Badger does all its writing that way, and the
-// library that it does so with leaves this out on Windows.
+// flushMapped flushes the memory-mapped views of the files below folder, so that syncing the files covers them. Badger writes only
+// through memory maps, and its mmap library skips this step on Windows.
 func flushMapped(folder string) error {
-	// The system names a mapped file by its device, not by its drive's letter.
+	// Windows reports a mapped file's path by device, not by drive letter.
 	inside := strings.ToLower(strings.TrimPrefix(folder, filepath.VolumeName(folder))) + `\`
 	var region windows.MemoryBasicInformation
 	for address := uintptr(0); windows.VirtualQuery(address, &region, unsafe.Sizeof(region)) == nil; address = region.BaseAddress + region.RegionSize {

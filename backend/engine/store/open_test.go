@@ -142,7 +142,7 @@ func TestADamagedDatabaseGivesWhatProvesItself(t *testing.T) {
 		},
 		"a whole table": func(t testing.TB, dir string) { must(t, os.Remove(tablesOf(t, dir)[0])) },
 		"a manifest": func(t testing.TB, dir string) {
-			must(t, os.WriteFile(filepath.Join(dir, databases, "1", "MANIFEST"), []byte("no"), fileMode))
+			must(t, os.WriteFile(filepath.Join(dir, databasesName, "1", "MANIFEST"), []byte("no"), fileMode))
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -190,7 +190,7 @@ func spoilFirstTable(t testing.TB, dir string) {
 
 func tablesOf(t testing.TB, dir string) []string {
 	t.Helper()
-	tables, err := filepath.Glob(filepath.Join(dir, databases, "*", "*.sst"))
+	tables, err := filepath.Glob(filepath.Join(dir, databasesName, "*", "*.sst"))
 	must(t, err)
 	if len(tables) == 0 {
 		t.Fatal("there are no tables")
@@ -232,14 +232,14 @@ func TestAnEncryptedStoreOpensWithItsKeyOnly(t *testing.T) {
 			t.Errorf("with the key %q: %v", key, err)
 		}
 	}
-	must(t, os.RemoveAll(filepath.Join(cfg.Dir, databases))) // the journal alone
+	must(t, os.RemoveAll(filepath.Join(cfg.Dir, databasesName))) // the journal alone
 	wrong := cfg
 	wrong.Key = []byte("0123456789abcdef0123456789abcdeX")
 	must(t, os.Remove(filepath.Join(cfg.Dir, currentName)))
 	if _, err := Open(ctx, wrong); !fault.Is(err, WrongKey) {
 		t.Errorf("the journal with another key: %v", err)
 	}
-	must(t, os.RemoveAll(filepath.Join(cfg.Dir, databases)))
+	must(t, os.RemoveAll(filepath.Join(cfg.Dir, databasesName)))
 	s = openStore(t, cfg)
 	if titleOf(t, s, id) != secret {
 		t.Error("the secret is lost")
@@ -285,7 +285,7 @@ func TestADamagedKeyRegistryIsNoWrongKey(t *testing.T) {
 
 func spoilRegistry(t testing.TB, dir string, spoil func(raw []byte) []byte) {
 	t.Helper()
-	file := filepath.Join(dir, databases, "1", badger.KeyRegistryFileName)
+	file := filepath.Join(dir, databasesName, "1", badger.KeyRegistryFileName)
 	if spoil == nil {
 		must(t, os.Remove(file))
 		return
@@ -309,7 +309,7 @@ func TestADamagedKeyRegistryWithoutACopy(t *testing.T) {
 			_, err = s.Append(ctx, draftOf(id, true, "Only in the journal"))
 			must(t, err)
 			must(t, s.Close())
-			folder := filepath.Join(cfg.Dir, databases, "1")
+			folder := filepath.Join(cfg.Dir, databasesName, "1")
 			must(t, os.Remove(filepath.Join(folder, registryCopy)))
 			if !proven {
 				must(t, os.Remove(filepath.Join(cfg.Dir, keyCheckName)))
@@ -432,16 +432,16 @@ func TestADamagedLogIsTakenUpToTheEndOfAnEntry(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			to := newStoreOf(t, newSigner("B"))
-			w := logWalk{store: to, broken: map[record.Space]bool{}, ends: map[record.Space]uint64{lyon: c.end}}
+			w := logReplayer{store: to, broken: map[record.Space]bool{}, ends: map[record.Space]uint64{lyon: c.end}}
 			must(t, from.db.View(func(txn *badger.Txn) error {
 				return scan(txn, []byte{famCommit}, func(key, value []byte) error {
 					if binary.BigEndian.Uint64(key[len(key)-8:]) == c.lost {
 						return nil
 					}
-					return w.row(ctx, bytes.Clone(key), bytes.Clone(value))
+					return w.addRow(ctx, bytes.Clone(key), bytes.Clone(value))
 				})
 			}))
-			must(t, w.finish(ctx))
+			must(t, w.finishSpace(ctx))
 			if got := to.Frontier(lyon).Commit; got != c.want {
 				t.Errorf("%d commits are taken, want %d", got, c.want)
 			}

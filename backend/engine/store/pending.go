@@ -20,11 +20,11 @@ func (c PendingCursor) compare(other PendingCursor) int {
 	return cmp.Or(cmp.Compare(c.Time, other.Time), c.Edit.Compare(other.Edit))
 }
 
-func byTime(e *record.Edit, at PendingCursor) int { return cursorOf(e).compare(at) }
+func compareToCursor(e *record.Edit, at PendingCursor) int { return cursorOf(e).compare(at) }
 
 // pendingSet holds the tentative edits in memory: by incarnation, by hybrid time, by record. It has no lock of its own.
 type pendingSet struct {
-	tails   map[spaced][]*record.Edit // without gaps, ascending; never empty
+	tails   map[spaceIncarnation][]*record.Edit // without gaps, ascending; never empty
 	ordered map[record.Space][]*record.Edit
 	records map[record.ID][]*record.Edit
 	count   int
@@ -32,16 +32,16 @@ type pendingSet struct {
 
 func newPendingSet() *pendingSet {
 	return &pendingSet{
-		tails:   map[spaced][]*record.Edit{},
+		tails:   map[spaceIncarnation][]*record.Edit{},
 		ordered: map[record.Space][]*record.Edit{},
 		records: map[record.ID][]*record.Edit{},
 	}
 }
 
-// touched gives the records that an edit's mutations name, each once.
-func touched(e *record.Edit) []record.ID {
+// affectedRecords returns the distinct records that an edit's mutations refer to.
+func affectedRecords(e *record.Edit) []record.ID {
 	var ids []record.ID
-	var seen map[record.ID]bool // made for the few edits that name many records
+	var seen map[record.ID]bool // allocated only for the rare edits that touch many records
 	for i := range e.Mutations {
 		id := e.Mutations[i].Record
 		switch {
@@ -50,8 +50,8 @@ func touched(e *record.Edit) []record.ID {
 		case seen == nil && slices.Contains(ids, id):
 			continue
 		}
-		if ids = append(ids, id); len(ids) == touchedFew {
-			seen = make(map[record.ID]bool, 2*touchedFew)
+		if ids = append(ids, id); len(ids) == linearSearchMax {
+			seen = make(map[record.ID]bool, 2*linearSearchMax)
 			for _, known := range ids {
 				seen[known] = true
 			}
@@ -62,12 +62,12 @@ func touched(e *record.Edit) []record.ID {
 	return ids
 }
 
-// touchedFew is up to how many records looking through them is quicker than a map.
-const touchedFew = 8
+// linearSearchMax is the number of records up to which a linear search is faster than a map.
+const linearSearchMax = 8
 
-// add takes an edit that follows its incarnation's last, or is one of those that close the gap before its first.
+// add inserts an edit that follows the last one of its incarnation or helps to fill the gap before the first.
 func (p *pendingSet) add(e *record.Edit) {
-	key := spaced{e.Space, e.ID.Incarnation}
+	key := spaceIncarnation{e.Space, e.ID.Incarnation}
 	tail := p.tails[key]
 	at, _ := slices.BinarySearchFunc(tail, e.ID.Sequence, func(held *record.Edit, sequence uint64) int { return cmp.Compare(held.ID.Sequence, sequence) })
 	if at == len(tail) {
@@ -76,48 +76,48 @@ func (p *pendingSet) add(e *record.Edit) {
 		p.tails[key] = slices.Insert(slices.Clip(tail), at, e)
 	}
 	p.ordered[e.Space] = insertByTime(p.ordered[e.Space], e)
-	for _, id := range touched(e) {
+	for _, id := range affectedRecords(e) {
 		p.records[id] = insertByTime(p.records[id], e)
 	}
 	p.count++
 }
 
-// insertByTime never changes what readers hold of list below its length: it appends, or makes a new list.
+// insertByTime inserts e in time order. It appends or copies, so that slices held by readers never change.
 func insertByTime(list []*record.Edit, e *record.Edit) []*record.Edit {
-	at, _ := slices.BinarySearchFunc(list, cursorOf(e), byTime)
+	at, _ := slices.BinarySearchFunc(list, cursorOf(e), compareToCursor)
 	if at == len(list) {
 		return append(list, e)
 	}
 	return slices.Insert(slices.Clip(list), at, e)
 }
 
-// remove takes edits out; they are the first of their incarnations' tails, or whole tails.
+// remove deletes edits, which must be prefixes of their incarnations' tails or whole tails.
 func (p *pendingSet) remove(edits []*record.Edit) {
 	gone := make(map[*record.Edit]bool, len(edits))
 	records := map[record.ID]bool{}
 	spaces := map[record.Space]bool{}
-	tails := map[spaced]bool{}
+	tails := map[spaceIncarnation]bool{}
 	for _, e := range edits {
 		gone[e] = true
 		spaces[e.Space] = true
-		tails[spaced{e.Space, e.ID.Incarnation}] = true
-		for _, id := range touched(e) {
+		tails[spaceIncarnation{e.Space, e.ID.Incarnation}] = true
+		for _, id := range affectedRecords(e) {
 			records[id] = true
 		}
 	}
 	for key := range tails {
-		replace(p.tails, key, without(p.tails[key], gone))
+		setOrDelete(p.tails, key, withoutEdits(p.tails[key], gone))
 	}
 	for space := range spaces {
-		replace(p.ordered, space, without(p.ordered[space], gone))
+		setOrDelete(p.ordered, space, withoutEdits(p.ordered[space], gone))
 	}
 	for id := range records {
-		replace(p.records, id, without(p.records[id], gone))
+		setOrDelete(p.records, id, withoutEdits(p.records[id], gone))
 	}
 	p.count -= len(gone)
 }
 
-func replace[K comparable](in map[K][]*record.Edit, key K, list []*record.Edit) {
+func setOrDelete[K comparable](in map[K][]*record.Edit, key K, list []*record.Edit) {
 	if len(list) == 0 {
 		delete(in, key)
 		return
@@ -125,8 +125,8 @@ func replace[K comparable](in map[K][]*record.Edit, key K, list []*record.Edit) 
 	in[key] = list
 }
 
-// without gives list less what is gone; where that is the start of the list, it is cut off without copying.
-func without(list []*record.Edit, gone map[*record.Edit]bool) []*record.Edit {
+// withoutEdits returns list without the edits in gone. Removing a prefix does not copy.
+func withoutEdits(list []*record.Edit, gone map[*record.Edit]bool) []*record.Edit {
 	n := 0
 	for n < len(list) && gone[list[n]] {
 		n++
@@ -145,7 +145,7 @@ func without(list []*record.Edit, gone map[*record.Edit]bool) []*record.Edit {
 }
 
 func (p *pendingSet) find(space record.Space, id record.EditID) *record.Edit {
-	tail := p.tails[spaced{space, id.Incarnation}]
+	tail := p.tails[spaceIncarnation{space, id.Incarnation}]
 	if len(tail) == 0 || id.Sequence < tail[0].ID.Sequence {
 		return nil
 	}
@@ -156,9 +156,10 @@ func (p *pendingSet) find(space record.Space, id record.EditID) *record.Edit {
 	return tail[at]
 }
 
+// after returns up to limit edits of a space that come after the cursor, in time order.
 func (p *pendingSet) after(space record.Space, at PendingCursor, limit int) []*record.Edit {
 	list := p.ordered[space]
-	from, found := slices.BinarySearchFunc(list, at, byTime)
+	from, found := slices.BinarySearchFunc(list, at, compareToCursor)
 	if found {
 		from++
 	}

@@ -9,8 +9,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Position says what a replica held at one instant. What is derived from the records can be kept beside the position that it was derived at, and be brought up
-// to date later: see Since.
+// Position identifies a replica's state at one instant. Data derived from the records can be stored with its position and updated
+// incrementally later; see Since.
 type Position struct {
 	Frontiers []record.Frontier `cbor:"1,keyasint"`           // of the spaces that readers see
 	Tentative []record.ID       `cbor:"2,keyasint,omitempty"` // the records with tentative edits
@@ -32,9 +32,9 @@ func (s *Store) Position() (Position, uint64) {
 // sinceBytes is how much of the log Since reads at once.
 const sinceBytes = 1 << 20
 
-// Since gives every record whose view may differ from the one at an earlier position, each once, also those that are no more. It is false where that cannot be
-// told: more than most commits lie between, the log does not reach back that far, something was removed for good, or the position is of another history. What
-// changes during the call may be left out.
+// Since returns the distinct records whose views may have changed since an earlier position, including records that no longer exist. It
+// returns false if that cannot be determined: more than most commits lie in between, the log was trimmed, something was erased, or the
+// position belongs to another history. Changes made during the call may be missing.
 func (s *Store) Since(ctx context.Context, then Position, most uint64) ([]record.ID, bool, error) {
 	now, _ := s.Position()
 	known := make(map[record.Space]record.Frontier, len(then.Frontiers))
@@ -50,17 +50,18 @@ func (s *Store) Since(ctx context.Context, then Position, most uint64) ([]record
 			return nil, false, nil
 		}
 		most -= f.Commit - before.Commit
-		touched, told, err := s.touchedBetween(ctx, before, *f)
-		if err != nil || !told {
+		touched, complete, err := s.recordsAffectedBetween(ctx, before, *f)
+		if err != nil || !complete {
 			return nil, false, err
 		}
 		ids = append(ids, touched...)
 	}
-	return unique(ids), len(known) == 0, nil // a space that is gone took its records along
+	return sortedUniqueIDs(ids), len(known) == 0, nil // a space that has disappeared took unknown records with it
 }
 
-// touchedBetween gives the records that the commits between two frontiers of a space touched; false unless the log proves that the first one led to the second.
-func (s *Store) touchedBetween(ctx context.Context, from, to record.Frontier) ([]record.ID, bool, error) {
+// recordsAffectedBetween returns the records affected by the commits between two frontiers of a space. It returns false unless the log
+// proves that from leads to to.
+func (s *Store) recordsAffectedBetween(ctx context.Context, from, to record.Frontier) ([]record.ID, bool, error) {
 	var ids []record.ID
 	chain, next := from.Chain, from.Commit+1
 	for next <= to.Commit {
@@ -75,8 +76,8 @@ func (s *Store) touchedBetween(ctx context.Context, from, to record.Frontier) ([
 			return nil, false, err
 		}
 		for i := range run[:min(uint64(len(run)), to.Commit+1-next)] {
-			touched, told := run[i].touched()
-			if !told {
+			touched, complete := run[i].affectedRecords()
+			if !complete {
 				return nil, false, nil
 			}
 			ids = append(ids, touched...)
@@ -87,8 +88,9 @@ func (s *Store) touchedBetween(ctx context.Context, from, to record.Frontier) ([
 	return ids, chain == to.Chain, nil
 }
 
-// touched gives the records that a commit wrote, and those that its edit was about: a parked one is shown on them. It is false where more may have changed.
-func (c *Commit) touched() ([]record.ID, bool) {
+// affectedRecords returns the records that a commit wrote and those that its edit refers to, since a parked edit is shown on them. It
+// returns false if more may have changed.
+func (c *Commit) affectedRecords() ([]record.ID, bool) {
 	var outcome record.Outcome
 	if err := record.DecodeOutcome(c.Outcome, &outcome); err != nil || outcome.Redacts != nil {
 		return nil, false
@@ -98,8 +100,8 @@ func (c *Commit) touched() ([]record.ID, bool) {
 		ids = append(ids, outcome.Writes[i].Record)
 	}
 	edit, err := record.Open(c.Sealed)
-	if err != nil { // a poisonous edit may be unreadable: then it shows on no record
+	if err != nil { // an unreadable poison edit is shown on no record
 		return ids, outcome.Result == record.Poison
 	}
-	return append(ids, touched(edit)...), true
+	return append(ids, affectedRecords(edit)...), true
 }

@@ -38,14 +38,14 @@ func TestSinceNamesWhatMayLookDifferent(t *testing.T) {
 	commitAll(t, s)
 	_, err = s.Append(ctx, draftOf(later, true, "Later"))
 	must(t, err)
-	if got, want := since(t, s, then), unique([]record.ID{waiting, later}); !slices.Equal(got, want) {
+	if got, want := since(t, s, then), sortedUniqueIDs([]record.ID{waiting, later}); !slices.Equal(got, want) {
 		t.Errorf("%v differ, want %v", got, want)
 	}
 	commitAll(t, s)
 	_, err = s.Append(ctx, draftOf(agreed, false, "Changed"))
 	must(t, err)
 	commitAll(t, s)
-	if got, want := since(t, s, then), unique([]record.ID{agreed, waiting, later}); !slices.Equal(got, want) {
+	if got, want := since(t, s, then), sortedUniqueIDs([]record.ID{agreed, waiting, later}); !slices.Equal(got, want) {
 		t.Errorf("%v differ, want %v", got, want)
 	}
 	if _, told, err := s.Since(ctx, then, 2); told || err != nil {

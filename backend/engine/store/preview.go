@@ -8,11 +8,11 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// previewMax bounds how many records of a space are shown before the others.
+// previewMax is the maximum number of records shown ahead of an import.
 const previewMax = 2000
 
-// Preview gives what the snapshot holds of records, in the order asked for and up to maxBytes, as ImportRecordsFirst previews them. Records that it lacks are
-// passed over.
+// Preview returns the encoded states of the given records, in order and up to maxBytes, for SpaceImport.Preview. It skips records that
+// are not in the snapshot.
 func (n *SpaceSnapshot) Preview(ids []record.ID, maxBytes int) (states [][]byte, err error) {
 	for _, id := range ids {
 		state, err := get(n.reader.txn, recordKey(famState, n.frontier.Space, id))
@@ -29,10 +29,10 @@ func (n *SpaceSnapshot) Preview(ids []record.ID, maxBytes int) (states [][]byte,
 	return states, nil
 }
 
-// Preview lets readers see some records while the others are on their way. They are kept in memory alone: nothing is built on them, and what the digest has
-// proven takes their place. Where readers see the space already, nothing happens.
+// Preview shows some records to readers while the rest are still being transferred. They are kept only in memory, nothing builds on
+// them, and the verified records replace them. It does nothing if readers can already see the space.
 func (i *SpaceImport) Preview(states [][]byte) error {
-	c := change{previews: make(map[record.ID]*record.State, len(states))}
+	c := storeUpdate{previews: make(map[record.ID]*record.State, len(states))}
 	for _, raw := range states[:min(len(states), previewMax)] {
 		state, err := record.DecodeState(raw)
 		if err == nil && state.Space != i.frontier.Space {
@@ -57,8 +57,8 @@ func (i *SpaceImport) Preview(states [][]byte) error {
 	return s.commit(&c)
 }
 
-// forgetPreviews drops the previews of a space. The caller holds mu.
-func (s *Store) forgetPreviews(space record.Space) (some bool) {
+// dropPreviews discards a space's previews and reports whether there were any. The caller holds mu.
+func (s *Store) dropPreviews(space record.Space) (some bool) {
 	for id, state := range s.previews {
 		if state.Space == space {
 			delete(s.previews, id)
@@ -68,10 +68,10 @@ func (s *Store) forgetPreviews(space record.Space) (some bool) {
 	return some
 }
 
-// previewed gives the records that are previewed, in no order.
-func (w *walk) previewed(ctx context.Context, yield func(*record.State) error) error {
+// yieldPreviews calls yield with the view of each previewed record, in no particular order.
+func (w *viewScan) yieldPreviews(ctx context.Context, yield func(*record.State) error) error {
 	for _, state := range w.previews {
-		if err := hand(ctx, yield, w.view(state)); err != nil {
+		if err := yieldState(ctx, yield, w.foldTentative(state)); err != nil {
 			return err
 		}
 	}

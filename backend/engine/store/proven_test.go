@@ -20,11 +20,11 @@ func TestATableIsReadAnewOnceItChanged(t *testing.T) {
 		if err := os.WriteFile(path, []byte(step.content), fileMode); err != nil {
 			t.Fatal(err)
 		}
-		known, read := readProven(folder), false
-		if err := known.holds(1, path, func() error { read = true; return nil }); err != nil || read != step.read {
+		known, read := readVerifiedTables(folder), false
+		if err := known.verify(1, path, func() error { read = true; return nil }); err != nil || read != step.read {
 			t.Errorf("%s: read %v, want %v: %v", step.name, read, step.read, err)
 		}
-		if err := known.keep(); err != nil {
+		if err := known.save(); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -37,11 +37,11 @@ func TestADamagedTableIsNeverNoted(t *testing.T) {
 		t.Fatal(err)
 	}
 	for range 2 {
-		known := readProven(folder)
-		if err := known.holds(1, path, func() error { return os.ErrInvalid }); err == nil {
+		known := readVerifiedTables(folder)
+		if err := known.verify(1, path, func() error { return os.ErrInvalid }); err == nil {
 			t.Error("a damaged table is taken for a whole one")
 		}
-		if err := known.keep(); err != nil {
+		if err := known.save(); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -58,7 +58,7 @@ func TestTablesAreProvenWhileTheStoreIsOpen(t *testing.T) {
 		time.Sleep(time.Millisecond)
 	}
 	must(t, s.Prove(t.Context()))
-	noted := readProven(s.db.folder).before
+	noted := readVerifiedTables(s.db.folder).previous
 	for _, table := range s.db.Tables() {
 		if _, known := noted[table.ID]; !known {
 			t.Errorf("table %d is not noted as whole", table.ID)
@@ -71,9 +71,9 @@ func FuzzProven(f *testing.F) {
 	f.Add([]byte{})
 	f.Fuzz(func(t *testing.T, raw []byte) {
 		folder := t.TempDir()
-		if err := os.WriteFile(filepath.Join(folder, provenName), raw, fileMode); err != nil {
+		if err := os.WriteFile(filepath.Join(folder, verifiedTablesName), raw, fileMode); err != nil {
 			t.Fatal(err)
 		}
-		readProven(folder)
+		readVerifiedTables(folder)
 	})
 }

@@ -9,27 +9,28 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Quarantined is an edit that was set aside because its id already names other content, or because it hangs on such an edit.
+// Quarantined is an edit that was set aside because its id belongs to other content, or because it follows such an edit.
 type Quarantined struct {
 	Edit record.EditID `cbor:"1,keyasint"`
 	// Sealed holds the bytes as received.
 	Sealed record.Sealed `cbor:"2,keyasint"`
 	Space  record.Space  `cbor:"3,keyasint"`
-	// Reissue says that this device wrote the edit itself and offers it again under a new id; NewID names it once that is done.
+	// Reissue means that this device wrote the edit and resubmits it under a new id. NewID is set once that is done.
 	Reissue bool          `cbor:"4,keyasint,omitempty"`
 	NewID   record.EditID `cbor:"5,keyasint"`
 }
 
-// quarantine adds the row that keeps an edit that cannot have its id.
+// quarantine adds the quarantine row for an edit to set.
 func (s *Store) quarantine(set *writeSet, e *record.Edit, reissue bool) error {
 	key := quarantineKey(e.Space, e.ID, e.Sealed.Hash())
 	return set.putEncoded(key, Quarantined{Edit: e.ID, Sealed: e.Sealed, Space: e.Space, Reissue: reissue})
 }
 
-// quarantineReceived does so for an edit that a peer sent. What is noted of it already stays: the peer may have had it from this device, which offers it again.
+// quarantineReceived quarantines an edit that a peer sent. An existing row is kept, because the edit may be one that this device is
+// reissuing.
 func (s *Store) quarantineReceived(set *writeSet, e *record.Edit) error {
 	key := quarantineKey(e.Space, e.ID, e.Sealed.Hash())
-	if s.owed.has(key) {
+	if s.deferred.has(key) {
 		return nil
 	}
 	known := false
@@ -44,7 +45,7 @@ func (s *Store) quarantineReceived(set *writeSet, e *record.Edit) error {
 	return s.quarantine(set, e, false)
 }
 
-// SetAside counts the edits that were set aside, without reading them.
+// QuarantineCount returns the number of quarantined edits without reading them.
 func (s *Store) SetAside() int {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
@@ -54,7 +55,7 @@ func (s *Store) SetAside() int {
 	return s.countQuarantined()
 }
 
-// Quarantine gives the edits that were set aside.
+// Quarantine returns all quarantined edits.
 func (s *Store) Quarantine(ctx context.Context) ([]Quarantined, error) {
 	r, err := s.reader()
 	if err != nil {
@@ -73,7 +74,7 @@ func (s *Store) Quarantine(ctx context.Context) ([]Quarantined, error) {
 	return all, r.db.readFault(err, "store.Quarantine")
 }
 
-// reissueLost offers edits of this device that lost their id to other content again, under new ids and with their own times. It runs on the appender's
+// reissueLost resubmits this device's edits that lost their ids, under new ids and with their original times. It runs on the appender
 // goroutine.
 func (s *Store) reissueLost() {
 	all, err := s.Quarantine(context.Background())
@@ -81,13 +82,13 @@ func (s *Store) reissueLost() {
 		return
 	}
 	if err != nil {
-		s.unasked.Store(true)
+		s.reissueFailed.Store(true)
 		s.cfg.Log.Error("The edits set aside could not be read.", "error", err)
 		return
 	}
 	r := &appendRequest{done: make(chan appendResult, 1)}
 	for _, q := range all {
-		if !q.Reissue || !q.NewID.IsZero() || s.settlingOwed(&q) {
+		if !q.Reissue || !q.NewID.IsZero() || s.hasDeferredReissue(&q) {
 			continue
 		}
 		e, err := record.Open(q.Sealed)
@@ -104,23 +105,23 @@ func (s *Store) reissueLost() {
 	if len(r.drafts) == 0 {
 		return
 	}
-	s.renewAll() // their times lie before those of the current incarnation's edits
+	s.startNewIncarnations() // their times precede those of the current incarnation's edits
 	s.appendGroup([]*appendRequest{r})
 	if result := <-r.done; result.err != nil {
-		s.unasked.Store(true)
+		s.reissueFailed.Store(true)
 		s.cfg.Log.Error("Edits that lost their ids could not be offered again yet.", "error", result.err)
 	}
 }
 
-// askAgain asks for lost edits that a disk without room kept from being offered again. It follows a write that went well.
-func (s *Store) askAgain() {
-	if s.unasked.CompareAndSwap(true, false) {
-		signal(s.lost)
+// retryReissue triggers reissueLost again if it failed earlier, for example on a full disk. It is called after a successful write.
+func (s *Store) retryReissue() {
+	if s.reissueFailed.CompareAndSwap(true, false) {
+		signal(s.reissueSignal)
 	}
 }
 
-// renameSeen lets an edit that is offered again speak of the lost edits before it by their new ids.
-func renameSeen(mutations []record.Mutation, before []reissue, ids []record.EditID) []record.Mutation {
+// remapSeenIDs returns a copy of the mutations in which references to edits reissued earlier use their new ids.
+func remapSeenIDs(mutations []record.Mutation, before []reissue, ids []record.EditID) []record.Mutation {
 	renamed := map[record.EditID]record.EditID{}
 	for i := range before {
 		renamed[before[i].lost.Edit] = ids[i]
@@ -137,8 +138,8 @@ func renameSeen(mutations []record.Mutation, before []reissue, ids []record.Edit
 	return out
 }
 
-// settleOne notes in the quarantine under which id a lost edit is offered again.
-func (s *Store) settleOne(space record.Space, lost lostEdit, now record.EditID) {
+// recordReissue stores in a lost edit's quarantine row the id under which it was reissued.
+func (s *Store) recordReissue(space record.Space, lost lostEdit, now record.EditID) {
 	key := quarantineKey(space, lost.Edit, lost.Hash)
 	var q Quarantined
 	err := s.db.view("store.Append", func(txn *badger.Txn) error {
@@ -149,7 +150,7 @@ func (s *Store) settleOne(space record.Space, lost lostEdit, now record.EditID) 
 		return record.Decode(raw, &q)
 	})
 	if err != nil || q.Edit.IsZero() {
-		return // the quarantine was lost with the database; the journal still says what became of the edit
+		return // the quarantine was lost with the database; the journal still records the reissue
 	}
 	q.NewID = now
 	raw, err := record.Encode(q)
@@ -157,20 +158,20 @@ func (s *Store) settleOne(space record.Space, lost lostEdit, now record.EditID) 
 		s.cfg.Log.Error("The quarantine could not be kept up.", "error", err)
 		return
 	}
-	s.owed.put(key, owedRow{value: raw})
+	s.deferred.put(key, deferredRow{value: raw})
 }
 
-// settlingOwed reports whether it is known, but not written yet, that the edit is offered again.
-func (s *Store) settlingOwed(q *Quarantined) bool {
+// hasDeferredReissue reports whether the edit has been reissued but its updated quarantine row is not written yet.
+func (s *Store) hasDeferredReissue(q *Quarantined) bool {
 	s.writing.Lock()
 	defer s.writing.Unlock()
-	_, found := s.owed.rows[string(quarantineKey(q.Space, q.Edit, q.Sealed.Hash()))]
+	_, found := s.deferred.rows[string(quarantineKey(q.Space, q.Edit, q.Sealed.Hash()))]
 	return found
 }
 
-// settleReissued does the same at opening, for what the journal knows and the database may not.
-func (s *Store) settleReissued(lost map[spacedEdit]lostEdit) {
+// recordReissues calls recordReissue at Open for the reissues found in the journal, which the database may lack.
+func (s *Store) recordReissues(lost map[spaceEditID]lostEdit) {
 	for now, was := range lost {
-		s.settleOne(now.space, was, now.EditID)
+		s.recordReissue(now.space, was, now.EditID)
 	}
 }

@@ -13,7 +13,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// reader is the database as of one instant.
+// reader is a consistent read-only snapshot of the database.
 type reader struct {
 	store *Store
 	db    *database
@@ -27,7 +27,7 @@ func (s *Store) reader() (*reader, error) {
 	return s.readerLocked()
 }
 
-// readerLocked is reader for a caller that holds mu and looks at what it guards as of the same instant.
+// readerLocked is reader for a caller that holds mu, and so sees memory and database at the same instant.
 func (s *Store) readerLocked() (*reader, error) {
 	if s.closed {
 		return nil, errClosed
@@ -62,10 +62,10 @@ func (r *reader) state(space record.Space, id record.ID) (*record.State, error) 
 	return record.DecodeState(raw)
 }
 
-// placesMax bounds the memory of where records were found; beyond it all are forgotten.
-const placesMax = 1 << 16
+// spaceHintsMax limits the cache of the spaces in which records were found. The cache is cleared when it is full.
+const spaceHintsMax = 1 << 16
 
-// spacesLocked names the spaces with commits or records, the one where id was found last before the others.
+// spacesLocked returns the spaces that readers may see, starting with the one in which id was last found. The caller holds mu.
 func (s *Store) spacesLocked(id record.ID) []record.Space {
 	spaces := slices.AppendSeq(make([]record.Space, 0, len(s.frontiers)+len(s.shown)), maps.Keys(s.shown))
 	for space := range s.frontiers {
@@ -74,26 +74,26 @@ func (s *Store) spacesLocked(id record.ID) []record.Space {
 		}
 	}
 	slices.Sort(spaces)
-	s.placesMu.Lock()
-	place, found := s.places[id]
-	s.placesMu.Unlock()
+	s.spaceHintsMu.Lock()
+	place, found := s.spaceHints[id]
+	s.spaceHintsMu.Unlock()
 	if at := slices.Index(spaces, place); found && at > 0 {
 		spaces[0], spaces[at] = spaces[at], spaces[0]
 	}
 	return spaces
 }
 
-func (s *Store) notePlace(id record.ID, space record.Space) {
-	s.placesMu.Lock()
-	defer s.placesMu.Unlock()
-	if len(s.places) >= placesMax {
-		clear(s.places)
+func (s *Store) setSpaceHint(id record.ID, space record.Space) {
+	s.spaceHintsMu.Lock()
+	defer s.spaceHintsMu.Unlock()
+	if len(s.spaceHints) >= spaceHintsMax {
+		clear(s.spaceHints)
 	}
-	s.places[id] = space
+	s.spaceHints[id] = space
 }
 
-// find looks for a committed record in the spaces given.
-func (s *Store) find(r *reader, spaces []record.Space, id record.ID) (*record.State, error) {
+// findCommitted searches the spaces for a committed record and returns nil if there is none.
+func (s *Store) findCommitted(r *reader, spaces []record.Space, id record.ID) (*record.State, error) {
 	for i, space := range spaces {
 		state, err := r.state(space, id)
 		if err != nil {
@@ -101,7 +101,7 @@ func (s *Store) find(r *reader, spaces []record.Space, id record.ID) (*record.St
 		}
 		if state != nil {
 			if i > 0 {
-				s.notePlace(id, space)
+				s.setSpaceHint(id, space)
 			}
 			return state, nil
 		}
@@ -109,7 +109,7 @@ func (s *Store) find(r *reader, spaces []record.Space, id record.ID) (*record.St
 	return nil, nil
 }
 
-// parallel calls f for 0 … n-1 on all cores and gives the first error. Small numbers are not worth the goroutines.
+// parallel calls f for 0 … n-1 on all cores and returns the first error. It uses fewer goroutines for small n.
 func parallel(ctx context.Context, n int, f func(i int) error) error {
 	workers := min(runtime.GOMAXPROCS(0), n/16+1)
 	var next atomic.Int64

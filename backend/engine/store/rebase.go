@@ -6,9 +6,10 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// rebase sorts the tentative edits of a space anew after its committed state was replaced as a whole: what is decided by now leaves the set, and what lost its
-// id to other content is set aside. r reads the new state. The caller holds writing.
-func (s *Store) rebase(r *reader, c *change, space record.Space) (lost bool, err error) {
+// rebase re-examines a space's tentative edits after its committed state was replaced: committed edits leave the set, and edits that
+// lost their ids are quarantined. r reads the new state. lost reports that an edit of this device lost its id. The caller holds
+// writing.
+func (s *Store) rebase(r *reader, c *storeUpdate, space record.Space) (lost bool, err error) {
 	for key, tail := range s.pending.tails {
 		if key.space != space {
 			continue
@@ -18,7 +19,7 @@ func (s *Store) rebase(r *reader, c *change, space record.Space) (lost bool, err
 			return lost, err
 		}
 		committed, _ := decodeSequence(raw)
-		forked, err := r.forkOf(tail, committed)
+		forked, err := r.findFork(tail, committed)
 		if err != nil {
 			return lost, err
 		}
@@ -33,30 +34,30 @@ func (s *Store) rebase(r *reader, c *change, space record.Space) (lost bool, err
 			case e.ID.Sequence > committed.Sequence:
 				continue
 			}
-			c.gone = append(c.gone, e)
+			c.removed = append(c.removed, e)
 			c.set.remove(editKey(famTentative, space, e.ID))
 		}
 	}
 	return lost, nil
 }
 
-// before gives the id of the edit on which the one with an id hangs.
-func before(id record.EditID) record.EditID {
+// previousEditID returns the id of the preceding edit in the same incarnation.
+func previousEditID(id record.EditID) record.EditID {
 	id.Sequence--
 	return id
 }
 
 const noFork = ^uint64(0)
 
-// forkOf gives the first sequence of a tail whose edit is not the one that the group committed under its id, or noFork. Through the chain one equal edit
-// vouches for all before it.
-func (r *reader) forkOf(tail []*record.Edit, committed committedSequence) (uint64, error) {
+// findFork returns the first sequence at which tail differs from the committed edits, or noFork. Edits are hash-chained, so one
+// matching edit proves that all earlier ones match.
+func (r *reader) findFork(tail []*record.Edit, committed committedSequence) (uint64, error) {
 	first, last := tail[0].ID.Sequence, tail[len(tail)-1].ID.Sequence
 	switch {
 	case committed.Sequence < first:
 		follows := committed.Sequence+1 == first && tail[0].Previous == committed.Hash
 		if committed.Sequence+1 < first {
-			aside, err := get(r.txn, quarantineKey(tail[0].Space, before(tail[0].ID), tail[0].Previous))
+			aside, err := get(r.txn, quarantineKey(tail[0].Space, previousEditID(tail[0].ID), tail[0].Previous))
 			if err != nil {
 				return 0, r.db.readFault(err, "store.rebase")
 			}
@@ -81,26 +82,27 @@ func (r *reader) forkOf(tail []*record.Edit, committed committedSequence) (uint6
 			return e.ID.Sequence, nil
 		}
 		if c == nil {
-			told, same, err := r.inHistory(e)
+			told, same, err := r.findInHistory(e)
 			if err != nil {
 				return 0, err
 			}
-			if !same && (told || e.ID.Device == r.store.device) { // rather offered twice than lost
+			if !same && (told || e.ID.Device == r.store.device) { // better to submit an edit twice than to lose it
 				return e.ID.Sequence, nil
 			}
 		}
 	}
 	if committed.Sequence <= last {
-		return committed.Sequence, nil // the log does not reach back to where they part
+		return committed.Sequence, nil // the log does not reach back to the fork
 	}
 	return noFork, nil
 }
 
-// inHistory looks for an edit, whose commit is no longer kept, in the history of the records that it touches: whether something stands there under its id, and
-// whether that is this edit. What one of a newer program came to is not known here: its author and time have to do.
-func (r *reader) inHistory(e *record.Edit) (told, same bool, err error) {
+// findInHistory looks for an edit, whose commit was trimmed, in the history of the records that it affects. found reports that a row
+// has its id, and same that the row matches this edit. The effect of an edit from a newer release is unknown, so only its author and
+// time are compared.
+func (r *reader) findInHistory(e *record.Edit) (found, same bool, err error) {
 	wanted, newer := record.Changes(e, nil, func(record.ID) *record.State { return nil }), record.Newer(e)
-	for _, id := range touched(e) {
+	for _, id := range affectedRecords(e) {
 		err := scan(r.txn, recordKey(famHistory, e.Space, id), func(_, value []byte) error {
 			rows, err := record.DecodeChanges(value)
 			if err != nil {
@@ -108,32 +110,32 @@ func (r *reader) inHistory(e *record.Edit) (told, same bool, err error) {
 			}
 			for i := range rows {
 				if rows[i].Edit == e.ID {
-					told = true
+					found = true
 					same = same || newer && rows[i].Author == e.Author && rows[i].At == e.Time ||
-						slices.ContainsFunc(wanted[id], func(c record.Change) bool { return sameStep(&c, &rows[i]) })
+						slices.ContainsFunc(wanted[id], func(c record.Change) bool { return matchesHistoryRow(&c, &rows[i]) })
 				}
 			}
 			return nil
 		})
 		if err != nil {
-			return told, same, r.db.readFault(err, "store.rebase")
+			return found, same, r.db.readFault(err, "store.rebase")
 		}
 	}
-	return told, same, nil
+	return found, same, nil
 }
 
-// sameStep reports whether a row of the history tells of the step that an author took; what it says of the value before may differ, and so may a merged text or
-// a sum.
-func sameStep(taken, told *record.Change) bool {
-	if taken.Author != told.Author || taken.At != told.At || taken.Action != told.Action {
+// matchesHistoryRow reports whether a stored history row describes the change that the author made. The previous value may differ, and
+// so may a merged text or a counter's total.
+func matchesHistoryRow(authored, stored *record.Change) bool {
+	if authored.Author != stored.Author || authored.At != stored.At || authored.Action != stored.Action {
 		return false
 	}
 	switch {
-	case told.Field == "" && (told.Result == record.Parked || told.Result == record.Poison):
+	case stored.Field == "" && (stored.Result == record.Parked || stored.Result == record.Poison):
 		return true
-	case taken.Field != told.Field:
+	case authored.Field != stored.Field:
 		return false
 	}
-	return taken.To.Equal(told.To) || told.Result == record.Merged ||
-		taken.To.AsInteger() != 0 && taken.To.AsInteger() == told.To.AsInteger()-told.From.AsInteger()
+	return authored.To.Equal(stored.To) || stored.Result == record.Merged ||
+		authored.To.AsInteger() != 0 && authored.To.AsInteger() == stored.To.AsInteger()-stored.From.AsInteger()
 }

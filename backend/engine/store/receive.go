@@ -8,15 +8,16 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Receive takes a contiguous run of edits of one incarnation of one space from a peer. The last must be signed with the key that keys gives for its device
-// (nil: unknown device, refused as forbidden). It is idempotent. An edit whose id names other content already is quarantined with all that follows it. A run
-// that does not follow what is held is refused with code gap; Received.Held then says from where to ask.
+// Receive stores a contiguous run of edits of one incarnation in one space, sent by a peer. It is idempotent. The last edit must be
+// signed with the key that keys returns for its device; a nil key means an unknown device, which is forbidden. An edit whose id already
+// belongs to other content is quarantined with all its successors. A run that does not follow the stored edits fails with Gap, and
+// Received.Held then says where to resume.
 func (s *Store) Receive(ctx context.Context, keys func(record.DeviceID) ed25519.PublicKey, space record.Space, run []record.Sealed) (Received, error) {
 	const op = "store.Receive"
 	if len(run) == 0 {
 		return Received{}, nil
 	}
-	edits, err := openRun(ctx, space, run)
+	edits, err := decodeRun(ctx, space, run)
 	if err != nil {
 		return Received{}, err
 	}
@@ -28,14 +29,14 @@ func (s *Store) Receive(ctx context.Context, keys func(record.DeviceID) ed25519.
 		return Received{}, err
 	}
 	for i := range edits[:len(edits)-1] {
-		edits[i].Sealed.Signature = nil // not looked at, so not passed on
+		edits[i].Sealed.Signature = nil // unverified signatures are not forwarded
 	}
 	s.writing.Lock()
 	defer s.writing.Unlock()
 	return s.receive(edits)
 }
 
-func openRun(ctx context.Context, space record.Space, run []record.Sealed) ([]*record.Edit, error) {
+func decodeRun(ctx context.Context, space record.Space, run []record.Sealed) ([]*record.Edit, error) {
 	edits := make([]*record.Edit, len(run))
 	err := parallel(ctx, len(run), func(i int) (err error) {
 		edits[i], err = record.Open(run[i])
@@ -52,20 +53,20 @@ func openRun(ctx context.Context, space record.Space, run []record.Sealed) ([]*r
 	return edits, nil
 }
 
-// receive sorts verified edits into known, new and forked, and writes the last two. The caller holds writing.
+// receive classifies verified edits as known, new or forked, and stores the last two groups. The caller holds writing.
 func (s *Store) receive(edits []*record.Edit) (Received, error) {
 	space, incarnation := edits[0].Space, edits[0].ID.Incarnation
 	var got Received
-	held, last := s.joinedEnd(space, incarnation)
+	held, last := s.lastContiguous(space, incarnation)
 	got.Held = held
 	if edits[0].ID.Sequence > held+1 {
 		return got, fault.Newf(Gap, "store.Receive", "Changes are missing before number %d of device %s.", edits[0].ID.Sequence, incarnation.Device)
 	}
-	behind := s.behindGap(space, incarnation, held)
-	if len(behind) > 0 && !closes(edits, behind[0], held, last) {
-		return got, nil // what stands behind the gap stays until the whole of it comes
+	behind := s.editsAfterGap(space, incarnation, held)
+	if len(behind) > 0 && !fillsGap(edits, behind[0], held, last) {
+		return got, nil // wait for a run that fills the whole gap
 	}
-	var c change
+	var c storeUpdate
 	forked := false
 	for _, e := range edits {
 		switch {
@@ -76,7 +77,7 @@ func (s *Store) receive(edits []*record.Edit) (Received, error) {
 				got.Known++
 			}
 		case e.ID.Sequence <= held:
-			known, err := s.sameAsHeld(e)
+			known, err := s.matchesStoredEdit(e)
 			if err != nil {
 				return got, err
 			}
@@ -89,7 +90,7 @@ func (s *Store) receive(edits []*record.Edit) (Received, error) {
 			if err := c.set.putEncoded(editKey(famTentative, space, e.ID), e.Sealed); err != nil {
 				return got, err
 			}
-			c.arrived = append(c.arrived, e)
+			c.added = append(c.added, e)
 			last = e.Sealed.Hash()
 		}
 		if forked {
@@ -99,24 +100,24 @@ func (s *Store) receive(edits []*record.Edit) (Received, error) {
 			got.Quarantined = append(got.Quarantined, e.ID)
 		}
 	}
-	if err := s.keepReceived(&c, incarnation, forked); err != nil {
+	if err := s.commitReceived(&c, incarnation, forked); err != nil {
 		return got, err
 	}
-	got.Accepted = len(c.arrived)
-	got.Held, _ = s.joinedEnd(space, incarnation)
+	got.Accepted = len(c.added)
+	got.Held, _ = s.lastContiguous(space, incarnation)
 	return got, nil
 }
 
-// behindGap gives the tentative edits of an incarnation that do not follow what is held of it, or nil.
-func (s *Store) behindGap(space record.Space, i record.Incarnation, held uint64) []*record.Edit {
-	if tail := s.pending.tails[spaced{space, i}]; len(tail) > 0 && tail[0].ID.Sequence > held+1 {
+// editsAfterGap returns an incarnation's tentative edits if a gap separates them from sequence held, and nil otherwise.
+func (s *Store) editsAfterGap(space record.Space, i record.Incarnation, held uint64) []*record.Edit {
+	if tail := s.pending.tails[spaceIncarnation{space, i}]; len(tail) > 0 && tail[0].ID.Sequence > held+1 {
 		return tail
 	}
 	return nil
 }
 
-// closes reports whether a run joins first, which stands behind a gap, to the last edit that is held.
-func closes(run []*record.Edit, first *record.Edit, held uint64, last record.Hash) bool {
+// fillsGap reports whether run links the last stored edit (held, last) to first, the edit after the gap.
+func fillsGap(run []*record.Edit, first *record.Edit, held uint64, last record.Hash) bool {
 	for _, e := range run {
 		if e.ID.Sequence <= held {
 			continue
@@ -131,35 +132,36 @@ func closes(run []*record.Edit, first *record.Edit, held uint64, last record.Has
 	return false
 }
 
-// keepReceived writes what a run brought. News of this device's own incarnations mean that another copy of it is at work, or was: it must not go on with any of
-// them.
-func (s *Store) keepReceived(c *change, from record.Incarnation, forked bool) error {
+// commitReceived durably writes the edits of a run. Unknown edits from this device mean that a clone of it exists or existed, so new
+// incarnations are started.
+func (s *Store) commitReceived(c *storeUpdate, from record.Incarnation, forked bool) error {
 	if len(c.set.rows) == 0 {
 		return nil
 	}
 	if from.Device == s.device {
-		for _, e := range c.arrived {
-			s.lacked(&c.set, e.Time)
+		for _, e := range c.added {
+			s.noteMissingOwnEdit(&c.set, e.Time)
 		}
 	}
 	if err := s.commit(c); err != nil {
 		return err
 	}
 	if from.Device == s.device {
-		s.renewAll()
+		s.startNewIncarnations()
 	}
 	if forked {
 		s.health.forks.Add(1)
 		s.cfg.Log.Warn("Two changes have one id: a device was copied or restored. Both are kept.", "incarnation", from.Number, "device", from.Device.String())
 	}
-	for _, e := range c.arrived {
+	for _, e := range c.added {
 		s.hybrid.Load().Observe(e.Time)
 	}
 	return s.syncDatabase()
 }
 
-// sameAsHeld reports whether an edit at or below what is held has the content that is held. A committed edit whose commit is no longer kept counts as the same.
-func (s *Store) sameAsHeld(e *record.Edit) (bool, error) {
+// matchesStoredEdit reports whether e has the same content as the stored edit with its id. An edit whose commit was trimmed counts as
+// matching.
+func (s *Store) matchesStoredEdit(e *record.Edit) (bool, error) {
 	if held := s.pending.find(e.Space, e.ID); held != nil {
 		return held.Sealed.Hash() == e.Sealed.Hash(), nil
 	}

@@ -14,20 +14,21 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// redacted is the row of one redaction: what a replica must know of it for good.
-type redacted struct {
-	Last  uint64        `cbor:"1,keyasint"` // the last step of the log whose content it removed
+// redactionRow is what a replica permanently stores about one redaction.
+type redactionRow struct {
+	Last  uint64        `cbor:"1,keyasint"` // the last commit whose content was erased
 	Blobs []record.Hash `cbor:"2,keyasint,omitempty"`
 }
 
-// redactions are what the store remembers of all of them, in memory.
+// redactions is the in-memory summary of all redaction rows.
 type redactions struct {
-	count int                     // of rows
-	last  map[record.Space]uint64 // peers that are behind it take a snapshot: the steps up to it cannot be applied any more
+	count int // of rows
+	// the last erased commit; peers that are behind it need a snapshot, because it can no longer be applied
+	last  map[record.Space]uint64
 	blobs map[record.Hash]bool
 }
 
-// redactedCommitsMax bounds the steps of one redaction: their chain hashes travel in its outcome.
+// redactedCommitsMax limits the commits of one redaction, because its outcome carries their chain hashes.
 const redactedCommitsMax = 2000
 
 // loadRedactions reads the rows of all redactions. The caller holds mu.
@@ -35,7 +36,7 @@ func (s *Store) loadRedactions(txn *badger.Txn) error {
 	all := redactions{last: map[record.Space]uint64{}, blobs: map[record.Hash]bool{}}
 	err := scan(txn, []byte{famRedacted}, func(key, value []byte) error {
 		space, _, ok := splitSpace(key)
-		var row redacted
+		var row redactionRow
 		if err := record.Decode(value, &row); err != nil || !ok {
 			return err
 		}
@@ -43,20 +44,20 @@ func (s *Store) loadRedactions(txn *badger.Txn) error {
 		return nil
 	})
 	s.redactions = all
-	s.blobs.refuse(all.blobs)
+	s.blobs.setRedacted(all.blobs)
 	return err
 }
 
-// learnRedactions takes note of those that came with a space. The caller holds writing.
-func (s *Store) learnRedactions() error {
+// reloadRedactions reloads the redactions after a space was imported and schedules a purge. The caller holds writing.
+func (s *Store) reloadRedactions() error {
 	s.mu.Lock()
 	err := s.db.view("store.learnRedactions", s.loadRedactions)
 	s.mu.Unlock()
-	s.followRedactions()
+	s.schedulePurge()
 	return err
 }
 
-func (r *redactions) add(space record.Space, row *redacted) {
+func (r *redactions) add(space record.Space, row *redactionRow) {
 	r.count++
 	r.last[space] = max(r.last[space], row.Last)
 	for _, blob := range row.Blobs {
@@ -64,15 +65,16 @@ func (r *redactions) add(space record.Space, row *redacted) {
 	}
 }
 
-// Redactions counts what was removed for good in the spaces that are held, so that whoever keeps copies of records knows when to drop them.
+// Redactions returns the number of redactions in the stored spaces, so that caches of records know when to discard their content.
 func (s *Store) Redactions() int {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
 	return s.redactions.count
 }
 
-// Redactable gives a redaction the steps of its space that held what it removes, with the chain around each where this store keeps every step. A history that
-// is too long to be removed in one step is fault.Invalid. The leader calls it, on what is committed by then.
+// PlanRedaction fills r.Commits with the commits that contain the data to erase and, if the log is complete, the chain hashes before
+// and after each. It fails with fault.Invalid if there are too many commits for one redaction. The leader calls it on the committed
+// state.
 func (s *Store) Redactable(ctx context.Context, space record.Space, r *record.Redaction) error {
 	const op = "store.Redactable"
 	at, err := s.reader()
@@ -82,8 +84,8 @@ func (s *Store) Redactable(ctx context.Context, space record.Space, r *record.Re
 	defer at.close()
 	found := map[uint64]*record.RedactedCommit{}
 	r.Commits = nil
-	err = at.history(space, r.Record, func(commit uint64, rows []record.Change) error {
-		held, err := at.holds(space, commit, rows, r)
+	err = at.scanHistory(space, r.Record, func(commit uint64, rows []record.Change) error {
+		held, err := at.containsRedactedData(space, commit, rows, r)
 		if held {
 			found[commit] = &record.RedactedCommit{Number: commit}
 		}
@@ -93,7 +95,7 @@ func (s *Store) Redactable(ctx context.Context, space record.Space, r *record.Re
 		return fault.Newf(fault.Invalid, op, "This was changed more than %d times, too often to be removed in one step.", redactedCommitsMax)
 	}
 	if err == nil && len(found) > 0 {
-		err = at.chainAround(ctx, space, found, &s.waymarks)
+		err = at.fillChainHashes(ctx, space, found, &s.chainCheckpoints)
 	}
 	for _, c := range found {
 		r.Commits = append(r.Commits, *c)
@@ -102,26 +104,27 @@ func (s *Store) Redactable(ctx context.Context, space record.Space, r *record.Re
 	return at.db.readFault(err, op)
 }
 
-// history hands the rows of a record's history to see, commit by commit.
-func (r *reader) history(space record.Space, id record.ID, see func(commit uint64, rows []record.Change) error) error {
+// scanHistory calls visit with a record's history rows, one commit at a time.
+func (r *reader) scanHistory(space record.Space, id record.ID, visit func(commit uint64, rows []record.Change) error) error {
 	return scan(r.txn, recordKey(famHistory, space, id), func(key, value []byte) error {
 		rows, err := record.DecodeChanges(value)
 		if err != nil {
 			return err
 		}
-		return see(binary.BigEndian.Uint64(key[len(key)-8:]), rows)
+		return visit(binary.BigEndian.Uint64(key[len(key)-8:]), rows)
 	})
 }
 
-// holds reports whether a step says something of what is removed: its edit, or the history where the step itself is no longer kept.
-func (r *reader) holds(space record.Space, commit uint64, rows []record.Change, of *record.Redaction) (bool, error) {
+// containsRedactedData reports whether a commit contains data that the redaction erases, judging by its edit or, if the commit was
+// trimmed, by its history rows.
+func (r *reader) containsRedactedData(space record.Space, commit uint64, rows []record.Change, of *record.Redaction) (bool, error) {
 	raw, err := r.get("store.Redactable", numberKey(famCommit, space, commit))
 	if err != nil {
 		return false, err
 	}
-	_, told := of.Clean(rows, func(id record.EditID) bool { return id == of.Edit })
+	_, inHistory := of.Clean(rows, func(id record.EditID) bool { return id == of.Edit })
 	if raw == nil {
-		return told, nil
+		return inHistory, nil
 	}
 	var c Commit
 	if err := record.Decode(raw, &c); err != nil {
@@ -131,27 +134,27 @@ func (r *reader) holds(space record.Space, commit uint64, rows []record.Change, 
 		return false, nil
 	}
 	edit, err := record.Open(c.Sealed)
-	return err == nil && of.Names(edit) || told, nil
+	return err == nil && of.Names(edit) || inHistory, nil
 }
 
-// redact drops what an outcome removes for good from the rows of this replica. What the disk still holds of them goes with purge.
+// redact removes the data that an outcome erases from this replica's rows. Purge later removes the old versions from the disk.
 func (a *applier) redact(o *record.Outcome) error {
 	r, space := o.Redacts, a.entry.Space
 	named := map[record.EditID]bool{r.Edit: true}
-	row := redacted{Blobs: r.Blobs}
+	row := redactionRow{Blobs: r.Blobs}
 	for i := range r.Commits {
 		row.Last = max(row.Last, r.Commits[i].Number)
-		if err := a.stub(&r.Commits[i], r.Record, named); err != nil {
+		if err := a.replaceWithStub(&r.Commits[i], r.Record, named); err != nil {
 			return err
 		}
 	}
 	for id := range named {
-		a.change.set.remove(editKey(famParked, space, id))
-		a.change.set.remove(editKey(famOwn, space, id))
+		a.update.set.remove(editKey(famParked, space, id))
+		a.update.set.remove(editKey(famOwn, space, id))
 	}
-	err := a.reader.history(space, r.Record, func(commit uint64, rows []record.Change) error {
+	err := a.reader.scanHistory(space, r.Record, func(commit uint64, rows []record.Change) error {
 		if clean, touched := r.Clean(rows, func(id record.EditID) bool { return named[id] }); touched {
-			a.change.set.put(historyKey(space, r.Record, commit), record.EncodeChanges(clean))
+			a.update.set.put(historyKey(space, r.Record, commit), record.EncodeChanges(clean))
 		}
 		return nil
 	})
@@ -159,18 +162,18 @@ func (a *applier) redact(o *record.Outcome) error {
 		return a.reader.db.readFault(err, "store.Apply")
 	}
 	for _, blob := range r.Blobs {
-		a.change.set.remove(append(spaceKey(famBlob, space), blob[:]...))
+		a.update.set.remove(append(spaceKey(famBlob, space), blob[:]...))
 	}
-	if err := a.forgetQuarantined(r); err != nil {
+	if err := a.dropRedactedQuarantine(r); err != nil {
 		return err
 	}
-	a.change.records = append(a.change.records, r.Record)
-	a.change.redacted = &row
-	return a.change.set.putEncoded(numberKey(famRedacted, space, o.Commit), &row)
+	a.update.records = append(a.update.records, r.Record)
+	a.update.redacted = &row
+	return a.update.set.putEncoded(numberKey(famRedacted, space, o.Commit), &row)
 }
 
-// stub takes the content out of one step of the log, and notes whose edit it was.
-func (a *applier) stub(c *record.RedactedCommit, id record.ID, named map[record.EditID]bool) error {
+// replaceWithStub removes the content of one commit in the log and adds the ids of the affected edits to named.
+func (a *applier) replaceWithStub(c *record.RedactedCommit, id record.ID, named map[record.EditID]bool) error {
 	space := a.entry.Space
 	raw, err := a.reader.get("store.Apply", historyKey(space, id, c.Number))
 	if err != nil {
@@ -202,27 +205,27 @@ func (a *applier) stub(c *record.RedactedCommit, id record.ID, named map[record.
 	}
 	row.Sealed.Payload, row.Redacted, row.After = nil, true, c.After
 	named[outcome.Edit] = true
-	return a.change.set.putEncoded(key, &row)
+	return a.update.set.putEncoded(key, &row)
 }
 
-// forgetQuarantined drops edits that were set aside and say something of what is removed.
-func (a *applier) forgetQuarantined(r *record.Redaction) error {
+// dropRedactedQuarantine deletes the quarantined edits that contain erased data.
+func (a *applier) dropRedactedQuarantine(r *record.Redaction) error {
 	err := scan(a.reader.txn, spaceKey(famQuarantine, a.entry.Space), func(key, value []byte) error {
 		var q Quarantined
 		if err := record.Decode(value, &q); err != nil {
 			return err
 		}
 		if edit, err := record.Open(q.Sealed); err == nil && r.Names(edit) {
-			a.change.set.remove(bytes.Clone(key))
+			a.update.set.remove(bytes.Clone(key))
 		}
 		return nil
 	})
 	return a.reader.db.readFault(err, "store.Apply")
 }
 
-// alone reports whether a redaction stands in an entry of its own, and whether there is one at all: what the steps around it say must be in the database before
-// it.
-func alone(entries []record.Entry, decoded []decision) (redacts bool, err error) {
+// checkRedactionEntries reports whether the entries contain a redaction, and fails if one shares its entry with other outcomes. A
+// redaction needs the preceding commits to be in the database already.
+func checkRedactionEntries(entries []record.Entry, decoded []decision) (redacts bool, err error) {
 	for i := range decoded {
 		redacts = redacts || decoded[i].outcome.Redacts != nil
 	}
@@ -231,7 +234,7 @@ func alone(entries []record.Entry, decoded []decision) (redacts bool, err error)
 		n := len(entries[i].Outcomes)
 		for _, d := range decoded[at : at+n] {
 			if d.outcome.Redacts != nil && n > 1 {
-				return true, brokenEntry("it removes something for good and does more")
+				return true, errInvalidEntry("it removes something for good and does more")
 			}
 		}
 		at += n
@@ -239,8 +242,8 @@ func alone(entries []record.Entry, decoded []decision) (redacts bool, err error)
 	return redacts, nil
 }
 
-// applySteps is ApplyRun, one entry after the other.
-func (s *Store) applySteps(ctx context.Context, entries []record.Entry, at RaftPosition) (bool, error) {
+// applyOneByOne is ApplyRun with a separate write for each entry.
+func (s *Store) applyOneByOne(ctx context.Context, entries []record.Entry, at RaftPosition) (bool, error) {
 	for i := range entries {
 		position := RaftPosition{}
 		if i == len(entries)-1 {
@@ -253,23 +256,23 @@ func (s *Store) applySteps(ctx context.Context, entries []record.Entry, at RaftP
 	return true, nil
 }
 
-// purgedName is under what Meta keeps how many redactions this replica's disk has followed.
+// purgedName is the metadata key that holds the number of redactions already purged from the disk.
 const purgedName = "store/purged"
 
-// followRedactions asks for Purge where there may be something to do.
-func (s *Store) followRedactions() {
+// schedulePurge wakes purgeLoop if there are any redactions.
+func (s *Store) schedulePurge() {
 	if s.Redactions() > 0 {
-		signal(s.purge)
+		signal(s.purgeSignal)
 	}
 }
 
-// purgeLoop has the disk follow redactions.
+// purgeLoop runs Purge whenever it is signalled, until the store closes.
 func (s *Store) purgeLoop() {
 	for {
 		select {
 		case <-s.stop:
 			return
-		case <-s.purge:
+		case <-s.purgeSignal:
 			began := time.Now()
 			if err := s.Purge(context.Background()); err != nil && !s.isClosed() {
 				s.cfg.Log.Error("What was removed for good is still on the disk; it goes at the next start.", "error", err)
@@ -279,8 +282,8 @@ func (s *Store) purgeLoop() {
 	}
 }
 
-// AwaitLull returns once nothing more was removed for as long as a purge took that began at an instant, or for 10 s, or when stop is closed. So a run of
-// removals is followed twice, and not once for each.
+// AwaitRedactionPause debounces purges. It returns when stop is closed, or when no redaction has arrived for as long as the purge that
+// started at began took, up to 10 s. A burst of redactions therefore causes two purges instead of one each.
 func (s *Store) AwaitLull(stop <-chan struct{}, began time.Time) {
 	lull := min(time.Since(began), 10*time.Second)
 	for count := -1; count != s.Redactions(); {
@@ -293,23 +296,23 @@ func (s *Store) AwaitLull(stop <-chan struct{}, began time.Time) {
 	}
 }
 
-// Purge drops what was removed for good from the disk, if anything was since the last time: the database is copied to a new folder, the journal begins a new
-// segment, and files go. A crash leaves the old database or the new one, and Purge is gone on with at the next Open. What was written over by then, a disk may
-// still hold: that is out of reach.
+// Purge removes erased data from the disk if there were redactions since the last purge: it copies the database to a new folder, starts
+// a new journal segment and deletes the blobs. A crash leaves either the old or the new database, and the purge resumes at the next
+// Open. Remnants that the drive itself retains are out of reach.
 func (s *Store) Purge(ctx context.Context) error {
 	if err := s.purgeDatabase(ctx); err != nil || s.Redactions() == 0 {
 		return err
 	}
-	// Even if the database was purged already: that call may have been stopped before it reached the journal.
+	// Rotate the journal even if the database was already purged, because that call may have been interrupted before this step.
 	s.rotate.Store(true)
-	signal(s.tidy)
+	signal(s.trimSignal)
 	return s.Settle(ctx)
 }
 
 func (s *Store) purgeDatabase(ctx context.Context) error {
 	s.writing.Lock()
 	defer s.writing.Unlock()
-	if err := s.mend(); err != nil {
+	if err := s.repairIfBroken(); err != nil {
 		return err
 	}
 	s.mu.RLock()
@@ -319,11 +322,11 @@ func (s *Store) purgeDatabase(ctx context.Context) error {
 		blobs = append(blobs, blob)
 	}
 	s.mu.RUnlock()
-	if done, err := s.purged(); err != nil || done == count {
+	if done, err := s.purgedCount(); err != nil || done == count {
 		return err
 	}
 	err := s.rebuild(func(fresh *database) error {
-		w := &rowCopy{fresh: fresh, room: s.room}
+		w := &rowCopier{fresh: fresh, diskGuard: s.diskGuard}
 		if err := s.copyRows(ctx, "store.Purge", w, func(key []byte) []byte { return key }); err != nil {
 			return err
 		}
@@ -338,7 +341,7 @@ func (s *Store) purgeDatabase(ctx context.Context) error {
 	return s.blobs.remove(blobs)
 }
 
-func (s *Store) purged() (int, error) {
+func (s *Store) purgedCount() (int, error) {
 	raw, err := s.Meta(purgedName)
 	if err != nil || len(raw) != 8 {
 		return 0, err
@@ -346,29 +349,29 @@ func (s *Store) purged() (int, error) {
 	return int(binary.BigEndian.Uint64(raw)), nil
 }
 
-// Steps gives steps as Commits does, those too whose content was removed.
+// CommitsWithRedacted is like Commits but also returns redacted commits.
 func (s *Store) Steps(space record.Space, from uint64, maxBytes int) ([]Commit, error) {
-	return s.commits(space, from, maxBytes, true)
+	return s.readCommits(space, from, maxBytes, true)
 }
 
-// refuse has blobs neither be wanted nor handed in any more.
-func (b *Blobs) refuse(hashes map[record.Hash]bool) {
+// setRedacted sets the erased blobs, which are no longer requested or accepted.
+func (b *Blobs) setRedacted(hashes map[record.Hash]bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.redacted = maps.Clone(hashes)
 	for hash := range hashes {
-		delete(b.wants.missing, hash)
+		delete(b.index.missing, hash)
 	}
-	b.wants.revision++
+	b.index.revision++
 }
 
-// refuses reports whether a blob was removed for good.
-func (b *Blobs) refuses(h record.Hash) bool {
+// isRedacted reports whether a blob was erased.
+func (b *Blobs) isRedacted(h record.Hash) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return b.redacted[h]
 }
 
-func errRemoved(op string) error {
+func errBlobErased(op string) error {
 	return fault.New(fault.Forbidden, op, "This very file was removed for good before, so it cannot be attached again.")
 }

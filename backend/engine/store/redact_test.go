@@ -73,7 +73,7 @@ func purgedNow(t *testing.T, stores ...*Store) {
 	t.Helper()
 	for _, s := range stores {
 		must(t, s.Purge(context.Background()))
-		if done, err := s.purged(); err != nil || done != s.Redactions() {
+		if done, err := s.purgedCount(); err != nil || done != s.Redactions() {
 			t.Fatalf("%d of %d were followed: %v", done, s.Redactions(), err)
 		}
 		must(t, s.Close())

@@ -14,50 +14,50 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// HistoryDiffers: a snapshot lacks what the group has decided here already, so it is of another history.
+// HistoryDiffers means that a snapshot lacks edits that are committed here, so it belongs to another history.
 const HistoryDiffers fault.Code = "history_differs"
 
-// replaces reports whether the committed state that comes in may take the place of what stands at mine.
-func (i *SpaceImport) replaces(mine record.Frontier) bool {
-	if i.later {
+// canReplace reports whether the imported state may replace the local state at frontier mine.
+func (i *SpaceImport) canReplace(mine record.Frontier) bool {
+	if i.laterGeneration {
 		return i.frontier.Generation > mine.Generation
 	}
 	if mine.Commit == 0 {
-		return true // readers see the records of a transfer that was cut
+		return true // the visible records come from an interrupted import
 	}
 	return i.frontier.Generation == mine.Generation && i.frontier.Commit > mine.Commit
 }
 
-func errOvertaken(space record.Space) error {
+func errAlreadyCommitted(space record.Space) error {
 	return fault.Newf(fault.Conflict, "store.ImportSpace", "This device has these agreed changes of %q already.", space)
 }
 
-// rebuild fills a new database, sorts the tentative edits anew by what is committed there, and puts it in the current one's place in one step: a crash leaves
-// the one or the other. Readers see the current one until then. The caller holds writing.
+// rebuild fills a new database, rebases the tentative edits on it and atomically makes it the current one. Readers see the old database
+// until then. The caller holds writing.
 func (s *Store) rebuild(fill func(fresh *database) error) error {
-	fresh, err := s.beginDatabase()
+	fresh, err := s.createDatabase()
 	if err != nil {
 		return err
 	}
-	return s.install(fresh, fill)
+	return s.installDatabase(fresh, fill)
 }
 
-// beginDatabase makes the folder of a new database beside the current one. The caller holds writing.
-func (s *Store) beginDatabase() (*database, error) {
-	return openDatabase(&s.cfg, filepath.Join(s.cfg.Dir, databases, nextDatabase(s.cfg.Dir)))
+// createDatabase creates an empty database next to the current one. The caller holds writing.
+func (s *Store) createDatabase() (*database, error) {
+	return openDatabase(&s.cfg, filepath.Join(s.cfg.Dir, databasesName, nextDatabase(s.cfg.Dir)))
 }
 
-// install completes a new database and puts it in the current one's place, or removes it. The caller holds writing.
-func (s *Store) install(fresh *database, complete func(fresh *database) error) error {
-	err := s.payOwed()
-	if err == nil && len(s.owed.rows) > 0 {
-		err = tooFull(s.cfg.Dir) // what is owed is copied with the database
+// installDatabase completes a new database and makes it the current one, or deletes it on failure. The caller holds writing.
+func (s *Store) installDatabase(fresh *database, complete func(fresh *database) error) error {
+	err := s.flushDeferred()
+	if err == nil && len(s.deferred.rows) > 0 {
+		err = errDiskFull(s.cfg.Dir) // deferred rows must be in the database to be copied
 	}
 	if err == nil {
 		err = complete(fresh)
 	}
 	if err == nil {
-		err = s.rebaseIn(fresh)
+		err = s.rebaseOnto(fresh)
 	}
 	if err == nil {
 		err = writeFault(fresh.Sync(), fresh.folder)
@@ -68,22 +68,22 @@ func (s *Store) install(fresh *database, complete func(fresh *database) error) e
 	if err != nil {
 		return errors.Join(err, fresh.discard())
 	}
-	return s.swap(fresh)
+	return s.swapDatabase(fresh)
 }
 
 // discard closes a database that nobody reads and removes it.
 func (db *database) discard() error { return errors.Join(db.Close(), os.RemoveAll(db.folder)) }
 
-// rowCopy writes rows to a new database, a transaction at a time.
-type rowCopy struct {
-	fresh *database
-	room  *room
-	rows  []Row
-	bytes int
+// rowCopier writes rows to a new database in transaction-sized batches.
+type rowCopier struct {
+	fresh     *database
+	diskGuard *diskGuard
+	rows      []Row
+	bytes     int
 }
 
-// put takes a row over; key and value may change afterwards.
-func (w *rowCopy) put(key, value []byte) error {
+// put queues a copy of the row, so the caller may reuse key and value.
+func (w *rowCopier) put(key, value []byte) error {
 	w.rows = append(w.rows, Row{bytes.Clone(key), append([]byte{}, value...)})
 	if w.bytes += len(key) + len(value) + 32; w.bytes < txnBytesMax/2 && len(w.rows) < txnRowsMax {
 		return nil
@@ -91,8 +91,8 @@ func (w *rowCopy) put(key, value []byte) error {
 	return w.flush()
 }
 
-func (w *rowCopy) flush() error {
-	if err := w.room.check(w.bytes); err != nil {
+func (w *rowCopier) flush() error {
+	if err := w.diskGuard.check(w.bytes); err != nil {
 		return err
 	}
 	for piece := range batches(w.rows, txnBytesMax) {
@@ -104,11 +104,11 @@ func (w *rowCopy) flush() error {
 	return nil
 }
 
-// copyRows copies the database to a new one, row by row: place says under which key a row goes on, nil for nowhere.
-func (s *Store) copyRows(ctx context.Context, op string, w *rowCopy, place func(key []byte) []byte) error {
+// copyRows copies the current database through w. mapKey returns each row's new key, or nil to skip the row.
+func (s *Store) copyRows(ctx context.Context, op string, w *rowCopier, mapKey func(key []byte) []byte) error {
 	return s.db.view(op, func(txn *badger.Txn) error {
 		return scan(txn, nil, func(key, value []byte) error {
-			if to := place(key); to != nil {
+			if to := mapKey(key); to != nil {
 				if err := w.put(to, value); err != nil {
 					return err
 				}
@@ -121,17 +121,17 @@ func (s *Store) copyRows(ctx context.Context, op string, w *rowCopy, place func(
 	})
 }
 
-// replace puts the staged rows in the place of the space's committed state and sorts the tentative edits anew. The caller holds writing.
+// replace replaces the space's committed state with the staged rows and rebases the tentative edits. The caller holds writing.
 func (i *SpaceImport) replace(ctx context.Context) error {
 	const op = "store.ImportSpace"
 	s, space := i.store, i.frontier.Space
-	if !i.replaces(s.Frontier(space)) {
-		return errors.Join(errOvertaken(space), i.drop(ctx))
+	if !i.canReplace(s.Frontier(space)) {
+		return errors.Join(errAlreadyCommitted(space), i.drop(ctx))
 	}
-	if i.later {
-		return i.replaceLater(ctx)
+	if i.laterGeneration {
+		return i.replaceWithLaterGeneration(ctx)
 	}
-	if err := i.covers(); err != nil {
+	if err := i.checkExtendsLocalHistory(); err != nil {
 		return errors.Join(err, i.drop(ctx))
 	}
 	frontier, err := record.Encode(i.frontier)
@@ -139,11 +139,11 @@ func (i *SpaceImport) replace(ctx context.Context) error {
 		return err
 	}
 	return s.rebuild(func(fresh *database) error {
-		w := &rowCopy{fresh: fresh, room: s.room}
-		if err := s.copyRows(ctx, op, w, i.placed); err != nil {
+		w := &rowCopier{fresh: fresh, diskGuard: s.diskGuard}
+		if err := s.copyRows(ctx, op, w, i.keyAfterReplace); err != nil {
 			return err
 		}
-		if err := s.keepOwnCommits(w, space); err != nil {
+		if err := s.copyOwnCommits(w, space); err != nil {
 			return err
 		}
 		if err := w.put(spaceKey(famFrontier, space), frontier); err != nil {
@@ -153,23 +153,24 @@ func (i *SpaceImport) replace(ctx context.Context) error {
 	})
 }
 
-// placed gives the key of a row after the replacement: the staged rows come in, those that stood go, all others stay.
-func (i *SpaceImport) placed(key []byte) []byte {
+// keyAfterReplace returns a row's key in the new database: the space's staged rows are unstaged, its old rows are dropped (nil), and
+// all other rows keep their keys.
+func (i *SpaceImport) keyAfterReplace(key []byte) []byte {
 	if key[0] == famStaged {
-		if i.belongs(key[1:]) {
+		if i.isSpaceRow(key[1:]) {
 			return key[1:]
 		}
 		return key
 	}
 	space, _, ok := splitSpace(key)
-	if ok && space == i.frontier.Space && (i.belongs(key) || key[0] == famFrontier || key[0] == famImport) {
+	if ok && space == i.frontier.Space && (i.isSpaceRow(key) || key[0] == famFrontier || key[0] == famImport) {
 		return nil
 	}
 	return key
 }
 
-// covers checks that the staged state holds every edit that is committed here: one history goes on from the other.
-func (i *SpaceImport) covers() error {
+// checkExtendsLocalHistory fails with HistoryDiffers unless the staged state contains every edit that is committed here.
+func (i *SpaceImport) checkExtendsLocalHistory() error {
 	return i.store.db.view("store.ImportSpace", func(txn *badger.Txn) error {
 		return scan(txn, spaceKey(famSequence, i.frontier.Space), func(key, value []byte) error {
 			mine, _ := decodeSequence(value)
@@ -187,8 +188,8 @@ func (i *SpaceImport) covers() error {
 	})
 }
 
-// keepOwnCommits carries this device's own commits of a space over, out of the log that goes.
-func (s *Store) keepOwnCommits(w *rowCopy, space record.Space) error {
+// copyOwnCommits preserves this device's commits from the space's log, which is about to be replaced.
+func (s *Store) copyOwnCommits(w *rowCopier, space record.Space) error {
 	own := append(spaceKey(famEdit, space), s.device[:]...)
 	return s.db.view("store.ImportSpace", func(txn *badger.Txn) error {
 		return scan(txn, own, func(key, value []byte) error {
@@ -206,8 +207,8 @@ func (s *Store) keepOwnCommits(w *rowCopy, space record.Space) error {
 	})
 }
 
-// dropStaged removes what waits to replace a space's committed state, its import marker first; where readers see records without a commit, the marker goes on
-// saying so. The caller holds writing.
+// dropStaged deletes a space's staged rows, starting with the import marker. If readers see records of an unfinished import, a marker
+// that says so is kept. The caller holds writing.
 func (s *Store) dropStaged(ctx context.Context, space record.Space) error {
 	marker := Row{Key: spaceKey(famImport, space)}
 	s.mu.RLock()
@@ -215,7 +216,7 @@ func (s *Store) dropStaged(ctx context.Context, space record.Space) error {
 	s.mu.RUnlock()
 	var err error
 	if shown {
-		if marker.Value, err = record.Encode(importing{Shown: true}); err != nil {
+		if marker.Value, err = record.Encode(importMarker{Shown: true}); err != nil {
 			return err
 		}
 	}

@@ -19,9 +19,9 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// openJournal reads all segments and hands each edit of each whole save to each, oldest first. What stands behind the last whole save of the last segment was
-// being written when the program stopped and is dropped; expect is the size that a clean stop recorded for that segment, or zero. A segment that is damaged
-// otherwise is set aside, and the saves that could be read are written again.
+// openJournal reads all segments and calls each for every edit of every complete save, oldest first. Anything after the last complete
+// save of the last segment is a torn write and is dropped. expect is that segment's size as recorded by a clean shutdown, or zero. A
+// segment with any other damage is moved aside, and its readable saves are written again.
 func openJournal(
 	files FileSystem,
 	folder string,
@@ -34,13 +34,13 @@ func openJournal(
 	if err := files.MkdirAll(folder, folderMode); err != nil {
 		return nil, err
 	}
-	numbers, err := j.numbers()
+	numbers, err := j.segmentNumbers()
 	if err != nil {
 		return nil, err
 	}
-	var contents []contents
+	var contents []segmentContents
 	for _, n := range numbers {
-		c, err := j.read(n)
+		c, err := j.readSegment(n)
 		if err != nil {
 			return nil, err
 		}
@@ -57,7 +57,7 @@ func openJournal(
 		default:
 			ends = 0
 		}
-		damaged, err := j.take(c, ends, last, each)
+		damaged, err := j.recoverSegment(c, ends, last, each)
 		if err != nil {
 			return nil, err
 		}
@@ -71,7 +71,7 @@ func openJournal(
 	return j, j.append(rescued, nil)
 }
 
-func (j *journal) numbers() ([]int, error) {
+func (j *journal) segmentNumbers() ([]int, error) {
 	entries, err := j.files.ReadDir(j.folder)
 	if err != nil {
 		return nil, err
@@ -87,18 +87,18 @@ func (j *journal) numbers() ([]int, error) {
 	return numbers, nil
 }
 
-// contents is what a segment's file holds.
-type contents struct {
-	number   int
-	previous int64 // the size that the segment before it had when this one began; zero: unknown
-	saves    []save
-	good     int64 // up to where all is whole
-	size     int64
-	broken   bool // something whole stands behind something that is not
+// segmentContents is the parsed content of a segment file.
+type segmentContents struct {
+	number      int
+	previous    int64 // the previous segment's size when this one was started, or zero if unknown
+	saves       []save
+	intactBytes int64 // length of the intact prefix
+	size        int64
+	broken      bool // an intact frame follows a damaged one
 }
 
-func (j *journal) read(number int) (contents, error) {
-	c := contents{number: number}
+func (j *journal) readSegment(number int) (segmentContents, error) {
+	c := segmentContents{number: number}
 	f, err := j.files.OpenFile(j.path(number), os.O_RDONLY, 0)
 	if err != nil {
 		return c, err
@@ -111,15 +111,15 @@ func (j *journal) read(number int) (contents, error) {
 	c.size = int64(len(raw))
 	if len(raw) < segmentHeadBytes || string(raw[:len(segmentMagic)]) != segmentMagic {
 		c.broken = len(raw) > segmentHeadBytes
-		return c, nil // without a whole head nothing was ever acknowledged from it, unless it is damaged
+		return c, nil // no save was acknowledged from a segment without a complete header, unless it is damaged
 	}
 	c.previous = int64(binary.LittleEndian.Uint64(raw[len(segmentMagic):]))
-	c.good = int64(segmentHeadBytes)
-	return c, j.parse(&c, raw)
+	c.intactBytes = int64(segmentHeadBytes)
+	return c, j.parseFrames(&c, raw)
 }
 
-// parse walks the frames. The lengths let it go on behind a frame whose body is damaged.
-func (j *journal) parse(c *contents, raw []byte) error {
+// parseFrames reads a segment's frames into c. The length fields let it skip frames with damaged bodies.
+func (j *journal) parseFrames(c *segmentContents, raw []byte) error {
 	var open save
 	at, whole := int64(segmentHeadBytes), true
 	for {
@@ -146,7 +146,7 @@ func (j *journal) parse(c *contents, raw []byte) error {
 		c.saves = append(c.saves, open)
 		open = save{}
 		if whole {
-			c.good = at
+			c.intactBytes = at
 		}
 	}
 }
@@ -165,9 +165,9 @@ func (s *save) add(edits []journalEdit) error {
 type frameState int
 
 const (
-	frameWhole frameState = iota
-	frameTorn             // its length is plausible, its body is not
-	frameEnd              // nothing that could be a frame
+	frameIntact frameState = iota
+	frameTorn              // the length is plausible but the checksum is wrong
+	frameEnd               // no further frame
 )
 
 func frameAt(raw []byte, at int64) (body []byte, next int64, state frameState) {
@@ -184,34 +184,35 @@ func frameAt(raw []byte, at int64) (body []byte, next int64, state frameState) {
 	if crc32.Checksum(body, castagnoli) != binary.LittleEndian.Uint32(rest[4:]) {
 		return nil, next, frameTorn
 	}
-	return body, next, frameWhole
+	return body, next, frameIntact
 }
 
-// decode reads a frame whose checksum is right, so only another key or a newer program can be why it fails.
+// decode decrypts and decodes a frame with a valid checksum, so a failure means a wrong key or a newer release.
 func (j *journal) decode(body []byte, frame *journalFrame) error {
 	if j.seal != nil {
 		n := j.seal.NonceSize()
 		if len(body) < n {
-			return wrongJournalKey(nil)
+			return errWrongJournalKey(nil)
 		}
 		plain, err := j.seal.Open(nil, body[:n], body[n:], nil)
 		if err != nil {
-			return wrongJournalKey(err)
+			return errWrongJournalKey(err)
 		}
 		body = plain
 	}
 	if err := record.Decode(body, frame); err != nil {
-		return wrongJournalKey(err)
+		return errWrongJournalKey(err)
 	}
 	return nil
 }
 
-func wrongJournalKey(err error) error {
-	return wrongKey(errors.Join(errors.New("a frame of the journal does not open"), err))
+func errWrongJournalKey(err error) error {
+	return errWrongKey(errors.Join(errors.New("a frame of the journal does not open"), err))
 }
 
-// take hands over what a segment holds, and puts the segment in order. ends is the size it is known to have had, or zero. A damaged one is set aside.
-func (j *journal) take(c contents, ends int64, last bool, each func(journalEdit, *record.Header) error) (damaged bool, err error) {
+// recoverSegment passes a segment's edits to each and registers the segment, or moves it aside if it is damaged. ends is the size that
+// it is known to have had, or zero.
+func (j *journal) recoverSegment(c segmentContents, ends int64, last bool, each func(journalEdit, *record.Header) error) (damaged bool, err error) {
 	for _, s := range c.saves {
 		for i, e := range s.edits {
 			if err := each(e, &s.headers[i]); err != nil {
@@ -219,28 +220,28 @@ func (j *journal) take(c contents, ends int64, last bool, each func(journalEdit,
 			}
 		}
 	}
-	if c.broken || c.good < ends {
-		return true, j.setAside(c.number)
+	if c.broken || c.intactBytes < ends {
+		return true, j.moveSegmentAside(c.number)
 	}
-	if c.good == 0 {
-		return false, j.files.Remove(j.path(c.number)) // stopped while it was being made
+	if c.intactBytes == 0 {
+		return false, j.files.Remove(j.path(c.number)) // the process stopped while creating it
 	}
 	g := newSegment(c.number)
-	g.bytes = c.good
+	g.bytes = c.intactBytes
 	for _, s := range c.saves {
 		for i := range s.headers {
-			g.note(&s.headers[i])
+			g.trackEdit(&s.headers[i])
 		}
 	}
 	j.segments = append(j.segments, g)
 	if !last {
 		return false, nil
 	}
-	return false, j.resume(g, c.size)
+	return false, j.reopenSegment(g, c.size)
 }
 
-// resume opens the last segment for writing, without its torn end and its spare zeros.
-func (j *journal) resume(g *segment, size int64) error {
+// reopenSegment opens the last segment for writing and truncates its torn end and preallocated zeros.
+func (j *journal) reopenSegment(g *segment, size int64) error {
 	f, err := j.files.OpenFile(j.path(g.number), os.O_RDWR, 0)
 	if err != nil {
 		return err
@@ -257,13 +258,13 @@ func (j *journal) resume(g *segment, size int64) error {
 		f.Close()
 		return err
 	}
-	j.file, j.filled = f, g.bytes
+	j.file, j.fileBytes = f, g.bytes
 	return nil
 }
 
-// setAside renames a damaged segment.
-func (j *journal) setAside(number int) error {
-	aside := j.path(number) + asideMark + "0"
+// moveSegmentAside renames a damaged segment and records a message for Health.
+func (j *journal) moveSegmentAside(number int) error {
+	aside := j.path(number) + damagedMark + "0"
 	j.damage = append(
 		j.damage,
 		fmt.Sprintf("The file %s was damaged. It was set aside as %s; what could be read of it was kept.", filepath.Base(j.path(number)), filepath.Base(aside)),

@@ -20,11 +20,11 @@ import (
 // localFamilies are the families that a restore carries over from the old database.
 const localFamilies = "LMOTZ"
 
-// Restore replaces everything committed by a snapshot. It is read into a new database, verified, and only then put in place of the old one. Tentative edits,
-// quarantine and Meta stay, also those that are saved while it is read: only the last step keeps others waiting. Subscriptions go on and hear that everything
-// changed.
+// Restore replaces all committed state with a snapshot, which is read into a new database and verified first. Tentative edits, the
+// quarantine and metadata are kept, including those saved during the restore; only the final step blocks writers. Subscriptions
+// continue and receive a ChangeSet with Everything set.
 func (s *Store) Restore(ctx context.Context, r io.Reader) error {
-	ctx, done, err := s.working(ctx)
+	ctx, done, err := s.beginLongOperation(ctx)
 	if err != nil {
 		return err
 	}
@@ -33,19 +33,20 @@ func (s *Store) Restore(ctx context.Context, r io.Reader) error {
 	if err != nil {
 		return err
 	}
-	if err := s.fill(ctx, fresh, r); err != nil {
+	if err := s.loadSnapshot(ctx, fresh, r); err != nil {
 		return errors.Join(err, fresh.discard())
 	}
 	s.writing.Lock()
 	defer s.writing.Unlock()
-	if err := s.mend(); err != nil {
+	if err := s.repairIfBroken(); err != nil {
 		return errors.Join(err, fresh.discard())
 	}
-	return s.install(fresh, s.carryOver)
+	return s.installDatabase(fresh, s.copyLocalRows)
 }
 
-// working lets Close wait for long work that does not hold writing. Its context ends when Close begins.
-func (s *Store) working(ctx context.Context) (context.Context, func(), error) {
+// beginLongOperation makes Close wait for work that does not hold writing, until the returned function is called. The returned context
+// is cancelled when Close begins.
+func (s *Store) beginLongOperation(ctx context.Context) (context.Context, func(), error) {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
 	if s.closed {
@@ -66,39 +67,39 @@ func (s *Store) working(ctx context.Context) (context.Context, func(), error) {
 func (s *Store) beginRestore() (*database, error) {
 	s.writing.Lock()
 	defer s.writing.Unlock()
-	if err := s.mend(); err != nil {
+	if err := s.repairIfBroken(); err != nil {
 		return nil, err
 	}
-	return s.beginDatabase()
+	return s.createDatabase()
 }
 
-// fill reads a snapshot's stream into an empty database and checks every space's digest.
-func (s *Store) fill(ctx context.Context, fresh *database, r io.Reader) error {
+// loadSnapshot reads a snapshot stream into an empty database and verifies every space's digest.
+func (s *Store) loadSnapshot(ctx context.Context, fresh *database, r io.Reader) error {
 	in := bufio.NewReaderSize(r, 1<<16)
 	magic := make([]byte, len(snapshotMagic))
 	if _, err := io.ReadFull(in, magic); err != nil || string(magic) != snapshotMagic {
-		return damagedSnapshot(err)
+		return errDamagedSnapshot(err)
 	}
 	check := digestCheck{sums: map[record.Space]record.Hash{}, wanted: map[record.Space]record.Hash{}}
 	sum := sha256.New()
 	for {
 		piece, body, err := readPiece(in)
 		if err != nil {
-			return damagedSnapshot(err)
+			return errDamagedSnapshot(err)
 		}
 		if piece.Done {
 			if record.Hash(sum.Sum(nil)) != piece.Sum {
-				return damagedSnapshot(nil)
+				return errDamagedSnapshot(nil)
 			}
-			return check.result()
+			return check.verify()
 		}
 		sum.Write(body)
 		for _, row := range piece.Rows {
 			if err := check.add(row); err != nil {
-				return damagedSnapshot(err)
+				return errDamagedSnapshot(err)
 			}
 		}
-		if err := s.room.check(len(body)); err != nil {
+		if err := s.diskGuard.check(len(body)); err != nil {
 			return err
 		}
 		for rows := range batches(piece.Rows, txnBytesMax) {
@@ -112,7 +113,7 @@ func (s *Store) fill(ctx context.Context, fresh *database, r io.Reader) error {
 	}
 }
 
-func damagedSnapshot(err error) error {
+func errDamagedSnapshot(err error) error {
 	return &fault.Fault{
 		Code:     fault.Corrupt,
 		Op:       "store.Restore",
@@ -140,7 +141,7 @@ func readPiece(in *bufio.Reader) (piece snapshotPiece, body []byte, err error) {
 	return piece, body, record.Decode(body, &piece)
 }
 
-// digestCheck sums up the records of each space and compares with the frontiers.
+// digestCheck computes each space's digest from its records and compares it with the frontier's.
 type digestCheck struct{ sums, wanted map[record.Space]record.Hash }
 
 func (d *digestCheck) add(row Row) error {
@@ -161,23 +162,23 @@ func (d *digestCheck) add(row Row) error {
 	return nil
 }
 
-func (d *digestCheck) result() error {
+func (d *digestCheck) verify() error {
 	for space, sum := range d.sums {
 		if d.wanted[space] != sum {
-			return damagedSnapshot(nil)
+			return errDamagedSnapshot(nil)
 		}
 	}
 	for space, wanted := range d.wanted {
 		if d.sums[space] != wanted {
-			return damagedSnapshot(nil)
+			return errDamagedSnapshot(nil)
 		}
 	}
 	return nil
 }
 
-// carryOver copies this replica's own rows to the new database. The caller holds writing.
-func (s *Store) carryOver(fresh *database) error {
-	w := &rowCopy{fresh: fresh, room: s.room}
+// copyLocalRows copies the rows of localFamilies to the new database. The caller holds writing.
+func (s *Store) copyLocalRows(fresh *database) error {
+	w := &rowCopier{fresh: fresh, diskGuard: s.diskGuard}
 	err := s.db.view("store.Restore", func(txn *badger.Txn) error {
 		for i := range localFamilies {
 			if err := scan(txn, []byte{localFamilies[i]}, w.put); err != nil {
@@ -192,14 +193,14 @@ func (s *Store) carryOver(fresh *database) error {
 	return w.flush()
 }
 
-// rebaseIn sorts the tentative edits by what is committed in a database that is about to be the current one, and writes there what comes of it. The caller
-// holds writing.
-func (s *Store) rebaseIn(fresh *database) error {
+// rebaseOnto rebases the tentative edits on a database that is about to become current, and writes the result there. The caller holds
+// writing.
+func (s *Store) rebaseOnto(fresh *database) error {
 	r := s.readerOf(fresh)
 	defer r.close()
-	var c change
+	var c storeUpdate
 	for _, space := range s.Spaces() {
-		if err := s.lackedOf(r, &c.set, space); err != nil {
+		if err := s.detectRollback(r, &c.set, space); err != nil {
 			return err
 		}
 		if _, err := s.rebase(r, &c, space); err != nil {
@@ -209,8 +210,8 @@ func (s *Store) rebaseIn(fresh *database) error {
 	return fresh.write(&c.set)
 }
 
-// swap makes a whole database the current one and removes the old one behind its last reader. The caller holds writing.
-func (s *Store) swap(fresh *database) error {
+// swapDatabase switches to a complete new database and deletes the old one after its last reader finishes. The caller holds writing.
+func (s *Store) swapDatabase(fresh *database) error {
 	s.mu.Lock()
 	old := s.db
 	s.db = fresh
@@ -225,14 +226,14 @@ func (s *Store) swap(fresh *database) error {
 	if err != nil {
 		return err
 	}
-	if err := s.commit(&change{everything: true}); err != nil {
+	if err := s.commit(&storeUpdate{everything: true}); err != nil {
 		return err
 	}
-	s.renewAll() // the committed state may go beyond what this copy of the device wrote
-	signal(s.lost)
-	signal(s.tidy)
+	s.startNewIncarnations() // the committed state may contain later edits of this device than this copy wrote
+	signal(s.reissueSignal)
+	signal(s.trimSignal)
 	if s.redactions.count > 0 {
-		signal(s.purge)
+		signal(s.purgeSignal)
 	}
 	return nil
 }

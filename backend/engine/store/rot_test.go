@@ -58,7 +58,7 @@ func regionsOf(raw []byte) []region {
 // decay damages one file of a store's database as the trial's number says, and tells how.
 func decay(dir string, trial int) (what string, err error) {
 	random := rand.New(rand.NewPCG(uint64(trial), 1))
-	files, err := filepath.Glob(filepath.Join(dir, databases, "1", "*"))
+	files, err := filepath.Glob(filepath.Join(dir, databasesName, "1", "*"))
 	if err != nil {
 		return "", err
 	}

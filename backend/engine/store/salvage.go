@@ -18,21 +18,22 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// salvage takes out of a damaged database what proves itself: the program's values, tentative and quarantined edits one by one, and of each space's log the
-// unbroken start, which is applied again from the first commit on, entry by entry: a node that stood within one could never apply what its group's log goes on
-// with. Records and history follow from that. What is missing comes from peers. It never fails: a database that gives nothing gives nothing.
+// salvage recovers what can be verified from a damaged database: metadata, tentative and quarantined edits, and the unbroken start of
+// each space's log. The log is applied again from the first commit, which rebuilds records and history. Only whole entries are applied,
+// because a node that stopped inside one could never apply the rest of the Raft log. Peers supply whatever is missing. Unreadable data
+// is skipped and is never an error.
 type salvage struct {
 	store *Store
 	db    *database
 }
 
-// salvageFrom opens a damaged folder for reading; nil when it cannot be opened at all.
-func (s *Store) salvageFrom(folder string) *salvage {
+// openSalvage opens a damaged folder for reading. It returns nil if the folder cannot be opened at all.
+func (s *Store) openSalvage(folder string) *salvage {
 	o := databaseOptions(&s.cfg, folder).WithNumCompactors(0).WithChecksumVerificationMode(options.OnBlockRead)
 	var db *database
-	err := leaveOut(o)
+	err := prepareForSalvage(o)
 	if err == nil {
-		db, err = openWith(o)
+		db, err = openBadger(o)
 	}
 	if err != nil {
 		s.cfg.Log.Warn("Nothing could be taken out of the damaged database.", "error", err)
@@ -41,11 +42,11 @@ func (s *Store) salvageFrom(folder string) *salvage {
 	return &salvage{store: s, db: db}
 }
 
-// rows copies the rows that stand for themselves to a new database.
-func (v *salvage) rows(fresh *database) error {
+// copyLocalRows copies the readable rows of localFamilies to a new database.
+func (v *salvage) copyLocalRows(fresh *database) error {
 	var rows []Row
 	for i := range localFamilies {
-		err := v.each([]byte{localFamilies[i]}, func(key, value []byte) error {
+		err := v.scan([]byte{localFamilies[i]}, func(key, value []byte) error {
 			if localFamilies[i] == famTentative {
 				if _, err := decodeTentative(value); err != nil {
 					return nil
@@ -66,8 +67,8 @@ func (v *salvage) rows(fresh *database) error {
 	return nil
 }
 
-// each walks the rows of a prefix; what Badger panics with is an error.
-func (v *salvage) each(prefix []byte, f func(key, value []byte) error) (err error) {
+// scan calls f for each row with the prefix and converts Badger's panics into errors.
+func (v *salvage) scan(prefix []byte, f func(key, value []byte) error) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
 			err = fmt.Errorf("panic: %v", p)
@@ -78,43 +79,44 @@ func (v *salvage) each(prefix []byte, f func(key, value []byte) error) (err erro
 	return scan(txn, prefix, f)
 }
 
-// commits applies the unbroken start of each space's log again.
-func (v *salvage) commits(ctx context.Context) {
-	w := logWalk{store: v.store, broken: map[record.Space]bool{}, ends: map[record.Space]uint64{}}
-	err := v.each([]byte{famFrontier}, func(_, value []byte) error {
+// replayCommits applies the unbroken start of each space's log to the new database.
+func (v *salvage) replayCommits(ctx context.Context) {
+	w := logReplayer{store: v.store, broken: map[record.Space]bool{}, ends: map[record.Space]uint64{}}
+	err := v.scan([]byte{famFrontier}, func(_, value []byte) error {
 		var f record.Frontier
 		if record.Decode(value, &f) == nil {
 			w.ends[f.Space] = f.Commit
 		}
 		return nil
 	})
-	err = errors.Join(err, v.each([]byte{famCommit}, func(key, value []byte) error { return w.row(ctx, key, value) }))
-	v.store.health.before = w.ends
-	if err = errors.Join(err, w.finish(ctx)); err != nil {
+	err = errors.Join(err, v.scan([]byte{famCommit}, func(key, value []byte) error { return w.addRow(ctx, key, value) }))
+	v.store.health.commitsBeforeDamage = w.ends
+	if err = errors.Join(err, w.finishSpace(ctx)); err != nil {
 		v.store.cfg.Log.Warn("Some of the damaged log could not be read.", "error", err)
 	}
-	v.store.cfg.Log.Info("Agreed changes were taken out of the damaged database.", "commits", w.taken)
+	v.store.cfg.Log.Info("Agreed changes were taken out of the damaged database.", "commits", w.applied)
 }
 
-// logWalk makes entries of the rows of logs, up to the first gap of each. Commits of one time are of one entry, or of several that can go together; what stands
-// before a gap is left out as far as it may be a part of an entry.
-type logWalk struct {
-	store  *Store
-	space  record.Space
-	next   uint64
-	broken map[record.Space]bool
-	ends   map[record.Space]uint64 // where each log ended, as far as that could be read
-	entry  record.Entry
-	taken  int
+// logReplayer groups log rows into entries and applies them, up to the first gap in each space. Commits with the same time belong to
+// one entry, or to several that can be applied together. Commits just before a gap are dropped if they may be only part of an entry.
+type logReplayer struct {
+	store   *Store
+	space   record.Space
+	next    uint64
+	broken  map[record.Space]bool
+	ends    map[record.Space]uint64 // each space's last commit, where readable
+	entry   record.Entry
+	applied int
 }
 
-func (w *logWalk) row(ctx context.Context, key, value []byte) error {
+// addRow adds one log row to the current entry, first applying that entry if the row starts another.
+func (w *logReplayer) addRow(ctx context.Context, key, value []byte) error {
 	space, rest, ok := splitSpace(key)
 	if !ok || len(rest) != 8 {
 		return nil
 	}
 	if space != w.space {
-		if err := w.finish(ctx); err != nil {
+		if err := w.finishSpace(ctx); err != nil {
 			return err
 		}
 		w.space, w.next = space, 1
@@ -137,21 +139,22 @@ func (w *logWalk) row(ctx context.Context, key, value []byte) error {
 	return nil
 }
 
-// finish ends a space's log: what is left is a whole entry only where nothing of the log is missing behind it.
-func (w *logWalk) finish(ctx context.Context) error {
+// finishSpace applies a space's last entry, but only if the log was read to its end, so that the entry is known to be complete.
+func (w *logReplayer) finishSpace(ctx context.Context) error {
 	if w.next == 0 || w.ends[w.space] != w.next-1 {
 		w.entry = record.Entry{}
 	}
 	return w.flush(ctx)
 }
 
-func (w *logWalk) flush(ctx context.Context) error {
+// flush applies the current entry. If that fails, the rest of the space's log is skipped.
+func (w *logReplayer) flush(ctx context.Context) error {
 	entry := w.entry
 	w.entry = record.Entry{}
 	if len(entry.Edits) == 0 || w.broken[entry.Space] {
 		return ctx.Err()
 	}
-	if err := w.raise(ctx, entry); err != nil {
+	if err := w.raiseGeneration(ctx, entry); err != nil {
 		return err
 	}
 	applied, err := w.store.Apply(ctx, entry, RaftPosition{})
@@ -160,12 +163,13 @@ func (w *logWalk) flush(ctx context.Context) error {
 		w.store.cfg.Log.Warn("A part of the damaged log could not be applied again.", "space", string(entry.Space), "error", err)
 		return ctx.Err()
 	}
-	w.taken += len(entry.Edits)
+	w.applied += len(entry.Edits)
 	return ctx.Err()
 }
 
-// raise moves the space on to the entry's generation, as an entry without edits did that the log does not show.
-func (w *logWalk) raise(ctx context.Context, entry record.Entry) error {
+// raiseGeneration raises the space to the entry's generation. Originally an entry without edits did that, and those leave no row in the
+// log.
+func (w *logReplayer) raiseGeneration(ctx context.Context, entry record.Entry) error {
 	at := w.store.Frontier(entry.Space)
 	if at.Commit == 0 || at.Generation >= entry.Generation {
 		return nil
@@ -189,16 +193,16 @@ func (v *salvage) close() {
 	}
 }
 
-// beginSalvage notes under which name a damaged database is set aside, before anything is moved.
+// beginSalvage records the name to which a damaged database will be moved, before anything is moved.
 func beginSalvage(dir, aside string) error {
 	return diskfile.ReplaceBoth(filepath.Join(dir, salvageName), []byte(aside+"\n"), fileMode)
 }
 
-// interruptedSalvage gives the name that beginSalvage noted and no endSalvage has taken away; "" when there is none.
+// interruptedSalvage returns the name recorded by a beginSalvage that was not followed by endSalvage, or "".
 func interruptedSalvage(dir string) (string, error) {
 	path := filepath.Join(dir, salvageName)
 	if _, err := os.Stat(path); errors.Is(err, fs.ErrNotExist) {
-		return "", nil // also where its spare is left
+		return "", nil // even if the backup copy remains
 	}
 	return diskfile.Load(path, fileMode, readSalvage)
 }
@@ -209,13 +213,13 @@ func readSalvage(path string) (string, error) {
 		return "", folderFault(err, "store.Open", filepath.Dir(path))
 	}
 	name, whole := strings.CutSuffix(string(raw), "\n")
-	if number, _, marked := strings.Cut(name, asideMark); !whole || !marked || filepath.Base(name) != name || number == "" {
+	if number, _, marked := strings.Cut(name, damagedMark); !whole || !marked || filepath.Base(name) != name || number == "" {
 		return "", fault.Newf(
 			fault.Corrupt,
 			"store.Open",
 			"The file %s is damaged: it should name a folder in %s. Write the name of the newest one that was set aside into it.",
 			path,
-			filepath.Join(filepath.Dir(path), databases),
+			filepath.Join(filepath.Dir(path), databasesName),
 		)
 	}
 	return name, nil

@@ -28,7 +28,7 @@ func TestLogFilesWithoutAByteAreNoDamage(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			dir, device := t.TempDir(), newSigner("A")
 			told := committedIn(t, dir, device)
-			must(t, os.WriteFile(filepath.Join(dir, databases, "1", name), nil, fileMode))
+			must(t, os.WriteFile(filepath.Join(dir, databasesName, "1", name), nil, fileMode))
 			for range 2 {
 				s, err := Open(context.Background(), configIn(dir, device))
 				must(t, err)
@@ -44,7 +44,7 @@ func TestLogFilesWithoutAByteAreNoDamage(t *testing.T) {
 
 // A kill while a damaged database is replaced must not leave the new one, which holds only a part, as if it were all.
 func TestASalvageThatWasInterruptedBeginsAnew(t *testing.T) {
-	const aside = "1" + asideMark + "20261121T160000"
+	const aside = "1" + damagedMark + "20261121T160000"
 	for name, killed := range map[string]func(t *testing.T, dir string){
 		"before anything was moved": func(*testing.T, string) {},
 		"before the new one was named": func(t *testing.T, dir string) {
@@ -62,7 +62,7 @@ func TestASalvageThatWasInterruptedBeginsAnew(t *testing.T) {
 			dir, device := t.TempDir(), newSigner("A")
 			told := committedIn(t, dir, device)
 			must(t, beginSalvage(dir, aside))
-			killed(t, filepath.Join(dir, databases))
+			killed(t, filepath.Join(dir, databasesName))
 			s, err := Open(context.Background(), configIn(dir, device))
 			must(t, err)
 			told.check(t, s)

@@ -6,12 +6,12 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// Settle returns when the store has done what its changes so far have left it to do by itself: lost edits are offered again, the journal is trimmed, answered
-// saves are copied.
+// Settle waits until the appender has finished the background work that is pending: reissuing lost edits, trimming the journal and
+// copying acknowledged saves to the database.
 func (s *Store) Settle(ctx context.Context) error {
 	done := make(chan struct{})
 	select {
-	case s.settling <- done:
+	case s.settleRequests <- done:
 	case <-s.stop:
 		return errClosed
 	case <-ctx.Done():
@@ -21,17 +21,17 @@ func (s *Store) Settle(ctx context.Context) error {
 	return nil
 }
 
-// chores does all that is asked of the appender; offering edits again may ask for more.
-func (s *Store) chores() {
+// runPendingWork runs the appender's background work until none is left; reissuing edits may trigger more.
+func (s *Store) runPendingWork() {
 	for {
 		select {
-		case <-s.lost:
+		case <-s.reissueSignal:
 			s.reissueLost()
 			continue
 		default:
 		}
 		select {
-		case <-s.tidy:
+		case <-s.trimSignal:
 			s.trimJournal()
 		default:
 			return

@@ -105,7 +105,7 @@ func TestASaveThatTheDiskRefusesAtLastIsHidden(t *testing.T) {
 		"copied to the database": {func(t *testing.T, s *Store) {
 			s.writing.Lock()
 			defer s.writing.Unlock()
-			must(t, s.payOwed())
+			must(t, s.flushDeferred())
 		}, false},
 		"decided": {func(t *testing.T, s *Store) { commitAll(t, s) }, true},
 	} {

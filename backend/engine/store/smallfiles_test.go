@@ -13,7 +13,7 @@ import (
 // inTens moves the only database of a folder to the name 10, which says something else when it is cut.
 func inTens(t *testing.T, dir string) {
 	t.Helper()
-	must(t, os.Rename(filepath.Join(dir, databases, "1"), filepath.Join(dir, databases, "10")))
+	must(t, os.Rename(filepath.Join(dir, databasesName, "1"), filepath.Join(dir, databasesName, "10")))
 	must(t, switchDatabase(dir, "10"))
 }
 
@@ -27,7 +27,7 @@ func TestADamagedNameOfTheDatabaseIsFoundAgain(t *testing.T) {
 			path := filepath.Join(dir, currentName)
 			if !spared { // a released program left it, while a database was about to take the place of this one
 				must(t, os.Remove(path+diskfile.SpareEnding))
-				must(t, os.Mkdir(filepath.Join(dir, databases, "11"), folderMode))
+				must(t, os.Mkdir(filepath.Join(dir, databasesName, "11"), folderMode))
 			}
 			if how == "missing" {
 				must(t, os.Remove(path))

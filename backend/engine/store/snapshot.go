@@ -15,8 +15,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// A snapshot's stream: its magic, then frames like the journal's (length, CRC-32C, body). Each body is a snapshotPiece; the last one has Done set and the
-// SHA-256 of all bodies before it.
+// A snapshot stream consists of the magic and frames like the journal's (length, CRC-32C, body). Each body is a snapshotPiece. The last
+// one has Done set and carries the SHA-256 of all earlier bodies.
 const (
 	snapshotMagic      = "HFN1"
 	snapshotPieceBytes = 512 << 10
@@ -29,7 +29,7 @@ type snapshotPiece struct {
 	Sum  record.Hash `cbor:"3,keyasint"`
 }
 
-// sharedFamilies are the families that a node's snapshot carries. The rest is a replica's own.
+// sharedFamilies lists the key families in a node's snapshot. All others are local to a replica.
 const sharedFamilies = spaceFamilies + "FRT"
 
 // Snapshot is the committed state of all spaces with the Raft position and the tentative edits, as of one instant.
@@ -61,20 +61,20 @@ func (n *Snapshot) WriteTo(w io.Writer) (int64, error) {
 	out := &pieceWriter{w: bufio.NewWriterSize(w, 1<<16), sum: sha256.New()}
 	out.write([]byte(snapshotMagic))
 	for i := range sharedFamilies {
-		if err := n.family(out, sharedFamilies[i]); err != nil {
+		if err := n.writeFamily(out, sharedFamilies[i]); err != nil {
 			return out.written, n.reader.db.readFault(err, "store.Snapshot")
 		}
 	}
 	out.flush()
 	sum := record.Hash(out.sum.Sum(nil))
-	out.piece(snapshotPiece{Done: true, Sum: sum})
+	out.writePiece(snapshotPiece{Done: true, Sum: sum})
 	if out.err == nil {
 		out.err = out.w.Flush()
 	}
 	return out.written, fault.Wrap(out.err, fault.Unavailable, "store.Snapshot", "The snapshot could not be written to its end.")
 }
 
-func (n *Snapshot) family(out *pieceWriter, family byte) error {
+func (n *Snapshot) writeFamily(out *pieceWriter, family byte) error {
 	importing := map[record.Space]bool{}
 	err := scanKeys(n.reader.txn, []byte{famImport}, func(key []byte) error {
 		if space, _, ok := splitSpace(key); ok {
@@ -87,14 +87,14 @@ func (n *Snapshot) family(out *pieceWriter, family byte) error {
 	}
 	return scan(n.reader.txn, []byte{family}, func(key, value []byte) error {
 		if space, _, ok := splitSpace(key); ok && importing[space] && bytes.IndexByte([]byte(spaceFamilies), family) >= 0 {
-			return nil // half of a space is none
+			return nil // skip spaces that are only partly imported
 		}
-		out.row(Row{bytes.Clone(key), append([]byte{}, value...)})
+		out.addRow(Row{bytes.Clone(key), append([]byte{}, value...)})
 		return out.err
 	})
 }
 
-// pieceWriter gathers rows into frames; its first error stays.
+// pieceWriter groups rows into frames. After the first error it writes nothing more.
 type pieceWriter struct {
 	w       *bufio.Writer
 	rows    []Row
@@ -104,7 +104,7 @@ type pieceWriter struct {
 	err     error
 }
 
-func (p *pieceWriter) row(r Row) {
+func (p *pieceWriter) addRow(r Row) {
 	p.rows = append(p.rows, r)
 	if p.bytes += len(r.Key) + len(r.Value); p.bytes >= snapshotPieceBytes {
 		p.flush()
@@ -113,12 +113,12 @@ func (p *pieceWriter) row(r Row) {
 
 func (p *pieceWriter) flush() {
 	if len(p.rows) > 0 {
-		p.piece(snapshotPiece{Rows: p.rows})
+		p.writePiece(snapshotPiece{Rows: p.rows})
 		p.rows, p.bytes = nil, 0
 	}
 }
 
-func (p *pieceWriter) piece(piece snapshotPiece) {
+func (p *pieceWriter) writePiece(piece snapshotPiece) {
 	if p.err != nil {
 		return
 	}

@@ -15,41 +15,42 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// importing is the row that stands while a space is being taken over.
-type importing struct {
-	// Frontier is zero where nothing is under way that could be gone on with. It names no space where the records travel first: programs that go by the order
-	// of the keys alone begin anew then.
+// importMarker is the row that exists while a space is being imported.
+type importMarker struct {
+	// Frontier is zero if there is no import to resume. Its Space is empty in a records-first import, so that older releases, which
+	// know only key order, start over.
 	Frontier record.Frontier `cbor:"1,keyasint"`
-	// Staged says that the rows wait aside to replace what readers go on seeing.
+	// Staged means that the rows are stored under staging keys while readers still see the old state.
 	Staged bool `cbor:"2,keyasint,omitempty"`
-	// Shown says that readers see the space's records, of a transfer whose rest has not come yet.
+	// Shown means that readers see the space's records although the rest has not arrived yet.
 	Shown bool `cbor:"3,keyasint,omitempty"`
 }
 
-// SpaceImport is the other end of a SpaceSnapshot. It is used from one goroutine at a time.
+// SpaceImport receives a SpaceSnapshot. It is not safe for concurrent use.
 type SpaceImport struct {
-	store    *Store
-	frontier record.Frontier
-	order    travelOrder
-	staged   bool
-	shown    bool   // readers have been told of the records
-	later    bool   // of a later generation: what stands here is withdrawn beyond common
-	common   uint64 // with later: the commit up to which both have one history
-	last     []byte
-	records  uint64 // how many are here
-	digest   record.Hash
+	store           *Store
+	frontier        record.Frontier
+	order           transferOrder
+	staged          bool
+	shown           bool   // subscribers have been notified of the records
+	laterGeneration bool   // the state is of a later generation, so local commits that it lacks are withdrawn
+	common          uint64 // with laterGeneration: the last commit that both histories share
+	lastKey         []byte
+	records         uint64 // records received so far
+	digest          record.Hash
 }
 
-// ImportSpace begins to take a space's committed state, or goes on after an interruption when the frontier is the same one; another one starts over. At most
-// one import of a space at a time. Where nothing is committed yet, readers see nothing until Finish, and Apply refuses the space's entries. Otherwise the
-// frontier must be further on in the same generation (a conflict if not); then readers see what is committed, and entries are applied to it, until Finish
-// replaces it.
+// ImportSpace starts importing a space's committed state. It resumes an interrupted import of the same frontier and otherwise starts
+// over. Only one import per space may run at a time.
+// If the space has no commits yet, readers see nothing and Apply rejects its entries until Finish. Otherwise the frontier must be later
+// in the same generation, or the fault is a conflict; the existing state is then read and updated as usual until Finish replaces it.
 func (s *Store) ImportSpace(ctx context.Context, frontier record.Frontier) (*SpaceImport, error) {
 	return s.beginImport(ctx, &SpaceImport{store: s, frontier: frontier, order: byKey})
 }
 
-// ImportRecordsFirst is ImportSpace for a snapshot that begins with the records. Where nothing is committed yet, readers see them as soon as all are here and
-// their digest is right; the history and the log follow. What they have seen stays until another transfer has come whole.
+// ImportRecordsFirst is ImportSpace for a snapshot that sends the records first. If the space has no commits yet, readers see the
+// records as soon as all have arrived and the digest matches; history and log follow. Visible records stay until another transfer has
+// completed.
 func (s *Store) ImportRecordsFirst(ctx context.Context, frontier record.Frontier) (*SpaceImport, error) {
 	return s.beginImport(ctx, &SpaceImport{store: s, frontier: frontier, order: recordsFirst})
 }
@@ -57,29 +58,29 @@ func (s *Store) ImportRecordsFirst(ctx context.Context, frontier record.Frontier
 func (s *Store) beginImport(ctx context.Context, i *SpaceImport) (*SpaceImport, error) {
 	s.writing.Lock()
 	defer s.writing.Unlock()
-	if err := s.mend(); err != nil {
+	if err := s.repairIfBroken(); err != nil {
 		return nil, err
 	}
-	was, err := s.importOf(i.frontier.Space)
+	was, err := s.readImportMarker(i.frontier.Space)
 	if err != nil {
 		return nil, err
 	}
 	mine, marker := s.Frontier(i.frontier.Space), i.marker()
-	i.staged = mine.Commit > 0 || i.later || was.Shown && (was.Staged || was.Frontier != marker.Frontier)
-	if i.staged && !i.replaces(mine) {
-		return nil, errOvertaken(i.frontier.Space)
+	i.staged = mine.Commit > 0 || i.laterGeneration || was.Shown && (was.Staged || was.Frontier != marker.Frontier)
+	if i.staged && !i.canReplace(mine) {
+		return nil, errAlreadyCommitted(i.frontier.Space)
 	}
 	if was.Frontier == marker.Frontier && was.Staged == i.staged {
 		s.mu.RLock()
-		i.shown = s.shown[i.frontier.Space] // else show tells the subscribers, who may have begun with what they knew before
+		i.shown = s.shown[i.frontier.Space] // if false, revealRecords notifies subscribers, who may have started from older cached data
 		s.mu.RUnlock()
-		return i, i.recount(ctx)
+		return i, i.recoverProgress(ctx)
 	}
 	if err := i.drop(ctx); err != nil {
 		return nil, err
 	}
 	marker.Staged, marker.Shown = i.staged, was.Shown
-	var c change
+	var c storeUpdate
 	if err := c.set.putEncoded(spaceKey(famImport, i.frontier.Space), marker); err != nil {
 		return nil, err
 	}
@@ -91,17 +92,17 @@ func (s *Store) beginImport(ctx context.Context, i *SpaceImport) (*SpaceImport, 
 	return i, s.commit(&c)
 }
 
-// marker says what is under way, but for how it is taken in.
-func (i *SpaceImport) marker() importing {
-	m := importing{Frontier: i.frontier}
+// marker returns the import's marker without the Staged and Shown flags.
+func (i *SpaceImport) marker() importMarker {
+	m := importMarker{Frontier: i.frontier}
 	if i.order != byKey {
 		m.Frontier.Space = ""
 	}
 	return m
 }
 
-// importOf reads the marker of a space; zero where there is none, or none that can be read.
-func (s *Store) importOf(space record.Space) (was importing, err error) {
+// readImportMarker returns a space's marker, or the zero value if it is missing or cannot be decoded.
+func (s *Store) readImportMarker(space record.Space) (was importMarker, err error) {
 	r, err := s.reader()
 	if err != nil {
 		return was, err
@@ -109,12 +110,12 @@ func (s *Store) importOf(space record.Space) (was importing, err error) {
 	defer r.close()
 	raw, err := r.get("store.ImportSpace", spaceKey(famImport, space))
 	if err != nil || raw == nil || record.Decode(raw, &was) != nil {
-		return importing{}, err
+		return importMarker{}, err
 	}
 	return was, nil
 }
 
-// drop removes what an import has left, its marker first. The caller holds writing.
+// drop deletes the rows of an import, starting with its marker. The caller holds writing.
 func (i *SpaceImport) drop(ctx context.Context) error {
 	if i.staged {
 		return i.store.dropStaged(ctx, i.frontier.Space)
@@ -122,8 +123,9 @@ func (i *SpaceImport) drop(ctx context.Context) error {
 	return i.store.dropSpace(ctx, i.frontier.Space)
 }
 
-// recount finds where an interrupted import stood: rows were written in the order in which they travel.
-func (i *SpaceImport) recount(ctx context.Context) error {
+// recoverProgress restores an interrupted import's last key, record count and digest from its rows, which were written in transfer
+// order.
+func (i *SpaceImport) recoverProgress(ctx context.Context) error {
 	r, err := i.store.reader()
 	if err != nil {
 		return err
@@ -131,11 +133,11 @@ func (i *SpaceImport) recount(ctx context.Context) error {
 	defer r.close()
 	for n := range i.order {
 		family := i.order[n]
-		err := scan(r.txn, i.place(spaceKey(family, i.frontier.Space)), func(key, value []byte) error {
+		err := scan(r.txn, i.storageKey(spaceKey(family, i.frontier.Space)), func(key, value []byte) error {
 			if i.staged {
 				key = key[1:]
 			}
-			i.last = append(i.last[:0], key...)
+			i.lastKey = append(i.lastKey[:0], key...)
 			if family == famState {
 				i.records++
 				i.digest = i.digest.Plus(record.DigestOf(value))
@@ -149,32 +151,32 @@ func (i *SpaceImport) recount(ctx context.Context) error {
 	return nil
 }
 
-// place gives the key under which a row is stored until Finish.
-func (i *SpaceImport) place(key []byte) []byte {
+// storageKey returns the key under which a row is stored until Finish.
+func (i *SpaceImport) storageKey(key []byte) []byte {
 	if i.staged {
 		return stagedKey(key)
 	}
 	return key
 }
 
-// After gives the key to ask Next for: nil at the start.
-func (i *SpaceImport) After() []byte { return slices.Clone(i.last) }
+// After returns the key to pass to SpaceSnapshot.Next, which is nil at the start.
+func (i *SpaceImport) After() []byte { return slices.Clone(i.lastKey) }
 
-// Records counts the records that are here, from before an interruption too.
+// Records returns the number of records received, including those from before an interruption.
 func (i *SpaceImport) Records() uint64 { return i.records }
 
-// givesWay is how long a chunk of the history waits at most while somebody reads all records: lists and search come first, and the other side must not take
-// this one for dead.
-const givesWay = time.Second
+// historyChunkDelayMax is the longest that a history chunk waits for running full scans. Lists and search have priority, but the sender
+// must not time out.
+const historyChunkDelayMax = time.Second
 
 // Add stores a chunk. Chunks come in order.
 func (i *SpaceImport) Add(ctx context.Context, c Chunk) error {
 	if i.shown {
-		i.store.walks.wait(ctx, givesWay)
+		i.store.fullScans.wait(ctx, historyChunkDelayMax)
 	}
-	last, digest, records := i.last, i.digest, i.records
+	last, digest, records := i.lastKey, i.digest, i.records
 	for _, row := range c.Rows {
-		if !i.belongs(row.Key) || !i.order.follows(row.Key, last) || row.Value == nil {
+		if !i.isSpaceRow(row.Key) || !i.order.follows(row.Key, last) || row.Value == nil {
 			return fault.New(fault.Invalid, "store.ImportSpace", "The copy of the data came in the wrong order. It was refused.")
 		}
 		last = row.Key
@@ -190,12 +192,12 @@ func (i *SpaceImport) Add(ctx context.Context, c Chunk) error {
 	placed := make([]Row, 0, len(c.Rows))
 	for _, row := range c.Rows {
 		size += len(row.Key) + len(row.Value)
-		placed = append(placed, Row{i.place(row.Key), row.Value})
+		placed = append(placed, Row{i.storageKey(row.Key), row.Value})
 	}
-	if err := s.mend(); err != nil {
+	if err := s.repairIfBroken(); err != nil {
 		return err
 	}
-	if err := s.room.check(size); err != nil {
+	if err := s.diskGuard.check(size); err != nil {
 		return err
 	}
 	for rows := range batches(placed, txnBytesMax) {
@@ -203,24 +205,25 @@ func (i *SpaceImport) Add(ctx context.Context, c Chunk) error {
 			return err
 		}
 	}
-	i.last, i.digest, i.records = last, digest, records
+	i.lastKey, i.digest, i.records = last, digest, records
 	if beyond := c.Done || len(last) > 0 && strings.IndexByte(shownFamilies, last[0]) < 0; beyond {
-		return i.show(ctx)
+		return i.revealRecords(ctx)
 	}
 	return nil
 }
 
-// show lets readers see the records, which are all here. The caller holds writing.
-func (i *SpaceImport) show(ctx context.Context) error {
+// revealRecords verifies the records of a records-first import, which have all arrived, and shows them to readers. The caller holds
+// writing.
+func (i *SpaceImport) revealRecords(ctx context.Context) error {
 	if i.order != recordsFirst || i.staged || i.shown {
 		return nil
 	}
 	if i.digest != i.frontier.Digest {
-		return i.damaged(ctx)
+		return i.dropAsCorrupt(ctx)
 	}
 	marker := i.marker()
 	marker.Shown = true
-	c := change{everything: true, shows: i.frontier.Space}
+	c := storeUpdate{everything: true, revealedSpace: i.frontier.Space}
 	if err := c.set.putEncoded(spaceKey(famImport, i.frontier.Space), marker); err != nil {
 		return err
 	}
@@ -228,31 +231,32 @@ func (i *SpaceImport) show(ctx context.Context) error {
 	return i.store.commit(&c)
 }
 
-func (i *SpaceImport) damaged(ctx context.Context) error {
+func (i *SpaceImport) dropAsCorrupt(ctx context.Context) error {
 	return errors.Join(fault.New(fault.Corrupt, "store.ImportSpace", "The copy of the data arrived damaged. It was dropped and is taken again."), i.drop(ctx))
 }
 
-// belongs reports whether a row is one of the space's committed state.
-func (i *SpaceImport) belongs(key []byte) bool {
+// isSpaceRow reports whether a key is part of the imported space's committed state.
+func (i *SpaceImport) isSpaceRow(key []byte) bool {
 	space, _, ok := splitSpace(key)
 	return ok && space == i.frontier.Space && len(key) <= maxKeyBytes && bytes.IndexByte([]byte(spaceFamilies), key[0]) >= 0
 }
 
-// Finish checks the digest and puts the space in place at its frontier, in one step. A wrong digest drops what was taken and is a corrupt fault.
+// Finish verifies the digest and atomically installs the space at its frontier. If the digest is wrong, it discards the import and
+// returns a corrupt fault.
 func (i *SpaceImport) Finish(ctx context.Context) error {
 	s := i.store
 	s.writing.Lock()
 	defer s.writing.Unlock()
 	if i.digest != i.frontier.Digest {
-		return i.damaged(ctx)
+		return i.dropAsCorrupt(ctx)
 	}
-	if err := s.mend(); err != nil {
+	if err := s.repairIfBroken(); err != nil {
 		return err
 	}
 	if i.staged {
 		return i.replace(ctx)
 	}
-	c := change{frontier: &i.frontier}
+	c := storeUpdate{frontier: &i.frontier}
 	c.set.remove(spaceKey(famImport, i.frontier.Space))
 	if err := c.set.putEncoded(spaceKey(famFrontier, i.frontier.Space), i.frontier); err != nil {
 		return err
@@ -266,23 +270,24 @@ func (i *SpaceImport) Finish(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	c.everything, c.opens = !i.shown, i.frontier.Space
+	c.everything, c.importedSpace = !i.shown, i.frontier.Space
 	if err := s.commit(&c); err != nil {
 		return err
 	}
-	s.blobs.forgetWanted() // which files the records name has come last
-	if err := s.learnRedactions(); err != nil {
+	s.blobs.invalidateIndex() // the index of referenced blobs arrived last
+	if err := s.reloadRedactions(); err != nil {
 		return err
 	}
-	s.renewAll() // the committed state may go beyond what this copy of the device wrote
+	s.startNewIncarnations() // the committed state may contain later edits of this device than this copy wrote
 	if lost {
-		signal(s.lost)
+		signal(s.reissueSignal)
 	}
-	signal(s.tidy)
+	signal(s.trimSignal)
 	return nil
 }
 
-// AbandonImport drops what an interrupted import has left of a space, so that its commits can be applied one by one. None may be running.
+// AbandonImport discards an interrupted import so that the space's commits can be applied one by one. No import of the space may be
+// running.
 func (s *Store) AbandonImport(ctx context.Context, space record.Space) error {
 	s.writing.Lock()
 	defer s.writing.Unlock()
@@ -293,7 +298,7 @@ func (s *Store) AbandonImport(ctx context.Context, space record.Space) error {
 	if !begun {
 		return nil
 	}
-	if err := s.mend(); err != nil {
+	if err := s.repairIfBroken(); err != nil {
 		return err
 	}
 	if shown {
@@ -304,7 +309,7 @@ func (s *Store) AbandonImport(ctx context.Context, space record.Space) error {
 	return s.dropSpace(ctx, space)
 }
 
-// AbandonImports does so in every space, for a device that nobody can send the rest.
+// AbandonImports calls AbandonImport for every space. It is for a device to which no peer can send the rest.
 func (s *Store) AbandonImports(ctx context.Context) error {
 	s.mu.RLock()
 	begun := slices.Sorted(maps.Keys(s.imports))
@@ -317,7 +322,7 @@ func (s *Store) AbandonImports(ctx context.Context) error {
 	return nil
 }
 
-// dropSpace removes what stands of a space's committed state, its import marker first. The caller holds writing.
+// dropSpace deletes a space's committed rows, starting with its import marker. The caller holds writing.
 func (s *Store) dropSpace(ctx context.Context, space record.Space) error {
 	rows := []Row{{Key: spaceKey(famImport, space)}}
 	err := s.db.view("store.ImportSpace", func(txn *badger.Txn) error {
@@ -344,10 +349,10 @@ func (s *Store) dropSpace(ctx context.Context, space record.Space) error {
 	delete(s.imports, space)
 	_, shown := s.shown[space]
 	delete(s.shown, space)
-	shown = s.forgetPreviews(space) || shown
+	shown = s.dropPreviews(space) || shown
 	s.mu.Unlock()
 	if shown {
-		return s.commit(&change{everything: true})
+		return s.commit(&storeUpdate{everything: true})
 	}
 	return nil
 }

@@ -19,10 +19,10 @@ type Row struct {
 	Value []byte `cbor:"2,keyasint"`
 }
 
-// Chunk is a piece of a space's committed state: raw rows in the order in which they travel.
+// Chunk is part of a space's committed state, as raw rows in transfer order.
 type Chunk struct {
 	Rows []Row  `cbor:"1,keyasint"`
-	Last []byte `cbor:"2,keyasint"` // where to go on: hand it to Next
+	Last []byte `cbor:"2,keyasint"` // pass this to Next to continue
 	Done bool   `cbor:"3,keyasint"` // nothing follows
 }
 
@@ -30,18 +30,18 @@ type Chunk struct {
 type SpaceSnapshot struct {
 	reader   *reader
 	frontier record.Frontier
-	logFrom  uint64 // first commit that travels
-	order    travelOrder
+	logFrom  uint64 // the first commit to include
+	order    transferOrder
 	once     sync.Once
 
-	// rows stands in the family of that number, on the first row behind last; nil where no chunk was given yet.
+	// rows iterates over the family with index family and is positioned after last. It is nil before the first chunk.
 	rows   *badger.Iterator
 	family int
 	last   []byte
 }
 
-// SnapshotSpace opens a snapshot of a space. logCommits is how many of the newest commits travel with their edits, so that the receiver can pass them on. Close
-// it.
+// SnapshotSpace opens a snapshot of a space, which the caller must close. It includes the newest logCommits commits with their edits,
+// so that the receiver can forward them.
 func (s *Store) SnapshotSpace(ctx context.Context, space record.Space, logCommits uint64) (*SpaceSnapshot, error) {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
@@ -60,13 +60,13 @@ func (s *Store) SnapshotSpace(ctx context.Context, space record.Space, logCommit
 	return n, nil
 }
 
-// Frontier is what the receiver will stand at.
+// Frontier returns the frontier that the receiver will have after the import.
 func (n *SpaceSnapshot) Frontier() record.Frontier { return n.frontier }
 
-// RecordsFirst lets the records travel before everything else, for a receiver that began with ImportRecordsFirst. It is called before Next.
+// RecordsFirst sends the records before everything else, for a receiver that uses ImportRecordsFirst. Call it before Next.
 func (n *SpaceSnapshot) RecordsFirst() { n.order = recordsFirst }
 
-// Records counts the records that travel.
+// Records returns the number of records in the snapshot.
 func (n *SpaceSnapshot) Records() (count uint64, err error) {
 	err = scanKeys(n.reader.txn, spaceKey(famState, n.frontier.Space), func([]byte) error {
 		count++
@@ -75,15 +75,15 @@ func (n *SpaceSnapshot) Records() (count uint64, err error) {
 	return count, n.reader.db.readFault(err, "store.SnapshotSpace")
 }
 
-// Next gives the chunk of at most maxBytes (but at least one row) after a key; nil starts. Any key that a chunk ended on may be given, so a cut transfer goes
-// on where it was.
+// Next returns the chunk after a key, with at most maxBytes but at least one row. after is nil for the first chunk and may be the last
+// key of any earlier chunk, so an interrupted transfer can resume.
 func (n *SpaceSnapshot) Next(after []byte, maxBytes int) (Chunk, error) {
 	c := Chunk{Last: after}
 	if n.rows == nil || !bytes.Equal(after, n.last) {
 		n.seek(after)
 	}
 	for left := maxBytes; ; {
-		full, err := n.fill(&c, &left)
+		full, err := n.fillChunk(&c, &left)
 		if err != nil {
 			return c, n.reader.db.readFault(err, "store.SnapshotSpace")
 		}
@@ -94,23 +94,23 @@ func (n *SpaceSnapshot) Next(after []byte, maxBytes int) (Chunk, error) {
 		if n.family+1 == len(n.order) {
 			break
 		}
-		n.enter(n.family+1, nil)
+		n.seekFamily(n.family+1, nil)
 	}
 	n.last, c.Done = c.Last, true
 	return c, nil
 }
 
-// seek goes behind a key; nil is the start.
+// seek positions the iterator after a key, or at the start if it is nil.
 func (n *SpaceSnapshot) seek(after []byte) {
 	family := 0
 	if len(after) > 0 {
 		family = max(0, n.order.rank(after[0]))
 	}
-	n.enter(family, after)
+	n.seekFamily(family, after)
 }
 
-// enter goes to the first row of a family that travels, or to the one behind a key of it.
-func (n *SpaceSnapshot) enter(family int, after []byte) {
+// seekFamily positions the iterator at a family's first included row, or after the key if it belongs to that family.
+func (n *SpaceSnapshot) seekFamily(family int, after []byte) {
 	prefix := spaceKey(n.order[family], n.frontier.Space)
 	from := prefix
 	if prefix[0] == famCommit {
@@ -119,20 +119,20 @@ func (n *SpaceSnapshot) enter(family int, after []byte) {
 	if bytes.HasPrefix(after, prefix) {
 		from = append(bytes.Clone(after), 0)
 	}
-	n.leave()
+	n.closeIterator()
 	n.family, n.rows = family, n.reader.txn.NewIterator(badger.IteratorOptions{Prefix: prefix})
 	n.rows.Seek(from)
 }
 
-func (n *SpaceSnapshot) leave() {
+func (n *SpaceSnapshot) closeIterator() {
 	if n.rows != nil {
 		n.rows.Close()
 		n.rows = nil
 	}
 }
 
-// fill adds the family's rows to a chunk; full says that it has no more room.
-func (n *SpaceSnapshot) fill(c *Chunk, left *int) (full bool, err error) {
+// fillChunk adds rows of the current family to a chunk and reports whether the chunk is full.
+func (n *SpaceSnapshot) fillChunk(c *Chunk, left *int) (full bool, err error) {
 	for ; n.rows.Valid(); n.rows.Next() {
 		item := n.rows.Item()
 		key := item.Key()
@@ -159,28 +159,28 @@ func (n *SpaceSnapshot) fill(c *Chunk, left *int) (full bool, err error) {
 // Close releases the snapshot.
 func (n *SpaceSnapshot) Close() {
 	n.once.Do(func() {
-		n.leave()
+		n.closeIterator()
 		n.reader.close()
 	})
 }
 
-// travelOrder is the order in which the families of a space's committed state travel.
-type travelOrder string
+// transferOrder lists the key families of a space in the order in which they are sent.
+type transferOrder string
 
 const (
-	byKey travelOrder = spaceFamilies
-	// recordsFirst begins with what a receiver needs to show the space: the records, and what about them waits for a person.
-	recordsFirst travelOrder = "SXPBCDEHQ"
+	byKey transferOrder = spaceFamilies
+	// recordsFirst starts with what a receiver needs to display the space: records, conflicts and parked edits.
+	recordsFirst transferOrder = "SXPBCDEHQ"
 )
 
-// shownFamilies are those that recordsFirst begins with.
+// shownFamilies are the families that recordsFirst starts with.
 const shownFamilies = "SXP"
 
-// rank gives the place of a family, or -1.
-func (o travelOrder) rank(family byte) int { return strings.IndexByte(string(o), family) }
+// rank returns the index of a family in the order, or -1.
+func (o transferOrder) rank(family byte) int { return strings.IndexByte(string(o), family) }
 
-// follows reports whether a row travels behind another one; every row follows nil.
-func (o travelOrder) follows(key, last []byte) bool {
+// follows reports whether key is sent after last. Every key follows nil.
+func (o transferOrder) follows(key, last []byte) bool {
 	if len(last) == 0 {
 		return true
 	}

@@ -22,75 +22,76 @@ type Store struct {
 	lock   *os.File
 	blobs  *Blobs
 
-	// writing is held by whoever changes the database; it comes before mu.
-	writing sync.Mutex
-	broken  bool // guarded by writing: memory and database may differ; see mend
-	owed    owed // guarded by writing
-	// What tells that the folder is an earlier copy, guarded by writing: see lacked.
-	opened      clock.Stamp // the newest that was here at Open
-	mended      bool        // the database was damaged, and others have not given everything back yet
-	firstLacked clock.Stamp
-	putBack     bool // it was told since Open
+	// writing serializes all database writes. It is acquired before mu.
+	writing  sync.Mutex
+	broken   bool         // guarded by writing: memory and database may differ; see repairIfBroken
+	deferred deferredRows // guarded by writing
+	// Rollback detection, guarded by writing; see noteMissingOwnEdit.
+	newestAtOpen        clock.Stamp // the newest stamp in the store at Open
+	recovering          bool        // the database was replaced and peers have not restored everything yet
+	firstMissingOwnEdit clock.Stamp
+	rollbackRecorded    bool // a rollback has been recorded since Open
 
-	// mu guards what follows. It is held for writing while a transaction commits and memory follows it, so that a reader who opens a transaction under it sees
-	// both alike.
-	mu        sync.RWMutex
-	db        *database
-	frontiers map[record.Space]record.Frontier
-	raft      RaftPosition
-	pending   *pendingSet
-	views     map[record.ID]*record.State
-	recent    recent
-	revision  uint64
-	renew     bool                  // this device must begin new incarnations
-	imports   map[record.Space]bool // spaces that are being taken over
-	shown     map[record.Space]bool // those of them whose records readers see; true: subscribers were told so since Open
-	previews  map[record.ID]*record.State
-	retired   []record.Space // no edits of this device are saved there
+	// mu guards the fields below. It is write-locked while a transaction commits and memory is updated, so a reader that opens its
+	// transaction under mu sees both in the same state.
+	mu                   sync.RWMutex
+	db                   *database
+	frontiers            map[record.Space]record.Frontier
+	raft                 RaftPosition
+	pending              *pendingSet
+	views                map[record.ID]*record.State
+	recent               recentCache
+	revision             uint64
+	needsNewIncarnations bool                  // this device must begin new incarnations
+	imports              map[record.Space]bool // spaces being imported
+	shown                map[record.Space]bool // importing spaces whose records are visible; true if subscribers were notified since Open
+	previews             map[record.ID]*record.State
+	retired              []record.Space // spaces in which Append is rejected
 
 	redactions redactions
 	closed     bool
 	calls      sync.WaitGroup // reads in progress
 
-	placesMu sync.Mutex
-	places   map[record.ID]record.Space // where records were found lately
+	spaceHintsMu sync.Mutex
+	spaceHints   map[record.ID]record.Space // the space in which each record was recently found
 
-	news   *announcer
-	walks  walks
-	health healthNotes
-	hybrid atomic.Pointer[clock.Hybrid]
-	room   *room // of the database
+	subscribers *subscriberList
+	fullScans   scanTracker
+	health      healthState
+	hybrid      atomic.Pointer[clock.Hybrid]
+	diskGuard   *diskGuard // of the database
 
-	requests chan *appendRequest
-	tidy     chan struct{} // asks the appender to trim the journal
-	rotate   atomic.Bool   // and to begin a new segment first
-	purge    chan struct{} // asks for the disk to follow redactions
-	waymarks sync.Map      // the chain after each waymark
-	lost     chan struct{} // asks the appender to offer lost edits again
-	unasked  atomic.Bool   // lost edits could not be offered again; the next write that works asks for it once more
-	settling chan chan struct{}
-	stop     chan struct{}
-	stopped  sync.WaitGroup
+	requests         chan *appendRequest
+	trimSignal       chan struct{} // asks the appender to trim the journal
+	rotate           atomic.Bool   // asks it to start a new segment first
+	purgeSignal      chan struct{} // asks purgeLoop to remove erased data from the disk
+	chainCheckpoints sync.Map      // the chain hash after each chainCheckpoint
+	reissueSignal    chan struct{} // asks the appender to reissue lost edits
+	reissueFailed    atomic.Bool   // reissuing failed and is retried after the next successful write
+	settleRequests   chan chan struct{}
+	stop             chan struct{}
+	stopped          sync.WaitGroup
 
-	held heldBack
+	delayed delayedNotifications
 
-	// What follows belongs to the appender's goroutine.
-	journal     *journal
-	journalRoom *room
-	own         map[record.Space]ownTail
+	// The fields below belong to the appender goroutine.
+	journal          *journal
+	journalDiskGuard *diskGuard
+	ownTails         map[record.Space]ownTail
 }
 
-// ownTail is where this device's current incarnation of a space stands.
+// ownTail identifies the last edit of this device's current incarnation in a space.
 type ownTail struct {
 	Incarnation record.Incarnation `cbor:"1,keyasint"`
 	Sequence    uint64             `cbor:"2,keyasint"`
 	Hash        record.Hash        `cbor:"3,keyasint"`
 }
 
-// Open opens or makes the store in cfg.Dir, replays the journal and rebuilds the set of tentative edits. Faults: in_use, newer_format, wrong_key, corrupt,
-// read_only, disk_full. A damaged database is set aside and begun anew from the journal: Health says so, and peers fill in the rest.
+// Open opens or creates the store in cfg.Dir, replays the journal and loads the tentative edits. A damaged database is moved aside and
+// rebuilt from the journal; Health reports that, and peers supply the rest. Fault codes: in_use, newer_format, wrong_key, corrupt,
+// read_only, disk_full.
 func Open(ctx context.Context, cfg Config) (*Store, error) {
-	if err := cfg.complete(); err != nil {
+	if err := cfg.validateAndSetDefaults(); err != nil {
 		return nil, err
 	}
 	if err := cfg.Files.MkdirAll(cfg.Dir, folderMode); err != nil {
@@ -102,7 +103,7 @@ func Open(ctx context.Context, cfg Config) (*Store, error) {
 	}
 	s := newStore(cfg, lock)
 	if err := s.start(ctx); err != nil {
-		s.release()
+		s.closeAfterFailedOpen()
 		return nil, err
 	}
 	return s, nil
@@ -110,36 +111,36 @@ func Open(ctx context.Context, cfg Config) (*Store, error) {
 
 func newStore(cfg Config, lock *os.File) *Store {
 	s := &Store{
-		cfg:      cfg,
-		device:   cfg.Device.ID(),
-		lock:     lock,
-		news:     newAnnouncer(),
-		requests: make(chan *appendRequest, appendQueue),
-		tidy:     make(chan struct{}, 1),
-		lost:     make(chan struct{}, 1),
-		purge:    make(chan struct{}, 1),
-		settling: make(chan chan struct{}),
-		stop:     make(chan struct{}),
+		cfg:            cfg,
+		device:         cfg.Device.ID(),
+		lock:           lock,
+		subscribers:    newSubscriberList(),
+		requests:       make(chan *appendRequest, appendQueue),
+		trimSignal:     make(chan struct{}, 1),
+		reissueSignal:  make(chan struct{}, 1),
+		purgeSignal:    make(chan struct{}, 1),
+		settleRequests: make(chan chan struct{}),
+		stop:           make(chan struct{}),
 	}
-	s.room = s.newRoom(databaseReserveBytes)
-	s.journalRoom = s.newRoom(journalReserveBytes)
-	s.blobs = &Blobs{store: s, room: s.newRoom(blobReserveBytes)}
+	s.diskGuard = s.newDiskGuard(databaseReserveBytes)
+	s.journalDiskGuard = s.newDiskGuard(journalReserveBytes)
+	s.blobs = &Blobs{store: s, diskGuard: s.newDiskGuard(blobReserveBytes)}
 	return s
 }
 
-func (s *Store) newRoom(reserve uint64) *room {
-	return &room{files: s.cfg.Files, dir: s.cfg.Dir, reserve: reserve}
+func (s *Store) newDiskGuard(reserve uint64) *diskGuard {
+	return &diskGuard{files: s.cfg.Files, dir: s.cfg.Dir, reserve: reserve}
 }
 
 // Blobs gives the store of attached files.
 func (s *Store) Blobs() *Blobs { return s.blobs }
 
-// start brings everything up; on an error the caller releases what is open.
+// start opens the database, blobs and journal and starts the background goroutines. On error the caller must call closeAfterFailedOpen.
 func (s *Store) start(ctx context.Context) error {
 	if err := checkFormat(s.cfg.Dir); err != nil {
 		return err
 	}
-	if err := roomToOpen(s.cfg.Files, s.cfg.Dir); err != nil {
+	if err := checkDiskForOpen(s.cfg.Files, s.cfg.Dir); err != nil {
 		return err
 	}
 	clean, err := takeCleanMarker(s.cfg.Dir)
@@ -153,17 +154,17 @@ func (s *Store) start(ctx context.Context) error {
 	if damaged != nil {
 		defer damaged.close()
 	}
-	if err := s.blobs.prepare(); err != nil { // with a key that the database has proven
+	if err := s.blobs.initialize(); err != nil { // only now, after the database has verified the key
 		return err
 	}
 	if err := s.load(); err != nil {
 		return err
 	}
-	if err := s.replay(ctx, clean); err != nil {
+	if err := s.replayJournal(ctx, clean); err != nil {
 		return err
 	}
 	if damaged != nil && !s.cfg.Afresh {
-		damaged.commits(ctx)
+		damaged.replayCommits(ctx)
 	}
 	if s.health.rebuilt != "" {
 		if err := s.SetMeta(ctx, incompleteName, []byte(s.health.rebuilt)); err != nil {
@@ -175,20 +176,20 @@ func (s *Store) start(ctx context.Context) error {
 		return err
 	}
 	s.health.rebuilt = lacking
-	s.mended = lacking != "" || s.cfg.Afresh
+	s.recovering = lacking != "" || s.cfg.Afresh
 	if err := endSalvage(s.cfg.Dir); err != nil {
 		return err
 	}
-	s.health.folder = networkWarning(s.cfg.Dir)
-	signal(s.lost)
+	s.health.folderWarning = networkWarning(s.cfg.Dir)
+	signal(s.reissueSignal)
 	s.stopped.Go(s.appendLoop)
 	s.stopped.Go(s.purgeLoop)
-	s.followRedactions()
+	s.schedulePurge()
 	return nil
 }
 
-// openCurrent opens the active database; a damaged one is set aside for a new one and given back for what can be taken out of it. When that was interrupted, it
-// begins anew.
+// openCurrent opens the active database. If it is damaged, it is replaced by a new one and returned for salvaging. An interrupted
+// salvage starts over.
 func (s *Store) openCurrent() (damaged *salvage, err error) {
 	name, err := currentDatabase(s.cfg.Dir)
 	if err != nil {
@@ -201,52 +202,52 @@ func (s *Store) openCurrent() (damaged *salvage, err error) {
 	if aside != "" {
 		return s.replaceDamaged(name, aside)
 	}
-	if err := dropLeftovers(s.cfg.Dir, name); err != nil {
+	if err := removeStaleDatabases(s.cfg.Dir, name); err != nil {
 		return nil, folderFault(err, "store.Open", s.cfg.Dir)
 	}
-	folder := filepath.Join(s.cfg.Dir, databases, name)
+	folder := filepath.Join(s.cfg.Dir, databasesName, name)
 	if !s.cfg.Afresh {
-		err = s.unlock(folder)
+		err = s.openWithKey(folder)
 		if !fault.Is(err, fault.Corrupt) {
 			return nil, err
 		}
 		s.cfg.Log.Error("The database is damaged; it is set aside.", "folder", folder, "error", err)
 	}
-	aside = name + asideMark + s.cfg.Wall().UTC().Format("20060102T150405")
+	aside = name + damagedMark + s.cfg.Wall().UTC().Format("20060102T150405")
 	if err := beginSalvage(s.cfg.Dir, aside); err != nil {
 		return nil, err
 	}
 	return s.replaceDamaged(name, aside)
 }
 
-// unlock opens a database with the key, and tells a wrong key from damage to where the database keeps its own.
-func (s *Store) unlock(folder string) error {
-	proven, err := provesKey(s.cfg.Dir, s.cfg.Key)
+// openWithKey opens a database with the configured key, distinguishing a wrong key from a damaged key registry.
+func (s *Store) openWithKey(folder string) error {
+	proven, err := verifyKey(s.cfg.Dir, s.cfg.Key)
 	if err != nil {
 		return err
 	}
 	if proven {
-		said, err := mendRegistry(folder, s.cfg.Key)
+		message, err := repairRegistry(folder, s.cfg.Key)
 		if err != nil {
 			return err
 		}
-		if said != "" {
-			s.health.opening = append(s.health.opening, said)
+		if message != "" {
+			s.health.openRepairs = append(s.health.openRepairs, message)
 		}
 	}
 	s.db, err = openDatabase(&s.cfg, folder)
 	if err == nil && !proven {
-		err = noteKey(s.cfg.Dir, s.cfg.Key)
+		err = writeKeyCheck(s.cfg.Dir, s.cfg.Key)
 	}
-	return sortKeyFault(err, proven, folder)
+	return classifyKeyFault(err, proven, folder)
 }
 
-// replaceDamaged sets the database called name aside, unless that was done before, and begins a new one with what can be taken out of it. A new one that was
-// begun before is dropped.
+// replaceDamaged renames the database called name, unless that already happened, and creates a new one with the salvaged local rows. A
+// replacement left by an earlier attempt is deleted.
 func (s *Store) replaceDamaged(name, asideName string) (*salvage, error) {
-	aside := filepath.Join(s.cfg.Dir, databases, asideName)
+	aside := filepath.Join(s.cfg.Dir, databasesName, asideName)
 	if _, err := os.Stat(aside); errors.Is(err, fs.ErrNotExist) {
-		if err := diskfile.Rename(filepath.Join(s.cfg.Dir, databases, name), aside); err != nil {
+		if err := diskfile.Rename(filepath.Join(s.cfg.Dir, databasesName, name), aside); err != nil {
 			return nil, folderFault(err, "store.Open", aside)
 		}
 	}
@@ -254,23 +255,23 @@ func (s *Store) replaceDamaged(name, asideName string) (*salvage, error) {
 	if err := switchDatabase(s.cfg.Dir, fresh); err != nil {
 		return nil, err
 	}
-	if err := dropLeftovers(s.cfg.Dir, fresh); err != nil {
+	if err := removeStaleDatabases(s.cfg.Dir, fresh); err != nil {
 		return nil, folderFault(err, "store.Open", s.cfg.Dir)
 	}
 	s.health.rebuilt = aside
 	var err error
-	if s.db, err = openDatabase(&s.cfg, filepath.Join(s.cfg.Dir, databases, fresh)); err != nil {
+	if s.db, err = openDatabase(&s.cfg, filepath.Join(s.cfg.Dir, databasesName, fresh)); err != nil {
 		return nil, err
 	}
-	damaged := s.salvageFrom(aside)
+	damaged := s.openSalvage(aside)
 	if damaged == nil {
 		return nil, nil
 	}
-	return damaged, damaged.rows(s.db)
+	return damaged, damaged.copyLocalRows(s.db)
 }
 
-// Close waits for running calls, marks the stop as clean and releases the folder. Calls made later fail as unavailable. On a disk without room it fails as
-// disk_full: nothing is lost, but the folder stays locked until the process ends.
+// Close waits for running calls, records a clean shutdown and unlocks the folder. Later calls fail as unavailable. On a full disk it
+// fails as disk_full: nothing is lost, but the folder stays locked until the process exits.
 func (s *Store) Close() error {
 	s.mu.Lock()
 	if s.closed {
@@ -283,28 +284,28 @@ func (s *Store) Close() error {
 	s.stopped.Wait()
 	s.writing.Lock()
 	defer s.writing.Unlock()
-	s.news.close()
+	s.subscribers.close()
 	s.calls.Wait()
 	return s.shutDown()
 }
 
-// shutDown closes the files in the order that makes the clean marker true.
+// shutDown closes the journal and the database, and writes the clean marker only if both succeeded.
 func (s *Store) shutDown() error {
-	size := s.journal.lastBytes()
-	err := errors.Join(s.payOwed(), s.journal.close())
+	size := s.journal.lastSegmentBytes()
+	err := errors.Join(s.flushDeferred(), s.journal.close())
 	s.db.users.Wait()
-	if full := roomToClose(s.cfg.Files, s.cfg.Dir); full != nil {
-		return errors.Join(full, err) // Badger goes on with the folder, so the lock stays
+	if full := checkDiskForClose(s.cfg.Files, s.cfg.Dir); full != nil {
+		return errors.Join(full, err) // Badger is still using the folder, so keep the lock
 	}
 	if dbErr := s.db.Close(); dbErr != nil {
 		err = errors.Join(err, writeFault(dbErr, s.db.folder))
 	}
-	if keepErr := keepRegistry(s.db.folder); keepErr != nil {
+	if keepErr := backUpRegistry(s.db.folder); keepErr != nil {
 		s.cfg.Log.Warn("The copy of the database's keys could not be renewed.", "error", keepErr)
 	}
 	if err == nil {
-		s.dropRenewed()
-		err = leaveCleanMarker(s.cfg.Dir, s.own, size)
+		s.dropEndedIncarnations()
+		err = writeCleanMarker(s.cfg.Dir, s.ownTails, size)
 	}
 	if lockErr := s.lock.Close(); err == nil {
 		err = lockErr
@@ -312,13 +313,13 @@ func (s *Store) shutDown() error {
 	return err
 }
 
-// release closes what a failed Open had opened, without a clean marker.
-func (s *Store) release() {
+// closeAfterFailedOpen closes whatever start had opened, without writing a clean marker.
+func (s *Store) closeAfterFailedOpen() {
 	if s.journal != nil {
 		s.journal.close()
 	}
 	if s.db != nil {
-		if roomToClose(s.cfg.Files, s.cfg.Dir) != nil {
+		if checkDiskForClose(s.cfg.Files, s.cfg.Dir) != nil {
 			return // as in shutDown
 		}
 		s.db.Close()

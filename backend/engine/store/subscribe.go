@@ -7,7 +7,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// ChangeSet says what changed since the subscription's last one. It goes out after the transaction that it speaks of.
+// ChangeSet describes what changed since the subscription's previous ChangeSet. It is published after the transaction has committed.
 type ChangeSet struct {
 	Revision   uint64         // of the store, counted since Open; grows with every change
 	Records    []record.ID    // touched records, each once
@@ -16,33 +16,33 @@ type ChangeSet struct {
 	Pending    int            // tentative edits held, all spaces
 }
 
-// changeSetRecordsMax is where a change set stops naming records and says Everything.
+// changeSetRecordsMax is the number of records above which a change set reports Everything instead.
 const changeSetRecordsMax = 200_000
 
-// Subscription hands out what changed. C is closed by Close or when the store closes.
+// Subscription delivers change sets. C is closed by Close or when the store closes.
 type Subscription struct {
-	news *announcer
+	list *subscriberList
 	out  chan ChangeSet
 	wake chan struct{}
 	end  chan struct{}
 	once sync.Once
 
 	mu      sync.Mutex
-	waiting merged
-	handing bool // run has a change set in hand that it has not passed on yet
+	backlog changeAccumulator
+	sending bool // run has taken a change set and not sent it yet
 }
 
-// merged gathers change sets that the reader has not taken yet.
-type merged struct {
-	news    bool
-	set     ChangeSet
-	records map[record.ID]struct{}
-	moved   map[record.Space]struct{}
+// changeAccumulator merges the change sets that the subscriber has not received yet.
+type changeAccumulator struct {
+	nonEmpty bool
+	set      ChangeSet
+	records  map[record.ID]struct{}
+	moved    map[record.Space]struct{}
 }
 
-func (m *merged) add(n ChangeSet) {
-	if !m.news {
-		*m = merged{news: true, records: map[record.ID]struct{}{}, moved: map[record.Space]struct{}{}}
+func (m *changeAccumulator) add(n ChangeSet) {
+	if !m.nonEmpty {
+		*m = changeAccumulator{nonEmpty: true, records: map[record.ID]struct{}{}, moved: map[record.Space]struct{}{}}
 	}
 	m.set.Revision, m.set.Pending = n.Revision, n.Pending
 	m.set.Everything = m.set.Everything || n.Everything
@@ -61,8 +61,8 @@ func (m *merged) add(n ChangeSet) {
 	}
 }
 
-func (m *merged) take() (ChangeSet, bool) {
-	if !m.news {
+func (m *changeAccumulator) take() (ChangeSet, bool) {
+	if !m.nonEmpty {
 		return ChangeSet{}, false
 	}
 	set := m.set
@@ -73,7 +73,7 @@ func (m *merged) take() (ChangeSet, bool) {
 		set.Moved = append(set.Moved, space)
 	}
 	slices.Sort(set.Moved)
-	*m = merged{}
+	*m = changeAccumulator{}
 	return set, true
 }
 
@@ -82,18 +82,19 @@ func (s *Subscription) C() <-chan ChangeSet { return s.out }
 
 // Close ends the subscription and waits for its goroutine.
 func (s *Subscription) Close() {
-	s.news.forget(s)
+	s.list.remove(s)
 	s.once.Do(func() { close(s.end) })
 	for range s.out { // until the goroutine closes it
 	}
 }
 
+// publish delivers a change set without blocking, or merges it into the backlog if the channel is full.
 func (s *Subscription) publish(n ChangeSet) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.waiting.add(n)
-	if !s.handing && len(s.out) < cap(s.out) { // nobody else writes to out now, so there is room for sure
-		set, _ := s.waiting.take()
+	s.backlog.add(n)
+	if !s.sending && len(s.out) < cap(s.out) { // nobody else is sending, so this cannot block
+		set, _ := s.backlog.take()
 		s.out <- set
 		return
 	}
@@ -103,16 +104,16 @@ func (s *Subscription) publish(n ChangeSet) {
 	}
 }
 
-// next gives what waits, to be handed over.
-func (s *Subscription) next() (ChangeSet, bool) {
+// takeBacklog removes and returns the merged backlog, if any, for run to send.
+func (s *Subscription) takeBacklog() (ChangeSet, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	set, found := s.waiting.take()
-	s.handing = found
+	set, found := s.backlog.take()
+	s.sending = found
 	return set, found
 }
 
-// run hands over, merged and at the reader's pace, what found no room in the channel.
+// run sends the backlog at the subscriber's pace.
 func (s *Subscription) run() {
 	defer close(s.out)
 	for {
@@ -121,7 +122,7 @@ func (s *Subscription) run() {
 			return
 		case <-s.wake:
 		}
-		for set, found := s.next(); found; set, found = s.next() {
+		for set, found := s.takeBacklog(); found; set, found = s.takeBacklog() {
 			select {
 			case s.out <- set:
 			case <-s.end:
@@ -131,40 +132,43 @@ func (s *Subscription) run() {
 	}
 }
 
-// announcer is the list of subscriptions.
-type announcer struct {
+// subscriberList holds the open subscriptions.
+type subscriberList struct {
 	mu      sync.Mutex
 	closed  bool
 	members map[*Subscription]struct{}
 	running sync.WaitGroup
 }
 
-func newAnnouncer() *announcer { return &announcer{members: map[*Subscription]struct{}{}} }
+func newSubscriberList() *subscriberList {
+	return &subscriberList{members: map[*Subscription]struct{}{}}
+}
 
-// Subscribe starts a subscription. At most buffer change sets wait in its channel; later ones are merged until there is room, so a slow reader misses no record
-// and never holds up a writer.
+// Subscribe starts a subscription whose channel buffers up to buffer change sets. Further ones are merged until there is room, so a
+// slow subscriber misses no record and never blocks a writer.
 func (s *Store) Subscribe(buffer int) *Subscription {
-	sub := &Subscription{news: s.news, out: make(chan ChangeSet, max(buffer, 0)), wake: make(chan struct{}, 1), end: make(chan struct{})}
-	s.news.mu.Lock()
-	defer s.news.mu.Unlock()
-	if s.news.closed {
+	sub := &Subscription{list: s.subscribers, out: make(chan ChangeSet, max(buffer, 0)), wake: make(chan struct{}, 1), end: make(chan struct{})}
+	s.subscribers.mu.Lock()
+	defer s.subscribers.mu.Unlock()
+	if s.subscribers.closed {
 		sub.once.Do(func() { close(sub.end) })
 		close(sub.out)
 		return sub
 	}
-	s.news.members[sub] = struct{}{}
-	s.news.running.Go(sub.run)
+	s.subscribers.members[sub] = struct{}{}
+	s.subscribers.running.Go(sub.run)
 	return sub
 }
 
-// Revision gives the store's revision as of now. Who has taken the change set of it, or read all since, knows of everything.
+// Revision returns the store's current revision. A subscriber that has received this revision's change set, or has reread everything
+// since, is up to date.
 func (s *Store) Revision() uint64 {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
 	return s.revision
 }
 
-func (a *announcer) publish(n ChangeSet) {
+func (a *subscriberList) publish(n ChangeSet) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	for sub := range a.members {
@@ -172,13 +176,13 @@ func (a *announcer) publish(n ChangeSet) {
 	}
 }
 
-func (a *announcer) forget(sub *Subscription) {
+func (a *subscriberList) remove(sub *Subscription) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	delete(a.members, sub)
 }
 
-func (a *announcer) close() {
+func (a *subscriberList) close() {
 	a.mu.Lock()
 	a.closed = true
 	for sub := range a.members {

@@ -6,7 +6,7 @@ import (
 	"syscall"
 )
 
-// syncContent makes what stands in a file durable.
+// syncContent makes a file's content and length durable.
 func syncContent(f *os.File) error {
 	for {
 		err := syscall.Fdatasync(int(f.Fd()))

@@ -4,5 +4,5 @@ package store
 
 import "os"
 
-// syncContent makes what stands in a file durable.
+// syncContent makes a file's content and length durable.
 func syncContent(f *os.File) error { return f.Sync() }

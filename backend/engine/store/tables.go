@@ -21,46 +21,46 @@ import (
 // tableReaders is how many tables are read at once.
 const tableReaders = 3
 
-// checkTables reads every table of a database folder against its checksums. Badger would do so as it opens, but on goroutines of its own, where
-// it panics on damaged blocks and ends the program, and leaves out tables whose index is damaged as if they had never been.
+// checkTables verifies the checksums of every table in a database folder. Badger could do this on opening, but it panics on damaged
+// blocks in its own goroutines, which kills the process, and it silently skips tables with a damaged index.
 func checkTables(o badger.Options) error {
-	proven := readProven(o.Dir)
+	proven := readVerifiedTables(o.Dir)
 	err := readTables(o, func(id uint64, path string, open func() (uint64, error)) error {
-		return proven.holds(id, path, func() error {
-			_, wrong := open()
-			return wrong
+		return proven.verify(id, path, func() error {
+			_, tableErr := open()
+			return tableErr
 		})
 	})
 	if err != nil {
 		return err
 	}
-	if err := proven.keep(); err != nil {
+	if err := proven.save(); err != nil {
 		o.Logger.Warningf("The next start takes longer, as it could not be noted which tables are whole: %v", err)
 	}
 	return nil
 }
 
-// eachTable opens every table that the manifest names as o.ChecksumVerificationMode wants it and tells found, from several goroutines, the version of its
-// newest row, or what is wrong with it.
-func eachTable(o badger.Options, found func(id, newest uint64, wrong error) error) error {
+// eachTable opens every listed table according to o.ChecksumVerificationMode and calls found, concurrently, with the version of its
+// newest row or its error.
+func eachTable(o badger.Options, found func(id, newest uint64, tableErr error) error) error {
 	return readTables(o, func(id uint64, _ string, open func() (uint64, error)) error {
-		newest, wrong := open()
-		return found(id, newest, wrong)
+		newest, tableErr := open()
+		return found(id, newest, tableErr)
 	})
 }
 
-// readTables calls read for every table that the manifest names, from several goroutines. open is checkTable for it.
-func readTables(o badger.Options, read func(id uint64, path string, open func() (newest uint64, wrong error)) error) error {
+// readTables calls read concurrently for every table in the manifest. open runs checkTable on that table.
+func readTables(o badger.Options, read func(id uint64, path string, open func() (newest uint64, tableErr error)) error) error {
 	manifest, err := readManifest(o)
 	if err != nil || manifest.missing {
 		return err
 	}
-	keys, err := dataKeys(o)
+	keys, err := openKeyRegistry(o)
 	if err != nil {
 		return err
 	}
 	defer keys.Close()
-	indexes, err := indexCache(o)
+	indexes, err := newIndexCache(o)
 	if err != nil {
 		return err
 	}
@@ -80,20 +80,20 @@ func readTables(o badger.Options, read func(id uint64, path string, open func() 
 	return reading.Wait()
 }
 
-func dataKeys(o badger.Options) (*badger.KeyRegistry, error) {
+func openKeyRegistry(o badger.Options) (*badger.KeyRegistry, error) {
 	return badger.OpenKeyRegistry(badger.KeyRegistryOptions{Dir: o.Dir, ReadOnly: true, EncryptionKey: o.EncryptionKey})
 }
 
-type indexesOfTables = ristretto.Cache[uint64, *fb.TableIndex]
+type tableIndexCache = ristretto.Cache[uint64, *fb.TableIndex]
 
-func indexCache(o badger.Options) (*indexesOfTables, error) {
+func newIndexCache(o badger.Options) (*tableIndexCache, error) {
 	return ristretto.NewCache(&ristretto.Config[uint64, *fb.TableIndex]{NumCounters: 1 << 10, MaxCost: o.IndexCacheSize, BufferItems: 64})
 }
 
 // checkTable opens one table and gives the version of its newest row.
-func checkTable(path string, o badger.Options, compression options.CompressionType, key *pb.DataKey, indexes *indexesOfTables) (newest uint64, err error) {
+func checkTable(path string, o badger.Options, compression options.CompressionType, key *pb.DataKey, indexes *tableIndexCache) (newest uint64, err error) {
 	if info, err := os.Stat(path); err == nil && info.Size() == 0 {
-		return 0, fmt.Errorf("%s is empty", path) // mapping it would fail as if the disk could not be used
+		return 0, fmt.Errorf("%s is empty", path) // mapping it would fail with what looks like a disk error
 	}
 	mapped, err := z.OpenMmapFile(path, os.O_RDONLY, 0)
 	if err != nil {
@@ -105,13 +105,13 @@ func checkTable(path string, o badger.Options, compression options.CompressionTy
 		}
 		err = errors.Join(err, mapped.Close(-1))
 	}()
-	if err := checkClaims(mapped.Data, compression, key); err != nil {
+	if err := checkBlockSizes(mapped.Data, compression, key); err != nil {
 		return 0, fmt.Errorf("%s: %w", path, err)
 	}
 	mode, whole := o.ChecksumVerificationMode, false
 	if mode == options.OnTableRead {
-		// Badger unmaps a table that fails while it is opened with its checksums, and whoever unmaps it again takes away what another goroutine has mapped
-		// there meanwhile.
+		// Badger unmaps a table that fails verification while opening. Unmapping it again could remove another goroutine's mapping at
+		// the same address, so verify separately.
 		mode, whole = options.NoVerification, true
 	}
 	opened, err := table.OpenTable(mapped, table.Options{
@@ -127,32 +127,32 @@ func checkTable(path string, o badger.Options, compression options.CompressionTy
 	return opened.MaxVersion(), err
 }
 
-// blockBytesMax is more than any block holds: one is larger than Badger's block size only where a single row is.
+// blockBytesMax is an upper bound on a block's size. A block exceeds Badger's block size only if a single row does.
 const blockBytesMax = 2 * memTableBytes
 
-// checkClaims looks at what the blocks of a table say that they unfold to, as Badger reserves that much memory, up to 4 GiB, before it finds a block damaged.
-// What else is wrong with the table it leaves to Badger, or panics where the index makes no sense.
-func checkClaims(raw []byte, compression options.CompressionType, key *pb.DataKey) error {
+// checkBlockSizes validates the uncompressed size that each block declares, because Badger allocates that much, up to 4 GiB, before it
+// notices damage. Other damage is left to Badger. It panics if the index is malformed.
+func checkBlockSizes(raw []byte, compression options.CompressionType, key *pb.DataKey) error {
 	if compression != options.Snappy {
 		return nil
 	}
-	// The end of a table: its index, the length of it, the index's checksum, the length of that.
+	// A table ends with its index, the index's length, the index's checksum and the checksum's length.
 	const length = 4
 	end := len(raw) - length
 	end -= int(binary.BigEndian.Uint32(raw[end:])) + length
 	size := int(binary.BigEndian.Uint32(raw[end:]))
-	plain, err := unlocked(raw[end-size:end], size, key)
+	plain, err := decryptPrefix(raw[end-size:end], size, key)
 	if err != nil {
 		return err
 	}
 	index := fb.GetRootAsTableIndex(plain, 0)
 	if index.OffsetsLength() == 0 {
-		return errors.New("it has no blocks") // Badger would end the program
+		return errors.New("it has no blocks") // Badger would exit the process
 	}
 	for i := range index.OffsetsLength() {
 		var at fb.BlockOffset
 		index.Offsets(&at, i)
-		head, err := unlocked(raw[at.Offset():][:at.Len()], binary.MaxVarintLen64, key)
+		head, err := decryptPrefix(raw[at.Offset():][:at.Len()], binary.MaxVarintLen64, key)
 		if err != nil {
 			return err
 		}
@@ -163,11 +163,11 @@ func checkClaims(raw []byte, compression options.CompressionType, key *pb.DataKe
 	return nil
 }
 
-// unlocked gives the first bytes of what Badger has encrypted, or of the same where it has not.
-func unlocked(locked []byte, most int, key *pb.DataKey) ([]byte, error) {
+// decryptPrefix returns up to most leading bytes of data written by Badger, decrypted if key is not nil.
+func decryptPrefix(data []byte, most int, key *pb.DataKey) ([]byte, error) {
 	if key == nil {
-		return locked[:min(most, len(locked))], nil
+		return data[:min(most, len(data))], nil
 	}
-	end := len(locked) - aes.BlockSize // behind it stands the start of the counter
-	return y.XORBlockAllocate(locked[:min(most, end)], key.Data, locked[end:])
+	end := len(data) - aes.BlockSize // the initialization vector is stored at the end
+	return y.XORBlockAllocate(data[:min(most, end)], key.Data, data[end:])
 }

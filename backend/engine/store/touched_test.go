@@ -8,7 +8,7 @@ import (
 )
 
 func TestTouchedNamesEachRecordOnce(t *testing.T) {
-	for _, many := range []int{0, 1, touchedFew - 1, touchedFew, touchedFew + 1, 40} {
+	for _, many := range []int{0, 1, linearSearchMax - 1, linearSearchMax, linearSearchMax + 1, 40} {
 		var e record.Edit
 		var want []record.ID
 		for n := range many {
@@ -19,7 +19,7 @@ func TestTouchedNamesEachRecordOnce(t *testing.T) {
 				e.Mutations = append(e.Mutations, record.Mutation{Record: id}, record.Mutation{Record: id})
 			}
 		}
-		if got := touched(&e); !slices.Equal(got, want) {
+		if got := affectedRecords(&e); !slices.Equal(got, want) {
 			t.Errorf("of %d records it names %d: %v", many, len(got), got)
 		}
 	}

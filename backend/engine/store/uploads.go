@@ -15,29 +15,29 @@ import (
 )
 
 const (
-	// uploadPrefix begins the name of a file that a person hands in piece by piece.
+	// uploadPrefix starts the file name of an unfinished upload.
 	uploadPrefix = "up-"
-	// uploadKept is how long such a file is kept when nobody goes on with it.
-	uploadKept = 7 * 24 * time.Hour
+	// uploadRetention is how long an inactive upload is kept.
+	uploadRetention = 7 * 24 * time.Hour
 )
 
 func (b *Blobs) uploadPath(id record.ID) string {
 	return filepath.Join(b.folder, partialName, uploadPrefix+id.String())
 }
 
-func (b *Blobs) uploadsHere() ([]string, error) {
+func (b *Blobs) uploadPaths() ([]string, error) {
 	return filepath.Glob(filepath.Join(b.folder, partialName, uploadPrefix+"*"))
 }
 
-// dropOldUploads removes the files that nobody has gone on with for uploadKept.
+// dropOldUploads deletes the uploads that have been inactive for uploadRetention.
 func (b *Blobs) dropOldUploads() error {
-	names, err := b.uploadsHere()
+	names, err := b.uploadPaths()
 	if err != nil {
 		return err
 	}
 	for _, name := range names {
 		info, err := os.Stat(name)
-		if err == nil && b.store.cfg.Wall().Sub(info.ModTime()) > uploadKept {
+		if err == nil && b.store.cfg.Wall().Sub(info.ModTime()) > uploadRetention {
 			err = os.Remove(name)
 		}
 		if err != nil {
@@ -47,49 +47,49 @@ func (b *Blobs) dropOldUploads() error {
 	return nil
 }
 
-// upload gives the file in the making; one that has no byte yet is not remembered. Of one that an earlier run began the last piece may be torn, and nobody
-// knows its hash yet: the piece is cut off and asked for again.
-func (b *Blobs) upload(id record.ID) *download {
+// findUpload returns the state of an upload, without registering one that has no file yet. If an earlier run started it, the last chunk
+// may be torn and there is no hash to check, so that chunk is truncated and must be sent again.
+func (b *Blobs) findUpload(id record.ID) *partialFile {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	d := b.uploads[id]
 	if d != nil {
 		return d
 	}
-	d = &download{}
-	size, err := b.left(b.uploadPath(id), limit.BlobChunkBytes)
+	d = &partialFile{}
+	size, err := b.recoverPartial(b.uploadPath(id), limit.BlobChunkBytes)
 	if err != nil {
-		return d // what cannot be cut cannot be written either
+		return d // a file that cannot be truncated cannot be written either
 	}
 	d.size = size
 	b.uploads[id] = d
 	return d
 }
 
-// Upload gives how many bytes are here of a file that is being handed in under id.
+// UploadedBytes returns the number of bytes received so far for the upload id.
 func (b *Blobs) Upload(id record.ID) int64 {
-	d := b.upload(id)
+	d := b.findUpload(id)
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return d.size
 }
 
-// Room refuses as disk_full when the disk has no room for a file of size bytes.
+// CheckDiskSpace returns fault.DiskFull if the disk has no room for a file of size bytes.
 func (b *Blobs) Room(size int64) error {
 	free, err := b.store.cfg.Files.FreeBytes(b.folder)
 	if err == nil && free < blobReserveBytes+uint64(max(size, 0)) {
-		return tooFull(b.folder)
+		return errDiskFull(b.folder)
 	}
 	return nil
 }
 
-// Extend stores the next bytes, at most limit.BlobChunkBytes, of a file that is being handed in under id, durably. offset must be Upload's (else a conflict
-// fault, which changes nothing). It gives how many bytes are here then.
+// AppendUpload durably appends a chunk of up to limit.BlobChunkBytes to the upload id and returns the new size. offset must equal
+// UploadedBytes; otherwise nothing changes and the fault is a conflict.
 func (b *Blobs) Extend(ctx context.Context, id record.ID, offset int64, chunk []byte) (int64, error) {
 	const op = "store.Blobs.Extend"
 	switch {
 	case offset < 0 || offset+int64(len(chunk)) > limit.BlobBytesMax:
-		return 0, tooLarge(op)
+		return 0, errBlobTooLarge(op)
 	case len(chunk) > limit.BlobChunkBytes:
 		return 0, fault.Newf(fault.Invalid, op, "A piece of a file has at most %d bytes.", limit.BlobChunkBytes)
 	}
@@ -102,19 +102,19 @@ func (b *Blobs) Extend(ctx context.Context, id record.ID, offset int64, chunk []
 	if offset != d.size {
 		return d.size, fault.Newf(fault.Conflict, op, "The piece of the file starts at %d, but %d bytes are here.", offset, d.size)
 	}
-	err = b.extend(ctx, d, b.uploadPath(id), chunk)
+	err = b.appendChunk(ctx, d, b.uploadPath(id), chunk)
 	return d.size, err
 }
 
-// beginUpload is upload for a writer: the entry stays. It refuses when too many files are on their way in.
-func (b *Blobs) beginUpload(id record.ID) (*download, error) {
-	d := b.upload(id)
+// beginUpload is findUpload for writers: it registers the entry. It fails if too many uploads are in progress.
+func (b *Blobs) beginUpload(id record.ID) (*partialFile, error) {
+	d := b.findUpload(id)
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if known := b.uploads[id]; known != nil {
 		return known, nil
 	}
-	here, err := b.uploadsHere()
+	here, err := b.uploadPaths()
 	if err != nil {
 		return nil, err
 	}
@@ -130,46 +130,46 @@ func (b *Blobs) beginUpload(id record.ID) (*download, error) {
 	return d, nil
 }
 
-// Adopt makes a blob of the file that was handed in under id. It must be of size bytes and, unless want is zero, have that hash; otherwise the fault is
-// corrupt and the file is dropped. Content that is stored already is not stored again.
+// FinishUpload turns the upload id into a blob. The file must have size bytes and, unless want is zero, that hash. An incomplete file
+// is a conflict; any other mismatch discards it with a corrupt fault. Content that is already stored is not stored again.
 func (b *Blobs) Adopt(ctx context.Context, id record.ID, size int64, want record.Hash) (record.Hash, error) {
 	const op = "store.Blobs.Adopt"
-	d := b.upload(id)
+	d := b.findUpload(id)
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.size < size {
 		return record.Hash{}, fault.Newf(fault.Conflict, op, "Only %d of %d bytes of the file are here. Send the rest first.", d.size, size)
 	}
-	hash, err := b.sumOf(ctx, d, b.uploadPath(id), size)
+	hash, err := b.hashUpload(ctx, d, b.uploadPath(id), size)
 	if err != nil {
 		return hash, err
 	}
 	if d.size > size || want != (record.Hash{}) && want != hash {
-		return hash, errors.Join(fault.New(fault.Corrupt, op, "The file did not arrive as it was sent. Attach it again."), b.forgetUpload(id))
+		return hash, errors.Join(fault.New(fault.Corrupt, op, "The file did not arrive as it was sent. Attach it again."), b.removeUpload(id))
 	}
-	if b.refuses(hash) {
-		return hash, errors.Join(errRemoved(op), b.forgetUpload(id))
+	if b.isRedacted(hash) {
+		return hash, errors.Join(errBlobErased(op), b.removeUpload(id))
 	}
-	if !b.intact(hash) {
-		if err := b.place(b.uploadPath(id), hash, size); err != nil {
+	if !b.isIntact(hash) {
+		if err := b.install(b.uploadPath(id), hash, size); err != nil {
 			return hash, err
 		}
 	}
-	return hash, b.forgetUpload(id)
+	return hash, b.removeUpload(id)
 }
 
-func closeIf(f *os.File) error {
+func closeIfOpen(f *os.File) error {
 	if f == nil {
 		return nil
 	}
 	return f.Close()
 }
 
-// sumOf gives the hash of a file in the making; its bytes are read only where that was not done while they came.
-func (b *Blobs) sumOf(ctx context.Context, d *download, path string, size int64) (record.Hash, error) {
+// hashUpload returns an upload's hash, reading the file only if there is no running hash.
+func (b *Blobs) hashUpload(ctx context.Context, d *partialFile, path string, size int64) (record.Hash, error) {
 	if d.sum == nil {
 		d.sum = sha256.New()
-		f, err := b.shelf.read(path)
+		f, err := b.storage.openRead(path)
 		if errors.Is(err, os.ErrNotExist) && size == 0 {
 			return record.Hash(d.sum.Sum(nil)), nil
 		}
@@ -185,15 +185,15 @@ func (b *Blobs) sumOf(ctx context.Context, d *download, path string, size int64)
 	return record.Hash(d.sum.Sum(nil)), nil
 }
 
-// Abandon drops a file that is being handed in.
+// AbandonUpload discards an unfinished upload.
 func (b *Blobs) Abandon(id record.ID) error {
-	d := b.upload(id)
+	d := b.findUpload(id)
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	return b.forgetUpload(id)
+	return b.removeUpload(id)
 }
 
-func (b *Blobs) forgetUpload(id record.ID) error {
+func (b *Blobs) removeUpload(id record.ID) error {
 	b.mu.Lock()
 	delete(b.uploads, id)
 	b.mu.Unlock()
@@ -203,6 +203,6 @@ func (b *Blobs) forgetUpload(id record.ID) error {
 	return nil
 }
 
-func tooLarge(op string) error {
+func errBlobTooLarge(op string) error {
 	return fault.Newf(fault.Invalid, op, "The file is larger than %d MiB. Split it, or keep it elsewhere and attach a link.", limit.BlobBytesMax>>20)
 }

@@ -48,7 +48,7 @@ func handedInThreeTimes(t *testing.T, key []byte) {
 	if all := stored(t, b); len(all) != 1 {
 		t.Errorf("stored are %q", all)
 	}
-	if left, err := b.uploadsHere(); err != nil || len(left) != 0 {
+	if left, err := b.uploadPaths(); err != nil || len(left) != 0 {
 		t.Errorf("left behind are %q, %v", left, err)
 	}
 	if hash := handIn(t, b, nil, 1); !b.Has(hash) {
@@ -144,14 +144,14 @@ func TestUploadsAreBoundedAndForgotten(t *testing.T) {
 	must(t, b.Abandon(first))
 	_, err = b.Extend(ctx, first, 0, []byte("x"))
 	must(t, err)
-	long := time.Now().Add(-2 * uploadKept)
-	left, err := b.uploadsHere()
+	long := time.Now().Add(-2 * uploadRetention)
+	left, err := b.uploadPaths()
 	must(t, err)
 	for _, name := range left[1:] {
 		must(t, os.Chtimes(name, long, long))
 	}
 	must(t, s.Close())
-	again, err := openStore(t, configIn(dir, device)).Blobs().uploadsHere()
+	again, err := openStore(t, configIn(dir, device)).Blobs().uploadPaths()
 	must(t, err)
 	if len(again) != 1 || again[0] != left[0] {
 		t.Errorf("%d of %d are left", len(again), len(left))

@@ -11,7 +11,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Committed gives a record as the group decided it; nil, nil for a record that has no commit.
+// Committed returns a record's committed state, or nil, nil if it has none.
 func (s *Store) Committed(id record.ID) (*record.State, error) {
 	s.mu.RLock()
 	if state := s.recent.find(id); state != nil && !s.closed {
@@ -25,7 +25,7 @@ func (s *Store) Committed(id record.ID) (*record.State, error) {
 		return nil, err
 	}
 	defer r.close()
-	return s.find(r, spaces, id)
+	return s.findCommitted(r, spaces, id)
 }
 
 // CommittedIn is Committed for a record whose space is known.
@@ -45,7 +45,7 @@ func (s *Store) CommittedIn(space record.Space, id record.ID) (*record.State, er
 	return r.state(space, id)
 }
 
-// viewsMax bounds the cached views of records with tentative edits; beyond it all are forgotten.
+// viewsMax limits the cached views of records with tentative edits. The cache is cleared when it is full.
 const viewsMax = 10_000
 
 // View gives a record with the tentative edits folded in; nil, nil for an unknown record. The state is shared: never change it.
@@ -68,7 +68,7 @@ func (s *Store) View(id record.ID) (*record.State, error) {
 	}
 	defer r.close()
 	if committed == nil {
-		committed, err = s.find(r, spaces, id)
+		committed, err = s.findCommitted(r, spaces, id)
 	}
 	if committed == nil {
 		committed = preview
@@ -104,14 +104,14 @@ func fold(id record.ID, committed *record.State, tentative []*record.Edit) *reco
 	return record.Fold(id, committed, tentative)
 }
 
-// walkBatch is how many rows a core decodes at a time.
-const walkBatch = 256
+// scanBatchRows is the number of rows that a goroutine decodes at a time.
+const scanBatchRows = 256
 
-// walkAhead is how many batches are read and decoded ahead of yield, so that the cores have work while it is busy.
-const walkAhead = 16
+// scanReadAhead is the number of batches read and decoded ahead of yield, to keep the cores busy.
+const scanReadAhead = 16
 
-// EachView hands every record's view to yield, in no order, as of one instant. Decoding runs on all cores; yield runs on the caller's goroutine, one at a time.
-// An error of yield ends the walk.
+// EachView calls yield with the view of every record as of one instant, in no particular order, and stops at the first error. Decoding
+// runs on all cores; yield runs on the caller's goroutine.
 func (s *Store) EachView(ctx context.Context, yield func(*record.State) error) error {
 	s.mu.RLock()
 	spaces := s.spacesLocked(record.ID{})
@@ -126,14 +126,14 @@ func (s *Store) EachView(ctx context.Context, yield func(*record.State) error) e
 		return err
 	}
 	defer r.close()
-	s.walks.begin()
-	defer s.walks.end()
-	w := &walk{reader: r, spaces: spaces, tentative: tentative, previews: previews, stop: make(chan struct{})}
+	s.fullScans.begin()
+	defer s.fullScans.end()
+	w := &viewScan{reader: r, spaces: spaces, tentative: tentative, previews: previews, stop: make(chan struct{})}
 	return w.run(ctx, yield)
 }
 
-// walk is one EachView: a goroutine reads rows, others decode them, the caller's yields.
-type walk struct {
+// viewScan is one call of EachView: one goroutine reads rows, several decode them, and the caller's goroutine yields them.
+type viewScan struct {
 	reader    *reader
 	spaces    []record.Space
 	tentative map[record.ID][]*record.Edit // read only
@@ -148,40 +148,41 @@ type walk struct {
 	stopOnce sync.Once
 }
 
-func (w *walk) run(ctx context.Context, yield func(*record.State) error) error {
-	w.rows, w.states = make(chan []Row, walkAhead), make(chan []*record.State, walkAhead)
+func (w *viewScan) run(ctx context.Context, yield func(*record.State) error) error {
+	w.rows, w.states = make(chan []Row, scanReadAhead), make(chan []*record.State, scanReadAhead)
 	w.folded = map[record.ID]bool{}
 	var decoders, all sync.WaitGroup
-	all.Go(w.read)
+	all.Go(w.readRows)
 	for range runtime.GOMAXPROCS(0) {
-		decoders.Go(w.decode)
+		decoders.Go(w.decodeRows)
 	}
 	all.Go(func() { decoders.Wait(); close(w.states) })
 	for batch := range w.states {
 		for _, state := range batch {
-			if w.failed() == nil {
-				w.fail(hand(ctx, yield, state))
+			if w.firstError() == nil {
+				w.fail(yieldState(ctx, yield, state))
 			}
 		}
 	}
 	all.Wait()
-	if w.failed() == nil {
-		w.fail(w.previewed(ctx, yield))
+	if w.firstError() == nil {
+		w.fail(w.yieldPreviews(ctx, yield))
 	}
-	if w.failed() == nil {
-		w.fail(w.uncommitted(yield))
+	if w.firstError() == nil {
+		w.fail(w.yieldUncommitted(yield))
 	}
-	return w.failed()
+	return w.firstError()
 }
 
-func hand(ctx context.Context, yield func(*record.State) error, state *record.State) error {
+// yieldState calls yield unless state is nil or ctx is done.
+func yieldState(ctx context.Context, yield func(*record.State) error, state *record.State) error {
 	if err := ctx.Err(); err != nil || state == nil {
 		return err
 	}
 	return yield(state)
 }
 
-func (w *walk) fail(err error) {
+func (w *viewScan) fail(err error) {
 	if err == nil {
 		return
 	}
@@ -193,20 +194,20 @@ func (w *walk) fail(err error) {
 	w.stopOnce.Do(func() { close(w.stop) })
 }
 
-func (w *walk) failed() error {
+func (w *viewScan) firstError() error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.err
 }
 
-// read passes the rows of all spaces on in batches.
-func (w *walk) read() {
+// readRows sends the record rows of all spaces to the decoders in batches.
+func (w *viewScan) readRows() {
 	defer close(w.rows)
 	var batch []Row
 	send := func() error {
 		select {
 		case w.rows <- batch:
-			batch = make([]Row, 0, walkBatch)
+			batch = make([]Row, 0, scanBatchRows)
 			return nil
 		case <-w.stop:
 			return errStop
@@ -215,7 +216,7 @@ func (w *walk) read() {
 	for _, space := range w.spaces {
 		err := scan(w.reader.txn, spaceKey(famState, space), func(_, value []byte) error {
 			batch = append(batch, Row{Value: value})
-			if len(batch) < walkBatch {
+			if len(batch) < scanBatchRows {
 				return nil
 			}
 			return send()
@@ -226,11 +227,11 @@ func (w *walk) read() {
 		}
 	}
 	if len(batch) > 0 {
-		send() // its error says that somebody else failed
+		send() // an error only means that another goroutine has failed
 	}
 }
 
-func (w *walk) decode() {
+func (w *viewScan) decodeRows() {
 	for batch := range w.rows {
 		states := make([]*record.State, 0, len(batch))
 		for _, row := range batch {
@@ -239,7 +240,7 @@ func (w *walk) decode() {
 				w.fail(err)
 				continue
 			}
-			states = append(states, w.view(state))
+			states = append(states, w.foldTentative(state))
 		}
 		select {
 		case w.states <- states:
@@ -248,7 +249,8 @@ func (w *walk) decode() {
 	}
 }
 
-func (w *walk) view(state *record.State) *record.State {
+// foldTentative returns the state with its tentative edits applied, and marks the record as handled.
+func (w *viewScan) foldTentative(state *record.State) *record.State {
 	edits := w.tentative[state.ID]
 	if len(edits) == 0 {
 		return state
@@ -259,8 +261,8 @@ func (w *walk) view(state *record.State) *record.State {
 	return fold(state.ID, state, edits)
 }
 
-// uncommitted yields the records that only tentative edits know.
-func (w *walk) uncommitted(yield func(*record.State) error) error {
+// yieldUncommitted yields the records that exist only as tentative edits.
+func (w *viewScan) yieldUncommitted(yield func(*record.State) error) error {
 	for id, edits := range w.tentative {
 		if w.folded[id] {
 			continue
@@ -279,7 +281,7 @@ func (s *Store) Pending(space record.Space) []*record.Edit {
 	return s.PendingAfter(space, PendingCursor{}, limit.EntryEdits)
 }
 
-// PendingAfter gives at most limit tentative edits after a place.
+// PendingAfter returns up to limit tentative edits after a cursor.
 func (s *Store) PendingAfter(space record.Space, after PendingCursor, limit int) []*record.Edit {
 	s.mu.RLock()
 	defer s.mu.RUnlock()

@@ -13,17 +13,18 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// ReplaceSpace begins to take a space's committed state of a later generation in the place of the one that stands here, because a recovery of the cluster has
-// left that behind. Finish withdraws what is committed here and not in the new state: its edits become tentative again under their ids. Their numbers are
-// remembered (WithdrawnNumbers), and so are all that were given beyond the commit common. Up to there the two are said to have one history, which is wrong
-// where the recovered device had been put back to an old copy; so no edit is dropped on that word. Like ImportSpace it may go on after an interruption;
-// until Finish, readers see what stands. Fault conflict: the frontier's generation is not later.
+// ReplaceSpace starts importing a space's state from a later generation, after a cluster recovery abandoned the local history. Like
+// ImportSpace it can resume, and readers see the old state until Finish. It fails with a conflict if the frontier's generation is not
+// later.
+// Finish withdraws the local commits that the new state lacks: their edits become tentative again under the same ids. The record
+// numbers that they assigned, and all assigned after commit common, are kept in WithdrawnNumbers. Both histories supposedly agree up to
+// common, but that is false if the recovered device was restored from an old copy, so no edit is dropped on that basis.
 func (s *Store) ReplaceSpace(ctx context.Context, frontier record.Frontier, common uint64) (*SpaceImport, error) {
-	return s.beginImport(ctx, &SpaceImport{store: s, frontier: frontier, staged: true, later: true, common: common})
+	return s.beginImport(ctx, &SpaceImport{store: s, frontier: frontier, staged: true, laterGeneration: true, common: common})
 }
 
-// WithdrawSpace makes everything that is committed in a space tentative again, because a recovery of the cluster has left all of it behind. Fault Trimmed: not
-// every commit is kept one by one, so that something would be lost; nothing is changed.
+// WithdrawSpace makes all committed edits of a space tentative again, after a cluster recovery that did not include the space. If the
+// log is incomplete, edits would be lost, so it fails with Trimmed and changes nothing.
 func (s *Store) WithdrawSpace(ctx context.Context, space record.Space) error {
 	start, err := s.LogStart(space)
 	if err != nil {
@@ -47,10 +48,10 @@ func (s *Store) WithdrawSpace(ctx context.Context, space record.Space) error {
 	return i.Finish(ctx)
 }
 
-// withdrawnName is where the numbers of withdrawn commits lie among the named values: behind it stand the record, a slash and the number.
+// withdrawnName is the metadata prefix for withdrawn record numbers. The record's id, a slash and the number follow it.
 const withdrawnName = "was/"
 
-// WithdrawnNumber is a number that a record had before the commit that gave it was withdrawn.
+// WithdrawnNumber is a number that a record had before the commit that assigned it was withdrawn.
 type WithdrawnNumber struct {
 	Record record.ID
 	Number string
@@ -76,16 +77,17 @@ func (s *Store) ForgetWithdrawn(ctx context.Context, w WithdrawnNumber) error {
 	return s.SetMeta(ctx, w.name, nil)
 }
 
-// withdrawal carries over what is committed here and not in the state that takes its place.
+// withdrawal preserves the local commits that the replacing state lacks.
 type withdrawal struct {
 	importing *SpaceImport
-	out       *rowCopy
+	out       *rowCopier
 	txn       *badger.Txn
-	forked    map[record.Incarnation]bool // of which the state that comes in has another continuation: what follows hangs on an edit that lost its id
+	// incarnations that continue differently in the new state; their later edits depend on one that lost its id
+	forked map[record.Incarnation]bool
 }
 
-// withdraw writes the rows of everything that this replica alone holds of the space's history.
-func (i *SpaceImport) withdraw(ctx context.Context, out *rowCopy) error {
+// withdraw writes to out the rows for the part of the space's history that only this replica holds.
+func (i *SpaceImport) withdraw(ctx context.Context, out *rowCopier) error {
 	const op = "store.ReplaceSpace"
 	space := i.frontier.Space
 	return i.store.db.view(op, func(txn *badger.Txn) error {
@@ -98,7 +100,7 @@ func (i *SpaceImport) withdraw(ctx context.Context, out *rowCopy) error {
 			if err := record.Decode(value, &c); err != nil {
 				return err
 			}
-			return w.commit(&c)
+			return w.carryOverCommit(&c)
 		}
 		if err := scan(txn, spaceKey(famOwn, space), each); err != nil {
 			return err
@@ -107,19 +109,20 @@ func (i *SpaceImport) withdraw(ctx context.Context, out *rowCopy) error {
 	})
 }
 
-// commit carries one commit over: not at all where the new state has it, unless it is an own one, which outlives the log; else as a tentative edit.
-func (w *withdrawal) commit(c *Commit) error {
+// carryOverCommit handles one local commit. If the new state contains it, only this device's own commit is kept. Otherwise the edit
+// becomes tentative, or is quarantined if it has forked.
+func (w *withdrawal) carryOverCommit(c *Commit) error {
 	var o record.Outcome
 	if err := record.Decode(c.Outcome, &o); err != nil {
 		return err
 	}
 	s, space := w.importing.store, w.importing.frontier.Space
-	kept, forked, err := w.holds(&o, &c.Sealed)
+	kept, forked, err := w.findInNewState(&o, &c.Sealed)
 	if err != nil {
 		return err
 	}
 	if o.Commit > w.importing.common || !kept {
-		if err := w.remember(&o); err != nil {
+		if err := w.saveAssignedNumbers(&o); err != nil {
 			return err
 		}
 	}
@@ -137,8 +140,9 @@ func (w *withdrawal) commit(c *Commit) error {
 	return w.put(editKey(famTentative, space, o.Edit), c.Sealed)
 }
 
-// remember keeps the numbers that a commit gave. The state that comes in may have the records already, under other numbers.
-func (w *withdrawal) remember(o *record.Outcome) error {
+// saveAssignedNumbers stores the record numbers that a commit assigned, because the new state may hold the same records under other
+// numbers.
+func (w *withdrawal) saveAssignedNumbers(o *record.Outcome) error {
 	for i := range o.Writes {
 		if write := &o.Writes[i]; write.Field == record.FieldNumber && write.State != nil && len(write.State.Values) > 0 {
 			name := withdrawnName + write.Record.String() + "/" + write.State.Values[0].Value.AsText()
@@ -158,8 +162,9 @@ func (w *withdrawal) put(key []byte, value any) error {
 	return w.out.put(key, raw)
 }
 
-// holds reports whether the state that comes in has decided an edit, and whether it decided another one under that id or under the one before.
-func (w *withdrawal) holds(o *record.Outcome, sealed *record.Sealed) (kept, forked bool, err error) {
+// findInNewState reports whether the new state contains an edit (kept), or different content under its id or its predecessor's
+// (forked).
+func (w *withdrawal) findInNewState(o *record.Outcome, sealed *record.Sealed) (kept, forked bool, err error) {
 	space := w.importing.frontier.Space
 	raw, err := get(w.txn, stagedKey(incarnationKey(famSequence, space, o.Edit.Incarnation)))
 	if err != nil {
@@ -190,8 +195,8 @@ func (w *withdrawal) holds(o *record.Outcome, sealed *record.Sealed) (kept, fork
 	return same, !same, nil
 }
 
-// replaceLater is replace for the state of a later generation.
-func (i *SpaceImport) replaceLater(ctx context.Context) error {
+// replaceWithLaterGeneration is replace for a state from a later generation.
+func (i *SpaceImport) replaceWithLaterGeneration(ctx context.Context) error {
 	s, space := i.store, i.frontier.Space
 	frontier, err := record.Encode(i.frontier)
 	if err != nil {
@@ -199,12 +204,12 @@ func (i *SpaceImport) replaceLater(ctx context.Context) error {
 	}
 	own := spaceKey(famOwn, space)
 	return s.rebuild(func(fresh *database) error {
-		w := &rowCopy{fresh: fresh, room: s.room}
+		w := &rowCopier{fresh: fresh, diskGuard: s.diskGuard}
 		err := s.copyRows(ctx, "store.ReplaceSpace", w, func(key []byte) []byte {
 			if bytes.HasPrefix(key, own) {
-				return nil // withdraw says what stays
+				return nil // withdraw decides which of these are kept
 			}
-			return i.placed(key)
+			return i.keyAfterReplace(key)
 		})
 		if err == nil {
 			err = i.withdraw(ctx, w)

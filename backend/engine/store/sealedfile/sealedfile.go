@@ -21,61 +21,61 @@ import (
 	"golang.org/x/crypto/chacha20poly1305"
 )
 
-// PieceBytes is how much of a file's content is sealed at once.
+// PieceBytes is the amount of content that is encrypted as one unit.
 const PieceBytes = 64 << 10
 
-// LabelBytes is the length of what a finished file says of itself.
+// LabelBytes is the length of the label in a finished file's header.
 const LabelBytes = 40
 
 const (
-	magic      = "HFS1"
-	saltBytes  = 32
-	extraBytes = chacha20poly1305.NonceSizeX + chacha20poly1305.Overhead
-	labelAt    = len(magic) + saltBytes
-	headBytes  = int64(labelAt + LabelBytes + extraBytes)
-	fullBytes  = PieceBytes + extraBytes
-	fileMode   = 0o600
+	magic            = "HFS1"
+	saltBytes        = 32
+	overheadBytes    = chacha20poly1305.NonceSizeX + chacha20poly1305.Overhead
+	labelAt          = len(magic) + saltBytes
+	headBytes        = int64(labelAt + LabelBytes + overheadBytes)
+	sealedPieceBytes = PieceBytes + overheadBytes
+	fileMode         = 0o600
 )
 
-// ErrDamaged is what reading gives where the bytes on the disk are not those that were written with this key.
+// ErrDamaged is returned when the bytes on disk were not written with this key or have been altered.
 var ErrDamaged = errors.New("the sealed file is damaged, or sealed with another key")
 
-// ErrUnfinished is what Label gives for a file that was not finished.
+// ErrUnfinished is returned by Label if Finish was never called on the file.
 var ErrUnfinished = errors.New("the sealed file is not finished")
 
-// Box opens and makes the files of one key.
+// Box opens and creates the files that are encrypted with one key.
 type Box struct {
 	key    []byte
 	random io.Reader
 }
 
-// New gives the box of a key of 32 bytes that is used for nothing else. random must be a source of secrets.
+// New returns a Box for a 32-byte key that is used for nothing else. random must be cryptographically secure.
 func New(key []byte, random io.Reader) *Box { return &Box{key: key, random: random} }
 
-// Size gives how many bytes of content a sealed file of length bytes holds at most.
+// Size returns the maximum number of content bytes in a sealed file of the given length.
 func Size(length int64) int64 {
 	if length <= headBytes {
 		return 0
 	}
-	full, rest := (length-headBytes)/fullBytes, (length-headBytes)%fullBytes
-	return full*PieceBytes + max(0, rest-extraBytes)
+	full, rest := (length-headBytes)/sealedPieceBytes, (length-headBytes)%sealedPieceBytes
+	return full*PieceBytes + max(0, rest-overheadBytes)
 }
 
-// File is one open file; it is for one goroutine at a time. It reads from its start on, like every file.
+// File is an open sealed file. Reading starts at the beginning. It is not safe for concurrent use.
 type File struct {
 	disk   *os.File
 	seal   cipher.AEAD
 	random io.Reader
 	size   int64
-	at     int64  // where Read goes on
-	piece  []byte // the content of the piece number that was read last
+	at     int64  // the offset of the next Read
+	piece  []byte // cached plaintext of the piece with index number
 	number int64
 }
 
 // Open opens a file for reading. An empty one has no content.
 func (b *Box) Open(path string) (*File, error) { return b.open(path, os.O_RDONLY) }
 
-// Extend opens a file for reading and appending; one that is not there is made.
+// Extend opens a file for reading and appending, and creates it if necessary.
 func (b *Box) Extend(path string) (*File, error) { return b.open(path, os.O_RDWR|os.O_CREATE) }
 
 func (b *Box) open(path string, flags int) (*File, error) {
@@ -84,14 +84,15 @@ func (b *Box) open(path string, flags int) (*File, error) {
 		return nil, err
 	}
 	f := &File{disk: disk, random: b.random, number: -1}
-	if err := f.begin(b.key, flags&os.O_RDWR != 0); err != nil {
+	if err := f.initHeader(b.key, flags&os.O_RDWR != 0); err != nil {
 		return nil, errors.Join(err, disk.Close())
 	}
 	return f, nil
 }
 
-// begin reads the head. A file without a whole one has no content yet: whoever may write begins it anew.
-func (f *File) begin(key []byte, writing bool) error {
+// initHeader reads the header and derives the file's key. A file without a complete header is empty, and gets a new header if it is
+// opened for writing.
+func (f *File) initHeader(key []byte, writing bool) error {
 	info, err := f.disk.Stat()
 	if err != nil {
 		return err
@@ -136,21 +137,22 @@ func (f *File) Size() int64 { return f.size }
 // Close closes the file.
 func (f *File) Close() error { return f.disk.Close() }
 
-// Sync has everything that was written reach the disk.
+// Sync flushes all writes to disk.
 func (f *File) Sync() error { return f.disk.Sync() }
 
-func placeOf(number int64) []byte {
+// pieceAssociatedData returns the authenticated data that binds a piece to its position.
+func pieceAssociatedData(number int64) []byte {
 	return binary.BigEndian.AppendUint64([]byte("piece"), uint64(number))
 }
 
-func offsetOf(number int64) int64 { return headBytes + number*fullBytes }
+func pieceOffset(number int64) int64 { return headBytes + number*sealedPieceBytes }
 
 // Read implements io.Reader.
 func (f *File) Read(into []byte) (int, error) {
 	if f.at >= f.size {
 		return 0, io.EOF
 	}
-	piece, err := f.load(f.at / PieceBytes)
+	piece, err := f.readPiece(f.at / PieceBytes)
 	if err != nil {
 		return 0, err
 	}
@@ -174,17 +176,17 @@ func (f *File) Seek(offset int64, whence int) (int64, error) {
 	return offset, nil
 }
 
-// load gives the content of a piece.
-func (f *File) load(number int64) ([]byte, error) {
+// readPiece returns the plaintext of a piece.
+func (f *File) readPiece(number int64) ([]byte, error) {
 	if f.number == number {
 		return f.piece, nil
 	}
-	raw := make([]byte, min(PieceBytes, f.size-number*PieceBytes)+extraBytes)
-	if _, err := f.disk.ReadAt(raw, offsetOf(number)); err != nil {
+	raw := make([]byte, min(PieceBytes, f.size-number*PieceBytes)+overheadBytes)
+	if _, err := f.disk.ReadAt(raw, pieceOffset(number)); err != nil {
 		return nil, err
 	}
 	nonce, sealed := raw[:f.seal.NonceSize()], raw[f.seal.NonceSize():]
-	piece, err := f.seal.Open(sealed[:0], nonce, sealed, placeOf(number))
+	piece, err := f.seal.Open(sealed[:0], nonce, sealed, pieceAssociatedData(number))
 	if err != nil {
 		return nil, ErrDamaged
 	}
@@ -192,40 +194,40 @@ func (f *File) load(number int64) ([]byte, error) {
 	return piece, nil
 }
 
-// Append adds content. When it fails, the file is as before, as far as the disk lets it.
+// Append appends content. On failure it restores the previous state if the disk allows.
 func (f *File) Append(content []byte) error {
 	if len(content) == 0 {
 		return nil
 	}
 	first := f.size / PieceBytes
 	grown := content
-	var before []byte // what stands in the last piece's place
+	var before []byte // the last piece's previous ciphertext
 	if part := f.size % PieceBytes; part > 0 {
-		last, err := f.load(first)
+		last, err := f.readPiece(first)
 		if err != nil {
 			return err
 		}
-		before = make([]byte, part+extraBytes)
-		if _, err := f.disk.ReadAt(before, offsetOf(first)); err != nil {
+		before = make([]byte, part+overheadBytes)
+		if _, err := f.disk.ReadAt(before, pieceOffset(first)); err != nil {
 			return err
 		}
 		grown = append(bytes.Clone(last), content...)
 	}
-	raw, err := f.sealAll(grown, first)
+	raw, err := f.sealPieces(grown, first)
 	if err != nil {
 		return err
 	}
 	f.number = -1
-	if err := write(f.disk, raw, offsetOf(first)); err != nil {
-		return errors.Join(err, write(f.disk, before, offsetOf(first)), f.disk.Truncate(offsetOf(first)+int64(len(before))))
+	if err := write(f.disk, raw, pieceOffset(first)); err != nil {
+		return errors.Join(err, write(f.disk, before, pieceOffset(first)), f.disk.Truncate(pieceOffset(first)+int64(len(before))))
 	}
 	f.size += int64(len(content))
 	return nil
 }
 
-// sealAll gives content as the pieces from number on.
-func (f *File) sealAll(content []byte, number int64) ([]byte, error) {
-	raw := make([]byte, 0, len(content)+(len(content)/PieceBytes+1)*extraBytes)
+// sealPieces encrypts content as consecutive pieces, starting at index number.
+func (f *File) sealPieces(content []byte, number int64) ([]byte, error) {
+	raw := make([]byte, 0, len(content)+(len(content)/PieceBytes+1)*overheadBytes)
 	for ; len(content) > 0; number++ {
 		piece := content[:min(PieceBytes, len(content))]
 		content = content[len(piece):]
@@ -233,7 +235,7 @@ func (f *File) sealAll(content []byte, number int64) ([]byte, error) {
 		if _, err := io.ReadFull(f.random, nonce); err != nil {
 			return nil, err
 		}
-		raw = f.seal.Seal(append(raw, nonce...), nonce, piece, placeOf(number))
+		raw = f.seal.Seal(append(raw, nonce...), nonce, piece, pieceAssociatedData(number))
 	}
 	return raw, nil
 }
@@ -246,40 +248,41 @@ func (f *File) Cut(size int64) error {
 	number, part := size/PieceBytes, size%PieceBytes
 	var kept []byte
 	if part > 0 {
-		piece, err := f.load(number)
+		piece, err := f.readPiece(number)
 		if err != nil {
 			return err
 		}
 		kept = bytes.Clone(piece[:part])
 	}
-	if err := f.disk.Truncate(offsetOf(number)); err != nil {
+	if err := f.disk.Truncate(pieceOffset(number)); err != nil {
 		return err
 	}
 	f.size, f.number = number*PieceBytes, -1
 	return f.Append(kept)
 }
 
-// Mend cuts off what was torn by a stop of the computer: everything from the first piece on that does not open, looking at the last tail bytes of content only.
+// RepairTail removes a torn write: it checks the last tail bytes of content and truncates the file at the first piece that fails to
+// decrypt.
 func (f *File) Mend(tail int64) error {
 	for number := max(0, f.size-tail) / PieceBytes; number*PieceBytes < f.size; number++ {
-		if _, err := f.load(number); errors.Is(err, ErrDamaged) {
+		if _, err := f.readPiece(number); errors.Is(err, ErrDamaged) {
 			return f.Cut(number * PieceBytes)
 		} else if err != nil {
 			return err
 		}
 	}
-	// What is left over of a piece may be too short to hold any content.
+	// The remainder of a torn piece may be too short to hold any content.
 	info, err := f.disk.Stat()
 	if err != nil {
 		return err
 	}
-	if full := f.size / PieceBytes * PieceBytes; full == f.size && info.Size() > offsetOf(full/PieceBytes) {
-		return f.disk.Truncate(offsetOf(full / PieceBytes))
+	if full := f.size / PieceBytes * PieceBytes; full == f.size && info.Size() > pieceOffset(full/PieceBytes) {
+		return f.disk.Truncate(pieceOffset(full / PieceBytes))
 	}
 	return nil
 }
 
-// Finish has the file say label, of LabelBytes, of itself. Sync it.
+// Finish stores label, which must have LabelBytes bytes, in the header. The caller must call Sync.
 func (f *File) Finish(label []byte) error {
 	if len(label) != LabelBytes {
 		return os.ErrInvalid
@@ -291,12 +294,12 @@ func (f *File) Finish(label []byte) error {
 	return write(f.disk, f.seal.Seal(nonce, nonce, label, []byte("label")), int64(labelAt))
 }
 
-// Label gives what a finished file says of itself; ErrUnfinished, ErrDamaged.
+// Label returns the label that Finish stored. It fails with ErrUnfinished or ErrDamaged.
 func (f *File) Label() ([]byte, error) {
 	if f.seal == nil {
 		return nil, ErrUnfinished
 	}
-	raw := make([]byte, LabelBytes+extraBytes)
+	raw := make([]byte, LabelBytes+overheadBytes)
 	if _, err := f.disk.ReadAt(raw, int64(labelAt)); err != nil {
 		return nil, err
 	}

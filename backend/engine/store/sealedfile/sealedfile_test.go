@@ -130,7 +130,7 @@ func TestPiecesStayInTheirPlaceAndTheirFile(t *testing.T) {
 	must(t, err)
 	foreign, err := os.ReadFile(other)
 	must(t, err)
-	swapped := append(append(bytes.Clone(raw[:headBytes]), raw[offsetOf(1):]...), raw[headBytes:offsetOf(1)]...)
+	swapped := append(append(bytes.Clone(raw[:headBytes]), raw[pieceOffset(1):]...), raw[headBytes:pieceOffset(1)]...)
 	mixed := append(bytes.Clone(raw[:headBytes]), foreign[headBytes:]...)
 	for name, raw := range map[string][]byte{"exchanged": swapped, "of another file": mixed} {
 		must(t, os.WriteFile(path, raw, fileMode))
@@ -155,7 +155,7 @@ func TestATornEndIsCutOff(t *testing.T) {
 	path := written(t, content)
 	whole, err := os.ReadFile(path)
 	must(t, err)
-	for _, lost := range []int{1, 10, extraBytes, extraBytes + 1, 30_000, 60_000, len(whole) - int(headBytes) - 5, len(whole) - 3} {
+	for _, lost := range []int{1, 10, overheadBytes, overheadBytes + 1, 30_000, 60_000, len(whole) - int(headBytes) - 5, len(whole) - 3} {
 		for _, torn := range [][]byte{whole[:len(whole)-lost], append(bytes.Clone(whole[:len(whole)-lost]), make([]byte, lost)...)} {
 			must(t, os.WriteFile(path, torn, fileMode))
 			if int64(len(torn)) == int64(len(whole)) && int64(lost) > int64(len(whole))-headBytes {

@@ -1,4 +1,6 @@
-// Package store is one device's durable replica: a journal of its own edits, one Badger database, and blobs. DESIGN.md says how they fit.
+// Package store is one device's durable replica of the records: a journal of the device's own edits, a Badger database with committed
+// and tentative edits, and the attached files (blobs). The desk reads and saves through it; sync sessions and the Raft cluster feed it
+// edits and commits. DESIGN.md explains how the parts fit together.
 package store
 
 import (
@@ -9,8 +11,8 @@ import (
 	"holdfast/backend/core/diskfile"
 )
 
-// FileSystem is what the journal needs of a disk, so that tests can make it fail at any point. Implementations follow package os: the same errors, the same
-// meaning; SyncFolder makes names durable.
+// FileSystem abstracts the disk operations of the journal so that tests can inject failures. Implementations behave like package os and
+// return the same errors. SyncFolder makes a folder's entries durable.
 type FileSystem interface {
 	OpenFile(name string, flag int, perm fs.FileMode) (File, error)
 	Remove(name string) error
@@ -22,7 +24,8 @@ type FileSystem interface {
 	FreeBytes(name string) (uint64, error)
 }
 
-// File is an open file of a FileSystem. Sync makes its bytes and its length durable; other facts about it, such as when it was written to, may wait.
+// File is an open file of a FileSystem. Sync makes its content and length durable, but not necessarily other metadata such as the
+// modification time.
 type File interface {
 	io.Reader
 	io.Writer

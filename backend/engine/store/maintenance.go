@@ -13,11 +13,11 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// TrimLog forgets the commits of a space below number before one by one: records, history, parked edits, committed sequences and this device's own commits
-// stay. Peers that are further behind then need a snapshot.
+// TrimLog deletes a space's commits with numbers below before from the log. Records, history, parked edits, committed sequences and
+// this device's own commits are kept. Peers that are further behind then need a snapshot.
 func (s *Store) TrimLog(ctx context.Context, space record.Space, before uint64) error {
 	for {
-		n, err := s.trimSome(space, min(before, s.Frontier(space).Commit+1))
+		n, err := s.trimBatch(space, min(before, s.Frontier(space).Commit+1))
 		if err != nil || n == 0 {
 			return err
 		}
@@ -27,8 +27,8 @@ func (s *Store) TrimLog(ctx context.Context, space record.Space, before uint64) 
 	}
 }
 
-// LogSince gives the number of the first commit of a space that is kept one by one and was decided at or after a time; one more than the frontier's when there
-// is none.
+// LogSince returns the number of the first commit in a space's log that was decided at or after a time, or the frontier's number plus
+// one if there is none.
 func (s *Store) LogSince(space record.Space, at clock.Stamp) (uint64, error) {
 	s.mu.RLock()
 	first := s.frontiers[space].Commit + 1
@@ -52,24 +52,24 @@ func (s *Store) LogSince(space record.Space, at clock.Stamp) (uint64, error) {
 	return first, r.db.readFault(err, "store.LogSince")
 }
 
-// trimStep is how many commits are forgotten in one transaction.
+// trimStep is the number of commits deleted per step.
 const trimStep = 2000
 
-// trimSome forgets the oldest commits, in order, so that what is left is always the log's unbroken end.
-func (s *Store) trimSome(space record.Space, before uint64) (n int, err error) {
+// trimBatch deletes up to trimStep of the oldest commits, so that the remaining log never has gaps, and returns how many it deleted.
+func (s *Store) trimBatch(space record.Space, before uint64) (n int, err error) {
 	s.writing.Lock()
 	defer s.writing.Unlock()
-	var c change
+	var c storeUpdate
 	err = s.db.view("store.TrimLog", func(txn *badger.Txn) error {
 		return scan(txn, spaceKey(famCommit, space), func(key, value []byte) error {
 			if n == trimStep || binary.BigEndian.Uint64(key[len(key)-8:]) >= before {
 				return errStop
 			}
-			id, err := editOfCommit(value)
+			id, err := editIDOfCommit(value)
 			if err != nil {
 				return err
 			}
-			if id.Device == s.device && !isStub(value) { // should all nodes lose it, this device offers it again
+			if id.Device == s.device && !isStub(value) { // keep it so that this device can resubmit it if all nodes lose it
 				c.set.put(editKey(famOwn, space, id), bytes.Clone(value))
 			}
 			c.set.remove(bytes.Clone(key))
@@ -84,11 +84,12 @@ func (s *Store) trimSome(space record.Space, before uint64) (n int, err error) {
 	return n, s.commit(&c)
 }
 
-// DropOwn forgets this device's own commits of a space that stand apart from the trimmed log, were decided in a generation, and have no higher number than
-// through: a proven backup holds them, so that it need not be this device which offers them again when all nodes are lost. What the records keep of them stays.
+// DropOwn deletes the copies of this device's commits that were kept when the log was trimmed, for one generation and up to commit
+// number through. Call it once a verified backup contains them, so that this device no longer has to resubmit them if all nodes are
+// lost. Records and history are unaffected.
 func (s *Store) DropOwn(ctx context.Context, space record.Space, generation, through uint64) error {
 	for {
-		n, err := s.dropSomeOwn(space, generation, min(through, s.Frontier(space).Commit))
+		n, err := s.dropOwnBatch(space, generation, min(through, s.Frontier(space).Commit))
 		if err != nil || n < trimStep {
 			return err
 		}
@@ -98,10 +99,10 @@ func (s *Store) DropOwn(ctx context.Context, space record.Space, generation, thr
 	}
 }
 
-func (s *Store) dropSomeOwn(space record.Space, generation, through uint64) (n int, err error) {
+func (s *Store) dropOwnBatch(space record.Space, generation, through uint64) (n int, err error) {
 	s.writing.Lock()
 	defer s.writing.Unlock()
-	var c change
+	var c storeUpdate
 	err = s.db.view("store.DropOwn", func(txn *badger.Txn) error {
 		return scan(txn, spaceKey(famOwn, space), func(key, value []byte) error {
 			if n == trimStep {
@@ -128,13 +129,13 @@ func (s *Store) dropSomeOwn(space record.Space, generation, through uint64) (n i
 	return n, s.commit(&c)
 }
 
-// isStub reports whether a row of the log is one whose content was removed: nobody can offer that edit again.
+// isStub reports whether a log row was redacted, so that its edit cannot be resubmitted.
 func isStub(row []byte) bool {
 	var c Commit
 	return record.Decode(row, &c) == nil && c.Redacted
 }
 
-func editOfCommit(row []byte) (record.EditID, error) {
+func editIDOfCommit(row []byte) (record.EditID, error) {
 	var c Commit
 	if err := record.Decode(row, &c); err != nil {
 		return record.EditID{}, err
@@ -144,17 +145,18 @@ func editOfCommit(row []byte) (record.EditID, error) {
 	return o.Edit, err
 }
 
-// valueFilesMax bounds how many value files one Tend rewrites.
+// valueFilesMax limits the value log files that one call of CollectGarbage rewrites.
 const valueFilesMax = 8
 
-// Tend gives space back that large values left behind, for which it needs some first: it fails as disk_full. Call it when nobody works, about daily.
+// CollectGarbage reclaims disk space from Badger's value log. It needs some free space itself and fails as disk_full without it. Call
+// it about once a day, while idle.
 func (s *Store) Tend(ctx context.Context) error {
 	r, err := s.reader()
 	if err != nil {
 		return err
 	}
 	defer r.close()
-	if err := s.room.check(valueFileBytes); err != nil {
+	if err := s.diskGuard.check(valueFileBytes); err != nil {
 		return err
 	}
 	for range valueFilesMax {
@@ -171,5 +173,5 @@ func (s *Store) Tend(ctx context.Context) error {
 	return nil
 }
 
-// Sync makes everything that was committed so far durable: after it the log that it came from may be trimmed.
+// Sync makes everything committed so far durable, after which the Raft log may be trimmed.
 func (s *Store) Sync() error { return s.syncDatabase() }

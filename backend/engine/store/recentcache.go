@@ -2,28 +2,28 @@ package store
 
 import "holdfast/backend/engine/record"
 
-// recent holds the records that were committed last, as they were worked out: lists, index and leader ask for them at once, and need not have them read and
-// decoded again. It is guarded by Store.mu.
-type recent struct {
+// recentCache holds the decoded states of the most recently committed records, which lists, the search index and the leader read
+// immediately. It is guarded by Store.mu.
+type recentCache struct {
 	newer, older map[record.ID]*record.State
 }
 
-// recentMax is where the newer half becomes the older one, which is forgotten.
+// recentMax is the size at which the newer half of the cache replaces the older half.
 const recentMax = 1024
 
-func (r *recent) find(id record.ID) *record.State {
+func (r *recentCache) find(id record.ID) *record.State {
 	if state := r.newer[id]; state != nil {
 		return state
 	}
 	return r.older[id]
 }
 
-func (r *recent) drop(id record.ID) {
+func (r *recentCache) drop(id record.ID) {
 	delete(r.newer, id)
 	delete(r.older, id)
 }
 
-func (r *recent) keep(committed map[record.ID]*recordInWork) {
+func (r *recentCache) addAll(committed map[record.ID]*workingRecord) {
 	for id, w := range committed {
 		if w.state == nil {
 			continue

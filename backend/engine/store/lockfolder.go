@@ -7,8 +7,8 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// Hold keeps every program from the store in a folder, without opening it, until the result is closed. It fails with fault.InUse while one runs, and with
-// fault.NewerFormat where this program could not open the store.
+// Lock locks the store in dir without opening it, until the result is closed. It fails with fault.InUse if another process has the
+// store open, and with fault.NewerFormat if this release could not open it.
 func Hold(dir string) (io.Closer, error) {
 	if _, err := readFormat(filepath.Join(dir, formatName)); fault.Is(err, fault.NewerFormat) {
 		return nil, err

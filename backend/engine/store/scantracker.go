@@ -6,14 +6,14 @@ import (
 	"time"
 )
 
-// walks knows whether anybody is reading all records.
-type walks struct {
+// scanTracker counts the running scans of all records.
+type scanTracker struct {
 	mu      sync.Mutex
 	running int
 	idle    chan struct{} // closed when the last one ends
 }
 
-func (w *walks) begin() {
+func (w *scanTracker) begin() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.running == 0 {
@@ -22,7 +22,7 @@ func (w *walks) begin() {
 	w.running++
 }
 
-func (w *walks) end() {
+func (w *scanTracker) end() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.running--
@@ -31,19 +31,19 @@ func (w *walks) end() {
 	}
 }
 
-// wait returns when nobody reads all records, or after a while.
-func (w *walks) wait(ctx context.Context, most time.Duration) {
+// wait blocks until no scan is running, most has elapsed or ctx is done.
+func (w *scanTracker) wait(ctx context.Context, most time.Duration) {
 	w.mu.Lock()
 	idle, running := w.idle, w.running
 	w.mu.Unlock()
 	if running == 0 {
 		return
 	}
-	patience := time.NewTimer(most)
-	defer patience.Stop()
+	timeout := time.NewTimer(most)
+	defer timeout.Stop()
 	select {
 	case <-idle:
-	case <-patience.C:
+	case <-timeout.C:
 	case <-ctx.Done():
 	}
 }

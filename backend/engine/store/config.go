@@ -10,11 +10,11 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Codes of this package besides those of core/fault.
+// Fault codes of this package, in addition to those of core/fault.
 const (
-	// Trimmed: the commits asked for are no longer kept; take a snapshot of the space instead.
+	// Trimmed means that the requested commits are no longer in the log; take a snapshot of the space instead.
 	Trimmed fault.Code = "trimmed"
-	// Gap: the run does not follow what is held; ask for it from Received.Held + 1.
+	// Gap means that a run does not follow the stored edits; request it from Received.Held + 1.
 	Gap fault.Code = "gap"
 )
 
@@ -28,10 +28,11 @@ type Config struct {
 	Log    *slog.Logger     // nil: nothing is logged
 	Files  FileSystem       // where the journal lives; nil: the operating system's
 	Key    []byte           // 16, 24 or 32 random bytes: encrypts database and journal (not blobs); nil: plain
-	ByHand bool             // the store does its chores in Settle only, so that a simulation runs the same way each time
-	// Afresh sets the database aside and begins a new one with this replica's own rows and journal: all that others agreed on comes from them.
-	Afresh bool
-	joins  int // how many new tables the database joins at a time; 0: levelZeroTables. Tests have few
+	ByHand bool             // background work runs only in Settle, which makes simulations deterministic
+	// Rebuild moves the database aside and starts a new one from this replica's local rows and journal. All committed state then comes
+	// from peers.
+	Afresh           bool
+	compactionTables int // number of level-0 tables that trigger a compaction; 0 means levelZeroTables. Tests lower it
 }
 
 // Signer is this device's identity. Sign is called from one goroutine at a time.
@@ -41,13 +42,14 @@ type Signer interface {
 	PublicKey() ed25519.PublicKey
 }
 
-// RaftPosition is how far the replicated log has been applied; zero for a replica that is no node, and for commits received by a session.
+// RaftPosition is the last applied entry of the Raft log. It is zero on a replica that is not a node, and for commits received through
+// a session.
 type RaftPosition struct {
 	Index uint64 `cbor:"1,keyasint"`
 	Term  uint64 `cbor:"2,keyasint"`
 }
 
-// Received says what became of a run of edits handed to Receive.
+// Received is the result of Receive.
 type Received struct {
 	Accepted    int             // edits that were new and are held now
 	Known       int             // edits that were held or committed already

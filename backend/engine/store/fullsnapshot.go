@@ -7,18 +7,17 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// WholeSnapshot is Snapshot with every edit that was saved before it, this device's own waiting ones included, which the database otherwise holds later than
-// the journal does.
+// FullSnapshot is like Snapshot but first flushes the deferred rows, so that it includes every edit saved so far.
 func (s *Store) WholeSnapshot(ctx context.Context) (*Snapshot, error) {
 	s.writing.Lock()
 	defer s.writing.Unlock()
-	if err := s.mend(); err != nil {
+	if err := s.repairIfBroken(); err != nil {
 		return nil, err
 	}
-	if err := s.payOwed(); err != nil {
+	if err := s.flushDeferred(); err != nil {
 		return nil, err
 	}
-	if len(s.owed.rows) > 0 {
+	if len(s.deferred.rows) > 0 {
 		return nil, fault.New(
 			fault.DiskFull,
 			"store.WholeSnapshot",

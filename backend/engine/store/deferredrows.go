@@ -1,0 +1,94 @@
+package store
+
+import (
+	"bytes"
+	"slices"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/record"
+)
+
+// deferredRows buffers the database rows of saved edits. The journal already holds the edits, so the rows can wait, and an edit that is
+// committed first never needs one. It is guarded by Store.writing.
+type deferredRows struct {
+	rows  map[string]deferredRow // by key
+	bytes int
+}
+
+// deferredRow holds either a row's value or the edit to encode on flushing. Most rows are never written, so encoding is lazy.
+type deferredRow struct {
+	value []byte
+	edit  *record.Edit
+	bytes int
+}
+
+// deferredBytesMax is the buffer size that triggers a flush. An import stays below it as long as the leader keeps up.
+const deferredBytesMax = 6 << 20
+
+func (o *deferredRows) put(key []byte, row deferredRow) {
+	if o.rows == nil {
+		o.rows = map[string]deferredRow{}
+	}
+	row.bytes += len(key) + len(row.value)
+	o.rows[string(key)] = row
+	o.bytes += row.bytes
+}
+
+// has reports whether the row is buffered and therefore not in the database yet.
+func (o *deferredRows) has(key []byte) bool {
+	_, found := o.rows[string(key)]
+	return found
+}
+
+// drop discards a buffered row that is no longer needed.
+func (o *deferredRows) drop(key []byte) {
+	if row, found := o.rows[string(key)]; found {
+		delete(o.rows, string(key))
+		o.bytes -= row.bytes
+	}
+}
+
+// sortedRows encodes the buffered rows and returns them in key order.
+func (o *deferredRows) sortedRows() ([]Row, error) {
+	rows := make([]Row, 0, len(o.rows))
+	for key, row := range o.rows {
+		value := row.value
+		if row.edit != nil {
+			var err error
+			if value, err = record.Encode(row.edit.Sealed); err != nil {
+				return nil, fault.Wrap(err, fault.Internal, "store.payOwed", "A saved change could not be copied to the database. The journal has it.")
+			}
+		}
+		rows = append(rows, Row{[]byte(key), value})
+	}
+	slices.SortFunc(rows, func(a, b Row) int { return bytes.Compare(a.Key, b.Key) })
+	return rows, nil
+}
+
+// deferEditRow buffers the database row of a saved edit. The caller holds writing.
+func (s *Store) deferEditRow(e *record.Edit) {
+	s.deferred.put(editKey(famTentative, e.Space, e.ID), deferredRow{edit: e, bytes: len(e.Sealed.Header) + len(e.Sealed.Payload) + len(e.Sealed.Signature)})
+}
+
+// flushDeferred writes the buffered rows in as many transactions as needed. If the disk is full it keeps them and returns nil. The
+// caller holds writing.
+func (s *Store) flushDeferred() error {
+	if len(s.deferred.rows) == 0 {
+		return nil
+	}
+	err := s.diskGuard.check(s.deferred.bytes)
+	if fault.Is(err, fault.DiskFull) {
+		return nil
+	}
+	rows, err := s.deferred.sortedRows()
+	if err != nil {
+		return err
+	}
+	for batch := range batches(rows, txnBytesMax) {
+		if err := s.db.transact(batch); err != nil {
+			return err
+		}
+	}
+	s.deferred = deferredRows{}
+	return nil
+}

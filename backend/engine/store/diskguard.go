@@ -1,0 +1,73 @@
+package store
+
+import (
+	"sync"
+	"sync/atomic"
+
+	"holdfast/backend/core/fault"
+)
+
+// diskGuard refuses writes before the disk is full. Badger writes through memory maps, where a full disk kills the process, and it
+// keeps compacting after the last write. As space runs out, blobs are refused first, then database writes, and the journal last.
+type diskGuard struct {
+	files   FileSystem
+	dir     string
+	reserve uint64 // bytes that stay free
+	full    atomic.Bool
+
+	mu   sync.Mutex
+	left int64 // bytes that may be written before free space is checked again
+}
+
+const (
+	closeReserveBytes      = 5 * memTableBytes // what Badger may have to flush from memory on Close
+	openReserveBytes       = 48 << 20          // below this the database is not opened
+	journalReserveBytes    = 96 << 20          // what running compactions may still need
+	databaseReserveBytes   = 128 << 20         // leaves room for local saves after all other writes are refused
+	blobReserveBytes       = 160 << 20
+	diskCheckIntervalBytes = 4 << 20 // bytes written between two checks of free space
+)
+
+// check returns fault.DiskFull if writing bytes would use up the reserve.
+func (r *diskGuard) check(bytes int) error {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.left -= int64(bytes); r.left > 0 || bytes == 0 {
+		return nil
+	}
+	free, err := r.files.FreeBytes(r.dir)
+	if err != nil {
+		return nil // unknown free space does not mean that the disk is full
+	}
+	full := free < r.reserve+uint64(2*bytes)
+	r.full.Store(full)
+	if full {
+		return errDiskFull(r.dir)
+	}
+	r.left = diskCheckIntervalBytes
+	return nil
+}
+
+// checkDiskForOpen fails if there is too little free space for Badger to compact its tables.
+func checkDiskForOpen(files FileSystem, dir string) error {
+	if free, err := files.FreeBytes(dir); err == nil && free < openReserveBytes {
+		return errDiskFull(dir)
+	}
+	return nil
+}
+
+// checkDiskForClose fails if there is too little free space for Badger to flush its memtables.
+func checkDiskForClose(files FileSystem, dir string) error {
+	if free, err := files.FreeBytes(dir); err == nil && free < closeReserveBytes {
+		return fault.New(
+			fault.DiskFull,
+			"store.Close",
+			"The disk that holds "+dir+" is full, so the database was left as it is. Nothing that was saved is lost. Free some space, then start Holdfast again.",
+		)
+	}
+	return nil
+}
+
+func errDiskFull(dir string) error {
+	return fault.New(fault.DiskFull, "store", "The disk that holds "+dir+" is nearly full. Free some space, then try again; nothing that was saved is lost.")
+}

@@ -1,0 +1,188 @@
+package store
+
+import (
+	"bytes"
+	"maps"
+	"slices"
+
+	"holdfast/backend/engine/record"
+)
+
+// Missing is a blob that a stored edit references, usually one that is not on this device.
+type Missing struct {
+	Hash   record.Hash
+	Record record.ID // the first record that the edit modifies, or zero if unknown
+}
+
+// missingIndex lists the blobs that stored edits reference but that are not on this device. It is built on first use and maintained
+// incrementally.
+type missingIndex struct {
+	built    bool
+	missing  map[record.Hash]record.ID
+	revision uint64 // goes up with every change
+}
+
+// Wanted returns up to most hashes of missing blobs, in sorted order.
+func (b *Blobs) Wanted(most int) []record.Hash {
+	b.store.buildMissingIndex()
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	all := slices.SortedFunc(maps.Keys(b.index.missing), func(x, y record.Hash) int { return bytes.Compare(x[:], y[:]) })
+	return all[:min(len(all), max(most, 0))]
+}
+
+// Missing returns all missing blobs, in no particular order, and a revision that changes whenever the list does.
+func (b *Blobs) Missing() ([]Missing, uint64) {
+	b.store.buildMissingIndex()
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	all := make([]Missing, 0, len(b.index.missing))
+	for hash, about := range b.index.missing {
+		all = append(all, Missing{hash, about})
+	}
+	return all, b.index.revision
+}
+
+// MissingRevision gives the revision of Missing without the list.
+func (b *Blobs) MissingRevision() uint64 {
+	b.store.buildMissingIndex()
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.index.revision
+}
+
+// firstRecordOf returns the record of an edit's first mutation, or zero if it has none.
+func firstRecordOf(e *record.Edit) record.ID {
+	if len(e.Mutations) == 0 {
+		return record.ID{}
+	}
+	return e.Mutations[0].Record
+}
+
+func blobsReferencedBy(e *record.Edit) []Missing {
+	named := make([]Missing, 0, len(e.Blobs))
+	for _, hash := range e.Blobs {
+		named = append(named, Missing{hash, firstRecordOf(e)})
+	}
+	return named
+}
+
+// buildMissingIndex builds the index of missing blobs unless it exists. It holds writing so that no edit is missed.
+func (s *Store) buildMissingIndex() {
+	if s.blobs.isIndexBuilt() {
+		return
+	}
+	s.writing.Lock()
+	defer s.writing.Unlock()
+	named, err := s.referencedBlobs()
+	if err != nil {
+		s.cfg.Log.Error("The list of attached files could not be read.", "error", err)
+		return
+	}
+	s.blobs.setIndex(named)
+}
+
+// Referenced returns every blob that a stored edit references, present or not, once for each space.
+func (b *Blobs) Named() ([]Missing, error) { return b.store.referencedBlobs() }
+
+// referencedBlobs returns the blobs that edits reference, those of committed edits first.
+func (s *Store) referencedBlobs() ([]Missing, error) {
+	s.mu.RLock()
+	spaces := s.spacesLocked(record.ID{})
+	var named, tentative []Missing
+	for _, edits := range s.pending.ordered {
+		for _, e := range edits {
+			tentative = append(tentative, blobsReferencedBy(e)...)
+		}
+	}
+	r, err := s.readerLocked()
+	s.mu.RUnlock()
+	if err != nil {
+		return nil, err
+	}
+	defer r.close()
+	for _, space := range spaces {
+		committed, err := r.referencedBlobsIn(space)
+		if err != nil {
+			return nil, err
+		}
+		named = append(named, committed...)
+	}
+	return append(named, tentative...), nil
+}
+
+// ReferencedIn returns the sorted hashes of the blobs that a space's committed edits reference, present or not.
+func (b *Blobs) NamedIn(space record.Space) ([]record.Hash, error) {
+	r, err := b.store.reader()
+	if err != nil {
+		return nil, err
+	}
+	defer r.close()
+	named, err := r.referencedBlobsIn(space)
+	hashes := make([]record.Hash, 0, len(named))
+	for _, blob := range named {
+		hashes = append(hashes, blob.Hash)
+	}
+	return hashes, err
+}
+
+// referencedBlobsIn returns the blobs that a space's committed edits reference.
+func (r *reader) referencedBlobsIn(space record.Space) (named []Missing, err error) {
+	err = scan(r.txn, spaceKey(famBlob, space), func(key, value []byte) error {
+		_, rest, ok := splitSpace(key)
+		if !ok || len(rest) != len(record.Hash{}) {
+			return nil
+		}
+		blob := Missing{Hash: record.Hash(rest)}
+		if len(value) == len(blob.Record) {
+			blob.Record = record.ID(value)
+		}
+		named = append(named, blob)
+		return nil
+	})
+	return named, r.db.readFault(err, "store.Blobs.Named")
+}
+
+func (b *Blobs) isIndexBuilt() bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.index.built
+}
+
+func (b *Blobs) setIndex(named []Missing) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.index = missingIndex{built: true, missing: map[record.Hash]record.ID{}, revision: b.index.revision + 1}
+	for _, blob := range named {
+		b.addMissingLocked(blob)
+	}
+}
+
+// addMissingLocked adds a blob to the index unless it is present or erased. The first known record is kept. The caller holds mu.
+func (b *Blobs) addMissingLocked(blob Missing) {
+	if known := b.index.missing[blob.Hash]; known == (record.ID{}) && !b.redacted[blob.Hash] && !b.Has(blob.Hash) {
+		b.index.missing[blob.Hash] = blob.Record
+		b.index.revision++
+	}
+}
+
+// addMissing adds the blobs of a new edit to the index, if it has been built.
+func (b *Blobs) addMissing(named []Missing) {
+	if len(named) == 0 {
+		return
+	}
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	for _, blob := range named {
+		if b.index.built {
+			b.addMissingLocked(blob)
+		}
+	}
+}
+
+// invalidateIndex makes the next use rebuild the index of missing blobs.
+func (b *Blobs) invalidateIndex() {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.index = missingIndex{revision: b.index.revision + 1}
+}

@@ -1,0 +1,100 @@
+package store
+
+import (
+	"errors"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/record"
+)
+
+// canPublishBeforeSync reports whether the saves may become visible, and so be sent to peers and committed, while the journal is still
+// syncing. That is safe for single-edit saves, which are atomic wherever they are when the power fails. A larger save might get through
+// in part, and a reissued edit would be reissued twice.
+func canPublishBeforeSync(saves []*appendRequest) bool {
+	for _, r := range saves {
+		if len(r.edits) != 1 || r.reissue != nil {
+			return false
+		}
+	}
+	return true
+}
+
+// publishSaves makes journalled edits visible and defers their database rows. It returns true if the rows should be flushed now.
+func (s *Store) publishSaves(saved []*appendRequest) (copyNow bool) {
+	s.writing.Lock()
+	defer s.writing.Unlock()
+	var c storeUpdate
+	for _, r := range saved {
+		c.added = append(c.added, r.edits...)
+		c.delaysNotification = s.delayNotification(r.edits) || c.delaysNotification
+	}
+	s.commitInMemory(&c)
+	for _, r := range saved {
+		for i, e := range r.edits {
+			s.deferEditRow(e)
+			if r.reissue != nil {
+				s.recordReissue(e.Space, r.reissue[i].lost, e.ID)
+				copyNow = true
+			}
+		}
+	}
+	return copyNow || s.deferred.bytes >= deferredBytesMax
+}
+
+// commitInMemory applies an update that writes no rows and notifies subscribers. The caller holds writing.
+func (s *Store) commitInMemory(c *storeUpdate) {
+	s.mu.Lock()
+	s.updateMemory(c)
+	s.mu.Unlock()
+	s.notifySubscribers(c)
+}
+
+// failSaves replies with an error to saves that the journal did not accept. Edits already published are retracted, but peers may hold
+// them or they may be committed, so their ids are never reused.
+func (s *Store) failSaves(saves []*appendRequest, shown bool, err error) {
+	uncertain := shown || errors.Is(err, errUncertain)
+	err = folderFault(err, "store.Append", s.journal.folder)
+	if uncertain {
+		s.ownTails = map[record.Space]ownTail{}
+		err = fault.Wrap(err, fault.CodeOf(err), "store.Append", fault.SentenceOf(err)+" Before you save this again, look whether it is there after all.")
+	}
+	if shown {
+		s.retractSaves(saves)
+	}
+	for _, r := range saves {
+		r.done <- appendResult{err: err}
+	}
+}
+
+// retractSaves undoes publishSaves, except for edits that have been committed in the meantime.
+func (s *Store) retractSaves(saves []*appendRequest) {
+	s.writing.Lock()
+	defer s.writing.Unlock()
+	var c storeUpdate
+	var copied writeSet
+	for _, r := range saves {
+		for _, e := range r.edits {
+			held := s.pending.find(e.Space, e.ID)
+			if held == nil {
+				continue
+			}
+			c.removed = append(c.removed, held)
+			if key := editKey(famTentative, e.Space, e.ID); !s.deferred.has(key) {
+				copied.remove(key)
+			}
+		}
+	}
+	s.commitInMemory(&c)
+	if err := s.db.write(&copied); err != nil {
+		s.cfg.Log.Warn("A change that could not be saved may be there again after the next start.", "error", err)
+	}
+}
+
+// flushSaves writes the deferred rows of saved edits and logs any failure.
+func (s *Store) flushSaves() {
+	s.writing.Lock()
+	defer s.writing.Unlock()
+	if err := s.flushDeferred(); err != nil {
+		s.cfg.Log.Warn("Saved changes are in the journal only, until the database can be written again.", "error", err)
+	}
+}

@@ -1,0 +1,84 @@
+package store
+
+import (
+	"time"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/record"
+)
+
+// Rollback records that this replica was restored from an earlier copy of itself: peers hold later edits of this device than it does.
+type Rollback struct {
+	Noticed clock.Stamp `cbor:"1,keyasint"` // when the rollback was detected
+	Stood   clock.Stamp `cbor:"2,keyasint"` // the newest stamp in the restored copy
+}
+
+// rollbackMetaName is the metadata key of the last Rollback.
+const rollbackMetaName = "store/put_back"
+
+// LastRollback returns the most recently detected rollback, or the zero value if there was none.
+func (s *Store) PutBack() (Rollback, error) {
+	var p Rollback
+	raw, err := s.Meta(rollbackMetaName)
+	if err != nil || len(raw) == 0 {
+		return p, err
+	}
+	return p, record.Decode(raw, &p)
+}
+
+// singleSaveSpan is the maximum time between the edits of one save. A power failure can lose the last save from the journal after peers
+// received it, which is not a rollback.
+const singleSaveSpan = time.Second
+
+// noteMissingOwnEdit is called for an edit of this device that peers had and this replica lacked, and records a Rollback once such
+// edits span more than one save. Old edits that return after database damage or after rejoining a space are ignored. The caller holds
+// writing and commits set.
+func (s *Store) noteMissingOwnEdit(set *writeSet, at clock.Stamp) {
+	if s.newestAtOpen == 0 || at <= s.newestAtOpen || s.recovering || s.rollbackRecorded {
+		return
+	}
+	if s.firstMissingOwnEdit == 0 {
+		s.firstMissingOwnEdit = at
+	}
+	if at.Time().Sub(s.firstMissingOwnEdit.Time()).Abs() <= singleSaveSpan {
+		return
+	}
+	s.rollbackRecorded = true
+	s.cfg.Log.Warn("This device's data is an earlier copy: others know of later work of it. What was shared comes back.", "copy", s.newestAtOpen.Time())
+	if err := set.putEncoded(metaKey(rollbackMetaName), Rollback{Noticed: clock.At(s.cfg.Wall()), Stood: s.newestAtOpen}); err != nil {
+		s.cfg.Log.Error("That this is an earlier copy could not be noted.", "code", fault.CodeOf(err))
+	}
+}
+
+// detectRollback calls noteMissingOwnEdit for this device's edits that are in an imported state, read through r, but not in this
+// replica. It skips a space without local commits, which the device is joining or rejoining. The caller holds writing and commits set.
+func (s *Store) detectRollback(r *reader, set *writeSet, space record.Space) error {
+	if s.Frontier(space).Commit == 0 {
+		return nil
+	}
+	beyond := map[record.Incarnation]uint64{} // the local sequence of each incarnation that is longer in the imported state
+	err := scan(r.txn, append(spaceKey(famSequence, space), s.device[:]...), func(key, value []byte) error {
+		_, rest, _ := splitSpace(key)
+		id, _ := splitEdit(rest)
+		taken, _ := decodeSequence(value)
+		if held := s.HeldSequence(space, id.Incarnation); taken.Sequence > held {
+			beyond[id.Incarnation] = held
+		}
+		return nil
+	})
+	if err != nil || len(beyond) == 0 {
+		return r.db.readFault(err, "store.lackedOf")
+	}
+	// Take the edits' times from the records' history, because the log may not reach back far enough.
+	err = scan(r.txn, spaceKey(famHistory, space), func(_, value []byte) error {
+		changes, err := record.DecodeChanges(value)
+		for i := range changes {
+			if held, lacked := beyond[changes[i].Edit.Incarnation]; lacked && changes[i].Edit.Sequence > held {
+				s.noteMissingOwnEdit(set, changes[i].At)
+			}
+		}
+		return err
+	})
+	return r.db.readFault(err, "store.lackedOf")
+}

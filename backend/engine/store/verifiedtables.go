@@ -1,0 +1,141 @@
+package store
+
+import (
+	"context"
+	"encoding/binary"
+	"hash/crc32"
+	"io"
+	"maps"
+	"os"
+	"path/filepath"
+	"sync"
+
+	"holdfast/backend/core/diskfile"
+	"holdfast/backend/engine/record"
+)
+
+// verifiedTablesName is the file in a database folder that lists the tables whose blocks were all verified, with a checksum of each
+// file. A table that still has that checksum need not be decompressed again, which takes ten times as long. The file is a cache and can
+// be deleted.
+const verifiedTablesName = "PROVEN"
+
+// fileChecksum is the length and checksum of a whole file.
+type fileChecksum struct {
+	Bytes    int64  `cbor:"1,keyasint"`
+	Checksum uint32 `cbor:"2,keyasint"` // CRC-32C, as in the tables themselves
+}
+
+// checksumBufferBytes is how much of a file is read at once.
+const checksumBufferBytes = 1 << 20
+
+var checksumBuffers = sync.Pool{New: func() any { return new([checksumBufferBytes]byte) }}
+
+func checksumFile(path string) (fileChecksum, error) {
+	file, err := os.Open(path)
+	if err != nil {
+		return fileChecksum{}, err
+	}
+	defer file.Close()
+	buffer := checksumBuffers.Get().(*[checksumBufferBytes]byte)
+	defer checksumBuffers.Put(buffer)
+	var s fileChecksum
+	for {
+		n, err := file.Read(buffer[:])
+		s.Bytes += int64(n)
+		s.Checksum = crc32.Update(s.Checksum, castagnoli, buffer[:n])
+		if err == io.EOF {
+			return s, nil
+		}
+		if err != nil {
+			return s, err
+		}
+	}
+}
+
+// verifiedTables tracks the tables of a database folder that were found intact, by table id.
+type verifiedTables struct {
+	folder   string
+	previous map[uint64]fileChecksum // at the last start
+	mu       sync.Mutex
+	current  map[uint64]fileChecksum
+}
+
+// readVerifiedTables loads the list saved by the previous start. An unreadable list counts as empty.
+func readVerifiedTables(folder string) *verifiedTables {
+	p := &verifiedTables{folder: folder, current: map[uint64]fileChecksum{}}
+	raw, err := os.ReadFile(filepath.Join(folder, verifiedTablesName))
+	end := len(raw) - 4
+	if err != nil || end < 0 || binary.BigEndian.Uint32(raw[end:]) != crc32.Checksum(raw[:end], castagnoli) || record.Decode(raw[:end], &p.previous) != nil {
+		p.previous = nil
+	}
+	return p
+}
+
+// verify records a table as intact if its checksum is unchanged since it was last verified, or else if check succeeds. It returns the
+// error of check.
+func (p *verifiedTables) verify(id uint64, path string, check func() error) error {
+	s, err := checksumFile(path)
+	if before, known := p.previous[id]; err != nil || !known || before != s {
+		if err := check(); err != nil {
+			return err
+		}
+	}
+	if err == nil {
+		p.mu.Lock()
+		p.current[id] = s
+		p.mu.Unlock()
+	}
+	return nil
+}
+
+// carryOver keeps a table's previous entry without reading the table. It returns false if there is no such entry.
+func (p *verifiedTables) carryOver(id uint64) bool {
+	before, known := p.previous[id]
+	if known {
+		p.mu.Lock()
+		p.current[id] = before
+		p.mu.Unlock()
+	}
+	return known
+}
+
+// save writes the list for the next start, if it changed.
+func (p *verifiedTables) save() error {
+	if maps.Equal(p.previous, p.current) {
+		return nil
+	}
+	raw, err := record.Encode(p.current)
+	if err != nil {
+		return err
+	}
+	return diskfile.Replace(filepath.Join(p.folder, verifiedTablesName), binary.BigEndian.AppendUint32(raw, crc32.Checksum(raw, castagnoli)), fileMode)
+}
+
+// VerifyNewTables verifies the tables written since the last start, so that the next start can skip them. It is meant for idle moments.
+// A damaged table stays unverified, so the next start finds and repairs it. Tables deleted in the meantime are skipped.
+func (s *Store) Prove(ctx context.Context) error {
+	r, err := s.reader()
+	if err != nil {
+		return err
+	}
+	defer r.close()
+	o := databaseOptions(&s.cfg, r.db.folder)
+	proven := readVerifiedTables(r.db.folder)
+	err = readTables(o, func(id uint64, path string, open func() (uint64, error)) error {
+		if ctx.Err() != nil || proven.carryOver(id) {
+			return ctx.Err()
+		}
+		err := proven.verify(id, path, func() error {
+			_, wrong := open()
+			return wrong
+		})
+		if err != nil {
+			s.cfg.Log.Debug("A table could not be proven whole.", "error", err)
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	return proven.save()
+}
