@@ -8,18 +8,18 @@ import (
 )
 
 func TestAnEditThatDoesNotComeIsWaitedForOnce(t *testing.T) {
-	var p patience
+	var p dependencyTimer
 	begun := time.Unix(1000, 0)
 	next := record.EditID{Incarnation: record.Incarnation{Device: record.DeviceID{1}, Number: 1}, Sequence: 4}
-	for _, after := range []time.Duration{0, awaitMax - time.Second, awaitMax, time.Hour} {
+	for _, after := range []time.Duration{0, dependencyWaitMax - time.Second, dependencyWaitMax, time.Hour} {
 		p.running = false
-		want := after < awaitMax
-		if got := p.awaits(next, begun.Add(after)); got != want || p.running != want {
+		want := after < dependencyWaitMax
+		if got := p.shouldWait(next, begun.Add(after)); got != want || p.running != want {
 			t.Errorf("after %s: waited for %t, looked after %t", after, got, p.running)
 		}
 	}
 	next.Sequence++
-	if !p.awaits(next, begun.Add(time.Hour)) {
+	if !p.shouldWait(next, begun.Add(time.Hour)) {
 		t.Error("a device that was heard from again is not waited for")
 	}
 }

@@ -8,20 +8,20 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-var _ raft.BatchingFSM = (*machine)(nil)
+var _ raft.BatchingFSM = (*stateMachine)(nil)
 
-// ApplyBatch writes entries of the log. Those of one space that follow each other go into one transaction, as far as that stays as small as the largest
-// entry's; what cannot be written together is written one by one, so that each has the result that it has on every other replica.
-func (m *machine) ApplyBatch(logs []*raft.Log) []any {
+// ApplyBatch applies log entries. Consecutive entries of one space share a transaction, up to the size limit of a single entry. Entries
+// that cannot be applied together are applied one by one, so each has the same result as on every other replica.
+func (m *stateMachine) ApplyBatch(logs []*raft.Log) []any {
 	results := make([]any, 0, len(logs))
 	for len(logs) > 0 {
-		n := runOf(logs)
-		written := n > 1 && m.together(logs[:n])
+		n := batchLength(logs)
+		written := n > 1 && m.applyTogether(logs[:n])
 		for _, l := range logs[:n] {
 			if written {
-				results = append(results, verdict{applied: true})
+				results = append(results, applyResult{applied: true})
 			} else {
-				results = append(results, m.single(l))
+				results = append(results, m.applySingle(l))
 			}
 		}
 		logs = logs[n:]
@@ -29,7 +29,7 @@ func (m *machine) ApplyBatch(logs []*raft.Log) []any {
 	return results
 }
 
-func (m *machine) single(l *raft.Log) any {
+func (m *stateMachine) applySingle(l *raft.Log) any {
 	if l.Type == raft.LogConfiguration {
 		m.noteConfiguration(l.Index)
 		return nil
@@ -37,8 +37,8 @@ func (m *machine) single(l *raft.Log) any {
 	return m.Apply(l)
 }
 
-// runOf gives how many entries from the first on may be tried together, at least 1.
-func runOf(logs []*raft.Log) int {
+// batchLength returns how many leading entries may be tried together, at least 1.
+func batchLength(logs []*raft.Log) int {
 	n, size := 0, 0
 	for n < len(logs) && logs[n].Type == raft.LogCommand && (n == 0 || size+len(logs[n].Data) <= limit.EntryBytes) {
 		size += len(logs[n].Data)
@@ -47,9 +47,9 @@ func runOf(logs []*raft.Log) int {
 	return max(n, 1)
 }
 
-// together tries to write entries in one step; false, with nothing written, when that does not work.
-func (m *machine) together(logs []*raft.Log) bool {
-	if m.halt() != nil || logs[0].Index <= m.store.RaftPosition().Index {
+// applyTogether tries to apply entries in one transaction. If it returns false, nothing was written.
+func (m *stateMachine) applyTogether(logs []*raft.Log) bool {
+	if m.haltReason() != nil || logs[0].Index <= m.store.RaftPosition().Index {
 		return false
 	}
 	entries := make([]record.Entry, len(logs))
@@ -60,7 +60,7 @@ func (m *machine) together(logs []*raft.Log) bool {
 	}
 	last := logs[len(logs)-1]
 	at := store.RaftPosition{Index: last.Index, Term: last.Term}
-	v := m.try(entries, at)
+	v := m.tryApply(entries, at)
 	if v.applied {
 		m.last = at
 	}

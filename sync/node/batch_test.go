@@ -48,9 +48,9 @@ func agreedEntries(t *testing.T, n int) (data [][]byte) {
 	return data
 }
 
-func newMachine(t *testing.T) *machine {
+func newMachine(t *testing.T) *stateMachine {
 	t.Helper()
-	return &machine{store: nodetest.Store(t, t.TempDir(), nodetest.NewSigner("member")), log: slog.New(slog.DiscardHandler), life: t.Context()}
+	return &stateMachine{store: nodetest.Store(t, t.TempDir(), nodetest.NewSigner("member")), log: slog.New(slog.DiscardHandler), lifetime: t.Context()}
 }
 
 // However raft cuts its log into batches, each entry has the result that it has alone, and all come to the same.
@@ -67,7 +67,7 @@ func TestABatchIsWhatItsEntriesAreOneByOne(t *testing.T) {
 	alone := newMachine(t)
 	var want []any
 	for _, l := range logs {
-		want = append(want, alone.single(l))
+		want = append(want, alone.applySingle(l))
 	}
 	if got := alone.store.Frontier(nodetest.Lyon).Commit; got != 6 {
 		t.Fatalf("%d commits one by one", got)
@@ -109,7 +109,7 @@ func TestABatchInWhichNothingGoesWrongIsOneStepOfTheStore(t *testing.T) {
 // Now and then an entry does not come about, on all members alike. Only many in a row say that this one has parted from the others, and what is applied
 // together ends a row too.
 func TestEntriesRefusedNowAndThenPartNobody(t *testing.T) {
-	const rounds = partedFrom + 3
+	const rounds = divergenceThreshold + 3
 	data := agreedEntries(t, 2*rounds+2)
 	m, index := newMachine(t), uint64(0)
 	apply := func(data ...[]byte) {
@@ -124,20 +124,20 @@ func TestEntriesRefusedNowAndThenPartNobody(t *testing.T) {
 	for i := range rounds {
 		apply(last) // out of turn
 		apply(data[2*i], data[2*i+1])
-		if m.halt() != nil {
-			t.Fatalf("after %d rounds it says %v", i+1, m.halt())
+		if m.haltReason() != nil {
+			t.Fatalf("after %d rounds it says %v", i+1, m.haltReason())
 		}
 	}
-	for range 2 * partedFrom {
+	for range 2 * divergenceThreshold {
 		apply(data[0]) // as a node reads its log once more after its database was built anew
 	}
-	if m.halt() != nil {
-		t.Fatalf("entries that it holds already make it say %v", m.halt())
+	if m.haltReason() != nil {
+		t.Fatalf("entries that it holds already make it say %v", m.haltReason())
 	}
-	for range partedFrom {
+	for range divergenceThreshold {
 		apply(last)
 	}
-	if m.halt() == nil {
-		t.Errorf("%d entries in a row do not follow, and it goes on", partedFrom)
+	if m.haltReason() == nil {
+		t.Errorf("%d entries in a row do not follow, and it goes on", divergenceThreshold)
 	}
 }

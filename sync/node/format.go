@@ -7,11 +7,11 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Format is a way in which entries stand in the log. Whatever else it does, each of its entries begins as a CBOR map of less than 24 keys whose first one, 1,
-// holds the format's number, from 1 to 23: by that an older program sees that it cannot read the entry.
+// Format is an encoding of log entries. In every format an entry must begin as a CBOR map of fewer than 24 keys whose first key, 1,
+// holds the format's number (1 to 23). That lets an older program detect an entry that it cannot read.
 type Format struct {
 	Encode func(*record.Entry) ([]byte, error)
-	Decode func([]byte, *record.Entry) error // fault.Invalid: the bytes are no entry, and are passed over everywhere
+	Decode func([]byte, *record.Entry) error // fault.Invalid means that the bytes are not an entry; every replica skips them
 }
 
 // Formats gives the formats that this program reads; the one at i has the number i+1.
@@ -22,7 +22,7 @@ func Formats() []Format {
 	}}
 }
 
-// formats are what a member reads. None are those of Formats.
+// formats lists the formats that a member reads. An empty list means Formats().
 type formats []Format
 
 // decode reads an entry of the log. Faults: fault.Invalid, and fault.NewerFormat for one that only a newer program reads.
@@ -46,7 +46,7 @@ func (f formats) decode(raw []byte, into *record.Entry) error {
 	return f[number-1].Decode(raw, into)
 }
 
-// formatOf gives an entry's format; 0 for bytes that are none.
+// formatOf returns an entry's format number, or 0 if the bytes are not an entry.
 func formatOf(raw []byte) uint64 {
 	const maps, small = 5, 24
 	if len(raw) < 3 || raw[0]>>5 != maps || raw[0]&31 >= small || raw[1] != 1 || raw[2] >= small {
@@ -55,9 +55,9 @@ func formatOf(raw []byte) uint64 {
 	return uint64(raw[2])
 }
 
-// format gives the newest format that every voter reads. One that this node has not met since it started may be older than any other: of it, only the first is
-// known.
-func (n *Node) format() uint64 {
+// commonFormat returns the newest format that every voter reads. A voter that this node has not met since it started is assumed to read
+// only the first.
+func (n *Node) commonFormat() uint64 {
 	newest := uint64(len(n.cfg.Formats))
 	if newest == 1 || n.Embedded() {
 		return newest
@@ -68,14 +68,14 @@ func (n *Node) format() uint64 {
 	}
 	for _, server := range configuration.Servers {
 		if server.Suffrage == raft.Voter && string(server.ID) != n.cfg.Device.String() {
-			newest = min(newest, max(n.reads(server.ID), 1))
+			newest = min(newest, max(n.memberFormat(server.ID), 1))
 		}
 	}
 	return newest
 }
 
-// reads gives the newest format that a member has said it reads; 0 when it has said nothing.
-func (n *Node) reads(member raft.ServerID) uint64 {
+// memberFormat returns the newest format that a member has said it reads, or 0 if unknown.
+func (n *Node) memberFormat(member raft.ServerID) uint64 {
 	device, err := record.ParseDevice(string(member))
 	if err != nil || n.cfg.Reads == nil {
 		return 0
@@ -83,13 +83,13 @@ func (n *Node) reads(member raft.ServerID) uint64 {
 	return n.cfg.Reads(device)
 }
 
-// mayVote holds a member back from voting that could not read what the group writes: its vote would make the leader write in an older format than stands in the
-// log already.
-func (n *Node) mayVote(member raft.ServerID) error {
+// checkVoterFormat returns an error for a member that cannot read what the Raft cluster writes. Giving it a vote would make the leader
+// write an older format than the log already contains.
+func (n *Node) checkVoterFormat(member raft.ServerID) error {
 	const op = "node.Promote"
-	group := n.format()
-	switch reads := n.reads(member); {
-	case group == 1 || reads >= group:
+	clusterFormat := n.commonFormat()
+	switch reads := n.memberFormat(member); {
+	case clusterFormat == 1 || reads >= clusterFormat:
 		return nil
 	case reads == 0:
 		return fault.New(fault.Unavailable, op, "The node has not been reached yet. Try again in a moment.")
@@ -99,7 +99,7 @@ func (n *Node) mayVote(member raft.ServerID) error {
 			op,
 			"The node runs an older Holdfast, which cannot read what this group agrees on (it reads format %d, the group writes %d). Install the newer version on it first.",
 			reads,
-			group,
+			clusterFormat,
 		)
 	}
 }

@@ -58,7 +58,7 @@ func (s *server) up(founder bool) {
 	)
 	s.node, err = node.New(ctx, node.Config{
 		Store: s.store, Decider: s.decider, Device: s.id(), Dir: filepath.Join(s.dir, "raft"), Stream: raft.StreamLayer(layer), Bootstrap: founder,
-		Timing: node.Timing{Heartbeat: cmp.Or(s.heartbeat, time.Second)}, Trailing: s.trailing, Formats: s.formats, Reads: layer.Reads,
+		Timing: node.Timing{Heartbeat: cmp.Or(s.heartbeat, time.Second)}, TrailingEntries: s.trailing, Formats: s.formats, Reads: layer.Reads,
 	})
 	must(s.t, err)
 }
@@ -330,7 +330,7 @@ func TestMembers(t *testing.T) {
 	if len(members) != 2 || !members[0].Voter || !members[1].Voter || !members[0].Leader || !members[1].Healthy || members[1].Address != servers[1].port {
 		t.Errorf("the members are %+v", members)
 	}
-	if node.Warning(members) == "" {
+	if node.SizeWarning(members) == "" {
 		t.Error("nobody is warned of two voters")
 	}
 	ctx := context.Background()
@@ -338,7 +338,7 @@ func TestMembers(t *testing.T) {
 		t.Error("a follower changed the group")
 	}
 	must(t, servers[0].node.Remove(ctx, servers[1].id()))
-	if members, err = servers[0].node.Members(); err != nil || len(members) != 1 || node.Warning(members) != "" {
+	if members, err = servers[0].node.Members(); err != nil || len(members) != 1 || node.SizeWarning(members) != "" {
 		t.Errorf("the members are %+v, %v", members, err)
 	}
 	if err := servers[0].node.Remove(ctx, servers[0].id()); err == nil {

@@ -12,29 +12,32 @@ import (
 	"holdfast/sync/transport"
 )
 
-// A node whose data is damaged leaves the vote before it takes everything over from the others, in two steps. As long as its log is whole it goes on voting,
-// and asks whether the others can do without it. Then it ends its part in the log for good, and has itself taken out: what it had promised is in the hands of
-// the others by then, so that it may come back with an empty folder under its name.
+// A node with damaged data leaves the Raft cluster in two steps before it copies everything from the others. While its log is intact it
+// keeps voting and asks whether the others can do without it. It then permanently stops taking part in the log and has itself removed.
+// By then the others hold everything that it acknowledged, so it may rejoin under the same ID with an empty folder.
+//
+// leaveRequest is that node's request. Request and response are each one CBOR value, ended by closing the sending half of the
+// connection.
 
 // leaveRequest is what such a node asks for. It travels as CBOR in one piece, and so does the answer; each side ends what it says by closing its half.
 type leaveRequest struct {
-	Stopped bool `cbor:"1,keyasint"` // its part in the log has ended
+	Stopped bool `cbor:"1,keyasint"` // it has stopped taking part in the log
 }
 
-type leaveAnswer struct {
+type leaveResponse struct {
 	Granted  bool       `cbor:"1,keyasint"`
-	Leader   string     `cbor:"2,keyasint,omitempty"` // who is to be asked instead, "host:port"
+	Leader   string     `cbor:"2,keyasint,omitempty"` // the node to ask instead, as "host:port"
 	Code     fault.Code `cbor:"3,keyasint,omitempty"`
 	Sentence string     `cbor:"4,keyasint,omitempty"`
 }
 
 const (
 	leaveBytesMax = 4 << 10
-	leaveTime     = 20 * time.Second
+	leaveTimeout  = 20 * time.Second
 )
 
-// AskToLeave asks the node at an address to let this one go; stopped says that its part in the log has ended. It gives the leader's address where another one
-// has to be asked. Faults: what stands against it, as the leader says it, and those of dialling.
+// AskToLeave asks the node at an address to let this one leave. stopped is true once this node has stopped taking part in the log. It
+// returns the leader's address if that node must be asked instead. Errors are the leader's reason for refusing, or those of dialling.
 func AskToLeave(ctx context.Context, dialer *transport.Dialer, address string, stopped bool) (leader string, err error) {
 	const op = "node.AskToLeave"
 	conn, err := dialer.Dial(ctx, address, transport.Leave, record.DeviceID{})
@@ -42,13 +45,13 @@ func AskToLeave(ctx context.Context, dialer *transport.Dialer, address string, s
 		return "", err
 	}
 	defer conn.Close()
-	var answer leaveAnswer
+	var answer leaveResponse
 	raw, err := record.Encode(leaveRequest{Stopped: stopped})
 	if err == nil {
-		err = errors.Join(conn.SetDeadline(time.Now().Add(leaveTime)), say(conn, raw))
+		err = errors.Join(conn.SetDeadline(time.Now().Add(leaveTimeout)), writeAndCloseWrite(conn, raw))
 	}
 	if err == nil {
-		err = hear(conn, &answer)
+		err = readAndDecode(conn, &answer)
 	}
 	switch {
 	case err != nil:
@@ -59,12 +62,12 @@ func AskToLeave(ctx context.Context, dialer *transport.Dialer, address string, s
 	return "", fault.New(answer.Code, op, answer.Sentence)
 }
 
-func say(conn *transport.Conn, raw []byte) error {
+func writeAndCloseWrite(conn *transport.Conn, raw []byte) error {
 	_, err := conn.Write(raw)
 	return errors.Join(err, conn.CloseWrite())
 }
 
-func hear(conn net.Conn, into any) error {
+func readAndDecode(conn net.Conn, into any) error {
 	raw, err := io.ReadAll(io.LimitReader(conn, leaveBytesMax))
 	if err != nil {
 		return err
@@ -72,7 +75,7 @@ func hear(conn net.Conn, into any) error {
 	return record.Decode(raw, into)
 }
 
-// ServeLeaving answers members that ask to be let go, until the listener is closed.
+// ServeLeaveRequests answers members that ask to leave, until the listener is closed.
 func (n *Node) ServeLeaving(listener net.Listener) {
 	for {
 		conn, err := listener.Accept()
@@ -82,7 +85,7 @@ func (n *Node) ServeLeaving(listener net.Listener) {
 		n.running.Go(func() {
 			defer conn.Close()
 			if asked, known := conn.(*transport.Conn); known {
-				if err := n.answerLeaving(asked); err != nil {
+				if err := n.handleLeaveRequest(asked); err != nil {
 					n.cfg.Log.Info("A node that asked to leave the vote could not be answered.", "error", err)
 				}
 			}
@@ -90,15 +93,15 @@ func (n *Node) ServeLeaving(listener net.Listener) {
 	}
 }
 
-func (n *Node) answerLeaving(conn *transport.Conn) error {
-	ctx, cancel := context.WithTimeout(n.life, leaveTime)
+func (n *Node) handleLeaveRequest(conn *transport.Conn) error {
+	ctx, cancel := context.WithTimeout(n.lifetime, leaveTimeout)
 	defer cancel()
 	var request leaveRequest
-	if err := errors.Join(conn.SetDeadline(time.Now().Add(leaveTime)), hear(conn, &request)); err != nil {
+	if err := errors.Join(conn.SetDeadline(time.Now().Add(leaveTimeout)), readAndDecode(conn, &request)); err != nil {
 		return err
 	}
-	var answer leaveAnswer
-	err := n.letGo(ctx, conn.Peer().Device, request.Stopped)
+	var answer leaveResponse
+	err := n.approveLeave(ctx, conn.Peer().Device, request.Stopped)
 	leader := n.Leader()
 	switch {
 	case err == nil:
@@ -112,11 +115,12 @@ func (n *Node) answerLeaving(conn *transport.Conn) error {
 	if err != nil {
 		return err
 	}
-	return say(conn, raw)
+	return writeAndCloseWrite(conn, raw)
 }
 
-// letGo is the leader's answer to a member whose data is damaged: nil says that the group does without it. One that has stopped is out of the group then.
-func (n *Node) letGo(ctx context.Context, device record.DeviceID, stopped bool) error {
+// approveLeave decides on the leader whether a member with damaged data may leave. It returns nil if the Raft cluster can do without
+// it. A member that has stopped is also removed.
+func (n *Node) approveLeave(ctx context.Context, device record.DeviceID, stopped bool) error {
 	const op = "node.letGo"
 	if err := n.Barrier(ctx); err != nil {
 		return err
@@ -125,35 +129,35 @@ func (n *Node) letGo(ctx context.Context, device record.DeviceID, stopped bool) 
 	if err != nil {
 		return err
 	}
-	others, answering, taking, in := 0, 0, 0, false
+	otherVoters, healthyVoters, nonVoters, isMember := 0, 0, 0, false
 	for i := range members {
 		m := &members[i]
 		switch {
 		case m.Device == device:
-			in = true
+			isMember = true
 		case !m.Voter:
-			taking++
+			nonVoters++
 		default:
-			others++
+			otherVoters++
 			if m.Healthy {
-				answering++
+				healthyVoters++
 			}
 		}
 	}
 	switch {
-	case !in:
+	case !isMember:
 		return nil
-	case others == 0:
+	case otherVoters == 0:
 		return fault.New(fault.Conflict, op, "There is no other node with a vote to take everything over from.")
 	case stopped:
 		err := n.await(ctx, n.raft.RemoveServer(transport.RaftID(device), 0, n.cfg.Timing.Apply), op)
 		n.mu.Lock()
 		defer n.mu.Unlock()
-		n.tell()
+		n.notifyWatchers()
 		return err
-	case taking > 0:
+	case nonVoters > 0:
 		return fault.New(fault.Unavailable, op, "Another node is taking over the others' data. This one follows as soon as that is done.")
-	case answering <= others/2:
+	case healthyVoters <= otherVoters/2:
 		return fault.New(
 			fault.Unavailable,
 			op,

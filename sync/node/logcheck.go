@@ -12,9 +12,9 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// checkLog finds damage that checksums cannot: entries or the term that are missing altogether. raft would panic over it, or never elect a
+// checkLog detects damage that checksums cannot: missing entries or a missing term. Raft would panic over these, or never elect a
 // leader.
-func (n *Node) checkLog(snapshots *snapshots) error {
+func (n *Node) checkLog(snapshots *snapshotStore) error {
 	last, err := n.log.LastIndex()
 	if err != nil {
 		return err
@@ -22,46 +22,47 @@ func (n *Node) checkLog(snapshots *snapshots) error {
 	next := uint64(1)
 	if newest := snapshots.newest; newest != nil {
 		next = newest.Index + 1
-		if n.Embedded() && !onlyVoter(newest.Configuration, n.cfg.Device) {
-			return damagedLog(n.cfg.Dir, errors.New("the snapshot mark names other members"))
+		if n.Embedded() && !isOnlyVoter(newest.Configuration, n.cfg.Device) {
+			return damagedLogError(n.cfg.Dir, errors.New("the snapshot mark names other members"))
 		}
 	}
 	var entry raft.Log
 	for ; next <= last; next++ {
 		if err := n.log.GetLog(next, &entry); err != nil {
-			return damagedLog(n.cfg.Dir, err)
+			return damagedLogError(n.cfg.Dir, err)
 		}
 	}
 	term, err := n.log.GetUint64([]byte(keyTerm))
 	if err == nil && term < entry.Term {
-		return damagedLog(n.cfg.Dir, errors.New("the current term is missing"))
+		return damagedLogError(n.cfg.Dir, errors.New("the current term is missing"))
 	}
 	return err
 }
 
-func onlyVoter(members raft.Configuration, device record.DeviceID) bool {
+func isOnlyVoter(members raft.Configuration, device record.DeviceID) bool {
 	return len(members.Servers) == 1 && members.Servers[0].Suffrage == raft.Voter && string(members.Servers[0].ID) == device.String()
 }
 
-func damagedLog(dir string, cause error) error {
+func damagedLogError(dir string, cause error) error {
 	return fault.Wrap(cause, fault.Corrupt, "node.New", "The Raft log in "+dir+" is damaged. Remove the node from the cluster and add it again.")
 }
 
-// replaceDamaged turns damage under the node's folder into errBegin where no other node relies on this one's votes. Other errors pass.
-func (n *Node) replaceDamaged(err error) error {
+// tolerateDamageIfSole turns a corruption error into errDamaged, which starts a new log, if no other node relies on this one's votes.
+// Other errors are returned unchanged.
+func (n *Node) tolerateDamageIfSole(err error) error {
 	if !fault.Is(err, fault.Corrupt) || !n.Embedded() && (n.cfg.Sole == nil || !n.cfg.Sole()) {
 		return err
 	}
 	n.cfg.Log.Warn("The Raft log is damaged. A new one begins where the database stands.", "error", err)
-	n.alone = true
+	n.soleMember = true
 	return errDamaged
 }
 
-// errDamaged is errBegin for a log that may still hold committed entries which the store lacks.
-var errDamaged = fmt.Errorf("%w: it is damaged", errBegin)
+// errDamaged is errNeedNewLog for a log that may still hold committed entries which the store lacks.
+var errDamaged = fmt.Errorf("%w: it is damaged", errNeedNewLog)
 
-// rescue applies the readable entries of a damaged log that follow the store's position.
-func (n *Node) rescue(ctx context.Context) {
+// salvageDamagedLog applies the readable entries of a damaged log that follow the store's position.
+func (n *Node) salvageDamagedLog(ctx context.Context) {
 	applied, err := Salvage(ctx, n.cfg.Dir, n.cfg.Key, n.cfg.Store)
 	n.cfg.Log.Info("The readable entries of the damaged Raft log were applied.", "entries", applied, "error", err)
 }
@@ -75,18 +76,19 @@ func (f markFile) sum() uint32 {
 // decodeMark reads a snapshot mark. Marks of earlier releases have no checksum, so their fields are checked against each other.
 func decodeMark(raw []byte, dir string) (f markFile, members raft.Configuration, err error) {
 	if err := record.Decode(raw, &f); err != nil {
-		return f, members, damagedLog(dir, err)
+		return f, members, damagedLogError(dir, err)
 	}
 	summed := f.Checksum == f.sum()
 	switch {
-	case f.Format > markFormat && !summed: // a newer format sums its number too, so with this sum only the number is damaged
+	// a newer format includes its number in the sum, so a matching sum means that only the number is damaged
+	case f.Format > markFormat && !summed:
 		return f, members, fault.New(fault.NewerFormat, "node.New", "This node was last run by a newer Holdfast. Start the newer version; nothing was changed.")
 	case f.Format != markFormat, f.Checksum != 0 && !summed, f.ID != fmt.Sprintf("%d-%d", f.Term, f.Index), f.ConfigurationIndex > f.Index:
-		return f, members, damagedLog(dir, errors.New("the snapshot mark fails its checks"))
+		return f, members, damagedLogError(dir, errors.New("the snapshot mark fails its checks"))
 	}
 	defer func() {
 		if p := recover(); p != nil { // raft panics over a configuration that it cannot decode
-			err = damagedLog(dir, fmt.Errorf("the snapshot mark's members: %v", p))
+			err = damagedLogError(dir, fmt.Errorf("the snapshot mark's members: %v", p))
 		}
 	}()
 	return f, raft.DecodeConfiguration(f.Configuration), nil

@@ -12,33 +12,35 @@ import (
 	"holdfast/sync/transport"
 )
 
-// Member is one server of the group.
+// Member is one server of the Raft cluster.
 type Member struct {
 	Device  record.DeviceID
-	Address string // "host:port"; empty in an embedded group
+	Address string // "host:port"; empty in an embedded cluster
 	Voter   bool
 	Leader  bool
 	Self    bool
 	// Healthy says that the member answers the leader. Only the leader knows of others; elsewhere only the leader and this node count as healthy.
 	Healthy bool
-	// Heard is when the leader last heard of an unhealthy member; zero when not known.
-	Heard time.Time
+	// LastContact is when the leader last heard from an unhealthy member, or zero if unknown.
+	LastContact time.Time
 }
 
-// contact is what the leader knows of a member that does not answer.
-type contact struct {
-	last  time.Time // when it last did
-	noted time.Time
+// failedContact is what the leader knows about a member that does not answer.
+type failedContact struct {
+	last     time.Time // when it last answered
+	failedAt time.Time
 }
 
-// lostFor is how long a member counts as lost after it failed to answer. One that is lost fails again within that time; that it answers again is not always said:
-// raft begins anew with a member that moved.
-const lostFor = 3 * transferTime
+// unreachableFor is how long a member counts as unreachable after a failed heartbeat. An unreachable member fails again within that
+// time. The expiry is needed because Raft does not always report a resumed heartbeat, as for a member that moved.
+const unreachableFor = 3 * transferTimeout
 
-// lost reports whether a member does not answer.
-func (c contact) lost(now time.Time) bool { return !c.noted.IsZero() && now.Sub(c.noted) < lostFor }
+// isUnreachable reports whether the member recently failed to answer.
+func (c failedContact) isUnreachable(now time.Time) bool {
+	return !c.failedAt.IsZero() && now.Sub(c.failedAt) < unreachableFor
+}
 
-// Members gives the group as this node knows it.
+// Members returns the members of the Raft cluster as this node knows them.
 func (n *Node) Members() ([]Member, error) {
 	configuration, err := n.configuration()
 	if err != nil {
@@ -57,10 +59,10 @@ func (n *Node) Members() ([]Member, error) {
 		if _, address, err := transport.ParseRaftAddress(server.Address); err == nil {
 			m.Address = address
 		}
-		failed := n.contacts[server.ID]
-		lost := failed.lost(n.cfg.Wall())
+		failed := n.failedContacts[server.ID]
+		lost := failed.isUnreachable(n.cfg.Wall())
 		if lost {
-			m.Heard = failed.last
+			m.LastContact = failed.last
 		}
 		m.Healthy = m.Self || m.Leader || leader.Self && !lost
 		members = append(members, m)
@@ -68,8 +70,8 @@ func (n *Node) Members() ([]Member, error) {
 	return members, nil
 }
 
-// Warning gives what people should know about the group's size, or "".
-func Warning(members []Member) string {
+// SizeWarning returns a warning for users if the number of voters is even, or "".
+func SizeWarning(members []Member) string {
 	voters := 0
 	for _, m := range members {
 		if m.Voter {
@@ -85,23 +87,24 @@ func Warning(members []Member) string {
 	return ""
 }
 
-// Join adds a node at address ("host:port") that follows without a vote. It is done by the leader; adding a member again moves it to the address.
+// Join adds the node at address ("host:port") as a non-voter. Only the leader can do it. Adding an existing member changes its address.
 func (n *Node) Join(ctx context.Context, device record.DeviceID, address string) error {
 	if n.Embedded() {
 		return fault.New(fault.Conflict, "node.Join", "This device works on its own, without a port that other nodes could reach. Make it a node first.")
 	}
-	server, found, err := n.member(device)
+	server, found, err := n.findMember(device)
 	if err != nil {
 		return err
 	}
 	to := transport.RaftAddress(device, address)
-	if found && server.Address != to { // Raft would change the address under the hands of what replicates to it, so that ends first
+	// Raft would change the address while its replication goroutine reads it, so the member is removed first
+	if found && server.Address != to {
 		if err := n.await(ctx, n.raft.RemoveServer(server.ID, 0, n.cfg.Timing.Apply), "node.Join"); err != nil {
 			return err
 		}
 	}
 	n.mu.Lock()
-	delete(n.contacts, server.ID)
+	delete(n.failedContacts, server.ID)
 	n.mu.Unlock()
 	if found && server.Suffrage == raft.Voter {
 		return n.await(ctx, n.raft.AddVoter(server.ID, to, 0, n.cfg.Timing.Apply), "node.Join")
@@ -109,12 +112,12 @@ func (n *Node) Join(ctx context.Context, device record.DeviceID, address string)
 	return n.await(ctx, n.raft.AddNonvoter(transport.RaftID(device), to, 0, n.cfg.Timing.Apply), "node.Join")
 }
 
-// Promote gives a member that has caught up a vote. held is the commit number at which the member stands in a space, as it says itself; the member has caught
-// up when it lacks less than one entry's worth anywhere. Faults: Unavailable while it has not, NewerFormat for a member whose program is too old for what the
-// group writes.
+// Promote makes a member that has caught up a voter. held returns the commit number that the member reports for a space; it has caught
+// up when it lacks at most caughtUpCommits in every space. Errors: Unavailable until then, and NewerFormat if its program is too old
+// for the format in use.
 func (n *Node) Promote(ctx context.Context, device record.DeviceID, held func(record.Space) uint64) error {
 	const op = "node.Promote"
-	server, found, err := n.member(device)
+	server, found, err := n.findMember(device)
 	if err != nil {
 		return err
 	}
@@ -135,16 +138,16 @@ func (n *Node) Promote(ctx context.Context, device record.DeviceID, held func(re
 			)
 		}
 	}
-	if err := n.mayVote(server.ID); err != nil {
+	if err := n.checkVoterFormat(server.ID); err != nil {
 		return err
 	}
 	return n.await(ctx, n.raft.AddVoter(server.ID, server.Address, 0, n.cfg.Timing.Apply), op)
 }
 
-// caughtUpCommits is how far a node may be behind to be called caught up while the group works on.
+// caughtUpCommits is how far a node may lag and still count as caught up while the cluster keeps committing.
 const caughtUpCommits = 4096
 
-// Remove takes a member out of the group. It must not come back with the folder that it has.
+// Remove removes a member from the Raft cluster. It must not rejoin with its existing folder.
 func (n *Node) Remove(ctx context.Context, device record.DeviceID) error {
 	const op = "node.Remove"
 	configuration, err := n.configuration()
@@ -174,24 +177,25 @@ func (n *Node) TransferLeadership(ctx context.Context) error {
 	return n.await(ctx, n.raft.LeadershipTransfer(), "node.TransferLeadership")
 }
 
-// TrimLog drops from the log what the database holds durably, but for what members that lag a little may still need. It happens by itself now and then.
+// TrimLog drops the log entries that the database holds durably, except those that slightly lagging members may still need. This also
+// happens automatically.
 func (n *Node) TrimLog() error {
 	err := n.raft.Snapshot().Error()
 	if errors.Is(err, raft.ErrNothingNewToSnapshot) {
 		return nil
 	}
-	return n.explain(err, "node.TrimLog")
+	return n.wrapRaftError(err, "node.TrimLog")
 }
 
 func (n *Node) configuration() (raft.Configuration, error) {
 	future := n.raft.GetConfiguration()
 	if err := future.Error(); err != nil {
-		return raft.Configuration{}, n.explain(err, "node.Members")
+		return raft.Configuration{}, n.wrapRaftError(err, "node.Members")
 	}
 	return future.Configuration(), nil
 }
 
-func (n *Node) member(device record.DeviceID) (raft.Server, bool, error) {
+func (n *Node) findMember(device record.DeviceID) (raft.Server, bool, error) {
 	configuration, err := n.configuration()
 	if err != nil {
 		return raft.Server{}, false, err

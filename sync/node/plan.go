@@ -1,5 +1,5 @@
-// Package node runs one member of the Raft group that gives all edits their final order. The state machine is the replica's own store. Only the leader
-// evaluates edits; what it decided is what every replica writes.
+// Package node runs one member of the Raft cluster that gives all edits their final order. The state machine is the replica's own
+// store. Only the leader evaluates edits; every replica writes the outcomes that the leader decided.
 package node
 
 import (
@@ -19,16 +19,18 @@ import (
 // error the edit is left as it is and tried again later.
 type Decider interface {
 	Decide(ctx context.Context, committed record.Reader, edit *record.Edit, received clock.Stamp) (*record.Outcome, map[record.ID]*record.State, error)
-	// MayGiveUp reports whether by, a tentative edit that gives up one that waits for a record, may do so.
+	// MayGiveUp reports whether the tentative edit by is allowed to give up waiting, an edit that waits for a missing record.
 	MayGiveUp(committed record.Reader, by, waiting *record.Edit) bool
 }
 
-// Understanding is a Decider that can tell which edits its program understands: the others, and what their devices write after them, wait until it is upgraded.
+// VersionChecker is an optional interface of a Decider that knows which edits its release understands. Other edits, and the later edits
+// of their devices, wait for an upgrade.
 type Understanding interface {
 	Understands(edit *record.Edit) bool
 }
 
-// Expectant is a Decider that lets an edit wait for more than what it builds on (record.Ready), such as for its device to be known.
+// ReadinessChecker is an optional interface of a Decider that makes edits wait for more than record.Ready does, such as for their
+// device to be known.
 type Expectant interface {
 	Ready(committed record.Reader, edit *record.Edit) bool
 }
@@ -36,61 +38,62 @@ type Expectant interface {
 // Planner turns tentative edits into entries. It has no state of its own, so that a simulation can drive it.
 type Planner struct {
 	Decider Decider
-	// Ready reports whether an edit can be decided yet; false makes it, and what follows it in its incarnation, wait. Nil: the decider says so, if it is
-	// Expectant, or else record.Ready.
+	// Ready reports whether an edit can be decided yet; false holds back the edit and the rest of its incarnation. If nil, the
+	// decider's ReadinessChecker is used, or else record.Ready.
 	Ready func(committed record.Reader, edit *record.Edit) bool
 }
 
-// Situation is what an entry is planned on. Entries that are under way already count as committed.
+// PlanInput is the state on which an entry is planned. Entries in flight count as committed.
 type Situation struct {
-	Frontier   record.Frontier // of the space; Digest is not looked at
-	Generation uint64          // the group's; a space that stands lower is raised first
-	Now        clock.Stamp     // the leader's time of receipt; stamps before Frontier.Time are moved behind it
+	Frontier   record.Frontier // of the space; Digest is ignored
+	Generation uint64          // of the Raft cluster; a space in an earlier generation is advanced first
+	Now        clock.Stamp     // the leader's time of receipt; moved to just after Frontier.Time if it is not later
 	Committed  record.Reader
 	// Sequence gives the highest committed sequence of an incarnation of the space.
 	Sequence func(record.Incarnation) uint64
-	// Pending gives at most so many tentative edits of the space after a place, in order of hybrid time.
+	// Pending returns at most most tentative edits of the space after a cursor, in order of hybrid time.
 	Pending func(after store.PendingCursor, most int) []*record.Edit
-	// Refused reports whether the group has refused the creation of a record: it will not come about, so nothing waits for it. Nil: none is known to be.
+	// Refused reports whether the creation of a record was refused, so that no edit waits for it. It may be nil.
 	Refused func(record.ID) bool
-	// Condemned gives why an edit is to be poison whatever it says, or "". Nil: none is.
-	Condemned func(record.EditID) string
-	// Touching gives the tentative edits that name a record, so that an edit is not waited for for ever that changes a record which is gone: somebody gives it
-	// up. Nil: nobody does.
+	// PoisonReason returns why an edit must become poison regardless of its content, or "". It may be nil.
+	PoisonReason func(record.EditID) string
+	// Touching returns the tentative edits that refer to a record. It is used to find an edit that gives up one which would otherwise
+	// wait forever for a lost record. It may be nil.
 	Touching func(record.ID) []*record.Edit
-	// Redactable gives a redaction the steps that held what it removes (store.Redactable), on what stands at Frontier; nil while entries are under way: then it
-	// waits.
+	// Redactable completes a redaction with the history steps that held the erased data (store.Redactable), as of Frontier. It is nil
+	// while entries are in flight, and the redaction then waits.
 	Redactable func(ctx context.Context, r *record.Redaction) error
-	// Awaits reports whether an incarnation's next edit is still waited for by steps and log entries of other devices that follow it. Nil: none is.
+	// Awaits reports whether transitions and log entries of other devices should still wait for an incarnation's next edit. Nil means
+	// that they never wait.
 	Awaits func(next record.EditID) bool
 	// EditsMax bounds the entry's edits; 0 is limit.EntryEdits.
 	EditsMax int
 }
 
-// Plan is an entry with what it leads to.
+// Plan is an entry together with its predicted result.
 type Plan struct {
-	Entry     record.Entry
-	Frontier  record.Frontier // after the entry, without Digest
-	States    map[record.ID]*record.State
-	Sequences map[record.Incarnation]uint64
-	Raises    bool     // the entry does nothing but raise the space's generation
-	Waiting   int      // edits that were looked at and cannot be decided yet
-	Failed    error    // why the last of the edits that the decider failed on was left
-	Troubles  []string // what went wrong inside decisions that gave poison, for the leader's log
+	Entry              record.Entry
+	Frontier           record.Frontier // after the entry, without Digest
+	States             map[record.ID]*record.State
+	Sequences          map[record.Incarnation]uint64
+	AdvancesGeneration bool     // the entry only advances the space's generation
+	Waiting            int      // edits that were looked at and cannot be decided yet
+	Failed             error    // the decider's last error that left an edit undecided
+	PoisonCauses       []string // the causes of poison outcomes, for the leader's log
 }
 
 // Empty reports whether there is nothing to propose.
-func (p *Plan) Empty() bool { return len(p.Entry.Outcomes) == 0 && !p.Raises }
+func (p *Plan) Empty() bool { return len(p.Entry.Outcomes) == 0 && !p.AdvancesGeneration }
 
-// Plan decides tentative edits in order of hybrid time, each incarnation's without a gap, until the entry is full or no edit is left. Each edit sees what those
-// before it in the entry did. ctx's error is the only one.
+// Plan decides tentative edits in order of hybrid time, without gaps in any incarnation, until the entry is full or no edit is left.
+// Each edit sees the effects of those before it in the entry. It fails only with ctx's error.
 func (p *Planner) Plan(ctx context.Context, s Situation) (*Plan, error) {
 	if s.EditsMax <= 0 || s.EditsMax > limit.EntryEdits {
 		s.EditsMax = limit.EntryEdits
 	}
 	s.Now = max(s.Now, s.Frontier.Time+1)
-	w := &planning{
-		planner: p, situation: &s, states: map[record.ID]*record.State{}, read: map[record.ID]*record.State{}, sequences: map[record.Incarnation]uint64{},
+	w := &entryBuilder{
+		planner: p, input: &s, states: map[record.ID]*record.State{}, read: map[record.ID]*record.State{}, sequences: map[record.Incarnation]uint64{},
 		early: map[record.EditID]*record.Edit{}, stuck: map[record.Incarnation]bool{},
 	}
 	w.entry = record.Entry{
@@ -98,55 +101,56 @@ func (p *Planner) Plan(ctx context.Context, s Situation) (*Plan, error) {
 		Before: s.Frontier.Chain,
 	}
 	if s.Generation > s.Frontier.Generation && s.Frontier.Commit > 0 {
-		plan := w.plan()
-		plan.Raises, plan.Frontier.Generation = true, s.Generation
+		plan := w.build()
+		plan.AdvancesGeneration, plan.Frontier.Generation = true, s.Generation
 		return plan, nil
 	}
-	if err := w.fill(ctx); err != nil {
+	if err := w.addPendingEdits(ctx); err != nil {
 		return nil, err
 	}
-	return w.plan(), nil
+	return w.build(), nil
 }
 
-// planning is one entry in the making.
-type planning struct {
-	planner   *Planner
-	situation *Situation
-	entry     record.Entry
-	bytes     int
-	states    map[record.ID]*record.State
-	read      map[record.ID]*record.State // as committed before the entry, nil where there is none: devices and people are asked for with every edit
-	sequences map[record.Incarnation]uint64
-	early     map[record.EditID]*record.Edit // stamped before an edit that they follow
-	stuck     map[record.Incarnation]bool    // an edit of theirs cannot be decided yet
-	waiting   int
-	failed    error
-	troubles  []string
+// entryBuilder holds the state of one entry while it is planned.
+type entryBuilder struct {
+	planner *Planner
+	input   *Situation
+	entry   record.Entry
+	bytes   int
+	states  map[record.ID]*record.State
+	// cache of the states committed before the entry, nil for a missing record; devices and people are read for every edit
+	read         map[record.ID]*record.State
+	sequences    map[record.Incarnation]uint64
+	early        map[record.EditID]*record.Edit // edits whose timestamp is earlier than that of their predecessor
+	stuck        map[record.Incarnation]bool    // incarnations with an edit that cannot be decided yet
+	waiting      int
+	failed       error
+	poisonCauses []string
 }
 
-// Committed makes a planning the record.Reader of its own decisions.
-func (w *planning) Committed(id record.ID) (*record.State, error) {
+// Committed implements record.Reader, including the effects of the edits planned so far.
+func (w *entryBuilder) Committed(id record.ID) (*record.State, error) {
 	if state, decided := w.states[id]; decided {
 		return state, nil
 	}
 	if state, known := w.read[id]; known {
 		return state, nil
 	}
-	state, err := w.situation.Committed.Committed(id)
+	state, err := w.input.Committed.Committed(id)
 	if err == nil {
 		w.read[id] = state
 	}
 	return state, err
 }
 
-// expected reads what an edit may build on. A record whose creation was refused is as good as there: who waited for it would wait for ever, and keep back all
-// that its device writes after it. Evaluation then finds no such record, and parks the edit.
-type expected struct{ *planning }
+// readinessReader is the record.Reader for readiness checks. A record whose creation was refused appears to exist; otherwise an edit
+// would wait for it forever and hold back its device's later edits. Evaluation then finds no such record and parks the edit.
+type readinessReader struct{ *entryBuilder }
 
-// Committed is record.Reader's.
-func (x expected) Committed(id record.ID) (*record.State, error) {
-	state, err := x.planning.Committed(id)
-	if state != nil || err != nil || x.situation.Refused == nil || !x.situation.Refused(id) {
+// Committed implements record.Reader.
+func (x readinessReader) Committed(id record.ID) (*record.State, error) {
+	state, err := x.entryBuilder.Committed(id)
+	if state != nil || err != nil || x.input.Refused == nil || !x.input.Refused(id) {
 		return state, err
 	}
 	return &record.State{ID: id}, nil
@@ -154,10 +158,11 @@ func (x expected) Committed(id record.ID) (*record.State, error) {
 
 const pageEdits = 512
 
-func (w *planning) fill(ctx context.Context) error {
+// addPendingEdits adds pending edits to the entry, page by page, until it is full or none is left.
+func (w *entryBuilder) addPendingEdits(ctx context.Context) error {
 	var after store.PendingCursor
 	for {
-		page := w.situation.Pending(after, pageEdits)
+		page := w.input.Pending(after, pageEdits)
 		for _, edit := range page {
 			for edit != nil {
 				if err := ctx.Err(); err != nil {
@@ -167,7 +172,7 @@ func (w *planning) fill(ctx context.Context) error {
 				if full {
 					return nil
 				}
-				edit = w.follower(edit, taken)
+				edit = w.deferredSuccessor(edit, taken)
 			}
 		}
 		if len(page) < pageEdits {
@@ -178,8 +183,8 @@ func (w *planning) fill(ctx context.Context) error {
 	}
 }
 
-// follower gives the edit after one that was just taken, where it came by earlier.
-func (w *planning) follower(e *record.Edit, taken bool) *record.Edit {
+// deferredSuccessor returns the successor of an edit that was just added, if it was seen earlier and deferred.
+func (w *entryBuilder) deferredSuccessor(e *record.Edit, taken bool) *record.Edit {
 	if !taken {
 		return nil
 	}
@@ -189,21 +194,22 @@ func (w *planning) follower(e *record.Edit, taken bool) *record.Edit {
 	return found
 }
 
-// sequence gives where an incarnation stands with what the entry holds so far.
-func (w *planning) sequence(of record.Incarnation) uint64 {
+// sequence returns an incarnation's committed sequence, including the edits planned so far.
+func (w *entryBuilder) sequence(of record.Incarnation) uint64 {
 	if sequence, taken := w.sequences[of]; taken {
 		return sequence
 	}
-	return w.situation.Sequence(of)
+	return w.input.Sequence(of)
 }
 
-// consider takes one edit into the entry if its turn has come.
-func (w *planning) consider(ctx context.Context, e *record.Edit) (taken, full bool) {
+// consider decides an edit and adds it to the entry if it is next in its incarnation. It reports whether the edit was added and whether
+// the entry is full.
+func (w *entryBuilder) consider(ctx context.Context, e *record.Edit) (taken, full bool) {
 	of := e.ID.Incarnation
 	committed := w.sequence(of)
 	switch {
 	case e.ID.Sequence <= committed:
-		return false, false // under way
+		return false, false // already in flight
 	case w.stuck[of]:
 		w.waiting++
 		return false, false
@@ -214,41 +220,42 @@ func (w *planning) consider(ctx context.Context, e *record.Edit) (taken, full bo
 	outcome, states := w.decide(ctx, e)
 	if outcome != nil && outcome.Redacts != nil {
 		if len(w.entry.Outcomes) > 0 {
-			return false, true // it stands in an entry of its own
+			return false, true // a redaction needs an entry of its own
 		}
-		outcome, states = w.redactable(ctx, e, outcome, states)
+		outcome, states = w.completeRedaction(ctx, e, outcome, states)
 	}
 	if outcome == nil {
 		w.stuck[of] = true
 		w.waiting++
 		return false, false
 	}
-	taken, full = w.take(e, outcome, states)
+	taken, full = w.add(e, outcome, states)
 	return taken, full || outcome.Redacts != nil
 }
 
-// redactable completes a redaction, or has it wait until nothing is under way.
-func (w *planning) redactable(
+// completeRedaction completes a redaction's outcome. It returns nil if the redaction must wait, as while entries are in flight.
+func (w *entryBuilder) completeRedaction(
 	ctx context.Context,
 	e *record.Edit,
 	o *record.Outcome,
 	states map[record.ID]*record.State,
 ) (*record.Outcome, map[record.ID]*record.State) {
-	if w.situation.Redactable == nil {
+	if w.input.Redactable == nil {
 		return nil, nil
 	}
-	err := w.situation.Redactable(ctx, o.Redacts)
+	err := w.input.Redactable(ctx, o.Redacts)
 	switch {
 	case err == nil:
 		return o, states
 	case fault.Is(err, fault.Invalid):
-		return w.poison(e, fault.SentenceOf(err)), nil
+		return w.poisonOutcome(e, fault.SentenceOf(err)), nil
 	}
 	w.failed = err
 	return nil, nil
 }
 
-func (w *planning) take(e *record.Edit, outcome *record.Outcome, states map[record.ID]*record.State) (taken, full bool) {
+// add appends a decided edit to the entry, unless that would exceed the entry's size limit.
+func (w *entryBuilder) add(e *record.Edit, outcome *record.Outcome, states map[record.ID]*record.State) (taken, full bool) {
 	outcome.Edit, outcome.Hash = e.ID, e.Sealed.Hash()
 	outcome.Commit = w.entry.EvaluatedAt + uint64(len(w.entry.Outcomes)) + 1
 	encoded := record.EncodeOutcome(outcome)
@@ -258,7 +265,7 @@ func (w *planning) take(e *record.Edit, outcome *record.Outcome, states map[reco
 	}
 	w.bytes += size
 	if outcome.Result == record.Poison {
-		w.troubles = append(w.troubles, e.ID.String()+" "+outcome.Trouble)
+		w.poisonCauses = append(w.poisonCauses, e.ID.String()+" "+outcome.Trouble)
 	}
 	w.entry.Edits = append(w.entry.Edits, e.Sealed)
 	w.entry.Outcomes = append(w.entry.Outcomes, encoded)
@@ -266,73 +273,73 @@ func (w *planning) take(e *record.Edit, outcome *record.Outcome, states map[reco
 		w.states[id] = state
 	}
 	w.sequences[e.ID.Incarnation] = e.ID.Sequence
-	return true, len(w.entry.Outcomes) >= w.situation.EditsMax
+	return true, len(w.entry.Outcomes) >= w.input.EditsMax
 }
 
 // decide gives an edit's outcome, or nil when it has to wait.
-func (w *planning) decide(ctx context.Context, e *record.Edit) (*record.Outcome, map[record.ID]*record.State) {
-	if w.situation.Condemned != nil {
-		if reason := w.situation.Condemned(e.ID); reason != "" {
-			return w.poison(e, reason), nil
+func (w *entryBuilder) decide(ctx context.Context, e *record.Edit) (*record.Outcome, map[record.ID]*record.State) {
+	if w.input.PoisonReason != nil {
+		if reason := w.input.PoisonReason(e.ID); reason != "" {
+			return w.poisonOutcome(e, reason), nil
 		}
 	}
-	if w.overtakes(e) {
+	if w.awaitsDependency(e) {
 		return nil, nil
 	}
-	outcome, states, err := w.guarded(ctx, e)
+	outcome, states, err := w.callDecider(ctx, e)
 	if err == nil {
 		return outcome, states
 	}
 	if fault.Is(err, fault.Invalid) {
-		return w.poison(e, fault.SentenceOf(err)), nil
+		return w.poisonOutcome(e, fault.SentenceOf(err)), nil
 	}
 	w.failed = err
 	return nil, nil
 }
 
-// readiness gives what says whether an edit can be decided yet.
-func (p *Planner) readiness() func(record.Reader, *record.Edit) bool {
+// readyFunc returns the function that reports whether an edit can be decided yet.
+func (p *Planner) readyFunc() func(record.Reader, *record.Edit) bool {
 	if p.Ready != nil {
 		return p.Ready
 	}
-	if expectant, waits := p.Decider.(Expectant); waits {
-		return expectant.Ready
+	if checker, waits := p.Decider.(Expectant); waits {
+		return checker.Ready
 	}
 	return record.Ready
 }
 
-// guarded asks the decider, whatever it does.
-func (w *planning) guarded(ctx context.Context, e *record.Edit) (outcome *record.Outcome, states map[record.ID]*record.State, err error) {
+// callDecider checks that an edit is ready and evaluates it. A panic becomes a poison outcome.
+func (w *entryBuilder) callDecider(ctx context.Context, e *record.Edit) (outcome *record.Outcome, states map[record.ID]*record.State, err error) {
 	defer func() {
 		if r := recover(); r != nil {
-			outcome, states, err = w.poison(e, fmt.Sprintf("Deciding on it failed: %v.", r)), nil, nil
+			outcome, states, err = w.poisonOutcome(e, fmt.Sprintf("Deciding on it failed: %v.", r)), nil, nil
 		}
 	}()
-	ready := w.planner.readiness()
-	understanding, chooses := w.planner.Decider.(Understanding)
-	if chooses && !understanding.Understands(e) || !ready(expected{w}, e) && !w.givenUp(e) {
+	ready := w.planner.readyFunc()
+	versions, checksVersions := w.planner.Decider.(Understanding)
+	if checksVersions && !versions.Understands(e) || !ready(readinessReader{w}, e) && !w.isGivenUp(e) {
 		return nil, nil, nil
 	}
-	outcome, states, err = w.planner.Decider.Decide(ctx, w, e, w.situation.Now)
+	outcome, states, err = w.planner.Decider.Decide(ctx, w, e, w.input.Now)
 	if err == nil && outcome == nil {
 		err = fault.New(fault.Internal, "node.Plan", "A change was left without a decision. It is tried again.")
 	}
 	return outcome, states, err
 }
 
-// givenUp reports whether somebody who may do so gave up an edit that changes a record which nobody here is about to make. It is decided as it stands then, and
-// parked.
-func (w *planning) givenUp(e *record.Edit) bool {
-	if w.situation.Touching == nil {
+// isGivenUp reports whether an authorised edit has given up e, which changes a record that no tentative edit here creates. e is then
+// decided as it stands, and parked.
+func (w *entryBuilder) isGivenUp(e *record.Edit) bool {
+	if w.input.Touching == nil {
 		return false
 	}
-	lacked, err := record.Lacks(expected{w}, e)
+	missing, err := record.Lacks(readinessReader{w}, e)
 	if err != nil {
 		return false
 	}
 	given := false
-	for _, id := range lacked {
-		for _, other := range w.situation.Touching(id) {
+	for _, id := range missing {
+		for _, other := range w.input.Touching(id) {
 			if other.Creates(id) {
 				return false
 			}
@@ -342,19 +349,20 @@ func (w *planning) givenUp(e *record.Edit) bool {
 	return given
 }
 
-// sentenceBytesMax bounds what a failure may say in an outcome.
+// sentenceBytesMax bounds the error message in an outcome.
 const sentenceBytesMax = 500
 
-func (w *planning) poison(e *record.Edit, why string) *record.Outcome {
+func (w *entryBuilder) poisonOutcome(e *record.Edit, why string) *record.Outcome {
 	why = strings.ToValidUTF8(why[:min(len(why), sentenceBytesMax)], "")
 	return &record.Outcome{
-		Edit: e.ID, Hash: e.Sealed.Hash(), Result: record.Poison, Trouble: why, Effective: min(e.Time, w.situation.Now.Add(limit.ClockTolerance)),
+		Edit: e.ID, Hash: e.Sealed.Hash(), Result: record.Poison, Trouble: why, Effective: min(e.Time, w.input.Now.Add(limit.ClockTolerance)),
 		Reason: &record.Reason{Code: record.ReasonPoison, Sentence: why},
 	}
 }
 
-func (w *planning) plan() *Plan {
-	after := w.situation.Frontier
+// build returns the finished plan.
+func (w *entryBuilder) build() *Plan {
+	after := w.input.Frontier
 	after.Commit += uint64(len(w.entry.Outcomes))
 	for _, outcome := range w.entry.Outcomes {
 		after.Chain = record.ChainHash(after.Chain, outcome)
@@ -363,6 +371,6 @@ func (w *planning) plan() *Plan {
 		after.Generation, after.Time = w.entry.Generation, w.entry.Time
 	}
 	return &Plan{
-		Entry: w.entry, Frontier: after, States: w.states, Sequences: w.sequences, Waiting: w.waiting + len(w.early), Failed: w.failed, Troubles: w.troubles,
+		Entry: w.entry, Frontier: after, States: w.states, Sequences: w.sequences, Waiting: w.waiting + len(w.early), Failed: w.failed, PoisonCauses: w.poisonCauses,
 	}
 }

@@ -11,17 +11,17 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// Purge drops from this node's disk what its log still holds of entries that the store has taken over, because something that they say was removed for good. A
-// member that lacks them takes over the whole state instead. The group goes on meanwhile.
+// Purge removes the applied entries from this node's log file, because they may contain data that has been erased. A member that lacks
+// them gets a snapshot instead. The cluster keeps working meanwhile.
 func (n *Node) Purge(ctx context.Context) error {
 	const op = "node.Purge"
 	usual := n.raft.ReloadableConfig()
 	short := usual
 	short.TrailingLogs = 0
 	if err := n.raft.ReloadConfig(short); err != nil {
-		return n.explain(err, op)
+		return n.wrapRaftError(err, op)
 	}
-	err := n.snapshotWhole(ctx, op)
+	err := n.forceSnapshot(ctx, op)
 	if reloadErr := n.raft.ReloadConfig(usual); err == nil {
 		err = reloadErr
 	}
@@ -39,12 +39,12 @@ func (n *Node) removeReplacedLogs() error {
 			err = errors.Join(err, os.Remove(filepath.Join(n.cfg.Dir, entry.Name())))
 		}
 	}
-	return folderFault(err, n.cfg.Dir)
+	return folderError(err, n.cfg.Dir)
 }
 
-// snapshotWhole has raft take a snapshot, so that its log can be cut. Just after a start it has taken up nothing of the log yet and says that there is nothing
-// to take.
-func (n *Node) snapshotWhole(ctx context.Context, op string) error {
+// forceSnapshot makes Raft take a snapshot so that the log can be truncated. It retries, because just after a start Raft has applied
+// nothing and reports that there is nothing to snapshot.
+func (n *Node) forceSnapshot(ctx context.Context, op string) error {
 	for {
 		err := n.await(ctx, n.raft.Snapshot(), op)
 		if !errors.Is(err, raft.ErrNothingNewToSnapshot) {
@@ -56,9 +56,9 @@ func (n *Node) snapshotWhole(ctx context.Context, op string) error {
 		select {
 		case <-ctx.Done():
 			return ctx.Err()
-		case <-time.After(retryPurge):
+		case <-time.After(purgeRetryInterval):
 		}
 	}
 }
 
-const retryPurge = 100 * time.Millisecond
+const purgeRetryInterval = 100 * time.Millisecond

@@ -14,7 +14,7 @@ import (
 func TestTheSameTroubleIsToldOnceInAWhile(t *testing.T) {
 	var log bytes.Buffer
 	now := time.Date(2026, 11, 21, 9, 0, 0, 0, time.UTC)
-	q := newQuiet(t.Context(), slog.New(slog.NewTextHandler(&log, nil)), func() time.Time { return now })
+	q := newRaftLogger(t.Context(), slog.New(slog.NewTextHandler(&log, nil)), func() time.Time { return now })
 	for term := range 3600 {
 		for _, target := range []string{"N2", "N3"} {
 			q.Error("failed to make requestVote RPC", "target", target, "error", errors.New("it is away"), "term", term)
@@ -31,7 +31,7 @@ func TestTheSameTroubleIsToldOnceInAWhile(t *testing.T) {
 func TestAnOrdinaryStopDoesNotReadAsAFault(t *testing.T) {
 	var log bytes.Buffer
 	life, stop := context.WithCancel(t.Context())
-	q := newQuiet(life, slog.New(slog.NewTextHandler(&log, nil)), time.Now)
+	q := newRaftLogger(life, slog.New(slog.NewTextHandler(&log, nil)), time.Now)
 	q.Error("failed to heartbeat to", "peer", "N2")
 	if got := log.String(); !strings.Contains(got, "level=INFO") || !strings.Contains(got, nodeIsAway) {
 		t.Errorf("of another node's stop it says %q", got)

@@ -9,11 +9,11 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// stopped reports whether the leader must leave tentative edits undecided for now.
-func (n *Node) stopped() bool { return n.cfg.Stopped != nil && n.cfg.Stopped() }
+// isStopped reports whether the leader must leave tentative edits undecided for now.
+func (n *Node) isStopped() bool { return n.cfg.Stopped != nil && n.cfg.Stopped() }
 
-// Deciding reports whether this node leads and is not stopped. Only then is its state a basis for what the system does on its own.
-func (n *Node) Deciding() bool { return n.Leader().Self && !n.stopped() }
+// IsDeciding reports whether this node leads and is not stopped. Only then may automatic actions rely on its state.
+func (n *Node) Deciding() bool { return n.Leader().Self && !n.isStopped() }
 
 // Resume makes the leader ask Config.Stopped again.
 func (n *Node) Resume() {
@@ -27,9 +27,9 @@ func (n *Node) Resume() {
 // are committed. It is for a stopped leader. Faults: NotLeader, fault.Unavailable, fault.Conflict (an edit cannot be decided).
 func (n *Node) Replay(ctx context.Context, space record.Space, edits []*record.Edit, at clock.Stamp) error {
 	const op = "node.Replay"
-	w := &lane{node: n, space: space, generation: n.generation()}
+	w := &pipeline{node: n, space: space, generation: n.generation()}
 	for last := edits[len(edits)-1].ID; w.sequence(last.Incarnation) < last.Sequence; {
-		s, rest := w.situation(min(at, clock.At(n.cfg.Wall()))), edits
+		s, rest := w.planInput(min(at, clock.At(n.cfg.Wall()))), edits
 		s.Awaits = nil // the order is given
 		s.Pending = func(_ store.PendingCursor, most int) (page []*record.Edit) {
 			page, rest = rest[:min(most, len(rest))], rest[min(most, len(rest)):]
@@ -42,7 +42,7 @@ func (n *Node) Replay(ctx context.Context, space record.Space, edits []*record.E
 		if plan.Empty() || plan.Waiting > 0 {
 			return fault.New(fault.Conflict, op, "An edit depends on something that this node does not have.")
 		}
-		encoded, err := n.cfg.Formats[n.format()-1].Encode(&plan.Entry)
+		encoded, err := n.cfg.Formats[n.commonFormat()-1].Encode(&plan.Entry)
 		if err != nil {
 			return err
 		}
@@ -50,7 +50,7 @@ func (n *Node) Replay(ctx context.Context, space record.Space, edits []*record.E
 		if err := n.await(ctx, future, op); err != nil {
 			return err
 		}
-		if v, _ := future.Response().(verdict); !v.applied {
+		if v, _ := future.Response().(applyResult); !v.applied {
 			return fault.New(fault.Conflict, op, "Another entry was committed first.")
 		}
 	}

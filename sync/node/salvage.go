@@ -15,9 +15,9 @@ import (
 	"holdfast/sync/node/raftlog"
 )
 
-// Salvage applies what the log of a node that has stopped for good holds beyond its store: entries that were on their way when the group was lost. Perhaps they
-// were agreed and others saw them, perhaps not; they hold people's work either way. It gives how many were applied. A log that is absent or damaged has nothing
-// more to give: the fault says which, and what was applied before stays.
+// Salvage applies the entries that a permanently stopped node's log holds beyond its store: those in flight when the Raft cluster was
+// lost. They may or may not have been committed, but they hold users' work either way. It returns how many were applied. If the log is
+// missing or damaged, the error says which, and the entries applied so far stay.
 func Salvage(ctx context.Context, dir string, key []byte, s *store.Store) (applied int, err error) {
 	path := filepath.Join(dir, logName)
 	if _, err := os.Stat(path); errors.Is(err, fs.ErrNotExist) {
@@ -28,14 +28,14 @@ func Salvage(ctx context.Context, dir string, key []byte, s *store.Store) (appli
 		return 0, err
 	}
 	defer func() { err = errors.Join(err, log.Close()) }()
-	entries, err := logOf(log, key)
+	entries, err := newLogStore(log, key)
 	if err != nil {
 		return 0, err
 	}
 	return salvageLog(ctx, entries, s)
 }
 
-// salvageLog applies what follows in a log on what a store holds.
+// salvageLog applies the log entries after the store's position and returns how many were applied.
 func salvageLog(ctx context.Context, entries raft.LogStore, s *store.Store) (applied int, err error) {
 	last, err := entries.LastIndex()
 	if err != nil {
@@ -69,7 +69,7 @@ func salvageOne(ctx context.Context, entries raft.LogStore, index uint64, s *sto
 	if err := formats(nil).decode(log.Data, &entry); fault.Is(err, fault.NewerFormat) {
 		return false, err
 	} else if err != nil {
-		return false, nil // passed over by everybody
+		return false, nil // every replica skips it
 	}
 	applied, err := s.Apply(ctx, entry, store.RaftPosition{Index: log.Index, Term: log.Term})
 	if fault.Is(err, fault.Invalid) || fault.Is(err, fault.NotFound) {

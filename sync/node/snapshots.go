@@ -20,18 +20,20 @@ import (
 	"holdfast/backend/engine/store/sealedfile"
 )
 
-// snapshots is a raft.SnapshotStore for a state machine that is durable itself. A snapshot of one's own is a small file that says up to where the database
-// goes, so it costs nothing to take one often. When a member needs the content, the database is streamed as it is by then, which may be
-// newer: the member passes over the entries that it gets a second time. A snapshot received from another node is a file until it is restored.
-type snapshots struct {
-	contents contents
+// snapshotStore is a raft.SnapshotStore for a state machine that is itself durable. A local snapshot is only a small mark file that
+// records how far the database goes, so it is cheap to take often. When a member needs the content, the current database is streamed;
+// it may be newer than the mark, and the member skips the entries that it gets twice. A snapshot received from another node is kept as
+// a file until it is restored.
+type snapshotStore struct {
+	files    snapshotDir
 	store    *store.Store
-	life     context.Context
+	lifetime context.Context
 
-	mu     sync.Mutex
-	newest *raft.SnapshotMeta // nil: none
-	held   bool               // its content is in a file
-	ahead  uint64             // up to which index the database may go beyond the log, because content that was received was newer than its index
+	mu         sync.Mutex
+	newest     *raft.SnapshotMeta // nil: none
+	hasContent bool               // the newest snapshot's content is in a file
+	// the index up to which the database may be ahead of the log, because received content was newer than its index
+	ahead uint64
 }
 
 const (
@@ -40,7 +42,7 @@ const (
 	folderMode = 0o700
 )
 
-// markFile is what is stored of a snapshot.
+// markFile is the stored form of a snapshot's metadata.
 type markFile struct {
 	Format             uint64 `cbor:"1,keyasint"`
 	ID                 string `cbor:"2,keyasint"`
@@ -55,22 +57,22 @@ type markFile struct {
 
 const markFormat = 1
 
-// openSnapshots reads what is in dir, and clears away what a crash left half done. With a key, states are sealed on the disk.
-func openSnapshots(life context.Context, dir string, key []byte, s *store.Store) (*snapshots, error) {
-	contents, err := contentsIn(dir, key)
+// openSnapshots loads the snapshot mark in dir and removes files that a crash left behind. With a key, snapshot files are encrypted.
+func openSnapshots(life context.Context, dir string, key []byte, s *store.Store) (*snapshotStore, error) {
+	contents, err := newSnapshotDir(dir, key)
 	if err != nil {
 		return nil, err
 	}
-	n := &snapshots{contents: contents, store: s, life: life}
+	n := &snapshotStore{files: contents, store: s, lifetime: life}
 	if err := os.MkdirAll(dir, folderMode); err != nil {
-		return nil, folderFault(err, dir)
+		return nil, folderError(err, dir)
 	}
 	raw, err := os.ReadFile(filepath.Join(dir, markName))
 	if errors.Is(err, fs.ErrNotExist) {
-		return n, n.sweep(true)
+		return n, n.removeStale(true)
 	}
 	if err != nil {
-		return nil, folderFault(err, dir)
+		return nil, folderError(err, dir)
 	}
 	f, members, err := decodeMark(raw, dir)
 	if err != nil {
@@ -80,11 +82,11 @@ func openSnapshots(life context.Context, dir string, key []byte, s *store.Store)
 		Version: raft.SnapshotVersionMax, ID: f.ID, Index: f.Index, Term: f.Term,
 		Configuration: members, ConfigurationIndex: f.ConfigurationIndex,
 	}
-	n.held, n.ahead = f.Held, f.Ahead
-	return n, n.sweep(true)
+	n.hasContent, n.ahead = f.Held, f.Ahead
+	return n, n.removeStale(true)
 }
 
-func folderFault(err error, dir string) error {
+func folderError(err error, dir string) error {
 	return fault.Wrap(
 		err,
 		diskfile.Code(err),
@@ -93,32 +95,32 @@ func folderFault(err error, dir string) error {
 	)
 }
 
-// sweep removes every state but the newest snapshot's; also half ones, if parts says so.
-func (n *snapshots) sweep(parts bool) error {
+// removeStale removes all snapshot files except the newest snapshot's, and temporary files too if parts is true.
+func (n *snapshotStore) removeStale(parts bool) error {
 	wanted := ""
-	if n.held {
+	if n.hasContent {
 		wanted = n.newest.ID
 	}
-	return folderFault(n.contents.sweep(wanted, parts), n.contents.dir)
+	return folderError(n.files.removeStale(wanted, parts), n.files.dir)
 }
 
-// settle notes that the database holds the newest snapshot's content by now, and how far that goes.
-func (n *snapshots) settle() {
+// markRestored records that the database now holds the newest snapshot's content, and up to which index, and removes the file.
+func (n *snapshotStore) markRestored() {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if !n.held {
+	if !n.hasContent {
 		return
 	}
 	n.ahead = max(n.ahead, n.store.RaftPosition().Index)
-	if err := n.write(n.newest, false); err != nil {
+	if err := n.writeMark(n.newest, false); err != nil {
 		return // the file stays until the next start or snapshot
 	}
-	n.held = false
-	_ = n.sweep(false) // what is left over goes at the next start
+	n.hasContent = false
+	_ = n.removeStale(false) // what is left over goes at the next start
 }
 
 // List implements raft.SnapshotStore.
-func (n *snapshots) List() ([]*raft.SnapshotMeta, error) {
+func (n *snapshotStore) List() ([]*raft.SnapshotMeta, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if n.newest == nil {
@@ -129,7 +131,7 @@ func (n *snapshots) List() ([]*raft.SnapshotMeta, error) {
 }
 
 // Create implements raft.SnapshotStore.
-func (n *snapshots) Create(
+func (n *snapshotStore) Create(
 	version raft.SnapshotVersion,
 	index, term uint64,
 	configuration raft.Configuration,
@@ -137,31 +139,31 @@ func (n *snapshots) Create(
 	_ raft.Transport,
 ) (raft.SnapshotSink, error) {
 	id := fmt.Sprintf("%d-%d", term, index)
-	part, err := n.contents.create(id)
+	part, err := n.files.createTemp(id)
 	if err != nil {
-		return nil, folderFault(err, n.contents.dir)
+		return nil, folderError(err, n.files.dir)
 	}
-	return &sink{snapshots: n, part: part, out: bufio.NewWriterSize(part, sealedfile.PieceBytes), meta: &raft.SnapshotMeta{
+	return &snapshotSink{snapshots: n, part: part, out: bufio.NewWriterSize(part, sealedfile.PieceBytes), meta: &raft.SnapshotMeta{
 		Version: version, ID: id, Index: index, Term: term, Configuration: configuration, ConfigurationIndex: configurationIndex,
 	}}, nil
 }
 
-// put makes a snapshot the newest. It refuses one of its own that raft began before another node's state came in, and ended after: the log in between is not
-// here.
-func (n *snapshots) put(meta *raft.SnapshotMeta, held bool) error {
+// setNewest makes a snapshot the newest. It rejects a local snapshot that Raft began before another node's snapshot arrived and
+// finished after it, because the log in between is missing.
+func (n *snapshotStore) setNewest(meta *raft.SnapshotMeta, held bool) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if !held && n.newest != nil && meta.Index < n.newest.Index {
 		return fault.New(fault.Conflict, "node.snapshots", "A newer state was taken over meanwhile.")
 	}
-	if err := n.write(meta, held); err != nil {
+	if err := n.writeMark(meta, held); err != nil {
 		return err
 	}
-	n.newest, n.held = meta, held
-	return n.sweep(false)
+	n.newest, n.hasContent = meta, held
+	return n.removeStale(false)
 }
 
-func (n *snapshots) write(meta *raft.SnapshotMeta, held bool) error {
+func (n *snapshotStore) writeMark(meta *raft.SnapshotMeta, held bool) error {
 	f := markFile{
 		Format: markFormat, ID: meta.ID, Index: meta.Index, Term: meta.Term, Held: held, Ahead: n.ahead,
 		Configuration: raft.EncodeConfiguration(meta.Configuration), ConfigurationIndex: meta.ConfigurationIndex,
@@ -171,85 +173,85 @@ func (n *snapshots) write(meta *raft.SnapshotMeta, held bool) error {
 	if err != nil {
 		return err
 	}
-	return diskfile.Replace(filepath.Join(n.contents.dir, markName), raw, fileMode)
+	return diskfile.Replace(filepath.Join(n.files.dir, markName), raw, fileMode)
 }
 
-// sink takes one snapshot in.
-type sink struct {
-	snapshots *snapshots
-	part      content
+// snapshotSink receives one snapshot.
+type snapshotSink struct {
+	snapshots *snapshotStore
+	part      snapshotFile
 	out       *bufio.Writer // to part
 	meta      *raft.SnapshotMeta
 }
 
 // ID implements raft.SnapshotSink.
-func (k *sink) ID() string { return k.meta.ID }
+func (k *snapshotSink) ID() string { return k.meta.ID }
 
 // Write implements raft.SnapshotSink.
-func (k *sink) Write(p []byte) (int, error) {
+func (k *snapshotSink) Write(p []byte) (int, error) {
 	written, err := k.out.Write(p)
 	k.meta.Size += int64(written)
-	return written, folderFault(err, k.snapshots.contents.dir)
+	return written, folderError(err, k.snapshots.files.dir)
 }
 
 // Close implements raft.SnapshotSink: the snapshot is durable and the newest when it returns.
-func (k *sink) Close() error {
+func (k *snapshotSink) Close() error {
 	if k.meta.Size == 0 {
-		return errors.Join(k.Cancel(), k.snapshots.put(k.meta, false))
+		return errors.Join(k.Cancel(), k.snapshots.setNewest(k.meta, false))
 	}
-	in := k.snapshots.contents
+	in := k.snapshots.files
 	err := errors.Join(k.out.Flush(), k.part.Sync(), k.part.Close())
 	if err == nil {
-		err = in.keep(k.part.Name(), k.meta.ID)
+		err = in.promote(k.part.Name(), k.meta.ID)
 	}
 	if err == nil {
 		err = diskfile.SyncFolder(in.dir)
 	}
 	if err != nil {
-		return folderFault(err, in.dir)
+		return folderError(err, in.dir)
 	}
-	return k.snapshots.put(k.meta, true)
+	return k.snapshots.setNewest(k.meta, true)
 }
 
 // Cancel implements raft.SnapshotSink.
-func (k *sink) Cancel() error {
-	return folderFault(errors.Join(k.part.Close(), os.Remove(k.part.Name())), k.snapshots.contents.dir)
+func (k *snapshotSink) Cancel() error {
+	return folderError(errors.Join(k.part.Close(), os.Remove(k.part.Name())), k.snapshots.files.dir)
 }
 
 // Open implements raft.SnapshotStore.
-func (n *snapshots) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
+func (n *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	n.mu.Lock()
-	newest, held := n.newest, n.held
+	newest, held := n.newest, n.hasContent
 	n.mu.Unlock()
 	if newest == nil || newest.ID != id {
 		return nil, nil, fault.New(fault.NotFound, "node.snapshots", "The snapshot was replaced by a newer one.")
 	}
 	meta := *newest
-	file, err := n.hold(&meta, held)
+	file, err := n.openContent(&meta, held)
 	if err != nil {
 		return nil, nil, err
 	}
 	if meta.Size, err = file.Size(); err != nil {
-		return nil, nil, errors.Join(folderFault(err, n.contents.dir), file.Close())
+		return nil, nil, errors.Join(folderError(err, n.files.dir), file.Close())
 	}
 	return &meta, file, nil
 }
 
-// hold opens the file with a snapshot's content, which is made for the moment where there is none.
-func (n *snapshots) hold(meta *raft.SnapshotMeta, held bool) (content, error) {
+// openContent opens the file with a snapshot's content, spooling a temporary one if there is none.
+func (n *snapshotStore) openContent(meta *raft.SnapshotMeta, held bool) (snapshotFile, error) {
 	if !held {
 		return n.spool(meta.Index)
 	}
-	file, err := n.contents.open(meta.ID)
+	file, err := n.files.open(meta.ID)
 	if err != nil {
-		return nil, folderFault(err, n.contents.dir)
+		return nil, folderError(err, n.files.dir)
 	}
 	return file, nil
 }
 
 // spool writes the database's content to a file, because raft has to know its size before it sends it.
-func (n *snapshots) spool(from uint64) (content, error) {
-	snapshot, err := n.store.Snapshot(n.life)
+func (n *snapshotStore) spool(from uint64) (snapshotFile, error) {
+	snapshot, err := n.store.Snapshot(n.lifetime)
 	if err != nil {
 		return nil, err
 	}
@@ -257,22 +259,22 @@ func (n *snapshots) spool(from uint64) (content, error) {
 	if snapshot.Position().Index < from {
 		return nil, fault.New(fault.Corrupt, "node.snapshots", "This node's data is older than its log. Remove the node from the cluster and add it again.")
 	}
-	file, err := n.contents.create("stream")
+	file, err := n.files.createTemp("stream")
 	if err != nil {
-		return nil, folderFault(err, n.contents.dir)
+		return nil, folderError(err, n.files.dir)
 	}
 	_, err = snapshot.WriteTo(file)
 	if err == nil {
 		_, err = file.Seek(0, io.SeekStart)
 	}
 	if err != nil {
-		return nil, errors.Join(err, spooled{file}.Close())
+		return nil, errors.Join(err, spooledFile{file}.Close())
 	}
-	return spooled{file}, nil
+	return spooledFile{file}, nil
 }
 
-// spooled is a file that goes when it is closed.
-type spooled struct{ content }
+// spooledFile is a temporary file that is removed when it is closed.
+type spooledFile struct{ snapshotFile }
 
 // Close closes and removes the file.
-func (f spooled) Close() error { return errors.Join(f.content.Close(), os.Remove(f.Name())) }
+func (f spooledFile) Close() error { return errors.Join(f.snapshotFile.Close(), os.Remove(f.Name())) }

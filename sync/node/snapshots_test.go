@@ -20,7 +20,7 @@ import (
 type noStream struct{ raft.StreamLayer }
 
 // received is a member that was handed a state at the index 5, whose content goes up to the entry 9, and that stopped before any entry followed.
-func received(t *testing.T, logs []*raft.Log, key []byte) (*Node, *machine) {
+func received(t *testing.T, logs []*raft.Log, key []byte) (*Node, *stateMachine) {
 	t.Helper()
 	leader := newMachine(t)
 	leader.ApplyBatch(logs[:9])
@@ -58,7 +58,7 @@ func received(t *testing.T, logs []*raft.Log, key []byte) (*Node, *machine) {
 }
 
 // restore takes the received state over as raft does.
-func restore(t *testing.T, m *machine) {
+func restore(t *testing.T, m *stateMachine) {
 	t.Helper()
 	_, content, err := m.snapshots.Open(m.snapshots.newest.ID)
 	if err != nil {
@@ -76,9 +76,9 @@ func TestAMemberThatStopsAfterItWasHandedANewerStateStartsAgain(t *testing.T) {
 	for i, data := range agreedEntries(t, 10) {
 		logs = append(logs, &raft.Log{Index: uint64(i + 1), Term: 1, Data: data})
 	}
-	for name, stop := range map[string]func(*machine){
-		"before the content is taken over": func(*machine) {},
-		"before that is noted": func(m *machine) {
+	for name, stop := range map[string]func(*stateMachine){
+		"before the content is taken over": func(*stateMachine) {},
+		"before that is noted": func(m *stateMachine) {
 			_, content, err := m.snapshots.Open(m.snapshots.newest.ID)
 			if err == nil {
 				err = errors.Join(m.store.Restore(t.Context(), content), content.Close())
@@ -87,7 +87,7 @@ func TestAMemberThatStopsAfterItWasHandedANewerStateStartsAgain(t *testing.T) {
 				t.Fatal(err)
 			}
 		},
-		"before an entry follows": func(m *machine) { restore(t, m) },
+		"before an entry follows": func(m *stateMachine) { restore(t, m) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			n, m := received(t, logs, nil)
@@ -97,11 +97,11 @@ func TestAMemberThatStopsAfterItWasHandedANewerStateStartsAgain(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				if err := n.check(t.Context(), again); err != nil {
+				if err := n.reconcileLogAndStore(t.Context(), again); err != nil {
 					t.Fatal(err)
 				}
-				if again.held || m.store.RaftPosition().Index != 9 {
-					t.Errorf("held %v, at %+v", again.held, m.store.RaftPosition())
+				if again.hasContent || m.store.RaftPosition().Index != 9 {
+					t.Errorf("held %v, at %+v", again.hasContent, m.store.RaftPosition())
 				}
 			}
 			m.last = store.RaftPosition{Index: 9, Term: 1}
@@ -110,7 +110,7 @@ func TestAMemberThatStopsAfterItWasHandedANewerStateStartsAgain(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if err := n.check(t.Context(), again); !fault.Is(err, fault.Corrupt) {
+			if err := n.reconcileLogAndStore(t.Context(), again); !fault.Is(err, fault.Corrupt) {
 				t.Errorf("the log lacks an entry that the data has: %v", err)
 			}
 		})
@@ -142,7 +142,7 @@ func TestAStateThatTravelsIsSealedOnTheDisk(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if err := n.check(t.Context(), again); (err != nil) != (c.received != nil && !bytes.Equal(c.received, c.now)) {
+			if err := n.reconcileLogAndStore(t.Context(), again); (err != nil) != (c.received != nil && !bytes.Equal(c.received, c.now)) {
 				t.Fatal(err)
 			} else if err != nil {
 				if !fault.Is(err, fault.Corrupt) {
@@ -175,7 +175,7 @@ func TestAStateThatTravelsIsSealedOnTheDisk(t *testing.T) {
 }
 
 // marked closes a snapshot of the node's own, as raft does now and then on a goroutine of its own.
-func marked(t *testing.T, s *snapshots, index uint64) error {
+func marked(t *testing.T, s *snapshotStore, index uint64) error {
 	t.Helper()
 	own, err := s.Create(raft.SnapshotVersionMax, index, 1, raft.Configuration{}, 1, nil)
 	if err != nil {

@@ -24,19 +24,19 @@ const (
 	// A snapshot costs one sync of the database, so the log is kept short: bbolt's file never shrinks while it is open.
 	snapshotEntries  = 512
 	snapshotInterval = 10 * time.Second
-	// trailingEntries is how far a member may be behind without a transfer of the whole state; a member that takes one over must still find what came
-	// meanwhile.
+	// trailingEntries is how far a member may lag without needing a snapshot. A member that installs one must still find the entries
+	// added meanwhile.
 	trailingEntries         = 2048
 	trailingEntriesEmbedded = 64
 	// cachedEntries is how many entries are kept in memory for followers.
 	cachedEntries = 128
-	// transferTime bounds one step of a transfer between nodes; a snapshot gets it anew for every 256 KiB.
-	transferTime = 10 * time.Second
-	poolSize     = 3
-	appendMax    = 256 // entries in one message to a follower
-	// standBack is how many times longer a node whose data is older than its log waits before it stands for election. It can bring nobody up to date, and once its
-	// term is in the logs of other such nodes, one that is whole can no longer win their votes.
-	standBack = 20
+	// transferTimeout bounds one step of a transfer between nodes. A snapshot gets it again for every 256 KiB.
+	transferTimeout = 10 * time.Second
+	poolSize        = 3
+	appendMax       = 256 // entries in one message to a follower
+	// electionDelayFactor multiplies the election timeout of a node whose data is older than its log. It cannot bring others up to
+	// date, and once its term is in the logs of other such nodes, an intact node can no longer win their votes.
+	electionDelayFactor = 20
 )
 
 const (
@@ -44,82 +44,84 @@ const (
 	embeddedAddress = raft.ServerAddress("embedded")
 )
 
-// start opens the log and brings raft up on it.
+// start opens the log and starts Raft. If the log must be replaced, it salvages it, sets it aside and starts a new one.
 func (n *Node) start(ctx context.Context) error {
 	if err := os.MkdirAll(n.cfg.Dir, folderMode); err != nil {
-		return folderFault(err, n.cfg.Dir)
+		return folderError(err, n.cfg.Dir)
 	}
 	err := n.open(ctx)
-	if !errors.Is(err, errBegin) {
+	if !errors.Is(err, errNeedNewLog) {
 		return err
 	}
 	if errors.Is(err, errDamaged) {
-		n.rescue(ctx)
+		n.salvageDamagedLog(ctx)
 	}
-	if err := n.setAside(); err != nil {
+	if err := n.setLogAside(); err != nil {
 		return err
 	}
 	return n.open(ctx)
 }
 
-// errBegin says that an embedded group cannot go on from its log, which nobody else needs, and begins a new one where the store stands.
-var errBegin = errors.New("the log does not fit the store")
+// errNeedNewLog reports that the only member cannot continue from its log. No other node needs that log, so a new one starts at the
+// store's position.
+var errNeedNewLog = errors.New("the log does not fit the store")
 
+// open opens and verifies the log and starts Raft on it. On failure it closes what it opened.
 func (n *Node) open(ctx context.Context) (err error) {
 	if n.log, err = raftlog.Open(filepath.Join(n.cfg.Dir, logName)); err != nil {
-		return n.replaceDamaged(err)
+		return n.tolerateDamageIfSole(err)
 	}
-	if err = n.replaceDamaged(n.log.Verify()); err == nil {
-		n.entries, err = logOf(n.log, n.cfg.Key) // a wrong key is no damage
+	if err = n.tolerateDamageIfSole(n.log.Verify()); err == nil {
+		n.entries, err = newLogStore(n.log, n.cfg.Key) // a wrong key does not count as damage
 	}
 	if err == nil {
-		err = n.openOn(ctx)
+		err = n.startRaft(ctx)
 	}
 	if err != nil {
-		if n.wire != nil {
-			err = errors.Join(err, n.wire.Close())
+		if n.transport != nil {
+			err = errors.Join(err, n.transport.Close())
 		}
 		return errors.Join(err, n.log.Close())
 	}
 	return nil
 }
 
-func (n *Node) openOn(ctx context.Context) error {
-	snapshots, err := openSnapshots(n.life, n.cfg.Dir, n.cfg.Key, n.cfg.Store)
+// startRaft checks the opened log against the snapshots and the store, bootstraps if needed, and starts Raft.
+func (n *Node) startRaft(ctx context.Context) error {
+	snapshots, err := openSnapshots(n.lifetime, n.cfg.Dir, n.cfg.Key, n.cfg.Store)
 	if err == nil {
-		err = n.forgetHalfFounded(snapshots)
+		err = n.undoPartialBootstrap(snapshots)
 	}
 	if err == nil {
 		err = n.checkLog(snapshots)
 	}
 	if err == nil {
-		err = n.check(ctx, snapshots)
+		err = n.reconcileLogAndStore(ctx, snapshots)
 	}
 	if err != nil {
-		return n.replaceDamaged(err)
+		return n.tolerateDamageIfSole(err)
 	}
-	n.wire, err = n.newWire()
+	n.transport, err = n.newTransport()
 	if err != nil {
 		return err
 	}
-	n.local = n.wire.LocalAddr()
-	n.machine = &machine{store: n.cfg.Store, log: n.cfg.Log, snapshots: snapshots, formats: n.cfg.Formats, life: n.life, last: n.cfg.Store.RaftPosition()}
-	if n.behind {
-		n.machine.stop(partedFault())
+	n.local = n.transport.LocalAddr()
+	n.machine = &stateMachine{store: n.cfg.Store, log: n.cfg.Log, snapshots: snapshots, formats: n.cfg.Formats, lifetime: n.lifetime, last: n.cfg.Store.RaftPosition()}
+	if n.storeBehindLog {
+		n.machine.setHalted(divergedError())
 	}
-	if err := n.found(snapshots); err != nil {
+	if err := n.bootstrapIfNeeded(snapshots); err != nil {
 		return err
 	}
 	if n.raft, err = n.newRaft(snapshots); err != nil {
 		return err
 	}
-	return n.kick()
+	return n.triggerElection()
 }
 
-// forgetHalfFounded takes back what a founding that was interrupted has written: a term, and nothing to which it belongs. Nobody can have been given a vote in
-// it.
-func (n *Node) forgetHalfFounded(snapshots *snapshots) error {
-	if !n.Embedded() && !n.cfg.Bootstrap && !n.alone {
+// undoPartialBootstrap resets the term that an interrupted bootstrap wrote without any entry. No vote can have been cast in it.
+func (n *Node) undoPartialBootstrap(snapshots *snapshotStore) error {
+	if !n.Embedded() && !n.cfg.Bootstrap && !n.soleMember {
 		return nil
 	}
 	last, err := n.log.LastIndex()
@@ -129,8 +131,8 @@ func (n *Node) forgetHalfFounded(snapshots *snapshots) error {
 	return n.log.SetUint64([]byte(keyTerm), 0)
 }
 
-// check compares what the log and the store have seen. raft itself would trust the log blindly.
-func (n *Node) check(ctx context.Context, snapshots *snapshots) error {
+// reconcileLogAndStore compares the positions of the log and the store, because Raft would trust the log blindly.
+func (n *Node) reconcileLogAndStore(ctx context.Context, snapshots *snapshotStore) error {
 	position := n.cfg.Store.RaftPosition().Index
 	last, err := n.log.LastIndex()
 	if err != nil {
@@ -142,38 +144,39 @@ func (n *Node) check(ctx context.Context, snapshots *snapshots) error {
 	}
 	if newest := snapshots.newest; newest != nil {
 		last = max(last, newest.Index)
-		if position < newest.Index && snapshots.held {
-			return n.takeOver(ctx, snapshots)
+		if position < newest.Index && snapshots.hasContent {
+			return n.finishInterruptedRestore(ctx, snapshots)
 		}
 		if position < newest.Index {
-			return n.fallBehind(newest)
+			return n.handleStoreBehindLog(newest)
 		}
-		snapshots.settle() // a crash came after the content was taken over and before that was noted
+		snapshots.markRestored() // in case a crash came after the content was restored and before that was recorded
 	}
 	switch {
 	case known && last < position && position > snapshots.ahead:
-		return n.unfit("This node's log is older than its data, as after restoring a part of its folder.")
-	case !known && position > 0 && !n.cfg.Bootstrap && !n.alone && !n.Embedded():
+		return n.logMismatchError("This node's log is older than its data, as after restoring a part of its folder.")
+	case !known && position > 0 && !n.cfg.Bootstrap && !n.soleMember && !n.Embedded():
 		return fault.New(fault.Conflict, "node.New", "This data folder belonged to another group of nodes. Let the node join with an empty folder.")
 	}
 	return nil
 }
 
-// fallBehind is for a node whose data is older than its log, as after a disk failure. Its log is whole, so its vote still counts, and the group may need it: it
-// goes on as a member that applies nothing, until the others can do without it. Where there are no others, the log gives what it has.
-func (n *Node) fallBehind(newest *raft.SnapshotMeta) error {
-	if others, err := n.hasOthers(newest); err != nil || others {
-		n.behind = true
+// handleStoreBehindLog handles a node whose data is older than its log, as after a disk failure. Its log is intact, so its vote still
+// counts and may be needed: it stays a member that applies nothing until the others can do without it. If there are no others, the log
+// is salvaged and replaced.
+func (n *Node) handleStoreBehindLog(newest *raft.SnapshotMeta) error {
+	if others, err := n.hasOtherMembers(newest); err != nil || others {
+		n.storeBehindLog = true
 		return err
 	}
-	applied, err := salvageLog(n.life, n.entries, n.cfg.Store)
+	applied, err := salvageLog(n.lifetime, n.entries, n.cfg.Store)
 	n.cfg.Log.Warn("This group of one begins a new log, behind what its data and the old log hold.", "entries", applied, "error", err)
-	n.alone = true
-	return errBegin
+	n.soleMember = true
+	return errNeedNewLog
 }
 
-// hasOthers reports whether the group had other members when this one last heard of it.
-func (n *Node) hasOthers(newest *raft.SnapshotMeta) (bool, error) {
+// hasOtherMembers reports whether the last known Raft configuration has other members.
+func (n *Node) hasOtherMembers(newest *raft.SnapshotMeta) (bool, error) {
 	if n.Embedded() {
 		return false, nil
 	}
@@ -198,11 +201,12 @@ func (n *Node) hasOthers(newest *raft.SnapshotMeta) (bool, error) {
 	return len(members.Servers) > 1, nil
 }
 
-// unfit is the fault of a node that must not vote any more; an embedded group has nobody to mislead.
-func (n *Node) unfit(what string) error {
+// logMismatchError returns the error for a node that must no longer vote. An embedded cluster has no one to mislead and starts a new
+// log instead.
+func (n *Node) logMismatchError(what string) error {
 	if n.Embedded() {
 		n.cfg.Log.Warn("The embedded group begins a new log.", "reason", what)
-		return errBegin
+		return errNeedNewLog
 	}
 	return fault.New(
 		fault.Corrupt,
@@ -211,8 +215,8 @@ func (n *Node) unfit(what string) error {
 	)
 }
 
-// takeOver finishes what a crash interrupted: a snapshot was received and not restored yet.
-func (n *Node) takeOver(ctx context.Context, snapshots *snapshots) error {
+// finishInterruptedRestore restores a snapshot that was received before a crash.
+func (n *Node) finishInterruptedRestore(ctx context.Context, snapshots *snapshotStore) error {
 	_, content, err := snapshots.Open(snapshots.newest.ID)
 	if err != nil {
 		return err
@@ -224,91 +228,91 @@ func (n *Node) takeOver(ctx context.Context, snapshots *snapshots) error {
 	if err := n.cfg.Store.Sync(); err != nil {
 		return err
 	}
-	snapshots.settle()
+	snapshots.markRestored()
 	return nil
 }
 
-// setAside moves the log and the mark of an embedded group out of the way.
-func (n *Node) setAside() error {
+// setLogAside renames the log and the snapshot mark so that new ones can be created.
+func (n *Node) setLogAside() error {
 	mark := asideSuffix + n.cfg.Wall().UTC().Format("20060102T150405")
 	for _, name := range []string{logName, markName} {
 		path := filepath.Join(n.cfg.Dir, name)
 		if err := diskfile.Rename(path, path+mark); err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return folderFault(err, n.cfg.Dir)
+			return folderError(err, n.cfg.Dir)
 		}
 	}
 	return nil
 }
 
-func (n *Node) newWire() (wire, error) {
+func (n *Node) newTransport() (closableTransport, error) {
 	if n.Embedded() {
 		_, inMemory := raft.NewInmemTransport(embeddedAddress)
 		return inMemory, nil
 	}
 	return raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
-		Stream: n.cfg.Stream, MaxPool: poolSize, Timeout: transferTime, Logger: newQuiet(n.life, n.cfg.Log, n.cfg.Wall), MsgpackUseNewTimeFormat: true,
+		Stream: n.cfg.Stream, MaxPool: poolSize, Timeout: transferTimeout, Logger: newRaftLogger(n.lifetime, n.cfg.Log, n.cfg.Wall), MsgpackUseNewTimeFormat: true,
 	}), nil
 }
 
-func (n *Node) config() *raft.Config {
+func (n *Node) raftConfig() *raft.Config {
 	c := raft.DefaultConfig()
 	c.LocalID = raft.ServerID(n.cfg.Device.String())
-	c.Logger = newQuiet(n.life, n.cfg.Log, n.cfg.Wall)
+	c.Logger = newRaftLogger(n.lifetime, n.cfg.Log, n.cfg.Wall)
 	c.HeartbeatTimeout, c.ElectionTimeout, c.LeaderLeaseTimeout = n.cfg.Timing.Heartbeat, n.cfg.Timing.Heartbeat, n.cfg.Timing.Lease
-	if n.behind {
-		c.HeartbeatTimeout, c.ElectionTimeout = standBack*c.HeartbeatTimeout, standBack*c.ElectionTimeout
+	if n.storeBehindLog {
+		c.HeartbeatTimeout, c.ElectionTimeout = electionDelayFactor*c.HeartbeatTimeout, electionDelayFactor*c.ElectionTimeout
 	}
 	c.SnapshotThreshold, c.SnapshotInterval, c.TrailingLogs = snapshotEntries, snapshotInterval, trailingEntries
 	c.MaxAppendEntries = appendMax
-	c.NoSnapshotRestoreOnStart = true // check has compared the two
+	c.NoSnapshotRestoreOnStart = true // reconcileLogAndStore has done it
 	c.NoLegacyTelemetry = true
 	if n.Embedded() {
 		c.HeartbeatTimeout, c.ElectionTimeout, c.LeaderLeaseTimeout = 5*time.Second, 5*time.Second, 5*time.Second
 		c.TrailingLogs = trailingEntriesEmbedded
 	}
-	if n.cfg.Trailing > 0 {
-		c.TrailingLogs = n.cfg.Trailing
+	if n.cfg.TrailingEntries > 0 {
+		c.TrailingLogs = n.cfg.TrailingEntries
 	}
 	return c
 }
 
-// found makes the first state of a group of one, where there is none and one is wanted. A store that has been in a group before goes on counting where it
-// stands.
-func (n *Node) found(snapshots *snapshots) error {
+// bootstrapIfNeeded creates the initial state of a one-member Raft cluster, if there is none and one is wanted. A store that was in a
+// cluster before continues from its position.
+func (n *Node) bootstrapIfNeeded(snapshots *snapshotStore) error {
 	known, err := raft.HasExistingState(n.entries, n.log, snapshots)
-	if err != nil || known || !n.Embedded() && !n.cfg.Bootstrap && !n.alone {
+	if err != nil || known || !n.Embedded() && !n.cfg.Bootstrap && !n.soleMember {
 		return err
 	}
 	self := raft.Configuration{Servers: []raft.Server{{ID: raft.ServerID(n.cfg.Device.String()), Address: n.local}}}
-	at, err := n.begins()
+	at, err := n.initialPosition()
 	if err != nil {
 		return err
 	}
 	n.machine.last = at
 	if at.Index == 0 {
-		return raft.BootstrapCluster(n.config(), n.entries, n.log, snapshots, n.wire, self)
+		return raft.BootstrapCluster(n.raftConfig(), n.entries, n.log, snapshots, n.transport, self)
 	}
 	if err := n.log.SetUint64([]byte(keyTerm), max(at.Term, 1)); err != nil {
 		return err
 	}
-	return snapshots.put(&raft.SnapshotMeta{
+	return snapshots.setNewest(&raft.SnapshotMeta{
 		Version: raft.SnapshotVersionMax, ID: fmt.Sprintf("%d-%d", at.Term, at.Index), Index: at.Index, Term: at.Term,
 		Configuration: self, ConfigurationIndex: at.Index,
 	}, false)
 }
 
-// begins gives where a new group's log goes on. State that came by sessions, as a desktop's, is what the log begins behind: members that are added must take it
-// over whole.
-func (n *Node) begins() (store.RaftPosition, error) {
+// initialPosition returns the position after which a new cluster's log starts. State that arrived through sessions, as on a desktop, is
+// placed before the log, so that new members must get it as a snapshot.
+func (n *Node) initialPosition() (store.RaftPosition, error) {
 	at := n.cfg.Store.RaftPosition()
 	if at.Index > 0 || len(n.cfg.Store.Frontiers()) == 0 {
 		return at, nil
 	}
 	at = store.RaftPosition{Index: 1, Term: 1}
-	return at, n.cfg.Store.NotePosition(n.life, at)
+	return at, n.cfg.Store.NotePosition(n.lifetime, at)
 }
 
-func (n *Node) newRaft(snapshots *snapshots) (r *raft.Raft, err error) {
+func (n *Node) newRaft(snapshots *snapshotStore) (r *raft.Raft, err error) {
 	defer func() {
 		if p := recover(); p != nil {
 			err = fault.Newf(fault.Corrupt, "node.New", "The node's log cannot be used: %v. Remove the node from the cluster and add it again.", p)
@@ -318,12 +322,12 @@ func (n *Node) newRaft(snapshots *snapshots) (r *raft.Raft, err error) {
 	if err != nil {
 		return nil, err
 	}
-	return raft.NewRaft(n.config(), n.machine, cache, n.log, snapshots, n.wire)
+	return raft.NewRaft(n.raftConfig(), n.machine, cache, n.log, snapshots, n.transport)
 }
 
-// kick makes an embedded group elect itself at once: its times are long, so that it costs nothing while nobody works.
-func (n *Node) kick() error {
-	own, embedded := n.wire.(*raft.InmemTransport)
+// triggerElection makes an embedded cluster elect itself at once. Its timeouts are long so that it costs nothing while idle.
+func (n *Node) triggerElection() error {
+	own, embedded := n.transport.(*raft.InmemTransport)
 	if !embedded {
 		return nil
 	}

@@ -1,7 +1,7 @@
 package session
 
-// Alert is a node's warning about a restore from an old copy. It is only shown to people: nothing is decided by it. It travels in Hello and
-// Progress under keys that earlier releases ignore.
+// Alert is a node's warning about a restore from an old copy. It is only displayed and never affects a decision. It is sent in Hello
+// and Progress under keys that earlier releases ignore.
 type Alert uint64
 
 // The alerts. Where nodes disagree, the highest one is shown. Numbers are only ever appended.
@@ -13,16 +13,16 @@ const (
 	AlertNodesApart Alert = 4 // commits are missing, and the nodes also differ from each other
 )
 
-// alert gives what this side reports now, and notes that the peer is told.
-func (s *Session) alert() Alert {
+// reportAlert returns this side's current alert and records it as sent to the peer.
+func (s *Session) reportAlert() Alert {
 	if s.cfg.Alert != nil {
 		s.sentAlert = s.cfg.Alert()
 	}
 	return s.sentAlert
 }
 
-// takeAlert passes on a node's alert. A desktop cannot raise one.
-func (s *Session) takeAlert(alert Alert) {
+// handleAlert records the peer's alert and passes it on if the peer is a node. A desktop cannot raise one.
+func (s *Session) handleAlert(alert Alert) {
 	s.peer.Alert = alert
 	if s.cfg.Trusted && s.cfg.Alerted != nil {
 		s.cfg.Alerted(alert)

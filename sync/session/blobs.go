@@ -13,103 +13,106 @@ import (
 )
 
 const (
-	// blobsAtOnce is how many blobs one session fetches at a time; it serves twice as many to allow for what is under way.
-	blobsAtOnce = 4
-	// blobsLookedAt is how many of the wanted blobs are looked at for one that no other session fetches.
-	blobsLookedAt = 64
-	// blobsOwedMax bounds the blobs that a peer is told of when they arrive.
-	blobsOwedMax = 4096
+	// concurrentBlobsMax is how many blobs one session fetches at a time. It serves twice as many, to allow for messages in flight.
+	concurrentBlobsMax = 4
+	// blobCandidatesMax is how many wanted blobs are examined to find one that no other session is fetching.
+	blobCandidatesMax = 64
+	// missingBlobsMax bounds the blobs that a session remembers as missing, on either side.
+	missingBlobsMax = 4096
 )
 
-// fetch is a blob that the peer was asked for.
-type fetch struct {
-	from uint64 // what was here when it was asked for; the rest is the peer's
-	idle bool   // it is no longer needed, or there is no room: the rest is passed over
+// blobDownload is a blob that was requested from the peer.
+type blobDownload struct {
+	from    uint64 // bytes already stored when it was requested; the peer sends the rest
+	discard bool   // the remaining chunks are ignored: the blob is no longer needed, or there is no room
 }
 
-// upload is a blob that the peer asked for; Offset is that of the next chunk.
-type upload struct {
+// blobUpload is a blob that the peer requested. Offset is that of the next chunk.
+type blobUpload struct {
 	BlobWant
-	checked bool // the file was compared with its hash
+	verified bool // the file has been checked against its hash
 }
 
-// wantBlobs asks the peer for files that held edits name and that are not here.
-func (s *Session) wantBlobs() {
-	if s.cfg.Blobs == nil || len(s.fetching) >= blobsAtOnce {
+// requestBlobs asks the peer for blobs that stored edits refer to and that are missing here.
+func (s *Session) requestBlobs() {
+	if s.cfg.Blobs == nil || len(s.downloads) >= concurrentBlobsMax {
 		return
 	}
-	for _, hash := range s.cfg.Blobs.Wanted(blobsLookedAt + len(s.lacking)) {
-		if len(s.fetching) >= blobsAtOnce {
+	for _, hash := range s.cfg.Blobs.Wanted(blobCandidatesMax + len(s.peerLacks)) {
+		if len(s.downloads) >= concurrentBlobsMax {
 			return
 		}
-		if s.fetching[hash] != nil || s.lacking[hash] || !s.cfg.Claims.take(blobClaim(hash)) {
+		if s.downloads[hash] != nil || s.peerLacks[hash] || !s.cfg.Claims.tryAcquire(blobClaimKey(hash)) {
 			continue
 		}
 		from := uint64(s.cfg.Blobs.Partial(hash))
-		s.fetching[hash] = &fetch{from: from}
-		s.controls = append(s.controls, &BlobWant{Hash: hash, Offset: from})
+		s.downloads[hash] = &blobDownload{from: from}
+		s.controlQueue = append(s.controlQueue, &BlobWant{Hash: hash, Offset: from})
 	}
 }
 
-func (s *Session) takeBlobWant(m *BlobWant) error {
-	if len(s.serving) >= 2*blobsAtOnce {
+// handleBlobWant queues a requested blob for sending, or replies that it is missing.
+func (s *Session) handleBlobWant(m *BlobWant) error {
+	if len(s.uploads) >= 2*concurrentBlobsMax {
 		return violation("session.BlobWant", "too many files are wanted at once")
 	}
 	if s.cfg.Blobs == nil || !s.cfg.Blobs.Has(m.Hash) {
-		s.tellMissing(m.Hash)
+		s.reportBlobMissing(m.Hash)
 		return nil
 	}
-	s.serving = append(s.serving, upload{BlobWant: *m})
+	s.uploads = append(s.uploads, blobUpload{BlobWant: *m})
 	return nil
 }
 
-// tellMissing tells the peer that a blob is not here; it is told again when the blob arrives.
-func (s *Session) tellMissing(hash record.Hash) {
-	if len(s.owed) < blobsOwedMax {
-		s.owed[hash] = true
+// reportBlobMissing tells the peer that a blob is not stored here, and remembers to announce the blob when it arrives.
+func (s *Session) reportBlobMissing(hash record.Hash) {
+	if len(s.blobsToAnnounce) < missingBlobsMax {
+		s.blobsToAnnounce[hash] = true
 	}
-	s.controls = append(s.controls, &BlobChunk{Hash: hash, Missing: true})
+	s.controlQueue = append(s.controlQueue, &BlobChunk{Hash: hash, Missing: true})
 }
 
-// fillBlobs gives chunks of the files that the peer wants, until the window is full, and tells of those that have arrived here meanwhile.
-func (s *Session) fillBlobs() ([]Message, error) {
+// nextBlobMessages announces requested blobs that have arrived since, and returns chunks of the requested blobs until the send window
+// is full.
+func (s *Session) nextBlobMessages() ([]Message, error) {
 	if s.cfg.Blobs == nil {
 		return nil, nil
 	}
 	var out []Message
-	for _, hash := range slices.SortedFunc(maps.Keys(s.owed), func(a, b record.Hash) int { return bytes.Compare(a[:], b[:]) }) {
+	for _, hash := range slices.SortedFunc(maps.Keys(s.blobsToAnnounce), func(a, b record.Hash) int { return bytes.Compare(a[:], b[:]) }) {
 		if s.cfg.Blobs.Has(hash) {
-			delete(s.owed, hash)
+			delete(s.blobsToAnnounce, hash)
 			out = append(out, &BlobHave{Hash: hash})
 		}
 	}
-	for len(s.serving) > 0 && s.flightBytes < windowBytes {
-		want := &s.serving[0]
-		chunk, err := s.chunk(want)
-		if fault.Is(err, fault.Corrupt) || fault.Is(err, fault.NotFound) { // a damaged file is as good as none
+	for len(s.uploads) > 0 && s.inFlightBytes < windowBytes {
+		want := &s.uploads[0]
+		chunk, err := s.readChunk(want)
+		if fault.Is(err, fault.Corrupt) || fault.Is(err, fault.NotFound) { // a damaged file counts as missing
 			s.cfg.Log.Warn("a file on this device is damaged or gone", "hash", want.Hash, "error", err)
 			if s.cfg.Blobs.Has(want.Hash) { // it could not be set aside, so it must not be announced as arrived
-				s.controls = append(s.controls, &BlobChunk{Hash: want.Hash, Missing: true})
+				s.controlQueue = append(s.controlQueue, &BlobChunk{Hash: want.Hash, Missing: true})
 			} else {
-				s.tellMissing(want.Hash)
+				s.reportBlobMissing(want.Hash)
 			}
-			s.serving = s.serving[1:]
+			s.uploads = s.uploads[1:]
 			continue
 		}
 		if err != nil {
 			return nil, err
 		}
 		out = append(out, chunk)
-		s.launch(len(chunk.Bytes))
+		s.trackInFlight(len(chunk.Bytes))
 		want.Offset += uint64(len(chunk.Bytes))
 		if want.Offset >= chunk.Total {
-			s.serving = s.serving[1:]
+			s.uploads = s.uploads[1:]
 		}
 	}
 	return out, nil
 }
 
-func (s *Session) chunk(want *upload) (*BlobChunk, error) {
+// readChunk reads the next chunk of an upload. The file is checked against its hash only for the first chunk.
+func (s *Session) readChunk(want *blobUpload) (*BlobChunk, error) {
 	size, err := s.cfg.Blobs.Size(want.Hash)
 	if err != nil {
 		return nil, err
@@ -117,10 +120,10 @@ func (s *Session) chunk(want *upload) (*BlobChunk, error) {
 	m := &BlobChunk{Hash: want.Hash, Offset: min(want.Offset, uint64(size)), Total: uint64(size)}
 	m.Bytes = make([]byte, min(m.Total-m.Offset, limit.BlobChunkBytes))
 	open := s.cfg.Blobs.Open
-	if want.checked {
+	if want.verified {
 		open = s.cfg.Blobs.Reopen
 	}
-	want.checked = true
+	want.verified = true
 	file, err := open(want.Hash)
 	if err != nil {
 		return nil, err
@@ -133,90 +136,93 @@ func (s *Session) chunk(want *upload) (*BlobChunk, error) {
 	return m, err
 }
 
-func (s *Session) takeBlobChunk(ctx context.Context, m *BlobChunk) error {
-	if s.lacking[m.Hash] && !m.Missing {
-		s.taken++ // the rest of one that was given up
+// handleBlobChunk stores a chunk of a requested blob. A corrupt blob or a full disk ends that download but not the session.
+func (s *Session) handleBlobChunk(ctx context.Context, m *BlobChunk) error {
+	if s.peerLacks[m.Hash] && !m.Missing {
+		s.receivedCount++ // the rest of an abandoned download
 		return nil
 	}
-	asked := s.fetching[m.Hash]
-	if asked == nil {
+	download := s.downloads[m.Hash]
+	if download == nil {
 		return violation("session.BlobChunk", "a file came that was not asked for")
 	}
 	if m.Missing {
-		s.fetched(m.Hash)
-		s.lack(m.Hash)
+		s.endDownload(m.Hash)
+		s.notePeerLacksBlob(m.Hash)
 		return nil
 	}
-	s.taken++
+	s.receivedCount++
 	last := m.Offset+uint64(len(m.Bytes)) == m.Total
-	if asked.idle {
+	if download.discard {
 		if last {
-			delete(s.fetching, m.Hash)
+			delete(s.downloads, m.Hash)
 		}
 		return nil
 	}
 	done, err := s.cfg.Blobs.WriteChunk(ctx, m.Hash, int64(m.Offset), int64(m.Total), m.Bytes)
 	switch {
-	case fault.Is(err, fault.Corrupt) && asked.from > 0:
-		// The first part came from somebody else and may have been the wrong one: this peer is asked for the whole.
+	case fault.Is(err, fault.Corrupt) && download.from > 0:
+		// The first part came from another peer and may have been the corrupt one, so this peer will be asked for the whole blob.
 		s.cfg.Log.Warn("a file that came in parts is not what it should be", "peer", s.peer.Device, "hash", m.Hash)
-		s.idle(m.Hash, asked, last)
+		s.stopDownload(m.Hash, download, last)
 	case fault.Is(err, fault.Corrupt), fault.Is(err, fault.Invalid), err == nil && !done && last:
-		// The peer's copy is damaged, or not what its name says. Another peer may hold a good one.
+		// The peer's copy does not match its hash. Another peer may hold a good one.
 		s.cfg.Log.Warn("a file from a peer is not what it should be", "peer", s.peer.Device, "hash", m.Hash)
-		s.lack(m.Hash)
-		s.fetched(m.Hash)
+		s.notePeerLacksBlob(m.Hash)
+		s.endDownload(m.Hash)
 	case fault.Is(err, fault.DiskFull):
-		// Edits still find room where files do not, so the session goes on without them.
+		// Edits may still fit where files do not, so the session continues without the file.
 		s.cfg.Log.Warn("there is no room for a file from a peer", "hash", m.Hash)
-		s.idle(m.Hash, asked, last)
-	case fault.Is(err, fault.Forbidden): // it was removed for good while it was on its way
-		s.idle(m.Hash, asked, last)
+		s.stopDownload(m.Hash, download, last)
+	case fault.Is(err, fault.Forbidden): // it was erased during the transfer
+		s.stopDownload(m.Hash, download, last)
 	case err != nil:
 		return err
 	case done:
-		s.idle(m.Hash, asked, last)
-		s.holds(m.Hash)
-		s.controls = append(s.controls, &BlobHave{Hash: m.Hash})
+		s.stopDownload(m.Hash, download, last)
+		s.notePeerHasBlob(m.Hash)
+		s.controlQueue = append(s.controlQueue, &BlobHave{Hash: m.Hash})
 	}
 	return nil
 }
 
-// idle lets go of a file that another session may fetch; what is still under way of it is passed over.
-func (s *Session) idle(hash record.Hash, asked *fetch, last bool) {
-	s.fetched(hash)
+// stopDownload releases a blob so that another session may fetch it. Unless this was the last chunk, the remaining ones are ignored.
+func (s *Session) stopDownload(hash record.Hash, asked *blobDownload, last bool) {
+	s.endDownload(hash)
 	if !last {
-		asked.idle = true
-		s.fetching[hash] = asked
+		asked.discard = true
+		s.downloads[hash] = asked
 	}
 }
 
-// holds takes note that the peer holds a file.
-func (s *Session) holds(hash record.Hash) {
+// notePeerHasBlob tells Config.OnPeerHasBlob that the peer holds a blob.
+func (s *Session) notePeerHasBlob(hash record.Hash) {
 	if s.cfg.Holds != nil {
 		s.cfg.Holds(hash)
 	}
 }
 
-// lack takes note that the peer does not hold a file.
-func (s *Session) lack(hash record.Hash) {
-	if len(s.lacking) < blobsOwedMax {
-		s.lacking[hash] = true
+// notePeerLacksBlob records that the peer does not hold a blob, so that it is not requested again.
+func (s *Session) notePeerLacksBlob(hash record.Hash) {
+	if len(s.peerLacks) < missingBlobsMax {
+		s.peerLacks[hash] = true
 	}
 }
 
-func (s *Session) fetched(hash record.Hash) {
-	delete(s.fetching, hash)
-	s.cfg.Claims.release(blobClaim(hash))
+// endDownload forgets a download and releases its claim.
+func (s *Session) endDownload(hash record.Hash) {
+	delete(s.downloads, hash)
+	s.cfg.Claims.release(blobClaimKey(hash))
 }
 
+// releaseBlobs releases the claims on all downloads when the session ends.
 func (s *Session) releaseBlobs() {
-	for hash, asked := range s.fetching {
-		if !asked.idle {
-			s.cfg.Claims.release(blobClaim(hash))
+	for hash, asked := range s.downloads {
+		if !asked.discard {
+			s.cfg.Claims.release(blobClaimKey(hash))
 		}
 	}
-	clear(s.fetching)
+	clear(s.downloads)
 }
 
-func blobClaim(hash record.Hash) string { return "blob/" + string(hash[:]) }
+func blobClaimKey(hash record.Hash) string { return "blob/" + string(hash[:]) }

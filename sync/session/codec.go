@@ -9,7 +9,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// The bounds on what one message may hold, and on what a session keeps of its peer.
+// Limits on the content of one message, and on what a session remembers about its peer.
 const (
 	// SpacesMax bounds the spaces of one session.
 	SpacesMax = 1024
@@ -29,8 +29,8 @@ const (
 	sealedBytesMax = limit.EditBytesMax + 4<<10
 )
 
-// kinds is the table of what each kind decodes into.
-var kinds = map[Kind]func() Message{
+// messageConstructors maps each kind to a constructor of the message that it decodes into.
+var messageConstructors = map[Kind]func() Message{
 	KindHello:         func() Message { return new(Hello) },
 	KindProgress:      func() Message { return new(Progress) },
 	KindCommits:       func() Message { return new(Commits) },
@@ -44,14 +44,14 @@ var kinds = map[Kind]func() Message{
 	KindSnapshotWant:  func() Message { return new(SnapshotWant) },
 	KindBlobHave:      func() Message { return new(BlobHave) },
 	KindPreview:       func() Message { return new(Preview) },
-	KindWhisper:       func() Message { return new(Whisper) },
+	KindEphemeral:     func() Message { return new(Whisper) },
 	KindSnapshot:      func() Message { return new(Snapshot) },
 	KindBlobWant:      func() Message { return new(BlobWant) },
 	KindBlobChunk:     func() Message { return new(BlobChunk) },
 	KindGoodbye:       func() Message { return new(Goodbye) },
 }
 
-// Encode gives the frame of a message: its kind in one byte, then its deterministic CBOR.
+// Encode returns the frame of a message: its kind in one byte, then its deterministic CBOR.
 func Encode(m Message) ([]byte, error) {
 	body, err := record.Encode(m)
 	if err != nil {
@@ -69,21 +69,21 @@ func Decode(frame []byte) (Message, error) {
 	if len(frame) == 0 {
 		return nil, violation("session.Decode", "a frame is empty")
 	}
-	fresh, known := kinds[Kind(frame[0])]
+	newMessage, known := messageConstructors[Kind(frame[0])]
 	if !known {
 		return nil, violation("session.Decode", "a message is of an unknown kind")
 	}
-	m := fresh()
+	m := newMessage()
 	if err := record.Decode(frame[1:], m); err != nil {
-		return nil, fault.Wrap(err, CodeViolation, "session.Decode", sentences[CodeViolation])
+		return nil, fault.Wrap(err, CodeViolation, "session.Decode", errorMessages[CodeViolation])
 	}
-	if wrong := m.check(); wrong != "" {
-		return nil, violation("session.Decode", wrong)
+	if problem := m.validate(); problem != "" {
+		return nil, violation("session.Decode", problem)
 	}
 	return m, nil
 }
 
-func (m *Hello) check() string {
+func (m *Hello) validate() string {
 	switch {
 	case m.Protocol.From > m.Protocol.To || m.Format.From > m.Format.To:
 		return "a range of versions is upside down"
@@ -92,23 +92,23 @@ func (m *Hello) check() string {
 	case len(m.Role) > limit.NameBytesMax:
 		return "the role is too long"
 	}
-	if wrong := checkStatements(m.Generations); wrong != "" {
-		return wrong
+	if problem := validateStatements(m.Generations); problem != "" {
+		return problem
 	}
-	return checkPositions(m.Positions)
+	return validatePositions(m.Positions)
 }
 
-func (m *Progress) check() string { return checkPositions(m.Positions) }
+func (m *Progress) validate() string { return validatePositions(m.Positions) }
 
-func checkPositions(positions []Position) string {
+func validatePositions(positions []Position) string {
 	if len(positions) > SpacesMax {
 		return "there are too many spaces"
 	}
 	tails := 0
 	for i, p := range positions {
 		tails += len(p.Tails)
-		if wrong := checkSpace(p.Frontier.Space); wrong != "" {
-			return wrong
+		if problem := validateSpace(p.Frontier.Space); problem != "" {
+			return problem
 		}
 		if i > 0 && positions[i-1].Frontier.Space >= p.Frontier.Space {
 			return "the spaces are not in order"
@@ -120,24 +120,25 @@ func checkPositions(positions []Position) string {
 	return ""
 }
 
-func checkSpace(space record.Space) string {
+func validateSpace(space record.Space) string {
 	if space == "" || len(space) > limit.NameBytesMax {
 		return "the name of a space is empty or too long"
 	}
 	return ""
 }
 
-func checkRun(space record.Space, from uint64, rows int) string {
+// validateRun describes what is wrong with a run of rows numbered from from, or returns "" if it is valid.
+func validateRun(space record.Space, from uint64, rows int) string {
 	switch {
 	case rows == 0 || rows > RowsMax:
 		return "a run is empty or too long"
 	case from == 0 || from > math.MaxUint64-uint64(rows):
 		return "a run's numbers are out of range"
 	}
-	return checkSpace(space)
+	return validateSpace(space)
 }
 
-func checkSealed(s *record.Sealed) string {
+func validateSealed(s *record.Sealed) string {
 	if len(s.Header) == 0 || len(s.Header)+len(s.Payload) > sealedBytesMax {
 		return "an edit is empty or too long"
 	}
@@ -147,39 +148,39 @@ func checkSealed(s *record.Sealed) string {
 	return ""
 }
 
-func (m *Commits) check() string {
+func (m *Commits) validate() string {
 	for i := range m.Rows {
 		if len(m.Rows[i].Outcome) == 0 {
 			return "an outcome is empty"
 		}
 		if s := m.Rows[i].Sealed; s != nil {
-			if wrong := checkSealed(s); wrong != "" {
-				return wrong
+			if problem := validateSealed(s); problem != "" {
+				return problem
 			}
 		}
 	}
-	return checkRun(m.Space, m.From, len(m.Rows))
+	return validateRun(m.Space, m.From, len(m.Rows))
 }
 
-func (m *OutOfReach) check() string { return checkSpace(m.Space) }
+func (m *OutOfReach) validate() string { return validateSpace(m.Space) }
 
-func (m *WantCommits) check() string { return checkRun(m.Space, m.From, 1) }
+func (m *WantCommits) validate() string { return validateRun(m.Space, m.From, 1) }
 
-func (m *Edits) check() string {
+func (m *Edits) validate() string {
 	for i := range m.Run {
-		if wrong := checkSealed(&m.Run[i]); wrong != "" {
-			return wrong
+		if problem := validateSealed(&m.Run[i]); problem != "" {
+			return problem
 		}
 	}
 	if n := len(m.Run); n > 0 && len(m.Run[n-1].Signature) == 0 {
 		return "a run does not end on a signed edit"
 	}
-	return checkRun(m.Space, m.From, len(m.Run))
+	return validateRun(m.Space, m.From, len(m.Run))
 }
 
-func (m *WantEdits) check() string { return checkRun(m.Space, m.From, 1) }
+func (m *WantEdits) validate() string { return validateRun(m.Space, m.From, 1) }
 
-func (m *Introductions) check() string {
+func (m *Introductions) validate() string {
 	if len(m.Devices) == 0 || len(m.Devices) > DevicesMax {
 		return "there are no devices or too many"
 	}
@@ -191,23 +192,23 @@ func (m *Introductions) check() string {
 	return ""
 }
 
-func (m *WantDevices) check() string {
+func (m *WantDevices) validate() string {
 	if len(m.IDs) == 0 || len(m.IDs) > DevicesMax {
 		return "there are no devices or too many"
 	}
 	return ""
 }
 
-func (m *SnapshotOffer) check() string { return checkSpace(m.Frontier.Space) }
+func (m *SnapshotOffer) validate() string { return validateSpace(m.Frontier.Space) }
 
-func (m *SnapshotWant) check() string {
+func (m *SnapshotWant) validate() string {
 	if len(m.After) > snapshotKeyBytesMax {
 		return "a snapshot's key is too long"
 	}
-	return checkSpace(m.Space)
+	return validateSpace(m.Space)
 }
 
-func (m *Snapshot) check() string {
+func (m *Snapshot) validate() string {
 	if len(m.Chunk.Rows) == 0 && !m.Chunk.Done {
 		return "a piece of a snapshot is empty"
 	}
@@ -216,26 +217,26 @@ func (m *Snapshot) check() string {
 			return "a snapshot's key is too long"
 		}
 	}
-	return checkSpace(m.Space)
+	return validateSpace(m.Space)
 }
 
-func (m *Preview) check() string {
+func (m *Preview) validate() string {
 	if len(m.States) == 0 || len(m.States) > RowsMax {
 		return "a preview is empty or too long"
 	}
-	return checkSpace(m.Space)
+	return validateSpace(m.Space)
 }
 
-func (m *BlobHave) check() string { return "" }
+func (m *BlobHave) validate() string { return "" }
 
-func (m *BlobWant) check() string {
+func (m *BlobWant) validate() string {
 	if m.Offset > limit.BlobBytesMax {
 		return "a blob's offset is out of range"
 	}
 	return ""
 }
 
-func (m *BlobChunk) check() string {
+func (m *BlobChunk) validate() string {
 	size := uint64(len(m.Bytes))
 	switch {
 	case m.Total > limit.BlobBytesMax || m.Offset > m.Total || size > m.Total-m.Offset:
@@ -246,7 +247,7 @@ func (m *BlobChunk) check() string {
 	return ""
 }
 
-func (m *Goodbye) check() string {
+func (m *Goodbye) validate() string {
 	if m.Code == "" || len(m.Code) > limit.NameBytesMax || len(m.Sentence) > SentenceBytesMax {
 		return "a farewell is empty or too long"
 	}

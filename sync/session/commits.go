@@ -9,112 +9,113 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// applyAttempts bounds how often commits are applied anew because another session or the leader moved the frontier meanwhile.
+// applyAttempts bounds the retries of commits when another session or the leader moves the frontier concurrently.
 const applyAttempts = 8
 
-// placeOf reads which edit an outcome is about, and its commit number. What else it says is checked where it is applied.
-func placeOf(outcome []byte) (record.OutcomePlace, error) {
+// decodeOutcomePlace reads the edit ID and commit number of an outcome. The rest is validated when the outcome is applied.
+func decodeOutcomePlace(outcome []byte) (record.OutcomePlace, error) {
 	place, err := record.DecodeOutcomePlace(outcome)
 	if err != nil {
-		return place, fault.Wrap(err, CodeViolation, "session.Commits", sentences[CodeViolation])
+		return place, fault.Wrap(err, CodeViolation, "session.Commits", errorMessages[CodeViolation])
 	}
 	return place, nil
 }
 
-func (s *Session) takeCommits(ctx context.Context, m *Commits) error {
-	sh, err := s.space(m.Space)
+// handleCommits applies the peer's commits, retrying if the frontier moves concurrently. A Raft member never applies them.
+func (s *Session) handleCommits(ctx context.Context, m *Commits) error {
+	state, err := s.sharedSpace(m.Space)
 	if err != nil {
 		return err
 	}
-	s.taken++
-	sh.noteCommit(record.Frontier{Space: m.Space, Generation: m.Generation, Commit: m.From + uint64(len(m.Rows)) - 1, Chain: m.Chain})
+	s.receivedCount++
+	state.notePeerFrontier(record.Frontier{Space: m.Space, Generation: m.Generation, Commit: m.From + uint64(len(m.Rows)) - 1, Chain: m.Chain})
 	if s.downloading != "" {
 		s.cfg.Witness.Take(m)
 	}
-	if s.cfg.CommitsFromRaft || sh.rewind != 0 && m.From > sh.rewind {
+	if s.cfg.CommitsFromRaft || state.rewind != 0 && m.From > state.rewind {
 		return nil
 	}
-	sh.rewind = 0
+	state.rewind = 0
 	for range applyAttempts {
-		done, err := s.applyCommits(ctx, sh, m)
+		done, err := s.applyCommits(ctx, state, m)
 		if done || err != nil {
 			return err
 		}
-		if free, err := s.clearImport(ctx, sh); !free || err != nil {
+		if free, err := s.clearImport(ctx, state); !free || err != nil {
 			return err
 		}
 	}
 	return fault.New(fault.Unavailable, "session.Commits", "The committed history kept changing while it was brought up to date. It is tried again.")
 }
 
-// applyCommits applies what is new in m. It is false when the frontier moved meanwhile.
-func (s *Session) applyCommits(ctx context.Context, sh *sharing, m *Commits) (bool, error) {
-	front := s.replica.Frontier(sh.space)
-	front.Space = sh.space
+// applyCommits verifies and applies the new commits in m. It returns false if the frontier moved concurrently.
+func (s *Session) applyCommits(ctx context.Context, state *spaceState, m *Commits) (bool, error) {
+	frontier := s.replica.Frontier(state.space)
+	frontier.Space = state.space
 	last := m.From + uint64(len(m.Rows)) - 1
-	if last <= front.Commit || s.cfg.Generations.Left(front) {
+	if last <= frontier.Commit || s.cfg.Generations.Left(frontier) {
 		return true, nil
 	}
-	if m.From > front.Commit+1 {
+	if m.From > frontier.Commit+1 {
 		return true, violation("session.Commits", "commits do not follow those before")
 	}
-	if front.Commit > 0 && m.Generation > front.Generation {
-		if err := s.raise(ctx, sh.space); err != nil {
+	if frontier.Commit > 0 && m.Generation > frontier.Generation {
+		if err := s.advanceGeneration(ctx, state.space); err != nil {
 			return true, err
 		}
-		front.Generation = s.replica.Frontier(sh.space).Generation
+		frontier.Generation = s.replica.Frontier(state.space).Generation
 	}
-	if front.Commit > 0 && m.Generation != front.Generation {
-		return true, ending(CodeGenerationBehind, "session.Commits")
+	if frontier.Commit > 0 && m.Generation != frontier.Generation {
+		return true, sessionError(CodeGenerationBehind, "session.Commits")
 	}
-	rows := m.Rows[front.Commit+1-m.From:]
-	if err := verifyChain(front, m, rows); err != nil {
+	rows := m.Rows[frontier.Commit+1-m.From:]
+	if err := verifyChain(frontier, m, rows); err != nil {
 		return true, err
 	}
-	if m.Generation > front.Generation {
-		raise := record.Entry{Format: record.EntryFormat, Space: sh.space, Generation: m.Generation}
+	if m.Generation > frontier.Generation {
+		raise := record.Entry{Format: record.EntryFormat, Space: state.space, Generation: m.Generation}
 		if applied, err := s.replica.ApplyRun(ctx, []record.Entry{raise}, store.RaftPosition{}); err != nil || !applied {
 			return false, err
 		}
 	}
-	front.Generation = m.Generation
-	return s.applyRows(ctx, sh, front, rows)
+	frontier.Generation = m.Generation
+	return s.applyRows(ctx, state, frontier, rows)
 }
 
-// clearImport makes way for single commits where a snapshot was begun and never finished. It is false while another session is taking one in: then
-// the commits are asked for again when that one is through.
-func (s *Session) clearImport(ctx context.Context, sh *sharing) (bool, error) {
-	if s.cfg.Snapshots == nil || s.replica.Frontier(sh.space).Commit > 0 {
+// clearImport abandons an unfinished snapshot import so that single commits can be applied. It returns false while another session is
+// importing a snapshot; the commits are then requested again when that import ends.
+func (s *Session) clearImport(ctx context.Context, state *spaceState) (bool, error) {
+	if s.cfg.Snapshots == nil || s.replica.Frontier(state.space).Commit > 0 {
 		return true, nil
 	}
-	if !s.cfg.Claims.take(claimOf(sh)) {
-		sh.blocked, sh.rewind = true, 1
+	if !s.cfg.Claims.tryAcquire(spaceClaimKey(state)) {
+		state.blocked, state.rewind = true, 1
 		return false, nil
 	}
-	defer s.cfg.Claims.release(claimOf(sh))
-	return true, s.cfg.Snapshots.AbandonImport(ctx, sh.space)
+	defer s.cfg.Claims.release(spaceClaimKey(state))
+	return true, s.cfg.Snapshots.AbandonImport(ctx, state.space)
 }
 
-// unblock asks for the commits that came while another session was taking a snapshot in, once that one is through.
-func (s *Session) unblock(sh *sharing) {
-	if !sh.blocked || !s.cfg.Claims.take(claimOf(sh)) {
+// resumeCommitsAfterImport requests the commits that were dropped during another session's snapshot import, once that import has ended.
+func (s *Session) resumeCommitsAfterImport(state *spaceState) {
+	if !state.blocked || !s.cfg.Claims.tryAcquire(spaceClaimKey(state)) {
 		return
 	}
-	s.cfg.Claims.release(claimOf(sh))
-	front := s.replica.Frontier(sh.space)
-	sh.blocked, sh.rewind = false, front.Commit+1
-	s.controls = append(s.controls, &WantCommits{Space: sh.space, From: front.Commit + 1, Chain: front.Chain})
+	s.cfg.Claims.release(spaceClaimKey(state))
+	frontier := s.replica.Frontier(state.space)
+	state.blocked, state.rewind = false, frontier.Commit+1
+	s.controlQueue = append(s.controlQueue, &WantCommits{Space: state.space, From: frontier.Commit + 1, Chain: frontier.Chain})
 }
 
-// verifyChain refuses commits that do not hash to what the peer says, before anything of them is written.
-func verifyChain(front record.Frontier, m *Commits, rows []CommitRow) error {
-	chain := front.Chain
+// verifyChain rejects commits that do not hash to the chain that the peer states, before any of them is written.
+func verifyChain(frontier record.Frontier, m *Commits, rows []CommitRow) error {
+	chain := frontier.Chain
 	for i := range rows {
-		outcome, err := placeOf(rows[i].Outcome)
+		outcome, err := decodeOutcomePlace(rows[i].Outcome)
 		if err != nil {
 			return err
 		}
-		if outcome.Commit != front.Commit+uint64(i)+1 {
+		if outcome.Commit != frontier.Commit+uint64(i)+1 {
 			return violation("session.Commits", "an outcome carries another commit number than its place")
 		}
 		if sealed := rows[i].Sealed; sealed != nil && sealed.Hash() != outcome.Hash {
@@ -123,33 +124,34 @@ func verifyChain(front record.Frontier, m *Commits, rows []CommitRow) error {
 		chain = record.ChainHash(chain, rows[i].Outcome)
 	}
 	if chain != m.Chain {
-		return ending(CodeHistoryDiffers, "session.Commits")
+		return sessionError(CodeHistoryDiffers, "session.Commits")
 	}
 	return nil
 }
 
-// applyRows applies rows that follow at, and asks again for the first whose edit is neither here nor sent along.
-func (s *Session) applyRows(ctx context.Context, sh *sharing, at record.Frontier, rows []CommitRow) (bool, error) {
-	entries, missing, err := s.entriesOf(&at, rows)
+// applyRows applies the rows that follow the frontier at. If a row's edit is neither stored here nor included, it requests the commits
+// again from that row.
+func (s *Session) applyRows(ctx context.Context, state *spaceState, at record.Frontier, rows []CommitRow) (bool, error) {
+	entries, missing, err := s.buildEntries(&at, rows)
 	if err != nil {
 		return true, err
 	}
 	if applied, err := s.replica.ApplyRun(ctx, entries, store.RaftPosition{}); err != nil || !applied {
-		return false, s.refused(err)
+		return false, s.asViolation(err)
 	}
 	if missing {
-		sh.rewind = at.Commit + 1
-		s.controls = append(s.controls, &WantCommits{Space: sh.space, From: at.Commit + 1, Chain: at.Chain})
+		state.rewind = at.Commit + 1
+		s.controlQueue = append(s.controlQueue, &WantCommits{Space: state.space, From: at.Commit + 1, Chain: at.Chain})
 	}
 	return true, nil
 }
 
-// entriesOf makes rows that follow at entries, one for each run of one time, and moves at behind them. Missing says that they stop before an edit that this
-// side lacks.
-func (s *Session) entriesOf(at *record.Frontier, rows []CommitRow) (entries []record.Entry, missing bool, err error) {
+// buildEntries groups rows into entries, one for each run with the same time, and advances at past them. missing is true if they stop
+// before an edit that this side lacks.
+func (s *Session) buildEntries(at *record.Frontier, rows []CommitRow) (entries []record.Entry, missing bool, err error) {
 	for len(rows) > 0 && !missing {
 		var entry record.Entry
-		if entry, missing, err = s.entryOf(at.Space, rows); err != nil {
+		if entry, missing, err = s.buildEntry(at.Space, rows); err != nil {
 			return nil, false, err
 		}
 		n := len(entry.Outcomes)
@@ -165,8 +167,9 @@ func (s *Session) entriesOf(at *record.Frontier, rows []CommitRow) (entries []re
 	return entries, missing, nil
 }
 
-// entryOf gathers the first rows of one time into an entry. Missing says that it stops before an edit that this side lacks.
-func (s *Session) entryOf(space record.Space, rows []CommitRow) (entry record.Entry, missing bool, err error) {
+// buildEntry collects the leading rows that share a time into an entry. missing is true if it stops before an edit that this side
+// lacks.
+func (s *Session) buildEntry(space record.Space, rows []CommitRow) (entry record.Entry, missing bool, err error) {
 	entry = record.Entry{Format: record.EntryFormat, Space: space, Time: rows[0].Time}
 	for i := range rows {
 		if rows[i].Time != entry.Time {
@@ -176,7 +179,7 @@ func (s *Session) entryOf(space record.Space, rows []CommitRow) (entry record.En
 		if rows[i].Sealed != nil {
 			sealed = *rows[i].Sealed
 		} else {
-			outcome, err := placeOf(rows[i].Outcome)
+			outcome, err := decodeOutcomePlace(rows[i].Outcome)
 			if err != nil {
 				return entry, false, err
 			}
@@ -191,119 +194,122 @@ func (s *Session) entryOf(space record.Space, rows []CommitRow) (entry record.En
 	return entry, false, nil
 }
 
-// refused turns the replica's refusal of what the peer sent into the peer's violation; failures of this device stay what they are.
-func (s *Session) refused(err error) error {
+// asViolation turns the replica's rejection of the peer's data into a protocol violation. Local failures are returned unchanged.
+func (s *Session) asViolation(err error) error {
 	if fault.Is(err, fault.Invalid) || fault.Is(err, fault.Corrupt) {
-		return fault.Wrap(err, CodeViolation, "session.Step", sentences[CodeViolation])
+		return fault.Wrap(err, CodeViolation, "session.Step", errorMessages[CodeViolation])
 	}
 	return err
 }
 
-func (s *Session) takeWantCommits(m *WantCommits) error {
-	sh, err := s.space(m.Space)
+// handleWantCommits rewinds the commit stream to where the peer asks, and includes the edits this time.
+func (s *Session) handleWantCommits(m *WantCommits) error {
+	state, err := s.sharedSpace(m.Space)
 	if err != nil {
 		return err
 	}
-	if m.From > sh.sentCommit {
+	if m.From > state.sentCommit {
 		return nil // they were not sent yet
 	}
-	sh.sentCommit, sh.sentChain = m.From-1, m.Chain
-	sh.whole = m.From + RowsMax
-	// The peer does not hold what it seemed to: it tells anew, and what it seemed to hold is sent again.
-	clear(sh.held)
-	clear(sh.sent)
+	state.sentCommit, state.sentChain = m.From-1, m.Chain
+	state.includeEditsBelow = m.From + RowsMax
+	// The peer lacks edits that it seemed to hold. It will report its tails again, and the edits are resent.
+	clear(state.peerHeld)
+	clear(state.sent)
 	return nil
 }
 
-// sendCommits gives the next message of commits that the peer lacks, or nil.
-func (s *Session) sendCommits(ctx context.Context, sh *sharing) (Message, error) {
-	front := s.replica.Frontier(sh.space)
-	if s.peer.OwnCommits || sh.sentCommit >= front.Commit || s.cfg.Generations.Left(front) {
+// nextCommitsMessage returns the next message that brings the peer's committed state forward (commits or a part of a snapshot), or nil.
+func (s *Session) nextCommitsMessage(ctx context.Context, state *spaceState) (Message, error) {
+	frontier := s.replica.Frontier(state.space)
+	if s.peer.OwnCommits || state.sentCommit >= frontier.Commit || s.cfg.Generations.Left(frontier) {
 		return nil, nil
 	}
-	if sh.behind && (!s.peer.Replaces || s.cfg.Snapshots == nil || front.Generation < s.cfg.Generations.Generation()) {
+	if state.peerAbandoned && (!s.peer.Replaces || s.cfg.Snapshots == nil || frontier.Generation < s.cfg.Generations.Generation()) {
 		return nil, nil
 	}
-	if sh.source != nil && s.declined(sh) {
-		s.dropSource(sh) // the peer found another way
+	if state.source != nil && s.isOfferObsolete(state) {
+		s.dropSource(state) // the peer caught up another way
 	}
-	if sh.source != nil || s.snapshotFits(sh, front) {
-		return s.sendSnapshot(ctx, sh)
+	if state.source != nil || s.shouldOfferSnapshot(state, frontier) {
+		return s.nextSnapshotMessage(ctx, state)
 	}
-	commits, err := s.replica.Commits(sh.space, sh.sentCommit+1, batchBytes)
+	commits, err := s.replica.Commits(state.space, state.sentCommit+1, batchBytes)
 	if fault.Is(err, store.Trimmed) {
-		return s.sendTrimmed(ctx, sh, front)
+		return s.serveTrimmedPeer(ctx, state, frontier)
 	}
 	if err != nil || len(commits) == 0 {
 		return nil, err
 	}
-	return s.commitsOf(sh, front, commits)
+	return s.buildCommitsMessage(state, frontier, commits)
 }
 
-// sendTrimmed serves a peer whose commits are no longer kept one by one: with the whole state if it takes that, else only with what is tentative.
-func (s *Session) sendTrimmed(ctx context.Context, sh *sharing, front record.Frontier) (Message, error) {
-	if !sh.trimmed {
-		sh.trimmed = true
-		s.cfg.Log.Info("a peer is too far behind for single commits", "peer", s.peer.Device, "space", sh.space, "peer at", sh.sentCommit, "here", front.Commit)
+// serveTrimmedPeer handles a peer that lacks commits which were trimmed from the log. It offers a snapshot if the peer accepts one;
+// otherwise it sends OutOfReach once, and only tentative edits are exchanged.
+func (s *Session) serveTrimmedPeer(ctx context.Context, state *spaceState, frontier record.Frontier) (Message, error) {
+	if !state.trimmed {
+		state.trimmed = true
+		s.cfg.Log.Info("a peer is too far behind for single commits", "peer", s.peer.Device, "space", state.space, "peer at", state.sentCommit, "here", frontier.Commit)
 	}
-	if s.snapshotFits(sh, front) {
-		return s.sendSnapshot(ctx, sh)
+	if s.shouldOfferSnapshot(state, frontier) {
+		return s.nextSnapshotMessage(ctx, state)
 	}
-	if sh.unreached {
+	if state.sentOutOfReach {
 		return nil, nil
 	}
-	sh.unreached = true
-	return &OutOfReach{Space: sh.space}, nil
+	state.sentOutOfReach = true
+	return &OutOfReach{Space: state.space}, nil
 }
 
-func (s *Session) takeOutOfReach(m *OutOfReach) error {
-	sh, err := s.space(m.Space)
+// handleOutOfReach stops holding edits back for commits that the peer cannot send.
+func (s *Session) handleOutOfReach(m *OutOfReach) error {
+	state, err := s.sharedSpace(m.Space)
 	if err != nil {
 		return err
 	}
-	sh.catchUp = 0
-	s.downloadFailed(true)
+	state.catchUp = 0
+	s.reportDownloadFailed(true)
 	return nil
 }
 
-// commitsOf makes the message of the commits that follow sentCommit, each without its edit where the peer holds it.
-func (s *Session) commitsOf(sh *sharing, front record.Frontier, commits []store.Commit) (Message, error) {
-	m := &Commits{Space: sh.space, Generation: commits[0].Generation, From: sh.sentCommit + 1}
-	chain, size := sh.sentChain, 0
+// buildCommitsMessage builds the message for the commits after sentCommit and records them as sent.
+func (s *Session) buildCommitsMessage(state *spaceState, frontier record.Frontier, commits []store.Commit) (Message, error) {
+	m := &Commits{Space: state.space, Generation: commits[0].Generation, From: state.sentCommit + 1}
+	chain, size := state.sentChain, 0
 	for i := range commits[:min(len(commits), RowsMax)] {
 		if commits[i].Generation != m.Generation {
 			break
 		}
-		row, err := s.rowFor(sh, &commits[i])
+		row, err := s.buildCommitRow(state, &commits[i])
 		if err != nil {
 			return nil, err
 		}
 		chain = record.ChainHash(chain, row.Outcome)
 		m.Rows, size = append(m.Rows, row), size+rowBytes(&row)
-		if sh.sentCommit+uint64(len(m.Rows)) == front.Commit && chain != front.Chain {
-			return nil, ending(CodeHistoryDiffers, "session.Commits")
+		if state.sentCommit+uint64(len(m.Rows)) == frontier.Commit && chain != frontier.Chain {
+			return nil, sessionError(CodeHistoryDiffers, "session.Commits")
 		}
 	}
 	m.Chain = chain
-	sh.sentCommit, sh.sentChain = sh.sentCommit+uint64(len(m.Rows)), chain
-	sh.toldGeneration, sh.toldCommit = cmp.Or(sh.toldGeneration, front.Generation), max(sh.toldCommit, sh.sentCommit)
-	s.launch(size)
+	state.sentCommit, state.sentChain = state.sentCommit+uint64(len(m.Rows)), chain
+	state.reportedGeneration, state.reportedCommit = cmp.Or(state.reportedGeneration, frontier.Generation), max(state.reportedCommit, state.sentCommit)
+	s.trackInFlight(size)
 	return m, nil
 }
 
-// rowFor leaves the edit out where the peer holds it.
-func (s *Session) rowFor(sh *sharing, commit *store.Commit) (CommitRow, error) {
+// buildCommitRow returns the row for a commit, without the edit if the peer already holds it.
+func (s *Session) buildCommitRow(state *spaceState, commit *store.Commit) (CommitRow, error) {
 	row := CommitRow{Outcome: commit.Outcome, Time: commit.Time}
-	outcome, err := placeOf(commit.Outcome)
+	outcome, err := decodeOutcomePlace(commit.Outcome)
 	if err != nil {
 		return row, err
 	}
-	of := outcome.Edit.Incarnation
-	if sh.held[of] < outcome.Edit.Sequence || outcome.Commit < sh.whole {
+	incarnation := outcome.Edit.Incarnation
+	if state.peerHeld[incarnation] < outcome.Edit.Sequence || outcome.Commit < state.includeEditsBelow {
 		row.Sealed = &commit.Sealed
 	}
-	if sh.held[of] <= outcome.Edit.Sequence {
-		delete(sh.held, of)
+	if state.peerHeld[incarnation] <= outcome.Edit.Sequence {
+		delete(state.peerHeld, incarnation)
 	}
 	return row, nil
 }

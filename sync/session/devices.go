@@ -7,7 +7,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-func (s *Session) takeDevices(ctx context.Context, m *Introductions) error {
+// handleIntroductions admits the unknown devices that the peer introduces.
+func (s *Session) handleIntroductions(ctx context.Context, m *Introductions) error {
 	for _, device := range m.Devices {
 		id := record.DeviceOf(device.Key)
 		if s.cfg.Devices.KeyOf(id) != nil {
@@ -17,14 +18,16 @@ func (s *Session) takeDevices(ctx context.Context, m *Introductions) error {
 			if fault.Is(err, fault.Unavailable) {
 				return err
 			}
-			// Its edits stay with the peer. That the device is not (or no longer) one of the cluster is no fault of the one who carries its work.
+			// Its edits stay with the peer. A peer that relays edits is not at fault if their author is not, or no longer, in the
+			// cluster.
 			s.cfg.Log.Warn("a device was not admitted", "device", id, "peer", s.peer.Device, "error", err)
 		}
 	}
 	return nil
 }
 
-func (s *Session) takeWantDevices(m *WantDevices) error {
+// handleWantDevices introduces the requested devices that this side knows.
+func (s *Session) handleWantDevices(m *WantDevices) error {
 	var known []Device
 	for _, id := range m.IDs {
 		if device, ok := s.cfg.Devices.Introduce(id); ok {
@@ -32,18 +35,19 @@ func (s *Session) takeWantDevices(m *WantDevices) error {
 		}
 	}
 	if len(known) > 0 {
-		s.controls = append(s.controls, &Introductions{Devices: known})
+		s.controlQueue = append(s.controlQueue, &Introductions{Devices: known})
 	}
 	return nil
 }
 
-// introduce gives the message that introduces an author to a peer that may not know it, once a session; nil when there is none.
-func (s *Session) introduce(sh *sharing, author record.DeviceID) Message {
+// introduce returns the message that introduces an author to a peer that may not know it, once per session. It returns nil if none is
+// needed or the author is unknown.
+func (s *Session) introduce(state *spaceState, author record.DeviceID) Message {
 	if s.introduced[author] || author == s.peer.Device {
 		return nil
 	}
 	s.introduced[author] = true
-	for of := range sh.held {
+	for of := range state.peerHeld {
 		if of.Device == author {
 			return nil // the peer holds edits of the author, so it knows the author
 		}

@@ -10,18 +10,18 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// headerHead is the part of a record.Header that a session looks at.
-type headerHead struct {
+// partialHeader is the part of a record.Header that a session reads.
+type partialHeader struct {
 	ID    record.EditID `cbor:"2,keyasint"`
 	Space record.Space  `cbor:"6,keyasint"`
 }
 
-// verifyRun refuses a run whose edits are not the ones that the message names.
+// verifyRun rejects a run whose edits do not have the IDs and the space that the message states.
 func verifyRun(m *Edits) error {
 	for i := range m.Run {
-		var head headerHead
+		var head partialHeader
 		if err := record.Decode(m.Run[i].Header, &head); err != nil {
-			return fault.Wrap(err, CodeViolation, "session.Edits", sentences[CodeViolation])
+			return fault.Wrap(err, CodeViolation, "session.Edits", errorMessages[CodeViolation])
 		}
 		want := record.EditID{Incarnation: m.Incarnation, Sequence: m.From + uint64(i)}
 		if head.ID != want || head.Space != m.Space {
@@ -31,40 +31,43 @@ func verifyRun(m *Edits) error {
 	return nil
 }
 
-func (s *Session) takeEdits(ctx context.Context, m *Edits) error {
-	sh, err := s.space(m.Space)
+// handleEdits stores a run of tentative edits. If the author is unknown or there is a gap, it drops the run and requests what is
+// missing.
+func (s *Session) handleEdits(ctx context.Context, m *Edits) error {
+	state, err := s.sharedSpace(m.Space)
 	if err != nil {
 		return err
 	}
-	s.taken++
+	s.receivedCount++
 	if err := verifyRun(m); err != nil {
 		return err
 	}
-	of := m.Incarnation
-	if sh.leaves(of) || sh.strange[of] {
+	incarnation := m.Incarnation
+	if state.isForked(incarnation) || state.unknownAuthors[incarnation] {
 		return nil
 	}
-	if s.cfg.Devices.KeyOf(of.Device) == nil {
-		return s.askWho(sh, of)
+	if s.cfg.Devices.KeyOf(incarnation.Device) == nil {
+		return s.requestAuthor(state, incarnation)
 	}
-	if held := s.replica.HeldSequence(sh.space, of); m.From > held+1 {
-		if sh.wanted[of] > held {
-			return nil // asked for already; what was under way before the peer heard of it
+	if held := s.replica.HeldSequence(state.space, incarnation); m.From > held+1 {
+		if state.wanted[incarnation] > held {
+			return nil // already requested; the peer sent this run before it got the request
 		}
-		return s.askAgain(sh, of, held)
+		return s.requestEdits(state, incarnation, held)
 	}
-	delete(sh.wanted, of)
-	return s.receive(ctx, sh, m)
+	delete(state.wanted, incarnation)
+	return s.storeEdits(ctx, state, m)
 }
 
-func (s *Session) receive(ctx context.Context, sh *sharing, m *Edits) error {
-	of := m.Incarnation
-	received, err := s.replica.Receive(ctx, s.cfg.Devices.KeyOf, sh.space, m.Run)
+// storeEdits writes a run to the replica, and marks the incarnation as forked if it conflicts with stored edits.
+func (s *Session) storeEdits(ctx context.Context, state *spaceState, m *Edits) error {
+	incarnation := m.Incarnation
+	received, err := s.replica.Receive(ctx, s.cfg.Devices.KeyOf, state.space, m.Run)
 	if fault.Is(err, store.Gap) {
-		return s.askAgain(sh, of, received.Held)
+		return s.requestEdits(state, incarnation, received.Held)
 	}
 	if err != nil {
-		return s.refused(err)
+		return s.asViolation(err)
 	}
 	if len(received.Quarantined) > 0 {
 		s.cfg.Log.Warn(
@@ -72,59 +75,60 @@ func (s *Session) receive(ctx context.Context, sh *sharing, m *Edits) error {
 			"peer",
 			s.peer.Device,
 			"space",
-			sh.space,
+			state.space,
 			"device",
-			of.Device,
+			incarnation.Device,
 			"edits",
 			len(received.Quarantined),
 		)
-		sh.noteForked(of, s.replica.Tails(sh.space), s.replica.HeldSequence)
+		state.markForked(incarnation, s.replica.Tails(state.space), s.replica.HeldSequence)
 		return nil
 	}
-	if !sh.noteHeld(of, m.From+uint64(len(m.Run))-1) {
+	if !state.notePeerHeld(incarnation, m.From+uint64(len(m.Run))-1) {
 		return violation("session.Edits", "there are too many incarnations")
 	}
-	sh.touched[of] = true
+	state.toReport[incarnation] = true
 	return nil
 }
 
-// askAgain asks the peer to go on where this side stands. Until then what comes of the incarnation is passed over, so it costs no memory.
-func (s *Session) askAgain(sh *sharing, of record.Incarnation, held uint64) error {
-	if len(sh.wanted) >= TailsMax {
+// requestEdits asks the peer to resend an incarnation's edits after the sequence held. Later runs are dropped until then, so they cost
+// no memory.
+func (s *Session) requestEdits(state *spaceState, incarnation record.Incarnation, held uint64) error {
+	if len(state.wanted) >= TailsMax {
 		return violation("session.Edits", "there are too many incarnations")
 	}
-	sh.wanted[of] = held + 1
-	s.controls = append(s.controls, &WantEdits{Space: sh.space, Incarnation: of, From: held + 1})
+	state.wanted[incarnation] = held + 1
+	s.controlQueue = append(s.controlQueue, &WantEdits{Space: state.space, Incarnation: incarnation, From: held + 1})
 	return nil
 }
 
-// askWho asks for an author's key. The author's edits are passed over until it is known and then asked for again: they wait at the peer.
-func (s *Session) askWho(sh *sharing, of record.Incarnation) error {
-	if len(sh.strange) >= TailsMax {
+// requestAuthor asks the peer for an author's key. The author's edits are dropped until the key is known, and then requested again.
+func (s *Session) requestAuthor(state *spaceState, incarnation record.Incarnation) error {
+	if len(state.unknownAuthors) >= TailsMax {
 		return violation("session.Edits", "there are too many incarnations")
 	}
-	sh.strange[of] = true
-	if !s.asked[of.Device] {
-		s.asked[of.Device] = true
-		s.controls = append(s.controls, &WantDevices{IDs: []record.DeviceID{of.Device}})
+	state.unknownAuthors[incarnation] = true
+	if !s.requestedAuthors[incarnation.Device] {
+		s.requestedAuthors[incarnation.Device] = true
+		s.controlQueue = append(s.controlQueue, &WantDevices{IDs: []record.DeviceID{incarnation.Device}})
 	}
 	return nil
 }
 
-// renew asks again for edits that could not be taken when they came and can be now: the author is known, or what was missing has arrived.
-func (s *Session) renew(sh *sharing) error {
-	for _, of := range slices.SortedFunc(maps.Keys(sh.strange), record.Incarnation.Compare) {
-		if s.cfg.Devices.KeyOf(of.Device) == nil {
+// retryDroppedEdits requests edits again that were dropped and can be stored now, because the author is known or the gap is filled.
+func (s *Session) retryDroppedEdits(state *spaceState) error {
+	for _, incarnation := range slices.SortedFunc(maps.Keys(state.unknownAuthors), record.Incarnation.Compare) {
+		if s.cfg.Devices.KeyOf(incarnation.Device) == nil {
 			continue
 		}
-		delete(sh.strange, of)
-		if err := s.askAgain(sh, of, s.replica.HeldSequence(sh.space, of)); err != nil {
+		delete(state.unknownAuthors, incarnation)
+		if err := s.requestEdits(state, incarnation, s.replica.HeldSequence(state.space, incarnation)); err != nil {
 			return err
 		}
 	}
-	for _, of := range slices.SortedFunc(maps.Keys(sh.wanted), record.Incarnation.Compare) {
-		if held := s.replica.HeldSequence(sh.space, of); held >= sh.wanted[of] {
-			if err := s.askAgain(sh, of, held); err != nil {
+	for _, incarnation := range slices.SortedFunc(maps.Keys(state.wanted), record.Incarnation.Compare) {
+		if held := s.replica.HeldSequence(state.space, incarnation); held >= state.wanted[incarnation] {
+			if err := s.requestEdits(state, incarnation, held); err != nil {
 				return err
 			}
 		}
@@ -132,56 +136,56 @@ func (s *Session) renew(sh *sharing) error {
 	return nil
 }
 
-func (s *Session) takeWantEdits(m *WantEdits) error {
-	sh, err := s.space(m.Space)
+func (s *Session) handleWantEdits(m *WantEdits) error {
+	state, err := s.sharedSpace(m.Space)
 	if err != nil {
 		return err
 	}
-	sh.asked(m.Incarnation, m.From, s.replica.HeldSequence(sh.space, m.Incarnation))
+	state.noteEditsRequested(m.Incarnation, m.From, s.replica.HeldSequence(state.space, m.Incarnation))
 	return nil
 }
 
-// sendEdits gives the next message of edits that the peer lacks, or nil. Incarnations take turns.
-func (s *Session) sendEdits(sh *sharing, tails []store.Tail) (Message, error) {
-	if s.cfg.Trusted && s.left(sh) {
+// nextEditsMessage returns the next run of edits that the peer lacks, or nil. Incarnations are served round-robin.
+func (s *Session) nextEditsMessage(state *spaceState, tails []store.Tail) (Message, error) {
+	if s.cfg.Trusted && s.isOnAbandonedBranch(state) {
 		return nil, nil // they follow commits that are withdrawn first
 	}
-	if !s.cfg.CommitsFromRaft && s.replica.Frontier(sh.space).Commit < sh.catchUp {
+	if !s.cfg.CommitsFromRaft && s.replica.Frontier(state.space).Commit < state.catchUp {
 		return nil, nil
 	}
-	for _, tail := range sh.turns(tails) {
-		from := s.sentOf(sh, tail) + 1
-		if from > tail.Held || sh.leaves(tail.Incarnation) {
+	for _, tail := range state.roundRobinOrder(tails) {
+		from := s.sentSequence(state, tail) + 1
+		if from > tail.Held || state.isForked(tail.Incarnation) {
 			continue
 		}
-		run, err := s.replica.EditsFrom(sh.space, tail.Incarnation, from, batchBytes)
+		run, err := s.replica.EditsFrom(state.space, tail.Incarnation, from, batchBytes)
 		if err != nil {
 			return nil, err
 		}
 		if len(run) == 0 {
 			continue // committed meanwhile
 		}
-		var head headerHead
+		var head partialHeader
 		if err := record.Decode(run[0].Header, &head); err != nil {
 			return nil, err
 		}
-		sh.cursor = tail.Incarnation
-		m := &Edits{Space: sh.space, Incarnation: tail.Incarnation, From: head.ID.Sequence, Run: run}
+		state.cursor = tail.Incarnation
+		m := &Edits{Space: state.space, Incarnation: tail.Incarnation, From: head.ID.Sequence, Run: run}
 		last := m.From + uint64(len(run)) - 1
-		sh.sent[tail.Incarnation] = last
-		sh.told[tail.Incarnation] = max(sh.told[tail.Incarnation], last)
-		s.launch(runBytes(run))
+		state.sent[tail.Incarnation] = last
+		state.reportedHeld[tail.Incarnation] = max(state.reportedHeld[tail.Incarnation], last)
+		s.trackInFlight(runBytes(run))
 		return m, nil
 	}
 	return nil, nil
 }
 
-// sentOf gives how far the incarnation is the peer's or under way to it.
-func (s *Session) sentOf(sh *sharing, tail store.Tail) uint64 {
-	if sent, known := sh.sent[tail.Incarnation]; known {
+// sentSequence returns the highest sequence of an incarnation that the peer holds or has been sent.
+func (s *Session) sentSequence(state *spaceState, tail store.Tail) uint64 {
+	if sent, known := state.sent[tail.Incarnation]; known {
 		return sent
 	}
-	return max(tail.Committed, sh.held[tail.Incarnation])
+	return max(tail.Committed, state.peerHeld[tail.Incarnation])
 }
 
 func runBytes(run []record.Sealed) int {

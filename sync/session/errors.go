@@ -2,21 +2,21 @@ package session
 
 import "holdfast/backend/core/fault"
 
-// The codes that end a session. They travel in Goodbye.
+// The codes that end a session. They are sent in Goodbye.
 const (
-	CodeDone             fault.Code = "done"               // closed in good order
-	CodeViolation        fault.Code = "protocol_violation" // the peer broke the rules of the conversation
+	CodeDone             fault.Code = "done"               // closed normally
+	CodeViolation        fault.Code = "protocol_violation" // the peer broke the protocol
 	CodeProtocol         fault.Code = "no_common_protocol" // one of the two programs is too old for the other
 	CodeSameDevice       fault.Code = "same_device"        // both sides are one device
-	CodeWrongDevice      fault.Code = "wrong_device"       // the peer is not whom its certificate names
+	CodeWrongDevice      fault.Code = "wrong_device"       // the peer is not the device that its certificate names
 	CodeOtherCluster     fault.Code = "other_cluster"      // the peer belongs to another organisation's cluster
 	CodeGenerationBehind fault.Code = "generation_behind"  // the two replicas have commits of different generations
 	CodeHistoryDiffers   fault.Code = "history_differs"    // same generation and commit number, other history
 	CodeFailure          fault.Code = "peer_failed"        // something failed inside the side that ended the session
 )
 
-// sentences are what people are told for each code, whichever side noticed.
-var sentences = map[fault.Code]string{
+// errorMessages holds the user-facing message for each code, whichever side detected the error.
+var errorMessages = map[fault.Code]string{
 	CodeDone:             "The exchange is finished.",
 	CodeViolation:        "The other device sent something that does not fit the conversation. The exchange was stopped; nothing was changed by it.",
 	CodeProtocol:         "The two devices run versions of Holdfast that are too far apart to talk. Update the older one.",
@@ -28,9 +28,10 @@ var sentences = map[fault.Code]string{
 	CodeFailure:          "The other device could not go on. Nothing was lost; the exchange is tried again.",
 }
 
-func ending(code fault.Code, op string) error { return fault.New(code, op, sentences[code]) }
+// sessionError returns the error for one of the codes that end a session.
+func sessionError(code fault.Code, op string) error { return fault.New(code, op, errorMessages[code]) }
 
-// violation is the fault of a peer that breaks the rules; what names the rule, for engineers.
+// violation returns the error for a peer that breaks the protocol. what describes the broken rule for engineers.
 func violation(op, what string) error {
-	return &fault.Fault{Code: CodeViolation, Op: op, Sentence: sentences[CodeViolation], Err: fault.New(fault.Invalid, op, what)}
+	return &fault.Fault{Code: CodeViolation, Op: op, Sentence: errorMessages[CodeViolation], Err: fault.New(fault.Invalid, op, what)}
 }

@@ -8,42 +8,43 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-func (s *Session) takeHello(ctx context.Context, m *Hello) error {
+// handleHello checks the peer's identity and version, learns of recoveries, selects the shared spaces and makes the session live.
+func (s *Session) handleHello(ctx context.Context, m *Hello) error {
 	const op = "session.Hello"
 	switch {
 	case m.Protocol.From > ProtocolTo || m.Protocol.To < ProtocolFrom:
-		return ending(CodeProtocol, op)
+		return sessionError(CodeProtocol, op)
 	case m.Device == s.cfg.Self:
-		return ending(CodeSameDevice, op)
+		return sessionError(CodeSameDevice, op)
 	case !s.cfg.Peer.IsZero() && m.Device != s.cfg.Peer:
-		return ending(CodeWrongDevice, op)
+		return sessionError(CodeWrongDevice, op)
 	case m.Cluster != s.cfg.Cluster:
-		return ending(CodeOtherCluster, op)
+		return sessionError(CodeOtherCluster, op)
 	}
 	s.peer = *m
 	s.peer.Positions, s.peer.Generations = nil, nil
-	s.takeAlert(m.Alert)
-	if err := s.learn(ctx, m); err != nil {
+	s.handleAlert(m.Alert)
+	if err := s.learnRecoveries(ctx, m); err != nil {
 		return err
 	}
-	if err := s.reportLost(m.Positions); err != nil {
+	if err := s.reportLostCommits(m.Positions); err != nil {
 		return err
 	}
 	offered := map[record.Space]bool{}
 	for _, position := range m.Positions {
-		sh := s.shared[position.Frontier.Space]
-		if sh == nil {
-			continue // not for this side to read
+		state := s.shared[position.Frontier.Space]
+		if state == nil {
+			continue // this side does not share the space
 		}
-		offered[sh.space] = true
-		if err := s.agree(sh, position); err != nil {
+		offered[state.space] = true
+		if err := s.acceptInitialPosition(state, position); err != nil {
 			return err
 		}
 	}
-	maps.DeleteFunc(s.shared, func(space record.Space, _ *sharing) bool { return !offered[space] })
+	maps.DeleteFunc(s.shared, func(space record.Space, _ *spaceState) bool { return !offered[space] })
 	s.order = slices.Sorted(maps.Keys(s.shared))
 	for _, space := range s.order {
-		if err := s.withdraw(ctx, s.shared[space]); err != nil {
+		if err := s.withdrawAbandonedSpace(ctx, s.shared[space]); err != nil {
 			return err
 		}
 	}
@@ -51,33 +52,33 @@ func (s *Session) takeHello(ctx context.Context, m *Hello) error {
 	return nil
 }
 
-// agree takes the peer's first position in a space.
-func (s *Session) agree(sh *sharing, position Position) error {
-	theirs, mine := position.Frontier, s.replica.Frontier(sh.space)
-	if err := s.compatible(mine, theirs); err != nil {
+// acceptInitialPosition records the position in a space that the peer states in its Hello.
+func (s *Session) acceptInitialPosition(state *spaceState, position Position) error {
+	theirs, mine := position.Frontier, s.replica.Frontier(state.space)
+	if err := s.checkCompatible(mine, theirs); err != nil {
 		return err
 	}
-	s.notePosition(sh, theirs)
-	if !sh.behind {
-		sh.catchUp = theirs.Commit
+	s.notePeerPosition(state, theirs)
+	if !state.peerAbandoned {
+		state.catchUp = theirs.Commit
 	}
 	for _, tail := range position.Tails {
-		sh.held[tail.Incarnation] = max(sh.held[tail.Incarnation], tail.Held)
+		state.peerHeld[tail.Incarnation] = max(state.peerHeld[tail.Incarnation], tail.Held)
 	}
 	return nil
 }
 
-// compatible refuses two frontiers that no exchange of commits can bring together.
-func (s *Session) compatible(mine, theirs record.Frontier) error {
+// checkCompatible returns an error for two frontiers that no exchange of commits can reconcile.
+func (s *Session) checkCompatible(mine, theirs record.Frontier) error {
 	const op = "session.compatible"
 	known := s.cfg.Generations
 	switch {
 	case mine.Commit == 0 || theirs.Commit == 0 || known.Left(mine) || known.Left(theirs):
 		return nil
 	case mine.Generation != theirs.Generation && max(mine.Generation, theirs.Generation) > known.Generation():
-		return ending(CodeGenerationBehind, op)
+		return sessionError(CodeGenerationBehind, op)
 	case mine.Commit == theirs.Commit && mine.Chain != theirs.Chain:
-		return ending(CodeHistoryDiffers, op)
+		return sessionError(CodeHistoryDiffers, op)
 	}
 	return nil
 }

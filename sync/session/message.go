@@ -28,14 +28,14 @@ const (
 	KindBlobHave      Kind = 15
 	KindOutOfReach    Kind = 16
 	KindPreview       Kind = 17
-	KindWhisper       Kind = 18
+	KindEphemeral     Kind = 18
 )
 
-// Message is one of this package's messages. A message's byte slices belong to the session that it is given to.
+// Message is a message of the sync protocol. Its byte slices belong to the session that receives it.
 type Message interface {
 	Kind() Kind
-	// check reports the first bound that the message breaks, as a sentence's end, or "".
-	check() string
+	// validate describes the first limit that the message breaks, or returns "".
+	validate() string
 }
 
 // Range is a range of versions, both ends included.
@@ -50,16 +50,16 @@ type HeldTail struct {
 	Held        uint64             `cbor:"2,keyasint"`
 }
 
-// Position is how far a replica is in one space. In Hello the tails are all of the space's uncommitted ones; in Progress
-// only those that changed.
+// Position is a replica's progress in one space. Hello lists all uncommitted tails of the space; Progress lists only those that
+// changed.
 type Position struct {
 	Frontier record.Frontier `cbor:"1,keyasint"`
 	Tails    []HeldTail      `cbor:"2,keyasint,omitempty"`
-	// Oldest is in a desktop's Hello to a node, where the desktop's log does not begin with the space. Earlier releases neither send nor read it.
+	// Oldest is set in a desktop's Hello to a node if the desktop's log has been trimmed. Earlier releases neither send nor read it.
 	Oldest *OldestCommit `cbor:"3,keyasint,omitempty"`
 }
 
-// OldestCommit names the first commit that a replica keeps one by one.
+// OldestCommit identifies the first commit in a replica's log.
 type OldestCommit struct {
 	Number  uint64      `cbor:"1,keyasint"`
 	Outcome record.Hash `cbor:"2,keyasint"` // SHA-256 of its outcome; zero: the log is empty
@@ -73,21 +73,21 @@ type Hello struct {
 	Cluster   string          `cbor:"4,keyasint"`
 	Role      Role            `cbor:"5,keyasint"`
 	Positions []Position      `cbor:"6,keyasint,omitempty"` // one for each space that the sender shares with this peer
-	// OwnCommits says that the sender has its commits from elsewhere: commits are not to be offered to it.
+	// OwnCommits is true if the sender gets its commits from Raft, so none should be offered to it.
 	OwnCommits bool `cbor:"7,keyasint,omitempty"`
-	// Replaces says that the sender takes a snapshot of this peer also where it has commits of its own.
+	// AcceptsReplacement is true if the sender accepts a snapshot from this peer even when it has commits of its own.
 	Replaces bool `cbor:"8,keyasint,omitempty"`
 	// Generations are the signed statements of the cluster's forced recoveries that the sender knows, oldest first.
 	Generations [][]byte `cbor:"9,keyasint,omitempty"`
-	// Whispers says that the sender knows that kind of message.
-	Whispers bool `cbor:"10,keyasint,omitempty"`
+	// SupportsEphemeral is true if the sender understands Ephemeral messages.
+	SupportsEphemeral bool `cbor:"10,keyasint,omitempty"`
 	// Alert is here as well as in Progress, because a session between diverged histories ends after the Hello.
 	Alert Alert `cbor:"11,keyasint,omitempty"`
 }
 
-// Progress says what the sender holds by now, and acknowledges.
+// Progress reports what the sender now holds and acknowledges data messages.
 type Progress struct {
-	Taken     uint64     `cbor:"1,keyasint"` // how many data messages (Commits, Edits, Snapshot, BlobChunk) the sender has taken in
+	Taken     uint64     `cbor:"1,keyasint"` // how many data messages (Commits, Edits, Snapshot, BlobChunk) the sender has received
 	Positions []Position `cbor:"2,keyasint,omitempty"`
 	Alert     Alert      `cbor:"3,keyasint,omitempty"` // the sender's current one
 }
@@ -108,14 +108,15 @@ type Commits struct {
 	Rows       []CommitRow  `cbor:"5,keyasint"`
 }
 
-// WantCommits asks for commits from From on, each with its edit: the sender lacked one that was left out.
+// WantCommits requests the commits starting at From, each with its edit, because the sender lacked an edit that was omitted.
 type WantCommits struct {
 	Space record.Space `cbor:"1,keyasint"`
 	From  uint64       `cbor:"2,keyasint"`
 	Chain record.Hash  `cbor:"3,keyasint"` // the sender's chain hash before From
 }
 
-// OutOfReach says that the sender no longer keeps the commits that the receiver lacks: the receiver is not to hold its edits back until they come.
+// OutOfReach reports that the sender has trimmed the commits that the receiver lacks, so the receiver should not hold back its edits
+// waiting for them.
 type OutOfReach struct {
 	Space record.Space `cbor:"1,keyasint"`
 }
@@ -128,14 +129,15 @@ type Edits struct {
 	Run         []record.Sealed    `cbor:"4,keyasint"`
 }
 
-// WantEdits asks for an incarnation's edits from From on: what came did not join on to what the sender holds.
+// WantEdits requests an incarnation's edits starting at From, because there was a gap before those that the sender received.
 type WantEdits struct {
 	Space       record.Space       `cbor:"1,keyasint"`
 	Incarnation record.Incarnation `cbor:"2,keyasint"`
 	From        uint64             `cbor:"3,keyasint"`
 }
 
-// Device introduces the author of edits: the key that its id is made of, and the certificate that makes it one of the cluster.
+// Device introduces an author of edits: the key from which its ID is derived, and the certificate that proves its membership of the
+// cluster.
 type Device struct {
 	Key         []byte `cbor:"1,keyasint"` // raw Ed25519 public key
 	Certificate []byte `cbor:"2,keyasint"` // X.509, DER
@@ -146,24 +148,25 @@ type Introductions struct {
 	Devices []Device `cbor:"1,keyasint"`
 }
 
-// WantDevices asks who the authors are whose edits came.
+// WantDevices requests introductions for unknown authors.
 type WantDevices struct {
 	IDs []record.DeviceID `cbor:"1,keyasint"`
 }
 
 // SnapshotOffer offers a space's whole committed state to a peer that is too far behind for single commits. The commits wait for the answer.
 type SnapshotOffer struct {
-	Frontier record.Frontier `cbor:"1,keyasint"` // where the receiver will stand
+	Frontier record.Frontier `cbor:"1,keyasint"` // the receiver's frontier after the import
 	// RecordsFirst says that the sender can begin with the records.
 	RecordsFirst bool   `cbor:"2,keyasint,omitempty"`
-	Records      uint64 `cbor:"3,keyasint,omitempty"` // how many there are; zero: not said
+	Records      uint64 `cbor:"3,keyasint,omitempty"` // the number of records; zero if not stated
 }
 
-// SnapshotWant takes an offer up. RecordsFirst only answers an offer that has it.
+// SnapshotWant accepts an offer. RecordsFirst may be set only if the offer has it.
 type SnapshotWant struct {
-	Space        record.Space `cbor:"1,keyasint"`
-	After        []byte       `cbor:"2,keyasint,omitempty"` // the last key that the sender holds from before a cut; empty: begin at the start
-	RecordsFirst bool         `cbor:"3,keyasint,omitempty"`
+	Space record.Space `cbor:"1,keyasint"`
+	// the last key that the sender holds from an interrupted transfer; empty to start at the beginning
+	After        []byte `cbor:"2,keyasint,omitempty"`
+	RecordsFirst bool   `cbor:"3,keyasint,omitempty"`
 }
 
 // Snapshot carries the next chunk of a space's committed state.
@@ -172,14 +175,14 @@ type Snapshot struct {
 	Chunk store.Chunk  `cbor:"2,keyasint"`
 }
 
-// Preview carries some records of a space whose snapshot was taken up with RecordsFirst, for people to see before the rest is here: the snapshot brings them
-// again.
+// Preview carries some records of a snapshot that was accepted with RecordsFirst, so that users see them before the rest arrives. The
+// snapshot contains them again.
 type Preview struct {
 	Space  record.Space `cbor:"1,keyasint"`
 	States [][]byte     `cbor:"2,keyasint"`
 }
 
-// BlobWant asks for a blob from a byte on.
+// BlobWant requests a blob, starting at a byte offset.
 type BlobWant struct {
 	Hash   record.Hash `cbor:"1,keyasint"`
 	Offset uint64      `cbor:"2,keyasint"`
@@ -195,12 +198,12 @@ type BlobChunk struct {
 	Missing bool `cbor:"5,keyasint,omitempty"`
 }
 
-// BlobHave says that a blob is here now: one that the receiver has asked for in vain, or has given.
+// BlobHave announces that the sender now holds a blob that the receiver either requested without success or has just sent.
 type BlobHave struct {
 	Hash record.Hash `cbor:"1,keyasint"`
 }
 
-// Goodbye ends the session. The sentence is for the log: people are shown the receiver's own sentence for the code.
+// Goodbye ends the session. The sentence is for the log; users see the receiver's own message for the code.
 type Goodbye struct {
 	Code     string `cbor:"1,keyasint"`
 	Sentence string `cbor:"2,keyasint"`

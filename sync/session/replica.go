@@ -10,8 +10,8 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// Replica is the durable store as a session sees it; *store.Store is one, and its comments are the contract. Other sessions and the leader may
-// change the replica between any two calls.
+// Replica is the durable store as a session uses it. *store.Store implements it, and its comments are the contract. Other sessions and
+// the leader may change the replica between any two calls.
 type Replica interface {
 	Frontier(space record.Space) record.Frontier
 	Tails(space record.Space) []store.Tail
@@ -29,12 +29,12 @@ type Devices interface {
 	KeyOf(device record.DeviceID) ed25519.PublicKey
 	// Introduce gives what a peer needs to admit the device, if it is known.
 	Introduce(device record.DeviceID) (Device, bool)
-	// Admit checks that the certificate makes the key one of the cluster's devices and remembers it: KeyOf knows it from then on. A certificate
-	// that proves nothing is a fault.
+	// Admit verifies that the certificate makes the key one of the cluster's devices and remembers it for KeyOf. It returns an error
+	// for an invalid certificate.
 	Admit(ctx context.Context, device Device) error
 }
 
-// Blobs keeps attached files; *store.Blobs is one.
+// Blobs stores attached files. *store.Blobs implements it.
 type Blobs interface {
 	Has(hash record.Hash) bool
 	Size(hash record.Hash) (int64, error)
@@ -45,20 +45,21 @@ type Blobs interface {
 	Wanted(most int) []record.Hash
 }
 
-// Snapshots gives and takes the committed state of whole spaces; SnapshotsOf makes one of a store.
+// Snapshots exports and imports the committed state of whole spaces. SnapshotsOf adapts a store to it.
 type Snapshots interface {
 	Open(ctx context.Context, space record.Space) (Source, error)
 	Import(ctx context.Context, frontier record.Frontier) (Sink, error)
-	// ImportRecordsFirst is Import of a source that was told to give the records first.
+	// ImportRecordsFirst is like Import, for a source that sends the records first.
 	ImportRecordsFirst(ctx context.Context, frontier record.Frontier) (Sink, error)
-	// Replace is Import of a later generation's state in the place of commits that a recovery has left behind; Withdraw makes all of them tentative.
+	// Replace imports a later generation's state in place of commits that a recovery abandoned. Withdraw makes all those commits
+	// tentative instead.
 	Replace(ctx context.Context, frontier record.Frontier, common uint64) (Sink, error)
 	Withdraw(ctx context.Context, space record.Space) error
-	// AbandonImport drops what an interrupted import has left; until then commits of the space are not applied.
+	// AbandonImport discards the remains of an interrupted import. Until then no commit of the space is applied.
 	AbandonImport(ctx context.Context, space record.Space) error
 }
 
-// Source is the giving end of a space's snapshot; *store.SpaceSnapshot is one.
+// Source is the sending end of a space's snapshot. *store.SpaceSnapshot implements it.
 type Source interface {
 	Frontier() record.Frontier
 	Records() (uint64, error)
@@ -68,7 +69,7 @@ type Source interface {
 	Close()
 }
 
-// Sink is the taking end of a space's snapshot; *store.SpaceImport is one.
+// Sink is the receiving end of a space's snapshot. *store.SpaceImport implements it.
 type Sink interface {
 	After() []byte
 	Records() uint64
@@ -77,7 +78,7 @@ type Sink interface {
 	Finish(ctx context.Context) error
 }
 
-// snapshotLogCommits is how many of the newest commits a snapshot brings along one by one, so that the receiver can pass them on.
+// snapshotLogCommits is how many of the newest commits a snapshot includes individually, so that the receiver can relay them.
 const snapshotLogCommits = 1024
 
 // SnapshotsOf gives a store's snapshots.
@@ -109,34 +110,36 @@ func (s storeSnapshots) ImportRecordsFirst(ctx context.Context, frontier record.
 	return s.store.ImportRecordsFirst(ctx, frontier)
 }
 
-// Claims lets the sessions of one replica share work out: what one of them fetches, the others leave alone. It is safe for concurrent use.
+// Claims divides downloads among the sessions of one replica, so that only one of them fetches a given blob or snapshot. It is safe for
+// concurrent use.
 type Claims struct {
-	mu    sync.Mutex
-	taken map[string]bool
+	mu      sync.Mutex
+	claimed map[string]bool
 }
 
 // NewClaims makes the claims of one replica.
-func NewClaims() *Claims { return &Claims{taken: map[string]bool{}} }
+func NewClaims() *Claims { return &Claims{claimed: map[string]bool{}} }
 
-// Fetching reports whether a session of the replica fetches a blob at the moment.
+// IsFetching reports whether a session of the replica is currently fetching a blob.
 func (c *Claims) Fetching(hash record.Hash) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.taken[blobClaim(hash)]
+	return c.claimed[blobClaimKey(hash)]
 }
 
-func (c *Claims) take(what string) bool {
+// tryAcquire claims a key. It returns false if the key is already claimed.
+func (c *Claims) tryAcquire(key string) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.taken[what] {
+	if c.claimed[key] {
 		return false
 	}
-	c.taken[what] = true
+	c.claimed[key] = true
 	return true
 }
 
-func (c *Claims) release(what string) {
+func (c *Claims) release(key string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	delete(c.taken, what)
+	delete(c.claimed, key)
 }

@@ -1,8 +1,10 @@
-// Package session reconciles two replicas: a step function from a message to writes on the local replica and messages to the peer, without
-// I/O, goroutines, clocks or randomness of its own. The same steps run over TLS, in memory, in a simulation and into a file.
+// Package session implements the sync protocol between two replicas. A session is a step function from a message to writes on the local
+// replica and messages for the peer; it has no I/O, goroutines, clocks or randomness of its own. The same code therefore runs over TLS,
+// in memory, in the simulation and into an offline bundle.
 //
-// The two sides greet each other, bring each other's commits up to date, then exchange tentative edits (third parties' too), and stay open:
-// Poll pushes what is new. A cut loses nothing: the next session starts from what each side durably holds.
+// The two sides exchange Hello, bring each other's commits up to date, exchange tentative edits (including those of third parties), and
+// then stay connected while Poll pushes whatever is new. A disconnection loses nothing: the next session starts from what each side has
+// stored durably.
 package session
 
 import (
@@ -24,7 +26,7 @@ const (
 	RoleNode    Role = "node"
 )
 
-// The versions of the conversation that this program speaks.
+// The range of protocol versions that this program supports.
 const (
 	ProtocolFrom = 1
 	ProtocolTo   = 1
@@ -33,42 +35,43 @@ const (
 const (
 	// batchBytes is how much one data message carries; a single signed batch or edit may exceed it.
 	batchBytes = 256 << 10
-	// windowBytes is how much may be under way unacknowledged; the message that reaches it may exceed it.
+	// windowBytes is how much data may be in flight unacknowledged. The message that reaches the limit may exceed it.
 	windowBytes = 2 << 20
 )
 
-// Config is what a session needs to know. Nothing in it changes while the session lasts.
+// Config configures a session. It does not change during the session.
 type Config struct {
 	Self    record.DeviceID
 	Peer    record.DeviceID // the device that the connection's certificate proves; zero: any
 	Role    Role            // of Self
 	Cluster string          // at most ClusterBytesMax; both sides must name the same
 	Spaces  []record.Space  // the spaces that this replica holds and the peer may read
-	// CommitsFromRaft says that the replica has its commits from the Raft group: it serves commits and ignores those offered to it.
+	// CommitsFromRaft is true if the replica gets its commits from the Raft cluster. It serves commits and ignores those offered to it.
 	CommitsFromRaft bool
-	Generation      uint64 // of that group: 0 while the cluster was never recovered
+	Generation      uint64 // of that Raft cluster; 0 if it was never recovered
 	Devices         Devices
-	Snapshots       Snapshots // nil: whole spaces are neither given nor taken
-	// Trusted says that the peer's snapshots may replace what is committed here, where the log between the two is no longer kept: the peer is a node.
+	Snapshots       Snapshots // nil disables snapshots in both directions
+	// Trusted is true if the peer is a node. Its snapshots may then replace the committed state here when the commits in between have
+	// been trimmed.
 	Trusted bool
-	// Foremost gives the records of a space that people want to see first, for a peer that takes in the whole space; nil: there are none.
+	// SyncFirst returns the records of a space to send first to a peer that imports the whole space. It may be nil.
 	Foremost      func(record.Space) []record.ID
-	SnapshotAbove uint64 // how many commits a peer without any may lack before it is offered a snapshot; zero: 512
-	Blobs         Blobs  // nil: files are neither given nor taken
-	// Holds is told of each file that the peer says it holds by now, and of each that it has given; nil: nobody asks.
+	SnapshotAbove uint64 // how many commits an empty peer may lack before it is offered a snapshot; zero means 512
+	Blobs         Blobs  // nil disables file transfer in both directions
+	// OnPeerHasBlob is called for each blob that the peer announces or has sent completely. It may be nil.
 	Holds func(record.Hash)
-	// Whispers carries what is said and never stored; nil: nothing is.
-	Whispers Whispers
-	Claims   *Claims // shared by all sessions of the replica; nil: it has this one only
-	// TakesOnly says that the peer is a file: this side takes what comes and gives nothing.
+	// Ephemeral carries messages that are never stored. Nil disables them.
+	Whispers EphemeralQueue
+	Claims   *Claims // shared by all sessions of the replica; nil if this is the only one
+	// ReceiveOnly makes this side accept data and send no commits or edits, as when the peer is a bundle file.
 	TakesOnly bool
 	Log       *slog.Logger
-	// Generations knows the cluster's recoveries; nil: none are known.
+	// Generations knows the cluster's recoveries. Nil means that none are known.
 	Generations Generations
-	// Witness is told of commits that the peer holds and this member of the Raft group lacks; nil: nobody is.
+	// Witness is notified of commits that the peer holds and this Raft member lacks. It may be nil.
 	Witness Witness
-	// Alert gives the alert that the peer is told; nil: none. Alerted receives a trusted peer's, at the Hello and when it changes.
-	// Neither may wait.
+	// Alert returns the alert to send to the peer. OnAlert receives a trusted peer's alert, at the Hello and when it changes. Both may
+	// be nil, and neither may block.
 	Alert   func() Alert
 	Alerted func(Alert)
 }
@@ -76,43 +79,43 @@ type Config struct {
 type stage uint8
 
 const (
-	stageNew   stage = iota // nothing said
-	stageHello              // greeted, waiting for the peer's Hello
-	stageLive               // both have greeted
+	stageNew   stage = iota // nothing has been sent
+	stageHello              // Hello was sent; waiting for the peer's
+	stageLive               // both sides have sent Hello
 	stageOver               // ended; every further message is refused
 )
 
-// accepts is the table of the kinds that may arrive in each stage.
-var accepts = map[stage][]Kind{
+// acceptedKinds lists the kinds of message that may arrive in each stage.
+var acceptedKinds = map[stage][]Kind{
 	stageHello: {KindHello, KindGoodbye},
 	stageLive: {KindProgress, KindCommits, KindWantCommits, KindOutOfReach, KindEdits, KindWantEdits, KindDevices, KindWantDevices,
-		KindSnapshotOffer, KindSnapshotWant, KindPreview, KindSnapshot, KindBlobWant, KindBlobChunk, KindBlobHave, KindWhisper, KindGoodbye},
+		KindSnapshotOffer, KindSnapshotWant, KindPreview, KindSnapshot, KindBlobWant, KindBlobChunk, KindBlobHave, KindEphemeral, KindGoodbye},
 }
 
-// Session is one conversation with one peer. Start, Step, Poll and End are for one goroutine; Status is for any.
+// Session is one exchange with one peer. Start, Step, Poll and End must be called from one goroutine; Status may be called from any.
 type Session struct {
 	cfg     Config
 	replica Replica
 	stage   stage
 	peer    Hello // without positions
-	shared  map[record.Space]*sharing
+	shared  map[record.Space]*spaceState
 	order   []record.Space // of shared, sorted
 	// downloading is the space whose commits this session downloads for Config.Witness; empty in an ordinary session.
 	downloading record.Space
 	sentAlert   Alert
 
-	taken, told uint64 // data messages taken in, and acknowledged
-	flight      []int  // bytes of each data message under way, oldest first
-	flightBytes int    // their sum
-	sent        uint64 // data messages sent
-	introduced  map[record.DeviceID]bool
-	asked       map[record.DeviceID]bool
-	fetching    map[record.Hash]*fetch // blobs that the peer was asked for, and has not sent whole
-	lacking     map[record.Hash]bool   // blobs that the peer said it does not hold
-	serving     []upload               // blobs that the peer asked for, oldest first
-	owed        map[record.Hash]bool   // blobs that the peer asked for in vain
-	parted      bool                   // the peer has said Goodbye
-	controls    []Message              // to be sent before any data
+	receivedCount, acknowledgedCount uint64 // counts of data messages
+	inFlight                         []int  // size in bytes of each unacknowledged data message, oldest first
+	inFlightBytes                    int    // their sum
+	sentCount                        uint64 // data messages sent
+	introduced                       map[record.DeviceID]bool
+	requestedAuthors                 map[record.DeviceID]bool
+	downloads                        map[record.Hash]*blobDownload // blobs requested from the peer and not yet complete
+	peerLacks                        map[record.Hash]bool          // blobs that the peer said it does not hold
+	uploads                          []blobUpload                  // blobs that the peer asked for, oldest first
+	blobsToAnnounce                  map[record.Hash]bool          // blobs that the peer requested while they were missing here
+	peerClosed                       bool                          // the peer has sent Goodbye
+	controlQueue                     []Message                     // to be sent before any data
 
 	mu     sync.Mutex
 	status Status
@@ -134,19 +137,19 @@ func New(cfg Config, replica Replica) *Session {
 	}
 	cfg.Spaces = slices.Compact(slices.Sorted(slices.Values(cfg.Spaces)))
 	return &Session{
-		cfg:        cfg,
-		replica:    replica,
-		shared:     map[record.Space]*sharing{},
-		introduced: map[record.DeviceID]bool{},
-		asked:      map[record.DeviceID]bool{},
-		fetching:   map[record.Hash]*fetch{},
-		lacking:    map[record.Hash]bool{},
-		owed:       map[record.Hash]bool{},
-		status:     Status{Peer: cfg.Peer},
+		cfg:              cfg,
+		replica:          replica,
+		shared:           map[record.Space]*spaceState{},
+		introduced:       map[record.DeviceID]bool{},
+		requestedAuthors: map[record.DeviceID]bool{},
+		downloads:        map[record.Hash]*blobDownload{},
+		peerLacks:        map[record.Hash]bool{},
+		blobsToAnnounce:  map[record.Hash]bool{},
+		status:           Status{Peer: cfg.Peer},
 	}
 }
 
-// Start gives the greeting. It is called once, before Step.
+// Start returns the Hello. It is called once, before Step.
 func (s *Session) Start() []Message {
 	s.stage = stageHello
 	s.beginDownload()
@@ -154,21 +157,21 @@ func (s *Session) Start() []Message {
 		Protocol: Range{ProtocolFrom, ProtocolTo}, Format: Range{1, record.FormatVersion},
 		Device: s.cfg.Self, Cluster: s.cfg.Cluster, Role: s.cfg.Role, OwnCommits: s.cfg.CommitsFromRaft && s.downloading == "",
 		Replaces: s.cfg.Trusted && s.cfg.Snapshots != nil && !s.cfg.CommitsFromRaft, Generations: s.cfg.Generations.Statements(),
-		Whispers: s.cfg.Whispers != nil, Alert: s.alert(),
+		SupportsEphemeral: s.cfg.Whispers != nil, Alert: s.reportAlert(),
 	}
 	tails := 0
 	for _, space := range s.cfg.Spaces {
-		sh := newSharing(space)
-		s.shared[space] = sh
+		state := newSpaceState(space)
+		s.shared[space] = state
 		position := Position{Frontier: s.replica.Frontier(space), Oldest: s.oldestCommit(space)}
 		position.Frontier.Space = space
-		sh.toldGeneration, sh.toldCommit = position.Frontier.Generation, position.Frontier.Commit
+		state.reportedGeneration, state.reportedCommit = position.Frontier.Generation, position.Frontier.Commit
 		for _, tail := range s.replica.Tails(space) {
 			if tails == TailsMax {
-				break // the peer sends what it holds of the others once more, and is told then
+				break // the peer resends what it holds of the remaining tails, and learns of them then
 			}
 			tails++
-			sh.told[tail.Incarnation] = tail.Held
+			state.reportedHeld[tail.Incarnation] = tail.Held
 			position.Tails = append(position.Tails, HeldTail{tail.Incarnation, tail.Held})
 		}
 		hello.Positions = append(hello.Positions, position)
@@ -176,106 +179,107 @@ func (s *Session) Start() []Message {
 	return []Message{hello}
 }
 
-// Step takes one message of the peer and gives the messages to send, in order. When it fails the session is over; the messages then end with
-// the Goodbye that tells the peer why. A Goodbye with CodeDone from the peer ends the session without an error.
+// Step handles one message from the peer and returns the messages to send, in order. After an error the session is over, and the
+// messages end with a Goodbye that tells the peer why. A Goodbye with CodeDone from the peer ends the session without an error.
 func (s *Session) Step(ctx context.Context, m Message) ([]Message, error) {
-	if !slices.Contains(accepts[s.stage], m.Kind()) {
+	if !slices.Contains(acceptedKinds[s.stage], m.Kind()) {
 		return s.fail(violation("session.Step", "a message came out of turn"))
 	}
-	if err := s.take(ctx, m); err != nil {
+	if err := s.dispatch(ctx, m); err != nil {
 		return s.fail(err)
 	}
-	if s.downloadOver() {
+	if s.isDownloadOver() {
 		return s.End(), nil
 	}
-	return s.pump(ctx)
+	return s.collectOutgoing(ctx)
 }
 
-// Refuse ends the session because the peer sent what could not be decoded.
+// Abort ends the session with an error, as when the peer's frame cannot be decoded.
 func (s *Session) Refuse(err error) ([]Message, error) { return s.fail(err) }
 
-// Poll gives the messages that tell the peer what is new in the local replica. The caller calls it whenever the replica has changed.
+// Poll returns the messages that tell the peer what is new in the local replica. Call it whenever the replica has changed.
 func (s *Session) Poll(ctx context.Context) ([]Message, error) {
-	return s.pump(ctx)
+	return s.collectOutgoing(ctx)
 }
 
-// End gives the farewell of a session that is closed in good order.
+// End closes the session normally and returns the Goodbye to send.
 func (s *Session) End() []Message {
 	if s.stage == stageOver {
 		return nil
 	}
-	s.over(nil)
-	return []Message{&Goodbye{Code: string(CodeDone), Sentence: sentences[CodeDone]}}
+	s.finish(nil)
+	return []Message{&Goodbye{Code: string(CodeDone), Sentence: errorMessages[CodeDone]}}
 }
 
-// Beat gives a message that changes nothing: it tells a silent connection from a dead one. Nil while the session is not live.
+// Heartbeat returns a message without effect, which lets the peer tell an idle connection from a dead one. It returns nil unless the
+// session is live.
 func (s *Session) Beat() []Message {
 	if s.stage != stageLive {
 		return nil
 	}
-	s.told = s.taken
-	return []Message{&Progress{Taken: s.taken, Alert: s.alert()}}
+	s.acknowledgedCount = s.receivedCount
+	return []Message{&Progress{Taken: s.receivedCount, Alert: s.reportAlert()}}
 }
 
-// Owed reports whether the peer owes this side something: word that it took what was sent, or data that it was asked for. moved goes up with each of them that
-// comes.
-func (s *Session) Owed() (owed bool, moved uint64) {
-	owed = len(s.flight) > 0 || len(s.fetching) > 0
-	for _, sh := range s.shared {
-		owed = owed || sh.sink != nil
+// AwaitingPeer reports whether this side is waiting for an acknowledgement or for requested data. progress increases whenever either
+// arrives.
+func (s *Session) Owed() (waiting bool, progress uint64) {
+	waiting = len(s.inFlight) > 0 || len(s.downloads) > 0
+	for _, state := range s.shared {
+		waiting = waiting || state.sink != nil
 	}
-	return owed, s.taken + s.sent - uint64(len(s.flight))
+	return waiting, s.receivedCount + s.sentCount - uint64(len(s.inFlight))
 }
 
-// Over reports whether the session has ended.
+// IsOver reports whether the session has ended.
 func (s *Session) Over() bool { return s.stage == stageOver }
 
-func (s *Session) take(ctx context.Context, m Message) error {
+func (s *Session) dispatch(ctx context.Context, m Message) error {
 	switch m := m.(type) {
 	case *Hello:
-		return s.takeHello(ctx, m)
+		return s.handleHello(ctx, m)
 	case *Progress:
-		return s.takeProgress(m)
+		return s.handleProgress(m)
 	case *Commits:
-		return s.takeCommits(ctx, m)
+		return s.handleCommits(ctx, m)
 	case *WantCommits:
-		return s.takeWantCommits(m)
+		return s.handleWantCommits(m)
 	case *OutOfReach:
-		return s.takeOutOfReach(m)
+		return s.handleOutOfReach(m)
 	case *Edits:
-		return s.takeEdits(ctx, m)
+		return s.handleEdits(ctx, m)
 	case *WantEdits:
-		return s.takeWantEdits(m)
+		return s.handleWantEdits(m)
 	case *Introductions:
-		return s.takeDevices(ctx, m)
+		return s.handleIntroductions(ctx, m)
 	case *WantDevices:
-		return s.takeWantDevices(m)
+		return s.handleWantDevices(m)
 	case *Whisper:
-		return s.takeWhisper(m)
+		return s.handleEphemeral(m)
 	case *Goodbye:
-		return s.takeGoodbye(m)
+		return s.handleGoodbye(m)
 	}
-	return s.takeTransfer(ctx, m)
+	return s.dispatchTransfer(ctx, m)
 }
 
-// takeTransfer takes the messages that move whole spaces and files.
-func (s *Session) takeTransfer(ctx context.Context, m Message) error {
+// dispatchTransfer handles the messages that transfer snapshots and blobs.
+func (s *Session) dispatchTransfer(ctx context.Context, m Message) error {
 	switch m := m.(type) {
 	case *SnapshotOffer:
-		return s.takeSnapshotOffer(m)
+		return s.handleSnapshotOffer(m)
 	case *SnapshotWant:
-		return s.takeSnapshotWant(m)
+		return s.handleSnapshotWant(m)
 	case *Snapshot:
-		return s.takeSnapshot(ctx, m)
+		return s.handleSnapshot(ctx, m)
 	case *Preview:
-		return s.takePreview(m)
+		return s.handlePreview(m)
 	case *BlobWant:
-		return s.takeBlobWant(m)
+		return s.handleBlobWant(m)
 	case *BlobChunk:
-		return s.takeBlobChunk(ctx, m)
+		return s.handleBlobChunk(ctx, m)
 	case *BlobHave:
-		delete(s.lacking, m.Hash)
-		s.holds(m.Hash)
+		delete(s.peerLacks, m.Hash)
+		s.notePeerHasBlob(m.Hash)
 		return nil
 	}
 	return violation("session.Step", "a message came that nobody understands")
@@ -286,47 +290,48 @@ func (s *Session) fail(err error) ([]Message, error) {
 	if s.stage == stageOver {
 		return nil, err
 	}
-	s.over(err)
+	s.finish(err)
 	code := fault.CodeOf(err)
-	if s.parted {
+	if s.peerClosed {
 		return nil, err
 	}
-	if _, ours := sentences[code]; !ours {
-		code = CodeFailure // what went wrong inside this device is no business of the peer's
+	if _, ours := errorMessages[code]; !ours {
+		code = CodeFailure // details of a local failure are not disclosed to the peer
 	}
-	return []Message{&Goodbye{Code: string(code), Sentence: sentences[code]}}, err
+	return []Message{&Goodbye{Code: string(code), Sentence: errorMessages[code]}}, err
 }
 
-// over ends the session; err is nil when it ends in good order.
-func (s *Session) over(err error) {
+// finish ends the session and releases its claims and snapshots. err is nil for a normal end.
+func (s *Session) finish(err error) {
 	s.stage = stageOver
 	s.releaseBlobs()
-	for _, sh := range s.shared {
-		s.dropSnapshot(sh)
+	for _, state := range s.shared {
+		s.dropSnapshot(state)
 	}
-	s.noteOver(err)
+	s.markStatusEnded(err)
 }
 
-func (s *Session) takeGoodbye(m *Goodbye) error {
-	s.parted = true
+// handleGoodbye ends the session, and returns the peer's reason as an error unless it ended normally.
+func (s *Session) handleGoodbye(m *Goodbye) error {
+	s.peerClosed = true
 	code := fault.Code(m.Code)
 	if code == CodeDone {
-		s.over(nil)
+		s.finish(nil)
 		return nil
 	}
 	if code == CodeHistoryDiffers {
-		s.downloadFailed(false)
+		s.reportDownloadFailed(false)
 	}
-	if sentence, known := sentences[code]; known {
+	if sentence, known := errorMessages[code]; known {
 		return fault.New(code, "session.Goodbye", sentence)
 	}
-	return fault.New(CodeFailure, "session.Goodbye", sentences[CodeFailure])
+	return fault.New(CodeFailure, "session.Goodbye", errorMessages[CodeFailure])
 }
 
-// space gives the sharing of a space that both sides read, or the fault of naming another.
-func (s *Session) space(name record.Space) (*sharing, error) {
-	if sh := s.shared[name]; sh != nil {
-		return sh, nil
+// sharedSpace returns the state of a shared space, or a protocol violation if the space is not shared.
+func (s *Session) sharedSpace(name record.Space) (*spaceState, error) {
+	if state := s.shared[name]; state != nil {
+		return state, nil
 	}
 	return nil, violation("session.Step", "data came for a space that is not shared")
 }

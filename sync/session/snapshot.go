@@ -7,42 +7,44 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// snapshotAbove is how many commits a peer without any may be behind before it is offered the whole state instead, unless Config says.
+// snapshotAbove is the default of Config.SnapshotAbove.
 const snapshotAbove = 512
 
-// snapshotFits reports whether the whole committed state serves a peer better than single commits: it has none, or those that it lacks are not kept.
-func (s *Session) snapshotFits(sh *sharing, front record.Frontier) bool {
+// shouldOfferSnapshot reports whether a snapshot serves the peer better than single commits: it has no usable commits, or those that it
+// lacks have been trimmed.
+func (s *Session) shouldOfferSnapshot(state *spaceState, frontier record.Frontier) bool {
 	switch {
 	case s.cfg.Snapshots == nil:
 		return false
-	case sh.behind:
+	case state.peerAbandoned:
 		return true
-	case sh.sentCommit == 0:
-		return front.Commit > s.cfg.SnapshotAbove || sh.trimmed
+	case state.sentCommit == 0:
+		return frontier.Commit > s.cfg.SnapshotAbove || state.trimmed
 	}
-	return sh.trimmed && s.peer.Replaces
+	return state.trimmed && s.peer.Replaces
 }
 
-// declined reports whether an offer that was not taken up is of no use to the peer any more.
-func (s *Session) declined(sh *sharing) bool {
-	return !sh.taken && (sh.theirs.Commit >= sh.source.Frontier().Commit || sh.theirs.Commit > 0 && !s.peer.Replaces)
+// isOfferObsolete reports whether an offer that the peer has not accepted is no longer of use to it.
+func (s *Session) isOfferObsolete(state *spaceState) bool {
+	return !state.accepted && (state.peerFrontier.Commit >= state.source.Frontier().Commit || state.peerFrontier.Commit > 0 && !s.peer.Replaces)
 }
 
-// sendSnapshot gives the offer of a snapshot or, once it is taken up, the next chunk; nil while the peer has not answered.
-func (s *Session) sendSnapshot(ctx context.Context, sh *sharing) (Message, error) {
-	if sh.source == nil {
-		source, err := s.cfg.Snapshots.Open(ctx, sh.space)
+// nextSnapshotMessage returns a snapshot offer or, once that is accepted, the next chunk. It returns nil while the peer has not
+// answered.
+func (s *Session) nextSnapshotMessage(ctx context.Context, state *spaceState) (Message, error) {
+	if state.source == nil {
+		source, err := s.cfg.Snapshots.Open(ctx, state.space)
 		if err != nil {
 			return nil, err
 		}
-		sh.source, sh.taken, sh.after = source, false, nil
+		state.source, state.accepted, state.after = source, false, nil
 		records, err := source.Records()
 		return &SnapshotOffer{Frontier: source.Frontier(), RecordsFirst: true, Records: records}, err
 	}
-	if !sh.taken {
+	if !state.accepted {
 		return nil, nil
 	}
-	chunk, err := sh.source.Next(sh.after, batchBytes)
+	chunk, err := state.source.Next(state.after, batchBytes)
 	if err != nil {
 		return nil, err
 	}
@@ -50,147 +52,150 @@ func (s *Session) sendSnapshot(ctx context.Context, sh *sharing) (Message, error
 	for _, row := range chunk.Rows {
 		size += len(row.Key) + len(row.Value)
 	}
-	sh.after = chunk.Last
-	s.launch(size)
+	state.after = chunk.Last
+	s.trackInFlight(size)
 	if chunk.Done {
-		front := sh.source.Frontier()
-		sh.sentCommit, sh.sentChain = front.Commit, front.Chain
-		s.dropSource(sh)
+		frontier := state.source.Frontier()
+		state.sentCommit, state.sentChain = frontier.Commit, frontier.Chain
+		s.dropSource(state)
 	}
-	return &Snapshot{Space: sh.space, Chunk: chunk}, nil
+	return &Snapshot{Space: state.space, Chunk: chunk}, nil
 }
 
-func (s *Session) takeSnapshotWant(m *SnapshotWant) error {
-	sh, err := s.space(m.Space)
+// handleSnapshotWant starts sending the offered snapshot, with a preview if the peer wants the records first.
+func (s *Session) handleSnapshotWant(m *SnapshotWant) error {
+	state, err := s.sharedSpace(m.Space)
 	if err != nil {
 		return err
 	}
-	if sh.source == nil || sh.taken {
+	if state.source == nil || state.accepted {
 		return violation("session.SnapshotWant", "a snapshot is wanted that was not offered")
 	}
-	sh.taken, sh.after = true, m.After
+	state.accepted, state.after = true, m.After
 	if !m.RecordsFirst {
 		return nil
 	}
-	sh.source.RecordsFirst()
-	return s.preview(sh)
+	state.source.RecordsFirst()
+	return s.queuePreview(state)
 }
 
-// previewBytes is how much of a space is sent ahead: some seconds' worth on a slow line, packed.
+// previewBytes bounds a preview. Compressed, it takes a few seconds on a slow link.
 const previewBytes = 2 * batchBytes
 
-// preview lets the peer's people see what they want to see first. It is sent beside the snapshot and not acknowledged.
-func (s *Session) preview(sh *sharing) error {
+// queuePreview queues the records that users want to see first. The preview is sent in addition to the snapshot and is not
+// acknowledged.
+func (s *Session) queuePreview(state *spaceState) error {
 	if s.cfg.Foremost == nil {
 		return nil
 	}
-	ids := s.cfg.Foremost(sh.space)
-	states, err := sh.source.Preview(ids[:min(len(ids), RowsMax)], previewBytes)
+	ids := s.cfg.Foremost(state.space)
+	states, err := state.source.Preview(ids[:min(len(ids), RowsMax)], previewBytes)
 	if len(states) > 0 {
-		s.controls = append(s.controls, &Preview{Space: sh.space, States: states})
+		s.controlQueue = append(s.controlQueue, &Preview{Space: state.space, States: states})
 	}
 	return err
 }
 
-func (s *Session) takePreview(m *Preview) error {
-	sh, err := s.space(m.Space)
+func (s *Session) handlePreview(m *Preview) error {
+	state, err := s.sharedSpace(m.Space)
 	if err != nil {
 		return err
 	}
-	if sh.sink == nil {
+	if state.sink == nil {
 		return violation("session.Preview", "records came ahead of a snapshot that was not asked for")
 	}
-	return s.refused(sh.sink.Preview(m.States))
+	return s.asViolation(state.sink.Preview(m.States))
 }
 
-func (s *Session) takeSnapshotOffer(m *SnapshotOffer) error {
-	sh, err := s.space(m.Frontier.Space)
+func (s *Session) handleSnapshotOffer(m *SnapshotOffer) error {
+	state, err := s.sharedSpace(m.Frontier.Space)
 	if err != nil {
 		return err
 	}
-	if s.downloadFailed(false) {
+	if s.reportDownloadFailed(false) {
 		return nil
 	}
 	if s.cfg.Snapshots == nil || s.cfg.CommitsFromRaft {
 		return violation("session.SnapshotOffer", "a snapshot was offered to a side that takes none")
 	}
-	if sh.sink == nil {
-		sh.offer = m
+	if state.sink == nil {
+		state.offer = m
 	}
 	return nil
 }
 
-// takeUpSnapshot answers an offer as soon as no other session is taking a snapshot of the space.
-func (s *Session) takeUpSnapshot(ctx context.Context, sh *sharing) error {
-	if sh.offer == nil || sh.sink != nil {
+// acceptSnapshotOffer accepts a pending offer as soon as no other session is importing a snapshot of the space.
+func (s *Session) acceptSnapshotOffer(ctx context.Context, state *spaceState) error {
+	if state.offer == nil || state.sink != nil {
 		return nil
 	}
-	mine := s.replica.Frontier(sh.space)
-	if useless := mine.Commit > 0 && (!s.cfg.Trusted || mine.Commit >= sh.offer.Frontier.Commit); s.left(sh) && !s.replaces(mine, sh.offer.Frontier) ||
-		!s.left(sh) && useless {
-		sh.offer = nil // it came another way; the peer hears where this side stands and goes on from there
+	mine := s.replica.Frontier(state.space)
+	if useless := mine.Commit > 0 && (!s.cfg.Trusted || mine.Commit >= state.offer.Frontier.Commit); s.isOnAbandonedBranch(state) && !s.mayReplace(mine, state.offer.Frontier) ||
+		!s.isOnAbandonedBranch(state) && useless {
+		state.offer = nil // the state arrived another way; the peer continues from this side's next Progress
 		return nil
 	}
-	if !s.cfg.Claims.take(claimOf(sh)) {
+	if !s.cfg.Claims.tryAcquire(spaceClaimKey(state)) {
 		return nil
 	}
-	sink, err := s.importOffer(ctx, sh)
+	sink, err := s.beginImport(ctx, state)
 	if err != nil {
-		s.cfg.Claims.release(claimOf(sh))
+		s.cfg.Claims.release(spaceClaimKey(state))
 		if fault.Is(err, fault.Conflict) {
-			sh.offer = nil // another session was faster
+			state.offer = nil // another session was faster
 			return nil
 		}
 		return err
 	}
-	sh.sink = sink
-	s.controls = append(s.controls, &SnapshotWant{Space: sh.space, After: sink.After(), RecordsFirst: sh.offer.RecordsFirst})
+	state.sink = sink
+	s.controlQueue = append(s.controlQueue, &SnapshotWant{Space: state.space, After: sink.After(), RecordsFirst: state.offer.RecordsFirst})
 	return nil
 }
 
-func (s *Session) takeSnapshot(ctx context.Context, m *Snapshot) error {
-	sh, err := s.space(m.Space)
+// handleSnapshot imports one chunk of a snapshot, and finishes the import after the last one.
+func (s *Session) handleSnapshot(ctx context.Context, m *Snapshot) error {
+	state, err := s.sharedSpace(m.Space)
 	if err != nil {
 		return err
 	}
-	s.taken++
-	if sh.sink == nil {
+	s.receivedCount++
+	if state.sink == nil {
 		return violation("session.Snapshot", "a snapshot came that was not asked for")
 	}
-	if err := sh.sink.Add(ctx, m.Chunk); err != nil {
-		return s.refused(err)
+	if err := state.sink.Add(ctx, m.Chunk); err != nil {
+		return s.asViolation(err)
 	}
 	if !m.Chunk.Done {
 		return nil
 	}
-	err = sh.sink.Finish(ctx)
+	err = state.sink.Finish(ctx)
 	if err == nil {
-		sh.noteCommit(sh.offer.Frontier)
+		state.notePeerFrontier(state.offer.Frontier)
 	}
-	s.dropSink(sh)
+	s.dropSink(state)
 	if fault.Is(err, fault.Conflict) {
-		return nil // another way was faster
+		return nil // the state arrived another way first
 	}
-	return s.refused(err)
+	return s.asViolation(err)
 }
 
-func claimOf(sh *sharing) string { return "space/" + string(sh.space) }
+func spaceClaimKey(state *spaceState) string { return "space/" + string(state.space) }
 
-func (s *Session) dropSnapshot(sh *sharing) {
-	s.dropSource(sh)
-	s.dropSink(sh)
+func (s *Session) dropSnapshot(state *spaceState) {
+	s.dropSource(state)
+	s.dropSink(state)
 }
 
-func (s *Session) dropSource(sh *sharing) {
-	if sh.source != nil {
-		sh.source.Close()
-		sh.source = nil
+func (s *Session) dropSource(state *spaceState) {
+	if state.source != nil {
+		state.source.Close()
+		state.source = nil
 	}
 }
 
-func (s *Session) dropSink(sh *sharing) {
-	if sh.sink != nil {
-		s.cfg.Claims.release(claimOf(sh))
-		sh.sink, sh.offer = nil, nil
+func (s *Session) dropSink(state *spaceState) {
+	if state.sink != nil {
+		s.cfg.Claims.release(spaceClaimKey(state))
+		state.sink, state.offer = nil, nil
 	}
 }

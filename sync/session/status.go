@@ -9,29 +9,31 @@ import (
 type Status struct {
 	Peer   record.DeviceID
 	Role   Role
-	Live   bool // both sides have greeted, and the session has not ended
+	Live   bool // both sides have sent Hello, and the session has not ended
 	Spaces []SpaceStatus
-	// Covered says that the peer has confirmed to hold everything that this side held at the last step, in every space of Config.Spaces.
+	// Covered is true if the peer has confirmed that it holds everything that this side held at the last step, in every space of
+	// Config.Spaces.
 	Covered bool
-	// Taken counts the data messages that came, Given those that the peer has acknowledged.
+	// Received counts the data messages from the peer, and Delivered those that the peer has acknowledged.
 	Taken, Given uint64
 	// Err is why the session failed, or nil.
 	Err error
 }
 
-// SpaceStatus is how far both sides are in one space.
+// SpaceStatus is the progress of both sides in one space.
 type SpaceStatus struct {
 	Space   record.Space
 	Mine    record.Frontier
 	Theirs  record.Frontier
 	Covered bool
-	// Received says that the peer is on no branch that a recovery has left behind, and that this side holds all its tentative edits. It is only
-	// computed for a Config.Witness.
+	// Received is true if the peer is not on an abandoned branch and this side holds all its tentative edits. It is computed only if
+	// Config.Witness is set.
 	Received bool
-	// DigestDiffers says that both stand at one commit with one history but hold different states: one of the two is damaged.
+	// DigestDiffers is true if both sides are at the same commit of the same history but hold different states, so one of them is
+	// damaged.
 	DigestDiffers bool
-	// Arrived of Arriving records are here of a space that this side takes in whole at the moment; zero both: it takes in none, or the peer does not say how
-	// many there are.
+	// ImportedRecords of TotalRecords have arrived in a running snapshot import. Both are zero if there is none or the peer does not
+	// state the total.
 	Arrived, Arriving uint64
 }
 
@@ -42,42 +44,43 @@ func (s *Session) Status() Status {
 	return s.status
 }
 
-func (s *Session) noteStatus(tails map[record.Space][]store.Tail) {
-	status := Status{Peer: s.peer.Device, Role: s.peer.Role, Live: true, Covered: true, Taken: s.taken, Given: s.sent - uint64(len(s.flight))}
+// updateStatus recomputes what Status returns.
+func (s *Session) updateStatus(tails map[record.Space][]store.Tail) {
+	status := Status{Peer: s.peer.Device, Role: s.peer.Role, Live: true, Covered: true, Taken: s.receivedCount, Given: s.sentCount - uint64(len(s.inFlight))}
 	for _, space := range s.cfg.Spaces {
 		mine := s.replica.Frontier(space)
-		sh := s.shared[space]
-		if sh == nil {
+		st := s.shared[space]
+		if st == nil {
 			status.Covered = status.Covered && mine.Commit == 0 && len(s.replica.Tails(space)) == 0
 			continue
 		}
-		one := SpaceStatus{Space: space, Mine: mine, Theirs: sh.theirs}
-		one.Covered = sh.theirs.Commit >= mine.Commit && !sh.behind && !s.cfg.Generations.Left(mine) && sh.covers(tails[space])
-		one.Received = s.cfg.Witness != nil && s.received(sh)
-		one.DigestDiffers = mine.Commit == sh.theirs.Commit && sh.theirs.Digest != record.Hash{} && mine.Digest != sh.theirs.Digest
-		if sh.sink != nil {
-			one.Arrived, one.Arriving = min(sh.sink.Records(), sh.offer.Records), sh.offer.Records
+		spaceStatus := SpaceStatus{Space: space, Mine: mine, Theirs: st.peerFrontier}
+		spaceStatus.Covered = st.peerFrontier.Commit >= mine.Commit && !st.peerAbandoned && !s.cfg.Generations.Left(mine) && st.peerHoldsAll(tails[space])
+		spaceStatus.Received = s.cfg.Witness != nil && s.hasAllPeerEdits(st)
+		spaceStatus.DigestDiffers = mine.Commit == st.peerFrontier.Commit && st.peerFrontier.Digest != record.Hash{} && mine.Digest != st.peerFrontier.Digest
+		if st.sink != nil {
+			spaceStatus.Arrived, spaceStatus.Arriving = min(st.sink.Records(), st.offer.Records), st.offer.Records
 		}
-		status.Covered = status.Covered && one.Covered
-		status.Spaces = append(status.Spaces, one)
+		status.Covered = status.Covered && spaceStatus.Covered
+		status.Spaces = append(status.Spaces, spaceStatus)
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.status = status
 }
 
-// covers reports whether the peer has said that it holds all of the tails.
-func (sh *sharing) covers(tails []store.Tail) bool {
+// peerHoldsAll reports whether the peer has confirmed all edits of the tails.
+func (st *spaceState) peerHoldsAll(tails []store.Tail) bool {
 	for _, tail := range tails {
-		if sh.held[tail.Incarnation] < tail.Held {
+		if st.peerHeld[tail.Incarnation] < tail.Held {
 			return false
 		}
 	}
 	return true
 }
 
-// noteOver keeps what was known when the session ended: Covered stays true when it ended in good order after the peer had confirmed everything.
-func (s *Session) noteOver(err error) {
+// markStatusEnded marks the status as ended and keeps the rest, so Covered stays true if the peer had confirmed everything.
+func (s *Session) markStatusEnded(err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.status.Live, s.status.Err = false, err

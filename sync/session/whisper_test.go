@@ -23,7 +23,7 @@ func (e *ear) Waiting() []*session.Whisper {
 func (e *ear) Heard(m *session.Whisper) { e.heard = append(e.heard, m) }
 
 // greeted gives a session that has heard the greeting of a peer, and the peer.
-func greeted(t *testing.T, own session.Whispers, node bool, hear bool) (*session.Session, record.DeviceID) {
+func greeted(t *testing.T, own session.EphemeralQueue, node bool, hear bool) (*session.Session, record.DeviceID) {
 	t.Helper()
 	here, there := memory.New(memory.Key("A"), 1), memory.New(memory.Key("B"), 1)
 	s := session.New(session.Config{
@@ -31,7 +31,7 @@ func greeted(t *testing.T, own session.Whispers, node bool, hear bool) (*session
 	}, here)
 	s.Start()
 	hello := &session.Hello{
-		Protocol: session.Range{From: 1, To: 1}, Format: session.Range{From: 1, To: record.FormatVersion}, Device: there.ID(), Cluster: "acme", Whispers: hear,
+		Protocol: session.Range{From: 1, To: 1}, Format: session.Range{From: 1, To: record.FormatVersion}, Device: there.ID(), Cluster: "acme", SupportsEphemeral: hear,
 		Positions: []session.Position{{Frontier: record.Frontier{Space: "site/LYO"}}},
 	}
 	if _, err := s.Step(t.Context(), hello); err != nil {
@@ -41,7 +41,7 @@ func greeted(t *testing.T, own session.Whispers, node bool, hear bool) (*session
 }
 
 func whispers(messages []session.Message) int {
-	return len(slices.DeleteFunc(slices.Clone(messages), func(m session.Message) bool { return m.Kind() != session.KindWhisper }))
+	return len(slices.DeleteFunc(slices.Clone(messages), func(m session.Message) bool { return m.Kind() != session.KindEphemeral }))
 }
 
 // A program from before whispers ends the conversation over a message of an unknown kind, so it must never get one.

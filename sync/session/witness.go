@@ -7,16 +7,16 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Witness is told what a session of a node learns about commits that the peer holds and the node lacks, as after the node's data was
-// restored from an old copy. Package lostcommit implements it.
+// Witness is notified when a node's session finds commits that the peer holds and the node lacks, as after the node was restored from
+// an old copy. Package lostcommit implements it.
 type Witness interface {
-	// Report is called before any edit of the peer is taken in.
+	// Report is called before any edit of the peer is stored.
 	Report(Finding)
 	// Wanted gives the space whose commits are to be downloaded from the peer now. A session that begins meanwhile does nothing else.
 	Wanted() (record.Space, bool)
-	// Take is given those commits, unverified.
+	// AddCommits receives those commits, unverified.
 	Take(m *Commits)
-	// Unavailable says that the peer cannot give them one by one; trimmed, because it no longer keeps them.
+	// Unavailable reports that the peer cannot send them individually. trimmed is true if it no longer keeps them.
 	Unavailable(space record.Space, trimmed bool)
 }
 
@@ -27,7 +27,8 @@ type Finding struct {
 	Trimmed  bool            // some of them may be in the peer's state only, and no longer in its log
 }
 
-// oldestCommit names the first commit in a desktop's log of a space, for a node. It is nil where the log is complete.
+// oldestCommit identifies the first commit in a desktop's log of a space, for its Hello to a node. It returns nil if the log is
+// complete.
 func (s *Session) oldestCommit(space record.Space) *OldestCommit {
 	log, trims := s.replica.(interface {
 		LogStart(record.Space) (uint64, error)
@@ -42,7 +43,7 @@ func (s *Session) oldestCommit(space record.Space) *OldestCommit {
 	return &OldestCommit{Number: first, Outcome: s.outcomeHash(space, first)}
 }
 
-// outcomeHash identifies a commit; it is zero where the log does not have it.
+// outcomeHash returns the hash that identifies a commit, or zero if the commit is not in the log.
 func (s *Session) outcomeHash(space record.Space, number uint64) record.Hash {
 	commits, err := s.replica.Commits(space, number, 1)
 	if err != nil || len(commits) == 0 {
@@ -51,8 +52,8 @@ func (s *Session) outcomeHash(space record.Space, number uint64) record.Hash {
 	return sha256.Sum256(commits[0].Outcome)
 }
 
-// reachesBack reports whether the peer's log is known to begin within the history that both sides share.
-func (s *Session) reachesBack(theirs Position) bool {
+// peerLogStartsInSharedHistory reports whether the peer's log is known to begin within the history that both sides share.
+func (s *Session) peerLogStartsInSharedHistory(theirs Position) bool {
 	oldest := theirs.Oldest
 	return oldest == nil || oldest.Outcome != record.Hash{} && oldest.Outcome == s.outcomeHash(theirs.Frontier.Space, oldest.Number)
 }
@@ -62,7 +63,7 @@ type Relation int
 
 // The relations.
 const (
-	Contained Relation = iota // the history passes through it, or the log no longer tells
+	Contained Relation = iota // the history passes through it, or the log is too short to tell
 	Ahead                     // it lies beyond the history's end
 	Diverged                  // the history has other commits there
 )
@@ -99,8 +100,8 @@ func (s *Session) beginDownload() {
 	}
 }
 
-// downloadOver reports whether the session has served its purpose, and has to make way for an ordinary one.
-func (s *Session) downloadOver() bool {
+// isDownloadOver reports whether a download session has served its purpose and must make way for an ordinary one.
+func (s *Session) isDownloadOver() bool {
 	if s.downloading == "" {
 		return false
 	}
@@ -108,17 +109,17 @@ func (s *Session) downloadOver() bool {
 	return space != s.downloading
 }
 
-// downloadFailed takes note that the peer cannot give the wanted commits. It is false in an ordinary session.
-func (s *Session) downloadFailed(trimmed bool) bool {
+// reportDownloadFailed tells the witness that the peer cannot send the wanted commits. It returns false in an ordinary session.
+func (s *Session) reportDownloadFailed(trimmed bool) bool {
 	if s.downloading != "" {
 		s.cfg.Witness.Unavailable(s.downloading, trimmed)
 	}
 	return s.downloading != ""
 }
 
-// reportLost tells the witness of every shared space in which the peer holds commits that this node lacks. It fails where the histories
-// have diverged. Commits that a recovery has left behind, or of a generation that no statement explains, are no evidence.
-func (s *Session) reportLost(positions []Position) (err error) {
+// reportLostCommits tells the witness of every shared space in which the peer holds commits that this node lacks. It returns an error
+// if the histories have diverged. Commits on an abandoned branch, or of a generation that no statement explains, are not evidence.
+func (s *Session) reportLostCommits(positions []Position) (err error) {
 	if s.cfg.Witness == nil {
 		return nil
 	}
@@ -129,21 +130,21 @@ func (s *Session) reportLost(positions []Position) (err error) {
 		}
 		relation := Compare(s.replica, theirs)
 		if relation != Contained {
-			s.cfg.Witness.Report(Finding{Frontier: theirs, Diverged: relation == Diverged, Trimmed: !s.reachesBack(position)})
+			s.cfg.Witness.Report(Finding{Frontier: theirs, Diverged: relation == Diverged, Trimmed: !s.peerLogStartsInSharedHistory(position)})
 		}
 		if relation == Diverged {
-			err = ending(CodeHistoryDiffers, "session.Hello")
+			err = sessionError(CodeHistoryDiffers, "session.Hello")
 		}
 	}
 	return err
 }
 
-// received reports whether this side holds every tentative edit that the peer has said it holds.
-func (s *Session) received(sh *sharing) bool {
-	for of, held := range sh.held {
-		if !sh.leaves(of) && s.replica.HeldSequence(sh.space, of) < held {
+// hasAllPeerEdits reports whether this side holds every tentative edit that the peer has reported.
+func (s *Session) hasAllPeerEdits(state *spaceState) bool {
+	for of, held := range state.peerHeld {
+		if !state.isForked(of) && s.replica.HeldSequence(state.space, of) < held {
 			return false
 		}
 	}
-	return !sh.behind
+	return !state.peerAbandoned
 }

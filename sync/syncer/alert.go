@@ -10,7 +10,7 @@ import (
 
 // alertMemory is how long a node's alert counts without a session. It outlasts the longest wait between two attempts, because a device
 // whose history has diverged never gets beyond the Hello.
-const alertMemory = 2 * waitMax
+const alertMemory = 2 * backoffMax
 
 // nodeAlert is what a node reported last.
 type nodeAlert struct {
@@ -28,8 +28,8 @@ type alertView struct {
 	recent map[record.DeviceID]session.Alert // of the other nodes, within alertMemory
 }
 
-// shown gives the alert that people see. Followers repeat the leader's, and desktops that of their nodes.
-func (v *alertView) shown() session.Alert {
+// displayed returns the alert that users see. Followers repeat the leader's, and desktops that of their nodes.
+func (v *alertView) displayed() session.Alert {
 	switch {
 	case v.leads && v.own == session.AlertNone:
 		// A former leader holds the evidence, which does not stop this one.
@@ -49,7 +49,7 @@ func (v *alertView) shown() session.Alert {
 // ended.
 func (v *alertView) sentTo(role enrol.Role) session.Alert {
 	if v.leads || v.member && role != enrol.Node {
-		return v.shown()
+		return v.displayed()
 	}
 	return v.own
 }
@@ -67,29 +67,29 @@ func (s *Syncer) SetAlert(alert session.Alert) {
 	defer s.mu.Unlock()
 	if s.ownAlert != alert {
 		s.ownAlert = alert
-		s.rouse()
+		s.wakeSupervisor()
 	}
 }
 
-func (s *Syncer) noteAlert(node record.DeviceID, alert session.Alert) {
+func (s *Syncer) recordAlert(node record.DeviceID, alert session.Alert) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.alerts[node] = nodeAlert{alert, s.cfg.Wall()}
-	s.rouse()
+	s.wakeSupervisor()
 }
 
-// spreadAlert updates what each session reports, and gives the alert that people see. The caller holds mu.
-func (s *Syncer) spreadAlert() session.Alert {
+// updateAlerts updates the alert that each session reports, and returns the one that users see. The caller holds mu.
+func (s *Syncer) updateAlerts() session.Alert {
 	v := s.alertView()
 	toNodes, toDesktops := uint64(v.sentTo(enrol.Node)), uint64(v.sentTo(enrol.Desktop))
 	nodesChanged, desktopsChanged := s.nodesAlert.Swap(toNodes) != toNodes, s.desktopsAlert.Swap(toDesktops) != toDesktops
 	if nodesChanged || desktopsChanged {
-		s.poll()
+		s.pollSessions()
 	}
-	return v.shown()
+	return v.displayed()
 }
 
-// alertFor gives the alert that spreadAlert last chose for peers of a role.
+// alertFor gives the alert that updateAlerts last chose for peers of a role.
 func (s *Syncer) alertFor(role enrol.Role) session.Alert {
 	if role == enrol.Node {
 		return session.Alert(s.nodesAlert.Load())
@@ -105,7 +105,7 @@ func (s *Syncer) alertView() alertView {
 		v.member, v.leads, v.leader = true, leader.Self, leader.Leader
 	}
 	for node, heard := range s.alerts {
-		if t := s.talks[node]; t != nil && t.session.Status().Live {
+		if t := s.sessions[node]; t != nil && t.session.Status().Live {
 			v.live[node] = heard.alert
 		} else if s.cfg.Wall().Sub(heard.at).Abs() < alertMemory {
 			v.recent[node] = heard.alert

@@ -26,7 +26,7 @@ func TestAlertsReachEveryDeviceAndDoNotCircle(t *testing.T) {
 		"diverged desktop":    {alertView{recent: alerts{a: stopped}}, stopped, none, none},
 		"desktop, all clear":  {alertView{live: alerts{a: none}, recent: alerts{b: stopped}}, none, none, none},
 	} {
-		got := [3]session.Alert{c.view.shown(), c.view.sentTo(enrol.Node), c.view.sentTo(enrol.Desktop)}
+		got := [3]session.Alert{c.view.displayed(), c.view.sentTo(enrol.Node), c.view.sentTo(enrol.Desktop)}
 		if want := [3]session.Alert{c.shown, c.toNodes, c.toDesktops}; got != want {
 			t.Errorf("%s: shown, sent to nodes and sent to desktops are %v, want %v", name, got, want)
 		}

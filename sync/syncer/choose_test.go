@@ -17,7 +17,7 @@ func TestChoose(t *testing.T) {
 	near, nearToo, far := known(1, enrol.Node, "LYO", 5), known(2, enrol.Node, "LYO", 9), known(3, enrol.Node, "BER", 20)
 	colleague, elsewhere := known(4, enrol.Desktop, "LYO", 1), known(5, enrol.Desktop, "BER", 30)
 	vain := known(7, enrol.Desktop, "LYO", 40)
-	vain.passes = 1
+	vain.failedTurns = 1
 	silent := &peer{Device: device(6), Role: enrol.Node, Site: "LYO"}
 	all := []*peer{vain, elsewhere, colleague, far, near, nearToo, silent}
 	self := enrol.Identity{Device: device(100), Role: enrol.Desktop, Sites: []string{"LYO"}}
@@ -44,19 +44,19 @@ func TestChoose(t *testing.T) {
 		"a member whose leader nobody heard of": {member: true, leader: 77, want: []byte{77}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			v := view{
-				self:    self,
-				member:  c.member,
-				peers:   slices.Clone(all),
-				live:    map[record.DeviceID]bool{},
-				left:    map[record.DeviceID]bool{},
-				stalled: map[record.DeviceID]bool{},
+			v := topology{
+				self:      self,
+				member:    c.member,
+				peers:     slices.Clone(all),
+				live:      map[record.DeviceID]bool{},
+				abandoned: map[record.DeviceID]bool{},
+				stalled:   map[record.DeviceID]bool{},
 			}
 			for _, n := range c.vain {
 				v.stalled[device(n)] = true
 			}
 			for _, n := range c.left {
-				v.left[device(n)] = true
+				v.abandoned[device(n)] = true
 			}
 			if c.leader != 0 {
 				v.leader = device(c.leader)
@@ -68,7 +68,7 @@ func TestChoose(t *testing.T) {
 			for _, n := range c.want {
 				want = append(want, device(n))
 			}
-			if got := choose(v); !slices.Equal(got, want) {
+			if got := choosePeers(v); !slices.Equal(got, want) {
 				t.Errorf("dialled are %v, not %v", got, want)
 			}
 		})

@@ -12,7 +12,7 @@ func (s *Syncer) HearOf(site string, devices map[record.DeviceID]string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for device, address := range devices {
-		s.hear(device, enrol.Desktop, address)
+		s.addPeerAddresses(device, enrol.Desktop, address)
 		if p := s.peers[device]; p != nil {
 			p.Name, p.Site, p.Exchanged = "A desktop with a name", site, time.Now()
 		}
@@ -23,8 +23,8 @@ func (s *Syncer) HearOf(site string, devices map[record.DeviceID]string) {
 func (s *Syncer) Sights() int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return len(s.sights)
+	return len(s.candidates)
 }
 
 // SightsMax bounds them.
-const SightsMax = sightsMax
+const SightsMax = candidatesMax

@@ -11,16 +11,16 @@ import (
 // inactiveName is the store's named value that is set while the nodes report this device's person as inactive.
 const inactiveName = "syncer/inactive"
 
-// uploadsOnly reports whether a peer may only hand in its unsynced edits: it is an inactive person's desktop, and this device is a node.
+// isUploadOnly reports whether a peer may only upload its unsynced edits: it is an inactive user's desktop, and this device is a node.
 // The leader parks those edits for review.
-func (s *Syncer) uploadsOnly(peer record.DeviceID) bool {
+func (s *Syncer) isUploadOnly(peer record.DeviceID) bool {
 	return s.cfg.Credentials.Identity().Role == enrol.Node && s.cfg.Credentials.Standing(peer) == enrol.Inactive
 }
 
-// admits reports whether a session may begin or continue with the rights that its peer has now.
-func (s *Syncer) admits(t *talk) bool {
+// isSessionAllowed reports whether a session may begin or continue with the rights that its peer has now.
+func (s *Syncer) isSessionAllowed(t *peerSession) bool {
 	if t.uploadsOnly {
-		return s.uploadsOnly(t.peer.Device)
+		return s.isUploadOnly(t.peer.Device)
 	}
 	if s.Inactive() && t.peer.Role != enrol.Node {
 		return false // that desktop has not heard of the deactivation yet
@@ -28,8 +28,8 @@ func (s *Syncer) admits(t *talk) bool {
 	return !s.cfg.Credentials.Revoked(t.peer.Device)
 }
 
-// receiveOnly restricts a session to taking edits and their attachments.
-func receiveOnly(c *session.Config) {
+// restrictToReceiving restricts a session to taking edits and their attachments.
+func restrictToReceiving(c *session.Config) {
 	c.TakesOnly, c.Blobs = true, withheldBlobs{c.Blobs}
 	c.Snapshots, c.Whispers, c.Foremost, c.Witness, c.Alert = nil, nil, nil, nil, nil
 }
@@ -40,9 +40,9 @@ type withheldBlobs struct{ session.Blobs }
 // Has implements session.Blobs.
 func (withheldBlobs) Has(record.Hash) bool { return false }
 
-// noteInactive remembers across restarts what a node said about this device's person. A desktop's word does not count, because it may
+// recordInactive remembers across restarts what a node said about this device's person. A desktop's word does not count, because it may
 // have been offline since before a reactivation.
-func (s *Syncer) noteInactive(ctx context.Context, peer enrol.Identity, inactive bool) {
+func (s *Syncer) recordInactive(ctx context.Context, peer enrol.Identity, inactive bool) {
 	if peer.Role != enrol.Node || s.inactive.Swap(inactive) == inactive {
 		return
 	}
@@ -53,7 +53,7 @@ func (s *Syncer) noteInactive(ctx context.Context, peer enrol.Identity, inactive
 	if err := s.cfg.Store.SetMeta(ctx, inactiveName, value); err != nil {
 		s.cfg.Log.Warn("Whether this device's person is inactive could not be stored.", "error", err)
 	}
-	s.rouse()
+	s.wakeSupervisor()
 }
 
 func (s *Syncer) loadInactive() {

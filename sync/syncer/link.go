@@ -13,91 +13,91 @@ import (
 
 // link keeps this device connected to one peer that it dials.
 type link struct {
-	device record.DeviceID
-	now    chan struct{} // dial at once
-	cancel context.CancelFunc
-	first  *transport.Conn // to begin with; nil: dial
+	device  record.DeviceID
+	dialNow chan struct{} // signalled to skip the back-off
+	cancel  context.CancelFunc
+	first   *transport.Conn // an existing connection to use first; nil to dial
 }
 
 const (
-	waitFirst = 250 * time.Millisecond
-	waitMax   = 30 * time.Second
-	// lastedLong is how long a session must have lasted for the next attempt to come soon; movedMuch is how many data messages it must have moved instead,
-	// so that a link that is cut again and again is used as long as it lasts.
-	lastedLong = 5 * time.Second
-	movedMuch  = 4
-	// triesMax is how often a peer is dialled in vain before another one has its turn.
-	triesMax = 3
+	backoffMin = 250 * time.Millisecond
+	backoffMax = 30 * time.Second
+	// The back-off is reset after a session that lasted longSession or transferred productiveMessages data messages, so that a flaky
+	// connection is still used whenever it is up.
+	longSession        = 5 * time.Second
+	productiveMessages = 4
+	// attemptsPerTurn is how many failed dials a peer gets before another has its turn.
+	attemptsPerTurn = 3
 )
 
-// keep dials, talks, and dials again until ctx ends.
-func (s *Syncer) keep(ctx context.Context, l *link) {
-	wait := s.firstWait(l.device)
+// runLink dials a peer, runs a session and redials with jittered back-off, until ctx ends.
+func (s *Syncer) runLink(ctx context.Context, l *link) {
+	wait := s.initialBackoff(l.device)
 	for misses := 0; l.first != nil || ctx.Err() == nil; {
 		begun := time.Now()
-		met, err := s.visit(ctx, l)
+		connected, err := s.dialAndSync(ctx, l)
 		if ctx.Err() != nil {
 			return
 		}
-		s.noteFailure(l.device, err)
-		if time.Since(begun) > lastedLong || s.movedMuch(l.device) {
-			wait = waitFirst
+		s.recordFailure(l.device, err)
+		if time.Since(begun) > longSession || s.wasSessionProductive(l.device) {
+			wait = backoffMin
 		}
-		if misses++; met {
+		if misses++; connected {
 			misses = 0
-		} else if misses%triesMax == 0 {
-			s.pass(l.device)
+		} else if misses%attemptsPerTurn == 0 {
+			s.deprioritise(l.device)
 		}
 		pause := time.NewTimer(time.Duration(float64(wait) * (0.5 + s.cfg.Random())))
 		select {
 		case <-ctx.Done():
-		case <-l.now:
-			wait = waitFirst
+		case <-l.dialNow:
+			wait = backoffMin
 		case <-pause.C:
-			wait = min(2*wait, waitMax)
+			wait = min(2*wait, backoffMax)
 		}
 		pause.Stop()
 	}
 }
 
-// pass lets others have their turn before a peer that was dialled in vain.
-func (s *Syncer) pass(device record.DeviceID) {
+// deprioritise moves an unreachable peer behind the others in the dialling order.
+func (s *Syncer) deprioritise(device record.DeviceID) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if p := s.peers[device]; p != nil {
-		p.passes++
-		s.rouse()
+		p.failedTurns++
+		s.wakeSupervisor()
 	}
 }
 
-// firstWait gives how long to wait after the first attempt to dial a peer: longer with each of its turns.
-func (s *Syncer) firstWait(device record.DeviceID) time.Duration {
+// initialBackoff returns the wait after the first attempt to dial a peer. It grows with each turn that the peer has failed.
+func (s *Syncer) initialBackoff(device record.DeviceID) time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	wait := waitFirst
+	wait := backoffMin
 	if p := s.peers[device]; p != nil {
-		for turn := 0; turn < p.passes && wait < waitMax; turn++ {
-			wait *= 1 << triesMax
+		for turn := 0; turn < p.failedTurns && wait < backoffMax; turn++ {
+			wait *= 1 << attemptsPerTurn
 		}
 	}
-	return min(wait, waitMax)
+	return min(wait, backoffMax)
 }
 
-// movedMuch reports whether the last session with a peer was worth its while.
-func (s *Syncer) movedMuch(device record.DeviceID) bool {
+// wasSessionProductive reports whether the last session with a peer transferred at least productiveMessages, and resets the count.
+func (s *Syncer) wasSessionProductive(device record.DeviceID) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	p := s.peers[device]
 	if p == nil {
 		return false
 	}
-	moved := p.moved
-	p.moved = 0
-	return moved >= movedMuch
+	moved := p.transferred
+	p.transferred = 0
+	return moved >= productiveMessages
 }
 
-// visit dials a peer at each of its addresses, and talks with it where it answers; met says that it did.
-func (s *Syncer) visit(ctx context.Context, l *link) (met bool, err error) {
+// dialAndSync tries each of a peer's addresses and runs a session at the first that answers. connected reports whether one did.
+func (s *Syncer) dialAndSync(ctx context.Context, l *link) (connected bool, err error) {
 	device := l.device
 	s.mu.Lock()
 	p := s.peers[device]
@@ -108,18 +108,18 @@ func (s *Syncer) visit(ctx context.Context, l *link) (met bool, err error) {
 	s.mu.Unlock()
 	if conn := l.first; conn != nil {
 		l.first = nil
-		return true, s.talkOver(ctx, conn, addresses[0])
+		return true, s.runSession(ctx, conn, addresses[0])
 	}
 	var failure error
 	for _, address := range addresses {
 		conn, err := s.cfg.Dialer.Dial(ctx, address, transport.Session, device)
 		if fault.Is(err, transport.WrongPeer) {
-			conn, err = s.replaced(ctx, address, err)
+			conn, err = s.dialReplacement(ctx, address, err)
 		}
 		if err == nil {
-			return true, s.talkOver(ctx, conn, address)
+			return true, s.runSession(ctx, conn, address)
 		}
-		// What a device that answered says matters more than an address that leads nowhere.
+		// An error from a device that answered is more useful than one from an unreachable address.
 		if failure == nil || fault.Is(failure, fault.Unavailable) {
 			failure = err
 		}
@@ -130,20 +130,21 @@ func (s *Syncer) visit(ctx context.Context, l *link) (met bool, err error) {
 	return false, failure
 }
 
-// replaced dials whoever answers in the place of a peer. A node may: it was put there in the place of one that was lost. wrong is what the first attempt gave.
-func (s *Syncer) replaced(ctx context.Context, address string, wrong error) (*transport.Conn, error) {
+// dialReplacement dials an address at which another device than the expected peer answered. It accepts only a node, which may have
+// replaced a lost one. Otherwise it returns firstErr, the error of the first attempt.
+func (s *Syncer) dialReplacement(ctx context.Context, address string, firstErr error) (*transport.Conn, error) {
 	conn, err := s.cfg.Dialer.Dial(ctx, address, transport.Session, record.DeviceID{})
 	if err != nil {
-		return nil, wrong
+		return nil, firstErr
 	}
 	if conn.Peer().Role != enrol.Node {
-		return nil, errors.Join(wrong, conn.Close())
+		return nil, errors.Join(firstErr, conn.Close())
 	}
 	return conn, nil
 }
 
-// noteFailure keeps why a peer could not be talked with, for people.
-func (s *Syncer) noteFailure(device record.DeviceID, err error) {
+// recordFailure remembers, for the status display, why a session with a peer failed.
+func (s *Syncer) recordFailure(device record.DeviceID, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	p := s.peers[device]
@@ -151,38 +152,40 @@ func (s *Syncer) noteFailure(device record.DeviceID, err error) {
 		return
 	}
 	p.tried = true
-	// While they talk, another connection that failed is nobody's trouble.
-	if err != nil && s.talks[device] == nil && !errors.Is(err, errDoubled) && !errors.Is(err, context.Canceled) {
-		p.trouble = &Trouble{fault.CodeOf(err), fault.SentenceOf(err)}
+	// While a session is running, the failure of another connection is not worth showing.
+	if err != nil && s.sessions[device] == nil && !errors.Is(err, errDuplicateSession) && !errors.Is(err, context.Canceled) {
+		p.lastError = &Trouble{fault.CodeOf(err), fault.SentenceOf(err)}
 		s.cfg.Log.Debug("A peer could not be talked with.", "peer", device.String(), "error", err)
 	}
-	s.rouse()
+	s.wakeSupervisor()
 }
 
-// accept serves whoever dials this device; the transport has checked that it is enrolled and not shut out.
-func (s *Syncer) accept() {
+// acceptLoop serves incoming connections. The transport has checked that the peer is enrolled and not revoked.
+func (s *Syncer) acceptLoop() {
 	for {
 		raw, err := s.cfg.Listener.Accept()
 		if err != nil {
 			return // closed, by the syncer or with the port
 		}
 		conn, ours := raw.(*transport.Conn)
-		if !ours || s.refuses(conn) {
+		if !ours || s.shouldReject(conn) {
 			_ = raw.Close() // a peer that is turned away tries again by itself
 			continue
 		}
 		s.running.Go(func() {
-			err := s.talkOver(s.life, conn, "")
-			if s.life.Err() == nil {
-				s.noteFailure(conn.Peer().Device, err)
+			err := s.runSession(s.lifetime, conn, "")
+			if s.lifetime.Err() == nil {
+				s.recordFailure(conn.Peer().Device, err)
 			}
 		})
 	}
 }
 
-func (s *Syncer) refuses(conn *transport.Conn) bool {
+// shouldReject reports whether an incoming connection is turned away: sync is paused or closed, or the peer is revoked and may not even
+// upload.
+func (s *Syncer) shouldReject(conn *transport.Conn) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	device := conn.Peer().Device
-	return s.paused || s.life.Err() != nil || s.cfg.Credentials.Revoked(device) && !s.uploadsOnly(device)
+	return s.paused || s.lifetime.Err() != nil || s.cfg.Credentials.Revoked(device) && !s.isUploadOnly(device)
 }

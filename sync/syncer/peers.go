@@ -13,7 +13,7 @@ import (
 	"holdfast/sync/transport"
 )
 
-// peer is a device that this one may share with. What is known here grants no trust: whoever answers must show its certificate.
+// peer is a device that this one may sync with. Nothing here grants trust: whoever answers must present its certificate.
 type peer struct {
 	Device    record.DeviceID `cbor:"1,keyasint"`
 	Role      enrol.Role      `cbor:"2,keyasint"`
@@ -23,33 +23,34 @@ type peer struct {
 	Addresses []string        `cbor:"6,keyasint"` // the one that last worked first
 	Reached   time.Time       `cbor:"7,keyasint"` // when an address last worked
 	Exchanged time.Time       `cbor:"8,keyasint"` // when something was last exchanged
-	// Astray says that this device has moved since the two last met, so that the peer looks for it where it is no more.
-	Astray bool `cbor:"9,keyasint,omitempty"`
-	// Digests says that the peer's program reads digests of cards; Told is the digest of whom it told of last, all of whom are known here.
-	Digests bool   `cbor:"10,keyasint,omitempty"`
-	Told    []byte `cbor:"11,keyasint,omitempty"`
+	// HasOldAddress is true if this device has moved since the two last met, so the peer only knows its old address.
+	HasOldAddress bool `cbor:"9,keyasint,omitempty"`
+	// SupportsDigests is true if the peer's release reads card digests. CardDigest is the digest of the list that it last sent, all of
+	// which is known here.
+	SupportsDigests bool   `cbor:"10,keyasint,omitempty"`
+	CardDigest      []byte `cbor:"11,keyasint,omitempty"`
 
-	version string // of its program
-	trouble *Trouble
-	covered bool
-	taken   uint64
-	moved   uint64    // data messages that the last session moved, either way
-	tried   bool      // at least once in this run
-	passes  int       // how often it was dialled in vain and had to let others have their turn
-	said    []string  // the addresses that it named itself when it was last met
-	stalled time.Time // when something had waited in vain for a decision through it, last
+	version      string // of its program
+	lastError    *Trouble
+	covered      bool
+	received     uint64
+	transferred  uint64    // data messages of the last session, in both directions
+	tried        bool      // at least once in this run
+	failedTurns  int       // how often it was unreachable and lost its turn
+	ownAddresses []string  // the addresses in its own last card
+	stalledAt    time.Time // when edits last waited too long for a decision through it
 }
 
 const (
 	peersName     = "syncer/peers"
 	addressesName = "syncer/addresses"
-	// peersMax bounds the peers that are remembered; the stored list must fit into a named value of the store.
+	// peersMax bounds the remembered peers, and savedMax the bytes of the stored list, which must fit into a named value of the store.
 	peersMax = 4096
 	savedMax = 60 << 10
 )
 
-// load reads the peers of earlier runs and those that the invite named.
-func (s *Syncer) load() {
+// loadPeers loads the peers of earlier runs and those listed in the invite.
+func (s *Syncer) loadPeers() {
 	raw, err := s.cfg.Store.Meta(peersName)
 	var stored []*peer
 	if err == nil && raw != nil {
@@ -65,17 +66,18 @@ func (s *Syncer) load() {
 	}
 	for _, p := range s.cfg.Credentials.Membership().Peers {
 		known := s.peers[p.Device]
-		s.hear(p.Device, p.Role, p.Addresses...)
+		s.addPeerAddresses(p.Device, p.Role, p.Addresses...)
 		if known == nil && s.peers[p.Device] != nil {
 			s.peers[p.Device].Name = p.Name
 		}
 	}
 	s.unsaved = false
-	s.noteMove()
+	s.detectAddressChange()
 }
 
-// noteMove compares where this device is reached with where it was in its last run; peers that it had met before a move look for it in vain.
-func (s *Syncer) noteMove() {
+// detectAddressChange compares this device's addresses with those of its last run. If they differ, it marks all peers as knowing only
+// the old ones.
+func (s *Syncer) detectAddressChange() {
 	now := s.cfg.Addresses()
 	raw, err := s.cfg.Store.Meta(addressesName)
 	var before []string
@@ -90,19 +92,19 @@ func (s *Syncer) noteMove() {
 	}
 	for _, p := range s.peers {
 		if raw != nil {
-			p.Astray, s.unsaved = true, true
+			p.HasOldAddress, s.unsaved = true, true
 		}
 	}
 	if raw, err = record.Encode(now); err == nil {
-		err = s.cfg.Store.SetMeta(s.life, addressesName, raw)
+		err = s.cfg.Store.SetMeta(s.lifetime, addressesName, raw)
 	}
 	if err != nil {
 		s.cfg.Log.Warn("Where this device is reached could not be stored.", "error", err)
 	}
 }
 
-// save stores the peers, those of most use first.
-func (s *Syncer) save(ctx context.Context) error {
+// savePeers stores as many peers as fit: nodes first, then the most recently reached.
+func (s *Syncer) savePeers(ctx context.Context) error {
 	s.mu.Lock()
 	var all []peer
 	for _, p := range s.peers {
@@ -134,22 +136,22 @@ func (s *Syncer) save(ctx context.Context) error {
 		}
 		all = all[:len(all)*savedMax/len(raw)]
 		for i := range all {
-			all[i].Told = nil // who is left out has to be told of again
+			all[i].CardDigest = nil // the omitted peers must be advertised to this device again
 		}
 	}
 }
 
-// address gives where a peer is listed: where it says itself that it is, and until it has, where it is tried first.
-func (p *peer) address() string {
+// displayAddress returns the address to show for a peer: one that it stated itself, or else the one that is dialled first.
+func (p *peer) displayAddress() string {
 	if len(p.Addresses) == 0 {
 		return ""
 	}
-	said := slices.IndexFunc(p.Addresses, func(address string) bool { return slices.Contains(p.said, address) })
-	return p.Addresses[max(said, 0)]
+	index := slices.IndexFunc(p.Addresses, func(address string) bool { return slices.Contains(p.ownAddresses, address) })
+	return p.Addresses[max(index, 0)]
 }
 
-// hear notes where a device is said to be. The caller holds mu, or is alone.
-func (s *Syncer) hear(device record.DeviceID, role enrol.Role, addresses ...string) {
+// addPeerAddresses records a device and its reported addresses. The caller holds mu or has exclusive access.
+func (s *Syncer) addPeerAddresses(device record.DeviceID, role enrol.Role, addresses ...string) {
 	if device == s.cfg.Credentials.Identity().Device || device.IsZero() {
 		return
 	}
@@ -169,21 +171,22 @@ func (s *Syncer) hear(device record.DeviceID, role enrol.Role, addresses ...stri
 			p.Addresses = p.Addresses[:limit.AddressesMax-1]
 		}
 		p.Addresses = append(p.Addresses, address)
-		p.passes = 0
+		p.failedTurns = 0
 		s.unsaved = true
 	}
 }
 
-// meet notes what a certificate says of a peer, and the address at which it was reached ("" when it came by itself).
-func (s *Syncer) meet(who transport.Peer, address string) *peer {
-	s.makeRoom(who.Device)
-	s.hear(who.Device, who.Role)
+// recordVerifiedPeer records a peer's details from its certificate, and the address at which it was reached ("" for an incoming
+// connection).
+func (s *Syncer) recordVerifiedPeer(who transport.Peer, address string) *peer {
+	s.evictUnverifiedPeer(who.Device)
+	s.addPeerAddresses(who.Device, who.Role)
 	p := s.peers[who.Device]
 	if p == nil {
 		return &peer{Device: who.Device}
 	}
 	p.Role, p.Name, p.Site, p.Person = who.Role, who.Name, who.Site(), who.Person
-	p.trouble, p.Astray, p.passes = nil, false, 0
+	p.lastError, p.HasOldAddress, p.failedTurns = nil, false, 0
 	s.unsaved = true
 	if address != "" {
 		p.Addresses = slices.Insert(slices.DeleteFunc(p.Addresses, func(a string) bool { return a == address }), 0, address)
@@ -192,20 +195,21 @@ func (s *Syncer) meet(who transport.Peer, address string) *peer {
 	return p
 }
 
-// makeRoom forgets a device that this one has only heard of, when the list is full and a new one shows its certificate: anybody can invent the former.
-func (s *Syncer) makeRoom(who record.DeviceID) {
+// evictUnverifiedPeer makes room in a full list for a device that presented its certificate, by dropping one known only by hearsay,
+// which anybody can invent.
+func (s *Syncer) evictUnverifiedPeer(who record.DeviceID) {
 	if len(s.peers) < peersMax || s.peers[who] != nil {
 		return
 	}
 	for device, p := range s.peers {
-		if p.Reached.IsZero() && p.Exchanged.IsZero() && s.talks[device] == nil {
+		if p.Reached.IsZero() && p.Exchanged.IsZero() && s.sessions[device] == nil {
 			delete(s.peers, device)
 			return
 		}
 	}
 }
 
-// Known gives the devices that this one knows an address of, nodes first: what a joining device is told.
+// KnownPeers returns the unrevoked devices with a known address, nodes first. A joining device gets this list.
 func (s *Syncer) Known() []enrol.Peer {
 	s.mu.Lock()
 	defer s.mu.Unlock()

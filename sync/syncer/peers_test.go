@@ -16,13 +16,13 @@ func TestInventedDevicesKeepNoRealOneOut(t *testing.T) {
 	cluster := enroltest.New(t)
 	s := &Syncer{peers: map[record.DeviceID]*peer{}, cfg: Config{Credentials: cluster.Desktop(t, "own", "LYO"), Wall: time.Now}}
 	friend, late := cluster.Desktop(t, "friend", "LYO").Identity(), cluster.Desktop(t, "late", "LYO").Identity()
-	s.meet(transport.Peer{Identity: friend}, "192.0.2.1:7300")
+	s.recordVerifiedPeer(transport.Peer{Identity: friend}, "192.0.2.1:7300")
 	for n := range uint32(peersMax + 100) {
 		invented := record.DeviceID{0: 1}
 		binary.BigEndian.PutUint32(invented[4:], n)
-		s.hear(invented, enrol.Node, "192.0.2.2:7300")
+		s.addPeerAddresses(invented, enrol.Node, "192.0.2.2:7300")
 	}
-	s.meet(transport.Peer{Identity: late}, "192.0.2.3:7300")
+	s.recordVerifiedPeer(transport.Peer{Identity: late}, "192.0.2.3:7300")
 	if s.peers[friend.Device] == nil || s.peers[late.Device] == nil || len(s.peers) > peersMax {
 		t.Errorf("of %d devices known, met earlier: %v, met late: %v", len(s.peers), s.peers[friend.Device], s.peers[late.Device])
 	}
@@ -33,8 +33,8 @@ func TestADeviceIsListedWhereItSaysThatItIs(t *testing.T) {
 	s := &Syncer{peers: map[record.DeviceID]*peer{}, cfg: Config{Credentials: cluster.Desktop(t, "own", "LYO"), Wall: time.Now}}
 	friend := cluster.Desktop(t, "friend", "LYO").Identity()
 	for _, address := range []string{"192.0.2.1:7300", "127.0.0.1:7300", "desk.example:7000", "192.0.2.1:7300"} {
-		s.takeCards(friend, &card{Addresses: []string{address}}, nil)
-		if got := s.peers[friend.Device].address(); got != address {
+		s.applyCards(friend, &peerCard{Addresses: []string{address}}, nil)
+		if got := s.peers[friend.Device].displayAddress(); got != address {
 			t.Errorf("it says %s and is listed at %s", address, got)
 		}
 	}

@@ -8,8 +8,9 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// relayAfter is how long a node gives its group to decide an edit before it passes it on to desktops as it is. Most are agreed within milliseconds and then
-// travel in a batch; passed on one by one, each costs every desktop a write to its disk, and with many desktops that keeps the leader from deciding.
+// relayAfter is how long a node waits for an edit to be committed before it relays the tentative edit to desktops. Most edits commit
+// within milliseconds and then travel in a batch. Relayed singly, each costs every desktop a disk write, and with many desktops that
+// slows the leader down.
 const relayAfter = 5 * time.Second
 
 // writer is an incarnation in a space.
@@ -18,8 +19,8 @@ type writer struct {
 	record.Incarnation
 }
 
-// standstill is since when nothing more of a writer was decided.
-type standstill struct {
+// writerProgress records since when a writer's committed sequence has not advanced.
+type writerProgress struct {
 	committed uint64
 	since     time.Time
 	overdue   bool
@@ -27,59 +28,61 @@ type standstill struct {
 
 // relay knows which tentative edits a node passes on to desktops.
 type relay struct {
-	mu      sync.Mutex
-	led     bool // somebody leads the group
-	waiting map[writer]standstill
+	mu        sync.Mutex
+	hasLeader bool // the Raft cluster has a leader
+	waiting   map[writer]writerProgress
 }
 
-// look notes who waits now, and reports whether something is to be passed on that was not before.
-func (r *relay) look(led bool, tails map[record.Space][]store.Tail, now time.Time) (more bool) {
+// update records the writers with tentative edits, and reports whether more edits are to be relayed than before.
+func (r *relay) update(hasLeader bool, tails map[record.Space][]store.Tail, now time.Time) (more bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	more = r.led && !led
-	waiting := map[writer]standstill{}
+	more = r.hasLeader && !hasLeader
+	waiting := map[writer]writerProgress{}
 	for space := range tails {
 		for _, tail := range tails[space] {
 			who := writer{space, tail.Incarnation}
-			still, known := r.waiting[who]
-			if !known || still.committed != tail.Committed {
-				still = standstill{committed: tail.Committed, since: now}
+			progress, known := r.waiting[who]
+			if !known || progress.committed != tail.Committed {
+				progress = writerProgress{committed: tail.Committed, since: now}
 			}
-			if !still.overdue && now.Sub(still.since) >= relayAfter {
-				still.overdue, more = true, true
+			if !progress.overdue && now.Sub(progress.since) >= relayAfter {
+				progress.overdue, more = true, true
 			}
-			waiting[who] = still
+			waiting[who] = progress
 		}
 	}
-	r.led, r.waiting = led, waiting
+	r.hasLeader, r.waiting = hasLeader, waiting
 	return more
 }
 
-func (r *relay) passes(who writer) bool {
+// shouldRelay reports whether a writer's tentative edits go to desktops: there is no leader, or they are overdue.
+func (r *relay) shouldRelay(who writer) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return !r.led || r.waiting[who].overdue
+	return !r.hasLeader || r.waiting[who].overdue
 }
 
-// relaying is the store as a node shows it to a desktop.
-type relaying struct {
+// relayReplica is the store as a node presents it to a desktop, holding back the tentative edits that are not to be relayed yet.
+type relayReplica struct {
 	*store.Store
 	relay *relay
-	tails *sharedTails
+	tails *tailCache
 }
 
 // Tails implements session.Replica.
-func (r relaying) Tails(space record.Space) []store.Tail { return r.tails.of(r.Store, space) }
+func (r relayReplica) Tails(space record.Space) []store.Tail { return r.tails.get(r.Store, space) }
 
-// sharedTails reads a store's tails once for each revision. Every session asks at every step, and both are as many as the desktops.
-type sharedTails struct {
+// tailCache reads a store's tails once per revision. Every session needs them at every step, and both sessions and tails grow with the
+// number of desktops.
+type tailCache struct {
 	mu       sync.Mutex
 	revision uint64
 	read     map[record.Space][]store.Tail
 }
 
-// of gives tails that nobody may change.
-func (t *sharedTails) of(from *store.Store, space record.Space) []store.Tail {
+// get returns a space's tails. The caller must not modify them.
+func (t *tailCache) get(from *store.Store, space record.Space) []store.Tail {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if revision := from.Revision(); t.read == nil || revision != t.revision {
@@ -94,23 +97,23 @@ func (t *sharedTails) of(from *store.Store, space record.Space) []store.Tail {
 }
 
 // EditsFrom implements session.Replica.
-func (r relaying) EditsFrom(space record.Space, of record.Incarnation, from uint64, bytesMax int) ([]record.Sealed, error) {
-	if !r.relay.passes(writer{space, of}) {
+func (r relayReplica) EditsFrom(space record.Space, of record.Incarnation, from uint64, bytesMax int) ([]record.Sealed, error) {
+	if !r.relay.shouldRelay(writer{space, of}) {
 		return nil, nil
 	}
 	return r.Store.EditsFrom(space, of, from, bytesMax)
 }
 
-// relayOverdue has a node's sessions pass on what its group does not decide. The caller holds mu.
+// relayOverdue makes a node's sessions relay the edits that the Raft cluster has not decided in time. The caller holds mu.
 func (s *Syncer) relayOverdue() {
 	if s.cfg.Group == nil {
 		return
 	}
 	tails := map[record.Space][]store.Tail{}
 	for _, space := range s.cfg.Store.Spaces() {
-		tails[space] = s.tails.of(s.cfg.Store, space)
+		tails[space] = s.tails.get(s.cfg.Store, space)
 	}
-	if s.relay.look(s.reached(), tails, time.Now()) {
-		s.poll()
+	if s.relay.update(s.isConnected(), tails, time.Now()) {
+		s.pollSessions()
 	}
 }

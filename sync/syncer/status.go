@@ -11,26 +11,26 @@ import (
 	"holdfast/sync/session"
 )
 
-// State is how sharing stands, in one word.
+// State summarises the sync status.
 type State string
 
 // The states.
 const (
 	UpToDate State = "up_to_date" // nothing is undecided here, and a peer has all that this device has
-	Sharing  State = "sharing"    // something is on its way
+	Sharing  State = "sharing"    // data is being transferred
 	Waiting  State = "waiting"    // peers have all that this device has; some of it is not decided yet
-	CutOff   State = "cut_off"    // nobody can be reached; on a node: nobody leads
+	CutOff   State = "cut_off"    // no peer is reachable; on a node, there is no leader
 	Paused   State = "paused"     // "Work offline"
 )
 
-// Status says how sharing stands.
+// Status is the sync status of this device.
 type Status struct {
 	State   State
-	Since   time.Time // of CutOff and Paused; zero otherwise
+	Since   time.Time // when Offline or Paused began; zero otherwise
 	Waiting int       // edits that are not decided yet
 	Peers   []PeerStatus
-	// Arriving is how far the records of a first sync are; nil: none is going on.
-	Arriving *Arrival
+	// Import is the progress of a first sync, or nil if none is running.
+	Arriving *ImportProgress
 	Inactive bool // a node said that this device's person is inactive
 	// Alert is the cluster's warning about a restored node, whichever node raised it.
 	Alert session.Alert
@@ -45,30 +45,30 @@ type PeerStatus struct {
 	Person       record.ID
 	Connected    bool
 	LastExchange time.Time // zero: never
-	Covered      bool      // it has confirmed to hold all that this device holds; while Connected
+	Covered      bool      // it has confirmed that it holds everything that this device holds; only while Connected
 	Trouble      *Trouble  // why it could not be reached last, or nil
 }
 
-// Trouble is a failure for people and programs.
+// PeerError is the code and user-facing message of a failure to sync with a peer.
 type Trouble struct {
 	Code     fault.Code
 	Sentence string
 }
 
-// Status gives how sharing stands.
+// Status returns the current sync status.
 func (s *Syncer) Status() Status {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	now := s.currentStatus()
-	if s.announce(now) {
-		s.rouse() // what was just told may last only for the middle of a step
+	if s.publishStatus(now) {
+		s.wakeSupervisor() // this status may be a transient one from the middle of a step
 	}
 	return now
 }
 
-// announce tells those who listen when the status differs from what was told last. The caller holds mu.
-func (s *Syncer) announce(now Status) bool {
-	if s.status.same(&now) {
+// publishStatus notifies the listeners if the status has changed, and reports whether it has. The caller holds mu.
+func (s *Syncer) publishStatus(now Status) bool {
+	if s.status.looksSame(&now) {
 		return false
 	}
 	s.status = now
@@ -78,7 +78,7 @@ func (s *Syncer) announce(now Status) bool {
 	return true
 }
 
-// Changes gives a channel that holds a value after the status changed since it was last read, and the function that ends it.
+// Changes returns a channel that is signalled when the status changes, and a function that unsubscribes.
 func (s *Syncer) Changes() (<-chan struct{}, func()) {
 	c := make(chan struct{}, 1)
 	s.mu.Lock()
@@ -91,49 +91,49 @@ func (s *Syncer) Changes() (<-chan struct{}, func()) {
 	}
 }
 
-// Held gives the commit number at which a connected peer says that it stands in a space; zero when it is not known.
+// PeerCommit returns the commit number that a connected peer reports for a space, or zero if unknown.
 func (s *Syncer) Held(device record.DeviceID, space record.Space) uint64 {
-	for _, one := range s.Spaces(device) {
-		if one.Space == space {
-			return one.Theirs.Commit
+	for _, item := range s.Spaces(device) {
+		if item.Space == space {
+			return item.Theirs.Commit
 		}
 	}
 	return 0
 }
 
-// Spaces gives how far this device and a connected peer are in each space that both hold; none while they do not talk,
-// or while the peer withholds its commits, because the gap then says nothing about their histories.
+// Spaces returns the progress of this device and a connected peer in each shared space. It returns nil without a session, or while the
+// peer withholds its commits, because the gap then says nothing about their histories.
 func (s *Syncer) Spaces(device record.DeviceID) []session.SpaceStatus {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if t := s.talks[device]; t != nil && !t.withheld {
+	if t := s.sessions[device]; t != nil && !t.withheld {
 		return t.session.Status().Spaces
 	}
 	return nil
 }
 
-// currentStatus looks at everything anew. The caller holds mu.
+// currentStatus recomputes the status. The caller holds mu.
 func (s *Syncer) currentStatus() Status {
-	for _, t := range s.talks {
-		s.noteTalk(t)
+	for _, t := range s.sessions {
+		s.recordSessionStatus(t)
 	}
 	now := s.cfg.Wall()
-	status := Status{Waiting: s.cfg.Store.PendingCount(), Peers: s.peerStatuses(), Arriving: s.arriving(now), Inactive: s.Inactive()}
-	status.Alert = s.spreadAlert()
-	s.noteStall(status.Waiting, now)
-	reached := s.reached()
+	status := Status{Waiting: s.cfg.Store.PendingCount(), Peers: s.peerStatuses(), Arriving: s.importProgress(now), Inactive: s.Inactive()}
+	status.Alert = s.updateAlerts()
+	s.detectStall(status.Waiting, now)
+	reached := s.isConnected()
 	switch {
 	case reached:
-		s.aloneAt = time.Time{}
-	case s.aloneAt.IsZero():
-		s.aloneAt = now
+		s.offlineSince = time.Time{}
+	case s.offlineSince.IsZero():
+		s.offlineSince = now
 	}
 	switch {
 	case s.paused:
 		status.State, status.Since = Paused, s.pausedAt
-	case !reached && now.Sub(s.aloneAt) >= grace:
-		status.State, status.Since = CutOff, s.aloneAt
-	case !reached, !s.settled():
+	case !reached && now.Sub(s.offlineSince) >= offlineGrace:
+		status.State, status.Since = CutOff, s.offlineSince
+	case !reached, !s.isInSync():
 		status.State = Sharing
 	case status.Waiting > 0 && s.cfg.Group != nil:
 		status.State = Sharing
@@ -145,29 +145,29 @@ func (s *Syncer) currentStatus() Status {
 	return status
 }
 
-// arriving adds up what all sessions take in.
-func (s *Syncer) arriving(now time.Time) *Arrival {
-	var records, of uint64
-	for _, t := range s.talks {
-		for _, one := range t.session.Status().Spaces {
-			records, of = records+one.Arrived, of+one.Arriving
+// importProgress sums the snapshot imports of all sessions. It returns nil if there is none.
+func (s *Syncer) importProgress(now time.Time) *ImportProgress {
+	var records, total uint64
+	for _, t := range s.sessions {
+		for _, item := range t.session.Status().Spaces {
+			records, total = records+item.Arrived, total+item.Arriving
 		}
 	}
-	if of == 0 {
-		s.arrivals = arrivals{}
+	if total == 0 {
+		s.imports = importMeter{}
 		return nil
 	}
-	s.arrivals.note(now, records, of)
-	arriving := s.arrivals.now
+	s.imports.update(now, records, total)
+	arriving := s.imports.current
 	return &arriving
 }
 
-// reached reports whether somebody is there to share with; for a member of the group, whether somebody leads it.
-func (s *Syncer) reached() bool {
+// isConnected reports whether there is a live session or, on a Raft member, whether there is a leader.
+func (s *Syncer) isConnected() bool {
 	if s.cfg.Group != nil {
 		return !s.cfg.Group.Leader().Leader.IsZero()
 	}
-	for _, t := range s.talks {
+	for _, t := range s.sessions {
 		if t.session.Status().Live && !t.withheld {
 			return true
 		}
@@ -175,17 +175,17 @@ func (s *Syncer) reached() bool {
 	return false
 }
 
-// settled reports whether a peer has all that this device has, and this device all that the peer has. A member of the group is settled by the group.
-func (s *Syncer) settled() bool {
+// isInSync reports whether some peer has everything that this device has, and no further commits. It is always true on a Raft member.
+func (s *Syncer) isInSync() bool {
 	if s.cfg.Group != nil {
 		return true
 	}
-	for _, t := range s.talks {
+	for _, t := range s.sessions {
 		status := t.session.Status()
 		if !status.Live || !status.Covered {
 			continue
 		}
-		behind := slices.ContainsFunc(status.Spaces, func(one session.SpaceStatus) bool { return one.Mine.Commit < one.Theirs.Commit })
+		behind := slices.ContainsFunc(status.Spaces, func(item session.SpaceStatus) bool { return item.Mine.Commit < item.Theirs.Commit })
 		if !behind {
 			return true
 		}
@@ -196,25 +196,25 @@ func (s *Syncer) settled() bool {
 func (s *Syncer) peerStatuses() []PeerStatus {
 	all := make([]PeerStatus, 0, len(s.peers))
 	for device, p := range s.peers {
-		one := PeerStatus{
-			Device: device, Name: p.Name, Role: p.Role, Person: p.Person, LastExchange: p.Exchanged, Trouble: p.trouble,
+		item := PeerStatus{
+			Device: device, Name: p.Name, Role: p.Role, Person: p.Person, LastExchange: p.Exchanged, Trouble: p.lastError,
 		}
-		one.Address = p.address()
-		if t := s.talks[device]; t != nil {
-			one.Connected = t.session.Status().Live && !t.withheld && !t.uploadsOnly
-			one.Covered = one.Connected && p.covered
+		item.Address = p.displayAddress()
+		if t := s.sessions[device]; t != nil {
+			item.Connected = t.session.Status().Live && !t.withheld && !t.uploadsOnly
+			item.Covered = item.Connected && p.covered
 			if t.address != "" {
-				one.Address = t.address
+				item.Address = t.address
 			}
 		}
-		all = append(all, one)
+		all = append(all, item)
 	}
 	slices.SortFunc(all, func(a, b PeerStatus) int { return bytes.Compare(a.Device[:], b.Device[:]) })
 	return all
 }
 
-// same reports whether two statuses look the same to people; times of exchange move all the time and do not count.
-func (s *Status) same(other *Status) bool {
+// looksSame reports whether two statuses look the same to users. Exchange times change constantly and are ignored.
+func (s *Status) looksSame(other *Status) bool {
 	if (s.Arriving == nil) != (other.Arriving == nil) || s.Arriving != nil && *s.Arriving != *other.Arriving {
 		return false
 	}

@@ -1,4 +1,5 @@
-// Package syncer decides whom this device shares with, and when: it dials, listens, backs off, and says for people how things stand.
+// Package syncer manages a device's sync sessions. It chooses the peers, dials and accepts connections, backs off after failures, and
+// reports the sync status to users.
 package syncer
 
 import (
@@ -22,8 +23,8 @@ import (
 	"holdfast/sync/transport"
 )
 
-// Group is what a node's syncer asks of the group that the node is a member of; *node.Node is one.
-type Group interface {
+// RaftCluster is what a node's syncer needs from its Raft member. *node.Node implements it.
+type RaftCluster interface {
 	Leader() node.Leadership
 	LeadershipChanges() (<-chan struct{}, func())
 }
@@ -33,33 +34,33 @@ type Config struct {
 	Store       *store.Store
 	Credentials *enrol.Credentials
 	Dialer      *transport.Dialer
-	// Listener hands in the sessions that others dial; it is closed with the syncer. Nil: this device cannot be reached.
+	// Listener accepts the sessions that others dial, and is closed with the syncer. Nil means that this device cannot be reached.
 	Listener net.Listener
-	// Addresses gives where others reach this device ("host:port"); nil: nowhere.
+	// Addresses returns the addresses ("host:port") at which others reach this device. It may be nil.
 	Addresses func() []string
 	// Devices knows the authors of edits.
 	Devices session.Devices
-	// Group is set on a node, which has its commits from there; nil on a desktop.
-	Group Group
-	// Generation is that group's; Generations knows the cluster's recoveries (nil: none).
+	// Raft is set on a node, which gets its commits from the Raft cluster. It is nil on a desktop.
+	Group RaftCluster
+	// Generation is that Raft cluster's generation. Generations knows the cluster's recoveries and may be nil.
 	Generation  uint64
 	Generations session.Generations
-	// Witness gives whom a node's session with a desktop tells of commits that the node lacks; nil: nobody.
+	// Witness returns the session.Witness for a node's session with a desktop. It may be nil.
 	Witness func(record.DeviceID) session.Witness
-	// LeftBehind gives the nodes that recoveries of the cluster have left behind; nil: there are none.
+	// AbandonedNodes returns the nodes that recoveries of the cluster have left behind. It may be nil.
 	LeftBehind func() map[record.DeviceID]bool
-	// Foremost gives the records of a space that people want to see first on a new device; nil: there are none.
+	// SyncFirst returns the records of a space that a new device should get first. It may be nil.
 	Foremost func(record.Space) []record.ID
 	Paused   bool   // start paused
 	Version  string // of this program, as peers are told
-	// Met is told of whomever a session begins with; it must not wait. Nil: nobody wants to know.
+	// OnSessionStart is called with the peer of each new session. It must not block and may be nil.
 	Met func(transport.Peer)
-	// Whispered is told what other devices whisper; it must not wait. Nil: nobody listens.
+	// OnEphemeral receives the ephemeral messages of other devices. It must not block and may be nil.
 	Whispered func(session.Whisper)
-	// Files keeps the attached files and says which are wanted; nil: the store's own, all of them.
+	// Files stores the attached files and chooses which to fetch. Nil means the store's own, fetching all.
 	Files Files
 	Wall  clock.Wall
-	// Random gives numbers in [0, 1) that spread retries; nil: math/rand.
+	// Random returns numbers in [0, 1) for retry jitter. Nil means math/rand.
 	Random func() float64
 	Log    *slog.Logger // nil: nothing is logged
 }
@@ -67,11 +68,11 @@ type Config struct {
 // Files are the attached files as sessions see them.
 type Files interface {
 	session.Blobs
-	// HeldBy is told that a device which keeps everything holds a file.
+	// HeldBy records that a node, which keeps every file, holds this one.
 	HeldBy(hash record.Hash, keeper record.DeviceID)
 }
 
-func (c *Config) fill() error {
+func (c *Config) validateAndSetDefaults() error {
 	if c.Store == nil || c.Credentials == nil || c.Dialer == nil || c.Devices == nil {
 		return fault.New(fault.Invalid, "syncer.New", "Sharing needs a store, this device's certificate, a dialer and the cluster's devices.")
 	}
@@ -90,43 +91,43 @@ func (c *Config) fill() error {
 	return nil
 }
 
-// Syncer keeps this device in touch with others. All methods are safe for concurrent use.
+// Syncer keeps this device in sync with others. All methods are safe for concurrent use.
 type Syncer struct {
-	cfg     Config
-	codec   *transport.Codec
-	claims  *session.Claims
-	life    context.Context
-	end     context.CancelFunc
-	running sync.WaitGroup
-	wake    chan struct{} // something happened that the supervisor may have to look at
-	hurry   chan struct{} // somebody waits for it to look
-	relay   relay
-	tails   sharedTails
+	cfg      Config
+	codec    *transport.Codec
+	claims   *session.Claims
+	lifetime context.Context
+	cancel   context.CancelFunc
+	running  sync.WaitGroup
+	wake     chan struct{} // wakes the supervisor after a short delay
+	wakeNow  chan struct{} // wakes the supervisor at once
+	relay    relay
+	tails    tailCache
 
 	inactive                  atomic.Bool   // see Inactive
 	nodesAlert, desktopsAlert atomic.Uint64 // see alertFor
 
-	mu        sync.Mutex
-	peers     map[record.DeviceID]*peer
-	links     map[record.DeviceID]*link
-	talks     map[record.DeviceID]*talk
-	sights    map[string]*sight // by address
-	paused    bool
-	pausedAt  time.Time
-	aloneAt   time.Time // since when nobody is connected; on a node, since when nobody leads; zero: somebody is
-	undecided time.Time // since when nothing of what waits was decided although a peer is connected; zero: something was
-	unsaved   bool      // peers changed since they were stored
-	status    Status
-	arrivals  arrivals
-	whispered whispered
-	ownAlert  session.Alert
-	alerts    map[record.DeviceID]nodeAlert
-	listeners map[chan struct{}]struct{}
+	mu             sync.Mutex
+	peers          map[record.DeviceID]*peer
+	links          map[record.DeviceID]*link
+	sessions       map[record.DeviceID]*peerSession
+	candidates     map[string]*candidate // by address
+	paused         bool
+	pausedAt       time.Time
+	offlineSince   time.Time // since when no peer is connected or, on a node, there is no leader; otherwise zero
+	undecidedSince time.Time // since when no pending edit was decided although a peer is connected; otherwise zero
+	unsaved        bool      // peers changed since they were stored
+	status         Status
+	imports        importMeter
+	seenEphemeral  seenMessages
+	ownAlert       session.Alert
+	alerts         map[record.DeviceID]nodeAlert
+	listeners      map[chan struct{}]struct{}
 }
 
-// New starts sharing. The peers of earlier runs and those of the invite are dialled at once. ctx bounds the start only.
+// New starts syncing. The peers of earlier runs and of the invite are dialled at once. ctx bounds only the start.
 func New(ctx context.Context, cfg Config) (*Syncer, error) {
-	if err := cfg.fill(); err != nil {
+	if err := cfg.validateAndSetDefaults(); err != nil {
 		return nil, err
 	}
 	codec, err := transport.NewCodec(runtime.GOMAXPROCS(0))
@@ -134,19 +135,19 @@ func New(ctx context.Context, cfg Config) (*Syncer, error) {
 		return nil, err
 	}
 	s := &Syncer{
-		cfg: cfg, codec: codec, claims: session.NewClaims(), wake: make(chan struct{}, 1), hurry: make(chan struct{}, 1), peers: map[record.DeviceID]*peer{},
-		links: map[record.DeviceID]*link{}, talks: map[record.DeviceID]*talk{}, sights: map[string]*sight{}, listeners: map[chan struct{}]struct{}{},
-		paused: cfg.Paused, pausedAt: cfg.Wall(), aloneAt: cfg.Wall(), alerts: map[record.DeviceID]nodeAlert{},
+		cfg: cfg, codec: codec, claims: session.NewClaims(), wake: make(chan struct{}, 1), wakeNow: make(chan struct{}, 1), peers: map[record.DeviceID]*peer{},
+		links: map[record.DeviceID]*link{}, sessions: map[record.DeviceID]*peerSession{}, candidates: map[string]*candidate{}, listeners: map[chan struct{}]struct{}{},
+		paused: cfg.Paused, pausedAt: cfg.Wall(), offlineSince: cfg.Wall(), alerts: map[record.DeviceID]nodeAlert{},
 	}
-	s.life, s.end = context.WithCancel(context.Background())
-	s.load()
+	s.lifetime, s.cancel = context.WithCancel(context.Background())
+	s.loadPeers()
 	s.loadInactive()
 	s.refresh()
 	changes := cfg.Store.Subscribe(1)
-	s.running.Go(func() { s.follow(changes) })
+	s.running.Go(func() { s.watchStore(changes) })
 	s.running.Go(s.supervise)
 	if cfg.Listener != nil {
-		s.running.Go(s.accept)
+		s.running.Go(s.acceptLoop)
 	}
 	if err := ctx.Err(); err != nil {
 		return nil, errors.Join(err, s.Close())
@@ -154,120 +155,120 @@ func New(ctx context.Context, cfg Config) (*Syncer, error) {
 	return s, nil
 }
 
-// Close ends all sessions in good order and waits for everything that the syncer runs. The store stays open.
+// Close ends all sessions normally and waits for the syncer's goroutines. The store stays open.
 func (s *Syncer) Close() error {
-	s.end()
+	s.cancel()
 	var err error
 	if s.cfg.Listener != nil {
 		err = s.cfg.Listener.Close()
 	}
 	s.running.Wait()
-	if saveErr := s.save(context.Background()); err == nil && !errors.Is(saveErr, context.Canceled) {
+	if saveErr := s.savePeers(context.Background()); err == nil && !errors.Is(saveErr, context.Canceled) {
 		err = saveErr
 	}
 	return err
 }
 
-// partingTime is how long Pause waits for sessions to end. One may be writing to a disk that hangs.
-const partingTime = 2 * time.Second
+// pauseTimeout is how long Pause waits for sessions to end. One may be blocked on a hung disk.
+const pauseTimeout = 2 * time.Second
 
-// Pause closes all sessions and refuses new ones until Resume: "Work offline". What is saved after it returns stays here, unless a session hangs for longer
-// than partingTime. It is not remembered beyond this run.
+// Pause ends all sessions and refuses new ones until Resume ("Work offline"). Edits saved after it returns stay on this device, unless
+// a session hangs for longer than pauseTimeout. The pause does not survive a restart.
 func (s *Syncer) Pause() {
-	patience := time.After(partingTime)
-	for _, over := range s.part() {
+	timeout := time.After(pauseTimeout)
+	for _, over := range s.pauseSessions() {
 		select {
 		case <-over:
-		case <-patience:
+		case <-timeout:
 			return
 		}
 	}
 }
 
-// part ends all sessions, and gives what tells that each is over.
-func (s *Syncer) part() []<-chan struct{} {
+// pauseSessions sets the paused state, cancels all sessions and returns the channels that close when they have ended.
+func (s *Syncer) pauseSessions() []<-chan struct{} {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if !s.paused {
 		s.paused, s.pausedAt = true, s.cfg.Wall()
 	}
-	parting := make([]<-chan struct{}, 0, len(s.talks))
-	for _, t := range s.talks {
+	ended := make([]<-chan struct{}, 0, len(s.sessions))
+	for _, t := range s.sessions {
 		t.cancel()
-		parting = append(parting, t.over)
+		ended = append(ended, t.done)
 	}
-	s.rouse()
-	return parting
+	s.wakeSupervisor()
+	return ended
 }
 
-// Resume shares again, at once.
+// Resume ends a pause and dials at once.
 func (s *Syncer) Resume() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.paused {
-		s.paused, s.aloneAt = false, s.cfg.Wall()
+		s.paused, s.offlineSince = false, s.cfg.Wall()
 	}
-	s.retry()
+	s.retryLocked()
 }
 
-// Renew ends all sessions, so that they begin anew with what this device has learned of the cluster.
+// RestartSessions ends all sessions, so that they restart with what this device has learned about the cluster.
 func (s *Syncer) Renew() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for _, t := range s.talks {
+	for _, t := range s.sessions {
 		t.cancel()
 	}
-	s.retry()
+	s.retryLocked()
 }
 
 // Reconnect ends the session with one peer, so that a new one begins.
 func (s *Syncer) Reconnect(device record.DeviceID) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if t := s.talks[device]; t != nil {
+	if t := s.sessions[device]; t != nil {
 		t.cancel()
 	}
 }
 
-// Retry dials at once whoever would be dialled later, as after the network changed.
+// Retry skips all back-off and dials at once, as after a network change.
 func (s *Syncer) Retry() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.retry()
+	s.retryLocked()
 }
 
-// Look lets every session look again which files are wanted.
+// RefreshWantedFiles makes every session check again which files are wanted.
 func (s *Syncer) Look() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.poll()
+	s.pollSessions()
 }
 
-// poll lets every session look what it has to say. The caller holds mu.
-func (s *Syncer) poll() {
-	for _, t := range s.talks {
+// pollSessions makes every session check for something to send. The caller holds mu.
+func (s *Syncer) pollSessions() {
+	for _, t := range s.sessions {
 		signal(t.changes)
 	}
 }
 
-// Fetching reports whether a file is on its way from a peer.
+// IsFetching reports whether a file is being downloaded from a peer.
 func (s *Syncer) Fetching(hash record.Hash) bool { return s.claims.Fetching(hash) }
 
-func (s *Syncer) retry() {
-	s.lookAnew()
+func (s *Syncer) retryLocked() {
+	s.resetProbeBackoff()
 	for _, p := range s.peers {
-		p.passes = 0
+		p.failedTurns = 0
 	}
 	for _, l := range s.links {
-		signal(l.now)
+		signal(l.dialNow)
 	}
-	signal(s.hurry)
+	signal(s.wakeNow)
 }
 
-// rouse wakes the supervisor.
-func (s *Syncer) rouse() { signal(s.wake) }
+// wakeSupervisor schedules a refresh.
+func (s *Syncer) wakeSupervisor() { signal(s.wake) }
 
-// signal leaves a value in c unless there is one.
+// signal sends on c without blocking.
 func signal(c chan struct{}) {
 	select {
 	case c <- struct{}{}:
@@ -276,37 +277,38 @@ func signal(c chan struct{}) {
 }
 
 const (
-	// lookAgain is how often the status is looked at while something is going on.
-	lookAgain = 500 * time.Millisecond
-	// grace is how long nobody may be connected before people are told: starts and changes of a peer take a moment.
-	grace = 2 * time.Second
-	// settleTime lets a session finish the step that woke the supervisor.
-	settleTime = 20 * time.Millisecond
-	// settleTimeEach is added for each peer, as a look goes through all of them.
-	settleTimeEach = 500 * time.Microsecond
+	// statusInterval is how often the status is recomputed during activity.
+	statusInterval = 500 * time.Millisecond
+	// offlineGrace is how long there may be no connection before the status shows it. Starting and switching peers take a moment.
+	offlineGrace = 2 * time.Second
+	// debounceBase lets a session finish the step that woke the supervisor.
+	debounceBase = 20 * time.Millisecond
+	// debouncePerPeer is added for each peer, because a refresh visits all of them.
+	debouncePerPeer = 500 * time.Microsecond
 )
 
-// follow tells the sessions of each change at once, and the supervisor in its own time.
-func (s *Syncer) follow(changes *store.Subscription) {
+// watchStore passes each store change to the sessions at once, and wakes the supervisor.
+func (s *Syncer) watchStore(changes *store.Subscription) {
 	defer changes.Close()
 	for {
 		select {
-		case <-s.life.Done():
+		case <-s.lifetime.Done():
 			return
 		case set, open := <-changes.C():
 			if !open {
 				return
 			}
-			s.spread(set)
-			s.rouse()
+			s.notifySessions(set)
+			s.wakeSupervisor()
 		}
 	}
 }
 
-func (s *Syncer) settling() time.Duration {
+// debounceDelay returns how long the supervisor waits between a wake-up and its refresh.
+func (s *Syncer) debounceDelay() time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return min(settleTime+time.Duration(len(s.peers))*settleTimeEach, lookAgain)
+	return min(debounceBase+time.Duration(len(s.peers))*debouncePerPeer, statusInterval)
 }
 
 // supervise is the one goroutine that decides whom to dial.
@@ -324,69 +326,69 @@ func (s *Syncer) supervise() {
 			timer = time.After(again)
 		}
 		select {
-		case <-s.life.Done():
+		case <-s.lifetime.Done():
 			return
 		case <-leadership:
 		case <-timer:
-		case <-s.hurry:
+		case <-s.wakeNow:
 		case <-s.wake:
 			select {
-			case <-s.life.Done():
+			case <-s.lifetime.Done():
 				return
-			case <-time.After(s.settling()):
+			case <-time.After(s.debounceDelay()):
 			}
 		}
 	}
 }
 
-// spread tells every session that the replica has changed, and ends those that the change concerns.
-func (s *Syncer) spread(set store.ChangeSet) {
+// notifySessions tells every session that the replica has changed, and ends those that lack a new space or are no longer allowed.
+func (s *Syncer) notifySessions(set store.ChangeSet) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for _, t := range s.talks {
+	for _, t := range s.sessions {
 		signal(t.changes)
-		if s.outgrown(t) {
+		if s.lacksNewSpaces(t) {
 			t.cancel()
 		}
 	}
 	if !set.Everything && len(set.Moved) == 0 {
 		return
 	}
-	s.undecided = time.Time{}
-	for _, t := range s.talks {
-		if !s.admits(t) {
+	s.undecidedSince = time.Time{}
+	for _, t := range s.sessions {
+		if !s.isSessionAllowed(t) {
 			t.cancel()
 		}
 	}
 }
 
-// refresh brings links and status up to date, and says when to look again; zero: when something happens.
+// refresh updates the links and the status. It returns the time until the next refresh, or zero to wait for an event.
 func (s *Syncer) refresh() time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.relink()
+	s.reconcileLinks()
 	s.relayOverdue()
-	s.announce(s.currentStatus())
-	if s.unsaved && len(s.talks) > 0 {
+	s.publishStatus(s.currentStatus())
+	if s.unsaved && len(s.sessions) > 0 {
 		s.unsaved = false
 		s.running.Go(func() {
-			if err := s.save(s.life); err != nil && s.life.Err() == nil {
+			if err := s.savePeers(s.lifetime); err != nil && s.lifetime.Err() == nil {
 				s.cfg.Log.Warn("The list of peers could not be stored.", "error", err)
 			}
 		})
 	}
-	soonest := s.knock()
-	if s.status.State == Paused || s.status.State == UpToDate && s.aloneAt.IsZero() || s.status.State == CutOff {
+	soonest := s.probeDueCandidates()
+	if s.status.State == Paused || s.status.State == UpToDate && s.offlineSince.IsZero() || s.status.State == CutOff {
 		return soonest
 	}
-	return lookAgain
+	return statusInterval
 }
 
-// relink starts a link to everybody who is to be dialled and ends those to all others.
-func (s *Syncer) relink() {
+// reconcileLinks starts a link to every dial target and stops all other links.
+func (s *Syncer) reconcileLinks() {
 	wanted := map[record.DeviceID]bool{}
-	if !s.paused && s.life.Err() == nil {
-		for _, device := range s.targets() {
+	if !s.paused && s.lifetime.Err() == nil {
+		for _, device := range s.dialTargets() {
 			wanted[device] = true
 		}
 	}
@@ -400,14 +402,14 @@ func (s *Syncer) relink() {
 		if s.links[device] != nil {
 			continue
 		}
-		s.link(device, nil)
+		s.startLink(device, nil)
 	}
 }
 
-// link begins to keep this device connected to a peer, over a connection that is there already (nil: none). The caller holds mu.
-func (s *Syncer) link(device record.DeviceID, conn *transport.Conn) {
-	ctx, cancel := context.WithCancel(s.life)
-	l := &link{device: device, now: make(chan struct{}, 1), cancel: cancel, first: conn}
+// startLink starts keeping this device connected to a peer, using conn first if it is not nil. The caller holds mu.
+func (s *Syncer) startLink(device record.DeviceID, conn *transport.Conn) {
+	ctx, cancel := context.WithCancel(s.lifetime)
+	l := &link{device: device, dialNow: make(chan struct{}, 1), cancel: cancel, first: conn}
 	s.links[device] = l
-	s.running.Go(func() { s.keep(ctx, l) })
+	s.running.Go(func() { s.runLink(ctx, l) })
 }

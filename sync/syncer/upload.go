@@ -8,52 +8,53 @@ import (
 	"holdfast/sync/session"
 )
 
-// uploadFrames is the connection of a peer that may only upload. A desktop sends its edits once it has caught up with the commits that the
-// greeting announces, and this peer never will. So the greeting announces no more commits than the peer already has.
-type uploadFrames struct {
-	*frames
-	greeting []byte // the peer's first frame, until the session has read it
-	held     map[record.Space]record.Frontier
-	greeted  bool
+// uploadOnlyConn is the connection to a peer that may only upload. A desktop sends its edits only after catching up with the commits
+// announced in the Hello, which this peer never will. The outgoing Hello is therefore rewritten to announce no more commits than the
+// peer has.
+type uploadOnlyConn struct {
+	*frameConn
+	peerHello     []byte // the peer's first frame, until the session has read it
+	peerFrontiers map[record.Space]record.Frontier
+	helloSent     bool
 }
 
-// awaitUpload reads the peer's greeting, which it sends without waiting for this device's.
-func awaitUpload(wires *frames) (*uploadFrames, error) {
-	if err := wires.conn.SetReadDeadline(time.Now().Add(cardTime)); err != nil {
+// newUploadOnlyConn reads the peer's Hello, which the peer sends without waiting for this device's.
+func newUploadOnlyConn(framed *frameConn) (*uploadOnlyConn, error) {
+	if err := framed.conn.SetReadDeadline(time.Now().Add(cardTimeout)); err != nil {
 		return nil, err
 	}
-	frame, err := wires.ReadFrame()
-	if err = errors.Join(err, wires.conn.SetReadDeadline(time.Time{})); err != nil {
+	frame, err := framed.ReadFrame()
+	if err = errors.Join(err, framed.conn.SetReadDeadline(time.Time{})); err != nil {
 		return nil, err
 	}
 	message, err := session.Decode(frame)
 	if err != nil {
 		return nil, err
 	}
-	u := &uploadFrames{frames: wires, greeting: frame, held: map[record.Space]record.Frontier{}}
+	u := &uploadOnlyConn{frameConn: framed, peerHello: frame, peerFrontiers: map[record.Space]record.Frontier{}}
 	if hello, is := message.(*session.Hello); is {
 		for _, position := range hello.Positions {
-			u.held[position.Frontier.Space] = position.Frontier
+			u.peerFrontiers[position.Frontier.Space] = position.Frontier
 		}
 	}
 	return u, nil
 }
 
 // ReadFrame implements drive.FrameConn.
-func (u *uploadFrames) ReadFrame() ([]byte, error) {
-	if frame := u.greeting; frame != nil {
-		u.greeting = nil
+func (u *uploadOnlyConn) ReadFrame() ([]byte, error) {
+	if frame := u.peerHello; frame != nil {
+		u.peerHello = nil
 		return frame, nil
 	}
-	return u.frames.ReadFrame()
+	return u.frameConn.ReadFrame()
 }
 
 // WriteFrame implements drive.FrameConn.
-func (u *uploadFrames) WriteFrame(frame []byte) error {
-	if u.greeted {
-		return u.frames.WriteFrame(frame)
+func (u *uploadOnlyConn) WriteFrame(frame []byte) error {
+	if u.helloSent {
+		return u.frameConn.WriteFrame(frame)
 	}
-	u.greeted = true
+	u.helloSent = true
 	message, err := session.Decode(frame)
 	if err != nil {
 		return err
@@ -61,7 +62,7 @@ func (u *uploadFrames) WriteFrame(frame []byte) error {
 	if hello, is := message.(*session.Hello); is {
 		for i := range hello.Positions {
 			mine := &hello.Positions[i].Frontier
-			theirs, shared := u.held[mine.Space]
+			theirs, shared := u.peerFrontiers[mine.Space]
 			if shared && theirs.Commit < mine.Commit && (theirs.Generation == mine.Generation || theirs.Commit == 0) {
 				*mine = theirs
 			}
@@ -70,5 +71,5 @@ func (u *uploadFrames) WriteFrame(frame []byte) error {
 	if frame, err = session.Encode(message); err != nil {
 		return err
 	}
-	return u.frames.WriteFrame(frame)
+	return u.frameConn.WriteFrame(frame)
 }

@@ -59,7 +59,7 @@ const (
 	Number = "number"
 )
 
-// The actions that are out of order.
+// Actions that make the decider misbehave.
 const (
 	Explode = "explode" // deciding on it panics
 	Stumble = "stumble" // deciding on it fails, as when the disk does

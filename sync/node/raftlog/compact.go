@@ -19,13 +19,14 @@ func compact(path string) error {
 	if err != nil || unused <= total/2 {
 		return errors.Join(err, source.Close())
 	}
-	err = build(path, func(target *bbolt.DB) error {
-		// The source is closed before its place is taken: Windows replaces no open file.
+	err = buildAtomically(path, func(target *bbolt.DB) error {
+		// The source is closed before it is replaced, because Windows cannot replace an open file.
 		return errors.Join(bbolt.Compact(target, source, compactTransactionBytes), source.Close())
 	})
 	return errors.Join(err, source.Close())
 }
 
+// usage returns the unused and the total bytes of the file.
 func usage(db *bbolt.DB) (unused, total int64, err error) {
 	err = db.View(func(tx *bbolt.Tx) error {
 		total = tx.Size()

@@ -14,10 +14,10 @@ import (
 //
 // The checksum covers the key too, so that an entry found under another index is refused.
 const (
-	checksumBytes   = 4
-	overheadBytes   = 1 + 3*binary.MaxVarintLen64 + checksumBytes
-	keyBytes        = 8
-	entryBytesLeast = 1 + 1 + 1 + 1 + checksumBytes
+	checksumBytes = 4
+	overheadBytes = 1 + 3*binary.MaxVarintLen64 + checksumBytes
+	keyBytes      = 8
+	entryBytesMin = 1 + 1 + 1 + 1 + checksumBytes
 )
 
 func keyOf(index uint64) []byte {
@@ -32,15 +32,15 @@ func encodeEntry(key []byte, l *raft.Log) []byte {
 	out = binary.AppendUvarint(out, uint64(len(l.Extensions)))
 	out = append(out, l.Extensions...)
 	out = append(out, l.Data...)
-	return seal(key, out)
+	return appendChecksum(key, out)
 }
 
-// seal appends the checksum that unseal checks and takes off. The log's entries and all other values carry one.
-func seal(key, body []byte) []byte {
+// appendChecksum appends the checksum that stripChecksum verifies and removes. Every stored value carries one.
+func appendChecksum(key, body []byte) []byte {
 	return binary.BigEndian.AppendUint32(body, checksum(key, body))
 }
 
-func unseal(key, raw []byte) ([]byte, error) {
+func stripChecksum(key, raw []byte) ([]byte, error) {
 	if len(raw) < checksumBytes {
 		return nil, errDamaged
 	}
@@ -53,10 +53,10 @@ func unseal(key, raw []byte) ([]byte, error) {
 
 // decodeEntry fills l with copies: raw belongs to a transaction.
 func decodeEntry(key, raw []byte, l *raft.Log) error {
-	if len(key) != keyBytes || len(raw) < entryBytesLeast {
+	if len(key) != keyBytes || len(raw) < entryBytesMin {
 		return errDamaged
 	}
-	body, err := unseal(key, raw)
+	body, err := stripChecksum(key, raw)
 	if err != nil {
 		return err
 	}
@@ -106,5 +106,5 @@ func timeOf(nanoseconds int64) time.Time {
 	return time.Unix(0, nanoseconds).UTC()
 }
 
-// copyOf gives nil for nothing, as raft had it.
+// copyOf returns a copy of b, or nil if b is empty, as Raft stored it.
 func copyOf(b []byte) []byte { return append([]byte(nil), b...) }

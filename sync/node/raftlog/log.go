@@ -10,12 +10,12 @@ import (
 var _ raft.LogStore = (*Store)(nil)
 
 // FirstIndex gives the lowest stored index, or 0 for an empty log.
-func (s *Store) FirstIndex() (uint64, error) { return s.edge((*bbolt.Cursor).First) }
+func (s *Store) FirstIndex() (uint64, error) { return s.boundaryIndex((*bbolt.Cursor).First) }
 
 // LastIndex gives the highest stored index, or 0 for an empty log.
-func (s *Store) LastIndex() (uint64, error) { return s.edge((*bbolt.Cursor).Last) }
+func (s *Store) LastIndex() (uint64, error) { return s.boundaryIndex((*bbolt.Cursor).Last) }
 
-func (s *Store) edge(move func(*bbolt.Cursor) (key, value []byte)) (index uint64, err error) {
+func (s *Store) boundaryIndex(move func(*bbolt.Cursor) (key, value []byte)) (index uint64, err error) {
 	err = s.view(func(tx *bbolt.Tx) error {
 		key, _ := move(tx.Bucket(logBucket).Cursor())
 		switch len(key) {
@@ -71,7 +71,7 @@ func (s *Store) DeleteRange(low, high uint64) error {
 	return s.update(func(tx *bbolt.Tx) error {
 		cursor := tx.Bucket(logBucket).Cursor()
 		first := keyOf(low)
-		// Seeking again each time: a cursor may pass over an entry after it deleted one.
+		// Seek again each time, because a cursor may skip an entry after a deletion.
 		for key, _ := cursor.Seek(first); key != nil && binary.BigEndian.Uint64(key) <= high; key, _ = cursor.Seek(first) {
 			if err := cursor.Delete(); err != nil {
 				return err

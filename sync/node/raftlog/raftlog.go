@@ -1,5 +1,5 @@
-// Package raftlog keeps a Raft node's log and its votes in one bbolt file: durable when a call returns, the same on Windows,
-// Linux and macOS, and read back only when its checksums hold.
+// Package raftlog stores a Raft node's log and votes in one bbolt file. Writes are durable when a call returns, the file is the same on
+// Windows, Linux and macOS, and every read verifies a checksum.
 package raftlog
 
 import (
@@ -26,8 +26,8 @@ const (
 	pageBytes = 4096
 	// lockWait covers a predecessor that is just closing the file.
 	lockWait = 2 * time.Second
-	// freshSuffix marks a file that is not complete yet; it gets its name once it is.
-	freshSuffix = ".fresh"
+	// tempSuffix marks an incomplete file, which is renamed once it is complete.
+	tempSuffix = ".fresh"
 	// appendFill packs pages fully: the log only ever grows at its end.
 	appendFill = 1.0
 	// compactAboveBytes is the size from which Open gives the unused part of a file back to the disk.
@@ -54,7 +54,7 @@ type Store struct {
 func Open(path string) (*Store, error) {
 	db, err := openChecked(path)
 	if err != nil {
-		return nil, explain(err, "raftlog.Open", path)
+		return nil, wrapError(err, "raftlog.Open", path)
 	}
 	return &Store{path: path, db: db}, nil
 }
@@ -85,7 +85,7 @@ func openChecked(path string) (*bbolt.DB, error) {
 func (s *Store) Close() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return explain(s.db.Close(), "raftlog.Close", s.path)
+	return wrapError(s.db.Close(), "raftlog.Close", s.path)
 }
 
 // Rewrite copies the file without its unused pages, so that nothing is left of entries that were deleted. Other calls wait. A crash leaves the old file or the
@@ -93,15 +93,15 @@ func (s *Store) Close() error {
 func (s *Store) Rewrite() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	err := build(s.path, func(target *bbolt.DB) error {
-		// The source is closed before its place is taken: Windows replaces no open file.
+	err := buildAtomically(s.path, func(target *bbolt.DB) error {
+		// The source is closed before it is replaced, because Windows cannot replace an open file.
 		return errors.Join(bbolt.Compact(target, s.db, compactTransactionBytes), s.db.Close())
 	})
 	again, openErr := openFile(s.path)
 	if openErr == nil {
 		s.db = again
 	}
-	return explain(errors.Join(err, openErr), "raftlog.Rewrite", s.path)
+	return wrapError(errors.Join(err, openErr), "raftlog.Rewrite", s.path)
 }
 
 // SizeBytes gives the size of the file, for diagnostics.
@@ -111,7 +111,7 @@ func (s *Store) SizeBytes() (size int64, err error) {
 }
 
 func openFile(path string) (db *bbolt.DB, err error) {
-	err = guard(func() error {
+	err = catchPanics(func() error {
 		db, err = bbolt.Open(path, 0o600, &bbolt.Options{
 			Timeout:        lockWait,
 			NoFreelistSync: true,
@@ -124,9 +124,9 @@ func openFile(path string) (db *bbolt.DB, err error) {
 	return db, err
 }
 
-// create makes an empty log: whole, or, after a crash, not at all.
+// create creates an empty log atomically.
 func create(path string) error {
-	return build(path, func(db *bbolt.DB) error {
+	return buildAtomically(path, func(db *bbolt.DB) error {
 		return db.Update(func(tx *bbolt.Tx) error {
 			_, err := tx.CreateBucket(logBucket)
 			_, err2 := tx.CreateBucket(stableBucket)
@@ -134,14 +134,14 @@ func create(path string) error {
 			if err := errors.Join(err, err2, err3); err != nil {
 				return err
 			}
-			return meta.Put(formatKey, seal(formatKey, keyOf(formatVersion)))
+			return meta.Put(formatKey, appendChecksum(formatKey, keyOf(formatVersion)))
 		})
 	})
 }
 
-// build fills a file beside path and, once it is durable, puts it in path's place.
-func build(path string, fill func(*bbolt.DB) error) error {
-	fresh := path + freshSuffix
+// buildAtomically fills a temporary file and, once it is durable, renames it to path.
+func buildAtomically(path string, fill func(*bbolt.DB) error) error {
+	fresh := path + tempSuffix
 	if err := os.RemoveAll(fresh); err != nil { // what an interrupted build left
 		return err
 	}
@@ -164,7 +164,7 @@ func checkFormat(db *bbolt.DB) error {
 		if meta == nil || tx.Bucket(logBucket) == nil || tx.Bucket(stableBucket) == nil {
 			return errDamaged
 		}
-		stored, err := unseal(formatKey, meta.Get(formatKey))
+		stored, err := stripChecksum(formatKey, meta.Get(formatKey))
 		if err != nil || len(stored) != keyBytes {
 			return errDamaged
 		}
@@ -194,11 +194,11 @@ func (s *Store) update(write func(*bbolt.Tx) error) error {
 }
 
 func (s *Store) run(transact func(func(*bbolt.Tx) error) error, do func(*bbolt.Tx) error) error {
-	return explain(transact(do), "raftlog", s.path)
+	return wrapError(transact(do), "raftlog", s.path)
 }
 
-// guard turns what a damaged file makes of bbolt, a panic or an access beyond the file's end, into errDamaged.
-func guard(do func() error) (err error) {
+// catchPanics turns the panics and memory faults that a damaged file causes in bbolt into errDamaged.
+func catchPanics(do func() error) (err error) {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer func() {
 		if r := recover(); r != nil {
@@ -210,8 +210,8 @@ func guard(do func() error) (err error) {
 
 var errDamaged = errors.New("content fails its checks")
 
-// explain gives an error of bbolt or of the disk its code and sentence. Faults, and the errors that raft compares by identity, pass.
-func explain(err error, op, path string) error {
+// wrapError gives a bbolt or disk error a code and a user-facing message. Errors that already have a code are returned unchanged.
+func wrapError(err error, op, path string) error {
 	var f *fault.Fault
 	switch {
 	case err == nil || errors.As(err, &f):

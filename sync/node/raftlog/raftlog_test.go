@@ -295,7 +295,7 @@ func TestRefusals(t *testing.T) {
 		{"newer format", func(t *testing.T) string {
 			return written(t, func(s *Store) {
 				s.update(func(tx *bbolt.Tx) error {
-					return tx.Bucket(metaBucket).Put(formatKey, seal(formatKey, keyOf(formatVersion+1)))
+					return tx.Bucket(metaBucket).Put(formatKey, appendChecksum(formatKey, keyOf(formatVersion+1)))
 				})
 			})
 		}, fault.NewerFormat},

@@ -10,9 +10,11 @@ import (
 
 var _ raft.StableStore = (*Store)(nil)
 
-// Set stores a named value: raft keeps its term and vote so.
+// Set stores a named value. Raft uses it for its term and vote.
 func (s *Store) Set(key, value []byte) error {
-	return s.update(func(tx *bbolt.Tx) error { return tx.Bucket(stableBucket).Put(key, seal(key, bytes.Clone(value))) })
+	return s.update(func(tx *bbolt.Tx) error {
+		return tx.Bucket(stableBucket).Put(key, appendChecksum(key, bytes.Clone(value)))
+	})
 }
 
 // Get gives a copy of a named value, nil when there is none or it is empty; fault.Corrupt when its checksum fails.
@@ -22,7 +24,7 @@ func (s *Store) Get(key []byte) (value []byte, err error) {
 		if raw == nil {
 			return nil
 		}
-		body, err := unseal(key, raw)
+		body, err := stripChecksum(key, raw)
 		value = copyOf(body)
 		return err
 	})
@@ -41,7 +43,7 @@ func (s *Store) GetUint64(key []byte) (uint64, error) {
 	case err != nil || raw == nil:
 		return 0, err
 	case len(raw) != 8:
-		return 0, explain(errDamaged, "raftlog.GetUint64", s.path)
+		return 0, wrapError(errDamaged, "raftlog.GetUint64", s.path)
 	}
 	return binary.BigEndian.Uint64(raw), nil
 }

@@ -29,8 +29,8 @@ const (
 	headBytesMax      = 16 * pageBytes // how much of a long page is read at once; of its entries' data nothing is needed
 )
 
-// verify reports errDamaged when the tree in the file at path does not hold together, bolterrors.ErrTimeout when another process
-// has the file. Entries' own checksums are left to their reading.
+// verify returns errDamaged if the B+tree in the file is inconsistent, and bolterrors.ErrTimeout if another process has the file open.
+// The entries' checksums are checked when they are read.
 func verify(path string) error {
 	info, err := os.Stat(path)
 	if err != nil {
@@ -40,7 +40,7 @@ func verify(path string) error {
 		return errDamaged
 	}
 	var db *bbolt.DB
-	err = guard(func() (err error) {
+	err = catchPanics(func() (err error) {
 		db, err = bbolt.Open(path, 0o600, &bbolt.Options{Timeout: lockWait, ReadOnly: true, NoStatistics: true})
 		return err
 	})
@@ -58,10 +58,10 @@ func verify(path string) error {
 func (s *Store) Verify() error {
 	return s.view(func(tx *bbolt.Tx) error {
 		check := func(key, raw []byte) error {
-			_, err := unseal(key, raw)
+			_, err := stripChecksum(key, raw)
 			return err
 		}
-		return guard(func() error {
+		return catchPanics(func() error {
 			return errors.Join(tx.Bucket(logBucket).ForEach(check), tx.Bucket(stableBucket).ForEach(check))
 		})
 	})
@@ -76,7 +76,7 @@ func walkFile(file io.ReaderAt, size int64) error {
 		return errDamaged
 	}
 	w := &walker{file: file, pages: pages, seen: make([]bool, pages)}
-	return w.page(root, nil, nil, 0)
+	return w.checkPage(root, nil, nil, 0)
 }
 
 // newestMeta gives what the newer of the two valid meta pages says: the root page, and the number of pages in use.
@@ -108,8 +108,8 @@ type walker struct {
 	seen  []bool
 }
 
-// page checks the tree below a page, whose keys lie from low (included) to high (not included; nil: unbounded).
-func (w *walker) page(id uint64, low, high []byte, depth int) error {
+// checkPage checks the tree below a page, whose keys must lie from low (included) to high (excluded; nil for unbounded).
+func (w *walker) checkPage(id uint64, low, high []byte, depth int) error {
 	v, err := w.read(id)
 	if err != nil {
 		return err
@@ -119,9 +119,9 @@ func (w *walker) page(id uint64, low, high []byte, depth int) error {
 	}
 	switch u16(v.head, 8) {
 	case leafFlag:
-		return w.leaf(v, low, high, depth)
+		return w.checkLeaf(v, low, high, depth)
 	case branchFlag:
-		return w.branch(v, low, high, depth)
+		return w.checkBranch(v, low, high, depth)
 	}
 	return errDamaged
 }
@@ -156,7 +156,7 @@ func (w *walker) read(id uint64) (*pageView, error) {
 	return v, v.load(wanted)
 }
 
-func (w *walker) branch(v *pageView, low, high []byte, depth int) error {
+func (w *walker) checkBranch(v *pageView, low, high []byte, depth int) error {
 	keys := make([][]byte, v.count())
 	if len(keys) == 0 || !v.elementsFit() {
 		return errDamaged
@@ -169,7 +169,7 @@ func (w *walker) branch(v *pageView, low, high []byte, depth int) error {
 		}
 		keys[i] = key
 	}
-	if !ascending(keys, low, high) {
+	if !isAscending(keys, low, high) {
 		return errDamaged
 	}
 	for i, key := range keys {
@@ -177,32 +177,32 @@ func (w *walker) branch(v *pageView, low, high []byte, depth int) error {
 		if i+1 < len(keys) {
 			below = keys[i+1]
 		}
-		if err := w.page(u64(v.head, pageHeaderBytes+i*elementBytes+8), key, below, depth+1); err != nil {
+		if err := w.checkPage(u64(v.head, pageHeaderBytes+i*elementBytes+8), key, below, depth+1); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (w *walker) leaf(v *pageView, low, high []byte, depth int) error {
+func (w *walker) checkLeaf(v *pageView, low, high []byte, depth int) error {
 	keys := make([][]byte, v.count())
 	if !v.elementsFit() {
 		return errDamaged
 	}
 	for i := range keys {
-		key, err := w.leafElement(v, pageHeaderBytes+i*elementBytes, depth)
+		key, err := w.checkLeafElement(v, pageHeaderBytes+i*elementBytes, depth)
 		if err != nil {
 			return err
 		}
 		keys[i] = key
 	}
-	if !ascending(keys, low, high) {
+	if !isAscending(keys, low, high) {
 		return errDamaged
 	}
 	return nil
 }
 
-func (w *walker) leafElement(v *pageView, at, depth int) (key []byte, err error) {
+func (w *walker) checkLeafElement(v *pageView, at, depth int) (key []byte, err error) {
 	flags, distance, keyLength, valueLength := u32(v.head, at), u32(v.head, at+4), u32(v.head, at+8), u32(v.head, at+12)
 	if flags&^bucketFlag != 0 || distance > 1<<31 || keyLength > 1<<15 {
 		return nil, errDamaged
@@ -211,28 +211,28 @@ func (w *walker) leafElement(v *pageView, at, depth int) (key []byte, err error)
 		return nil, err
 	}
 	if flags != bucketFlag {
-		return key, v.within(at, distance+keyLength, valueLength)
+		return key, v.checkBounds(at, distance+keyLength, valueLength)
 	}
 	value, err := v.bytes(at, distance+keyLength, valueLength)
 	if err != nil {
 		return nil, err
 	}
-	return key, w.bucket(value, depth)
+	return key, w.checkBucket(value, depth)
 }
 
-// bucket checks a bucket: one small enough has its only page within the value.
-func (w *walker) bucket(value []byte, depth int) error {
+// checkBucket checks a bucket. A small bucket has its only page inline in the value.
+func (w *walker) checkBucket(value []byte, depth int) error {
 	if len(value) < bucketHeaderBytes {
 		return errDamaged
 	}
 	if root := u64(value, 0); root != 0 {
-		return w.page(root, nil, nil, depth+1)
+		return w.checkPage(root, nil, nil, depth+1)
 	}
 	inline := value[bucketHeaderBytes:]
 	if len(inline) < pageHeaderBytes || u16(inline, 8) != leafFlag || depth > depthMax {
 		return errDamaged
 	}
-	return w.leaf(&pageView{head: inline, length: uint64(len(inline))}, nil, nil, depth+1)
+	return w.checkLeaf(&pageView{head: inline, length: uint64(len(inline))}, nil, nil, depth+1)
 }
 
 // pageView is a page with its overflow, of which the head is in memory.
@@ -257,17 +257,17 @@ func (v *pageView) elementsFit() bool {
 	return pageHeaderBytes+v.count()*elementBytes <= len(v.head)
 }
 
-// within checks that the bytes which an element at offset at names, by a distance from itself, are the page's.
-func (v *pageView) within(at int, distance, length uint32) error {
+// checkBounds checks that the range at a distance from the element at offset at lies within the page.
+func (v *pageView) checkBounds(at int, distance, length uint32) error {
 	if uint64(at)+uint64(distance)+uint64(length) > v.length {
 		return errDamaged
 	}
 	return nil
 }
 
-// bytes gives such bytes. The caller has bounded their length.
+// bytes returns the range at a distance from the element at offset at. The caller has bounded its length.
 func (v *pageView) bytes(at int, distance, length uint32) ([]byte, error) {
-	if err := v.within(at, distance, length); err != nil {
+	if err := v.checkBounds(at, distance, length); err != nil {
 		return nil, err
 	}
 	start := uint64(at) + uint64(distance)
@@ -279,7 +279,8 @@ func (v *pageView) bytes(at int, distance, length uint32) ([]byte, error) {
 	return out, err
 }
 
-func ascending(keys [][]byte, low, high []byte) bool {
+// isAscending reports whether the keys are strictly ascending and lie from low (included) to high (excluded; nil for unbounded).
+func isAscending(keys [][]byte, low, high []byte) bool {
 	for i, key := range keys {
 		switch {
 		case i == 0 && bytes.Compare(key, low) < 0,

@@ -1,4 +1,4 @@
-// Package drive runs a session over a connection: the small loop between the step function and the network.
+// Package drive runs a session over a connection. It is the event loop between the session's step function and the network.
 package drive
 
 import (
@@ -10,17 +10,17 @@ import (
 )
 
 const (
-	// beatEvery is how often a message goes out, so that the peer can tell silence from a dead connection; silenceMax is how long this side
-	// waits for one.
-	beatEvery  = 5 * time.Second
-	silenceMax = 3 * beatEvery
-	// owedMax is how long a peer that goes on talking may keep back what it owes: meanwhile it holds up what others could give, and keeps this side from
-	// letting go of old data. On the slowest line a message gets through in less.
-	owedMax = 10 * time.Minute
-	// farewellMax bounds how long the last messages may take to leave.
-	farewellMax = 2 * time.Second
-	// backlogBytesMax is how much may wait to be written before no more is read. It lies above what an honest peer can cause, so that two sides
-	// that both write never wait for each other.
+	// heartbeatInterval is how often a heartbeat is sent, so that the peer can tell an idle connection from a dead one. silenceMax is
+	// how long this side waits for any message.
+	heartbeatInterval = 5 * time.Second
+	silenceMax        = 3 * heartbeatInterval
+	// stallMax is how long a peer that still sends heartbeats may withhold acknowledgements or requested data. Meanwhile it blocks
+	// downloads from other peers and keeps this side from releasing old data. A message takes less than this even on the slowest link.
+	stallMax = 10 * time.Minute
+	// flushTimeout bounds how long the last messages may take to be written.
+	flushTimeout = 2 * time.Second
+	// backlogBytesMax is the write backlog at which reading pauses. It is above what an honest peer can cause, so two sides that both
+	// write never deadlock.
 	backlogBytesMax = 16 << 20
 )
 
@@ -31,25 +31,25 @@ type FrameConn interface {
 	Close() error
 }
 
-// Run holds the conversation until it ends, and closes conn. A value on changes says that the local replica has changed. It returns nil when the
-// peer ended it in good order, ctx's error when ctx ended it (the peer is told), a session's fault, or fault.Unavailable when the connection broke.
-// Nothing that it started is left running.
+// Run drives the session until it ends, then closes conn. A value on changes signals that the local replica has changed. It returns nil
+// if the peer ended the session normally, ctx's error if ctx ended it (the peer is told), the session's error, or fault.Unavailable if
+// the connection broke. It leaves no goroutine running.
 func Run(ctx context.Context, conn FrameConn, s *session.Session, changes <-chan struct{}) error {
-	l := &loop{conn: conn, session: s, in: make(chan arrival), out: make(chan []byte), broken: make(chan error, 1), done: make(chan struct{})}
+	l := &loop{conn: conn, session: s, in: make(chan readResult), out: make(chan []byte), broken: make(chan error, 1), done: make(chan struct{})}
 	l.start()
 	err := l.send(s.Start())
 	if err == nil {
 		err = l.run(ctx, changes)
 	}
 	if err != nil {
-		_, _ = s.Refuse(err) // an ended session stays as it is; a cut one ends here, with nobody left to tell
+		_, _ = s.Refuse(err) // no effect on an ended session; a disconnected one ends here, with nobody left to tell
 	}
-	l.farewell()
+	l.flush()
 	l.stop()
 	return err
 }
 
-type arrival struct {
+type readResult struct {
 	frame []byte
 	err   error
 }
@@ -57,9 +57,9 @@ type arrival struct {
 type loop struct {
 	conn    FrameConn
 	session *session.Session
-	in      chan arrival // read frames; nothing comes after an error
-	out     chan []byte  // frames to write
-	broken  chan error   // the writer's failure
+	in      chan readResult // read frames; nothing comes after an error
+	out     chan []byte     // frames to write
+	broken  chan error      // the writer's failure
 	done    chan struct{}
 	ended   [2]chan struct{}
 
@@ -76,7 +76,7 @@ func (l *loop) start() {
 // stop ends both goroutines and waits for them. The writer's queue is closed by then.
 func (l *loop) stop() {
 	close(l.done)
-	_ = l.conn.Close() // the conversation is over either way
+	_ = l.conn.Close() // the session is over either way
 	<-l.ended[0]
 	<-l.ended[1]
 }
@@ -86,7 +86,7 @@ func (l *loop) read() {
 	for {
 		frame, err := l.conn.ReadFrame()
 		select {
-		case l.in <- arrival{frame, err}:
+		case l.in <- readResult{frame, err}:
 		case <-l.done:
 			return
 		}
@@ -108,10 +108,10 @@ func (l *loop) write() {
 
 // run steps the session until it is over or the connection breaks.
 func (l *loop) run(ctx context.Context, changes <-chan struct{}) error {
-	beat := time.NewTicker(beatEvery)
+	beat := time.NewTicker(heartbeatInterval)
 	defer beat.Stop()
-	heard := time.Now()
-	debt := debt{since: heard}
+	lastReceived := time.Now()
+	stall := stallTimer{since: lastReceived}
 	for !l.session.Over() {
 		in, out, next := l.in, chan<- []byte(nil), []byte(nil)
 		if l.backlogBytes > backlogBytesMax {
@@ -123,20 +123,20 @@ func (l *loop) run(ctx context.Context, changes <-chan struct{}) error {
 		var err error
 		select {
 		case <-ctx.Done():
-			_ = l.send(l.session.End()) // what cannot be said any more need not be
+			_ = l.send(l.session.End()) // the Goodbye is best effort
 			return ctx.Err()
 		case err = <-l.broken:
-			return cut(err)
+			return connectionLostError(err)
 		case got := <-in:
-			heard = time.Now()
-			err = l.take(ctx, got)
+			lastReceived = time.Now()
+			err = l.handleFrame(ctx, got)
 		case out <- next:
-			l.sent()
+			l.popBacklog()
 		case <-changes:
-			err = l.answer(l.session.Poll(ctx))
+			err = l.sendResult(l.session.Poll(ctx))
 		case <-beat.C:
-			if time.Since(heard) > silenceMax || debt.age(l.session.Owed()) > owedMax {
-				return cut(context.DeadlineExceeded)
+			if time.Since(lastReceived) > silenceMax || stall.stalledFor(l.session.Owed()) > stallMax {
+				return connectionLostError(context.DeadlineExceeded)
 			}
 			err = l.send(l.session.Beat())
 		}
@@ -147,33 +147,33 @@ func (l *loop) run(ctx context.Context, changes <-chan struct{}) error {
 	return nil
 }
 
-// debt is what the peer owes, as it was looked at last.
-type debt struct {
-	moved uint64
-	since time.Time
+// stallTimer measures how long the peer has made no progress while this side waits for it.
+type stallTimer struct {
+	progress uint64
+	since    time.Time
 }
 
-// age gives how long the peer has owed something and given nothing.
-func (d *debt) age(owed bool, moved uint64) time.Duration {
-	if !owed || moved != d.moved {
-		d.moved, d.since = moved, time.Now()
+// stalledFor takes the results of Session.AwaitingPeer and returns how long this side has waited without progress.
+func (d *stallTimer) stalledFor(waiting bool, moved uint64) time.Duration {
+	if !waiting || moved != d.progress {
+		d.progress, d.since = moved, time.Now()
 	}
 	return time.Since(d.since)
 }
 
-func (l *loop) take(ctx context.Context, got arrival) error {
+func (l *loop) handleFrame(ctx context.Context, got readResult) error {
 	if got.err != nil {
-		return cut(got.err)
+		return connectionLostError(got.err)
 	}
 	m, err := session.Decode(got.frame)
 	if err != nil {
-		return l.answer(l.session.Refuse(err))
+		return l.sendResult(l.session.Refuse(err))
 	}
-	return l.answer(l.session.Step(ctx, m))
+	return l.sendResult(l.session.Step(ctx, m))
 }
 
-// answer queues messages, those of a failed step too, and passes the failure on.
-func (l *loop) answer(messages []session.Message, failure error) error {
+// sendResult queues the messages of a step, even a failed one, and returns the step's error.
+func (l *loop) sendResult(messages []session.Message, failure error) error {
 	if err := l.send(messages); err != nil {
 		return err
 	}
@@ -192,33 +192,33 @@ func (l *loop) send(messages []session.Message) error {
 	return nil
 }
 
-func (l *loop) sent() {
+func (l *loop) popBacklog() {
 	l.backlogBytes -= len(l.backlog[0])
 	l.backlog[0] = nil
 	l.backlog = l.backlog[1:]
 }
 
-// farewell lets what is still to be said leave, the Goodbye above all, for a short time.
-func (l *loop) farewell() {
-	patience, end := context.WithTimeout(context.Background(), farewellMax)
+// flush writes the backlog, above all the Goodbye, for at most flushTimeout.
+func (l *loop) flush() {
+	deadline, end := context.WithTimeout(context.Background(), flushTimeout)
 	defer end()
 	for len(l.backlog) > 0 {
 		select {
 		case l.out <- l.backlog[0]:
-			l.sent()
+			l.popBacklog()
 			continue
 		case <-l.broken:
-		case <-patience.Done():
+		case <-deadline.Done():
 		}
 		break
 	}
 	close(l.out)
 	select {
 	case <-l.ended[1]:
-	case <-patience.Done():
+	case <-deadline.Done():
 	}
 }
 
-func cut(err error) error {
+func connectionLostError(err error) error {
 	return fault.Wrap(err, fault.Unavailable, "drive.Run", "The connection to the other device was cut. Nothing was lost; it is tried again.")
 }

@@ -1,5 +1,5 @@
-// Package memory is a replica that keeps its edits and commits in memory: for tests of what exchanges them. It knows no records; a commit applies
-// nothing and is part of the digest.
+// Package memory provides an in-memory replica for tests of the sync protocol. It has no records: a commit applies nothing and only
+// contributes to the digest.
 package memory
 
 import (
@@ -23,12 +23,12 @@ type Replica struct {
 	number uint64                  // of the incarnation that Append begins next
 	own    map[record.Space]uint64 // the incarnation that Append goes on with
 	spaces map[record.Space]*space
-	// Aside counts edits that were set aside because their id names other content.
+	// Quarantined counts the edits that were set aside because another edit has their ID.
 	Aside int
 }
 
 type space struct {
-	front     record.Frontier
+	frontier  record.Frontier
 	commits   []store.Commit
 	committed map[record.Incarnation]uint64
 	edits     map[record.Incarnation][]record.Sealed // from sequence 1 on
@@ -39,7 +39,7 @@ func New(key ed25519.PrivateKey, first uint64) *Replica {
 	return &Replica{key: key, number: first, own: map[record.Space]uint64{}, spaces: map[record.Space]*space{}}
 }
 
-// Key makes the key of the device with a name: the same for each run.
+// Key derives a deterministic device key from a name.
 func Key(name string) ed25519.PrivateKey {
 	seed := record.ChainHash(record.Hash{}, []byte(name))
 	return ed25519.NewKeyFromSeed(seed[:])
@@ -93,9 +93,9 @@ func (r *Replica) Append(name record.Space, notes ...string) error {
 	return nil
 }
 
-// Decide commits at most n tentative edits of a space, as a leader would, in one entry. It gives how many there were.
+// Decide commits at most n tentative edits of a space in one entry, as a leader would, and returns how many it committed.
 func (r *Replica) Decide(name record.Space, n int) (int, error) {
-	entry := r.entry(name, n)
+	entry := r.buildEntry(name, n)
 	if len(entry.Edits) == 0 {
 		return 0, nil
 	}
@@ -103,12 +103,12 @@ func (r *Replica) Decide(name record.Space, n int) (int, error) {
 	return len(entry.Edits), err
 }
 
-func (r *Replica) entry(name record.Space, n int) record.Entry {
+func (r *Replica) buildEntry(name record.Space, n int) record.Entry {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	s := r.space(name)
 	r.clock++
-	entry := record.Entry{Format: record.EntryFormat, Space: name, EvaluatedAt: s.front.Commit, Generation: s.front.Generation, Time: r.clock}
+	entry := record.Entry{Format: record.EntryFormat, Space: name, EvaluatedAt: s.frontier.Commit, Generation: s.frontier.Generation, Time: r.clock}
 	for _, tail := range s.tails() {
 		for at := tail.Committed; at < tail.Held && len(entry.Edits) < n; at++ {
 			sealed := s.edits[tail.Incarnation][at]
@@ -130,7 +130,7 @@ func (r *Replica) space(name record.Space) *space {
 	s := r.spaces[name]
 	if s == nil {
 		s = &space{
-			front:     record.Frontier{Space: name},
+			frontier:  record.Frontier{Space: name},
 			committed: map[record.Incarnation]uint64{}, edits: map[record.Incarnation][]record.Sealed{},
 		}
 		r.spaces[name] = s
@@ -149,7 +149,7 @@ func (s *space) tails() []store.Tail {
 	return tails
 }
 
-// ApplyRun is *store.Store's, but for the entries before one that is not due, which it applies.
+// ApplyRun implements session.Replica. Unlike *store.Store, it keeps the entries that precede one that does not apply.
 func (r *Replica) ApplyRun(_ context.Context, entries []record.Entry, _ store.RaftPosition) (bool, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -163,11 +163,11 @@ func (r *Replica) ApplyRun(_ context.Context, entries []record.Entry, _ store.Ra
 
 func (r *Replica) applyOne(entry record.Entry) (bool, error) {
 	s := r.space(entry.Space)
-	if entry.EvaluatedAt == s.front.Commit && len(entry.Edits) == 0 && entry.Generation > s.front.Generation {
-		s.front.Generation = entry.Generation
+	if entry.EvaluatedAt == s.frontier.Commit && len(entry.Edits) == 0 && entry.Generation > s.frontier.Generation {
+		s.frontier.Generation = entry.Generation
 		return true, nil
 	}
-	if entry.EvaluatedAt != s.front.Commit || entry.Before != (record.Hash{}) && entry.Before != s.front.Chain || entry.Generation != s.front.Generation {
+	if entry.EvaluatedAt != s.frontier.Commit || entry.Before != (record.Hash{}) && entry.Before != s.frontier.Chain || entry.Generation != s.frontier.Generation {
 		return false, nil
 	}
 	for i, encoded := range entry.Outcomes {
@@ -200,18 +200,18 @@ func (s *space) apply(entry record.Entry, sealed record.Sealed, encoded []byte) 
 	if at > uint64(len(s.edits[of])) {
 		s.edits[of] = append(s.edits[of], sealed)
 	} else if s.edits[of][at-1].Hash() != outcome.Hash {
-		s.edits[of] = append(s.edits[of][:at-1:at-1], sealed) // what hung on the other one goes with it
+		s.edits[of] = append(s.edits[of][:at-1:at-1], sealed) // the edits that followed the replaced one are dropped too
 	}
 	s.committed[of] = at
-	s.front.Commit++
-	s.front.Chain = record.ChainHash(s.front.Chain, encoded)
-	s.front.Digest = s.front.Digest.Plus(record.DigestOf(encoded))
-	s.front.Time = entry.Time
+	s.frontier.Commit++
+	s.frontier.Chain = record.ChainHash(s.frontier.Chain, encoded)
+	s.frontier.Digest = s.frontier.Digest.Plus(record.DigestOf(encoded))
+	s.frontier.Time = entry.Time
 	s.commits = append(s.commits, store.Commit{Outcome: encoded, Sealed: sealed, Time: entry.Time, Generation: entry.Generation})
 	return nil
 }
 
-// Spaces is *store.Store's.
+// Spaces returns the names of the replica's spaces, sorted.
 func (r *Replica) Spaces() []record.Space {
 	r.mu.Lock()
 	defer r.mu.Unlock()

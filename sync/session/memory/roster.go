@@ -10,7 +10,7 @@ import (
 	"holdfast/sync/session"
 )
 
-// Roster is a device's knowledge of the cluster's devices, without an authority: the certificate is the word "member".
+// Roster is a session.Devices without a certificate authority: the only valid certificate is the word "member".
 type Roster struct {
 	mu   sync.Mutex
 	keys map[record.DeviceID]ed25519.PublicKey
@@ -25,20 +25,20 @@ func NewRoster(keys ...ed25519.PublicKey) *Roster {
 	return r
 }
 
-// KeyOf is session.Devices'.
+// KeyOf implements session.Devices.
 func (r *Roster) KeyOf(device record.DeviceID) ed25519.PublicKey {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.keys[device]
 }
 
-// Introduce is session.Devices'.
+// Introduce implements session.Devices.
 func (r *Roster) Introduce(device record.DeviceID) (session.Device, bool) {
 	key := r.KeyOf(device)
 	return session.Device{Key: key, Certificate: []byte(member)}, key != nil
 }
 
-// Admit is session.Devices'.
+// Admit implements session.Devices.
 func (r *Roster) Admit(_ context.Context, device session.Device) error {
 	if string(device.Certificate) != member {
 		return fault.New(fault.Forbidden, "memory.Admit", "The device is not one of this cluster.")

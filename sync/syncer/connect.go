@@ -9,13 +9,13 @@ import (
 	"holdfast/sync/transport"
 )
 
-// Call dials addresses ("host:port") that a person named, one after the other, until a device of the site answers: it is a peer at that address from then on,
-// and the two talk at once, whomever this device would turn to by itself. Faults: those of dialling, fault.Forbidden (only devices of other sites answered),
-// fault.Conflict (sharing is paused).
+// Connect dials the addresses ("host:port") that a user entered, in order, until a device of the site answers. That device becomes a
+// peer at that address, and a session starts at once, regardless of which peers this device would choose. Errors: those of dialling,
+// fault.Forbidden (only devices of other sites answered), fault.Conflict (sync is paused).
 func (s *Syncer) Call(ctx context.Context, addresses ...string) error {
 	var failed error
 	for _, address := range addresses {
-		err := s.callAt(ctx, address)
+		err := s.connectTo(ctx, address)
 		if err == nil {
 			return nil
 		}
@@ -24,25 +24,25 @@ func (s *Syncer) Call(ctx context.Context, addresses ...string) error {
 	return failed
 }
 
-func (s *Syncer) callAt(ctx context.Context, address string) error {
+func (s *Syncer) connectTo(ctx context.Context, address string) error {
 	const op = "syncer.Call"
 	conn, err := s.cfg.Dialer.Dial(ctx, address, transport.Session, record.DeviceID{})
 	if err != nil {
 		return err
 	}
-	if !s.ofSite(conn.Peer().Identity) {
+	if !s.sharesSite(conn.Peer().Identity) {
 		return errors.Join(fault.New(fault.Forbidden, op, "The device at "+address+" is of another site."), conn.Close())
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.paused || s.life.Err() != nil {
+	if s.paused || s.lifetime.Err() != nil {
 		return errors.Join(fault.New(fault.Conflict, op, "This device works offline. Go online again first."), conn.Close())
 	}
-	s.meet(conn.Peer(), address)
+	s.recordVerifiedPeer(conn.Peer(), address)
 	s.running.Go(func() {
-		err := s.talkOver(s.life, conn, address)
-		if s.life.Err() == nil {
-			s.noteFailure(conn.Peer().Device, err)
+		err := s.runSession(s.lifetime, conn, address)
+		if s.lifetime.Err() == nil {
+			s.recordFailure(conn.Peer().Device, err)
 		}
 	})
 	return nil

@@ -9,28 +9,28 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// Frontier is *store.Store's.
+// Frontier implements session.Replica.
 func (r *Replica) Frontier(name record.Space) record.Frontier {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return r.space(name).front
+	return r.space(name).frontier
 }
 
-// Tails is *store.Store's.
+// Tails implements session.Replica.
 func (r *Replica) Tails(name record.Space) []store.Tail {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.space(name).tails()
 }
 
-// HeldSequence is *store.Store's.
+// HeldSequence implements session.Replica.
 func (r *Replica) HeldSequence(name record.Space, of record.Incarnation) uint64 {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return uint64(len(r.space(name).edits[of]))
 }
 
-// PendingEdit is *store.Store's.
+// PendingEdit implements session.Replica.
 func (r *Replica) PendingEdit(id record.EditID) (*record.Edit, bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -43,7 +43,7 @@ func (r *Replica) PendingEdit(id record.EditID) (*record.Edit, bool) {
 	return nil, false
 }
 
-// EditsFrom is *store.Store's.
+// EditsFrom implements session.Replica.
 func (r *Replica) EditsFrom(name record.Space, of record.Incarnation, from uint64, bytesMax int) ([]record.Sealed, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -65,12 +65,12 @@ func (r *Replica) EditsFrom(name record.Space, of record.Incarnation, from uint6
 	return rest[:end:end], nil
 }
 
-// Commits is *store.Store's.
+// Commits implements session.Replica.
 func (r *Replica) Commits(name record.Space, from uint64, bytesMax int) ([]store.Commit, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	s := r.space(name)
-	if from == 0 || from > s.front.Commit {
+	if from == 0 || from > s.frontier.Commit {
 		return nil, nil
 	}
 	rest, size := s.commits[from-1:], 0
@@ -83,7 +83,7 @@ func (r *Replica) Commits(name record.Space, from uint64, bytesMax int) ([]store
 	return rest, nil
 }
 
-// Receive is *store.Store's.
+// Receive implements session.Replica.
 func (r *Replica) Receive(_ context.Context, keys func(record.DeviceID) ed25519.PublicKey, name record.Space, run []record.Sealed) (store.Received, error) {
 	const op = "memory.Receive"
 	var received store.Received
@@ -106,13 +106,14 @@ func (r *Replica) Receive(_ context.Context, keys func(record.DeviceID) ed25519.
 		return received, fault.New(store.Gap, op, "Edits are missing before these.")
 	}
 	for i := range run {
-		r.receive(s, record.EditID{Incarnation: of, Sequence: first.ID.Sequence + uint64(i)}, run[i], &received)
+		r.receiveEdit(s, record.EditID{Incarnation: of, Sequence: first.ID.Sequence + uint64(i)}, run[i], &received)
 	}
 	received.Held = uint64(len(s.edits[of]))
 	return received, nil
 }
 
-func (r *Replica) receive(s *space, id record.EditID, sealed record.Sealed, received *store.Received) {
+// receiveEdit stores one edit, counts it as known, or quarantines it if it conflicts with the stored chain.
+func (r *Replica) receiveEdit(s *space, id record.EditID, sealed record.Sealed, received *store.Received) {
 	held := s.edits[id.Incarnation]
 	var header record.Header
 	previous := record.Hash{}

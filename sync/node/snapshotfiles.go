@@ -15,15 +15,15 @@ import (
 	"holdfast/backend/engine/store/sealedfile"
 )
 
-// Suffixes of the files that hold a whole state: one that was received, in the clear and sealed, and what is written or read at the moment, however it is kept.
+// Suffixes of snapshot content files: received and unencrypted, received and encrypted, and temporary (either way).
 const (
 	plainSuffix  = ".content"
 	sealedSuffix = ".sealed"
 	partSuffix   = ".part"
 )
 
-// content is an open file with a whole state.
-type content interface {
+// snapshotFile is an open file that holds a full copy of the state.
+type snapshotFile interface {
 	io.Reader
 	io.Writer // before anything is read
 	io.Seeker
@@ -33,38 +33,38 @@ type content interface {
 	Name() string
 }
 
-// contents keeps such files in a folder: sealed where the node's log is.
-type contents struct {
+// snapshotDir stores snapshot files in a folder. They are encrypted if the node's log is.
+type snapshotDir struct {
 	dir string
-	box *sealedfile.Box // nil: in the clear
+	box *sealedfile.Box // nil if unencrypted
 }
 
-func contentsIn(dir string, key []byte) (contents, error) {
+func newSnapshotDir(dir string, key []byte) (snapshotDir, error) {
 	if key == nil {
-		return contents{dir: dir}, nil
+		return snapshotDir{dir: dir}, nil
 	}
 	own, err := hkdf.Key(sha256.New, key, nil, "holdfast raft state 1", sha256.Size)
-	return contents{dir: dir, box: sealedfile.New(own, rand.Reader)}, err
+	return snapshotDir{dir: dir, box: sealedfile.New(own, rand.Reader)}, err
 }
 
-// create makes an empty part.
-func (c contents) create(prefix string) (content, error) {
+// createTemp creates an empty temporary file.
+func (c snapshotDir) createTemp(prefix string) (snapshotFile, error) {
 	part, err := os.CreateTemp(c.dir, prefix+"-*"+partSuffix)
 	if err != nil {
 		return nil, err
 	}
 	if c.box == nil {
-		return plain{part}, nil
+		return plainFile{part}, nil
 	}
 	sealing, err := c.box.Extend(part.Name())
 	if err = errors.Join(err, part.Close()); err != nil {
 		return nil, err
 	}
-	return sealed{sealing, part.Name()}, nil
+	return encryptedFile{sealing, part.Name()}, nil
 }
 
-// keep gives a part the name of what was received under an id. The folder is to be synced.
-func (c contents) keep(part, id string) error {
+// promote renames a temporary file to the name of the received snapshot id. The caller must sync the folder.
+func (c snapshotDir) promote(part, id string) error {
 	suffix := plainSuffix
 	if c.box != nil {
 		suffix = sealedSuffix
@@ -72,26 +72,25 @@ func (c contents) keep(part, id string) error {
 	return diskfile.Rename(part, filepath.Join(c.dir, id+suffix))
 }
 
-// open opens what was received under an id. It is in the clear where an older program took it in.
-func (c contents) open(id string) (content, error) {
+// open opens the received snapshot id. The file is unencrypted if an older release received it.
+func (c snapshotDir) open(id string) (snapshotFile, error) {
 	if c.box != nil {
 		path := filepath.Join(c.dir, id+sealedSuffix)
 		_, err := os.Stat(path)
 		if err == nil {
 			file, err := c.box.Open(path)
-			return sealed{file, path}, err
+			return encryptedFile{file, path}, err
 		}
 		if !errors.Is(err, fs.ErrNotExist) {
 			return nil, err
 		}
 	}
 	file, err := os.Open(filepath.Join(c.dir, id+plainSuffix))
-	return plain{file}, err
+	return plainFile{file}, err
 }
 
-// sweep removes what was received under other ids than the one wanted, and with it, where parts says so, what was being written or read: nobody may be at it
-// then.
-func (c contents) sweep(wanted string, parts bool) error {
+// removeStale removes all received snapshots except wanted. If parts is true it also removes temporary files, which must not be in use.
+func (c snapshotDir) removeStale(wanted string, parts bool) error {
 	entries, err := os.ReadDir(c.dir)
 	if err != nil {
 		return err
@@ -117,10 +116,10 @@ func (c contents) sweep(wanted string, parts bool) error {
 	return nil
 }
 
-type plain struct{ *os.File }
+type plainFile struct{ *os.File }
 
 // Size gives how many bytes the file holds.
-func (p plain) Size() (int64, error) {
+func (p plainFile) Size() (int64, error) {
 	info, err := p.Stat()
 	if err != nil {
 		return 0, err
@@ -128,13 +127,13 @@ func (p plain) Size() (int64, error) {
 	return info.Size(), nil
 }
 
-type sealed struct {
+type encryptedFile struct {
 	*sealedfile.File
 	name string
 }
 
 // Write implements io.Writer.
-func (s sealed) Write(p []byte) (int, error) {
+func (s encryptedFile) Write(p []byte) (int, error) {
 	if err := s.Append(p); err != nil {
 		return 0, err
 	}
@@ -142,7 +141,7 @@ func (s sealed) Write(p []byte) (int, error) {
 }
 
 // Size gives how many bytes of content the file holds.
-func (s sealed) Size() (int64, error) { return s.File.Size(), nil }
+func (s encryptedFile) Size() (int64, error) { return s.File.Size(), nil }
 
 // Name gives the file's path.
-func (s sealed) Name() string { return s.name }
+func (s encryptedFile) Name() string { return s.name }

@@ -13,14 +13,15 @@ import (
 	"holdfast/sync/node/raftlog"
 )
 
-// sealedLog encrypts what entries say before they reach the disk. Each is bound to its place, so that none can be put elsewhere.
-type sealedLog struct {
+// encryptedLog encrypts the data of entries before they reach the disk. Each is bound to its index, term and type, so that none can be
+// moved.
+type encryptedLog struct {
 	*raftlog.Store
 	box cipher.AEAD
 }
 
-// logOf gives the log as raft uses it: sealed when there is a key.
-func logOf(s *raftlog.Store, key []byte) (raft.LogStore, error) {
+// newLogStore returns the log for Raft to use, encrypted if there is a key.
+func newLogStore(s *raftlog.Store, key []byte) (raft.LogStore, error) {
 	if key == nil {
 		return s, nil
 	}
@@ -36,12 +37,12 @@ func logOf(s *raftlog.Store, key []byte) (raft.LogStore, error) {
 	if err != nil {
 		return nil, err
 	}
-	sealed := sealedLog{Store: s, box: box}
-	return sealed, sealed.check()
+	sealed := encryptedLog{Store: s, box: box}
+	return sealed, sealed.checkKey()
 }
 
-// check reads the last entry, which raft would read next: raft does not hand on what kind of fault it met.
-func (s sealedLog) check() error {
+// checkKey decrypts the last entry. Raft would read it next, but does not preserve the error's code.
+func (s encryptedLog) checkKey() error {
 	last, err := s.LastIndex()
 	if err != nil || last == 0 {
 		return err
@@ -50,11 +51,11 @@ func (s sealedLog) check() error {
 }
 
 // GetLog implements raft.LogStore.
-func (s sealedLog) GetLog(index uint64, into *raft.Log) error {
+func (s encryptedLog) GetLog(index uint64, into *raft.Log) error {
 	if err := s.Store.GetLog(index, into); err != nil {
 		return err
 	}
-	data, err := s.box.Open(nil, nil, into.Data, placeOf(into))
+	data, err := s.box.Open(nil, nil, into.Data, associatedData(into))
 	if err != nil {
 		return fault.Wrap(
 			err,
@@ -68,20 +69,21 @@ func (s sealedLog) GetLog(index uint64, into *raft.Log) error {
 }
 
 // StoreLog implements raft.LogStore.
-func (s sealedLog) StoreLog(entry *raft.Log) error { return s.StoreLogs([]*raft.Log{entry}) }
+func (s encryptedLog) StoreLog(entry *raft.Log) error { return s.StoreLogs([]*raft.Log{entry}) }
 
-// StoreLogs implements raft.LogStore. The entries stay as they are: raft goes on using them.
-func (s sealedLog) StoreLogs(entries []*raft.Log) error {
+// StoreLogs implements raft.LogStore. It encrypts copies, because Raft keeps using the entries.
+func (s encryptedLog) StoreLogs(entries []*raft.Log) error {
 	sealed := make([]*raft.Log, len(entries))
 	for i, entry := range entries {
 		own := *entry
-		own.Data = s.box.Seal(nil, nil, entry.Data, placeOf(entry))
+		own.Data = s.box.Seal(nil, nil, entry.Data, associatedData(entry))
 		sealed[i] = &own
 	}
 	return s.Store.StoreLogs(sealed)
 }
 
-func placeOf(entry *raft.Log) []byte {
+// associatedData returns the authenticated data that binds a ciphertext to its entry.
+func associatedData(entry *raft.Log) []byte {
 	place := binary.BigEndian.AppendUint64(nil, entry.Index)
 	return append(binary.BigEndian.AppendUint64(place, entry.Term), byte(entry.Type))
 }

@@ -1,0 +1,290 @@
+package node
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/engine/record"
+)
+
+// run runs the leader loop whenever Raft elects this node, until the node closes.
+func (n *Node) run() {
+	leads := false
+	for n.lifetime.Err() == nil {
+		if leads {
+			leads = n.lead()
+			continue
+		}
+		select {
+		case <-n.lifetime.Done():
+		case leads = <-n.raft.LeaderCh():
+		}
+	}
+}
+
+const (
+	// leaderRetryInterval is how long the leader waits before a retry, and how often it checks for proposals without a result.
+	leaderRetryInterval = time.Second
+	// pipelineThreshold is how many edits must be waiting before a further entry is sent while one is in flight. Below it, waiting
+	// yields fuller entries.
+	pipelineThreshold = 32
+	// depthMax bounds the entries in flight for one space.
+	depthMax = 3
+)
+
+// leaderTerm is the state of one term of leadership. It belongs to one goroutine.
+type leaderTerm struct {
+	node       *Node
+	ctx        context.Context
+	generation uint64
+	pipelines  map[record.Space]*pipeline
+	results    chan *proposal
+	turn       int
+	failed     bool   // something must be retried at the next tick
+	lastFormat uint64 // the format of the last entry written
+}
+
+// lead decides edits until leadership is lost. It returns true if leadership was regained in the meantime.
+func (n *Node) lead() bool {
+	ctx, cancel := context.WithCancel(n.lifetime)
+	defer cancel()
+	l := &leaderTerm{node: n, ctx: ctx, pipelines: map[record.Space]*pipeline{}, results: make(chan *proposal)}
+	if again, ready := l.catchUp(); !ready {
+		return again
+	}
+	changes := n.cfg.Store.Subscribe(1)
+	defer changes.Close()
+	for {
+		l.proposeAll()
+		select {
+		case <-ctx.Done():
+			return false
+		case again := <-n.raft.LeaderCh():
+			return again
+		case _, open := <-changes.C():
+			if !open {
+				return false
+			}
+		case f := <-l.results:
+			if f.result.halted {
+				return n.handOver()
+			}
+			l.finish(f)
+		case <-n.resume:
+		case <-l.retryTimer():
+			l.expireProposals()
+		}
+	}
+}
+
+// retryTimer returns a channel that fires after leaderRetryInterval if there is pending work, and nil otherwise, so that an idle leader
+// sleeps.
+func (l *leaderTerm) retryTimer() <-chan time.Time {
+	busy := l.failed
+	for _, pipe := range l.pipelines {
+		busy = busy || len(pipe.proposals) > 0 || pipe.dependencies.running
+	}
+	if !busy {
+		return nil
+	}
+	return time.After(leaderRetryInterval)
+}
+
+// catchUp waits until everything that earlier leaders committed is in the store. If ready is false the term is over, and again tells
+// whether this node was re-elected.
+func (l *leaderTerm) catchUp() (again, ready bool) {
+	n := l.node
+	for {
+		passed := n.futureResult(n.raft.Barrier(n.cfg.Timing.Apply))
+		select {
+		case <-l.ctx.Done():
+			return false, false
+		case again := <-n.raft.LeaderCh():
+			return again, false
+		case err := <-passed:
+			if err == nil && n.machine.haltReason() != nil {
+				return n.handOver(), false
+			}
+			if err == nil {
+				l.generation = n.generation()
+				n.updateOwnAddress()
+				return false, true
+			}
+			n.cfg.Log.Info("The new leader is not up to date yet.", "error", err)
+		}
+		select {
+		case <-l.ctx.Done():
+			return false, false
+		case again := <-n.raft.LeaderCh():
+			return again, false
+		case <-time.After(leaderRetryInterval):
+		}
+	}
+}
+
+// handOver transfers leadership because this member has stopped applying entries and cannot decide. It does not know which others are
+// in the same state, so leadership is passed round the voters until one keeps it.
+func (n *Node) handOver() (again bool) {
+	n.cfg.Log.Error("This node cannot write what is agreed and hands the lead over.", "error", n.machine.haltReason())
+	if n.Embedded() {
+		return false
+	}
+	for turn := 1; ; turn++ {
+		n.transferToVoter(turn)
+		select {
+		case <-n.lifetime.Done():
+			return false
+		case leads := <-n.raft.LeaderCh():
+			if !leads {
+				return false
+			}
+		case <-time.After(leaderRetryInterval):
+		}
+	}
+}
+
+// transferToVoter offers leadership to the voter that is the given number of places after this one.
+func (n *Node) transferToVoter(places int) {
+	configuration, err := n.configuration()
+	if err != nil {
+		return // it is closing
+	}
+	voters := slices.DeleteFunc(configuration.Servers, func(s raft.Server) bool { return s.Suffrage != raft.Voter })
+	own := slices.IndexFunc(voters, func(s raft.Server) bool { return string(s.ID) == n.cfg.Device.String() })
+	if len(voters) < 2 || own < 0 {
+		return // without another voter it stays leader and decides nothing
+	}
+	if next := voters[(own+places)%len(voters)]; next.ID != voters[own].ID {
+		n.raft.LeadershipTransferToServer(next.ID, next.Address)
+	}
+}
+
+// generation returns the Raft cluster's generation.
+func (n *Node) generation() uint64 {
+	generation := max(n.cfg.Generation, 1)
+	for _, f := range n.cfg.Store.Frontiers() {
+		generation = max(generation, f.Generation)
+	}
+	return generation
+}
+
+// updateOwnAddress updates this node's address in the Raft configuration if it has changed.
+func (n *Node) updateOwnAddress() {
+	configuration := n.raft.GetConfiguration()
+	if configuration.Error() != nil {
+		return // the leadership is lost
+	}
+	for _, server := range configuration.Configuration().Servers {
+		if string(server.ID) == n.cfg.Device.String() && server.Address != n.local {
+			n.raft.AddVoter(server.ID, n.local, 0, n.cfg.Timing.Apply) // if it fails, the next leadership tries again
+		}
+	}
+}
+
+// proposeAll proposes every entry that can be proposed now. The spaces take turns to go first.
+func (l *leaderTerm) proposeAll() {
+	spaces := l.node.cfg.Store.Spaces()
+	l.turn++
+	for i := range spaces {
+		space := spaces[(l.turn+i)%len(spaces)]
+		if l.pipelines[space] == nil {
+			l.pipelines[space] = &pipeline{node: l.node, space: space, generation: l.generation}
+		}
+		for l.propose(l.pipelines[space]) {
+		}
+	}
+}
+
+// propose plans and submits one entry of a space. It returns false if there is none to submit now.
+func (l *leaderTerm) propose(pipe *pipeline) bool {
+	n := l.node
+	pipe.dependencies.running = false
+	if !pipe.canPropose() {
+		return false
+	}
+	plan, err := pipe.plan(l.ctx, clock.At(n.cfg.Wall()))
+	if err != nil {
+		return false // the context ended, and with it the term
+	}
+	for _, trouble := range plan.PoisonCauses {
+		n.cfg.Log.Error("A change is poison.", "space", pipe.space, "why", trouble)
+	}
+	if plan.Failed != nil {
+		l.failed = true
+		n.cfg.Log.Warn("A change could not be decided yet.", "space", pipe.space, "error", plan.Failed)
+	}
+	// checked after planning: the edits may have arrived together with the reason to stop
+	if plan.Empty() || n.isStopped() && !plan.AdvancesGeneration {
+		return false
+	}
+	encoded, err := n.cfg.Formats[l.format()-1].Encode(&plan.Entry)
+	if err != nil {
+		l.failed = true
+		n.cfg.Log.Error("An entry could not be encoded.", "space", pipe.space, "error", err)
+		return false
+	}
+	f := &proposal{pipeline: pipe, plan: plan, started: time.Now()}
+	pipe.proposals = append(pipe.proposals, f)
+	future := n.raft.Apply(encoded, n.cfg.Timing.Apply)
+	answered := n.futureResult(future)
+	n.running.Go(func() {
+		f.setResult(future, <-answered)
+		select {
+		case l.results <- f:
+		case <-l.ctx.Done():
+		}
+	})
+	return true
+}
+
+// format gives the format for the next entry.
+func (l *leaderTerm) format() uint64 {
+	format := l.node.commonFormat()
+	if format != l.lastFormat && len(l.node.cfg.Formats) > 1 {
+		l.node.cfg.Log.Info("Entries are written in the newest format that all voters read.", "format", format, "newest", len(l.node.cfg.Formats))
+	}
+	l.lastFormat = format
+	return format
+}
+
+// finish records a proposal's result.
+func (l *leaderTerm) finish(f *proposal) {
+	f.done = true
+	if f.result.err != nil {
+		l.failed = true
+	}
+	f.pipeline.complete(f)
+	if f.unknown != nil {
+		l.node.cfg.Log.Info("What became of an entry is not known; its changes are decided again.", "space", f.pipeline.space, "error", f.unknown)
+		l.failed = true
+	}
+}
+
+// expireProposals stops waiting for proposals that Raft has not answered in time. Deciding again is safe, because applying skips edits
+// that are already committed.
+func (l *leaderTerm) expireProposals() {
+	l.failed = false
+	for _, pipe := range l.pipelines {
+		if len(pipe.proposals) > 0 && time.Since(pipe.proposals[0].started) > l.node.cfg.Timing.Apply {
+			pipe.proposals, pipe.broken = nil, false
+			if !l.node.Embedded() {
+				l.node.raft.LeadershipTransfer() // another member may be in better health
+			}
+		}
+	}
+}
+
+// setResult stores Raft's response, or the error that leaves the entry's fate unknown.
+func (f *proposal) setResult(future raft.ApplyFuture, err error) {
+	if err != nil {
+		f.unknown = err
+		return
+	}
+	if v, ok := future.Response().(applyResult); ok {
+		f.result = v
+	}
+}

@@ -1,0 +1,188 @@
+package node
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/limit"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
+)
+
+// pipeline holds the leader's proposals in flight for one space. Each is planned on the predicted result of those before it. If one is
+// not applied, the store rejects the later ones, and all are planned again on the committed state.
+type pipeline struct {
+	node       *Node
+	space      record.Space
+	generation uint64
+	proposals  []*proposal // oldest first
+	broken     bool        // a proposal was not applied, so nothing more is planned on the others
+	// isolating counts the edits still to be proposed one per entry, to find the one that made an entry invalid.
+	isolating    int
+	poisoned     map[record.EditID]string
+	blocked      map[record.Incarnation]bool
+	dependencies dependencyTimer
+}
+
+// proposal is an entry that has been submitted to Raft.
+type proposal struct {
+	pipeline *pipeline
+	plan     *Plan
+	started  time.Time
+	done     bool
+	result   applyResult
+	unknown  error // set if the entry's fate is unknown
+}
+
+// canPropose reports whether another entry may be planned now.
+func (w *pipeline) canPropose() bool {
+	st := w.node.cfg.Store
+	if w.node.isStopped() {
+		return len(w.proposals) == 0 && w.needsNewGeneration()
+	}
+	if len(w.proposals) == 0 {
+		return st.PendingIn(w.space) > 0 || w.needsNewGeneration()
+	}
+	if w.broken || w.isolating > 0 || len(w.proposals) >= depthMax {
+		return false
+	}
+	editsInFlight := 0
+	for _, f := range w.proposals {
+		editsInFlight += len(f.plan.Entry.Outcomes)
+	}
+	return st.PendingIn(w.space)-editsInFlight >= pipelineThreshold
+}
+
+// needsNewGeneration reports whether the space is still in an earlier generation than the Raft cluster.
+func (w *pipeline) needsNewGeneration() bool {
+	f := w.node.cfg.Store.Frontier(w.space)
+	return f.Commit > 0 && f.Generation < w.generation
+}
+
+// planInput returns the planner's input for the state after the proposals in flight.
+func (w *pipeline) planInput(now clock.Stamp) Situation {
+	st := w.node.cfg.Store
+	s := Situation{
+		Frontier: w.frontier(), Generation: w.generation, Now: now, Committed: w, Sequence: w.sequence, EditsMax: limit.EntryEdits,
+		PoisonReason: func(id record.EditID) string { return w.poisoned[id] },
+		Refused:      func(id record.ID) bool { return w.isCreationRefused(id) },
+		Pending: func(after store.PendingCursor, most int) []*record.Edit {
+			return st.PendingAfter(w.space, after, most)
+		},
+		Touching: st.PendingOf,
+		Awaits:   func(next record.EditID) bool { return w.dependencies.shouldWait(next, time.Now()) },
+	}
+	if w.isolating > 0 {
+		s.EditsMax = 1
+	}
+	if len(w.proposals) == 0 {
+		s.Redactable = func(ctx context.Context, r *record.Redaction) error { return st.Redactable(ctx, w.space, r) }
+	}
+	return s
+}
+
+// plan plans the next entry, leaving out blocked incarnations.
+func (w *pipeline) plan(ctx context.Context, now clock.Stamp) (*Plan, error) {
+	s, planner := w.planInput(now), w.node.planner
+	if len(w.blocked) > 0 {
+		s.Touching = nil // deciding that a blocked edit is given up could not be committed either
+		ready := planner.readyFunc()
+		planner.Ready = func(committed record.Reader, e *record.Edit) bool {
+			return !w.blocked[e.ID.Incarnation] && ready(committed, e)
+		}
+	}
+	return planner.Plan(ctx, s)
+}
+
+// frontier returns the space's frontier after the proposals in flight.
+func (w *pipeline) frontier() record.Frontier {
+	if len(w.proposals) > 0 {
+		return w.proposals[len(w.proposals)-1].plan.Frontier
+	}
+	f := w.node.cfg.Store.Frontier(w.space)
+	f.Space = w.space
+	return f
+}
+
+// sequence returns an incarnation's committed sequence after the proposals in flight.
+func (w *pipeline) sequence(of record.Incarnation) uint64 {
+	for _, f := range slices.Backward(w.proposals) {
+		if sequence, found := f.plan.Sequences[of]; found {
+			return sequence
+		}
+	}
+	return w.node.cfg.Store.CommittedSequence(w.space, of)
+}
+
+// Committed implements record.Reader for the state after the proposals in flight. Other spaces are read as currently committed.
+func (w *pipeline) Committed(id record.ID) (*record.State, error) {
+	for _, f := range slices.Backward(w.proposals) {
+		if state, found := f.plan.States[id]; found {
+			return state, nil
+		}
+	}
+	return w.node.cfg.Store.Committed(id)
+}
+
+// isCreationRefused reports whether the creation of a record was refused. A read error counts as not refused, so dependent edits keep
+// waiting.
+func (w *pipeline) isCreationRefused(id record.ID) bool {
+	refused, err := w.node.cfg.Store.Refused(w.space, id)
+	return err == nil && refused
+}
+
+// complete records a proposal's result and removes finished proposals in order. Until then a later proposal's states hide an earlier
+// one's.
+func (w *pipeline) complete(f *proposal) {
+	if !slices.Contains(w.proposals, f) {
+		return // it timed out earlier
+	}
+	if !f.result.applied {
+		w.broken = true
+	}
+	if f.result.err != nil {
+		w.isolateInvalidEdit(f)
+	} else if f.result.applied && w.isolating > 0 {
+		w.isolating -= len(f.plan.Entry.Outcomes)
+	}
+	for len(w.proposals) > 0 && w.proposals[0].done {
+		w.proposals = w.proposals[1:]
+	}
+	if len(w.proposals) == 0 {
+		w.broken = false
+	}
+}
+
+// isolateInvalidEdit narrows down the edit that made an entry invalid. It first switches to one edit per entry, then marks the edit as
+// poison, and finally blocks its incarnation.
+func (w *pipeline) isolateInvalidEdit(f *proposal) {
+	log := w.node.cfg.Log
+	edits := f.plan.Entry.Edits
+	if len(edits) != 1 {
+		w.isolating = max(len(edits), 1)
+		log.Warn("An entry was refused; its changes are tried one by one.", "space", w.space, "changes", len(edits), "error", f.result.err)
+		return
+	}
+	for of, sequence := range f.plan.Sequences {
+		id := record.EditID{Incarnation: of, Sequence: sequence}
+		if _, again := w.poisoned[id]; again {
+			w.blocked = putInMap(w.blocked, of, true)
+			log.Error("The changes of a device cannot be committed.", "space", w.space, "edit", id.String(), "error", f.result.err)
+			return
+		}
+		w.poisoned = putInMap(w.poisoned, id, "It cannot be committed: "+fault.SentenceOf(f.result.err))
+		log.Error("A change cannot be committed and becomes poison.", "space", w.space, "edit", id.String(), "error", f.result.err)
+	}
+}
+
+// putInMap sets a key in a map that may be nil, and returns the map.
+func putInMap[K comparable, V any](in map[K]V, key K, value V) map[K]V {
+	if in == nil {
+		in = map[K]V{}
+	}
+	in[key] = value
+	return in
+}

@@ -1,0 +1,193 @@
+package node
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"log"
+	"log/slog"
+	"sync"
+	"time"
+
+	"github.com/hashicorp/go-hclog"
+
+	"holdfast/backend/core/clock"
+)
+
+// raftLogger forwards Raft's log to slog one level lower: Raft's information is debug detail here, and most of its errors only mean
+// that a peer is down.
+type raftLogger struct {
+	target   *slog.Logger
+	name     string
+	with     []any
+	repeats  *repeatFilter
+	lifetime context.Context // ends when the node is stopped
+}
+
+// repeatInterval is how long a repeated message about the same member is suppressed. Raft retries an unreachable member every second.
+const repeatInterval = 10 * time.Minute
+
+// rememberedMessagesMax bounds the messages that the filter remembers.
+const rememberedMessagesMax = 256
+
+// repeatFilter remembers recently logged messages.
+type repeatFilter struct {
+	wall clock.Wall
+	mu   sync.Mutex
+	last map[string]time.Time
+}
+
+func newRaftLogger(life context.Context, to *slog.Logger, wall clock.Wall) raftLogger {
+	return raftLogger{lifetime: life, target: to, repeats: &repeatFilter{wall: wall, last: map[string]time.Time{}}}
+}
+
+// isRepeat reports whether a message about the same member was logged within repeatInterval. If not, it records the message as logged
+// now.
+func (s *repeatFilter) isRepeat(message string, args []any) bool {
+	what := message
+	for i := 0; i+1 < len(args); i += 2 {
+		if name := args[i]; name == "target" || name == "peer" || name == "server-id" || name == "remote-addr" {
+			what += fmt.Sprint("\x00", args[i+1])
+		}
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	now := s.wall()
+	if last, known := s.last[what]; known && now.Sub(last).Abs() < repeatInterval {
+		return true
+	}
+	if len(s.last) >= rememberedMessagesMax {
+		clear(s.last)
+	}
+	s.last[what] = now
+	return false
+}
+
+const (
+	nodeIsAway      = "another node does not answer, as when it is stopped; it is asked again"
+	connectionEnded = "a connection with another node ended"
+)
+
+// peerDownMessages rewords the failures that Raft reports whenever a node is stopped.
+var peerDownMessages = map[string]string{
+	"failed to appendEntries to":                       nodeIsAway,
+	"failed to heartbeat to":                           nodeIsAway,
+	"failed to contact":                                nodeIsAway,
+	"failed to make requestVote RPC":                   nodeIsAway,
+	"failed to start pipeline replication to":          nodeIsAway,
+	"failed to pipeline appendEntries":                 connectionEnded,
+	"failed to decode incoming command":                connectionEnded,
+	"failed to flush response":                         connectionEnded,
+	"failed to accept connection":                      connectionEnded,
+	"failed to contact quorum of nodes, stepping down": "most nodes do not answer, so this one leads no longer; work goes on and is agreed when they are back",
+}
+
+var _ hclog.Logger = raftLogger{}
+
+func (q raftLogger) slogLevel(level hclog.Level) slog.Level {
+	switch level {
+	case hclog.Error:
+		return slog.LevelWarn
+	case hclog.Warn:
+		return slog.LevelInfo
+	}
+	return slog.LevelDebug
+}
+
+// Log implements hclog.Logger.
+func (q raftLogger) Log(level hclog.Level, message string, args ...any) {
+	to := q.slogLevel(level)
+	if to >= slog.LevelWarn && q.repeats.isRepeat(message, args) {
+		to = slog.LevelDebug
+	}
+	sentence := "raft: " + message
+	if plain, ordinary := peerDownMessages[message]; ordinary {
+		sentence = plain
+		to = min(to, slog.LevelInfo)
+		if q.lifetime.Err() != nil {
+			to = slog.LevelDebug // this node is the one shutting down
+		}
+	}
+	if level >= hclog.Info && q.target.Enabled(context.Background(), to) {
+		args = append(q.with[:len(q.with):len(q.with)], args...)
+		for i, arg := range args {
+			if f, deferred := arg.(hclog.Format); deferred && len(f) > 0 {
+				args[i] = fmt.Sprintf(fmt.Sprint(f[0]), f[1:]...)
+			}
+		}
+		q.target.Log(context.Background(), to, sentence, args...)
+	}
+}
+
+// Trace implements hclog.Logger.
+func (q raftLogger) Trace(string, ...any) {}
+
+// Debug implements hclog.Logger.
+func (q raftLogger) Debug(string, ...any) {}
+
+// Info implements hclog.Logger.
+func (q raftLogger) Info(message string, args ...any) { q.Log(hclog.Info, message, args...) }
+
+// Warn implements hclog.Logger.
+func (q raftLogger) Warn(message string, args ...any) { q.Log(hclog.Warn, message, args...) }
+
+// Error implements hclog.Logger.
+func (q raftLogger) Error(message string, args ...any) { q.Log(hclog.Error, message, args...) }
+
+// IsTrace implements hclog.Logger.
+func (q raftLogger) IsTrace() bool { return false }
+
+// IsDebug implements hclog.Logger.
+func (q raftLogger) IsDebug() bool { return false }
+
+// IsInfo implements hclog.Logger.
+func (q raftLogger) IsInfo() bool {
+	return q.target.Enabled(context.Background(), q.slogLevel(hclog.Info))
+}
+
+// IsWarn implements hclog.Logger.
+func (q raftLogger) IsWarn() bool {
+	return q.target.Enabled(context.Background(), q.slogLevel(hclog.Warn))
+}
+
+// IsError implements hclog.Logger.
+func (q raftLogger) IsError() bool {
+	return q.target.Enabled(context.Background(), q.slogLevel(hclog.Error))
+}
+
+// ImpliedArgs implements hclog.Logger.
+func (q raftLogger) ImpliedArgs() []any { return q.with }
+
+// With implements hclog.Logger.
+func (q raftLogger) With(args ...any) hclog.Logger {
+	q.with = append(q.with[:len(q.with):len(q.with)], args...)
+	return q
+}
+
+// Name implements hclog.Logger.
+func (q raftLogger) Name() string { return q.name }
+
+// Named implements hclog.Logger.
+func (q raftLogger) Named(name string) hclog.Logger { return q.ResetNamed(q.name + "." + name) }
+
+// ResetNamed implements hclog.Logger.
+func (q raftLogger) ResetNamed(name string) hclog.Logger {
+	q.name = name
+	return q
+}
+
+// SetLevel implements hclog.Logger; slog's handler decides.
+func (q raftLogger) SetLevel(hclog.Level) {}
+
+// GetLevel implements hclog.Logger.
+func (q raftLogger) GetLevel() hclog.Level { return hclog.Info }
+
+// StandardLogger implements hclog.Logger.
+func (q raftLogger) StandardLogger(*hclog.StandardLoggerOptions) *log.Logger {
+	return slog.NewLogLogger(q.target.Handler(), slog.LevelDebug)
+}
+
+// StandardWriter implements hclog.Logger.
+func (q raftLogger) StandardWriter(o *hclog.StandardLoggerOptions) io.Writer {
+	return q.StandardLogger(o).Writer()
+}

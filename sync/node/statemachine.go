@@ -1,0 +1,226 @@
+package node
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"log/slog"
+	"sync"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
+)
+
+// stateMachine adapts the replica's store to Raft's state machine. Raft calls ApplyBatch, Snapshot, Restore and StoreConfiguration from
+// one goroutine.
+type stateMachine struct {
+	store     *store.Store
+	log       *slog.Logger
+	snapshots *snapshotStore
+	formats   formats
+	// lifetime ends when the node closes, which ends any wait for the disk.
+	lifetime context.Context
+
+	last store.RaftPosition // of the newest entry that was handled, applied or not
+	// rejected counts, for each space, the consecutive entries that did not follow the local frontier.
+	rejected map[record.Space]int
+
+	mu     sync.Mutex
+	halted error // why entries are no longer applied, or nil
+}
+
+var (
+	_ raft.FSM                = (*stateMachine)(nil)
+	_ raft.ConfigurationStore = (*stateMachine)(nil)
+)
+
+// applyResult is the result of applying an entry on this replica.
+type applyResult struct {
+	applied bool
+	err     error // the entry is invalid, and every replica skips it
+	halted  bool  // this replica has stopped applying; the result on the others is unknown
+}
+
+// applyRetryInterval is the pause before a write to a full or failing disk is retried.
+const applyRetryInterval = time.Second
+
+// Apply applies one entry. It blocks while the disk refuses writes, because skipping an entry that others apply would make the replicas
+// diverge.
+func (m *stateMachine) Apply(l *raft.Log) any {
+	at := store.RaftPosition{Index: l.Index, Term: l.Term}
+	if m.haltReason() != nil {
+		return applyResult{halted: true}
+	}
+	if l.Index <= m.store.RaftPosition().Index {
+		m.last = at
+		return applyResult{applied: true}
+	}
+	var entry record.Entry
+	err := m.formats.decode(l.Data, &entry)
+	if fault.Is(err, fault.NewerFormat) {
+		m.log.Error("An agreed entry cannot be read; nothing after it is.", "index", at.Index, "error", err)
+		m.setHalted(err)
+		return applyResult{halted: true}
+	}
+	if err != nil {
+		m.last = at
+		return applyResult{err: err}
+	}
+	return m.applyWithRetry(entry, at)
+}
+
+// applyWithRetry applies an entry, retrying for as long as the disk refuses it. It halts the state machine on corruption, a newer
+// format, divergence or shutdown.
+func (m *stateMachine) applyWithRetry(entry record.Entry, at store.RaftPosition) applyResult {
+	for {
+		v := m.tryApply([]record.Entry{entry}, at)
+		if v.err == nil && !v.applied && m.detectDivergence(&entry) {
+			return applyResult{halted: true}
+		}
+		if v.err == nil || fault.Is(v.err, fault.Invalid) || fault.Is(v.err, fault.NotFound) {
+			m.last = at
+			return v
+		}
+		if m.lifetime.Err() != nil {
+			m.setHalted(v.err)
+			return applyResult{halted: true}
+		}
+		m.log.Error("An agreed entry cannot be written; nothing after it is.", "index", at.Index, "error", v.err)
+		if fault.Is(v.err, fault.NewerFormat) || fault.Is(v.err, fault.Corrupt) || !m.waitBeforeRetry() {
+			m.setHalted(v.err)
+			return applyResult{halted: true}
+		}
+	}
+}
+
+// tryApply makes one attempt to apply entries in a transaction, and turns a panic into fault.Invalid.
+func (m *stateMachine) tryApply(entries []record.Entry, at store.RaftPosition) (v applyResult) {
+	defer func() {
+		if r := recover(); r != nil {
+			v = applyResult{err: fault.Newf(fault.Invalid, "node.Apply", "An agreed entry could not be written: %v.", r)}
+		}
+	}()
+	applied, err := m.store.ApplyRun(m.lifetime, entries, at)
+	if applied {
+		delete(m.rejected, entries[0].Space)
+	}
+	return applyResult{applied: applied, err: err}
+}
+
+// Diverged is the error code of a replica that lacks an entry that the others have, or the reverse.
+const Parted fault.Code = "parted"
+
+// divergenceThreshold is how many consecutive rejected entries show that this replica has diverged. A leader whose entry was not
+// applied has sent at most depthMax more, and then continues from the committed state.
+const divergenceThreshold = 32
+
+// detectDivergence counts an entry that did not follow the local frontier and reports whether this replica has diverged. It then halts
+// and reports the error, without changing data. Entries from before the frontier do not count, because a rebuilt database replays them
+// from its log.
+func (m *stateMachine) detectDivergence(entry *record.Entry) bool {
+	space, here := entry.Space, m.store.Frontier(entry.Space)
+	if entry.EvaluatedAt+uint64(len(entry.Outcomes)) <= here.Commit && entry.Generation <= here.Generation {
+		return false
+	}
+	m.rejected = putInMap(m.rejected, space, m.rejected[space]+1)
+	if m.rejected[space] < divergenceThreshold {
+		return false
+	}
+	err := divergedError()
+	m.log.Error("This node has parted from the others and applies nothing more.", "space", space, "error", err)
+	m.setHalted(err)
+	return true
+}
+
+func divergedError() error {
+	return fault.New(
+		Parted,
+		"node.Apply",
+		"This node's data is damaged: it lacks something that the other nodes agreed on. Nothing is lost. "+
+			"It takes everything over from them by itself, and has no vote meanwhile.",
+	)
+}
+
+// waitBeforeRetry sleeps for applyRetryInterval. It returns false if the node closes first.
+func (m *stateMachine) waitBeforeRetry() bool {
+	select {
+	case <-m.lifetime.Done():
+		return false
+	case <-time.After(applyRetryInterval):
+		return true
+	}
+}
+
+// haltReason returns why entries are no longer applied, or nil.
+func (m *stateMachine) haltReason() error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.halted
+}
+
+func (m *stateMachine) setHalted(err error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.halted = err
+}
+
+// StoreConfiguration only records the log position; Raft itself tracks the members.
+func (m *stateMachine) StoreConfiguration(index uint64, _ raft.Configuration) {
+	m.noteConfiguration(index)
+}
+
+func (m *stateMachine) noteConfiguration(index uint64) {
+	if index > m.last.Index {
+		m.last.Index = index
+	}
+}
+
+// Snapshot is cheap, because the database itself is the snapshot once it is durable.
+func (m *stateMachine) Snapshot() (raft.FSMSnapshot, error) {
+	if err := m.haltReason(); err != nil {
+		return nil, err
+	}
+	return &snapshotMark{m, m.last}, nil
+}
+
+// snapshotMark is a Raft snapshot that only states that the database holds everything up to a position.
+type snapshotMark struct {
+	machine *stateMachine
+	at      store.RaftPosition
+}
+
+// Persist makes the database durable and writes nothing to the sink; see snapshotStore.
+func (k *snapshotMark) Persist(raft.SnapshotSink) error {
+	if err := k.machine.store.NotePosition(k.machine.lifetime, k.at); err != nil {
+		return err
+	}
+	return k.machine.store.Sync()
+}
+
+// Release has nothing to release.
+func (k *snapshotMark) Release() {}
+
+// Restore replaces the store's content with another node's. The stream may be newer than its Raft index; entries that Raft sends again
+// are skipped.
+func (m *stateMachine) Restore(from io.ReadCloser) (err error) {
+	defer from.Close()
+	defer func() {
+		if r := recover(); r != nil {
+			err = fault.Newf(fault.Internal, "node.Restore", "Taking over another node's state failed: %v.", r)
+		}
+	}()
+	if err := m.store.Restore(m.lifetime, from); err != nil {
+		return fmt.Errorf("restoring: %w", err)
+	}
+	if err := m.store.Sync(); err != nil {
+		return err
+	}
+	m.last, m.rejected = m.store.RaftPosition(), nil
+	m.setHalted(nil)
+	m.snapshots.markRestored()
+	return nil
+}

@@ -1,0 +1,139 @@
+package session
+
+import (
+	"context"
+	"math"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
+)
+
+// Generations knows the cluster's forced recoveries. *generation.History implements it, and its comments are the contract.
+type Generations interface {
+	Statements() [][]byte
+	Learn(ctx context.Context, statements [][]byte) error
+	Generation() uint64
+	Left(f record.Frontier) bool
+	Next(f record.Frontier) uint64
+	Common(f record.Frontier) uint64
+}
+
+// Limits on the recovery statements in a Hello.
+const (
+	statementsMax     = 16
+	statementBytesMax = 48 << 10
+)
+
+func validateStatements(statements [][]byte) string {
+	if len(statements) > statementsMax {
+		return "there are too many recoveries"
+	}
+	for _, raw := range statements {
+		if len(raw) > statementBytesMax {
+			return "a recovery's statement is too long"
+		}
+	}
+	return ""
+}
+
+// noRecoveries is a Generations that knows of no recovery and never learns of one.
+type noRecoveries struct{}
+
+func (noRecoveries) Statements() [][]byte                   { return nil }
+func (noRecoveries) Learn(context.Context, [][]byte) error  { return nil }
+func (noRecoveries) Generation() uint64                     { return 0 }
+func (noRecoveries) Left(record.Frontier) bool              { return false }
+func (noRecoveries) Next(record.Frontier) uint64            { return 0 }
+func (noRecoveries) Common(record.Frontier) (commit uint64) { return 0 }
+
+// learnRecoveries stores the peer's recovery statements. It fails on a member of a Raft cluster that a recovery has replaced; the
+// program then makes that node step down.
+func (s *Session) learnRecoveries(ctx context.Context, m *Hello) error {
+	if err := s.cfg.Generations.Learn(ctx, m.Generations); err != nil {
+		return err
+	}
+	if s.cfg.CommitsFromRaft && s.cfg.Generations.Generation() > s.cfg.Generation {
+		return sessionError(CodeGenerationBehind, "session.Hello")
+	}
+	for _, space := range s.cfg.Spaces {
+		if err := s.advanceGeneration(ctx, space); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// advanceGeneration moves a space into each later generation that starts exactly at the space's frontier.
+func (s *Session) advanceGeneration(ctx context.Context, space record.Space) error {
+	if s.cfg.CommitsFromRaft {
+		return nil
+	}
+	for range statementsMax {
+		front := s.replica.Frontier(space)
+		next := s.cfg.Generations.Next(front)
+		if next == 0 {
+			return nil
+		}
+		entry := record.Entry{Format: record.EntryFormat, Space: space, Generation: next, EvaluatedAt: front.Commit, Before: front.Chain}
+		if _, err := s.replica.ApplyRun(ctx, []record.Entry{entry}, store.RaftPosition{}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// isOnAbandonedBranch reports whether this side's commits of a space are on a branch that a recovery abandoned. They are useless to any
+// peer until the space is replaced.
+func (s *Session) isOnAbandonedBranch(state *spaceState) bool {
+	return s.cfg.Generations.Left(s.replica.Frontier(state.space))
+}
+
+// notePeerPosition records the peer's frontier. Commits on an abandoned branch do not count.
+func (s *Session) notePeerPosition(state *spaceState, theirs record.Frontier) {
+	state.peerAbandoned = s.cfg.Generations.Left(theirs)
+	if !state.peerAbandoned {
+		state.notePeerFrontier(theirs)
+	}
+}
+
+// mayReplace reports whether an offered snapshot may replace commits on an abandoned branch.
+func (s *Session) mayReplace(mine, offer record.Frontier) bool {
+	return s.cfg.Trusted && offer.Generation > mine.Generation && !s.cfg.Generations.Left(offer)
+}
+
+// beginImport starts importing the snapshot that the peer offered.
+func (s *Session) beginImport(ctx context.Context, state *spaceState) (Sink, error) {
+	mine := s.replica.Frontier(state.space)
+	// the missing commits of the earlier generation have been trimmed
+	behind := mine.Commit > 0 && state.offer.Frontier.Generation > mine.Generation
+	if !s.cfg.Generations.Left(mine) && !behind {
+		if state.offer.RecordsFirst {
+			return s.cfg.Snapshots.ImportRecordsFirst(ctx, state.offer.Frontier)
+		}
+		return s.cfg.Snapshots.Import(ctx, state.offer.Frontier)
+	}
+	state.reportedCommit = math.MaxUint64 // forces a report of the new frontier, whatever its commit number
+	state.offer.RecordsFirst = false
+	return s.cfg.Snapshots.Replace(ctx, state.offer.Frontier, s.cfg.Generations.Common(mine))
+}
+
+// withdrawAbandonedSpace makes this side's commits of a space tentative again if the recovered Raft cluster has none of that space.
+func (s *Session) withdrawAbandonedSpace(ctx context.Context, state *spaceState) error {
+	mine := s.replica.Frontier(state.space)
+	clusterLacksSpace := s.cfg.Trusted && s.peer.OwnCommits && state.peerFrontier.Commit == 0 && !state.peerAbandoned
+	if s.cfg.CommitsFromRaft || s.cfg.Snapshots == nil || !clusterLacksSpace || !s.cfg.Generations.Left(mine) || s.cfg.Generations.Common(mine) > 0 {
+		return nil
+	}
+	if !s.cfg.Claims.tryAcquire(spaceClaimKey(state)) {
+		return nil
+	}
+	defer s.cfg.Claims.release(spaceClaimKey(state))
+	err := s.cfg.Snapshots.Withdraw(ctx, state.space)
+	if fault.Is(err, store.Trimmed) {
+		s.cfg.Log.Error("A space's agreed changes stay on this device alone.", "space", state.space, "error", err)
+		return nil
+	}
+	state.reportedCommit = math.MaxUint64
+	return err
+}

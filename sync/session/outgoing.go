@@ -1,0 +1,164 @@
+package session
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
+)
+
+// pruneAbove is how many extra incarnations a session remembers in a space before it drops the fully committed ones.
+const pruneAbove = 256
+
+// collectOutgoing returns everything that may be sent now: progress, ephemeral and control messages, then as much data as the send
+// window allows.
+func (s *Session) collectOutgoing(ctx context.Context) ([]Message, error) {
+	if s.stage != stageLive {
+		return nil, nil
+	}
+	tails := make(map[record.Space][]store.Tail, len(s.order))
+	var data []Message
+	for _, space := range s.order {
+		state := s.shared[space]
+		tails[space] = s.replica.Tails(space)
+		if len(state.peerHeld)+len(state.sent)+len(state.reportedHeld) > 3*len(tails[space])+pruneAbove {
+			state.pruneCommitted(tails[space], s.replica.HeldSequence)
+		}
+		for _, incarnation := range state.retryForks(tails[space], s.replica.HeldSequence) {
+			if err := s.requestEdits(state, incarnation, s.replica.HeldSequence(space, incarnation)); err != nil {
+				return s.fail(err)
+			}
+		}
+		s.resumeCommitsAfterImport(state)
+		if err := s.retryDroppedEdits(state); err != nil {
+			return s.fail(err)
+		}
+		messages, err := s.nextSpaceMessages(ctx, state, tails[space])
+		if err != nil {
+			return s.fail(err)
+		}
+		data = append(data, messages...)
+	}
+	files, err := s.nextBlobMessages()
+	if err != nil {
+		return s.fail(err)
+	}
+	data = append(data, files...)
+	s.requestBlobs()
+	var out []Message
+	if progress := s.nextProgress(tails); progress != nil {
+		out = append(out, progress)
+	}
+	out = slices.Concat(out, s.nextEphemeralMessages(), s.controlQueue, data)
+	s.controlQueue = nil
+	s.updateStatus(tails)
+	return out, nil
+}
+
+// nextSpaceMessages returns a space's commits, then its edits, until the send window is full or the peer has everything.
+func (s *Session) nextSpaceMessages(ctx context.Context, state *spaceState, tails []store.Tail) ([]Message, error) {
+	if err := s.acceptSnapshotOffer(ctx, state); err != nil {
+		return nil, err
+	}
+	if s.cfg.TakesOnly {
+		return nil, nil
+	}
+	var out []Message
+	for s.inFlightBytes < windowBytes {
+		m, err := s.nextCommitsMessage(ctx, state)
+		if m == nil && err == nil && state.source == nil {
+			m, err = s.nextEditsMessage(state, tails)
+		}
+		if err != nil {
+			return nil, err
+		}
+		if m == nil {
+			break
+		}
+		if edits, ok := m.(*Edits); ok {
+			if introduction := s.introduce(state, edits.Incarnation.Device); introduction != nil {
+				out = append(out, introduction)
+			}
+		}
+		out = append(out, m)
+	}
+	return out, nil
+}
+
+// trackInFlight records a sent data message of size bytes as unacknowledged.
+func (s *Session) trackInFlight(size int) {
+	s.inFlight = append(s.inFlight, size)
+	s.inFlightBytes += size
+	s.sentCount++
+}
+
+// nextProgress returns a Progress message with what has changed since the last one, or nil if nothing has.
+func (s *Session) nextProgress(tails map[record.Space][]store.Tail) *Progress {
+	sentAlert := s.sentAlert
+	m := &Progress{Taken: s.receivedCount, Alert: s.reportAlert()}
+	for _, space := range s.order {
+		state, frontier := s.shared[space], s.replica.Frontier(space)
+		frontier.Space = space
+		position := Position{Frontier: frontier}
+		if frontier.Commit != state.checkedAt {
+			state.checkedAt = frontier.Commit
+			state.markSetAside(tails[space], s.replica.HeldSequence)
+		}
+		for _, tail := range tails[space] {
+			if tail.Held != state.reportedHeld[tail.Incarnation] {
+				state.toReport[tail.Incarnation] = true
+			}
+		}
+		for _, incarnation := range slices.SortedFunc(maps.Keys(state.toReport), record.Incarnation.Compare) {
+			held := s.replica.HeldSequence(space, incarnation)
+			state.reportedHeld[incarnation] = held
+			position.Tails = append(position.Tails, HeldTail{incarnation, held})
+		}
+		if frontier.Commit != state.reportedCommit || frontier.Generation != state.reportedGeneration || len(position.Tails) > 0 {
+			m.Positions = append(m.Positions, position)
+		}
+		state.reportedGeneration, state.reportedCommit = frontier.Generation, frontier.Commit
+		clear(state.toReport)
+	}
+	if m.Taken == s.acknowledgedCount && len(m.Positions) == 0 && m.Alert == sentAlert {
+		return nil
+	}
+	s.acknowledgedCount = m.Taken
+	return m
+}
+
+// handleProgress frees the acknowledged part of the send window and records the peer's new positions.
+func (s *Session) handleProgress(m *Progress) error {
+	acknowledged := s.sentCount - uint64(len(s.inFlight))
+	if m.Taken < acknowledged || m.Taken > s.sentCount {
+		return violation("session.Progress", "messages are acknowledged that were not sent")
+	}
+	for _, size := range s.inFlight[:m.Taken-acknowledged] {
+		s.inFlightBytes -= size
+	}
+	s.inFlight = s.inFlight[m.Taken-acknowledged:]
+	if m.Alert != s.peer.Alert {
+		s.handleAlert(m.Alert)
+	}
+	for _, position := range m.Positions {
+		state, err := s.sharedSpace(position.Frontier.Space)
+		if err != nil {
+			return err
+		}
+		if err := s.checkCompatible(s.replica.Frontier(state.space), position.Frontier); err != nil {
+			return err
+		}
+		s.notePeerPosition(state, position.Frontier)
+		for _, tail := range position.Tails {
+			if tail.Held < state.peerHeld[tail.Incarnation] {
+				state.lowerPeerHeld(tail.Incarnation, tail.Held)
+			}
+			if !state.notePeerHeld(tail.Incarnation, tail.Held) {
+				return violation("session.Progress", "there are too many incarnations")
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,199 @@
+package session
+
+import (
+	"maps"
+	"slices"
+
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
+)
+
+// spaceState is a session's state for one space that both sides read.
+type spaceState struct {
+	space record.Space
+	// peerFrontier is the peer's newest known frontier; its Digest is zero if it was derived from commits. peerHeld is the highest
+	// sequence of each incarnation that the peer has confirmed.
+	peerFrontier record.Frontier
+	peerHeld     map[record.Incarnation]uint64
+	// peerAbandoned is true if the peer's commits are on a branch that a recovery abandoned. peerFrontier then keeps its earlier value,
+	// if any.
+	peerAbandoned bool
+	// The peer holds or has been sent the commits up to sentCommit, and sentChain is the chain hash there. Commits below
+	// includeEditsBelow are always sent with their edits.
+	sentCommit        uint64
+	sentChain         record.Hash
+	includeEditsBelow uint64
+	trimmed           bool // the commits that the peer lacks have been trimmed from the log
+	sentOutOfReach    bool // the peer has been told so, because no snapshot can help it
+	// sent is the highest sequence of each incarnation that the peer holds or has been sent. cursor is the incarnation served last, for
+	// round-robin.
+	sent   map[record.Incarnation]uint64
+	cursor record.Incarnation
+	// These are the generation, commit and sequences last reported to the peer. The generation matters because after a recovery the
+	// same commit number may belong to another history.
+	reportedGeneration uint64
+	reportedCommit     uint64
+	reportedHeld       map[record.Incarnation]uint64
+	toReport           map[record.Incarnation]bool // to be reported even if reported before
+	// catchUp is the commit number in the peer's Hello. Edits are held back until this side has reached it, to avoid sending committed
+	// ones.
+	catchUp uint64
+	// rewind is the commit number, and wanted the sequences, from which this side asked the peer to resend. Later data is dropped until
+	// they arrive.
+	rewind  uint64
+	blocked bool // another session's snapshot import keeps commits from being applied
+	wanted  map[record.Incarnation]uint64
+	// unknownAuthors holds the incarnations whose author is not known yet.
+	unknownAuthors map[record.Incarnation]bool
+	// forked holds the incarnations of which the peer has a different continuation, with the sequence that was committed here when the
+	// fork was seen. The fork point is unknown, because the first edit received may lie after it. Each is therefore skipped until more
+	// of it is committed, and then retried.
+	forked    map[record.Incarnation]uint64
+	checkedAt uint64 // the commit at which reportedHeld was last checked for edits that commits have set aside
+	// source is the snapshot that this side offered. Once the peer has accepted it, after is the key after which the next chunk starts.
+	source   Source
+	accepted bool
+	after    []byte
+	// offer is the snapshot that the peer offered, and sink imports it once it has been accepted.
+	offer *SnapshotOffer
+	sink  Sink
+}
+
+func newSpaceState(space record.Space) *spaceState {
+	return &spaceState{
+		space:          space,
+		peerHeld:       map[record.Incarnation]uint64{},
+		sent:           map[record.Incarnation]uint64{},
+		reportedHeld:   map[record.Incarnation]uint64{},
+		toReport:       map[record.Incarnation]bool{},
+		wanted:         map[record.Incarnation]uint64{},
+		unknownAuthors: map[record.Incarnation]bool{},
+		forked:         map[record.Incarnation]uint64{},
+	}
+}
+
+// notePeerHeld records that the peer holds an incarnation up to the sequence held. It returns false if the peer exceeds TailsMax
+// incarnations.
+func (st *spaceState) notePeerHeld(of record.Incarnation, held uint64) bool {
+	if _, known := st.peerHeld[of]; !known && len(st.peerHeld) >= TailsMax {
+		return false
+	}
+	st.peerHeld[of] = max(st.peerHeld[of], held)
+	if known, asked := st.sent[of]; asked {
+		st.sent[of] = max(known, held)
+	}
+	return true
+}
+
+// lowerPeerHeld records that the peer holds less of an incarnation than before, because it set edits aside.
+func (st *spaceState) lowerPeerHeld(of record.Incarnation, held uint64) {
+	st.peerHeld[of] = held
+	delete(st.sent, of)
+}
+
+// markForked suspends the exchange of an incarnation of which the peer holds a different continuation.
+func (st *spaceState) markForked(of record.Incarnation, tails []store.Tail, heldSequence func(record.Space, record.Incarnation) uint64) {
+	st.forked[of] = st.committedSequence(of, tails, heldSequence)
+}
+
+// isForked reports whether the exchange of an incarnation is suspended because of a fork.
+func (st *spaceState) isForked(of record.Incarnation) bool {
+	_, forked := st.forked[of]
+	return forked
+}
+
+// retryForks resumes and returns the forked incarnations of which more has been committed. If the peer's continuation was committed,
+// the local one has been set aside, and the edits that the peer sent meanwhile were dropped and must be requested again.
+func (st *spaceState) retryForks(tails []store.Tail, heldSequence func(record.Space, record.Incarnation) uint64) (resumed []record.Incarnation) {
+	for of, before := range st.forked {
+		if st.committedSequence(of, tails, heldSequence) > before {
+			st.clearFork(of)
+			resumed = append(resumed, of)
+		}
+	}
+	slices.SortFunc(resumed, record.Incarnation.Compare)
+	return resumed
+}
+
+// clearFork resumes the exchange of an incarnation and forgets what the peer was thought to hold of it.
+func (st *spaceState) clearFork(of record.Incarnation) {
+	delete(st.forked, of)
+	delete(st.peerHeld, of)
+	delete(st.sent, of)
+}
+
+// noteEditsRequested records that the peer requests an incarnation's edits starting at from; this side holds them up to held. The peer
+// has none from there on, so it must have set aside any other continuation.
+func (st *spaceState) noteEditsRequested(of record.Incarnation, from, held uint64) {
+	if from > held {
+		return
+	}
+	if st.isForked(of) {
+		st.clearFork(of)
+	}
+	st.sent[of] = from - 1
+}
+
+// committedSequence returns the highest sequence of an incarnation that is committed here. An incarnation without a tail has no
+// tentative edits, so all that is held of it is committed.
+func (st *spaceState) committedSequence(of record.Incarnation, tails []store.Tail, heldSequence func(record.Space, record.Incarnation) uint64) uint64 {
+	i, tentative := slices.BinarySearchFunc(tails, of, func(t store.Tail, of record.Incarnation) int { return t.Incarnation.Compare(of) })
+	if tentative {
+		return tails[i].Committed
+	}
+	return heldSequence(st.space, of)
+}
+
+// markSetAside marks for reporting the incarnations of which this side now holds less than it reported: a commit set the whole local
+// continuation aside, and the peer may have another to send. Other fully committed incarnations are forgotten.
+func (st *spaceState) markSetAside(tails []store.Tail, heldSequence func(record.Space, record.Incarnation) uint64) {
+	live := make(map[record.Incarnation]bool, len(tails))
+	for _, tail := range tails {
+		live[tail.Incarnation] = true
+	}
+	for of, told := range st.reportedHeld {
+		switch {
+		case live[of]:
+		case heldSequence(st.space, of) < told:
+			st.toReport[of] = true
+		default:
+			delete(st.reportedHeld, of)
+		}
+	}
+}
+
+// notePeerFrontier records the peer's frontier, unless a later one is already known.
+func (st *spaceState) notePeerFrontier(frontier record.Frontier) {
+	if frontier.Commit < st.peerFrontier.Commit {
+		return
+	}
+	st.peerFrontier = frontier
+	if frontier.Commit >= st.sentCommit {
+		st.sentCommit, st.sentChain = frontier.Commit, frontier.Chain
+	}
+}
+
+// pruneCommitted drops the state of incarnations that no longer have uncommitted edits on this side.
+func (st *spaceState) pruneCommitted(tails []store.Tail, heldSequence func(record.Space, record.Incarnation) uint64) {
+	live := make(map[record.Incarnation]bool, len(tails))
+	for _, tail := range tails {
+		live[tail.Incarnation] = true
+	}
+	retired := func(of record.Incarnation, upTo uint64) bool {
+		return !live[of] && heldSequence(st.space, of) >= upTo
+	}
+	maps.DeleteFunc(st.peerHeld, retired)
+	maps.DeleteFunc(st.sent, retired)
+	maps.DeleteFunc(st.reportedHeld, retired)
+}
+
+// roundRobinOrder returns the tails in the order in which they are served, starting after the cursor.
+func (st *spaceState) roundRobinOrder(tails []store.Tail) []store.Tail {
+	at, _ := slices.BinarySearchFunc(tails, st.cursor, func(t store.Tail, c record.Incarnation) int {
+		if t.Incarnation.Compare(c) <= 0 {
+			return -1
+		}
+		return 1
+	})
+	return slices.Concat(tails[at:], tails[:at])
+}

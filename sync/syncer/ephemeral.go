@@ -1,0 +1,97 @@
+package syncer
+
+import (
+	"slices"
+	"sync"
+
+	"holdfast/backend/engine/record"
+	"holdfast/sync/enrol"
+	"holdfast/sync/session"
+)
+
+const (
+	// mailboxMax is how many ephemeral messages may wait for one peer. Older ones are stale and are dropped.
+	mailboxMax = 64
+	// seenMessagesMax is how many message IDs are remembered, so that a message that arrives by two routes counts once.
+	seenMessagesMax = 512
+)
+
+// mailbox carries the ephemeral messages of one session. It implements session.EphemeralQueue.
+type mailbox struct {
+	onMessage func(*session.Whisper)
+	mu        sync.Mutex
+	waiting   []*session.Whisper
+}
+
+// Drain implements session.EphemeralQueue.
+func (m *mailbox) Waiting() []*session.Whisper {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	waiting := m.waiting
+	m.waiting = nil
+	return waiting
+}
+
+// Deliver implements session.EphemeralQueue.
+func (m *mailbox) Heard(w *session.Whisper) { m.onMessage(w) }
+
+func (m *mailbox) put(w *session.Whisper) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.waiting = append(m.waiting, w); len(m.waiting) > mailboxMax {
+		m.waiting = m.waiting[1:]
+	}
+}
+
+// seenMessages remembers the IDs of recent ephemeral messages.
+type seenMessages struct {
+	known []messageID
+}
+
+type messageID struct {
+	device record.DeviceID
+	number uint64
+}
+
+// addIfNew remembers an ID and reports whether it was new.
+func (w *seenMessages) addIfNew(id messageID) bool {
+	if slices.Contains(w.known, id) {
+		return false
+	}
+	if w.known = append(w.known, id); len(w.known) > seenMessagesMax {
+		w.known = slices.Delete(w.known, 0, seenMessagesMax/2)
+	}
+	return true
+}
+
+// Broadcast sends an ephemeral message to all connected peers that share its space. It is not stored, so other devices never get it.
+func (s *Syncer) Whisper(w session.Whisper) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.seenEphemeral.addIfNew(messageID{w.Device, w.Number}) // so that it is ignored if a node relays it back
+	s.forwardEphemeral(nil, &w)
+}
+
+// forwardEphemeral queues a message for every session of its space, except its sender and originator. The caller holds mu.
+func (s *Syncer) forwardEphemeral(from *peerSession, w *session.Whisper) {
+	for _, t := range s.sessions {
+		if t != from && t.peer.Device != w.Device && slices.Contains(t.spaces, w.Space) {
+			t.ephemeral.put(w)
+			signal(t.changes)
+		}
+	}
+}
+
+// handleEphemeral delivers a received message once. A node also relays it, because desktops do not connect to each other while a node
+// is reachable.
+func (s *Syncer) handleEphemeral(from *peerSession, w *session.Whisper) {
+	s.mu.Lock()
+	first := s.seenEphemeral.addIfNew(messageID{w.Device, w.Number})
+	if first && s.cfg.Credentials.Identity().Role == enrol.Node {
+		s.forwardEphemeral(from, w)
+	}
+	s.mu.Unlock()
+	if first && s.cfg.Whispered != nil {
+		s.cfg.Whispered(*w)
+	}
+}

@@ -1,0 +1,187 @@
+package syncer
+
+import (
+	"bytes"
+	"cmp"
+	"crypto/sha256"
+	"regexp"
+	"slices"
+	"time"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/limit"
+	"holdfast/backend/engine/record"
+	"holdfast/sync/enrol"
+)
+
+// peerCard is the first frame that each side sends: the sender's addresses and the other devices that it knows. It lets the desktops of
+// a site find each other when no node is there to introduce them. It grants no trust. Spaces lists the spaces that a node holds,
+// because two nodes sync every space that either holds.
+//
+// The list of other devices is long and rarely changes. A peer that supports digests therefore gets only its digest, and the list
+// follows in a second card if that differs from the digest that the peer says it last received.
+type peerCard struct {
+	Addresses []string         `cbor:"1,keyasint,omitempty"`
+	Others    []advertisedPeer `cbor:"2,keyasint,omitempty"`
+	Spaces    []record.Space   `cbor:"3,keyasint,omitempty"`
+	// Digest is the digest of Others for this receiver. KnownDigest is that of the list that the sender last got from the receiver. A
+	// release without digests sends neither and always includes Others.
+	Digest      []byte `cbor:"4,keyasint,omitempty"`
+	KnownDigest []byte `cbor:"5,keyasint,omitempty"`
+	// Complete is true if Others is included, so that no second card follows.
+	Complete bool `cbor:"6,keyasint,omitempty"`
+	// Version is the sender's program version. The first release sends none.
+	Version string `cbor:"7,keyasint,omitempty"`
+	// Inactive is true if the receiver's user is inactive, so the sender accepts edits and sends nothing.
+	Inactive bool `cbor:"8,keyasint,omitempty"`
+}
+
+type advertisedPeer struct {
+	Device    record.DeviceID `cbor:"1,keyasint"`
+	Role      enrol.Role      `cbor:"2,keyasint"`
+	Name      string          `cbor:"3,keyasint"`
+	Site      string          `cbor:"4,keyasint"`
+	Addresses []string        `cbor:"5,keyasint"`
+}
+
+const (
+	cardBytesMax = 64 << 10
+	// othersBytesMax leaves a card room for the rest.
+	othersBytesMax = 40 << 10
+	othersMax      = 128
+	spacesMax      = 512
+	digestBytes    = 16
+	// cardTimeout bounds how long a peer may take to send its card.
+	cardTimeout = 10 * time.Second
+	// recentExchange is how recently a device must have synced to be listed before those that have not been heard from.
+	recentExchange = 30 * 24 * time.Hour
+)
+
+// buildCard builds the complete card for a peer.
+func (s *Syncer) buildCard(to enrol.Identity) (peerCard, error) {
+	c := peerCard{Addresses: s.cfg.Addresses(), Complete: true, Version: s.cfg.Version}
+	c.Addresses = c.Addresses[:min(len(c.Addresses), limit.AddressesMax)]
+	if to.Role == enrol.Node && s.cfg.Credentials.Identity().Role == enrol.Node {
+		c.Spaces = s.cfg.Store.Spaces()
+		c.Spaces = c.Spaces[:min(len(c.Spaces), spacesMax)]
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c.Others = s.peersToAdvertise(to)
+	for {
+		raw, err := record.Encode(c.Others)
+		if err != nil {
+			return c, err
+		}
+		if len(raw) <= othersBytesMax {
+			sum := sha256.Sum256(raw)
+			c.Digest = sum[:digestBytes]
+			break
+		}
+		c.Others = c.Others[:len(c.Others)/2]
+	}
+	if p := s.peers[to.Device]; p != nil {
+		c.KnownDigest = p.CardDigest
+	}
+	return c, nil
+}
+
+// peersToAdvertise returns the devices to list for a peer: nodes, and desktops of the sites that it reads. The selection is stable
+// while the devices stay the same. If not all fit, each peer gets a different subset, so that together they know all. The caller holds
+// mu.
+func (s *Syncer) peersToAdvertise(to enrol.Identity) []advertisedPeer {
+	type ranked struct {
+		*peer
+		rank [sha256.Size]byte
+	}
+	var all []ranked
+	since := s.cfg.Wall().Add(-recentExchange)
+	for device, p := range s.peers {
+		wanted := p.Role == enrol.Node || to.MayRead(record.SiteSpace(p.Site))
+		if device == to.Device || !wanted || len(p.Addresses) == 0 || s.cfg.Credentials.Revoked(device) {
+			continue
+		}
+		candidate := ranked{peer: p, rank: sha256.Sum256(slices.Concat(to.Device[:], device[:]))}
+		switch { // the first byte is the priority
+		case p.Role == enrol.Node:
+			candidate.rank[0] = 0
+		case p.Exchanged.After(since):
+			candidate.rank[0] = 1
+		default:
+			candidate.rank[0] = 2
+		}
+		all = append(all, candidate)
+	}
+	slices.SortFunc(all, func(a, b ranked) int { return bytes.Compare(a.rank[:], b.rank[:]) })
+	var others []advertisedPeer
+	for _, p := range all[:min(len(all), othersMax)] {
+		// The addresses are copied, because the list is encoded while the peers may change.
+		others = append(others, advertisedPeer{p.Device, p.Role, p.Name, p.Site, slices.Clone(p.Addresses[:min(len(p.Addresses), 3)])})
+	}
+	return others
+}
+
+// abbreviateCard returns c without Others if the peer supports digests, and c unchanged otherwise.
+func (s *Syncer) abbreviateCard(to record.DeviceID, c peerCard) peerCard {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if p := s.peers[to]; p != nil && p.SupportsDigests {
+		c.Others, c.Complete = nil, false
+	}
+	return c
+}
+
+// needsSecondCard reports whether a second card follows c, given the digest that the receiver says it has.
+func (c *peerCard) needsSecondCard(knownDigest []byte) bool {
+	return len(c.Digest) > 0 && !c.Complete && !bytes.Equal(c.Digest, knownDigest)
+}
+
+func decodeCard(raw []byte) (peerCard, error) {
+	var c peerCard
+	if len(raw) > cardBytesMax {
+		return c, fault.New(fault.Invalid, "syncer.decodeCard", "The other device sent more than fits the conversation. Nothing was exchanged.")
+	}
+	return c, record.Decode(raw, &c)
+}
+
+// applyCards records the addresses, devices and version in a peer's cards and returns the spaces that they list. others comes from the
+// second card if there was one.
+func (s *Syncer) applyCards(from enrol.Identity, c *peerCard, others []advertisedPeer) []record.Space {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	own := c.Addresses[:min(len(c.Addresses), limit.AddressesMax)]
+	s.addPeerAddresses(from.Device, from.Role, own...)
+	if p := s.peers[from.Device]; p != nil {
+		p.ownAddresses, p.version = slices.Clone(own), versionPattern.FindString(c.Version)
+	}
+	for _, o := range others[:min(len(others), othersMax)] {
+		s.addPeerAddresses(o.Device, o.Role, o.Addresses[:min(len(o.Addresses), limit.AddressesMax)]...)
+		// A device that was reached has shown its certificate, which is more reliable. An invite lists devices without their sites.
+		if p := s.peers[o.Device]; p != nil && p.Reached.IsZero() && p.Site == "" && len(o.Name) <= limit.NameBytesMax && len(o.Site) <= limit.NameBytesMax {
+			p.Name, p.Site = cmp.Or(o.Name, p.Name), o.Site
+		}
+	}
+	if p := s.peers[from.Device]; p != nil {
+		p.SupportsDigests, p.CardDigest = len(c.Digest) == digestBytes, nil
+		if p.SupportsDigests {
+			p.CardDigest = c.Digest
+		}
+	}
+	return c.Spaces[:min(len(c.Spaces), spacesMax)]
+}
+
+var versionPattern = regexp.MustCompile(`^[0-9][0-9A-Za-z.+-]{0,63}$`)
+
+// VersionOf returns the version that a device reported at its last session in this run, or "" if it reported none that begins with a
+// digit.
+func (s *Syncer) VersionOf(device record.DeviceID) string {
+	if device == s.cfg.Credentials.Identity().Device {
+		return versionPattern.FindString(s.cfg.Version)
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if p := s.peers[device]; p != nil {
+		return p.version
+	}
+	return ""
+}

@@ -1,0 +1,291 @@
+package syncer
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"time"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/record"
+	"holdfast/sync/enrol"
+	"holdfast/sync/peerprogress"
+	"holdfast/sync/session"
+	"holdfast/sync/session/drive"
+	"holdfast/sync/transport"
+)
+
+// peerSession is a running session with one peer.
+type peerSession struct {
+	peer      enrol.Identity
+	address   string
+	outgoing  bool
+	spaces    []record.Space
+	session   *session.Session
+	changes   chan struct{}
+	ephemeral mailbox
+	cancel    context.CancelFunc
+	done      chan struct{} // closed when nothing is sent or received any more
+
+	uploadsOnly bool // the peer's user is inactive, so this device sends nothing
+	withheld    bool // this device's user is inactive, so the peer sends nothing
+}
+
+// errDuplicateSession reports that the same two devices have another session, which is kept.
+var errDuplicateSession = errors.New("another session with the device stays")
+
+// runSession exchanges cards and runs a session over a connection until it ends. address is where the peer was dialled, or "" for an
+// incoming connection.
+func (s *Syncer) runSession(ctx context.Context, conn *transport.Conn, address string) error {
+	framed := &frameConn{conn: conn, reader: transport.NewFrameReader(conn, s.codec), writer: transport.NewFrameWriter(conn, s.codec), onRead: s.wakeSupervisor}
+	uploadsOnly := s.isUploadOnly(conn.Peer().Device)
+	theirs, err := s.exchangeCards(ctx, framed, conn.Peer().Identity, uploadsOnly)
+	if err != nil {
+		return errors.Join(wrapConnectionError(err), conn.Close())
+	}
+	s.recordInactive(ctx, conn.Peer().Identity, theirs.Inactive)
+	var carrier drive.FrameConn = framed
+	if uploadsOnly {
+		if carrier, err = newUploadOnlyConn(framed); err != nil {
+			return errors.Join(wrapConnectionError(err), conn.Close())
+		}
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	t := &peerSession{
+		peer:     conn.Peer().Identity,
+		address:  address,
+		outgoing: address != "",
+		changes:  make(chan struct{}, 1),
+		cancel:   cancel,
+		done:     make(chan struct{}),
+
+		uploadsOnly: uploadsOnly,
+		withheld:    theirs.Inactive,
+	}
+	defer close(t.done)
+	t.ephemeral.onMessage = func(m *session.Whisper) { s.handleEphemeral(t, m) }
+	t.spaces = s.sharedSpaces(t.peer, theirs.Spaces)
+	var replica session.Replica = s.cfg.Store
+	if s.cfg.Group != nil && t.peer.Role != enrol.Node {
+		replica = relayReplica{s.cfg.Store, &s.relay, &s.tails}
+	}
+	t.session = session.New(s.sessionConfig(t), replica)
+	if !s.registerSession(t, conn.Peer()) {
+		return errors.Join(errDuplicateSession, conn.Close())
+	}
+	defer s.unregisterSession(t)
+	if s.cfg.Met != nil {
+		s.cfg.Met(conn.Peer())
+	}
+	err = drive.Run(ctx, carrier, t.session, t.changes)
+	s.savePeerProgress(t)
+	if errors.Is(err, context.Canceled) {
+		return nil
+	}
+	return err
+}
+
+func (s *Syncer) sessionConfig(t *peerSession) session.Config {
+	self := s.cfg.Credentials.Identity()
+	c := session.Config{
+		Self: self.Device, Peer: t.peer.Device, Role: session.RoleDesktop, Cluster: self.Cluster.String(), Spaces: t.spaces,
+		CommitsFromRaft: s.cfg.Group != nil, Generation: s.cfg.Generation, Generations: s.cfg.Generations, Devices: s.cfg.Devices, Snapshots: session.SnapshotsOf(s.cfg.Store), Blobs: s.cfg.Store.Blobs(),
+		Trusted: t.peer.Role == enrol.Node, Claims: s.claims, Foremost: s.cfg.Foremost, Log: s.cfg.Log, Whispers: &t.ephemeral,
+		Alert:   func() session.Alert { return s.alertFor(t.peer.Role) },
+		Alerted: func(alert session.Alert) { s.recordAlert(t.peer.Device, alert) },
+	}
+	if self.Role == enrol.Node {
+		c.Role = session.RoleNode
+	}
+	if s.cfg.Witness != nil && t.peer.Role != enrol.Node {
+		c.Witness = s.cfg.Witness(t.peer.Device)
+	}
+	if files := s.cfg.Files; files != nil {
+		c.Blobs = files
+		if t.peer.Role == enrol.Node { // as its certificate says
+			c.Holds = func(hash record.Hash) { files.HeldBy(hash, t.peer.Device) }
+		}
+	}
+	if t.uploadsOnly {
+		restrictToReceiving(&c)
+	}
+	return c
+}
+
+// sharedSpaces returns the spaces that both sides may read. A node stores whatever others bring, so it also offers the peer's own
+// spaces and those that another node holds.
+func (s *Syncer) sharedSpaces(peer enrol.Identity, theirs []record.Space) []record.Space {
+	self := s.cfg.Credentials.Identity()
+	spaces := self.Spaces()
+	if self.Role == enrol.Node {
+		spaces = slices.Concat(spaces, peer.Spaces(), s.cfg.Store.Spaces())
+		if peer.Role == enrol.Node {
+			spaces = append(spaces, theirs...)
+		}
+	}
+	slices.Sort(spaces)
+	return slices.DeleteFunc(slices.Compact(spaces), func(space record.Space) bool { return !peer.MayRead(space) })
+}
+
+// lacksNewSpaces reports whether the replica now holds spaces that a session with a node should carry but does not.
+func (s *Syncer) lacksNewSpaces(t *peerSession) bool {
+	return t.peer.Role == enrol.Node && len(s.sharedSpaces(t.peer, t.spaces)) > len(t.spaces)
+}
+
+// registerSession makes t the session with its peer. It returns false if another session is kept, sync is paused, or the peer is not
+// allowed. If both devices dialled at once, both keep the session dialled by the lower device ID. If one device dialled twice, the
+// newer session wins, since that device has given up the other.
+func (s *Syncer) registerSession(t *peerSession, who transport.Peer) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.paused || !s.isSessionAllowed(t) { // notifySessions ends only registered sessions
+		return false
+	}
+	if other := s.sessions[t.peer.Device]; other != nil {
+		own := s.cfg.Credentials.Identity().Device
+		lower := bytes.Compare(own[:], t.peer.Device[:]) < 0
+		if other.outgoing != t.outgoing && t.outgoing != lower {
+			return false
+		}
+		other.cancel()
+	}
+	s.sessions[t.peer.Device] = t
+	p := s.recordVerifiedPeer(who, t.address)
+	p.received, p.covered = 0, false
+	s.wakeSupervisor()
+	return true
+}
+
+func (s *Syncer) unregisterSession(t *peerSession) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.sessions[t.peer.Device] == t {
+		s.recordSessionStatus(t)
+		delete(s.sessions, t.peer.Device)
+	}
+	s.unsaved = true
+	s.wakeSupervisor()
+}
+
+// recordSessionStatus copies a session's progress to its peer.
+func (s *Syncer) recordSessionStatus(t *peerSession) {
+	p := s.peers[t.peer.Device]
+	if p == nil {
+		return
+	}
+	status := t.session.Status()
+	if status.Taken != p.received || status.Covered && (!p.covered || status.Live) {
+		p.Exchanged = s.cfg.Wall().UTC()
+	}
+	p.received, p.covered, p.transferred = status.Taken, status.Covered, status.Taken+status.Given
+}
+
+// savePeerProgress stores the frontiers that a session's peer reported, for building offline bundles for it later.
+func (s *Syncer) savePeerProgress(t *peerSession) {
+	var frontiers []record.Frontier
+	for _, space := range t.session.Status().Spaces {
+		space.Theirs.Space = space.Space
+		frontiers = append(frontiers, space.Theirs)
+	}
+	if err := peerprogress.Note(context.Background(), s.cfg.Store, t.peer.Device, frontiers); err != nil {
+		s.cfg.Log.Warn("Where a peer stands could not be remembered.", "peer", t.peer.Device, "error", err)
+	}
+}
+
+// SaveAllPeerProgress stores the current frontiers of the peers of all sessions.
+func (s *Syncer) NoteStandings(context.Context) {
+	s.mu.Lock()
+	talks := slices.Collect(maps.Values(s.sessions))
+	s.mu.Unlock()
+	for _, t := range talks {
+		s.savePeerProgress(t)
+	}
+}
+
+// Claims returns the download claims of this device's sessions. Any other importer must use them too.
+func (s *Syncer) Claims() *session.Claims { return s.claims }
+
+// wrapConnectionError gives a connection error a code and a user-facing message, unless it has one.
+func wrapConnectionError(err error) error {
+	if fault.CodeOf(err) != fault.Internal {
+		return err
+	}
+	return fault.Wrap(err, fault.Unavailable, "syncer.talk", "The other device ended the connection; perhaps it works offline. It is tried again.")
+}
+
+// exchangeCards exchanges cards with a peer and returns the peer's. inactive tells the peer that its user is inactive.
+func (s *Syncer) exchangeCards(ctx context.Context, framed *frameConn, to enrol.Identity, inactive bool) (peerCard, error) {
+	stop := context.AfterFunc(ctx, func() { _ = framed.Close() })
+	defer stop()
+	if err := framed.conn.SetDeadline(time.Now().Add(cardTimeout)); err != nil {
+		return peerCard{}, err
+	}
+	mine, err := s.buildCard(to)
+	if err != nil {
+		return peerCard{}, err
+	}
+	mine.Inactive = inactive
+	first := s.abbreviateCard(to.Device, mine)
+	if err := framed.writeCard(first); err != nil {
+		return peerCard{}, err
+	}
+	theirs, err := framed.readCard()
+	if err != nil {
+		return peerCard{}, err
+	}
+	others := theirs.Others
+	if len(theirs.Digest) > 0 && first.needsSecondCard(theirs.KnownDigest) {
+		if err := framed.writeCard(peerCard{Others: mine.Others}); err != nil {
+			return peerCard{}, err
+		}
+	}
+	if theirs.needsSecondCard(first.KnownDigest) {
+		second, err := framed.readCard()
+		if err != nil {
+			return peerCard{}, err
+		}
+		others = second.Others
+	}
+	theirs.Spaces = s.applyCards(to, &theirs, others)
+	return theirs, framed.conn.SetDeadline(time.Time{})
+}
+
+// frameConn adapts a connection to drive.FrameConn.
+type frameConn struct {
+	conn   *transport.Conn
+	reader *transport.FrameReader
+	writer *transport.FrameWriter
+	onRead func() // called after each read
+}
+
+// ReadFrame implements drive.FrameConn.
+func (f *frameConn) ReadFrame() ([]byte, error) {
+	frame, err := f.reader.ReadFrame()
+	f.onRead()
+	return frame, err
+}
+
+// WriteFrame implements drive.FrameConn.
+func (f *frameConn) WriteFrame(frame []byte) error { return f.writer.WriteFrame(frame) }
+
+func (f *frameConn) writeCard(c peerCard) error {
+	raw, err := record.Encode(c)
+	if err != nil {
+		return err
+	}
+	return f.WriteFrame(raw)
+}
+
+func (f *frameConn) readCard() (peerCard, error) {
+	raw, err := f.ReadFrame()
+	if err != nil {
+		return peerCard{}, err
+	}
+	return decodeCard(raw)
+}
+
+// Close implements drive.FrameConn.
+func (f *frameConn) Close() error { return f.conn.Close() }
