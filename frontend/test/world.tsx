@@ -11,7 +11,7 @@ import { render, type RenderResult } from '@testing-library/react';
 import type { ReactNode } from 'react';
 import { vi } from 'vitest';
 import { shownKinds } from '@/app/features';
-import { newQueryClient } from '@/bridge/client';
+import { newQueryClient } from '@/bridge/queryClient';
 import type { FieldView, RecordView, TicketView } from '@/bridge/api.gen';
 import type { Language } from '@/lib/i18n';
 import { LanguageContext } from '@/state/language';

@@ -2,13 +2,13 @@ import { MantineProvider } from '@mantine/core';
 import { QueryClientProvider, queryOptions, useQuery, useQueryClient } from '@tanstack/react-query';
 import { RouterProvider } from '@tanstack/react-router';
 import { useEffect, useMemo, useState } from 'react';
-import { newQueryClient } from '@/bridge/client';
+import { newQueryClient } from '@/bridge/queryClient';
 import type { Setup } from '@/bridge/api.gen';
 import { browserFeed, windowFeed } from '@/bridge/events';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { refetchOnChange } from '@/bridge/refetch';
-import { nameWindow, colourFrame, inWindow, reportRendered } from '@/bridge/window';
+import { setWindowTitle, setWindowTheme, inWindow, reportRendered } from '@/bridge/window';
 import { FirstRun } from '@/features/setup/FirstRun';
 import { Unlock } from '@/features/setup/Unlock';
 import { WriteDown } from '@/features/setup/RecoverySecrets';
@@ -16,9 +16,9 @@ import { textsIn } from '@/lib/i18n';
 import { useStore } from '@/lib/store';
 import { adoptZone, shownZone } from '@/lib/zone';
 import { connected } from '@/state/connection';
-import { fetchDrafts, handOverOnLeaving } from '@/state/draftKeeper';
+import { fetchDrafts, flushDraftsOnExit } from '@/state/draftSync';
 import { LanguageContext } from '@/state/language';
-import { languageOf, rememberPrefs, usePrefs } from '@/state/prefs';
+import { languageOf, cachePrefs, usePrefs } from '@/state/prefs';
 import { fetchOpened } from '@/state/recent';
 import { KindsContext } from '@/records/kinds';
 import { WindowTitleContext } from '@/ui/page';
@@ -45,10 +45,10 @@ function Themed() {
   const { close, clear } = textsIn(language).common;
   const theme = useMemo(() => themeWith({ close, clear }), [close, clear]);
   useEffect(() => {
-    rememberPrefs(prefs);
+    cachePrefs(prefs);
     document.documentElement.lang = language;
     document.documentElement.dataset['density'] = prefs.density;
-    colourFrame(prefs.theme);
+    setWindowTheme(prefs.theme);
   }, [prefs, language]);
   return (
     <MantineProvider
@@ -89,7 +89,7 @@ function Gate({ router }: { router: ReturnType<typeof newRouter> }) {
   const { data, error, refetch } = useQuery(queries.setup());
   // Forms begin with what was typed before.
   const drafts = useQuery(keptHere);
-  useEffect(handOverOnLeaving, []);
+  useEffect(flushDraftsOnExit, []);
   // What the first run made has to be written down before the screens open. Whoever makes a new key within them is asked there.
   const [open, setOpen] = useState(false);
   const opens = data?.ready === true && (open || data.unwritten !== true);
@@ -165,7 +165,7 @@ function Gate({ router }: { router: ReturnType<typeof newRouter> }) {
     );
   return (
     <KindsContext value={shownKinds}>
-      <WindowTitleContext value={nameWindow}>
+      <WindowTitleContext value={setWindowTitle}>
         <RouterProvider key={zone} router={router} />
       </WindowTitleContext>
     </KindsContext>

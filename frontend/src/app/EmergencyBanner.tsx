@@ -20,7 +20,7 @@ export function EmergencyBanner() {
   const t = useText();
   const now = useNow();
   const here = useLocation({ select: (location) => location.pathname });
-  const { events = [], majors = [] } = useQuery(continuityQueries.now()).data ?? {};
+  const { events = [], majors = [] } = useQuery(continuityQueries.active()).data ?? {};
   const owed = majors.flatMap((one) => {
     const over = one.yours && one.updateDue !== undefined ? minutesPast(new Date(one.updateDue), now) : -1;
     return over >= 0 ? [{ ...one, over: over - (over % nagMinutes) }] : [];

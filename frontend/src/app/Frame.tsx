@@ -16,7 +16,7 @@ import { readStored, writeStored } from '@/lib/storage';
 import { useStore } from '@/lib/store';
 import { siteZone } from '@/lib/zone';
 import { useLanguage, useText } from '@/state/language';
-import { useMyself } from '@/state/queries';
+import { useMyself } from '@/state/metadata';
 import { type Shortcut, handleKey, useShortcuts } from '@/state/shortcuts';
 import { scaledMedia, zoomBy, zoomLevel, zoomShortcuts } from '@/state/zoom';
 import { mayCreate, useAllKinds } from '@/records/kinds';

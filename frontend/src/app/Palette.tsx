@@ -23,10 +23,10 @@ import { formatSearch } from '@/lib/search';
 import { useStore } from '@/lib/store';
 import { parseInstant, relativeTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
-import { tourStop } from '@/state/tour';
+import { tourStep } from '@/state/tour';
 import { useLanguage, useText } from '@/state/language';
 import { useSavePrefs } from '@/state/prefs';
-import { allOf, rememberNeighbours } from '@/state/listMemory';
+import { fixedNeighbours, rememberNeighbours } from '@/state/listMemory';
 import { fetchOpened, recentlyOpened } from '@/state/recent';
 import { activeShortcuts } from '@/state/shortcuts';
 import { useSavedViews } from '@/state/savedViews';
@@ -159,7 +159,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
 
   const hits = q === '' || typed.trim() === '' ? [] : (data?.hits ?? []);
   const openHit = (hit: SearchHit) => () => {
-    rememberNeighbours(allOf(hits.filter((one) => isTicketKind(one.kind)).map((one) => one.id)));
+    rememberNeighbours(fixedNeighbours(hits.filter((one) => isTicketKind(one.kind)).map((one) => one.id)));
     go(pathOf(hit))();
   };
   const dated = (at: string) => {
@@ -251,7 +251,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
             icon: IconHelp,
             title: t.help.takeTour,
             run: () => {
-              tourStop.set(0);
+              tourStep.set(0);
             },
           },
         ]),

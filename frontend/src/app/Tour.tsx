@@ -4,7 +4,7 @@ import { useEffect } from 'react';
 import type { Words } from '@/lib/i18n';
 import { useStore } from '@/lib/store';
 import { useLanguage, useText } from '@/state/language';
-import { tourStop } from '@/state/tour';
+import { tourStep } from '@/state/tour';
 import classes from './frame.module.css';
 
 const stops: readonly { to: string; says: Words }[] = [
@@ -71,14 +71,14 @@ export function Tour() {
   const t = useText();
   const language = useLanguage();
   const navigate = useNavigate();
-  const at = useStore(tourStop) ?? -1;
+  const at = useStore(tourStep) ?? -1;
   const stop = stops[at];
   useEffect(() => {
     if (stop !== undefined) void navigate({ to: stop.to });
   }, [navigate, stop]);
   if (stop === undefined) return null;
   const goTo = (next: number | null) => () => {
-    tourStop.set(next);
+    tourStep.set(next);
   };
   const last = at === stops.length - 1;
   return (

@@ -4,7 +4,7 @@ import { RouterProvider } from '@tanstack/react-router';
 import { render, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { newQueryClient } from '@/bridge/client';
+import { newQueryClient } from '@/bridge/queryClient';
 import type { KindDetail, LinkList, RecordDetail } from '@/bridge/api.gen';
 import { LanguageContext } from '@/state/language';
 import { KindsContext } from '@/records/kinds';

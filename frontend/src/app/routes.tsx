@@ -1,7 +1,7 @@
 import { createRootRoute, createRoute, createRouter, Navigate, redirect, useNavigate } from '@tanstack/react-router';
 import { formatSearch, parseSearch, type SearchParams } from '@/lib/search';
-import { rememberWay } from '@/state/listMemory';
-import { leaveToasts } from '@/state/toasts';
+import { trackNavigation } from '@/state/listMemory';
+import { dismissErrorsOnNavigation } from '@/state/toasts';
 import type { Screen } from '@/records/feature';
 import { ByNumber } from './NumberRedirect';
 import { screens } from './features';
@@ -63,8 +63,8 @@ export function newRouter() {
     defaultNotFoundComponent: NotFound,
   });
   router.subscribe('onBeforeNavigate', ({ fromLocation, toLocation }) => {
-    rememberWay(fromLocation, toLocation.pathname);
-    if (fromLocation !== undefined && fromLocation.pathname !== toLocation.pathname) leaveToasts();
+    trackNavigation(fromLocation, toLocation.pathname);
+    if (fromLocation !== undefined && fromLocation.pathname !== toLocation.pathname) dismissErrorsOnNavigation();
   });
   return router;
 }

@@ -31,7 +31,7 @@ export function untold<T extends Pick<ClockNotice, 'id' | 'at'>>(
 /** Tells the person once, wherever they are, when the clock of a ticket of theirs comes to a step. My work keeps showing it. */
 export function useClockNotices(): void {
   const t = useText();
-  const notices = useQuery(queries.clockNotices()).data;
+  const notices = useQuery(queries.slaNotifications()).data;
   const { data: wanted, isPending } = useQuery(connectionQueries.notifications());
   useEffect(() => {
     if (isPending || wanted?.quiet === true) return;

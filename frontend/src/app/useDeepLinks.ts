@@ -1,6 +1,6 @@
 import { useNavigate } from '@tanstack/react-router';
 import { useEffect } from 'react';
-import { onWindowEvent, wantedScreen } from '@/bridge/window';
+import { onWindowEvent, takeDeepLink } from '@/bridge/window';
 import { toastError } from '@/state/toasts';
 
 /** Goes where the link leads with which the program was started, at first or once more. */
@@ -8,7 +8,7 @@ export function useLinks(): void {
   const navigate = useNavigate();
   useEffect(() => {
     const follow = () => {
-      wantedScreen()
+      takeDeepLink()
         .then((to) => (to === '' ? undefined : navigate({ to })))
         .catch(toastError);
     };

@@ -2,10 +2,10 @@ import { QueryClient, QueryObserver } from '@tanstack/react-query';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { api } from './api';
 import type { ChangeEvent } from './api.gen';
-import { browserFeed, readChanged } from './events';
+import { browserFeed, parseChangeEvent } from './events';
 import { ApiError, get, post, urlOf } from './http';
 import { keys } from './keys';
-import { keysFor, refetchOnChange } from './refetch';
+import { keysToInvalidate, refetchOnChange } from './refetch';
 
 const change = (part: Partial<ChangeEvent>): ChangeEvent => ({
   revision: '1',
@@ -51,7 +51,7 @@ describe('requests', () => {
     const fetched = answer(200, '{}');
     fetched.mockImplementation(() => Promise.resolve(new Response('{}')));
     const edits = Array.from({ length: 450 }, (_, i) => `edit ${String(i)}`);
-    await api.giveUp(edits);
+    await api.discardEdits(edits);
     const asked = fetched.mock.calls.map((c) => (JSON.parse(c[1].body as string) as { edits: string[] }).edits);
     expect(asked.map((some) => some.length)).toEqual([200, 200, 50]);
     expect(asked.flat()).toEqual(edits);
@@ -90,9 +90,9 @@ describe('requests', () => {
   });
 });
 
-describe('keysFor', () => {
+describe('keysToInvalidate', () => {
   it('maps a ticket to its page, the lists and what counts them', () => {
-    const found = keysFor([change({ ids: ['a'], kinds: ['incident'] })]);
+    const found = keysToInvalidate([change({ ids: ['a'], kinds: ['incident'] })]);
     expect(found).toEqual(
       expect.arrayContaining([
         keys.record('a'),
@@ -100,7 +100,7 @@ describe('keysFor', () => {
         keys.syncAll,
         keys.searches,
         keys.allConflicts,
-        keys.recent,
+        keys.recentActivity,
       ]),
     );
     expect(found).not.toContainEqual(keys.lists);
@@ -108,36 +108,43 @@ describe('keysFor', () => {
   });
 
   it('fetches all records when there are too many to name', () => {
-    expect(keysFor([change({ kinds: ['incident', 'service'] })])).toEqual(
+    expect(keysToInvalidate([change({ kinds: ['incident', 'service'] })])).toEqual(
       expect.arrayContaining([keys.records, keys.tickets, keys.listOf('service')]),
     );
   });
 
   it('fetches every list and count after changes of all kinds', () => {
-    expect(keysFor([change({ kinds: ['*'], sync: true })])).toEqual(
+    expect(keysToInvalidate([change({ kinds: ['*'], sync: true })])).toEqual(
       expect.arrayContaining([keys.records, keys.tickets, keys.lists, keys.meta, keys.me]),
     );
   });
 
   it('leaves data alone when only sharing moved on', () => {
-    expect(keysFor([change({ sync: true })])).toEqual([keys.syncAll]);
+    expect(keysToInvalidate([change({ sync: true })])).toEqual([keys.syncAll]);
   });
 
   it('takes up choices and rights after a publication', () => {
-    expect(keysFor([change({ present: ['a'] })])).toEqual([keys.presence('a')]);
-    expect(keysFor([change({ config: true })])).toEqual(expect.arrayContaining([keys.configAll, keys.meta, keys.me]));
+    expect(keysToInvalidate([change({ present: ['a'] })])).toEqual([keys.presence('a')]);
+    expect(keysToInvalidate([change({ config: true })])).toEqual(
+      expect.arrayContaining([keys.configAll, keys.meta, keys.me]),
+    );
   });
 
   it('takes up what somebody may do after a change of their roles', () => {
-    expect(keysFor([change({ ids: ['a'], kinds: ['person'] })])).toEqual(expect.arrayContaining([keys.me, keys.kinds]));
+    expect(keysToInvalidate([change({ ids: ['a'], kinds: ['person'] })])).toEqual(
+      expect.arrayContaining([keys.me, keys.kinds]),
+    );
   });
 
   it('fetches everything when nothing is said', () => {
-    expect(keysFor([change({})])).toEqual([[]]);
+    expect(keysToInvalidate([change({})])).toEqual([[]]);
   });
 
   it('names each key once', () => {
-    const found = keysFor([change({ ids: ['a'], kinds: ['incident'] }), change({ ids: ['a'], kinds: ['incident'] })]);
+    const found = keysToInvalidate([
+      change({ ids: ['a'], kinds: ['incident'] }),
+      change({ ids: ['a'], kinds: ['incident'] }),
+    ]);
     expect(new Set(found.map((key) => JSON.stringify(key))).size).toBe(found.length);
   });
 });
@@ -202,18 +209,18 @@ describe('refetchOnChange', () => {
   });
 });
 
-describe('readChanged', () => {
+describe('parseChangeEvent', () => {
   it('reads an event as text or as an object', () => {
     const event = { revision: '7', ids: ['a'], kinds: ['team'], sync: true, config: false };
-    expect(readChanged(JSON.stringify(event))).toEqual(event);
-    expect(readChanged(event)).toEqual(event);
+    expect(parseChangeEvent(JSON.stringify(event))).toEqual(event);
+    expect(parseChangeEvent(event)).toEqual(event);
   });
 
   it('takes what it does not understand for "everything"', () => {
     const everything = change({ revision: '' });
-    expect(readChanged('no json')).toEqual(everything);
-    expect(readChanged(null)).toEqual(everything);
-    expect(readChanged({ ids: 'a', kinds: [3] })).toEqual(everything);
+    expect(parseChangeEvent('no json')).toEqual(everything);
+    expect(parseChangeEvent(null)).toEqual(everything);
+    expect(parseChangeEvent({ ids: 'a', kinds: [3] })).toEqual(everything);
   });
 });
 

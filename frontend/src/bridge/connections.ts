@@ -12,5 +12,5 @@ export const connectionApi = {
   setSecret: (id: string, secret = '') => post('/connections/{id}/secret', { path: { id }, body: { secret } }),
   setRotaOrder: (id: string, members: readonly string[]) =>
     put('/on-call/{id}/order', { path: { id }, body: { members } }),
-  setWishes: (body: BodyOf<'/notifications/wishes', 'put'>) => put('/notifications/wishes', { body }),
+  saveNotificationSettings: (body: BodyOf<'/notifications/wishes', 'put'>) => put('/notifications/wishes', { body }),
 };

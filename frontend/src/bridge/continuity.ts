@@ -8,7 +8,7 @@ import { siteZone } from '@/lib/zone';
 export type Occasion = BodyOf<'/plans/{id}/start'>['occasion'];
 
 export const continuityQueries = {
-  now: () => liveQuery('/continuity/now', {}, ({ events }) => events.length > 0),
+  active: () => liveQuery('/continuity/now', {}, ({ events }) => events.length > 0),
   readiness: () => liveQuery('/continuity/readiness', {}),
   analysis: (id: string) => liveQuery('/continuity/analyses/{id}', { path: { id } }),
   plan: (id: string) => liveQuery('/plans/{id}/course', { path: { id } }),
@@ -35,12 +35,13 @@ export const continuityQueries = {
 export const continuityApi = {
   fromRunbook: (body: BodyOf<'/plans/from-runbook'>) => post('/plans/from-runbook', { body }),
   start: (id: string, body: BodyOf<'/plans/{id}/start'>) => post('/plans/{id}/start', { path: { id }, body }),
-  tick: (id: string, body: BodyOf<'/continuity/events/{id}/ticks'>) =>
+  recordStep: (id: string, body: BodyOf<'/continuity/events/{id}/ticks'>) =>
     post('/continuity/events/{id}/ticks', { path: { id }, body }),
   confirmContact: (phone: string) => post('/continuity/contacts/confirm', { body: { phone } }),
   proposeMajor: (id: string) => post('/tickets/{id}/major', { path: { id } }),
-  tell: (id: string, body: BodyOf<'/majors/{id}/updates'>) => post('/majors/{id}/updates', { path: { id }, body }),
-  orderPack: (body: BodyOf<'/continuity/pack', 'put'>) => put('/continuity/pack', { body }),
+  publishUpdate: (id: string, body: BodyOf<'/majors/{id}/updates'>) =>
+    post('/majors/{id}/updates', { path: { id }, body }),
+  savePackSettings: (body: BodyOf<'/continuity/pack', 'put'>) => put('/continuity/pack', { body }),
 };
 
 const localeOf = (language: Language) => ({ language, zone: siteZone() });
@@ -51,10 +52,10 @@ export const continuityFiles = {
     urlOf('/continuity/events/{id}/report', { path: { id }, query: localeOf(language) }),
   statusPage: (language: Language, days: number) =>
     urlOf('/continuity/status/page', { query: { ...localeOf(language), days } }),
-  statusPaper: (language: Language) => urlOf('/continuity/status/paper', { query: localeOf(language) }),
+  statusPdf: (language: Language) => urlOf('/continuity/status/paper', { query: localeOf(language) }),
   packPage: (language: Language, { site, role }: PackOrder) =>
     urlOf('/continuity/pack/page', { query: { ...localeOf(language), site, role } }),
-  packPaper: (language: Language, { site, role }: PackOrder) =>
+  packPdf: (language: Language, { site, role }: PackOrder) =>
     urlOf('/continuity/pack/paper', { query: { ...localeOf(language), site, role } }),
   numbers: (language: Language) => urlOf('/continuity/numbers/labels', { query: localeOf(language) }),
 };

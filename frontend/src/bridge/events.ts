@@ -1,18 +1,18 @@
 import type { ChangeEvent } from './api.gen';
-import { type News, ownStream, sharedStream, type Tabs, tabsOfBrowser } from './stream';
+import { type StreamHandlers, openOwnStream, openSharedStream, type Tabs, browserTabs } from './stream';
 import { onWindowEvent } from './window';
 
-/** Tells what changed. `connected` says whether news still arrives. */
+/** A source of change events. `onConnection` reports whether events are still arriving. */
 export interface ChangeFeed {
   subscribe(listener: (change: ChangeEvent) => void): () => void;
-  onConnection(listener: (connected: boolean) => void): () => void;
+  onConnection(listener: (emitConnection: boolean) => void): () => void;
 }
 
-/** Means: everything may have changed. */
+/** An event that names nothing means that anything may have changed. */
 const everything: ChangeEvent = { revision: '', ids: [], kinds: [], sync: false, config: false };
 
-/** Reads an event whatever program version wrote it: a part that is missing or strange counts as "everything". */
-export function readChanged(data: unknown): ChangeEvent {
+/** Parses an event from any program version. An unreadable event counts as "everything changed". */
+export function parseChangeEvent(data: unknown): ChangeEvent {
   let value: unknown = data;
   if (typeof data === 'string') {
     try {
@@ -23,51 +23,51 @@ export function readChanged(data: unknown): ChangeEvent {
   }
   if (typeof value !== 'object' || value === null) return everything;
   const v = value as Record<string, unknown>;
-  const words = (x: unknown) => (Array.isArray(x) ? x.filter((one): one is string => typeof one === 'string') : []);
-  const present = words(v['present']);
+  const strings = (x: unknown) => (Array.isArray(x) ? x.filter((one): one is string => typeof one === 'string') : []);
+  const present = strings(v['present']);
   return {
     ...(present.length === 0 ? {} : { present }),
     revision: typeof v['revision'] === 'string' ? v['revision'] : '',
-    ids: words(v['ids']),
-    kinds: words(v['kinds']),
+    ids: strings(v['ids']),
+    kinds: strings(v['kinds']),
     sync: v['sync'] === true,
     config: v['config'] === true,
   };
 }
 
 /**
- * News by server-sent events, by one stream for all tabs where the browser can. Each time that it opens everything is fetched again: what was fetched before, at the start too, may have changed before
- * there was news of it.
+ * Change events from server-sent events, over one stream for all tabs where the browser allows it. Whenever the stream
+ * opens, everything is refetched, because events may have been missed.
  */
 export function browserFeed(
   open: () => EventSource = () => new EventSource('/api/v1/events'),
-  tabs: Tabs | null = tabsOfBrowser(),
+  tabs: Tabs | null = browserTabs(),
 ): ChangeFeed {
   const listeners = new Set<(change: ChangeEvent) => void>();
-  const watchers = new Set<(connected: boolean) => void>();
+  const connectionListeners = new Set<(emitConnection: boolean) => void>();
   let stop: (() => void) | null = null;
-  const tell = (change: ChangeEvent) => {
+  const emit = (change: ChangeEvent) => {
     for (const listener of listeners) listener(change);
   };
-  const connected = (up: boolean) => {
-    for (const watch of watchers) watch(up);
+  const emitConnection = (up: boolean) => {
+    for (const watch of connectionListeners) watch(up);
   };
-  const news: News = {
+  const handlers: StreamHandlers = {
     opened: () => {
-      connected(true);
-      tell(everything);
+      emitConnection(true);
+      emit(everything);
     },
     lost: () => {
-      connected(false);
+      emitConnection(false);
     },
-    told: (data) => {
-      tell(readChanged(data));
+    received: (data) => {
+      emit(parseChangeEvent(data));
     },
   };
   return {
     subscribe(listener) {
       listeners.add(listener);
-      stop ??= tabs === null ? ownStream(open, news) : sharedStream(open, news, tabs);
+      stop ??= tabs === null ? openOwnStream(open, handlers) : openSharedStream(open, handlers, tabs);
       return () => {
         listeners.delete(listener);
         if (listeners.size > 0) return;
@@ -76,18 +76,18 @@ export function browserFeed(
       };
     },
     onConnection(listener) {
-      watchers.add(listener);
-      return () => watchers.delete(listener);
+      connectionListeners.add(listener);
+      return () => connectionListeners.delete(listener);
     },
   };
 }
 
-/** News by events of the native window, which cannot be cut off from the program inside it. */
+/** Change events from the native window. It runs inside the program, so it never disconnects. */
 export function windowFeed(): ChangeFeed {
   return {
     subscribe: (listener) =>
       onWindowEvent('holdfast:changed', (data) => {
-        listener(readChanged(data));
+        listener(parseChangeEvent(data));
       }),
     onConnection: () => () => {},
   };

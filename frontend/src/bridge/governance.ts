@@ -22,13 +22,13 @@ export const governanceApi = {
     post('/access-reviews/{id}/answers', { path: { id }, body }),
   publish: (id: string) => post('/policies/{id}/versions', { path: { id } }),
   confirm: (id: string, version: string) => post('/policies/{id}/readings', { path: { id }, body: { version } }),
-  // These two go through all records, so they are asked on wish and not after each change.
-  find: (person: string, also: string[], language: Language) =>
+  // These two scan all records, so they run on request instead of after every edit.
+  findPersonalData: (person: string, also: string[], language: Language) =>
     get('/personal-data', { query: { person, also, language } }),
-  dryRun: (id: string) => get('/retention-rules/{id}/run', { path: { id } }),
-  run: (id: string, records: string[], language: Language) =>
+  dryRunRetentionRule: (id: string) => get('/retention-rules/{id}/run', { path: { id } }),
+  runRetentionRule: (id: string, records: string[], language: Language) =>
     post('/retention-rules/{id}/run', { path: { id }, body: { records }, query: { language } }),
-  remove: (places: RemovedPlace[], why: string) => post('/removals', { body: { places, why } }),
+  erase: (places: RemovedPlace[], why: string) => post('/removals', { body: { places, why } }),
 };
 
 export const governanceFiles = {

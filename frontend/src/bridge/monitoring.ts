@@ -6,4 +6,4 @@ export const monitoringQueries = {
   alertsOf: (incident: string) => liveQuery('/tickets/{id}/alerts', { path: { id: incident } }),
 };
 
-export const makeSourceToken = (id: string) => post('/alert-sources/{id}/token', { path: { id } });
+export const createSourceToken = (id: string) => post('/alert-sources/{id}/token', { path: { id } });

@@ -6,19 +6,19 @@ import type { QueryOf } from './http';
 import { keys } from './keys';
 import { adoptZone, siteZone } from '@/lib/zone';
 
-/** Rows of history enough for a dozen edits: a new record alone has one for each of its fields. */
-const recentRows = 100;
+/** Enough history rows for a dozen edits: creating a record alone adds one row for each field. */
+const recentActivityRows = 100;
 
-/** How often a file that is awaited is looked at. */
-const arrivalMs = 1000;
+/** How often attachments are polled while a download is pending. */
+const attachmentPollMs = 1000;
 
-/** How many waiting changes are read at first. */
-const waitingFirst = 100;
+/** How many tentative edits are loaded at first. */
+const tentativeEditsLimit = 100;
 
-/** Lists leave out filters of a saved view that no longer apply, and mean days as the screen shows them. */
-const asSeenHere = () => ({ loose: true, zone: siteZone() });
+/** Lists ignore a saved view's obsolete filters, and interpret days in the site's time zone. */
+const listDefaults = () => ({ loose: true, zone: siteZone() });
 
-/** What screens ask for: a key and the call that answers it. */
+/** React Query options for everything that screens read. */
 export const queries = {
   setup: () =>
     queryOptions({
@@ -29,7 +29,7 @@ export const queries = {
         return setup;
       },
     }),
-  /** Not held any longer than they are shown. */
+  /** Dropped from the cache as soon as they are no longer shown. */
   secrets: () => queryOptions({ queryKey: keys.secrets, queryFn: ({ signal }) => api.secrets(signal), gcTime: 0 }),
   me: () => queryOptions({ queryKey: keys.me, queryFn: ({ signal }) => api.me(signal) }),
   meta: () => queryOptions({ queryKey: keys.meta, queryFn: ({ signal }) => api.meta(signal) }),
@@ -45,13 +45,13 @@ export const queries = {
       queryKey: keys.ticketPage({ ...query, limit }, offset),
       queryFn: ({ signal }) => api.tickets({ ...query, limit, offset }, signal),
     }),
-  /** The records of some kinds that share a list, as `lib/recordQuery` asks for them. */
+  /** One page of the records of kinds that share a list. */
   recordPage: (kinds: readonly string[], query: RecordFilter, offset: number, limit = 200) =>
     queryOptions({
       queryKey: keys.recordsOf(kinds, 'page', { ...query, limit }, offset),
       queryFn: async ({ signal }): Promise<RecordPage> => {
         const { records, counts, ...page } = await api.records(
-          { ...asSeenHere(), ...query, kind: kinds, limit, offset },
+          { ...listDefaults(), ...query, kind: kinds, limit, offset },
           signal,
         );
         return { ...page, rows: records, facets: counts };
@@ -60,13 +60,13 @@ export const queries = {
   board: (kinds: readonly string[], query: Omit<QueryOf<'/board'>, 'kind'>) =>
     queryOptions({
       queryKey: keys.recordsOf(kinds, 'board', query),
-      queryFn: ({ signal }) => api.board({ ...asSeenHere(), ...query, kind: kinds }, signal),
+      queryFn: ({ signal }) => api.board({ ...listDefaults(), ...query, kind: kinds }, signal),
       placeholderData: keepPreviousData,
     }),
   calendar: (kinds: readonly string[], query: Omit<QueryOf<'/calendar'>, 'kind'>) =>
     queryOptions({
       queryKey: keys.recordsOf(kinds, 'calendar', query),
-      queryFn: ({ signal }) => api.calendar({ ...asSeenHere(), ...query, kind: kinds }, signal),
+      queryFn: ({ signal }) => api.calendar({ ...listDefaults(), ...query, kind: kinds }, signal),
       placeholderData: keepPreviousData,
     }),
   ticketCount: (query: QueryOf<'/tickets'>) =>
@@ -83,10 +83,10 @@ export const queries = {
     queryOptions({ queryKey: keys.service(id), queryFn: ({ signal }) => api.service(id, signal) }),
   article: (id: string) =>
     queryOptions({ queryKey: keys.article(id), queryFn: ({ signal }) => api.article(id, signal) }),
-  clashes: (id: string) =>
-    queryOptions({ queryKey: keys.clashes(id), queryFn: ({ signal }) => api.clashes(id, signal) }),
-  aftermath: (id: string) =>
-    queryOptions({ queryKey: keys.aftermath(id), queryFn: ({ signal }) => api.aftermath(id, signal) }),
+  scheduleConflicts: (id: string) =>
+    queryOptions({ queryKey: keys.scheduleConflicts(id), queryFn: ({ signal }) => api.scheduleConflicts(id, signal) }),
+  changeOutcome: (id: string) =>
+    queryOptions({ queryKey: keys.changeOutcome(id), queryFn: ({ signal }) => api.changeOutcome(id, signal) }),
   agenda: (id: string) => queryOptions({ queryKey: keys.agenda(id), queryFn: ({ signal }) => api.agenda(id, signal) }),
   recentChanges: (id: string) =>
     queryOptions({ queryKey: keys.recentChanges(id), queryFn: ({ signal }) => api.recentChanges(id, signal) }),
@@ -98,18 +98,18 @@ export const queries = {
       queryKey: keys.changeNotice(id, query),
       queryFn: ({ signal }) => api.changeNotice(id, query, signal),
     }),
-  clashing: () =>
+  conflictingChanges: () =>
     queryOptions({
-      queryKey: keys.clashing,
-      queryFn: ({ signal }) => api.clashing(signal),
+      queryKey: keys.conflictingChanges,
+      queryFn: ({ signal }) => api.conflictingChanges(signal),
       select: (answer) => answer.changes,
     }),
   changeRisk: (id: string) =>
     queryOptions({ queryKey: keys.changeRisk(id), queryFn: ({ signal }) => api.changeRisk(id, signal) }),
-  candidates: () =>
+  problemCandidates: () =>
     queryOptions({
-      queryKey: keys.candidates,
-      queryFn: ({ signal }) => api.candidates(signal),
+      queryKey: keys.problemCandidates,
+      queryFn: ({ signal }) => api.problemCandidates(signal),
       select: (answer) => answer.candidates,
     }),
   workaround: (id: string, text: string) =>
@@ -121,17 +121,17 @@ export const queries = {
       select: (answer) => answer.errors,
       placeholderData: keepPreviousData,
     }),
-  plain: (id: string) => queryOptions({ queryKey: keys.plain(id), queryFn: ({ signal }) => api.record(id, signal) }),
-  /** A record of any kind with its next steps, rendered texts and conversation. */
-  fittingArticles: (text: string) =>
+  basicRecord: (id: string) =>
+    queryOptions({ queryKey: keys.basicRecord(id), queryFn: ({ signal }) => api.record(id, signal) }),
+  suggestedArticles: (text: string) =>
     queryOptions({
       queryKey: [...keys.listOf('article'), 'fitting', text],
-      queryFn: ({ signal }) => api.fittingArticles(text, signal),
+      queryFn: ({ signal }) => api.suggestedArticles(text, signal),
     }),
-  waitingArticles: () =>
+  articlesToReview: () =>
     queryOptions({
       queryKey: [...keys.listOf('article'), 'waiting'],
-      queryFn: ({ signal }) => api.waitingArticles(signal),
+      queryFn: ({ signal }) => api.articlesToReview(signal),
       select: (answer) => answer.articles,
     }),
   contractTerms: (id: string) =>
@@ -145,7 +145,7 @@ export const queries = {
       queryFn: ({ signal }) => api.contractReminders(siteZone(), signal),
       select: (answer) => answer.reminders,
     }),
-  /** with the lists of assets, because an installation that changes does not name its licences */
+  /** Grouped with the lists of assets, because an edit to an installation does not name its licences. */
   licencePosition: (id: string) =>
     queryOptions({
       queryKey: [...keys.listOf('asset'), 'licence', id],
@@ -156,10 +156,10 @@ export const queries = {
       queryKey: [...keys.record(id), 'score'],
       queryFn: ({ signal }) => api.supplierScore(id, siteZone(), signal),
     }),
-  endings: (days: number) =>
+  expirations: (days: number) =>
     queryOptions({
       queryKey: [...keys.listOf('contract'), 'endings', days],
-      queryFn: ({ signal }) => api.endings({ days, zone: siteZone() }, signal),
+      queryFn: ({ signal }) => api.expirations({ days, zone: siteZone() }, signal),
       placeholderData: keepPreviousData,
     }),
   assetValue: (id: string) =>
@@ -173,19 +173,22 @@ export const queries = {
       queryFn: ({ signal }) => api.assetValues({ year, zone: siteZone() }, signal),
       placeholderData: keepPreviousData,
     }),
-  readyReplies: (id: string) =>
-    queryOptions({ queryKey: [...keys.record(id), 'replies'], queryFn: ({ signal }) => api.readyReplies(id, signal) }),
-  /** They change with the configuration alone. */
+  cannedResponses: (id: string) =>
+    queryOptions({
+      queryKey: [...keys.record(id), 'replies'],
+      queryFn: ({ signal }) => api.cannedResponses(id, signal),
+    }),
+  /** Macros change only with the configuration. */
   macros: (kinds: readonly string[]) =>
     queryOptions({
       queryKey: keys.macros(kinds),
       queryFn: ({ signal }) => api.macros(kinds, signal),
       select: (answer) => answer.macros,
     }),
-  clockNotices: () =>
+  slaNotifications: () =>
     queryOptions({
-      queryKey: keys.clockNotices,
-      queryFn: ({ signal }) => api.clockNotices(signal),
+      queryKey: keys.slaNotifications,
+      queryFn: ({ signal }) => api.slaNotifications(signal),
       select: (answer) => answer.notices,
     }),
   approvals: () =>
@@ -206,7 +209,7 @@ export const queries = {
       queryFn: ({ signal }) => api.checkForm(key, answers, signal),
       placeholderData: keepPreviousData,
     }),
-  detail: (id: string) => queryOptions({ queryKey: keys.detail(id), queryFn: ({ signal }) => api.detail(id, signal) }),
+  detail: (id: string) => queryOptions({ queryKey: keys.detail(id), queryFn: ({ signal }) => api.record(id, signal) }),
   links: (id: string) => queryOptions({ queryKey: keys.links(id), queryFn: ({ signal }) => api.links(id, signal) }),
   impact: (id: string, query: QueryOf<'/records/{id}/impact'>) =>
     queryOptions({
@@ -215,15 +218,15 @@ export const queries = {
       placeholderData: keepPreviousData,
     }),
   handovers: () => queryOptions({ queryKey: keys.handovers, queryFn: ({ signal }) => api.handovers(signal) }),
-  attention: (team: string) =>
-    queryOptions({ queryKey: keys.attention(team), queryFn: ({ signal }) => api.attention(team, signal) }),
+  handoverTickets: (team: string) =>
+    queryOptions({ queryKey: keys.handoverTickets(team), queryFn: ({ signal }) => api.handoverTickets(team, signal) }),
   mentions: () => queryOptions({ queryKey: keys.mentions, queryFn: ({ signal }) => api.mentions(signal) }),
-  ticketParts: (id: string) =>
-    queryOptions({ queryKey: keys.ticketParts(id), queryFn: ({ signal }) => api.ticketParts(id, signal) }),
+  childTickets: (id: string) =>
+    queryOptions({ queryKey: keys.childTickets(id), queryFn: ({ signal }) => api.childTickets(id, signal) }),
   tasks: (id: string, merged: readonly string[] = []) =>
     queryOptions({ queryKey: [...keys.tasks(id), ...merged], queryFn: ({ signal }) => api.tasks(id, signal) }),
   jobs: () => queryOptions({ queryKey: keys.jobs, queryFn: ({ signal }) => api.jobs(siteZone(), signal) }),
-  untidy: () => queryOptions({ queryKey: keys.untidy, queryFn: ({ signal }) => api.untidy(signal) }),
+  assetIssues: () => queryOptions({ queryKey: keys.assetIssues, queryFn: ({ signal }) => api.assetIssues(signal) }),
   supplies: () =>
     queryOptions({
       queryKey: keys.supplies,
@@ -237,10 +240,10 @@ export const queries = {
     queryOptions({
       queryKey: keys.attachments(id),
       queryFn: ({ signal }) => api.attachments(id, signal),
-      // Bytes that arrive change no record, so nobody tells of them.
+      // Downloading a file edits no record, so there is no change event for it.
       refetchInterval: ({ state }) =>
         state.data?.attachments.some((one) => one.state === 'coming' || one.state === 'waiting') === true
-          ? arrivalMs
+          ? attachmentPollMs
           : false,
     }),
   filePolicy: () => queryOptions({ queryKey: keys.filePolicy, queryFn: ({ signal }) => api.filePolicy(signal) }),
@@ -252,10 +255,10 @@ export const queries = {
       queryFn: ({ signal }) => api.list(kind, query, signal),
       placeholderData: keepPreviousData,
     }),
-  /** The records of any kind with their values by field. */
-  anyList: (kind: string, query: RecordFilter) =>
+  /** Records of any kind, with their field values. */
+  recordList: (kind: string, query: RecordFilter) =>
     queryOptions({
-      queryKey: keys.anyList(kind, query),
+      queryKey: keys.recordList(kind, query),
       queryFn: ({ signal }) => api.records({ ...query, kind: [kind] }, signal),
       placeholderData: keepPreviousData,
     }),
@@ -268,18 +271,19 @@ export const queries = {
     }),
   conflicts: (mine: boolean) =>
     queryOptions({ queryKey: keys.conflicts(mine), queryFn: ({ signal }) => api.conflicts({ mine }, signal) }),
-  waitingBundles: () =>
-    queryOptions({ queryKey: keys.waitingBundles, queryFn: ({ signal }) => api.waitingBundles(signal) }),
+  incompleteBundles: () =>
+    queryOptions({ queryKey: keys.incompleteBundles, queryFn: ({ signal }) => api.incompleteBundles(signal) }),
   sync: () => queryOptions({ queryKey: keys.sync, queryFn: ({ signal }) => api.sync(signal) }),
-  waiting: (limit = waitingFirst) =>
+  tentativeEdits: (limit = tentativeEditsLimit) =>
     queryOptions({
-      queryKey: [...keys.waiting, limit],
-      queryFn: ({ signal }) => api.waiting({ limit }, signal),
+      queryKey: [...keys.tentativeEdits, limit],
+      queryFn: ({ signal }) => api.tentativeEdits({ limit }, signal),
       placeholderData: keepPreviousData,
     }),
   devices: () => queryOptions({ queryKey: keys.devices, queryFn: ({ signal }) => api.devices(signal) }),
   invites: () => queryOptions({ queryKey: keys.invites, queryFn: ({ signal }) => api.invites(signal) }),
-  care: () => queryOptions({ queryKey: keys.care, queryFn: ({ signal }) => api.care(signal) }),
+  clusterHealth: () =>
+    queryOptions({ queryKey: keys.clusterHealth, queryFn: ({ signal }) => api.clusterHealth(signal) }),
   renumbered: () => queryOptions({ queryKey: keys.renumbered, queryFn: ({ signal }) => api.renumbered(signal) }),
   members: () => queryOptions({ queryKey: keys.members, queryFn: ({ signal }) => api.members(signal) }),
   config: () => queryOptions({ queryKey: keys.config, queryFn: ({ signal }) => api.config(signal) }),
@@ -288,8 +292,8 @@ export const queries = {
       queryKey: keys.configFile(path, commit),
       queryFn: ({ signal }) => api.configFile(path, commit === '' ? undefined : commit, signal),
     }),
-  configShape: (path: string) =>
-    queryOptions({ queryKey: keys.configShape(path), queryFn: ({ signal }) => api.configShape(path, signal) }),
+  configOutline: (path: string) =>
+    queryOptions({ queryKey: keys.configOutline(path), queryFn: ({ signal }) => api.configOutline(path, signal) }),
   configForm: (path: string, text: string) =>
     queryOptions({
       queryKey: keys.configForm(path, text),
@@ -310,6 +314,9 @@ export const queries = {
       queryFn: ({ signal }) => api.preview(text, signal),
       placeholderData: keepPreviousData,
     }),
-  recent: () =>
-    queryOptions({ queryKey: keys.recent, queryFn: ({ signal }) => api.allHistory({ limit: recentRows }, signal) }),
+  recentActivity: () =>
+    queryOptions({
+      queryKey: keys.recentActivity,
+      queryFn: ({ signal }) => api.allHistory({ limit: recentActivityRows }, signal),
+    }),
 };

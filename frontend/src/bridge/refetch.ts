@@ -1,19 +1,19 @@
 import type { QueryClient } from '@tanstack/react-query';
 import { burst } from '@/lib/batch';
 import type { ChangeEvent } from './api.gen';
-import { type Key, keys } from './keys';
+import { type QueryKey, keys } from './keys';
 import { isTicketKind } from './ticketKinds';
 
-/** How long changes are gathered before anything is fetched again. */
-export const gatherMs = 30;
+/** How long events are collected before anything is refetched. */
+export const debounceMs = 30;
 
-/** Stands for all kinds of records, as after an import or a first sync. */
-const everyKind = '*';
+/** The wildcard that events carry after an import or a first sync. */
+const allKinds = '*';
 
-/** What must be fetched again after these changes, without repetition. */
-export function keysFor(changes: readonly ChangeEvent[]): Key[] {
-  const found = new Map<string, Key>();
-  const add = (key: Key) => found.set(JSON.stringify(key), key);
+/** Returns the distinct query keys that these events invalidate. */
+export function keysToInvalidate(changes: readonly ChangeEvent[]): QueryKey[] {
+  const found = new Map<string, QueryKey>();
+  const add = (key: QueryKey) => found.set(JSON.stringify(key), key);
   for (const change of changes) {
     const present = change.present ?? [];
     for (const id of present) add(keys.presence(id));
@@ -25,20 +25,23 @@ export function keysFor(changes: readonly ChangeEvent[]): Key[] {
     if (change.ids.length === 0) add(keys.records);
     for (const id of change.ids) add(keys.record(id));
     const kinds = change.kinds;
-    if (kinds.length === 0 || kinds.includes(everyKind)) [keys.tickets, keys.lists, keys.meta, keys.me].forEach(add);
+    if (kinds.length === 0 || kinds.includes(allKinds)) [keys.tickets, keys.lists, keys.meta, keys.me].forEach(add);
     if (kinds.some(isTicketKind)) add(keys.tickets);
-    for (const kind of kinds) if (!isTicketKind(kind) && kind !== everyKind) add(keys.listOf(kind));
-    if (kinds.length === 0 || kinds.includes(everyKind) || kinds.includes('site')) [keys.meta, keys.setup].forEach(add);
-    // A role given to somebody opens what they may do.
+    for (const kind of kinds) if (!isTicketKind(kind) && kind !== allKinds) add(keys.listOf(kind));
+    if (kinds.length === 0 || kinds.includes(allKinds) || kinds.includes('site')) [keys.meta, keys.setup].forEach(add);
+    // Editing a person may change their roles, and so their permissions.
     if (kinds.includes('person')) [keys.me, keys.kinds].forEach(add);
-    if (kinds.includes('task')) add(keys.records); // the steps of whatever they belong to tell how many are open
-    [keys.jobs, keys.stock, keys.searches, keys.allConflicts, keys.recent].forEach(add);
+    if (kinds.includes('task')) add(keys.records); // A record's transitions show its number of open tasks.
+    [keys.jobs, keys.stock, keys.searches, keys.allConflicts, keys.recentActivity].forEach(add);
   }
   return [...found.values()];
 }
 
-/** Fetches again what has this key. A first answer that is still on its way may be from before the change, and nothing would replace it: it is asked for once more behind it. */
-function refetch(client: QueryClient, queryKey: Key): void {
+/**
+ * Invalidates the queries under a key. A first fetch that is still in flight may predate the edit, and React Query does
+ * not restart it, so it is invalidated again once it has finished.
+ */
+function refetch(client: QueryClient, queryKey: QueryKey): void {
   const first = client
     .getQueryCache()
     .findAll({ queryKey, fetchStatus: 'fetching' })
@@ -50,19 +53,19 @@ function refetch(client: QueryClient, queryKey: Key): void {
   }
 }
 
-/** Fetches again what the changes touch; several within `gatherMs` count as one. Gives what stops it. */
+/** Invalidates queries as change events arrive, in batches of `debounceMs`. Returns a function that unsubscribes. */
 export function refetchOnChange(
   client: QueryClient,
   feed: { subscribe(listener: (c: ChangeEvent) => void): () => void },
 ): () => void {
-  const gather = burst<ChangeEvent>(gatherMs, (changes) => {
-    for (const queryKey of keysFor(changes)) refetch(client, queryKey);
+  const batch = burst<ChangeEvent>(debounceMs, (changes) => {
+    for (const queryKey of keysToInvalidate(changes)) refetch(client, queryKey);
   });
   const stop = feed.subscribe((change) => {
-    gather.add(change);
+    batch.add(change);
   });
   return () => {
     stop();
-    gather.close();
+    batch.close();
   };
 }

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { type News, sharedStream, type Tabs } from './stream';
+import { type StreamHandlers, openSharedStream, type Tabs } from './stream';
 
 class Source extends EventTarget {
   onmessage: ((event: MessageEvent) => void) | null = null;
@@ -43,18 +43,18 @@ function browser() {
   } as unknown as Tabs;
   const openTab = () => {
     const heard: string[] = [];
-    const news: News = {
+    const news: StreamHandlers = {
       opened: () => {
         heard.push('opened');
       },
       lost: () => {
         heard.push('lost');
       },
-      told: (data) => {
+      received: (data) => {
         heard.push(String(data));
       },
     };
-    const close = sharedStream(
+    const close = openSharedStream(
       () => {
         const source = new Source();
         sources.push(source);

@@ -1,16 +1,17 @@
-/** What a tab hears of the program. */
-export interface News {
+/** Callbacks for the events of the server-sent stream. */
+export interface StreamHandlers {
   opened: () => void;
   lost: () => void;
-  told: (data: unknown) => void;
+  received: (data: unknown) => void;
 }
 
-/** What tabs of one browser share: a lock that one of them holds, and a way to talk. */
+/** What the tabs of one browser share: a lock that elects a leader, and a broadcast channel. */
 export interface Tabs {
   locks: Pick<LockManager, 'request'>;
   channel: () => BroadcastChannel;
 }
 
+/** A message between tabs. Tabs of an earlier version may still be open, so this format must not change. */
 type Message =
   | { say: 'opened' }
   | { say: 'lost' }
@@ -20,22 +21,22 @@ type Message =
 
 const sharedName = 'holdfast-news';
 
-/** How long after the program refused a stream it is asked again. */
+/** How long to wait before reconnecting after the program has refused the stream. */
 const retryMs = 3000;
 
 const closedState = 2;
 
-/** Opens a stream. `refused` is called when the browser will not open it again by itself. */
-function listen(open: () => EventSource, news: News, refused: () => void): () => void {
+/** Opens a stream. `refused` is called when the browser will not reconnect by itself. */
+function listen(open: () => EventSource, handlers: StreamHandlers, refused: () => void): () => void {
   const source = open();
-  const tell = (event: MessageEvent) => {
-    news.told(event.data);
+  const forward = (event: MessageEvent) => {
+    handlers.received(event.data);
   };
-  source.onmessage = tell;
-  source.addEventListener('changed', tell);
-  source.onopen = news.opened;
+  source.onmessage = forward;
+  source.addEventListener('changed', forward);
+  source.onopen = handlers.opened;
   source.onerror = () => {
-    news.lost();
+    handlers.lost();
     if (source.readyState === closedState) refused();
   };
   return () => {
@@ -43,12 +44,12 @@ function listen(open: () => EventSource, news: News, refused: () => void): () =>
   };
 }
 
-/** A stream of this tab's own. */
-export function ownStream(open: () => EventSource, news: News): () => void {
+/** Opens a stream for this tab alone. Returns a function that closes it. */
+export function openOwnStream(open: () => EventSource, handlers: StreamHandlers): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let stop: () => void = () => {};
   const start = () => {
-    stop = listen(open, news, () => {
+    stop = listen(open, handlers, () => {
       timer = setTimeout(start, retryMs);
     });
   };
@@ -59,55 +60,56 @@ export function ownStream(open: () => EventSource, news: News): () => void {
   };
 }
 
-/** The tabs of this browser, where it lets them share. */
-export function tabsOfBrowser(): Tabs | null {
+/** Returns null when the browser lacks Web Locks or BroadcastChannel. */
+export function browserTabs(): Tabs | null {
   if (!('locks' in navigator) || typeof BroadcastChannel === 'undefined') return null;
   return { locks: navigator.locks, channel: () => new BroadcastChannel(sharedName) };
 }
 
 /**
- * One stream for all tabs, because a browser opens only six connections to a host. The tab that holds the lock has it and hands the news on. When that tab closes, the next one gets the lock; its
- * stream opens anew, by which every tab knows that it may have missed something.
+ * Shares one stream among all tabs, because a browser opens only six connections to a host. The tab that holds the lock
+ * owns the stream and broadcasts its events. When that tab closes, the next one takes the lock and opens a new stream,
+ * which tells every tab that it may have missed events.
  */
-export function sharedStream(open: () => EventSource, news: News, tabs: Tabs): () => void {
+export function openSharedStream(open: () => EventSource, handlers: StreamHandlers, tabs: Tabs): () => void {
   const channel = tabs.channel();
-  const leaving = new AbortController();
-  const { signal } = leaving;
-  let leads = false;
+  const unsubscribed = new AbortController();
+  const { signal } = unsubscribed;
+  let isLeader = false;
   let up: boolean | null = null;
   let stopOwn: () => void = () => {};
 
-  const hear = (message: Message) => {
-    if (message.say === 'told') news.told(message.data);
+  const handle = (message: Message) => {
+    if (message.say === 'told') handlers.received(message.data);
     else if (message.say === 'opened') {
       up = true;
-      news.opened();
+      handlers.opened();
     } else if (message.say === 'lost') {
       up = false;
-      news.lost();
-    } else if (message.say === 'standing' && message.up !== up) hear({ say: message.up ? 'opened' : 'lost' });
-    else if (message.say === 'who leads' && leads && up !== null)
+      handlers.lost();
+    } else if (message.say === 'standing' && message.up !== up) handle({ say: message.up ? 'opened' : 'lost' });
+    else if (message.say === 'who leads' && isLeader && up !== null)
       channel.postMessage({ say: 'standing', up } satisfies Message);
   };
-  const spread = (message: Message) => {
-    if (signal.aborted) return; // the browser may tell of the end of the stream after that of the page
-    hear(message);
+  const broadcast = (message: Message) => {
+    if (signal.aborted) return; // The stream's error event may arrive after the page has unsubscribed.
+    handle(message);
     channel.postMessage(message);
   };
   const lead = () =>
     new Promise<void>((done) => {
-      leads = true;
+      isLeader = true;
       const stop = listen(
         open,
         {
           opened: () => {
-            spread({ say: 'opened' });
+            broadcast({ say: 'opened' });
           },
           lost: () => {
-            spread({ say: 'lost' });
+            broadcast({ say: 'lost' });
           },
-          told: (data) => {
-            spread({ say: 'told', data });
+          received: (data) => {
+            broadcast({ say: 'told', data });
           },
         },
         () => {
@@ -115,7 +117,7 @@ export function sharedStream(open: () => EventSource, news: News, tabs: Tabs): (
         },
       );
       const resign = () => {
-        leads = false;
+        isLeader = false;
         stop();
         done();
       };
@@ -124,7 +126,7 @@ export function sharedStream(open: () => EventSource, news: News, tabs: Tabs): (
   const queue = async () => {
     while (!signal.aborted) {
       await tabs.locks.request(sharedName, { signal }, lead);
-      // Refused: another tab may have a newer session.
+      // The stream was refused. Let another tab try, which may have a newer session.
       await new Promise((resolve) => {
         setTimeout(resolve, retryMs);
       });
@@ -132,14 +134,14 @@ export function sharedStream(open: () => EventSource, news: News, tabs: Tabs): (
   };
 
   channel.onmessage = (event: MessageEvent<Message>) => {
-    hear(event.data);
+    handle(event.data);
   };
   channel.postMessage({ say: 'who leads' } satisfies Message);
   queue().catch(() => {
-    if (!signal.aborted) stopOwn = ownStream(open, news);
+    if (!signal.aborted) stopOwn = openOwnStream(open, handlers);
   });
   return () => {
-    leaving.abort();
+    unsubscribed.abort();
     stopOwn();
     channel.close();
   };

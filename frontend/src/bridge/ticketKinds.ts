@@ -2,7 +2,7 @@ export type TicketKind = 'incident' | 'request';
 
 export const ticketKinds: readonly string[] = ['incident', 'request'] satisfies TicketKind[];
 
-/** Whether records of a kind are tickets, which have lists and operations of their own. */
+/** Tickets have lists and operations of their own. */
 export function isTicketKind(kind: string): kind is TicketKind {
   return ticketKinds.includes(kind);
 }

@@ -1,9 +1,12 @@
 import { ApiError } from './http';
 
-/** The native window, where there is one. Everything here does the nearest thing in a browser, or says that it cannot. */
+/** Access to the native (Wails) window. In a browser, each function falls back to the closest equivalent. */
 
-/** What a dialog asks for: the file's first name, what such files are called, and their extensions without a dot. */
-export interface FileQuestion {
+/**
+ * The options of a save dialog: `name` is the suggested file name, `kind` labels the file type, and `extensions` have
+ * no dot.
+ */
+export interface FileDialogOptions {
   title: string;
   name: string;
   kind: string;
@@ -11,9 +14,9 @@ export interface FileQuestion {
 }
 
 interface WindowMethods {
-  SaveFile?(question: FileQuestion): Promise<{ path: string; cancelled: boolean }>;
-  SaveText?(question: FileQuestion, text: string): Promise<{ path: string; cancelled: boolean }>;
-  SaveAnswers?(question: FileQuestion, addresses: string[]): Promise<{ path: string; cancelled: boolean }>;
+  SaveFile?(options: FileDialogOptions): Promise<{ path: string; cancelled: boolean }>;
+  SaveText?(options: FileDialogOptions, text: string): Promise<{ path: string; cancelled: boolean }>;
+  SaveAnswers?(options: FileDialogOptions, addresses: string[]): Promise<{ path: string; cancelled: boolean }>;
   Notify?(title: string, body: string): Promise<void>;
   OpenLink?(address: string): Promise<void>;
   SetTheme?(theme: string): Promise<void>;
@@ -43,10 +46,10 @@ export function onWindowEvent(name: string, listener: (data: unknown) => void): 
   );
 }
 
-/** Has the window wait for something before it closes. */
-export function beforeWindowCloses(handOver: () => Promise<void>): () => void {
+/** Makes the window wait for `flush` before it closes. Returns a function that unsubscribes. */
+export function beforeWindowCloses(flush: () => Promise<void>): () => void {
   return onWindowEvent('holdfast:closing', () => {
-    void handOver().finally(() => methods()?.HandedOver?.());
+    void flush().finally(() => methods()?.HandedOver?.());
   });
 }
 
@@ -55,12 +58,12 @@ export async function openLink(address: string): Promise<void> {
   const opened = methods()?.OpenLink?.(address);
   if (opened === undefined) window.open(address, '_blank', 'noopener,noreferrer');
   await opened?.catch((cause: unknown) => {
-    throw problemOf(cause);
+    throw toApiError(cause);
   });
 }
 
-/** The path that a holdfast:// link asked for, once; '' where there is none. */
-export async function wantedScreen(): Promise<string> {
+/** Returns the path of a pending holdfast:// link and clears it; '' when there is none. */
+export async function takeDeepLink(): Promise<string> {
   return (await methods()?.WantedScreen?.()) ?? '';
 }
 
@@ -69,81 +72,86 @@ export function openTab(path: string): void {
   window.open(path, '_blank', 'noopener');
 }
 
-export function colourFrame(theme: string): void {
+export function setWindowTheme(theme: string): void {
   void methods()
     ?.SetTheme?.(theme)
     .catch(() => undefined);
 }
 
-/** Names the window or the browser's tab. */
-export function nameWindow(title: string): void {
+/** Sets the title of the window or the browser tab. */
+export function setWindowTitle(title: string): void {
   document.title = title;
   void methods()
     ?.SetTitle?.(title)
     .catch(() => undefined);
 }
 
-/** Tells the window what the first screen shows, once it is painted. */
+/** Reports the text of the first screen to the window once it is painted. */
 export function reportRendered(text: string): void {
   void methods()
     ?.Rendered?.(document.title, location.pathname, text)
     .catch(() => undefined);
 }
 
-/** Asks where a file is to go that the program writes itself; null when the person changed their mind, or where there is no dialog. */
-export async function chooseFile(question: FileQuestion): Promise<string | null> {
-  const answer = await methods()
-    ?.SaveFile?.(question)
+/**
+ * Asks for the path of a file that the program will write itself. Returns null when the user cancels, and in a browser.
+ */
+export async function chooseFile(options: FileDialogOptions): Promise<string | null> {
+  const result = await methods()
+    ?.SaveFile?.(options)
     .catch((cause: unknown) => {
-      throw problemOf(cause);
+      throw toApiError(cause);
     });
-  return answer === undefined || answer.cancelled ? null : answer.path;
+  return result === undefined || result.cancelled ? null : result.path;
 }
 
-/** Tells the person something outside the page too: by the system, where there is a window or the browser may. The same key is told once. */
+/**
+ * Shows a system notification, in a browser only if it is permitted. A browser replaces an earlier one with the same
+ * key.
+ */
 export function notify(key: string, title: string, body: string): void {
-  const told = methods()?.Notify?.(title, body);
-  if (told !== undefined) void told.catch(() => undefined);
+  const sent = methods()?.Notify?.(title, body);
+  if (sent !== undefined) void sent.catch(() => undefined);
   else if (typeof Notification !== 'undefined' && Notification.permission === 'granted')
     new Notification(title, { body, tag: key });
 }
 
-/** Offers text as a file to save. Gives where it went: a path in the window, a name in a browser, null when the person changed their mind. */
-export async function saveText(question: FileQuestion, text: string, type: string): Promise<string | null> {
-  const asked = methods()?.SaveText?.(question, text);
-  if (asked !== undefined) {
-    const answer = await asked.catch((cause: unknown) => {
-      throw problemOf(cause);
+/** Saves text as a file. Returns its path in the window, its name in a browser, or null when the user cancels. */
+export async function saveText(options: FileDialogOptions, text: string, type: string): Promise<string | null> {
+  const saving = methods()?.SaveText?.(options, text);
+  if (saving !== undefined) {
+    const result = await saving.catch((cause: unknown) => {
+      throw toApiError(cause);
     });
-    return answer.cancelled ? null : answer.path;
+    return result.cancelled ? null : result.path;
   }
   const address = URL.createObjectURL(new Blob([text], { type }));
   const link = document.createElement('a');
   link.href = address;
-  link.download = question.name;
+  link.download = options.name;
   link.click();
   setTimeout(() => {
     URL.revokeObjectURL(address);
   }, 10_000);
-  return question.name;
+  return options.name;
 }
 
 /**
- * Saves what the program answers at the addresses, without reading it: one file under the question's name, several with .001, .002, … behind it. Gives where they
- * went, or null when the person changed their mind.
+ * Downloads the addresses to files: one under the suggested name, several with the suffixes .001, .002 and so on.
+ * Returns the path (in a browser, the name), or null when the user cancels.
  */
-export async function saveAnswers(question: FileQuestion, addresses: string[]): Promise<string | null> {
-  const asked = methods()?.SaveAnswers?.(question, addresses);
-  if (asked !== undefined) {
-    const answer = await asked.catch((cause: unknown) => {
-      throw problemOf(cause);
+export async function saveDownloads(options: FileDialogOptions, addresses: string[]): Promise<string | null> {
+  const saving = methods()?.SaveAnswers?.(options, addresses);
+  if (saving !== undefined) {
+    const result = await saving.catch((cause: unknown) => {
+      throw toApiError(cause);
     });
-    return answer.cancelled ? null : answer.path;
+    return result.cancelled ? null : result.path;
   }
   for (const [i, address] of addresses.entries()) {
     const link = document.createElement('a');
     link.href = address;
-    link.download = addresses.length === 1 ? question.name : `${question.name}.${String(i + 1).padStart(3, '0')}`;
+    link.download = addresses.length === 1 ? options.name : `${options.name}.${String(i + 1).padStart(3, '0')}`;
     link.click();
     // Browsers drop all but the last of several downloads that begin at once.
     if (i < addresses.length - 1)
@@ -151,11 +159,11 @@ export async function saveAnswers(question: FileQuestion, addresses: string[]): 
         setTimeout(resolve, 500);
       });
   }
-  return question.name;
+  return options.name;
 }
 
-/** A refused call of the window carries its problem as JSON in its message. */
-function problemOf(cause: unknown): ApiError {
+/** A failed window call carries its error as JSON in the message. */
+function toApiError(cause: unknown): ApiError {
   const message = cause instanceof Error ? cause.message : String(cause);
   try {
     const { code, sentence } = JSON.parse(message) as { code?: string; sentence?: string };

@@ -61,7 +61,7 @@ function Form({ record, field, item, close }: RemoveForGoodProps & { close: () =
   const [why, setWhy] = useState('');
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
-    api.removeContent(record, { field, why: why.trim(), ...(item === undefined ? {} : { item }) }).then(() => {
+    api.eraseContent(record, { field, why: why.trim(), ...(item === undefined ? {} : { item }) }).then(() => {
       close();
       toast({ tone: 'good', sentence: t.removal.done });
       return client.invalidateQueries({ queryKey: keys.record(record) });

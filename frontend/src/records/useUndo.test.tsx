@@ -4,7 +4,7 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { program, record, show } from '@test/world';
 import { textsIn } from '@/lib/i18n';
 import { toasts } from '@/state/toasts';
-import { pushLasting, pushUndo, undoStack } from '@/state/undo';
+import { pushIrreversible, pushUndo, undoStack } from '@/state/undo';
 import { toastDone, useUndo } from './useUndo';
 
 afterEach(() => {
@@ -17,7 +17,7 @@ function Undo() {
 
 it('says of a ticket that was just made that it stays, by the number that it has by now', async () => {
   program({ 'GET /records/r1': record([]) });
-  pushLasting('create', record([], { number: null }));
+  pushIrreversible('create', record([], { number: null }));
   await show(<Undo />);
   await userEvent.click(screen.getByRole('button', { name: 'Undo' }));
   await waitFor(() => {
@@ -30,8 +30,8 @@ it('says of a ticket that was just made that it stays, by the number that it has
 it('says once of two decisions on one record that they stay', async () => {
   program({ 'GET /records/r1': record([]) });
   undoStack.set([]);
-  pushLasting('settle', record([]));
-  pushLasting('settle', record([]));
+  pushIrreversible('settle', record([]));
+  pushIrreversible('settle', record([]));
   await show(<Undo />);
   const undo = screen.getByRole('button', { name: 'Undo' });
   const said = () => toasts.get().at(-1)?.sentence ?? '';

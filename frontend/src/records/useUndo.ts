@@ -3,12 +3,12 @@ import { useNavigate } from '@tanstack/react-router';
 import { api } from '@/bridge/api';
 import type { FieldView, MadeOn, Ref } from '@/bridge/api.gen';
 import { actionLabel, type Catalogue, fieldLabel } from '@/lib/i18n';
-import { undoMany } from '@/state/bulk';
-import { sameValue } from '@/state/changes';
-import { showRecord } from '@/state/edits';
+import { undoBulkEdit } from '@/state/bulk';
+import { sameValue } from '@/state/mutations';
+import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
-import { toast, toastError, withdrawOffer } from '@/state/toasts';
-import { afterEdits, popUndo, pushUndo, refOf, takeBack, type Undoable, undoStack } from '@/state/undo';
+import { toast, toastError, dismissUndoToast } from '@/state/toasts';
+import { afterEdits, popUndo, pushUndo, refOf, applyUndo, type Undoable, undoStack } from '@/state/undo';
 import { usePathOf } from './kinds';
 
 const shownMax = 60;
@@ -37,7 +37,7 @@ export function useUndo(): () => void {
   };
 
   const carryOut = async (entry: Undoable, again: boolean) => {
-    const { done, kept } = await takeBack(client, entry, showRecord);
+    const { done, kept } = await applyUndo(client, entry, updateCachedRecord);
     for (const { record, field } of kept) {
       toast({
         tone: 'idle',
@@ -75,7 +75,7 @@ export function useUndo(): () => void {
   };
 
   const carryOutTogether = async (entry: Undoable, edits: readonly MadeOn[], again: boolean) => {
-    const { changed, refused, edits: back } = await undoMany(client, edits);
+    const { changed, refused, edits: back } = await undoBulkEdit(client, edits);
     if (refused > 0) toast({ tone: 'idle', sentence: t.undo.manyKept(refused) });
     if (changed === 0) return;
     if (again) pushUndo({ action: entry.action, done: [], together: back });
@@ -96,7 +96,7 @@ export function useUndo(): () => void {
 
   const undoNewest = () => {
     const entry = popUndo();
-    withdrawOffer(entry);
+    dismissUndoToast(entry);
     if (entry?.together !== undefined) {
       carryOutTogether(entry, entry.together, false).catch(toastError);
       return;

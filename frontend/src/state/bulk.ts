@@ -2,28 +2,32 @@ import type { QueryClient } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
 import type { MadeOn, ManyChanged } from '@/bridge/api.gen';
 import type { BulkEdit, BulkTarget } from '@/bridge/types';
-import { newest, pushUndo } from './undo';
+import { trackEdit, pushUndo } from './undo';
 
-/** Makes one change on many records in one step: all that it fits, or none. */
-export function changeMany(client: QueryClient, meant: BulkTarget, wish: BulkEdit): Promise<ManyChanged> {
-  return rememberMany(client, wish.action, api.changeMany({ ...meant, ...wish }));
+/** Applies one edit to many records atomically, skipping those to which it does not apply. */
+export function bulkEdit(client: QueryClient, target: BulkTarget, edit: BulkEdit): Promise<ManyChanged> {
+  return trackBulkEdit(client, edit.action, api.bulkEdit({ ...target, ...edit }));
 }
 
-/** Lets a change of many records be taken back in one step, and shows it everywhere. */
-export function rememberMany(client: QueryClient, action: string, change: Promise<ManyChanged>): Promise<ManyChanged> {
-  const made = change.then((result) => {
+/** Puts a bulk edit on the undo stack and refetches everything. */
+export function trackBulkEdit(
+  client: QueryClient,
+  action: string,
+  request: Promise<ManyChanged>,
+): Promise<ManyChanged> {
+  const tracked = request.then((result) => {
     if (result.edits.length > 0) pushUndo({ action, done: [], together: result.edits });
     return result;
   });
-  return newest(made).then(async (result) => {
+  return trackEdit(tracked).then(async (result) => {
     await client.invalidateQueries();
     return result;
   });
 }
 
-/** Takes such a change back, but for what somebody changed since. */
-export async function undoMany(client: QueryClient, edits: readonly MadeOn[]): Promise<ManyChanged> {
-  const result = await api.undoMany(edits);
+/** Undoes a bulk edit, except where a record has been edited since. */
+export async function undoBulkEdit(client: QueryClient, edits: readonly MadeOn[]): Promise<ManyChanged> {
+  const result = await api.undoBulkEdit(edits);
   await client.invalidateQueries();
   return result;
 }

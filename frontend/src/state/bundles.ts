@@ -6,29 +6,30 @@ import { chunkBytes } from './imports';
 
 const pollMs = 300;
 
-/** Waits until a bundle is written or read, and tells how far it is. Aborting stops it. Throws what went wrong. */
-export async function bundleDone(
+/** Polls until an offline bundle is written or read. Aborting cancels the job. Throws an ApiError if the job fails. */
+export async function waitForBundle(
   job: BundleJob,
-  progress: (done: number) => void,
+  onProgress: (done: number) => void,
   signal: AbortSignal,
 ): Promise<BundleJob> {
-  let now = job;
-  while (now.state === 'running') {
+  let current = job;
+  while (current.state === 'running') {
     if (signal.aborted) return api.cancelBundle(job.id);
     await new Promise((resolve) => {
       setTimeout(resolve, pollMs);
     });
-    now = await api.bundleJob(job.id);
-    progress(now.done);
+    current = await api.bundleJob(job.id);
+    onProgress(current.done);
   }
-  if (now.state === 'failed') throw new ApiError(now.problem?.detail ?? '', now.problem?.code ?? 'unknown', 0);
-  return now;
+  if (current.state === 'failed')
+    throw new ApiError(current.problem?.detail ?? '', current.problem?.code ?? 'unknown', 0);
+  return current;
 }
 
-/** Hands files in piece by piece and gives their ids; null when aborted. `sent` is told the bytes so far, of all files. */
-export async function sendBundleFiles(
+/** Uploads files in chunks and returns their ids, or null when aborted. `onProgress` receives the total bytes sent. */
+export async function uploadBundleFiles(
   files: readonly File[],
-  sent: (bytes: number) => void,
+  onProgress: (bytes: number) => void,
   signal: AbortSignal,
 ): Promise<string[] | null> {
   const ids: string[] = [];
@@ -37,9 +38,9 @@ export async function sendBundleFiles(
     const { id = '' } = await api.announceBundleFile({ name: file.name, size: file.size });
     for (let n = 0; n * chunkBytes < file.size; n++) {
       if (signal.aborted) return null;
-      const piece = await file.slice(n * chunkBytes, (n + 1) * chunkBytes).arrayBuffer();
-      await api.bundleChunk(id, n, toBase64(new Uint8Array(piece)));
-      sent(before + Math.min(file.size, (n + 1) * chunkBytes));
+      const chunk = await file.slice(n * chunkBytes, (n + 1) * chunkBytes).arrayBuffer();
+      await api.bundleChunk(id, n, toBase64(new Uint8Array(chunk)));
+      onProgress(before + Math.min(file.size, (n + 1) * chunkBytes));
     }
     before += file.size;
     ids.push(id);

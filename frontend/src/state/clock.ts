@@ -24,7 +24,7 @@ function subscribe(listener: () => void): () => void {
   };
 }
 
-/** The time, renewed every 20 seconds for what shows times relative to it. */
+/** The current time, updated every 20 seconds, for relative times. */
 export function useNow(): Date {
   const at = useSyncExternalStore(subscribe, () => now);
   return useMemo(() => new Date(at), [at]);

@@ -1,4 +1,4 @@
 import { createStore } from '@/lib/store';
 
-/** Whether the program answers: false after its stream of news broke off. */
+/** False while the event stream from the program is disconnected. */
 export const connected = createStore(true);

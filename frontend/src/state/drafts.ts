@@ -1,23 +1,23 @@
 import { useCallback, useState } from 'react';
-import { heldDrafts, hold } from './draftKeeper';
+import { allDrafts, setDraft } from './draftSync';
 
-/** Drafts survive leaving the page, reloads, crashes and other browsers; see draftKeeper. */
+/** Drafts survive navigation, reloads and crashes, and are shared between browsers; see `draftSync.ts`. */
 export function readDraft(key: string): unknown {
-  return heldDrafts().get(key)?.value;
+  return allDrafts().get(key)?.value;
 }
 
 export function writeDraft(key: string, value: unknown): void {
-  hold(key, value);
+  setDraft(key, value);
 }
 
 export function dropDraft(key: string): void {
-  hold(key, undefined);
+  setDraft(key, undefined);
 }
 
-/** The drafts whose key begins with start, newest first. */
-export function draftsOf(start: string): { key: string; at: number; value: unknown }[] {
-  return [...heldDrafts()]
-    .filter(([key, { value }]) => key.startsWith(start) && value !== undefined)
+/** Returns the drafts whose key starts with `prefix`, newest first. */
+export function draftsOf(prefix: string): { key: string; at: number; value: unknown }[] {
+  return [...allDrafts()]
+    .filter(([key, { value }]) => key.startsWith(prefix) && value !== undefined)
     .map(([key, { at, value }]) => ({ key, at, value }))
     .sort((a, b) => b.at - a.at);
 }
@@ -25,21 +25,21 @@ export function draftsOf(start: string): { key: string; at: number; value: unkno
 interface DraftText {
   text: string;
   set: (text: string) => void;
-  /** forgets the draft, after it was saved or on purpose */
+  /** Deletes the draft, after it was submitted or discarded. */
   drop: () => void;
-  /** whether the text came back from an earlier visit */
+  /** Whether the text was restored from an earlier visit. */
   restored: boolean;
 }
 
-/** A text that survives leaving the page, reloads and crashes, under the record and field that it is for. */
+/** Text that is kept as a draft. The key names the record and the field. */
 export function useDraftText(key: string, initial: string): DraftText {
   const [state, set, drop, restored] = useDraft<string>(key, initial, (v): v is string => typeof v === 'string');
   return { text: state, set, drop, restored };
 }
 
 /**
- * A form's value that survives leaving the page. `initial` is what nothing typed means: going back to it forgets the draft.
- * A draft that `accept` does not recognise counts as absent.
+ * A form value that is kept as a draft. Setting it back to `initial` deletes the draft. A draft that `accept` rejects
+ * is ignored.
  */
 export function useDraft<T>(
   key: string,
@@ -69,6 +69,6 @@ function load<T>(
   initial: T,
   accept: (value: unknown) => value is T,
 ): { key: string; value: T; restored: boolean } {
-  const kept = readDraft(key);
-  return accept(kept) ? { key, value: kept, restored: true } : { key, value: initial, restored: false };
+  const saved = readDraft(key);
+  return accept(saved) ? { key, value: saved, restored: true } : { key, value: initial, restored: false };
 }

@@ -4,21 +4,21 @@ import { api } from '@/bridge/api';
 import type { FieldValue, FieldView, RecordView } from '@/bridge/api.gen';
 import type { Mutation } from '@/bridge/types';
 import { keys } from '@/bridge/keys';
-import { type Before, changesOf, seenOfAll, settleChange, withChanges } from './changes';
+import { type Baseline, mutationsFor, seenOfAll, resolveConflict, withMutations } from './mutations';
 import { toastError } from './toasts';
-import { doneOn, newest, pushLasting, pushUndo } from './undo';
+import { describeEdit, trackEdit, pushIrreversible, pushUndo } from './undo';
 
 interface SaveOptions {
-  /** what the new value is called, for the first paint */
+  /** The label of the new value, for the optimistic update. */
   display?: string | undefined;
-  /** Ctrl+Z does not take it back */
+  /** The edit cannot be undone. */
   final?: boolean;
 }
 
 export interface RecordEdits {
-  /** Saves one edit. Gives whether it is stored; when not, a message says why and nothing typed is lost. */
+  /** Saves one edit and returns whether it succeeded. A failure is shown as a toast. */
   save: (action: string, changes: Mutation[], options?: SaveOptions) => Promise<boolean>;
-  setField: (field: FieldView, before: Before, value: FieldValue, options?: SaveOptions) => Promise<boolean>;
+  setField: (field: FieldView, before: Baseline, value: FieldValue, options?: SaveOptions) => Promise<boolean>;
   settle: (field: FieldView, value: FieldValue, display?: string) => Promise<boolean>;
   dismiss: (edit: string) => Promise<boolean>;
 }
@@ -27,17 +27,17 @@ function isRecord(value: unknown): value is RecordView {
   return typeof value === 'object' && value !== null && 'fields' in value && 'provisional' in value;
 }
 
-/** Shows a record that the program just answered everywhere it is cached, and has the rest fetched again. */
-export function showRecord(client: QueryClient, record: RecordView): void {
+/** Writes a record from a response into the cache, and invalidates what depends on it. */
+export function updateCachedRecord(client: QueryClient, record: RecordView): void {
   client.setQueriesData<unknown>({ queryKey: keys.record(record.id) }, (old: unknown) =>
     isRecord(old) ? { ...old, ...record } : old,
   );
   void client.invalidateQueries({ queryKey: keys.record(record.id) });
-  for (const key of [keys.tickets, keys.lists, keys.allConflicts, keys.sync, keys.waiting])
+  for (const key of [keys.tickets, keys.lists, keys.allConflicts, keys.sync, keys.tentativeEdits])
     void client.invalidateQueries({ queryKey: key });
 }
 
-/** Stores one edit of a record, painted before it is stored and taken back when it cannot be. */
+/** Saves one edit with an optimistic update, which is rolled back if the request fails. */
 export function saveEdit(
   client: QueryClient,
   id: string,
@@ -45,10 +45,10 @@ export function saveEdit(
   changes: Mutation[],
   options: SaveOptions = {},
 ): Promise<boolean> {
-  return changes.length === 0 ? Promise.resolve(true) : newest(store(client, id, action, changes, options));
+  return changes.length === 0 ? Promise.resolve(true) : trackEdit(storeEdit(client, id, action, changes, options));
 }
 
-async function store(
+async function storeEdit(
   client: QueryClient,
   id: string,
   action: string,
@@ -59,34 +59,34 @@ async function store(
   await client.cancelQueries({ queryKey });
   const before = client.getQueriesData<unknown>({ queryKey });
   client.setQueriesData<unknown>({ queryKey }, (old: unknown) =>
-    isRecord(old) ? withChanges(old, changes, options.display) : old,
+    isRecord(old) ? withMutations(old, changes, options.display) : old,
   );
   try {
-    const stored = await api.change(id, { action, changes: changes.map((change) => withSight(change, before)) });
-    showRecord(client, stored);
-    if (options.final === true) pushLasting(action, stored);
-    else pushUndo({ action, done: [doneOn(stored, changes, fieldsOf(before))] });
+    const stored = await api.edit(id, { action, changes: changes.map((change) => withSight(change, before)) });
+    updateCachedRecord(client, stored);
+    if (options.final === true) pushIrreversible(action, stored);
+    else pushUndo({ action, done: [describeEdit(stored, changes, fieldsOf(before))] });
   } catch (error) {
     for (const [key, value] of before) client.setQueryData(key, value);
-    void client.invalidateQueries({ queryKey }); // what was refused may be about something newer than what is shown
+    void client.invalidateQueries({ queryKey }); // The edit may have been refused because the cached record is out of date.
     toastError(error);
     return false;
   }
   return true;
 }
 
-/** Binds a step to what the page showed when it was taken. */
+/** Adds the record's `sight` to a transition, which ties an approval decision to what the user was shown. */
 function withSight(change: Mutation, shown: readonly (readonly [unknown, unknown])[]): Mutation {
   const sight = shown.flatMap(([, value]) => (isRecord(value) ? [value.sight] : [])).find((one) => one !== undefined);
   return change.op === 'transition' && sight !== undefined ? { ...change, sight } : change;
 }
 
-/** The fields as they were cached before an edit. */
+/** Returns the fields of the cached records. */
 function fieldsOf(data: readonly (readonly [unknown, unknown])[]): FieldView[] {
   return data.flatMap(([, value]) => (isRecord(value) ? value.fields : []));
 }
 
-/** How a record is changed: one field, one edit, each stating what its author saw. */
+/** The editing operations of a record. Each edit states which values its author had seen. */
 export function useRecordEdits(id: string): RecordEdits {
   const client = useQueryClient();
   return useMemo(() => {
@@ -94,9 +94,9 @@ export function useRecordEdits(id: string): RecordEdits {
     return {
       save,
       setField: (field, before, value, options) =>
-        save(field.name === 'assignee' ? 'assign' : 'edit', changesOf(field, before, value), options),
+        save(field.name === 'assignee' ? 'assign' : 'edit', mutationsFor(field, before, value), options),
       settle: (field, value, display) =>
-        save('settle', [settleChange(field, seenOfAll(field), value)], { final: true, display }),
+        save('settle', [resolveConflict(field, seenOfAll(field), value)], { final: true, display }),
       dismiss: (edit) => save('settle', [{ op: 'settle', edit }], { final: true }),
     };
   }, [client, id]);

@@ -5,42 +5,46 @@ import { toBase64 } from '@/lib/base64';
 import { readStored, writeStored } from '@/lib/storage';
 import { createStore } from '@/lib/store';
 
-/** The most that one request may carry; the window cannot take more. */
+/** The largest chunk that the native window can send in one request. */
 export const chunkBytes = 256 * 1024;
 
-export interface ImportWish {
+export interface ImportRequest {
   as: ImportFormat;
   file: File;
-  /** csv: what the rows are */
+  /** For CSV: the kind of record that each row becomes. */
   kind?: string;
 }
 
-/** Hands a file to the program piece by piece, then has it checked. `sent` is told the bytes so far. */
-export async function sendFile(wish: ImportWish, sent: (bytes: number) => void, signal: AbortSignal): Promise<Import> {
-  const { as, file, kind } = wish;
+/** Uploads a file in chunks, then starts a dry run. `onProgress` receives the bytes sent so far. */
+export async function uploadImportFile(
+  request: ImportRequest,
+  onProgress: (bytes: number) => void,
+  signal: AbortSignal,
+): Promise<Import> {
+  const { as, file, kind } = request;
   const job = await api.startImport({ as, name: file.name, size: file.size, ...(kind === undefined ? {} : { kind }) });
   for (let n = 0; n * chunkBytes < file.size; n++) {
     if (signal.aborted) return api.cancelImport(job.id);
     const part = await file.slice(n * chunkBytes, (n + 1) * chunkBytes).arrayBuffer();
     await api.importChunk(job.id, n, toBase64(new Uint8Array(part)));
-    sent(Math.min(file.size, (n + 1) * chunkBytes));
+    onProgress(Math.min(file.size, (n + 1) * chunkBytes));
   }
   return api.planImport(job.id);
 }
 
-export interface Sending {
+export interface ImportUpload {
   name: string;
   sent: number;
   total: number;
-  /** bytes a second, on the mean */
+  /** The average rate in bytes per second. */
   rate: number;
   stop: AbortController;
 }
 
-/** The file that is on its way to the program; going to another screen does not stop it. */
-export const sending = createStore<Sending | null>(null);
+/** The upload in progress. It continues when the user navigates away. */
+export const importUpload = createStore<ImportUpload | null>(null);
 
-/** The import that the screen shows, "" for none. */
+/** The id of the import that the screen shows; '' for none. */
 export const currentImport = createStore<string>(readStored('import') ?? '');
 
 export function rememberImport(id: string): void {
@@ -48,28 +52,28 @@ export function rememberImport(id: string): void {
   writeStored('import', id === '' ? null : id);
 }
 
-/** Sends a file and shows its import. Throws what went wrong. */
-export async function beginImport(wish: ImportWish): Promise<void> {
+/** Uploads a file and makes its import the current one. Throws if a request fails. */
+export async function beginImport(request: ImportRequest): Promise<void> {
   const stop = new AbortController();
-  const begun = performance.now();
-  sending.set({ name: wish.file.name, sent: 0, total: wish.file.size, rate: 0, stop });
+  const startedAt = performance.now();
+  importUpload.set({ name: request.file.name, sent: 0, total: request.file.size, rate: 0, stop });
   try {
-    const job = await sendFile(
-      wish,
+    const job = await uploadImportFile(
+      request,
       (sent) => {
-        sending.set((now) =>
-          now === null ? null : { ...now, sent, rate: (1000 * sent) / Math.max(1, performance.now() - begun) },
+        importUpload.set((now) =>
+          now === null ? null : { ...now, sent, rate: (1000 * sent) / Math.max(1, performance.now() - startedAt) },
         );
       },
       stop.signal,
     );
     rememberImport(job.id);
   } finally {
-    sending.set(null);
+    importUpload.set(null);
   }
 }
 
-/** Whether the program still works on an import. */
+/** Whether an import is still in progress. */
 export function isBusy(job: Import | undefined): boolean {
   return job !== undefined && ['receiving', 'planning', 'running'].includes(job.state);
 }

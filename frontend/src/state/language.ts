@@ -3,7 +3,7 @@ import { type Catalogue, type Language, textsIn } from '@/lib/i18n';
 
 export const LanguageContext = createContext<Language>('en');
 
-/** The interface's language; also what dates and numbers are written in. */
+/** The interface language, which also determines date and number formats. */
 export function useLanguage(): Language {
   return useContext(LanguageContext);
 }

@@ -1,7 +1,7 @@
 import { screen } from '@testing-library/react';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { program, show } from '@test/world';
-import { allOf, rememberNeighbours, rememberWay, useNeighbours, wayBack } from './listMemory';
+import { fixedNeighbours, rememberNeighbours, trackNavigation, useNeighbours, ticketReturnAddress } from './listMemory';
 
 const at = (href: string) => ({ href, pathname: href.split('?')[0] ?? href });
 const rows = (ids: string[], offset: number, total: number) => ({
@@ -26,26 +26,26 @@ afterEach(() => {
 
 describe('a ticket leads back', () => {
   it('to the list with its filter, however many tickets were looked at meanwhile', () => {
-    rememberWay(at('/tickets?view=all&sort=title'), '/tickets/a');
-    rememberWay(at('/tickets/a'), '/tickets/b');
-    expect(wayBack()).toBe('/tickets?view=all&sort=title');
-    rememberWay(at('/tickets/b'), '/people/person/x');
-    rememberWay(at('/people/person/x'), '/tickets/a');
-    expect(wayBack()).toBe('/people/person/x');
+    trackNavigation(at('/tickets?view=all&sort=title'), '/tickets/a');
+    trackNavigation(at('/tickets/a'), '/tickets/b');
+    expect(ticketReturnAddress()).toBe('/tickets?view=all&sort=title');
+    trackNavigation(at('/tickets/b'), '/people/person/x');
+    trackNavigation(at('/people/person/x'), '/tickets/a');
+    expect(ticketReturnAddress()).toBe('/people/person/x');
   });
 
   it('past the form that made it', () => {
-    rememberWay(at('/my-work'), '/tickets/new');
-    rememberWay(at('/tickets/new'), '/tickets/made');
-    expect(wayBack()).not.toBe('/tickets/new');
+    trackNavigation(at('/my-work'), '/tickets/new');
+    trackNavigation(at('/tickets/new'), '/tickets/made');
+    expect(ticketReturnAddress()).not.toBe('/tickets/new');
   });
 });
 
 describe('the tickets beside one', () => {
   it('are those of the list that it was opened from', async () => {
     const asked = program({});
-    rememberNeighbours(allOf(['a', 'b', 'c']));
-    rememberWay(at('/my-work'), '/tickets/b');
+    rememberNeighbours(fixedNeighbours(['a', 'b', 'c']));
+    trackNavigation(at('/my-work'), '/tickets/b');
     await show(<Beside id="b" />);
     expect(await screen.findByText('a < b < c, 2/3')).toBeVisible();
     expect(asked).toEqual([]);
@@ -53,16 +53,16 @@ describe('the tickets beside one', () => {
 
   it('are asked for where a link has opened it', async () => {
     program({ 'GET /tickets': rows(['x', 'y', 'z'], 40, 90) });
-    rememberWay(at('/people/person/p'), '/tickets/y');
+    trackNavigation(at('/people/person/p'), '/tickets/y');
     await show(<Beside id="y" />);
     expect(await screen.findByText('x < y < z, 42/90')).toBeVisible();
   });
 
   it('stay as they were while a record of another kind is looked at', async () => {
     program({ 'GET /records': { records: [{ id: 'p' }, { id: 'q' }], offset: 0, total: 2, next: null, counts: {} } });
-    rememberNeighbours(allOf(['a', 'b', 'c']));
-    rememberWay(at('/tickets?view=mine'), '/tickets/b');
-    rememberWay(at('/tickets/b'), '/problems/p');
+    rememberNeighbours(fixedNeighbours(['a', 'b', 'c']));
+    trackNavigation(at('/tickets?view=mine'), '/tickets/b');
+    trackNavigation(at('/tickets/b'), '/problems/p');
     await show(<Beside id="p" usual={{ kinds: ['problem'], request: { sort: 'title' } }} />);
     expect(await screen.findByText('– < p < q, 1/2')).toBeVisible();
     await show(<Beside id="b" />);
@@ -72,7 +72,7 @@ describe('the tickets beside one', () => {
   it('go on beyond those that the list had read', async () => {
     program({ 'GET /tickets': rows(['b', 'c', 'd'], 1, 4) });
     rememberNeighbours({ ids: ['a', 'b', 'c'], first: 0, total: 4, request: { view: 'open' } });
-    rememberWay(at('/tickets'), '/tickets/c');
+    trackNavigation(at('/tickets'), '/tickets/c');
     await show(<Beside id="c" />);
     expect(await screen.findByText('b < c < d, 3/4')).toBeVisible();
   });

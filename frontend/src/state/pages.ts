@@ -9,19 +9,19 @@ export const pageRows = 200;
 export interface PagedRows<R extends Row = Row> {
   total: number | undefined;
   facets: Record<string, FacetCount[]>;
-  /** the rows that the list begins with */
+  /** The rows of the first page. */
   first: readonly R[];
-  /** the row at an index, undefined while its page is on its way */
+  /** Returns the row at an index, or undefined while its page is loading. */
   rowAt: (index: number) => R | undefined;
-  /** of a grouped list */
+  /** The groups, when the list is grouped. */
   groups: readonly FacetCount[];
-  /** filters that mean nothing any more */
+  /** Obsolete filters that the program ignored. */
   leftOut: readonly string[];
   error: unknown;
   refetch: () => void;
 }
 
-/** The pages that hold the rows first to last; a list shows only what is on the screen. */
+/** Returns the numbers of the pages that contain the rows `first` to `last`. */
 export function pagesFor(first: number, last: number): number[] {
   const pages: number[] = [];
   for (let page = Math.floor(Math.max(0, first) / pageRows); page <= Math.floor(Math.max(0, last) / pageRows); page++)
@@ -30,8 +30,8 @@ export function pagesFor(first: number, last: number): number[] {
 }
 
 /**
- * The records of a query, read page by page around what is visible. Pages that left the screen stay as they were read;
- * a change marks them, and they are read again when they come back.
+ * Loads the pages around the visible rows. Pages that scroll out of view stay cached; if an edit invalidates them, they
+ * are refetched when they return.
  */
 export function usePagedRecords(
   kinds: readonly string[],
@@ -51,35 +51,35 @@ export function usePagedRecords(
   );
 }
 
-/** Rows that are read before they are scrolled into view. */
-const ahead = 20;
+/** How many rows are loaded before they scroll into view. */
+const prefetchRows = 20;
 
-/** The same list of pages as long as rows of the same ones are near. */
+/** Returns the pages to load, as an array that is stable while they stay the same. */
 function usePages(first: number, last: number): number[] {
-  const named = pagesFor(first - ahead, last + ahead)
+  const pageList = pagesFor(first - prefetchRows, last + prefetchRows)
     .filter((page) => page !== 0)
     .join();
   return useMemo(
     () =>
-      named
+      pageList
         .split(',')
         .filter((page) => page !== '')
         .map(Number),
-    [named],
+    [pageList],
   );
 }
 
-interface ReadPage {
+interface PageResult {
   data: RecordPage | undefined;
 }
 
-/** The same list as long as its pages are the same, so that a moving cursor draws no row again. */
-const recordsOf = (results: readonly ReadPage[]): (RecordPage | undefined)[] => results.map((result) => result.data);
+/** Defined outside the hook so that React Query keeps the result stable, and moving the cursor rerenders no row. */
+const recordsOf = (results: readonly PageResult[]): (RecordPage | undefined)[] => results.map((result) => result.data);
 const none: readonly never[] = [];
 const noFacets: Record<string, FacetCount[]> = {};
 
 function usePagedRows(
-  head: ReadPage & { error: unknown; refetch: () => unknown },
+  head: PageResult & { error: unknown; refetch: () => unknown },
   rest: readonly (RecordPage | undefined)[],
   pages: readonly number[],
 ): PagedRows<RecordRow> {

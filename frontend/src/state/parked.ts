@@ -10,8 +10,8 @@ import { toast, toastError } from './toasts';
 
 export const isTicket = (parked: Parked): boolean => isTicketKind(parked.record.kind);
 
-/** Refused as they are, whoever tries again and whenever. */
-const never: ReadonlySet<string> = new Set([
+/** Reasons for which a retry always fails. */
+const permanentReasons: ReadonlySet<string> = new Set([
   'poison',
   'round_closed',
   'misfit',
@@ -22,8 +22,8 @@ const never: ReadonlySet<string> = new Set([
   'not_system',
   'nothing_to_remove',
 ]);
-/** What somebody else may make in their own name: the device was shut out, or its person is inactive or had no role for it. */
-const byAnother: ReadonlySet<string> = new Set([
+/** Reasons that concern the author, such as a revoked device or a missing role. Another user can resubmit the edit. */
+const authorReasons: ReadonlySet<string> = new Set([
   'device_revoked',
   'device_compromised',
   'person_inactive',
@@ -32,32 +32,32 @@ const byAnother: ReadonlySet<string> = new Set([
   'forbidden',
   'role_missing',
 ]);
-/** What goes through as soon as the nodes can do it, or somebody has seen what changed. */
-const later: ReadonlySet<string> = new Set(['newer', 'unknown_kind', 'unreadable', 'judged_changed']);
+/** Reasons that pass once the nodes are upgraded, or once somebody has reviewed what changed. */
+const temporaryReasons: ReadonlySet<string> = new Set(['newer', 'unknown_kind', 'unreadable', 'judged_changed']);
 
-export interface ParkedWays {
-  /** what helps most: making it again, looking at how the record is now, or nothing but knowing of it */
+export interface ParkedOptions {
+  /** The recommended action: retry, open the record, or dismiss. */
   first: 'again' | 'look' | 'dismiss';
-  /** null where it would be refused again for certain */
+  /** How the edit can be retried; null when a retry is certain to fail. */
   again: 'again' | 'takeOver' | null;
 }
 
-/** What can be done with a change that was refused for a reason. */
-export function waysOf(code: string): ParkedWays {
-  if (never.has(code)) return { first: 'dismiss', again: null };
-  if (byAnother.has(code)) return { first: code === 'device_compromised' ? 'dismiss' : 'again', again: 'takeOver' };
-  return { first: later.has(code) ? 'again' : 'look', again: 'again' };
+/** Returns the actions to offer for an edit that was parked with this reason code. */
+export function optionsForReason(code: string): ParkedOptions {
+  if (permanentReasons.has(code)) return { first: 'dismiss', again: null };
+  if (authorReasons.has(code)) return { first: code === 'device_compromised' ? 'dismiss' : 'again', again: 'takeOver' };
+  return { first: temporaryReasons.has(code) ? 'again' : 'look', again: 'again' };
 }
 
 interface ParkedActions {
-  /** makes the change anew, against the record as it is now */
+  /** Retries the edit against the record's current state. */
   again: () => void;
-  /** puts all that was typed into a note of the ticket, and settles the change */
-  keepNote: () => void;
+  /** Saves the edit's text as a note on the ticket, and dismisses the edit. */
+  saveAsNote: () => void;
   busy: boolean;
 }
 
-/** What can be done with a change that could not be applied, besides looking at it. */
+/** The actions for a parked edit. */
 export function useParkedActions(parked: Parked): ParkedActions {
   const t = useText();
   const client = useQueryClient();
@@ -75,16 +75,16 @@ export function useParkedActions(parked: Parked): ParkedActions {
         setBusy(false);
       });
   };
-  const keep = async () => {
+  const addNote = async () => {
     await api.note(id, { text: parked.texts.map((one) => one.text).join('\n\n'), item: newId() });
-    await api.change(id, { action: 'settle', changes: [{ op: 'settle', edit: parked.edit }] });
+    await api.edit(id, { action: 'settle', changes: [{ op: 'settle', edit: parked.edit }] });
   };
   return {
     again: () => {
       run(() => api.retryParked(parked.edit), t.waiting.againDone);
     },
-    keepNote: () => {
-      run(keep, t.waiting.kept);
+    saveAsNote: () => {
+      run(addNote, t.waiting.kept);
     },
     busy,
   };

@@ -21,23 +21,23 @@ function isPrefs(value: unknown): value is Settings {
   );
 }
 
-/** What the last visit used, so that the first paint has the right colours before the program answers. */
-function remembered(): Settings {
+/** The settings of the last visit, so that the first paint has the right theme before the program responds. */
+function cachedPrefs(): Settings {
   return readStoredJson(key, isPrefs) ?? { theme: 'system', density: 'comfortable', language: 'system', nearby: true };
 }
 
-/** This device's settings; never waits. */
+/** This device's settings. The cached ones are returned until they have loaded. */
 export function usePrefs(): Settings {
   const { data } = useQuery({ ...queries.prefs(), retry: false });
-  return data ?? remembered();
+  return data ?? cachedPrefs();
 }
 
-/** The language that the settings ask for. */
+/** Resolves the language setting, which may be `system`. */
 export function languageOf(prefs: Settings): Language {
   return prefs.language === 'de' || prefs.language === 'en' ? prefs.language : systemLanguage(navigator.languages);
 }
 
-/** Changes settings: shown at once, taken back with a message when the program cannot keep them. */
+/** Returns a function that applies settings at once and saves them. A failure is shown as a toast. */
 export function useSavePrefs(): (part: Partial<Settings>) => void {
   const client = useQueryClient();
   const now = usePrefs();
@@ -56,7 +56,7 @@ export function useSavePrefs(): (part: Partial<Settings>) => void {
   );
 }
 
-/** Remembers what the program answered, for the next first paint. */
-export function rememberPrefs(prefs: Settings): void {
+/** Caches the settings for the next first paint. */
+export function cachePrefs(prefs: Settings): void {
   writeStoredJson(key, prefs);
 }

@@ -2,32 +2,34 @@ import { api } from '@/bridge/api';
 import { readStoredJson, writeStored } from '@/lib/storage';
 import { createStore } from '@/lib/store';
 
-export interface Opened {
+export interface OpenedRecord {
   id: string;
   kind: string;
   title: string;
   number: string;
 }
 
-const keptMax = 8;
+const recentMax = 8;
 
-/** Records opened on this device, newest first. The program remembers which, and says what they are called now. */
-export const recentlyOpened = createStore<readonly Opened[]>([]);
+/**
+ * Records recently opened on this device, newest first. The program stores their ids and supplies their current titles.
+ */
+export const recentlyOpened = createStore<readonly OpenedRecord[]>([]);
 
-export function rememberOpened(entry: Opened): void {
+export function rememberOpened(entry: OpenedRecord): void {
   const before = recentlyOpened.get();
-  recentlyOpened.set([entry, ...before.filter((one) => one.id !== entry.id)].slice(0, keptMax));
-  if (before[0]?.id !== entry.id) api.noteOpened(entry.id).catch(() => undefined);
+  recentlyOpened.set([entry, ...before.filter((one) => one.id !== entry.id)].slice(0, recentMax));
+  if (before[0]?.id !== entry.id) api.markOpened(entry.id).catch(() => undefined);
 }
 
 export async function fetchOpened(signal?: AbortSignal): Promise<void> {
-  await adoptStored();
-  const { records } = await api.opened(signal);
+  await migrateLegacyList();
+  const { records } = await api.recentlyOpened(signal);
   recentlyOpened.set(records.map(({ id, kind, title, number }) => ({ id, kind, title, number: number ?? '' })));
 }
 
-/** Under which name earlier versions left the list in the browser's storage. */
-const storedPlace = 'recent';
+/** The key under which earlier versions kept the list in the browser's storage. */
+const legacyKey = 'recent';
 
 function isOpenedList(value: unknown): value is { id: string }[] {
   return (
@@ -36,8 +38,8 @@ function isOpenedList(value: unknown): value is { id: string }[] {
   );
 }
 
-async function adoptStored(): Promise<void> {
-  for (const one of (readStoredJson(storedPlace, isOpenedList) ?? []).reverse())
-    await api.noteOpened(one.id).catch(() => undefined);
-  writeStored(storedPlace, null);
+async function migrateLegacyList(): Promise<void> {
+  for (const one of (readStoredJson(legacyKey, isOpenedList) ?? []).reverse())
+    await api.markOpened(one.id).catch(() => undefined);
+  writeStored(legacyKey, null);
 }

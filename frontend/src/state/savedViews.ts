@@ -6,14 +6,14 @@ import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { newId } from '@/lib/ids';
 import { filtersWritten, readRecordQuery, type RecordQuery } from '@/lib/recordQuery';
-import { changesOf } from './changes';
+import { mutationsFor } from './mutations';
 import { saveEdit } from './edits';
-import { useMyself } from './queries';
+import { useMyself } from './metadata';
 import { toastError } from './toasts';
 
 export type Audience = 'person' | 'team' | 'site';
 
-/** What somebody once chose to see of some kinds of records, under a name. */
+/** A named list query for some kinds of record. */
 export interface SavedView {
   id: string;
   title: string;
@@ -21,7 +21,7 @@ export interface SavedView {
   for: Audience;
   team: string | null;
   teamName: string;
-  /** its list opens with it */
+  /** Whether this is the list's default view. */
   usual: boolean;
   query: RecordQuery;
 }
@@ -32,12 +32,12 @@ const viewsMax = 200;
 const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
 
 function readView({ id, title, team, values }: RecordRow): SavedView {
-  const whom = textOf(values['for']);
+  const audience = textOf(values['for']);
   return {
     id,
     title,
     kinds: textOf(values['kinds']).split(' '),
-    for: whom === 'team' || whom === 'site' ? whom : 'person',
+    for: audience === 'team' || audience === 'site' ? audience : 'person',
     team: team?.id ?? null,
     teamName: team?.title ?? '',
     usual: values['usual'] === true,
@@ -75,7 +75,7 @@ export function viewFields(view: Omit<SavedView, 'id' | 'teamName'>): Values {
   };
 }
 
-/** The views that this person is offered: their own, those of their teams, and those of the site. Undefined until they are known. */
+/** The user's own views and those shared with their teams or the site; undefined while loading. */
 export function useSavedViews(): readonly SavedView[] | undefined {
   const me = useMyself();
   const rows = useQuery(queries.recordPage([kindName], { view: 'all', sort: 'title' }, 0, viewsMax)).data?.rows;
@@ -88,19 +88,19 @@ export function useSavedViews(): readonly SavedView[] | undefined {
 
 function useTeamsOf(person: Ref | null, wanted: boolean): readonly string[] {
   const id = person?.id ?? '';
-  const own = useQuery({ ...queries.plain(id), enabled: wanted && id !== '' }).data?.fields;
+  const own = useQuery({ ...queries.basicRecord(id), enabled: wanted && id !== '' }).data?.fields;
   const teams = useQuery({
     ...queries.recordPage(['team'], { view: 'all', fields: ['members'] }, 0, viewsMax),
     enabled: wanted,
   }).data?.rows;
-  const joined = (teams ?? []).filter(
+  const memberOf = (teams ?? []).filter(
     ({ values }) => Array.isArray(values['members']) && values['members'].includes(id),
   );
-  return [textOf(own?.find((field) => field.name === 'team')?.value), ...joined.map((team) => team.id)];
+  return [textOf(own?.find((field) => field.name === 'team')?.value), ...memberOf.map((team) => team.id)];
 }
 
 export interface ViewEdits {
-  /** Gives the new view's id, or null where it could not be stored. */
+  /** Returns the new view's id, or null if saving failed. */
   create: (view: Omit<SavedView, 'id' | 'teamName'>) => Promise<string | null>;
   change: (id: string, view: Omit<SavedView, 'id' | 'teamName'>) => Promise<boolean>;
   remove: (id: string) => Promise<boolean>;
@@ -112,9 +112,9 @@ export function useViewEdits(): ViewEdits {
     create: async (view) => {
       const set = Object.entries(viewFields(view)).filter(([, value]) => value !== '' && value !== null);
       try {
-        const made = await api.create(kindName, { id: newId(), fields: Object.fromEntries(set) });
+        const created = await api.create(kindName, { id: newId(), fields: Object.fromEntries(set) });
         await client.invalidateQueries({ queryKey: keys.listOf(kindName) });
-        return made.id;
+        return created.id;
       } catch (error) {
         toastError(error);
         return null;
@@ -126,7 +126,7 @@ export function useViewEdits(): ViewEdits {
         const wanted = viewFields(view);
         const changes = now.fields.flatMap((field) => {
           const next: FieldValue | undefined = wanted[field.name];
-          return next === undefined ? [] : changesOf(field, field, next);
+          return next === undefined ? [] : mutationsFor(field, field, next);
         });
         return await saveEdit(client, id, 'edit', changes);
       } catch (error) {

@@ -3,25 +3,28 @@ import { createStore } from '@/lib/store';
 import { type OpenedField, typeAhead } from './typeAhead';
 
 export interface Shortcut {
-  /** a key ("c", "Escape"), a chord ("mod+k") or a sequence ("g t"); mod is Ctrl, and Command on a Mac. "" is an action without a key, for the palette */
+  /**
+   * A key ("c", "Escape"), a chord ("mod+k") or a sequence ("g t"). `mod` is Ctrl, or Command on a Mac. "" lists the
+   * action in the command palette only.
+   */
   keys: string;
   label: string;
   group: 'everywhere' | 'list' | 'ticket' | 'go';
   run: () => void;
-  /** also while a text field has the focus; chords only */
+  /** Also active while a text field has the focus. For chords only. */
   whileTyping?: boolean;
-  /** the field that it opens, which gets what is typed before it is drawn */
+  /** The field that the shortcut opens. Keys typed before it renders are buffered for it. */
   opens?: OpenedField;
 }
 
-/** What can be pressed now, for the sheet; later entries win. */
+/** The active shortcuts, in layers. Later layers take precedence. */
 export const activeShortcuts = createStore<readonly { current: readonly Shortcut[] }[]>([]);
 
 const sequenceMs = 1200;
 let prefix = '';
 let prefixAt = 0;
 
-/** The name of a pressed key as shortcuts write it. */
+/** Formats a key event in the notation of `Shortcut.keys`. */
 export function chordOf(event: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey' | 'altKey' | 'shiftKey'>): string {
   const key = event.key.length === 1 ? event.key.toLowerCase() : event.key;
   const mod = event.ctrlKey || event.metaKey ? 'mod+' : '';
@@ -37,7 +40,7 @@ function isTyping(target: EventTarget | null): boolean {
   return target instanceof HTMLInputElement && !['checkbox', 'radio', 'button', 'submit'].includes(target.type);
 }
 
-/** What a person left in a text field when they last typed in it. */
+/** The value of each text field after the user last typed in it. */
 const lastTyped = new WeakMap<EventTarget, string>();
 document.addEventListener(
   'input',
@@ -48,14 +51,14 @@ document.addEventListener(
   true,
 );
 
-/** Whether a field is empty without a person having emptied it: it has nothing of its own to take back. */
+/** Whether a field is empty without the user having cleared it, so that it has no undo history of its own. */
 function isUntouched(target: EventTarget | null): boolean {
   if (!(target instanceof HTMLTextAreaElement || target instanceof HTMLInputElement)) return false;
   return target.value === '' && lastTyped.get(target) !== '';
 }
 
-/** Keys that a button, menu or option under the focus uses itself. */
-function isTaken(target: EventTarget | null, chord: string): boolean {
+/** Whether the focused button, menu or dialog handles the key itself. */
+function isHandledByTarget(target: EventTarget | null, chord: string): boolean {
   if (!(target instanceof HTMLElement)) return false;
   if (target.closest('[role="menu"], [role="listbox"], [role="dialog"]') !== null) return true;
   if (chord !== 'Enter' && chord !== ' ') return false;
@@ -76,7 +79,7 @@ export function handleKey(event: KeyboardEvent): void {
   const usable = all.filter((one) =>
     typing
       ? one.whileTyping === true && one.keys.includes('+')
-      : !isTaken(event.target, chord) || one.keys.includes('+'),
+      : !isHandledByTarget(event.target, chord) || one.keys.includes('+'),
   );
   const found =
     (sequence === '' ? undefined : usable.find((one) => one.keys === sequence)) ??
@@ -94,8 +97,9 @@ export function handleKey(event: KeyboardEvent): void {
 }
 
 /**
- * Makes shortcuts work while the component is on the screen. The list may be new on every render. Later ones go before earlier ones with the same keys;
- * below: all others go before these, because what frames a screen comes to the page after the screen in it.
+ * Registers shortcuts while the component is mounted; the list may be new on every render. Later registrations take
+ * precedence. A frame around a screen mounts after that screen, so it passes `below` to take the lowest precedence
+ * instead.
  */
 export function useShortcuts(list: readonly Shortcut[], below = false): void {
   const layer = useRef(list);

@@ -5,11 +5,11 @@ import { keys } from '@/bridge/keys';
 import { ApiError } from '@/bridge/http';
 import { field, problem, program, record } from '@test/world';
 import { draftsOf, readDraft, useDraft } from './drafts';
-import { saveEdit, showRecord } from './edits';
+import { saveEdit, updateCachedRecord } from './edits';
 import { pagesFor } from './pages';
 import { activeShortcuts, handleKey, type Shortcut, useShortcuts } from './shortcuts';
-import { describeError, dismissToast, leaveToasts, toast, toasts } from './toasts';
-import { popUndo, takeBack, undoStack } from './undo';
+import { describeError, dismissToast, dismissErrorsOnNavigation, toast, toasts } from './toasts';
+import { popUndo, applyUndo, undoStack } from './undo';
 
 afterEach(() => {
   vi.unstubAllGlobals();
@@ -126,7 +126,7 @@ describe('saveEdit', () => {
     const asked = program({ 'POST /records/r1/changes': changed, 'GET /records/r1': changed });
     await saveEdit(client, 'r1', 'edit', [set]);
     const entry = popUndo();
-    if (entry !== null) await takeBack(client, entry, showRecord);
+    if (entry !== null) await applyUndo(client, entry, updateCachedRecord);
     expect(asked.at(-1)?.body).toEqual({
       action: 'undo',
       changes: [{ op: 'set', field: 'title', value: 'old', seen: ['e2'] }],
@@ -250,9 +250,9 @@ describe('errors in the corner', () => {
     toasts.set([]);
     toast({ tone: 'bad', sentence: 'It could not be saved.' });
     toast({ tone: 'good', sentence: 'Saved.' });
-    leaveToasts();
+    dismissErrorsOnNavigation();
     expect(toasts.get().map((one) => one.sentence)).toEqual(['It could not be saved.', 'Saved.']);
-    leaveToasts(Date.now() + 5000);
+    dismissErrorsOnNavigation(Date.now() + 5000);
     expect(toasts.get().map((one) => one.sentence)).toEqual(['Saved.']);
     toasts.set([]);
   });

@@ -4,7 +4,7 @@ import type { SupplyView } from '@/bridge/api.gen';
 import type { Catalogue } from '@/lib/i18n';
 import { toast, toastError } from './toasts';
 
-/** Puts pieces into a store or takes some out, and says how many are left and when it is time to order. Gives whether it is stored. */
+/** Books stock in or out, and shows the remaining quantity or a low-stock warning. Returns whether it succeeded. */
 export async function bookSupply(
   client: QueryClient,
   t: Catalogue,

@@ -5,31 +5,31 @@ export interface Toast {
   id: number;
   since: number;
   tone: 'bad' | 'good' | 'idle';
-  /** empty means: the sentence for `code` from the catalogue */
+  /** When empty, the catalogue's message for `code` is shown. */
   sentence: string;
   code?: string;
   action?: { label: string; run: () => void };
-  /** a ticket that the sentence names: by its number, once it has one */
+  /** A ticket that the message names. `say` renders the message again once the ticket has its number. */
   ticket?: { id: string; say: (number: string) => string };
-  /** what its action takes back: once that is done, the notice has nothing more to say */
+  /** The undo entry that the action reverses. The toast is dismissed once that entry is undone. */
   undoes?: unknown;
-  /** beside the action */
+  /** A secondary action. */
   second?: { label: string; run: () => void };
 }
 
-/** What is shown in the corner, oldest first. */
+/** The visible toasts, oldest first. */
 export const toasts = createStore<readonly Toast[]>([]);
 
 const shownMs = 6000;
-const newsMs = 1000;
-const keptMax = 4;
+const graceMs = 1000;
+const toastsMax = 4;
 let last = 0;
 
 export function toast(entry: Omit<Toast, 'id' | 'since'>): void {
   const id = ++last;
   toasts.set((before) => {
-    const others = before.filter((one) => !saysTheSame(one, entry));
-    return [...others, { ...entry, id, since: Date.now() }].slice(-keptMax);
+    const others = before.filter((one) => !isDuplicate(one, entry));
+    return [...others, { ...entry, id, since: Date.now() }].slice(-toastsMax);
   });
   if (entry.tone !== 'bad')
     setTimeout(() => {
@@ -37,8 +37,7 @@ export function toast(entry: Omit<Toast, 'id' | 'since'>): void {
     }, shownMs);
 }
 
-/** Whether a sentence that is about to be shown stands there already: it is not stacked on itself. */
-function saysTheSame(one: Toast, entry: Omit<Toast, 'id' | 'since'>): boolean {
+function isDuplicate(one: Toast, entry: Omit<Toast, 'id' | 'since'>): boolean {
   return (
     one.sentence === entry.sentence &&
     one.code === entry.code &&
@@ -48,27 +47,29 @@ function saysTheSame(one: Toast, entry: Omit<Toast, 'id' | 'since'>): boolean {
   );
 }
 
-/** Shows what went wrong: the program's sentence and, small, its code. Errors stay until someone closes them or goes to another page. */
+/** Shows an error's message and code. It stays until the user closes it or navigates away. */
 export function toastError(error: unknown): void {
   const { sentence, code } = describeError(error);
   toast({ tone: 'bad', sentence, code });
 }
 
-/** Errors are about the page that people leave; one that comes up as they go is still news. */
-export function leaveToasts(now: number = Date.now()): void {
-  toasts.set((before) => before.filter((one) => one.tone !== 'bad' || now - one.since < newsMs));
+/**
+ * Dismisses the errors of the page being left, except those younger than `graceMs`, which the user has not read yet.
+ */
+export function dismissErrorsOnNavigation(now: number = Date.now()): void {
+  toasts.set((before) => before.filter((one) => one.tone !== 'bad' || now - one.since < graceMs));
 }
 
 export function dismissToast(id: number): void {
   toasts.set((before) => before.filter((one) => one.id !== id));
 }
 
-/** Takes away the notice that offered to take something back. */
-export function withdrawOffer(undone: unknown): void {
+/** Dismisses the toast that offered to undo this entry. */
+export function dismissUndoToast(undone: unknown): void {
   toasts.set((before) => before.filter((one) => one.undoes === undefined || one.undoes !== undone));
 }
 
-/** The sentence and the code of an error; an empty sentence means that the program gave none. */
+/** Returns an error's message and code. The message is empty when the program sent none. */
 export function describeError(error: unknown): { sentence: string; code: string } {
   if (error instanceof ApiError) return { sentence: error.sentence, code: error.code };
   return { sentence: '', code: error instanceof Error ? error.name : 'unknown' };

@@ -1,4 +1,4 @@
 import { createStore } from '@/lib/store';
 
-/** Where the tour stands, from 0; null while nobody takes it. */
-export const tourStop = createStore<number | null>(null);
+/** The tour's current step, from 0; null while it is not running. */
+export const tourStep = createStore<number | null>(null);

@@ -1,12 +1,12 @@
 import { describe, expect, it, vi } from 'vitest';
 import { field, mia, record } from '@test/world';
-import { afterEdits, doneOn, newest, wayBack } from './undo';
+import { afterEdits, describeEdit, trackEdit, planUndo } from './undo';
 
 const status = (value: string, seen: string) => field('status', { type: 'choice', rule: 'state', value, seen: [seen] });
 const reason = (value: string | null, seen: string) => field('hold_reason', { value, seen: [seen] });
 
 describe('the way back from an edit', () => {
-  const held = doneOn(
+  const held = describeEdit(
     record([status('on_hold', 'e2'), reason('Parts', 'e2')]),
     [{ op: 'transition', to: 'on_hold', from: 'new', with: { hold_reason: 'Parts' } }],
     [status('new', 'e1'), reason(null, 'e1')],
@@ -14,58 +14,62 @@ describe('the way back from an edit', () => {
 
   it('goes back the step and empties what came with it; doing it again brings both at once', () => {
     const now = [status('on_hold', 'e2'), reason('Parts', 'e2')];
-    const way = wayBack(held, now);
+    const way = planUndo(held, now);
     expect(way).toEqual({
       changes: [
         { op: 'transition', to: 'new', from: 'on_hold', with: {} },
         { op: 'set', field: 'hold_reason', value: null, seen: ['e2'] },
       ],
     });
-    const undone = doneOn(record([status('new', 'e3'), reason(null, 'e3')]), 'changes' in way ? way.changes : [], now);
-    expect(wayBack(undone, [status('new', 'e3'), reason(null, 'e3')])).toEqual({
+    const undone = describeEdit(
+      record([status('new', 'e3'), reason(null, 'e3')]),
+      'changes' in way ? way.changes : [],
+      now,
+    );
+    expect(planUndo(undone, [status('new', 'e3'), reason(null, 'e3')])).toEqual({
       changes: [{ op: 'transition', to: 'on_hold', from: 'new', with: { hold_reason: 'Parts' } }],
     });
   });
 
   it('brings back the reason of a hold that a resolution ended, and nothing that others emptied', () => {
     const assignee = (value: string | null, seen: string) => field('assignee', { type: 'ref', value, seen: [seen] });
-    const resolved = doneOn(
+    const resolved = describeEdit(
       record([status('resolved', 'e3'), reason('Parts', 'e2')]),
       [{ op: 'transition', to: 'resolved', from: 'on_hold', with: {} }],
       [status('on_hold', 'e2'), reason('Parts', 'e2'), assignee('p-ana', 'e1')],
     );
     const agreed = [status('resolved', 'e3'), reason(null, 'e3'), assignee(null, 'e4')];
-    expect(wayBack(resolved, agreed)).toEqual({
+    expect(planUndo(resolved, agreed)).toEqual({
       changes: [{ op: 'transition', to: 'on_hold', from: 'resolved', with: { hold_reason: 'Parts' } }],
     });
   });
 
   it('gives a ticket that was taken back to whoever had it', () => {
     const assignee = (value: string, seen: string) => field('assignee', { type: 'ref', value, seen: [seen] });
-    const taken = doneOn(
+    const taken = describeEdit(
       record([assignee('p-ana', 'e2')]),
       [{ op: 'claim', field: 'assignee', value: 'p-ana', expected: 'p-mia' }],
       [assignee('p-mia', 'e1')],
     );
-    expect(wayBack(taken, [assignee('p-ana', 'e2')])).toEqual({
+    expect(planUndo(taken, [assignee('p-ana', 'e2')])).toEqual({
       changes: [{ op: 'set', field: 'assignee', value: 'p-mia', seen: ['e2'] }],
     });
   });
 
   it('stops at a field that somebody else changed since', () => {
     const theirs = field('title', { value: 'VPN down in Lyon', by: mia });
-    const renamed = doneOn(
+    const renamed = describeEdit(
       record([field('title', { value: 'VPN down' })]),
       [{ op: 'set', field: 'title', value: 'VPN down', seen: [] }],
       [field('title', { value: 'VPN' })],
     );
-    expect(wayBack(renamed, [theirs])).toEqual({ since: theirs });
+    expect(planUndo(renamed, [theirs])).toEqual({ since: theirs });
   });
 });
 
 it('waits for an edit that is not answered yet, because that is the newest', async () => {
   const order: string[] = [];
-  const edit = newest(Promise.resolve().then(() => order.push('edit')));
+  const edit = trackEdit(Promise.resolve().then(() => order.push('edit')));
   afterEdits(() => order.push('undo'));
   await edit;
   await vi.waitFor(() => {

@@ -6,14 +6,14 @@ import { toBase64 } from '@/lib/base64';
 import { newId } from '@/lib/ids';
 import { createStore } from '@/lib/store';
 
-/** The most that one request may carry; the window cannot take more. */
+/** The largest chunk that the native window can send in one request. */
 const chunkBytes = 256 * 1024;
-/** How often a piece that came to the wrong place is followed by asking how much is there. */
-const turnsMax = 5;
+/** How many times an upload asks for the current offset after a chunk was refused for its offset. */
+const resyncsMax = 5;
 
-/** A file on its way to the program; going to another screen does not stop it. */
-export interface Sending {
-  /** also the id of what will be attached, so that trying again attaches it once */
+/** An attachment being uploaded. It continues when the user navigates away. */
+export interface PendingUpload {
+  /** Also the attachment's id, so that a retry creates no duplicate. */
   item: string;
   record: string;
   file: File;
@@ -21,31 +21,31 @@ export interface Sending {
   sent: number;
   error: unknown;
   stop: AbortController;
-  /** of a signature: who gives it, and what is signed */
+  /** For a signature: the signer and the signed statement. */
   signature?: { signer: string; signed: string };
 }
 
-/** The files on their way, oldest first. */
-export const sendings = createStore<readonly Sending[]>([]);
+/** The uploads in progress or failed, oldest first. */
+export const uploads = createStore<readonly PendingUpload[]>([]);
 
-function note(item: string, part: Partial<Sending>): void {
-  sendings.set((all) => all.map((one) => (one.item === item ? { ...one, ...part } : one)));
+function updateUpload(item: string, part: Partial<PendingUpload>): void {
+  uploads.set((all) => all.map((one) => (one.item === item ? { ...one, ...part } : one)));
 }
 
-function drop(item: string): void {
-  sendings.set((all) => all.filter((one) => one.item !== item));
+function removeUpload(item: string): void {
+  uploads.set((all) => all.filter((one) => one.item !== item));
 }
 
-/** Hands a file in and attaches it. Resolves to whether it is attached; why it is not stands in `sendings`. */
+/** Uploads a file and attaches it. Returns whether that succeeded; the error is in `uploads`. */
 export async function attachFile(
   client: QueryClient,
   record: string,
   file: File,
   name: string,
-  signature?: Sending['signature'],
+  signature?: PendingUpload['signature'],
 ): Promise<boolean> {
   const stop = new AbortController();
-  const one: Sending = {
+  const one: PendingUpload = {
     item: newId(),
     record,
     file,
@@ -55,33 +55,33 @@ export async function attachFile(
     stop,
     ...(signature && { signature }),
   };
-  sendings.set((all) => [...all, one]);
+  uploads.set((all) => [...all, one]);
   return send(client, one);
 }
 
-/** Goes on with a file that failed, from where it was. */
-export function retrySending(client: QueryClient, item: string): Promise<boolean> {
-  const one = sendings.get().find((each) => each.item === item);
+/** Resumes a failed upload. */
+export function retryUpload(client: QueryClient, item: string): Promise<boolean> {
+  const one = uploads.get().find((each) => each.item === item);
   if (one === undefined) return Promise.resolve(false);
-  note(item, { error: null });
+  updateUpload(item, { error: null });
   return send(client, { ...one, error: null });
 }
 
-/** Takes a file back that is not attached yet. */
-export function cancelSending(item: string): void {
-  const one = sendings.get().find((each) => each.item === item);
+/** Cancels an upload that is not attached yet. */
+export function cancelUpload(item: string): void {
+  const one = uploads.get().find((each) => each.item === item);
   one?.stop.abort();
-  drop(item);
-  // What was handed in goes by itself after a week where this does not arrive.
+  removeUpload(item);
+  // If this request fails, the program deletes the partial upload after a week.
   if (one !== undefined) api.cancelUpload(one.record, item).catch(() => undefined);
 }
 
-async function send(client: QueryClient, one: Sending): Promise<boolean> {
+async function send(client: QueryClient, one: PendingUpload): Promise<boolean> {
   const { item, record, file, stop } = one;
   try {
-    await hand(one);
+    await uploadChunks(one);
     if (stop.signal.aborted) return false;
-    const sha256 = await sumOf(file);
+    const sha256 = await checksumOf(file);
     if (stop.signal.aborted) return false;
     const all = await api.attach(record, item, {
       name: one.name,
@@ -91,41 +91,41 @@ async function send(client: QueryClient, one: Sending): Promise<boolean> {
       ...one.signature,
     });
     client.setQueryData(keys.attachments(record), all);
-    drop(item);
+    removeUpload(item);
     return true;
   } catch (error) {
-    if (!stop.signal.aborted) note(item, { error });
+    if (!stop.signal.aborted) updateUpload(item, { error });
     return false;
   }
 }
 
-/** Files up to this size are summed up: the browser can only do so with all of a file in memory. */
-const summedBytes = 64 * 1024 * 1024;
+/** The largest file that gets a checksum. The browser must hold the whole file in memory to hash it. */
+const checksumBytesMax = 64 * 1024 * 1024;
 
 /**
- * The SHA-256 of a file as it is now, so that one that changed while it was handed in is refused; '' for a large one, or where the page may not compute it. The program sums up what it
- * got in any case, and that is what other devices verify.
+ * Returns the file's current SHA-256, so that the program refuses a file that changed during the upload; '' for a large
+ * file or without Web Crypto. The program always hashes what it received, and other devices verify that hash.
  */
-async function sumOf(file: File): Promise<string> {
-  // The types promise it everywhere; a page that does not come from a secure origin has none.
+async function checksumOf(file: File): Promise<string> {
+  // Despite its type, `subtle` is missing outside a secure context.
   const { subtle } = globalThis.crypto as { subtle?: SubtleCrypto };
-  if (subtle === undefined || file.size > summedBytes) return '';
+  if (subtle === undefined || file.size > checksumBytesMax) return '';
   const sum = await subtle.digest('SHA-256', new Uint8Array(await file.arrayBuffer()));
   return [...new Uint8Array(sum)].map((byte) => byte.toString(16).padStart(2, '0')).join('');
 }
 
-async function hand({ item, record, file, name, stop }: Sending): Promise<void> {
-  const ask = () => api.beginUpload(record, item, { name, size: file.size, media: file.type });
-  let { received, attached } = await ask();
-  for (let turns = 0; !attached && received < file.size && !stop.signal.aborted;) {
-    note(item, { sent: received });
+async function uploadChunks({ item, record, file, name, stop }: PendingUpload): Promise<void> {
+  const begin = () => api.beginUpload(record, item, { name, size: file.size, media: file.type });
+  let { received, attached } = await begin();
+  for (let resyncs = 0; !attached && received < file.size && !stop.signal.aborted;) {
+    updateUpload(item, { sent: received });
     const part = await file.slice(received, received + chunkBytes).arrayBuffer();
     try {
       ({ received } = await api.uploadBytes(record, item, received, toBase64(new Uint8Array(part))));
     } catch (error) {
-      if (!(error instanceof ApiError) || error.status !== 409 || ++turns > turnsMax) throw error;
-      ({ received, attached } = await ask());
+      if (!(error instanceof ApiError) || error.status !== 409 || ++resyncs > resyncsMax) throw error;
+      ({ received, attached } = await begin());
     }
   }
-  note(item, { sent: file.size });
+  updateUpload(item, { sent: file.size });
 }

@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import { restoreZoom, scaledMedia, zoomBy, zoomed, zoomShortcuts } from './zoom';
+import { restoreZoom, scaledMedia, zoomBy, nextZoom, zoomShortcuts } from './zoom';
 
 afterEach(() => {
   zoomBy('reset');
@@ -8,11 +8,11 @@ afterEach(() => {
 });
 
 it('goes by the steps of browsers and ends at the last', () => {
-  expect(zoomed(100, 'in')).toBe(110);
-  expect(zoomed(100, 'out')).toBe(90);
-  expect(zoomed(300, 'in')).toBe(300);
-  expect(zoomed(50, 'out')).toBe(50);
-  expect(zoomed(175, 'reset')).toBe(100);
+  expect(nextZoom(100, 'in')).toBe(110);
+  expect(nextZoom(100, 'out')).toBe(90);
+  expect(nextZoom(300, 'in')).toBe(300);
+  expect(nextZoom(50, 'out')).toBe(50);
+  expect(nextZoom(175, 'reset')).toBe(100);
 });
 
 it('has a narrow layout where a browser would have one', () => {

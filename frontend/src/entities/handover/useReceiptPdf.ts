@@ -7,5 +7,5 @@ import { savePaper } from '@/records/pdf/savePdf';
 export function useReceiptPaper(): (receipt: { id: string; title: string }) => Promise<void> {
   const t = useText();
   const language = useLanguage();
-  return ({ id, title }) => savePaper(t, title, api.receiptAddress(id, readerOf(t, language)));
+  return ({ id, title }) => savePaper(t, title, api.receiptUrl(id, readerOf(t, language)));
 }

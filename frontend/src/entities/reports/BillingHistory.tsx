@@ -1,6 +1,6 @@
 import { Button, Stack } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
-import { figureQueries } from '@/bridge/figures';
+import { reportQueries } from '@/bridge/reports';
 import { fieldLabel } from '@/lib/i18n';
 import { namedDay } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
@@ -13,7 +13,7 @@ export function BillingHistory({ record, edits }: SectionProps) {
   const t = useText();
   const words = t.figures.billing;
   const language = useLanguage();
-  const inputs = useQuery(figureQueries.billingHistory(record.id, language)).data?.inputs ?? [];
+  const inputs = useQuery(reportQueries.billingHistory(record.id, language)).data?.inputs ?? [];
   const dated = inputs.filter(({ versions }) => versions.some(({ from }) => from !== ''));
   if (dated.length === 0) return null;
   return (

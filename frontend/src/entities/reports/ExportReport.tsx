@@ -1,6 +1,6 @@
 import { Button, Menu } from '@mantine/core';
 import { IconTableExport } from '@tabler/icons-react';
-import { saveAnswers } from '@/bridge/window';
+import { saveDownloads } from '@/bridge/window';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 
@@ -12,7 +12,7 @@ export function SaveFigures({ title, address }: { title: string; address: (forma
   const t = useText();
   const save = (format: Format) => {
     const name = `${title.replaceAll('/', '-')}.${format}`;
-    saveAnswers({ title: t.records.saveTable, name, kind: t.records.tableFormats[format], extensions: [format] }, [
+    saveDownloads({ title: t.records.saveTable, name, kind: t.records.tableFormats[format], extensions: [format] }, [
       address(format),
     ])
       .then((where) => {

@@ -3,7 +3,7 @@ import { useMutation, useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { api } from '@/bridge/api';
 import type { Proposal } from '@/bridge/api.gen';
-import { figureQueries } from '@/bridge/figures';
+import { reportQueries } from '@/bridge/reports';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import shared from '@/ui/area.module.css';
@@ -11,13 +11,13 @@ import { mayCreate, useKind, usePathOf } from '@/records/kinds';
 import classes from './reports.module.css';
 
 /** Records that the program suggests, each with its reason. */
-export function Proposed({ kind, route }: { kind: string; route: Parameters<typeof figureQueries.proposals>[0] }) {
+export function Proposed({ kind, route }: { kind: string; route: Parameters<typeof reportQueries.proposals>[0] }) {
   const t = useText();
   const language = useLanguage();
   const navigate = useNavigate();
   const pathOf = usePathOf();
   const may = mayCreate(useKind(kind));
-  const proposals = useQuery(figureQueries.proposals(route, language)).data?.proposals ?? [];
+  const proposals = useQuery(reportQueries.proposals(route, language)).data?.proposals ?? [];
   const taking = useMutation({
     mutationFn: ({ id, fields }: Proposal) => api.create(kind, { id, fields }),
     onSuccess: (made) => navigate({ to: pathOf(made) }),

@@ -4,7 +4,7 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { saveEdit } from '@/state/edits';
 import { useText } from '@/state/language';
-import { useMyself } from '@/state/queries';
+import { useMyself } from '@/state/metadata';
 import { toast } from '@/state/toasts';
 import { Ago } from '@/ui/RelativeTime';
 import classes from './ShiftNotes.module.css';

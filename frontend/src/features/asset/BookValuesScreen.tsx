@@ -75,7 +75,7 @@ export function ValuesScreen({ search, setSearch }: ScreenProps) {
           <SaveFigures
             title={`${c.values} ${shown.year}`}
             address={(format) =>
-              api.assetValuesAddress({
+              api.assetValuesExportUrl({
                 year: shown.begins,
                 format,
                 zone: siteZone(),

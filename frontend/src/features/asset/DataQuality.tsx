@@ -7,7 +7,7 @@ import type { Mutation } from '@/bridge/types';
 import { queries } from '@/bridge/queries';
 import { dayText } from '@/lib/time';
 import { dayMeant } from '@/lib/dateOnly';
-import { changeMany } from '@/state/bulk';
+import { bulkEdit } from '@/state/bulk';
 import { useLanguage, useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { HandOverButton } from '@/entities/handover/HandoverButton';
@@ -21,7 +21,7 @@ import { MergeButton } from './MergeButton';
 /** The way from the list of assets to those that something is wrong with, where there are any. */
 export function ToTidy() {
   const t = useText();
-  const { data } = useQuery(queries.untidy());
+  const { data } = useQuery(queries.assetIssues());
   if (data === undefined || data.total === 0) return null;
   return (
     <Link to="/assets/tidy" className="muted">
@@ -35,7 +35,7 @@ const kinds = ['duplicate', 'retired', 'left', 'warranty'] as const;
 /** What is wrong with assets, each with what puts it right. */
 export function TidyScreen() {
   const t = useText();
-  const query = useQuery(queries.untidy());
+  const query = useQuery(queries.assetIssues());
   return (
     <Page title={t.stock.tidy} count={query.data?.total} narrow>
       <Loaded query={query}>
@@ -90,7 +90,7 @@ function Fix({ one: { what, asset, other } }: { one: Untidy }) {
   if (what === 'left') return <HandOverButton direction="back" devices={[asset]} person={other} />;
   const fix = async () => {
     try {
-      const { reasons } = await changeMany(client, { records: [asset.id] }, { action: 'edit', changes: fixes[what] });
+      const { reasons } = await bulkEdit(client, { records: [asset.id] }, { action: 'edit', changes: fixes[what] });
       for (const { code, sentence } of reasons) toast({ tone: 'bad', sentence, code });
       if (reasons.length === 0) toastDone(t, `${t.stock.done}: ${asset.title}`, undo);
     } catch (error) {

@@ -52,7 +52,7 @@ function Choice({ meant, close }: { meant: MarkedProps['meant']; close: () => vo
     await savePaper(
       t,
       t.stock.labels.replace(/\s?…$/, ''),
-      api.labelsAddress({ ...readerOf(t, language), ...which, sheet, first }),
+      api.labelsUrl({ ...readerOf(t, language), ...which, sheet, first }),
     );
     close();
   };

@@ -9,7 +9,7 @@ import { queries } from '@/bridge/queries';
 import { newId } from '@/lib/ids';
 import { useDraft } from '@/state/drafts';
 import { useText } from '@/state/language';
-import { useMeta, useMyself } from '@/state/queries';
+import { useMeta, useMyself } from '@/state/metadata';
 import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
 import { FieldInput } from '@/records/fields/FieldInput';

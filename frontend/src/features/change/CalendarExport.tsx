@@ -1,7 +1,7 @@
 import { Button, Code, Stack } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { api } from '@/bridge/api';
-import { saveAnswers } from '@/bridge/window';
+import { saveDownloads } from '@/bridge/window';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
@@ -14,7 +14,7 @@ export function ToCalendar() {
   const [opened, { open, close }] = useDisclosure();
   const save = async () => {
     const question = { title: t.changes.saveCalendar, name: 'changes.ics', kind: 'iCalendar', extensions: ['ics'] };
-    const where = await saveAnswers(question, [api.changeCalendarAddress()]);
+    const where = await saveDownloads(question, [api.changeCalendarUrl()]);
     if (where !== null) toast({ tone: 'good', sentence: t.exchange.exported(where) });
     close();
   };

@@ -10,7 +10,7 @@ import { Causes } from '@/records/page/Causes';
 export function Aftermath({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
-  const { data } = useQuery(queries.aftermath(record.id));
+  const { data } = useQuery(queries.changeOutcome(record.id));
   if (data === undefined) return null;
   return (
     <>

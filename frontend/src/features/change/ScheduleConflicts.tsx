@@ -3,7 +3,7 @@ import { IconAlertTriangle } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { dateOrTime } from '@/lib/time';
-import { changesOf } from '@/state/changes';
+import { mutationsFor } from '@/state/mutations';
 import { useLanguage, useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
 import { ClashLine } from './ConflictLine';
@@ -13,7 +13,7 @@ import classes from './change.module.css';
 export function Clashes({ record, edits }: SectionProps) {
   const t = useText();
   const language = useLanguage();
-  const { data } = useQuery(queries.clashes(record.id));
+  const { data } = useQuery(queries.scheduleConflicts(record.id));
   if (data === undefined || data.clashes.length === 0) return null;
   const { clashes, free } = data;
   const field = (name: string) => record.fields.find((one) => one.name === name);
@@ -22,7 +22,7 @@ export function Clashes({ record, edits }: SectionProps) {
     if (free === null || start === undefined || end === undefined) return;
     const length = Date.parse(String(end.value)) - Date.parse(String(start.value));
     const until = new Date(Date.parse(free) + length).toISOString();
-    await edits.save('edit', [...changesOf(start, start, free), ...changesOf(end, end, until)]);
+    await edits.save('edit', [...mutationsFor(start, start, free), ...mutationsFor(end, end, until)]);
   };
   return (
     <section className={classes.clashes} aria-label={t.changes.clashes}>

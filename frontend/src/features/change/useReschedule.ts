@@ -3,7 +3,7 @@ import { type DOMAttributes, type SyntheticEvent, useRef, useState } from 'react
 import { api } from '@/bridge/api';
 import type { ClashView, ScheduleRow, ScheduledChange } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
-import { changesOf } from '@/state/changes';
+import { mutationsFor } from '@/state/mutations';
 import { saveEdit } from '@/state/edits';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
@@ -47,7 +47,7 @@ export function useMoving(rows: readonly ScheduleRow[], length: number, step: nu
   const look = async (id: string, planned: { start: string; end: string }) => {
     if (looked.current === id + planned.start) return;
     looked.current = id + planned.start;
-    const { clashes } = await api.clashes(id, undefined, planned);
+    const { clashes } = await api.scheduleConflicts(id, undefined, planned);
     if (looked.current === id + planned.start) setLanding({ start: planned.start, clashes });
   };
   const save = async (id: string, by: number) => {
@@ -56,8 +56,8 @@ export function useMoving(rows: readonly ScheduleRow[], length: number, step: nu
     if (typeof start?.value !== 'string' || typeof end?.value !== 'string' || Math.round(by / step) === 0) return;
     const planned = movedBy({ start: start.value, end: end.value }, by, step);
     await saveEdit(client, id, 'edit', [
-      ...changesOf(start, start, planned.start),
-      ...changesOf(end, end, planned.end),
+      ...mutationsFor(start, start, planned.start),
+      ...mutationsFor(end, end, planned.end),
     ]);
     toastDone(t, t.changes.moved(title), undo);
     await look(id, planned);

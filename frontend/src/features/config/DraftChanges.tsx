@@ -7,7 +7,7 @@ import type { ConfigStatus, Publication } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { useDraftText } from '@/state/drafts';
 import { useText } from '@/state/language';
-import { useMay } from '@/state/queries';
+import { useMay } from '@/state/metadata';
 import { toastError } from '@/state/toasts';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import { Empty } from '@/ui/states';

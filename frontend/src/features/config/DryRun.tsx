@@ -12,7 +12,10 @@ import classes from './sla.module.css';
 export function Rehearsal({ path, text, wrong }: { path: string; text: string; wrong: boolean }) {
   const t = useText();
   const pathOf = usePathOf();
-  const run = useMutation({ mutationFn: (all: boolean) => api.rehearse({ path, text, all }), onError: toastError });
+  const run = useMutation({
+    mutationFn: (all: boolean) => api.dryRunAutomation({ path, text, all }),
+    onError: toastError,
+  });
   const seen = run.data;
   return (
     <section className={classes.section} aria-label={t.automation.rehearsal}>

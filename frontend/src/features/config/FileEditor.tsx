@@ -50,7 +50,7 @@ interface FileEditorProps {
 /** One file of the draft. What is typed stays on this device until it is saved. */
 export function FileEditor(props: FileEditorProps) {
   const query = useQuery({ ...queries.configFile(props.path), enabled: props.exists });
-  const shape = useQuery(queries.configShape(props.path));
+  const shape = useQuery(queries.configOutline(props.path));
   if (props.exists) return <Loaded query={query}>{(file) => <Editor {...props} file={file} begin="" />}</Loaded>;
   return (
     <Loaded query={shape}>
@@ -88,7 +88,7 @@ function useSaving(path: string, after: () => void) {
 /** What a file may contain, also one that is yet to be written. */
 function FileShape({ path }: { path: string }) {
   const t = useText();
-  const { data } = useQuery(queries.configShape(path));
+  const { data } = useQuery(queries.configOutline(path));
   if (data === undefined || data.means === '') return null;
   return (
     <details className={classes.schema}>

@@ -2,7 +2,7 @@ import { Button, Checkbox, Select } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { useLanguage, useText } from '@/state/language';
-import { choicesOf, useMeta } from '@/state/queries';
+import { choicesOf, useMeta } from '@/state/metadata';
 import {
   type ChangeValue,
   groupsOf,

@@ -66,7 +66,7 @@ export function Runbooks({ shown, choose, edit }: RunbooksProps) {
                   variant="default"
                   size="compact-sm"
                   onClick={() =>
-                    void savePaper(t, open.title, api.runbookAddress({ ...readerOf(t, language), path: open.path }))
+                    void savePaper(t, open.title, api.runbookPdfUrl({ ...readerOf(t, language), path: open.path }))
                   }
                 >
                   {t.papers.save}

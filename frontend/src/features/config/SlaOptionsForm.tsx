@@ -3,7 +3,7 @@ import { IconX } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { useLanguage, useText } from '@/state/language';
-import { choicesOf, useMeta } from '@/state/queries';
+import { choicesOf, useMeta } from '@/state/metadata';
 import {
   type ChangeValue,
   groupsOf,

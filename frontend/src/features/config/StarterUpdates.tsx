@@ -9,9 +9,9 @@ import { toastError } from '@/state/toasts';
 export function StarterNews() {
   const t = useText();
   const client = useQueryClient();
-  const { data } = useQuery({ queryKey: keys.starterNews, queryFn: ({ signal }) => api.starterNews(signal) });
+  const { data } = useQuery({ queryKey: keys.starterUpdates, queryFn: ({ signal }) => api.starterUpdates(signal) });
   const take = useMutation({
-    mutationFn: api.takeStarterNews,
+    mutationFn: api.applyStarterUpdates,
     onSuccess: () => client.invalidateQueries({ queryKey: keys.configAll }),
     onError: toastError,
   });

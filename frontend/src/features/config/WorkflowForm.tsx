@@ -4,7 +4,7 @@ import { useState } from 'react';
 import type { KindDetail } from '@/bridge/api.gen';
 import { fieldLabel } from '@/lib/i18n';
 import { useText } from '@/state/language';
-import { choicesOf, useMeta } from '@/state/queries';
+import { choicesOf, useMeta } from '@/state/metadata';
 import { useKind } from '@/records/kinds';
 import { StatusMark } from '@/ui/badges';
 import classes from './editors.module.css';

@@ -7,7 +7,7 @@ import { keys } from '@/bridge/keys';
 import { exactTime } from '@/lib/time';
 import { siteZone } from '@/lib/zone';
 import { useLanguage, useText } from '@/state/language';
-import { useMeta } from '@/state/queries';
+import { useMeta } from '@/state/metadata';
 import { toast, toastError } from '@/state/toasts';
 import { ContinuityPage } from '@/entities/continuity/ContinuityNav';
 import { savePaper } from '@/records/pdf/savePdf';
@@ -37,7 +37,7 @@ function OrderForm({ kept: { written, trouble, ...kept } }: { kept: PackOrder })
     setChanged({ ...changed, ...more });
   };
   const placing = useMutation({
-    mutationFn: () => continuityApi.orderPack({ ...order, language, zone: siteZone() }),
+    mutationFn: () => continuityApi.savePackSettings({ ...order, language, zone: siteZone() }),
     onSuccess: async () => {
       await client.invalidateQueries({ queryKey: keys.searches });
       setChanged({});
@@ -81,9 +81,7 @@ function OrderForm({ kept: { written, trouble, ...kept } }: { kept: PackOrder })
         />
       </Group>
       <Group gap="xs" mb="md">
-        <Button onClick={() => void savePaper(t, name, continuityFiles.packPaper(language, order))}>
-          {words.paper}
-        </Button>
+        <Button onClick={() => void savePaper(t, name, continuityFiles.packPdf(language, order))}>{words.paper}</Button>
         <Button
           variant="default"
           disabled={lockUnsaved}

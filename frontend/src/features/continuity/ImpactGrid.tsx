@@ -1,7 +1,7 @@
 import { amountText } from '@/lib/money';
-import { changesOf } from '@/state/changes';
+import { mutationsFor } from '@/state/mutations';
 import { useLanguage, useText } from '@/state/language';
-import { choicesOf, useMeta } from '@/state/queries';
+import { choicesOf, useMeta } from '@/state/metadata';
 import type { SectionProps } from '@/records/feature';
 import { Property } from '@/records/fields/Property';
 import { FigureTable } from '@/entities/reports/MetricTable';
@@ -37,7 +37,7 @@ export function HarmGrid({ record, edits }: SectionProps) {
     );
     const changes = onsetNames.flatMap((name) => {
       const field = fieldNamed(record, `${harm}_${name}`);
-      return field === undefined ? [] : changesOf(field, field, next[name] === Infinity ? null : String(next[name]));
+      return field === undefined ? [] : mutationsFor(field, field, next[name] === Infinity ? null : String(next[name]));
     });
     void edits.save('edit', changes);
   };

@@ -52,7 +52,7 @@ function Running() {
   const t = useText();
   const language = useLanguage();
   const now = useNow();
-  const { events = [], majors = [] } = useQuery(continuityQueries.now()).data ?? {};
+  const { events = [], majors = [] } = useQuery(continuityQueries.active()).data ?? {};
   if (events.length + majors.length === 0) return null;
   return (
     <Section title={t.continuity.running}>

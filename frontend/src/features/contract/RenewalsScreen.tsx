@@ -27,7 +27,7 @@ export function EndingsScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
   const asked = search['days'];
   const days = spans.find((span) => span === asked) ?? usual;
-  const query = useQuery(queries.endings(Number(days)));
+  const query = useQuery(queries.expirations(Number(days)));
   const c = t.contracts;
   const headings = [c.what, c.number, c.name, c.lastDay, c.noticeUntil, c.owner, c.cost];
   const words = [`Contract=${c.sort.contract}`, `Licence=${c.sort.licence}`];
@@ -51,7 +51,9 @@ export function EndingsScreen({ search, setSearch }: ScreenProps) {
           />
           <SaveFigures
             title={c.endsSoon}
-            address={(format) => api.endingsAddress({ days: Number(days), format, zone: siteZone(), headings, words })}
+            address={(format) =>
+              api.expirationsExportUrl({ days: Number(days), format, zone: siteZone(), headings, words })
+            }
           />
         </div>
       }

@@ -11,9 +11,9 @@ import { amountText } from '@/lib/money';
 import { namedDay } from '@/lib/time';
 import { siteZone } from '@/lib/zone';
 import { dayOf } from '@/lib/days';
-import { showRecord } from '@/state/edits';
+import { updateCachedRecord } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
-import { useMay } from '@/state/queries';
+import { useMay } from '@/state/metadata';
 import { toastError } from '@/state/toasts';
 import type { SectionProps } from '@/records/feature';
 import { type Figure, Figures } from '@/entities/reports/MetricSummary';
@@ -44,7 +44,7 @@ export function Terms({ record, edits }: SectionProps) {
     setBusy(true);
     try {
       const next = await api.renewContract(record.id, siteZone());
-      showRecord(client, next);
+      updateCachedRecord(client, next);
       await navigate({ to: pathOf(next) });
     } catch (error) {
       toastError(error);

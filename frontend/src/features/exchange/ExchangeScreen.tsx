@@ -8,9 +8,9 @@ import { saveText } from '@/bridge/window';
 import { fileShare, fileSize } from '@/lib/fileSize';
 import { useStore } from '@/lib/store';
 import { dayOf } from '@/lib/days';
-import { beginImport, currentImport, rememberImport, type Sending, sending } from '@/state/imports';
+import { beginImport, currentImport, rememberImport, type ImportUpload, importUpload } from '@/state/imports';
 import { useLanguage, useText } from '@/state/language';
-import { useMay } from '@/state/queries';
+import { useMay } from '@/state/metadata';
 import { toast, toastError } from '@/state/toasts';
 import { useImportedKinds } from '@/records/kinds';
 import { Page, Section } from '@/ui/page';
@@ -40,7 +40,7 @@ export function ExchangeScreen() {
 
 function Import() {
   const job = useStore(currentImport);
-  const now = useStore(sending);
+  const now = useStore(importUpload);
   if (now !== null) return <SendingLine now={now} />;
   return job === '' ? (
     <ChooseFile />
@@ -55,7 +55,7 @@ function Import() {
   );
 }
 
-export function SendingLine({ now }: { now: Sending }) {
+export function SendingLine({ now }: { now: ImportUpload }) {
   const t = useText();
   const language = useLanguage();
   const figures = t.exchange.share(...fileShare(now.sent, now.total, language));

@@ -10,7 +10,7 @@ import { keys } from '@/bridge/keys';
 import { useDraftText } from '@/state/drafts';
 import { isBusy } from '@/state/imports';
 import { useText } from '@/state/language';
-import { useMeta } from '@/state/queries';
+import { useMeta } from '@/state/metadata';
 import { toast, toastError } from '@/state/toasts';
 import { Mark } from '@/ui/badges';
 import { Loaded } from '@/ui/states';

@@ -4,7 +4,7 @@ import type { ImportTable } from '@/bridge/api.gen';
 import type { ImportCorrections } from '@/bridge/types';
 import { fieldLabel } from '@/lib/i18n';
 import { useLanguage, useText } from '@/state/language';
-import { useMeta } from '@/state/queries';
+import { useMeta } from '@/state/metadata';
 import { useImportedKinds } from '@/records/kinds';
 import classes from './exchange.module.css';
 import { KindQuestion } from './KindQuestion';

@@ -47,7 +47,7 @@ function Places({ found, onRemoved }: { found: PersonalData; onRemoved: (count: 
   // Their own record goes last: after a failure halfway, it still says what to look for.
   const { mutate: remove, isPending } = useMutation({
     mutationFn: () =>
-      governanceApi.remove(
+      governanceApi.erase(
         removable
           .filter((place) => marked.includes(place))
           .reverse()
@@ -115,7 +115,7 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
   const language = useLanguage();
   const person = wordOf(search['person']);
-  const name = useQuery({ ...queries.plain(person), enabled: person !== '' }).data?.title;
+  const name = useQuery({ ...queries.basicRecord(person), enabled: person !== '' }).data?.title;
   const [typed, setTyped] = useState('');
   const [removed, setRemoved] = useState<number>();
   const also = typed.split(';').filter((one) => one.trim() !== '');
@@ -124,7 +124,7 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
     mutate,
     reset,
     isPending,
-  } = useMutation({ mutationFn: () => governanceApi.find(person, also, language), onError: toastError });
+  } = useMutation({ mutationFn: () => governanceApi.findPersonalData(person, also, language), onError: toastError });
   const ready = person !== '' || also.length > 0;
   const find = () => {
     setRemoved(undefined);

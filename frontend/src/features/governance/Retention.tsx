@@ -26,7 +26,7 @@ function Run({ rule }: { rule: string }) {
   const stopping = useRef<AbortController>(null);
   const stop = () => stopping.current?.abort();
   useEffect(() => () => stopping.current?.abort(), []);
-  const trying = useMutation({ mutationFn: governanceApi.dryRun, onSuccess: setRun, onError: toastError });
+  const trying = useMutation({ mutationFn: governanceApi.dryRunRetentionRule, onSuccess: setRun, onError: toastError });
   const removing = useMutation({
     mutationFn: (first: DryRun) => {
       stopping.current = new AbortController();

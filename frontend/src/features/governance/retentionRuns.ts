@@ -25,9 +25,9 @@ async function untilAgreed(signal: AbortSignal): Promise<void> {
 export async function inRounds({ rule, language, first, signal, onRound }: Rounds): Promise<void> {
   for (let run = first, allowed = first.total; !signal.aborted && allowed > 0 && run.total > 0;) {
     const records = run.records.slice(0, allowed).map(({ id }) => id);
-    const { removed } = await governanceApi.run(rule, records, language);
+    const { removed } = await governanceApi.runRetentionRule(rule, records, language);
     await untilAgreed(signal);
-    const left = await governanceApi.dryRun(rule);
+    const left = await governanceApi.dryRunRetentionRule(rule);
     onRound(removed, left);
     allowed = left.total < run.total ? allowed - records.length : 0;
     run = left;

@@ -10,7 +10,7 @@ import { clockTime, parseInstant } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
-import { attachFile, cancelSending, sendings } from '@/state/uploads';
+import { attachFile, cancelUpload, uploads } from '@/state/uploads';
 import { Ago } from '@/ui/RelativeTime';
 import { Dialog } from '@/ui/Dialog';
 import { drawnName, type Pad, SignaturePad } from '@/ui/inputs/SignaturePad';
@@ -53,10 +53,10 @@ function Sheet({ visits: now, close }: { visits: JobVisits; close: () => void })
       close();
       return;
     }
-    const failed = sendings.get().find((one) => one.record === id && one.signature !== undefined);
+    const failed = uploads.get().find((one) => one.record === id && one.signature !== undefined);
     if (failed !== undefined) {
       toastError(failed.error);
-      cancelSending(failed.item);
+      cancelUpload(failed.item);
     }
     setBusy(false);
   };
@@ -132,7 +132,7 @@ export function Signatures({ visits }: { visits: JobVisits }) {
   return visits.signatures.map((one) => (
     <figure key={one.item} className={classes.signature}>
       {files.some(({ item, state }) => item === one.item && state === 'here') && (
-        <img src={api.contentAddress(visits.job.id, one.item)} alt={t.visits.signedBy(one.signer)} />
+        <img src={api.attachmentUrl(visits.job.id, one.item)} alt={t.visits.signedBy(one.signer)} />
       )}
       <figcaption className="muted">
         {t.visits.signedBy(one.signer)} · <Ago at={one.at} />

@@ -58,7 +58,7 @@ function Shown({ visits }: { visits: JobVisits }) {
   };
   const saveReport = () => {
     const name = `${numberOf(job)} ${job.title}`;
-    void savePaper(t, name, api.reportAddress(job.id, readerOf(t, language)));
+    void savePaper(t, name, api.visitReportUrl(job.id, readerOf(t, language)));
   };
   const description = detail?.html['description'] ?? '';
   return (

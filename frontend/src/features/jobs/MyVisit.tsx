@@ -5,7 +5,7 @@ import { type FormEvent, useState } from 'react';
 import type { FieldView, RecordDetail, SupplyView, VisitView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { formatNumber, parseNumber } from '@/lib/numbers';
-import { asList } from '@/state/changes';
+import { asList } from '@/state/mutations';
 import { useRecordEdits } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
 import { bookSupply } from '@/state/supplies';

@@ -6,7 +6,7 @@ import { api } from '@/bridge/api';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
-import { attachFile, sendings } from '@/state/uploads';
+import { attachFile, uploads } from '@/state/uploads';
 import { Section } from '@/ui/page';
 import classes from './jobs.module.css';
 
@@ -19,7 +19,7 @@ export function Photos({ id }: { id: string }) {
   const photos = (data?.attachments ?? []).filter((one) => one.picture && one.signer === undefined);
   const take = async (files: readonly File[]) => {
     const taken = await Promise.all(files.map((file) => attachFile(client, id, file, file.name)));
-    const failed = sendings.get().find((one) => one.record === id && one.error !== null);
+    const failed = uploads.get().find((one) => one.record === id && one.error !== null);
     if (taken.includes(false) && failed !== undefined) toastError(failed.error);
   };
   return (
@@ -28,7 +28,7 @@ export function Photos({ id }: { id: string }) {
         {photos.map((one) => (
           <li key={one.item}>
             {one.state === 'here' ? (
-              <img src={api.contentAddress(id, one.item)} alt={one.name} loading="lazy" />
+              <img src={api.attachmentUrl(id, one.item)} alt={one.name} loading="lazy" />
             ) : (
               <span className="faint">{one.name}</span>
             )}

@@ -4,7 +4,7 @@ import { useState } from 'react';
 import type { ArticleView, RemarkView } from '@/bridge/api.gen';
 import { type RecordEdits, useRecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
-import { useMay } from '@/state/queries';
+import { useMay } from '@/state/metadata';
 import { toast } from '@/state/toasts';
 import { Ago } from '@/ui/RelativeTime';
 import { fieldNamed } from '@/records/page/RecordPage';

@@ -3,7 +3,7 @@ import type { ArticleView } from '@/bridge/api.gen';
 import { useNow } from '@/state/clock';
 import { useRecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
-import { useMay } from '@/state/queries';
+import { useMay } from '@/state/metadata';
 import { toast } from '@/state/toasts';
 import { fieldNamed } from '@/records/page/RecordPage';
 import classes from './knowledge.module.css';

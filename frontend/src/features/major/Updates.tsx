@@ -20,7 +20,7 @@ export function UpdateForm({ id, tickets, announced }: { id: string; tickets: nu
   const [to, setTo] = useState(['callers', 'public']);
   const telling = useMutation({
     mutationFn: () =>
-      continuityApi.tell(id, {
+      continuityApi.publishUpdate(id, {
         text: text.text,
         others: others.text,
         heading: heading.text,

@@ -4,7 +4,7 @@ import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import { helpQueries } from '@/bridge/help';
 import { useLanguage, useText } from '@/state/language';
-import { tourStop } from '@/state/tour';
+import { tourStep } from '@/state/tour';
 import { Page, Section } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
 import classes from './manual.module.css';
@@ -25,7 +25,7 @@ export function Contents() {
         <Button
           variant="default"
           onClick={() => {
-            tourStop.set(0);
+            tourStep.set(0);
           }}
         >
           {t.help.takeTour}

@@ -1,7 +1,7 @@
 import { Button, Stack } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { apiBase } from '@/bridge/http';
-import { makeSourceToken } from '@/bridge/monitoring';
+import { createSourceToken } from '@/bridge/monitoring';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { ConfirmButton } from '@/ui/ConfirmButton';
@@ -14,7 +14,7 @@ import { Secret } from '@/ui/Secret';
 export function Connecting({ record }: SectionProps) {
   const t = useText();
   const words = t.monitoring;
-  const making = useMutation({ mutationFn: () => makeSourceToken(record.id), onError: toastError, gcTime: 0 });
+  const making = useMutation({ mutationFn: () => createSourceToken(record.id), onError: toastError, gcTime: 0 });
   const token = fieldNamed(record, 'source_token');
   const make = () => {
     making.mutate();

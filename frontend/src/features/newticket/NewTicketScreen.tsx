@@ -10,17 +10,17 @@ import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { newId } from '@/lib/ids';
 import { useDraft } from '@/state/drafts';
-import { asideOf, setAside, takeUp } from '@/state/ticketDrafts';
+import { stashedTicketDrafts, stashTicketDraft, restoreTicketDraft } from '@/state/ticketDrafts';
 import { useText } from '@/state/language';
-import { type Newcomer, useAddPerson } from '@/state/newcomers';
-import { useMeta } from '@/state/queries';
+import { type NewPerson, useAddPerson } from '@/state/newPerson';
+import { useMeta } from '@/state/metadata';
 import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
 import { useTypeAhead } from '@/state/typeAhead';
 import { isAskedWith } from '@/records/fields/fieldConditions';
 import { FieldInput } from '@/records/fields/FieldInput';
 import { type FieldSpec, specOf } from '@/records/fields/spec';
-import { pushLasting } from '@/state/undo';
+import { pushIrreversible } from '@/state/undo';
 import { attachFile } from '@/state/uploads';
 import type { Incoming } from '@/records/attachments/useDroppedFiles';
 import { WaitingFiles } from '@/records/attachments/PendingFiles';
@@ -42,7 +42,7 @@ interface Draft {
   names: Record<string, string>;
   template: string;
   /** a caller who is added to People with the ticket */
-  newcomer?: Newcomer | null;
+  newcomer?: NewPerson | null;
   /** the id of the known error that is behind it */
   behind?: string;
 }
@@ -121,7 +121,7 @@ function isMissing(value: FieldValue | undefined): boolean {
 /** The way back to a ticket that somebody began before this one. */
 function Aside({ kind, takeUp: take }: { kind: TicketKind; takeUp: (key: string) => void }) {
   const t = useText();
-  const [kept] = asideOf(kind);
+  const [kept] = stashedTicketDrafts(kind);
   if (kept === undefined) return null;
   const title = isDraft(kept.value) ? kept.value.values['title'] : '';
   return (
@@ -151,8 +151,8 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
   const [tried, setTried] = useState(false);
   const [busy, setBusy] = useState(false);
   const [files, setFiles] = useState<Incoming[]>([]);
-  const of = useQuery({ ...queries.plain(service), enabled: service !== '' }).data;
-  const who = useQuery({ ...queries.plain(caller), enabled: caller !== '' }).data;
+  const of = useQuery({ ...queries.basicRecord(service), enabled: service !== '' }).data;
+  const who = useQuery({ ...queries.basicRecord(caller), enabled: caller !== '' }).data;
   const values: Values = {
     ...defaultsOf(fields),
     ...(title === '' ? {} : { title }),
@@ -184,7 +184,7 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
   }, [restored]);
   const begin = (words: string) => {
     untouched.current = false;
-    setAside(kind, draft.id);
+    stashTicketDraft(kind, draft.id);
     setDraft({ ...empty, id: newId(), values: { title: words } });
   };
   const setValue = (name: string, value: FieldValue, display?: string) => {
@@ -235,7 +235,7 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
         action: 'create',
         fields: { ...given, title: text('title').trim() },
       });
-      pushLasting('create', record);
+      pushIrreversible('create', record);
       if ((draft.behind ?? '') !== '')
         await api.link(record.id, { as: 'caused_by', to: draft.behind ?? '' }).catch(toastError);
       for (const { file, name } of files) void attachFile(client, record.id, file, name);
@@ -329,8 +329,8 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
         <Aside
           kind={kind}
           takeUp={(key) => {
-            if (draft.id !== '') setAside(kind, draft.id);
-            takeUp(kind, key);
+            if (draft.id !== '') stashTicketDraft(kind, draft.id);
+            restoreTicketDraft(kind, key);
             again();
           }}
         />

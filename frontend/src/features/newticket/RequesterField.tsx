@@ -1,9 +1,9 @@
 import type { FieldValue } from '@/bridge/api.gen';
 import type { Values } from '@/bridge/types';
 import { newId } from '@/lib/ids';
-import type { Newcomer } from '@/state/newcomers';
+import type { NewPerson } from '@/state/newPerson';
 import { useText } from '@/state/language';
-import { useMay } from '@/state/queries';
+import { useMay } from '@/state/metadata';
 import { FieldInput } from '@/records/fields/FieldInput';
 import type { FieldSpec } from '@/records/fields/spec';
 
@@ -12,14 +12,14 @@ export interface CallerChoice {
   caller: FieldValue;
   caller_name: FieldValue;
   display: string;
-  newcomer: Newcomer | null;
+  newcomer: NewPerson | null;
 }
 
 interface CallerFieldProps {
   spec: FieldSpec;
   values: Values;
   display: string | undefined;
-  newcomer: Newcomer | null;
+  newcomer: NewPerson | null;
   error: string | undefined;
   onChange: (choice: CallerChoice) => void;
 }

@@ -42,7 +42,7 @@ export function StatusScreen() {
       >
         {words.page}
       </Button>
-      <Button variant="default" onClick={() => void savePaper(t, 'status', continuityFiles.statusPaper(language))}>
+      <Button variant="default" onClick={() => void savePaper(t, 'status', continuityFiles.statusPdf(language))}>
         {words.paper}
       </Button>
       {may && (
@@ -123,7 +123,7 @@ function Outage({ one, lasts, may }: { one: OutageView; lasts: boolean; may: boo
   const language = useLanguage();
   const now = useNow();
   const edits = useRecordEdits(one.outage.id);
-  const record = useQuery({ ...queries.plain(one.outage.id), enabled: may }).data;
+  const record = useQuery({ ...queries.basicRecord(one.outage.id), enabled: may }).data;
   const end = record && fieldNamed(record, 'end');
   const promised = (label: string, at: string | undefined) => ({
     label,

@@ -6,10 +6,10 @@ import type { Mutation, Values } from '@/bridge/types';
 import { queries } from '@/bridge/queries';
 import { siteCodeFor } from '@/lib/siteCode';
 import { browserZone } from '@/lib/zone';
-import { asList } from '@/state/changes';
+import { asList } from '@/state/mutations';
 import type { RecordEdits } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
-import { choicesOf, useMay, useMeta } from '@/state/queries';
+import { choicesOf, useMay, useMeta } from '@/state/metadata';
 import { CreateForm } from '@/records/form/CreateForm';
 import { LongText } from '@/records/fields/LongText';
 import { Holdings } from '@/entities/handover/AssignedAssets';
@@ -28,7 +28,7 @@ const elsewhere = ['title', 'description', 'roles', 'number', 'source', 'notice_
 const noted = ['email_bounced', 'directory_id', 'sign_in_id'];
 
 export function PersonScreen({ kind, id }: { kind: PeopleKind; id: string }) {
-  const query = useQuery(queries.plain(id));
+  const query = useQuery(queries.basicRecord(id));
   return (
     <Loaded query={query} screen>
       {(record) => <PersonPage key={id} kind={kind} record={record} />}

@@ -1,6 +1,6 @@
 import { Link, useNavigate } from '@tanstack/react-router';
 import { useText } from '@/state/language';
-import { useMay } from '@/state/queries';
+import { useMay } from '@/state/metadata';
 import { useShortcuts } from '@/state/shortcuts';
 import { TicketsOf } from '@/entities/ticket/FilteredTickets';
 

@@ -42,7 +42,7 @@ export function StepCard({ event, step, keyboard = false }: StepCardProps) {
   const [earlier, setEarlier] = useState<string | null>(null);
   const [who, setWho] = useState<{ id: string; title: string } | undefined>(step.people[0]);
   const ticking = useMutation({
-    mutationFn: (tick: NewTick) => continuityApi.tick(event, tick),
+    mutationFn: (tick: NewTick) => continuityApi.recordStep(event, tick),
     onSuccess: (view) => {
       note.set('');
       setEarlier(null);

@@ -5,10 +5,10 @@ import { useState } from 'react';
 import type { Choice, PlanView, RecordView } from '@/bridge/api.gen';
 import { continuityQueries } from '@/bridge/continuity';
 import { queries } from '@/bridge/queries';
-import { asList } from '@/state/changes';
+import { asList } from '@/state/mutations';
 import { useRecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
-import { useMeta } from '@/state/queries';
+import { useMeta } from '@/state/metadata';
 import { describeError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 import { FieldInput } from '@/records/fields/FieldInput';
@@ -32,7 +32,7 @@ const seldom = ['step_answers', 'if_decision', 'if_answer', 'step_runbook', 'ste
 /** Writes a new step of a plan, or changes one. */
 export function StepDialog({ step, ...props }: StepProps & { step: string | undefined }) {
   const t = useText();
-  const { data } = useQuery({ ...queries.plain(step ?? ''), enabled: step !== undefined });
+  const { data } = useQuery({ ...queries.basicRecord(step ?? ''), enabled: step !== undefined });
   if (step !== undefined && data === undefined) return null;
   return (
     <Dialog opened onClose={props.close} title={step === undefined ? t.plans.addStep : t.plans.editStep} size="lg">

@@ -2,8 +2,8 @@ import { api } from '@/bridge/api';
 import type { FieldValue, FieldView, RecordView } from '@/bridge/api.gen';
 import type { Values } from '@/bridge/types';
 import { newId } from '@/lib/ids';
-import type { Before } from '@/state/changes';
-import { changesOf } from '@/state/changes';
+import type { Baseline } from '@/state/mutations';
+import { mutationsFor } from '@/state/mutations';
 import { useDraft } from '@/state/drafts';
 import { fieldNamed } from '@/records/page/RecordPage';
 
@@ -13,7 +13,7 @@ interface Draft {
   values: Values;
   names: Record<string, string>;
   /** what each field showed when it was first changed here: what others write later becomes a conflict */
-  before: Record<string, Before>;
+  before: Record<string, Baseline>;
 }
 
 const untouched: Draft = { id: '', values: {}, names: {}, before: {} };
@@ -43,11 +43,11 @@ export function useStepDraft(plan: string, step: RecordView | undefined, initial
     },
     save: async () => {
       const changes = (step?.fields ?? []).flatMap((one) =>
-        changesOf(one, draft.before[one.name] ?? one, values[one.name] ?? null),
+        mutationsFor(one, draft.before[one.name] ?? one, values[one.name] ?? null),
       );
       if (step === undefined)
         await api.create('plan_step', { id: draft.id || newId(), fields: { ...values, of_plan: plan } });
-      else if (changes.length > 0) await api.change(step.id, { action: 'edit', changes });
+      else if (changes.length > 0) await api.edit(step.id, { action: 'edit', changes });
       drop();
     },
   };

@@ -6,7 +6,7 @@ import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { Candidate } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
-import { showRecord } from '@/state/edits';
+import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { Ago } from '@/ui/RelativeTime';
@@ -22,7 +22,7 @@ const knownErrors = { view: 'all', filter: ['known_error:yes'] };
 /** The ways from the list of problems to the known errors, ended or not, and to what may become a problem, where there is something. */
 export function BesideProblems() {
   const t = useText();
-  const { data = [] } = useQuery(queries.candidates());
+  const { data = [] } = useQuery(queries.problemCandidates());
   return (
     <>
       {data.length > 0 && (
@@ -40,7 +40,7 @@ export function BesideProblems() {
 /** Groups of similar incidents behind which a problem is likely. */
 export function CandidatesScreen() {
   const t = useText();
-  const query = useQuery(queries.candidates());
+  const query = useQuery(queries.problemCandidates());
   return (
     <Page title={t.problems.candidates} narrow>
       <Loaded query={query}>
@@ -71,8 +71,8 @@ function Group({ group }: { group: Candidate }) {
   const make = async () => {
     setBusy(true);
     try {
-      const made = await api.makeProblem(group.incidents.map((incident) => incident.id));
-      showRecord(client, made);
+      const made = await api.createProblem(group.incidents.map((incident) => incident.id));
+      updateCachedRecord(client, made);
       toast({ tone: 'good', sentence: t.problems.made(made.title) });
       await navigate({ to: pathOf(made) });
     } catch (error) {

@@ -2,7 +2,7 @@ import { Button } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
-import { changesOf } from '@/state/changes';
+import { mutationsFor } from '@/state/mutations';
 import { useLanguage, useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import type { SectionProps } from '@/records/feature';
@@ -28,7 +28,7 @@ export function Notes({ record, edits }: SectionProps) {
         queryFn: ({ signal }) => api.releaseNotes(record.id, language, signal),
         staleTime: 0,
       });
-      if (await edits.save('edit', changesOf(notes, notes, text))) {
+      if (await edits.save('edit', mutationsFor(notes, notes, text))) {
         toast({ tone: 'good', sentence: t.releases.written });
       }
     } catch (error) {

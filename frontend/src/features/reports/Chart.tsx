@@ -1,7 +1,7 @@
 import { Link } from '@tanstack/react-router';
 import type { CSSProperties, KeyboardEvent } from 'react';
 import type { Report } from '@/bridge/api.gen';
-import type { Question } from '@/bridge/figures';
+import type { ReportQuery } from '@/bridge/reports';
 import { useText } from '@/state/language';
 import { FigureTable } from '@/entities/reports/MetricTable';
 import { MorePart, usePart } from '@/ui/ShowMore';
@@ -10,7 +10,7 @@ import { explore } from './ReportsNav';
 
 export interface ChartProps {
   report: Report;
-  question: Question;
+  question: ReportQuery;
   table?: boolean;
   /** it has the width of the screen */
   wide?: boolean;

@@ -3,10 +3,10 @@ import { IconArrowLeft, IconArrowRight, IconX } from '@tabler/icons-react';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { Dashboard, Tile as TileData } from '@/bridge/api.gen';
-import { figureApi } from '@/bridge/figures';
+import { reportApi } from '@/bridge/reports';
 import { newId } from '@/lib/ids';
 import { useText } from '@/state/language';
-import { choicesOf, useMeta } from '@/state/queries';
+import { choicesOf, useMeta } from '@/state/metadata';
 import { toast, toastError } from '@/state/toasts';
 import { FigureChooser } from './Selectors';
 import classes from './reports.module.css';
@@ -25,7 +25,7 @@ export function Arranging({ of, onDone }: { of: Dashboard; onDone: (key: string)
   const [dragged, setDragged] = useState('');
   const saving = useMutation({
     mutationFn: (key: string) =>
-      figureApi.saveDashboard({ ...of, key, label, roles, tiles: places.map(({ tile }) => tile) }),
+      reportApi.saveDashboard({ ...of, key, label, roles, tiles: places.map(({ tile }) => tile) }),
     onSuccess: async ({ published }, key) => {
       await client.invalidateQueries();
       toast({ tone: 'good', sentence: published ? words.published : words.drafted });

@@ -2,7 +2,7 @@ import { Button, Checkbox, Group, NativeSelect } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import type { Dashboard } from '@/bridge/api.gen';
-import { figureQueries, reportFile } from '@/bridge/figures';
+import { reportQueries, reportFileUrl } from '@/bridge/reports';
 import { wordOf, wordsOf } from '@/lib/search';
 import { useLanguage, useText } from '@/state/language';
 import { AreaPage } from '@/ui/area';
@@ -20,7 +20,7 @@ import { Ways } from './ReportsNav';
 export function DashboardsScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
   const language = useLanguage();
-  const query = useQuery(figureQueries.dashboards());
+  const query = useQuery(reportQueries.dashboards());
   const [table, setTable] = useState(false);
   const [arranging, setArranging] = useState(false);
   const all = query.data?.dashboards ?? [];
@@ -44,7 +44,11 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
           void savePaper(
             t,
             title,
-            reportFile(withSupportedOptions({ figure: 'service', ...time, where }), { language, format: 'pdf', title }),
+            reportFileUrl(withSupportedOptions({ figure: 'service', ...time, where }), {
+              language,
+              format: 'pdf',
+              title,
+            }),
           )
         }
       >
@@ -134,7 +138,7 @@ function Wall({ all, where, onClose }: { all: readonly Dashboard[]; where: reado
   const language = useLanguage();
   const [turn, setTurn] = useState(0);
   const [held, setHeld] = useState(false);
-  const periods = useQuery(figureQueries.all(language)).data?.periods;
+  const periods = useQuery(reportQueries.all(language)).data?.periods;
   useEffect(() => {
     const timer = held
       ? undefined

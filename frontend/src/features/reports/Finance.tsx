@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
-import { figureQueries } from '@/bridge/figures';
+import { reportQueries } from '@/bridge/reports';
 import { amountText } from '@/lib/money';
 import { useLanguage, useText } from '@/state/language';
 import { AreaPage } from '@/ui/area';
@@ -50,7 +50,7 @@ export function Budgets({ record }: Partial<SectionProps>) {
   const t = useText();
   const language = useLanguage();
   const words = t.figures;
-  const query = useQuery(figureQueries.budgets(language));
+  const query = useQuery(reportQueries.budgets(language));
   return (
     <Section title="Budgets" hint={query.data?.currency}>
       <Loaded query={query}>

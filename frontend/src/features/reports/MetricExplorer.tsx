@@ -4,8 +4,8 @@ import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { Report } from '@/bridge/api.gen';
-import type { Question } from '@/bridge/figures';
-import { figureQueries } from '@/bridge/figures';
+import type { ReportQuery } from '@/bridge/reports';
+import { reportQueries } from '@/bridge/reports';
 import { newId } from '@/lib/ids';
 import { wordOf, wordsOf } from '@/lib/search';
 import { exactTime } from '@/lib/time';
@@ -43,12 +43,12 @@ export function ExploreScreen({ search, setSearch }: ScreenProps) {
     where: wordsOf(search['where']),
     row: word('row'),
   };
-  const metrics = useQuery(figureQueries.all(language));
+  const metrics = useQuery(reportQueries.all(language));
   const metric = metrics.data?.figures.find(({ name }) => name === chosen.figure);
   const question = withSupportedOptions(chosen, metric);
   const offset = Number(word('offset')) || 0;
   const query = useQuery({
-    ...figureQueries.report(question, language, { explain: true, offset, limit: pageSize }),
+    ...reportQueries.report(question, language, { explain: true, offset, limit: pageSize }),
     enabled: !metrics.isPending,
   });
   const set = (change: object) => {
@@ -183,7 +183,7 @@ function Keep({
   question: { figure, by, period, from, where, statistic },
   title,
 }: {
-  question: Required<Question>;
+  question: Required<ReportQuery>;
   title: string;
 }) {
   const t = useText();

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { figureQueries } from '@/bridge/figures';
+import { reportQueries } from '@/bridge/reports';
 import { useLanguage, useText } from '@/state/language';
 import { AreaPage } from '@/ui/area';
 import { FigureTable } from '@/entities/reports/MetricTable';
@@ -15,7 +15,7 @@ export function PortfolioScreen() {
   const t = useText();
   const language = useLanguage();
   const words = t.figures;
-  const query = useQuery(figureQueries.portfolio(language));
+  const query = useQuery(reportQueries.portfolio(language));
   const fact = (name: string, value: string) => value !== '' && `${name}: ${t.common.word(value)}`;
   const headings = [t.fields.capacity_hours, t.common.word('Live'), t.common.word('Pipeline'), words.free];
   return (

@@ -1,7 +1,7 @@
 import { Button, Kbd, NativeSelect, TextInput } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
-import type { Question } from '@/bridge/figures';
-import { figureQueries, reportFile } from '@/bridge/figures';
+import type { ReportQuery } from '@/bridge/reports';
+import { reportQueries, reportFileUrl } from '@/bridge/reports';
 import { queries } from '@/bridge/queries';
 import { dayOf } from '@/lib/days';
 import { useLanguage, useText } from '@/state/language';
@@ -19,10 +19,10 @@ interface ChooserProps<T> {
 export function PeriodChooser({
   value: { period = '', from = '', to = '' },
   onChange,
-}: ChooserProps<Pick<Question, 'period' | 'from' | 'to'>>) {
+}: ChooserProps<Pick<ReportQuery, 'period' | 'from' | 'to'>>) {
   const t = useText();
   const language = useLanguage();
-  const periods = useQuery(figureQueries.all(language)).data?.periods ?? [];
+  const periods = useQuery(reportQueries.all(language)).data?.periods ?? [];
   const own = from + to !== '';
   return (
     <>
@@ -54,10 +54,13 @@ export function PeriodChooser({
   );
 }
 
-export function FigureChooser({ value: { figure, by = '' }, onChange }: ChooserProps<Pick<Question, 'figure' | 'by'>>) {
+export function FigureChooser({
+  value: { figure, by = '' },
+  onChange,
+}: ChooserProps<Pick<ReportQuery, 'figure' | 'by'>>) {
   const t = useText();
   const language = useLanguage();
-  const figures = useQuery(figureQueries.all(language)).data?.figures ?? [];
+  const figures = useQuery(reportQueries.all(language)).data?.figures ?? [];
   const groups = (of: string) => [
     { value: '', label: t.figures.ungrouped },
     ...Object.entries(t.figures.steps).map(([value, label]) => ({ value, label })),
@@ -97,7 +100,7 @@ export function ScopeChooser({
 }: ChooserProps<string[]> & { kind: (typeof scopes)[number] }) {
   const t = useText();
   const id = scopeIn(where, kind);
-  const title = useQuery({ ...queries.plain(id ?? ''), enabled: id !== undefined }).data?.title;
+  const title = useQuery({ ...queries.basicRecord(id ?? ''), enabled: id !== undefined }).data?.title;
   return (
     <div className={classes.filter}>
       <FieldInput
@@ -142,10 +145,10 @@ export function TableSwitch({ value, onChange }: ChooserProps<boolean>) {
   );
 }
 
-export function FileButtons({ question, title }: { question: Question; title: string }) {
+export function FileButtons({ question, title }: { question: ReportQuery; title: string }) {
   const t = useText();
   const language = useLanguage();
-  const metric = useQuery(figureQueries.all(language)).data?.figures.find(({ name }) => name === question.figure);
+  const metric = useQuery(reportQueries.all(language)).data?.figures.find(({ name }) => name === question.figure);
   const asked = withSupportedOptions(question, metric);
   return (
     <Button.Group aria-label={title}>
@@ -153,7 +156,7 @@ export function FileButtons({ question, title }: { question: Question; title: st
         <Button
           key={format}
           variant="default"
-          onClick={() => void savePaper(t, title, reportFile(asked, { language, format, title }), format)}
+          onClick={() => void savePaper(t, title, reportFileUrl(asked, { language, format, title }), format)}
         >
           {format.toUpperCase()}
         </Button>

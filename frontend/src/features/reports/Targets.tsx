@@ -2,8 +2,8 @@ import { Button, Group } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { Gauge } from '@/bridge/api.gen';
-import type { Question } from '@/bridge/figures';
-import { figureApi, figureQueries } from '@/bridge/figures';
+import type { ReportQuery } from '@/bridge/reports';
+import { reportApi, reportQueries } from '@/bridge/reports';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { AreaPage } from '@/ui/area';
@@ -22,7 +22,7 @@ import { Tile } from './Tile';
 import { explore, Ways } from './ReportsNav';
 import { ListButton } from '@/records/page/ListButton';
 
-const questionOf = ({ figure, by, period, where, statistic }: Gauge): Question => ({
+const questionOf = ({ figure, by, period, where, statistic }: Gauge): ReportQuery => ({
   figure,
   by: by || 'time',
   period,
@@ -68,7 +68,7 @@ export function TargetsScreen() {
   const t = useText();
   const language = useLanguage();
   const kind = useKind('service_target');
-  const query = useQuery(figureQueries.targets(language));
+  const query = useQuery(reportQueries.targets(language));
   return (
     <AreaPage
       title={kind.many[language]}
@@ -97,10 +97,10 @@ export function TargetsScreen() {
 export function Measured({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
-  const gauge = useQuery(figureQueries.gauge(record.id, language)).data;
+  const gauge = useQuery(reportQueries.gauge(record.id, language)).data;
   const status = fieldNamed(record, 'status')?.value;
   const as = status === 'proposed' ? 'baseline' : 'measured_result';
-  const measuring = useMutation({ mutationFn: () => figureApi.measure(record.id, as, language), onError: toastError });
+  const measuring = useMutation({ mutationFn: () => reportApi.measure(record.id, as, language), onError: toastError });
   if (gauge === undefined) return null;
   const report = record.kind === 'report';
   return (
@@ -152,7 +152,7 @@ export function Agreed({ record }: SectionProps) {
     const id = record.kind === kind ? record.id : fieldNamed(record, kind)?.value;
     return typeof id === 'string' && id !== '' ? [`${kind}=${id}`] : [];
   });
-  const targets = (useQuery(figureQueries.targets(language)).data?.targets ?? []).filter((one) =>
+  const targets = (useQuery(reportQueries.targets(language)).data?.targets ?? []).filter((one) =>
     where.every((filter) => one.where.includes(filter)),
   );
   const customer = scopeIn(where, 'customer');

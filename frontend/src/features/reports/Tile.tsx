@@ -1,7 +1,7 @@
 import { Group } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
-import { figureQueries } from '@/bridge/figures';
+import { reportQueries } from '@/bridge/reports';
 import { fieldLabel } from '@/lib/i18n';
 import { useLanguage, useText } from '@/state/language';
 import { describeError } from '@/state/toasts';
@@ -54,11 +54,11 @@ export function Tile({
 }: Pick<ChartProps, 'question' | 'table'> & { around?: readonly string[] }) {
   const t = useText();
   const language = useLanguage();
-  const figure = useQuery(figureQueries.all(language)).data?.figures.find(({ name }) => name === own.figure);
+  const figure = useQuery(reportQueries.all(language)).data?.figures.find(({ name }) => name === own.figure);
   const fits = (filter: string) => figure?.fields.some(({ key }) => filter.startsWith(`${key}=`)) === true;
   const question = withSupportedOptions({ ...own, where: [...(own.where ?? []), ...around.filter(fits)] }, figure);
   const left = around.filter((one) => !fits(one)).map((one) => fieldLabel(t, one.split('=')[0] ?? '', one));
-  const { data, error } = useQuery({ ...figureQueries.report(question, language), enabled: figure !== undefined });
+  const { data, error } = useQuery({ ...reportQueries.report(question, language), enabled: figure !== undefined });
   if (data === undefined || error !== null)
     return (
       <div className={classes.tile} aria-busy={error === null}>

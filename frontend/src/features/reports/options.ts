@@ -1,8 +1,8 @@
 import type { FigureView } from '@/bridge/api.gen';
-import type { Question } from '@/bridge/figures';
+import type { ReportQuery } from '@/bridge/reports';
 
 /** Drops the options that a metric does not take, which the program would refuse. Dashboards share one period among all their tiles. */
-export function withSupportedOptions<Q extends Question>(
+export function withSupportedOptions<Q extends ReportQuery>(
   question: Q,
   metric?: Pick<FigureView, 'timed' | 'periodic'>,
 ): Q {

@@ -16,7 +16,11 @@ export function Notifications() {
   const words = useText().notifications;
   const { data } = useQuery(connectionQueries.notifications());
   const [chosen, setChosen] = useState<Wishes>();
-  const saving = useMutation({ mutationFn: connectionApi.setWishes, onError: toastError, scope: { id: 'wishes' } });
+  const saving = useMutation({
+    mutationFn: connectionApi.saveNotificationSettings,
+    onError: toastError,
+    scope: { id: 'wishes' },
+  });
   if (data === undefined) return null;
   const wishes = chosen ?? data.wishes;
   const off = wishes.off ?? [];

@@ -3,7 +3,7 @@ import { IconArrowLeft, IconBuilding, IconTicket, type Icon } from '@tabler/icon
 import { type SubmitEvent, useEffect, useState } from 'react';
 import { api } from '@/bridge/api';
 import type { Setup } from '@/bridge/api.gen';
-import { nameWindow } from '@/bridge/window';
+import { setWindowTitle } from '@/bridge/window';
 import { followingCode, siteCode } from '@/lib/siteCode';
 import { browserZone, zoneNames } from '@/lib/zone';
 import { useDraft } from '@/state/drafts';
@@ -13,7 +13,7 @@ import { fieldLeftOpen } from '@/records/fields/useSubmission';
 import { Encryption, useLock } from './Passphrase';
 import classes from './setup.module.css';
 import { StepProblem, useStep } from './steps';
-import { tourStop } from '@/state/tour';
+import { tourStep } from '@/state/tour';
 
 type Way = 'choose' | 'start' | 'join';
 
@@ -27,7 +27,7 @@ export function FirstRun({ setup, onReady }: FirstRunProps) {
   const t = useText();
   const [way, setWay] = useState<Way>('choose');
   useEffect(() => {
-    nameWindow(`${t.setup.welcome} · Holdfast`);
+    setWindowTitle(`${t.setup.welcome} · Holdfast`);
   }, [t]);
   return (
     <main className={classes.screen}>
@@ -162,7 +162,7 @@ function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: 
   const [tried, setTried] = useState(false);
   const { busy, problem, run } = useStep((setup) => {
     drop();
-    if (form.sample) tourStop.set(0);
+    if (form.sample) tourStep.set(0);
     onReady(setup);
   });
   const lock = useLock(form.encrypt, problem);

@@ -18,7 +18,7 @@ export function WriteDown({ onReady }: { onReady: () => void }) {
     if (busy) return;
     setBusy(true);
     api
-      .secretsWritten()
+      .confirmSecretsSaved()
       .then(onReady, toastError)
       .finally(() => {
         setBusy(false);

@@ -3,7 +3,7 @@ import { IconLock } from '@tabler/icons-react';
 import { type SubmitEvent, useEffect, useState } from 'react';
 import { api } from '@/bridge/api';
 import type { Setup } from '@/bridge/api.gen';
-import { nameWindow } from '@/bridge/window';
+import { setWindowTitle } from '@/bridge/window';
 import { useText } from '@/state/language';
 import { PassphraseFields, useNewPassphrase } from './Passphrase';
 import classes from './setup.module.css';
@@ -19,7 +19,7 @@ export function Unlock({ setup, onReady }: UnlockProps) {
   const t = useText();
   const [byCode, setByCode] = useState(setup.locked === 'keyring_changed');
   useEffect(() => {
-    nameWindow(`${t.unlock.title} · Holdfast`);
+    setWindowTitle(`${t.unlock.title} · Holdfast`);
   }, [t]);
   const other = () => {
     setByCode(!byCode);

@@ -14,5 +14,5 @@ export function SaveStocktake({ id, place }: { id: string; place: string }) {
     `On loan=${onLoan}`,
     `Found=${found}`,
   ];
-  return <SaveFigures title={place} address={(format) => api.stocktakeAddress(id, { format, headings, words })} />;
+  return <SaveFigures title={place} address={(format) => api.stocktakeExportUrl(id, { format, headings, words })} />;
 }

@@ -4,9 +4,9 @@ import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { FieldValue } from '@/bridge/api.gen';
 import { newId } from '@/lib/ids';
-import { showRecord } from '@/state/edits';
+import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
-import { useMeta } from '@/state/queries';
+import { useMeta } from '@/state/metadata';
 import { toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 import { FieldInput } from '@/records/fields/FieldInput';
@@ -27,7 +27,7 @@ export function NewDevice({ code, place, close }: { code: string; place: string;
     setBusy(true);
     try {
       const fields = { name: name.trim(), class: sort, asset_tag: code, location: place };
-      showRecord(client, await api.create('asset', { id, fields }));
+      updateCachedRecord(client, await api.create('asset', { id, fields }));
       close();
     } catch (error) {
       toastError(error);

@@ -5,7 +5,7 @@ import { useState } from 'react';
 import { api } from '@/bridge/api';
 import { queries } from '@/bridge/queries';
 import { newId } from '@/lib/ids';
-import { showRecord } from '@/state/edits';
+import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { Page } from '@/ui/page';
@@ -24,7 +24,7 @@ export function BeginScreen() {
   const begin = async () => {
     try {
       const made = await api.create('stocktake', { id, fields: { location: place.trim() } });
-      showRecord(client, made);
+      updateCachedRecord(client, made);
       await navigate({ to: `/stocktakes/${made.id}`, replace: true });
     } catch (error) {
       toastError(error);

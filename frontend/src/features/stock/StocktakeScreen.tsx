@@ -8,7 +8,7 @@ import type { Mutation } from '@/bridge/types';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { siteZone } from '@/lib/zone';
-import { changeMany } from '@/state/bulk';
+import { bulkEdit } from '@/state/bulk';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { Page } from '@/ui/page';
@@ -67,7 +67,7 @@ function Taking({ id, take }: { id: string; take: Stocktake }) {
   };
   const change = async (records: readonly string[], changes: readonly Mutation[], said: string) => {
     try {
-      const { changed, reasons } = await changeMany(client, { records }, { action: 'edit', changes });
+      const { changed, reasons } = await bulkEdit(client, { records }, { action: 'edit', changes });
       if (changed > 0) toastDone(t, said, undo);
       for (const { code: why, sentence } of reasons) toast({ tone: 'bad', sentence, code: why });
     } catch (error) {

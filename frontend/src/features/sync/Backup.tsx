@@ -60,7 +60,7 @@ function Form({ first, close }: { first: string; close: () => void }) {
       .backUp(file.trim())
       .then((backup) => {
         setMade(backup);
-        return client.invalidateQueries({ queryKey: keys.care });
+        return client.invalidateQueries({ queryKey: keys.clusterHealth });
       }, toastError)
       .finally(() => {
         setBusy(false);

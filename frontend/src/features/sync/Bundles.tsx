@@ -19,7 +19,7 @@ import { WriteBundle } from './ExportBundle';
 export function Bundles({ own }: { own: string }) {
   const t = useText();
   const [open, setOpen] = useState<'write' | 'read' | null>(null);
-  const query = useQuery(queries.waitingBundles());
+  const query = useQuery(queries.incompleteBundles());
   const waiting = query.data?.bundles ?? [];
   const close = () => {
     setOpen(null);
@@ -66,7 +66,9 @@ function Waiting({ info }: { info: BundleInfo }) {
   const t = useText();
   const client = useQueryClient();
   const forget = () => {
-    api.forgetBundle(info.bundle).then(() => client.invalidateQueries({ queryKey: keys.waitingBundles }), toastError);
+    api
+      .discardBundle(info.bundle)
+      .then(() => client.invalidateQueries({ queryKey: keys.incompleteBundles }), toastError);
   };
   return (
     <li>

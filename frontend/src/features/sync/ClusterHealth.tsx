@@ -25,7 +25,7 @@ interface CareProps {
 /** What about this device and its site needs somebody, and what would bring the site back. */
 export function Care({ go, children }: CareProps) {
   const t = useText();
-  const care = useQuery(queries.care());
+  const care = useQuery(queries.clusterHealth());
   const members = useQuery(queries.members());
   const navigate = useNavigate();
   const [open, setOpen] = useState<CareOpen>(null);

@@ -7,7 +7,7 @@ import type { ConflictView, Held, Parked, Ref } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { fieldLabel } from '@/lib/i18n';
-import { settleChange } from '@/state/changes';
+import { resolveConflict } from '@/state/mutations';
 import { useRecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
@@ -87,7 +87,7 @@ function Conflict({ item }: { item: ConflictView }) {
         shown={side(item.shown)}
         others={(item.others ?? []).map(side)}
         settle={(value, display) =>
-          void edits.save('settle', [settleChange(field, item.seen, value)], { final: true, display })
+          void edits.save('settle', [resolveConflict(field, item.seen, value)], { final: true, display })
         }
       />
     </article>
@@ -98,7 +98,7 @@ function ParkedItem({ item }: { item: Parked }) {
   const client = useQueryClient();
   // Of a record that is not there nothing can be changed; what was to change it is given up.
   const forget = (edit: string) => {
-    api.giveUp([edit]).then(() => client.invalidateQueries({ queryKey: keys.allConflicts }), toastError);
+    api.discardEdits([edit]).then(() => client.invalidateQueries({ queryKey: keys.allConflicts }), toastError);
   };
   const edits = useRecordEdits(item.record.id);
   return (

@@ -7,7 +7,7 @@ import type { Device, Member } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
-import { useMay } from '@/state/queries';
+import { useMay } from '@/state/metadata';
 import { toastError } from '@/state/toasts';
 import { Ago } from '@/ui/RelativeTime';
 import { Dialog } from '@/ui/Dialog';
@@ -218,7 +218,7 @@ function CopiedMark({ device, may }: { device: Device; may: boolean }) {
       .record(device.id)
       .then((record) => {
         const seen = record.fields.find((field) => field.name === 'copied')?.seen ?? [];
-        return api.change(record.id, {
+        return api.edit(record.id, {
           action: 'settle_copy',
           changes: [{ op: 'set', field: 'copied', value: false, seen }],
         });
@@ -273,7 +273,7 @@ function OutMark({ device, may }: { device: Device; may: boolean }) {
   const t = useText();
   const client = useQueryClient();
   const letIn = () => {
-    api.letIn(device.id).then(() => client.invalidateQueries({ queryKey: keys.syncAll }), toastError);
+    api.reinstateDevice(device.id).then(() => client.invalidateQueries({ queryKey: keys.syncAll }), toastError);
   };
   return (
     <>

@@ -6,8 +6,8 @@ import { api } from '@/bridge/api';
 import type { BundleJob, BundleWish, BundleWritten } from '@/bridge/api.gen';
 import type { BundleCommits } from '@/bridge/types';
 import { queries } from '@/bridge/queries';
-import { saveAnswers } from '@/bridge/window';
-import { bundleDone } from '@/state/bundles';
+import { saveDownloads } from '@/bridge/window';
+import { waitForBundle } from '@/state/bundles';
 import { fileSize } from '@/lib/fileSize';
 import { dayOf } from '@/lib/days';
 import { useLanguage, useText } from '@/state/language';
@@ -47,7 +47,7 @@ function Steps({ own, close }: { own: string; close: () => void }) {
       .writeBundle(wish)
       .then((begun) => {
         setJob(begun);
-        return bundleDone(
+        return waitForBundle(
           begun,
           (done) => {
             setJob((now) => (now === null ? null : { ...now, done }));
@@ -165,9 +165,9 @@ function Saved({ id, written, close }: { id: string; written: BundleWritten; clo
   const save = () => {
     setBusy(true);
     const name = `holdfast-${dayOf(new Date())}.bundle`;
-    saveAnswers(
+    saveDownloads(
       { title: t.bundles.writeTitle, name, kind: t.bundles.kind, extensions: [] },
-      parts.map((_, i) => api.bundlePart(id, i + 1)),
+      parts.map((_, i) => api.bundlePartUrl(id, i + 1)),
     )
       .then((where) => {
         if (where === null) return;

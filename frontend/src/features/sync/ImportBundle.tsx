@@ -5,7 +5,7 @@ import { useEffect, useRef, useState } from 'react';
 import { api } from '@/bridge/api';
 import type { BundleInfo, BundleRead } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
-import { bundleDone, sendBundleFiles } from '@/state/bundles';
+import { waitForBundle, uploadBundleFiles } from '@/state/bundles';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { Ago } from '@/ui/RelativeTime';
@@ -47,7 +47,7 @@ function Steps({ close }: { close: () => void }) {
     const total = files.reduce((all, file) => all + file.size, 0);
     setBusy({ sent: 0, total });
     try {
-      const ids = await sendBundleFiles(
+      const ids = await uploadBundleFiles(
         files,
         (sent) => {
           setBusy({ sent, total });
@@ -55,12 +55,12 @@ function Steps({ close }: { close: () => void }) {
         signal,
       );
       if (ids === null) return;
-      const job = await bundleDone(await api.readBundle(ids), () => undefined, signal);
+      const job = await waitForBundle(await api.readBundle(ids), () => undefined, signal);
       if (job.state === 'cancelled') toast({ tone: 'idle', sentence: stopped });
       setRead(job.read ?? null);
     } finally {
       setBusy(null);
-      void client.invalidateQueries({ queryKey: keys.waitingBundles });
+      void client.invalidateQueries({ queryKey: keys.incompleteBundles });
     }
   };
   if (busy !== null) return <Going busy={busy} close={close} />;

@@ -28,7 +28,7 @@ export function Gone({ edits, behind }: { edits: WaitingEdit[]; behind: number }
   const title = t.waiting.goneTitle(edits.length);
   const typed = edits.flatMap((edit) => edit.texts.map((one) => one.text)).join('\n\n');
   const giveUp = () => {
-    api.giveUp(edits.map((edit) => edit.edit)).then(() => {
+    api.discardEdits(edits.map((edit) => edit.edit)).then(() => {
       toast({ tone: 'good', sentence: t.waiting.givenUp });
       return client.invalidateQueries({ queryKey: keys.syncAll });
     }, toastError);

@@ -22,7 +22,7 @@ const fieldsMax = 3;
 export function WaitingList({ status }: { status: SyncStatus }) {
   const t = useText();
   const [most, setMost] = useState(step);
-  const query = useQuery(queries.waiting(most));
+  const query = useQuery(queries.tentativeEdits(most));
   return (
     <Loaded query={query}>
       {({ edits, total }) =>

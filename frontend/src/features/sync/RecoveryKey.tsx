@@ -18,18 +18,18 @@ export function MakeKey({ opened, again, close }: { opened: boolean; again: bool
   const make = () => {
     setBusy(true);
     api
-      .makeRecoveryKey()
+      .createRecoveryKey()
       .then((made) => {
         setWritten(false);
         setKey(made.key);
-        return client.invalidateQueries({ queryKey: keys.care });
+        return client.invalidateQueries({ queryKey: keys.clusterHealth });
       }, toastError)
       .finally(() => {
         setBusy(false);
       });
   };
   const done = () => {
-    api.secretsWritten().then(() => {
+    api.confirmSecretsSaved().then(() => {
       setKey('');
       close();
     }, toastError);

@@ -26,7 +26,7 @@ function Form({ device, close }: { device: Device; close: () => void }) {
   const [wipe, setWipe] = useState(false);
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
-    api.shutOut(device.id, { as, why: why.trim(), wipe }).then(() => {
+    api.revokeDevice(device.id, { as, why: why.trim(), wipe }).then(() => {
       close();
       return client.invalidateQueries({ queryKey: keys.syncAll });
     }, toastError);

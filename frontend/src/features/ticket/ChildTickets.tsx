@@ -5,10 +5,10 @@ import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
 import type { PartView, TicketView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
-import { rememberMany } from '@/state/bulk';
+import { trackBulkEdit } from '@/state/bulk';
 import { useDraft } from '@/state/drafts';
 import { useText } from '@/state/language';
-import { choicesOf, useMay, useMeta } from '@/state/queries';
+import { choicesOf, useMay, useMeta } from '@/state/metadata';
 import { useShortcuts } from '@/state/shortcuts';
 import { toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
@@ -26,7 +26,7 @@ export function Parts({ ticket }: { ticket: TicketView }) {
   const t = useText();
   const [asked, setAsked] = useState(false);
   const may = useMay('ticket.edit') && !isElsewhere(ticket) && !ticket.archived;
-  const parts = useQuery(queries.ticketParts(ticket.id)).data?.parts ?? [];
+  const parts = useQuery(queries.childTickets(ticket.id)).data?.parts ?? [];
   const open = parts.filter(isOpen);
   const offered = may && open.length > 0;
   const ask = () => {
@@ -95,7 +95,7 @@ function AnswerForm({ ticket, close }: { ticket: TicketView; close: () => void }
   const [settled] = useDebouncedValue(draft, typingMs);
   const plan = useQuery({
     queryKey: ['parts', ticket.id, settled],
-    queryFn: () => api.answerParts(ticket.id, { ...settled, dry: true }),
+    queryFn: () => api.replyToChildTickets(ticket.id, { ...settled, dry: true }),
     enabled: settled.text.trim() !== '',
     gcTime: 0,
   });
@@ -104,7 +104,7 @@ function AnswerForm({ ticket, close }: { ticket: TicketView; close: () => void }
     if (busy || draft.text.trim() === '') return;
     setBusy(true);
     try {
-      const { changed } = await rememberMany(client, 'reply', api.answerParts(ticket.id, draft));
+      const { changed } = await trackBulkEdit(client, 'reply', api.replyToChildTickets(ticket.id, draft));
       dropDraft();
       close();
       toastDone(t, t.parts.done(changed), undo);

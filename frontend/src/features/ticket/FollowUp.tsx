@@ -5,9 +5,9 @@ import { useRef } from 'react';
 import { api } from '@/bridge/api';
 import type { FieldValue, TicketView } from '@/bridge/api.gen';
 import { newId } from '@/lib/ids';
-import { showRecord } from '@/state/edits';
+import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
-import { useMay } from '@/state/queries';
+import { useMay } from '@/state/metadata';
 import { useShortcuts } from '@/state/shortcuts';
 import { toastError } from '@/state/toasts';
 import { usePathOf } from '@/records/kinds';
@@ -50,7 +50,7 @@ export function FollowUp({ ticket }: { ticket: TicketView }) {
       );
       const made = await api.create(ticket.kind, { id: id.current, site: ticket.site, fields });
       await api.link(made.id, { as: 'follows_up', to: ticket.id });
-      showRecord(client, made);
+      updateCachedRecord(client, made);
       id.current = newId();
       await navigate({ to: pathOf(made) });
     } catch (error) {

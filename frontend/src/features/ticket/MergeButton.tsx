@@ -3,9 +3,9 @@ import { IconArrowMerge } from '@tabler/icons-react';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { TicketView } from '@/bridge/api.gen';
-import { changeMany } from '@/state/bulk';
+import { bulkEdit } from '@/state/bulk';
 import { useText } from '@/state/language';
-import { useMay } from '@/state/queries';
+import { useMay } from '@/state/metadata';
 import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
@@ -51,7 +51,7 @@ function UndoMerge({ ticket }: { ticket: Parameters<typeof numberOf>[0] & { id: 
   const undo = async () => {
     setBusy(true);
     try {
-      await changeMany(
+      await bulkEdit(
         client,
         { records: [ticket.id] },
         { action: 'unmerge', changes: [{ op: 'set', field: 'merged_into', value: null, seen: [] }] },

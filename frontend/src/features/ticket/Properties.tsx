@@ -4,13 +4,13 @@ import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { FieldView, TicketView } from '@/bridge/api.gen';
 import { newId } from '@/lib/ids';
-import { type RecordEdits, showRecord } from '@/state/edits';
+import { type RecordEdits, updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
-import { useAddPerson } from '@/state/newcomers';
-import { useMay, useMyself } from '@/state/queries';
+import { useAddPerson } from '@/state/newPerson';
+import { useMay, useMyself } from '@/state/metadata';
 import { useShortcuts } from '@/state/shortcuts';
 import { toastError } from '@/state/toasts';
-import { doneOn, pushUndo } from '@/state/undo';
+import { describeEdit, pushUndo } from '@/state/undo';
 import { FieldConflict } from '@/records/fields/ConflictCard';
 import { Property } from '@/records/fields/Property';
 import { RefShow } from '@/records/fields/RefValue';
@@ -245,11 +245,11 @@ function TakeButton({ ticket, field }: { ticket: TicketView; field: FieldView })
     if (me === null) return;
     try {
       const expected = typeof field.value === 'string' && field.value !== '' ? field.value : null;
-      const taken = await api.take(ticket.id, expected);
-      showRecord(client, taken);
+      const taken = await api.assignToMe(ticket.id, expected);
+      updateCachedRecord(client, taken);
       pushUndo({
         action: 'take',
-        done: [doneOn(taken, [{ op: 'claim', field: field.name, value: me.id, expected }], ticket.fields)],
+        done: [describeEdit(taken, [{ op: 'claim', field: field.name, value: me.id, expected }], ticket.fields)],
       });
     } catch (error) {
       toastError(error);

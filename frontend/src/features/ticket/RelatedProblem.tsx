@@ -4,7 +4,7 @@ import { useNavigate } from '@tanstack/react-router';
 import { api } from '@/bridge/api';
 import type { Candidate, KnownError, LinkList, TicketView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
-import { showRecord } from '@/state/edits';
+import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
@@ -52,7 +52,7 @@ function NotKnownYet({ ticket, answer }: ProblemBehindProps) {
   const t = useText();
   const may = useKind('problem').detail?.may.create === true;
   const link = useLinking(ticket.id);
-  const groups = useQuery({ ...queries.candidates(), enabled: may }).data ?? [];
+  const groups = useQuery({ ...queries.problemCandidates(), enabled: may }).data ?? [];
   const alike = groups.find((group) => group.incidents.some((one) => one.id === ticket.id));
   const make = useMaking(alike?.incidents.map((one) => one.id) ?? [ticket.id]);
   const label = alike === undefined ? t.problems.makeOfOne : t.problems.make;
@@ -91,8 +91,8 @@ function useMaking(incidents: string[]) {
   const pathOf = usePathOf();
   return async () => {
     try {
-      const made = await api.makeProblem(incidents);
-      showRecord(client, made);
+      const made = await api.createProblem(incidents);
+      updateCachedRecord(client, made);
       toast({ tone: 'good', sentence: t.problems.made(made.title) });
       await navigate({ to: pathOf(made) });
     } catch (error) {

@@ -5,10 +5,10 @@ import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
 import type { TicketView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
-import { showRecord } from '@/state/edits';
+import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
-import { useMay } from '@/state/queries';
+import { useMay } from '@/state/metadata';
 import { toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 import { numberOf, RecordLink } from '@/records/links';
@@ -84,7 +84,7 @@ function MoveForm({
     if (site === null) return;
     api.moveTicket(ticket.id, site).then((moved) => {
       close();
-      showRecord(client, moved);
+      updateCachedRecord(client, moved);
     }, toastError);
   };
   return (

@@ -25,7 +25,7 @@ export function FittingArticles({ ticket, about, written, answer }: FittingArtic
   const client = useQueryClient();
   const atWork = ticket.status.phase === 'open' || ticket.status.phase === 'paused';
   const { data } = useQuery({
-    ...queries.fittingArticles(about),
+    ...queries.suggestedArticles(about),
     enabled: atWork && about !== '',
     placeholderData: keepPreviousData,
   });

@@ -1,7 +1,7 @@
 import { Button, Group, NativeSelect, Radio, Stack, Textarea } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { figureApi, figureQueries } from '@/bridge/figures';
+import { reportApi, reportQueries } from '@/bridge/reports';
 import { useDraft } from '@/state/drafts';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
@@ -12,7 +12,7 @@ import { Section } from '@/ui/page';
 /** What the caller said of a resolved ticket; until they have, they can on this screen. */
 export function Survey({ id, may }: { id: string; may: boolean }) {
   const words = useText().figures;
-  const { open = false, rating, by } = useQuery(figureQueries.survey(id)).data ?? {};
+  const { open = false, rating, by } = useQuery(reportQueries.survey(id)).data ?? {};
   const [asking, setAsking] = useState(false);
   if (!open || (rating === undefined && !may)) return null;
   return (
@@ -61,7 +61,7 @@ function Asking({ id, onClose }: { id: string; onClose: () => void }) {
   const [text, setText, drop] = useDraft<string>(`${id}/survey`, '', isText);
   const rating = useMutation({
     mutationFn: () =>
-      figureApi.rate(id, { mark: Number(mark), text, ...(recommend === '' ? {} : { recommend: Number(recommend) }) }),
+      reportApi.rate(id, { mark: Number(mark), text, ...(recommend === '' ? {} : { recommend: Number(recommend) }) }),
     onSuccess: () => {
       drop();
     },

@@ -4,7 +4,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
 import { api } from '@/bridge/api';
-import { nameWindow } from '@/bridge/window';
+import { setWindowTitle } from '@/bridge/window';
 import type { ChangeWish, TicketView } from '@/bridge/api.gen';
 import type { Mutation } from '@/bridge/types';
 import { queries } from '@/bridge/queries';
@@ -12,9 +12,9 @@ import { useRecordEdits } from '@/state/edits';
 import { writeDraft } from '@/state/drafts';
 import { newId } from '@/lib/ids';
 import { useText } from '@/state/language';
-import { wayBack } from '@/state/listMemory';
+import { ticketReturnAddress } from '@/state/listMemory';
 import { rememberOpened } from '@/state/recent';
-import { useMay } from '@/state/queries';
+import { useMay } from '@/state/metadata';
 import { type Shortcut, useShortcuts } from '@/state/shortcuts';
 import { Ago } from '@/ui/RelativeTime';
 import { ApprovalCard } from '@/records/approval/ApprovalCard';
@@ -95,7 +95,7 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
   const conflicts = ticket.fields.filter((field) => field.conflicts.length > 0).length;
 
   useEffect(() => {
-    nameWindow(`${number} ${ticket.title} · Holdfast`);
+    setWindowTitle(`${number} ${ticket.title} · Holdfast`);
     rememberOpened({ id: ticket.id, kind: ticket.kind, title: ticket.title, number });
   }, [ticket.id, ticket.kind, ticket.title, number]);
 
@@ -133,7 +133,7 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
     if (along.length === 0) return said === 'reply' ? api.reply(ticket.id, entry) : api.note(ticket.id, entry);
     const { item, ...value } = entry;
     const appended: Mutation = { op: 'append', field: said === 'reply' ? 'replies' : 'notes', item, value };
-    return api.change(ticket.id, { action: said, changes: [appended, ...along] });
+    return api.edit(ticket.id, { action: said, changes: [appended, ...along] });
   };
 
   return (
@@ -243,7 +243,7 @@ function Top({ ticket, number, conflicts }: { ticket: TicketView; number: string
   const navigate = useNavigate();
   const mayEdit = useMay('ticket.edit');
   const open = ticket.status.phase === 'open' || ticket.status.phase === 'paused';
-  const back = () => void navigate({ href: wayBack() });
+  const back = () => void navigate({ href: ticketReturnAddress() });
   useShortcuts([{ keys: 'Escape', label: t.shortcuts.back, group: 'ticket', run: back }]);
   return (
     <div className={classes.top}>

@@ -1,9 +1,9 @@
 import { Button } from '@mantine/core';
 import type { FieldView } from '@/bridge/api.gen';
-import { asList } from '@/state/changes';
+import { asList } from '@/state/mutations';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
-import { useMay, useMyself } from '@/state/queries';
+import { useMay, useMyself } from '@/state/metadata';
 import { useShortcuts } from '@/state/shortcuts';
 
 /** Puts oneself among the watchers of a ticket, who find it under My work, or takes oneself out. */

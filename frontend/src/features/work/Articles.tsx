@@ -14,7 +14,7 @@ export function Articles() {
   const t = useText();
   const language = useLanguage();
   const now = useNow();
-  const waiting = useQuery(queries.waitingArticles()).data ?? [];
+  const waiting = useQuery(queries.articlesToReview()).data ?? [];
   if (waiting.length === 0) return null;
   return (
     <Section title={t.knowledgeCare.waits} hint={t.knowledgeCare.waitsHint}>

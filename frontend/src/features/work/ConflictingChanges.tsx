@@ -8,7 +8,7 @@ import classes from './work.module.css';
 /** The changes of this person that get in the way of others, which nobody may have known when both were planned. */
 export function Clashing() {
   const t = useText();
-  const changes = useQuery(queries.clashing()).data ?? [];
+  const changes = useQuery(queries.conflictingChanges()).data ?? [];
   if (changes.length === 0) return null;
   return (
     <Section title={t.changes.clashing} hint={t.changes.clashingHint}>

@@ -13,7 +13,7 @@ import { Section } from '@/ui/page';
 export function Preparedness() {
   const t = useText();
   const language = useLanguage();
-  const { majors = [], exercises = [], confirm, pack } = useQuery(continuityQueries.now()).data ?? {};
+  const { majors = [], exercises = [], confirm, pack } = useQuery(continuityQueries.active()).data ?? {};
   const own = majors.filter((one) => one.yours || one.major.status === 'candidate');
   if (own.length + exercises.length === 0 && confirm === undefined && pack === undefined) return null;
   return (

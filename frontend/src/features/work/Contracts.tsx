@@ -5,7 +5,7 @@ import { api } from '@/bridge/api';
 import { queries } from '@/bridge/queries';
 import { namedDay } from '@/lib/time';
 import { siteZone } from '@/lib/zone';
-import { showRecord } from '@/state/edits';
+import { updateCachedRecord } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { RecordLink } from '@/records/links';
@@ -20,8 +20,8 @@ export function Contracts() {
   const reminders = useQuery(queries.contractReminders()).data ?? [];
   if (reminders.length === 0) return null;
   const later = (id: string) => {
-    api.noteReminder(id, siteZone()).then((record) => {
-      showRecord(client, record);
+    api.acknowledgeReminder(id, siteZone()).then((record) => {
+      updateCachedRecord(client, record);
     }, toastError);
   };
   return (

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { figureQueries } from '@/bridge/figures';
+import { reportQueries } from '@/bridge/reports';
 import { dateOrTime } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import shared from '@/ui/area.module.css';
@@ -11,7 +11,7 @@ import { MorePart, usePart } from '@/ui/ShowMore';
 export function Due() {
   const t = useText();
   const language = useLanguage();
-  const part = usePart(useQuery(figureQueries.due()).data?.due ?? [], 8);
+  const part = usePart(useQuery(reportQueries.due()).data?.due ?? [], 8);
   if (part.all === 0) return null;
   return (
     <Section title={t.figures.due}>

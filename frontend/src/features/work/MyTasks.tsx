@@ -86,7 +86,7 @@ function Line({ row }: { row: RecordRow }) {
 
 /** The record that a task belongs to. */
 function About({ id }: { id: string }) {
-  const { data } = useQuery(queries.plain(id));
+  const { data } = useQuery(queries.basicRecord(id));
   return data === undefined ? null : (
     <RecordLink record={data} className="muted ellipsis">
       {data.number ?? data.provisional} {data.title}

@@ -6,7 +6,7 @@ import { queries } from '@/bridge/queries';
 import { newId } from '@/lib/ids';
 import { siteFormat } from '@/lib/zone';
 import { useNow } from '@/state/clock';
-import { showRecord } from '@/state/edits';
+import { updateCachedRecord } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
@@ -44,7 +44,7 @@ function NoteForm({ close }: { close: () => void }) {
   const teams = useQuery(queries.handovers()).data?.teams ?? [];
   const [chosen, setTeam] = useState<string | null>(null);
   const team = chosen ?? teams[0]?.id ?? '';
-  const { data } = useQuery(queries.attention(team));
+  const { data } = useQuery(queries.handoverTickets(team));
   const [written, setWritten] = useState<string | null>(null);
   const text = written ?? (data === undefined ? '' : handoverLines(t, language, data, now));
   const [busy, setBusy] = useState(false);
@@ -56,7 +56,7 @@ function NoteForm({ close }: { close: () => void }) {
     try {
       const title = t.handover.named(siteFormat(language, { dateStyle: 'medium', timeStyle: 'short' }).format());
       const fields = { title, description: text, ...(team === '' ? {} : { team }) };
-      showRecord(client, await api.create('handover', { id: id.current, fields }));
+      updateCachedRecord(client, await api.create('handover', { id: id.current, fields }));
       close();
       toast({ tone: 'good', sentence: t.handover.left });
     } catch (error) {

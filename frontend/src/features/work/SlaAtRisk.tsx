@@ -11,7 +11,7 @@ const shownMax = 8;
 /** Tickets whose clocks have come to a step of their service level, or over the end, next due first. */
 export function RunningOut() {
   const t = useText();
-  const notices = useQuery(queries.clockNotices()).data ?? [];
+  const notices = useQuery(queries.slaNotifications()).data ?? [];
   if (notices.length === 0) return null;
   return (
     <Section title={t.levels.runningOut} hint={t.levels.runningOutHint}>

@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
-import { allOf, rememberNeighbours } from '@/state/listMemory';
-import { useMyself } from '@/state/queries';
+import { fixedNeighbours, rememberNeighbours } from '@/state/listMemory';
+import { useMyself } from '@/state/metadata';
 import { Section } from '@/ui/page';
 import { TicketLines } from '@/entities/ticket/TicketLines';
 
@@ -28,7 +28,7 @@ export function Watched() {
         rows={data.rows}
         label={t.ticket.watched}
         onOpen={() => {
-          rememberNeighbours(allOf(data.rows.map((row) => row.id)));
+          rememberNeighbours(fixedNeighbours(data.rows.map((row) => row.id)));
         }}
       />
     </Section>

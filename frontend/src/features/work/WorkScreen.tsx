@@ -6,7 +6,7 @@ import { queries } from '@/bridge/queries';
 import type { StandingView } from '@/lib/recordQuery';
 import { draftsOf } from '@/state/drafts';
 import { useText } from '@/state/language';
-import { allOf, rememberNeighbours } from '@/state/listMemory';
+import { fixedNeighbours, rememberNeighbours } from '@/state/listMemory';
 import { actionLabel, fieldLabel } from '@/lib/i18n';
 import { EditLine, workOf } from '@/records/page/History';
 import { RecordLink } from '@/records/links';
@@ -70,7 +70,7 @@ export function WorkScreen() {
                     rows={rows}
                     label={t.tickets.work.due}
                     onOpen={() => {
-                      rememberNeighbours(allOf(rows.map((row) => row.id)));
+                      rememberNeighbours(fixedNeighbours(rows.map((row) => row.id)));
                     }}
                     keyboard
                   />
@@ -98,7 +98,7 @@ export function WorkScreen() {
                     rows={rows}
                     label={t.tickets.work.unassigned}
                     onOpen={() => {
-                      rememberNeighbours(allOf(rows.map((row) => row.id)));
+                      rememberNeighbours(fixedNeighbours(rows.map((row) => row.id)));
                     }}
                   />
                 )
@@ -190,7 +190,7 @@ function Decisions() {
 
 function Recent() {
   const t = useText();
-  const recent = useQuery(queries.recent());
+  const recent = useQuery(queries.recentActivity());
   return (
     <Section title={t.tickets.work.recent}>
       <Loaded query={recent} lines={5}>

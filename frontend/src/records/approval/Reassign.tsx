@@ -3,7 +3,7 @@ import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { Ref } from '@/bridge/api.gen';
-import { showRecord } from '@/state/edits';
+import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
@@ -53,7 +53,7 @@ function ReassignForm({ id, approver, onDone }: ReassignProps & { onDone: () => 
     mutationFn: (to: string) => api.reassignApproval(id, approver === undefined ? { to } : { from: approver.id, to }),
     onSuccess: (record) => {
       onDone();
-      showRecord(client, record);
+      updateCachedRecord(client, record);
       toast({ tone: 'good', sentence: approver === undefined ? words.assigned : words.reassigned });
     },
     onError: toastError,

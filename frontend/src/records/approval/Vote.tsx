@@ -3,7 +3,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
 import type { ApprovalView } from '@/bridge/api.gen';
-import { showRecord } from '@/state/edits';
+import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
@@ -34,7 +34,7 @@ export function Vote({ id, about, approval, keyboard = false, meeting }: VotePro
     setBusy(true);
     try {
       const said = { approve, reason: approve ? '' : reason, round: approval.round };
-      showRecord(client, await api.vote(id, meeting === undefined ? said : { ...said, meeting }));
+      updateCachedRecord(client, await api.vote(id, meeting === undefined ? said : { ...said, meeting }));
       toast({ tone: 'good', sentence: approve ? t.requests.approved : t.requests.refused });
     } catch (error) {
       toastError(error);

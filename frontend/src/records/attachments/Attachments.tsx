@@ -11,7 +11,7 @@ import { useStore } from '@/lib/store';
 import { useLanguage, useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { describeError, toast, toastError } from '@/state/toasts';
-import { attachFile, cancelSending, retrySending, type Sending, sendings } from '@/state/uploads';
+import { attachFile, cancelUpload, retryUpload, type PendingUpload, uploads } from '@/state/uploads';
 import { Ago } from '@/ui/RelativeTime';
 import { Dialog } from '@/ui/Dialog';
 import { RecordLink } from '@/records/links';
@@ -28,7 +28,7 @@ export function Attachments({ id }: { id: string }) {
   const { data } = useQuery(queries.attachments(id));
   const picker = useRef<HTMLInputElement>(null);
   const [shown, setShown] = useState<Attachment | null>(null);
-  const here = useStore(sendings).filter((one) => one.record === id);
+  const here = useStore(uploads).filter((one) => one.record === id);
   const take = (files: Incoming[]) => {
     void Promise.all(files.map(({ file, name }) => attachFile(client, id, file, name))).then((all) => {
       const attached = all.filter(Boolean).length;
@@ -103,7 +103,7 @@ export function Attachments({ id }: { id: string }) {
         size="xl"
       >
         {shown !== null && (
-          <img className={classes.picture} src={api.contentAddress(shown.on?.id ?? id, shown.item)} alt={shown.name} />
+          <img className={classes.picture} src={api.attachmentUrl(shown.on?.id ?? id, shown.item)} alt={shown.name} />
         )}
       </Dialog>
     </section>
@@ -121,7 +121,7 @@ function Row({ id, file, show }: { id: string; file: Attachment; show: () => voi
     <li className={classes.row}>
       {file.picture && ready ? (
         <button type="button" className={classes.thumb} aria-label={t.attachments.show(file.name)} onClick={show}>
-          <img src={api.contentAddress(id, file.item)} alt="" loading="lazy" />
+          <img src={api.attachmentUrl(id, file.item)} alt="" loading="lazy" />
         </button>
       ) : (
         <span className={classes.thumb}>
@@ -196,7 +196,7 @@ function Fetch({ id, file }: { id: string; file: Attachment }) {
   );
 }
 
-function SendingRow({ one }: { one: Sending }) {
+function SendingRow({ one }: { one: PendingUpload }) {
   const t = useText();
   const client = useQueryClient();
   const language = useLanguage();
@@ -232,7 +232,7 @@ function SendingRow({ one }: { one: Sending }) {
           <Button
             variant="default"
             size="compact-xs"
-            onClick={() => void retrySending(client, one.item)}
+            onClick={() => void retryUpload(client, one.item)}
             aria-label={t.attachments.retryOf(one.name)}
           >
             {t.attachments.retry}
@@ -242,7 +242,7 @@ function SendingRow({ one }: { one: Sending }) {
           aria-label={t.attachments.cancelOf(one.name)}
           title={t.attachments.cancel}
           onClick={() => {
-            cancelSending(one.item);
+            cancelUpload(one.item);
           }}
         >
           <IconX size={16} stroke={1.5} />

@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { Attachment, Upload } from '@/bridge/api.gen';
 import { handleKey } from '@/state/shortcuts';
-import { sendings } from '@/state/uploads';
+import { uploads } from '@/state/uploads';
 import { ana, problem, program, show } from '@test/world';
 import { Attachments } from './Attachments';
 
@@ -40,7 +40,7 @@ if (!('arrayBuffer' in Blob.prototype)) {
 
 afterEach(() => {
   vi.unstubAllGlobals();
-  sendings.set([]);
+  uploads.set([]);
   window.removeEventListener('keydown', handleKey);
 });
 
@@ -192,7 +192,7 @@ describe('the attachments of a record', () => {
     fireEvent.paste(screen.getByRole('textbox', { name: 'note' }), {
       clipboardData: { files: [new File(['x'], 'image.png', { type: 'image/png' })], types: ['text/plain', 'Files'] },
     });
-    expect(sendings.get()).toEqual([]);
+    expect(uploads.get()).toEqual([]);
   });
 
   it('takes what is dropped on the window', async () => {

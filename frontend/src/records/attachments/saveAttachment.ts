@@ -1,5 +1,5 @@
 import { api } from '@/bridge/api';
-import { saveAnswers } from '@/bridge/window';
+import { saveDownloads } from '@/bridge/window';
 import type { Catalogue } from '@/lib/i18n';
 import { toast, toastError } from '@/state/toasts';
 
@@ -7,7 +7,7 @@ import { toast, toastError } from '@/state/toasts';
 export function saveAttachment(t: Catalogue, record: string, file: { item: string; name: string; media: string }) {
   const extensions = file.name.includes('.') ? [file.name.slice(file.name.lastIndexOf('.') + 1)] : [];
   const question = { title: t.attachments.save(file.name), name: file.name, kind: file.media, extensions };
-  saveAnswers(question, [api.contentAddress(record, file.item)]).then((where) => {
+  saveDownloads(question, [api.attachmentUrl(record, file.item)]).then((where) => {
     if (where !== null) toast({ tone: 'good', sentence: t.attachments.saved(where) });
   }, toastError);
 }

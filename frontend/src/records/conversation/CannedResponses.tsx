@@ -19,7 +19,7 @@ export function useReadyReplies(
   const t = useText();
   const match = asked.exec(text);
   const words = (match?.[2] ?? '').toLowerCase();
-  const { data } = useQuery({ ...queries.readyReplies(id), enabled: match !== null });
+  const { data } = useQuery({ ...queries.cannedResponses(id), enabled: match !== null });
   const fits = (data?.replies ?? [])
     .filter((one) => (one.note === true) === note && t.common.word(one.label).toLowerCase().includes(words))
     .slice(0, offeredMax);

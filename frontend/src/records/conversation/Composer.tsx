@@ -4,10 +4,10 @@ import { type KeyboardEvent, type ReactNode, useEffect, useState } from 'react';
 import type { ChangeWish, RecordView } from '@/bridge/api.gen';
 import { newId } from '@/lib/ids';
 import { useDraft } from '@/state/drafts';
-import { showRecord } from '@/state/edits';
+import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
-import { pushLasting } from '@/state/undo';
+import { pushIrreversible } from '@/state/undo';
 import { useCaretAtEnd } from '@/ui/useCaretAtEnd';
 import { type Mention, mentioning, useMentions } from './mentions';
 import { Company } from './Presence';
@@ -93,8 +93,8 @@ export function Composer({ id, kind, onKind, say, takesFiles, focusSignal, help 
         { text: draft.text, item: draft.item, files: files.included.map(({ item }) => item) },
         [...(draft.along?.changes ?? []), ...mentioning(draft.text, draft.mentions ?? [])],
       );
-      showRecord(client, said);
-      pushLasting(kind, said);
+      updateCachedRecord(client, said);
+      pushIrreversible(kind, said);
       dropDraft();
     } catch (error) {
       toastError(error);

@@ -5,7 +5,7 @@ import type { Mutation } from '@/bridge/types';
 import { api } from '@/bridge/api';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
-import { useMyself } from '@/state/queries';
+import { useMyself } from '@/state/metadata';
 import { offeredOf } from '../fields/refOptions';
 import { type Offer, useOffer } from './useSuggestions';
 
@@ -66,7 +66,7 @@ export function useSeenMention(record: Pick<RecordView, 'id' | 'fields'>): void 
     told.current = which;
     // Nobody has to know where it fails: it is still among what waits, and told again with the next look.
     api
-      .change(record.id, { action: 'seen', changes: [{ op: 'remove', field: 'mentioned', value: me, seen }] })
+      .edit(record.id, { action: 'seen', changes: [{ op: 'remove', field: 'mentioned', value: me, seen }] })
       .catch(() => undefined);
   });
 }

@@ -4,7 +4,7 @@ import { queries } from '@/bridge/queries';
 import { newId } from '@/lib/ids';
 import { useStore } from '@/lib/store';
 import { readDraft } from '@/state/drafts';
-import { attachFile, cancelSending, type Sending, sendings } from '@/state/uploads';
+import { attachFile, cancelUpload, type PendingUpload, uploads } from '@/state/uploads';
 
 /** The same limit as enclosure.BytesMax, which the program enforces. */
 const replyBytesMax = 25 * 1024 * 1024;
@@ -56,15 +56,15 @@ function withFile<D extends Draft>(draft: D, { item, name, size }: DraftFile): D
 }
 
 /** Calls back for each upload that starts for a record, wherever on the screen it was started. */
-function useNewUploads(id: string, started: (upload: Sending) => void) {
+function useNewUploads(id: string, started: (upload: PendingUpload) => void) {
   const latest = useRef(started);
   useEffect(() => {
     latest.current = started;
   });
   useEffect(() => {
-    const known = new Set(sendings.get().map(({ item }) => item));
-    return sendings.subscribe(() => {
-      for (const upload of sendings.get().filter(({ item }) => !known.has(item))) {
+    const known = new Set(uploads.get().map(({ item }) => item));
+    return uploads.subscribe(() => {
+      for (const upload of uploads.get().filter(({ item }) => !known.has(item))) {
         known.add(upload.item);
         if (upload.record === id && upload.signature === undefined) latest.current(upload);
       }
@@ -80,7 +80,7 @@ export function useDraftFiles<D extends Draft>({ id, reply, box, draft, setDraft
   const client = useQueryClient();
   const me = useQuery(queries.me()).data?.person?.id;
   const attachments = useQuery(queries.attachments(id)).data?.attachments;
-  const uploads = useStore(sendings);
+  const allUploads = useStore(uploads);
   // Several uploads can start before the next render.
   const latest = useRef(draft);
   useEffect(() => {
@@ -109,7 +109,7 @@ export function useDraftFiles<D extends Draft>({ id, reply, box, draft, setDraft
   );
   const stateOf = (item: string): IncludedFile['state'] => {
     if (attachments?.some((file) => file.item === item) === true) return 'attached';
-    const upload = uploads.find((one) => one.item === item);
+    const upload = allUploads.find((one) => one.item === item);
     return (upload === undefined ? attachments === undefined : upload.error === null) ? 'uploading' : 'failed';
   };
   const included = [...chosen, ...others.filter(({ item }) => shown(item))].map(({ item, name, size }) => ({
@@ -136,7 +136,7 @@ export function useDraftFiles<D extends Draft>({ id, reply, box, draft, setDraft
       setDraft(withFile(draft, file));
     },
     remove: (item) => {
-      cancelSending(item);
+      cancelUpload(item);
       const text = draft.text.replace(new RegExp(`!?\\[[^\\]]*\\]\\(${picturePath(id, item)}\\)\\n?`, 'g'), '');
       setDraft({ ...draft, text, files: chosen.filter((file) => file.item !== item) });
     },

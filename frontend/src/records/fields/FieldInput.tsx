@@ -2,7 +2,7 @@ import { Switch, TagsInput, Textarea, TextInput } from '@mantine/core';
 import { type ReactNode, useState } from 'react';
 import type { FieldValue } from '@/bridge/api.gen';
 import { rateField } from '@/lib/numbers';
-import { asList } from '@/state/changes';
+import { asList } from '@/state/mutations';
 import { useText } from '@/state/language';
 import { InstantInput } from './DateTimeInput';
 import { ManyPicker, type ManyPickerProps } from '@/ui/inputs/MultiPicker';

@@ -3,7 +3,7 @@ import { type SubmitEvent, useState } from 'react';
 import type { FieldValue, FieldView, RecordView } from '@/bridge/api.gen';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
-import { useMeta } from '@/state/queries';
+import { useMeta } from '@/state/metadata';
 import { Dialog } from '@/ui/Dialog';
 import { FieldInput } from './FieldInput';
 import { specOf } from './spec';

@@ -2,7 +2,7 @@ import { Button, CopyButton, Group } from '@mantine/core';
 import { IconHandStop } from '@tabler/icons-react';
 import type { Parked } from '@/bridge/api.gen';
 import { actionLabel, fieldLabel } from '@/lib/i18n';
-import { isTicket, useParkedActions, waysOf } from '@/state/parked';
+import { isTicket, useParkedActions, optionsForReason } from '@/state/parked';
 import { useText } from '@/state/language';
 import { Ago } from '@/ui/RelativeTime';
 import { RecordLink } from '../links';
@@ -27,8 +27,8 @@ export function ParkedCard({
   here?: boolean;
 }) {
   const t = useText();
-  const { again, keepNote, busy } = useParkedActions(parked);
-  const ways = waysOf(parked.reason.code);
+  const { again, saveAsNote: keepNote, busy } = useParkedActions(parked);
+  const ways = optionsForReason(parked.reason.code);
   const linked = !here && parked.record.kind !== '';
   // On its own record there is nothing more to open.
   const first = ways.first === 'look' && !linked ? 'dismiss' : ways.first;

@@ -49,7 +49,7 @@ function useOptions(target: Target, typed: string): Offered {
     enabled: isListKind(kind),
   });
   const others = useQuery({
-    ...queries.anyList(kind, { q, sort: '-changedAt', limit: offeredMax }),
+    ...queries.recordList(kind, { q, sort: '-changedAt', limit: offeredMax }),
     enabled: kind !== '' && !isListKind(kind),
   });
   const found = useQuery({ ...queries.search(q, '', offeredMax), enabled: kind === '' && q !== '' });
@@ -94,7 +94,7 @@ export function RefInput({ target, except, ...field }: RefInputProps) {
 
 /** What the records with these ids are called. */
 export function useTitles(ids: readonly string[]): Map<string, string> {
-  const found = useQueries({ queries: ids.map((id) => queries.plain(id)) });
+  const found = useQueries({ queries: ids.map((id) => queries.basicRecord(id)) });
   return new Map(ids.map((id, i) => [id, found[i]?.data?.title ?? '…']));
 }
 

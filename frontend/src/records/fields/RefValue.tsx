@@ -1,5 +1,5 @@
 import type { FieldView } from '@/bridge/api.gen';
-import { asList } from '@/state/changes';
+import { asList } from '@/state/mutations';
 import { PersonName } from '@/ui/badges';
 import { useTitles } from './RefInput';
 

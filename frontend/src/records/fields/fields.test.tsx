@@ -2,7 +2,7 @@ import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { keys } from '@/bridge/keys';
-import { newQueryClient } from '@/bridge/client';
+import { newQueryClient } from '@/bridge/queryClient';
 import type { FieldView } from '@/bridge/api.gen';
 import { readDraft } from '@/state/drafts';
 import { useRecordEdits } from '@/state/edits';

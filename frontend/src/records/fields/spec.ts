@@ -6,8 +6,8 @@ import { rateField, rateText } from '@/lib/numbers';
 import { dateOrTime, dayText, parseInstant } from '@/lib/time';
 import { dayMeant } from '@/lib/dateOnly';
 import { siteZone, zoneNames } from '@/lib/zone';
-import { asList } from '@/state/changes';
-import { choicesOf, targetOf } from '@/state/queries';
+import { asList } from '@/state/mutations';
+import { choicesOf, targetOf } from '@/state/metadata';
 
 /** All that an input needs to know of a field. */
 export interface FieldSpec {

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import type { FieldValue, FieldView } from '@/bridge/api.gen';
 import type { Seen } from '@/bridge/types';
 import { wasRemoved } from '@/lib/erased';
-import type { Before } from '@/state/changes';
+import type { Baseline } from '@/state/mutations';
 import { dropDraft, readDraft, writeDraft } from '@/state/drafts';
 import type { RecordEdits } from '@/state/edits';
 
@@ -26,7 +26,7 @@ function isKeptEdit(value: unknown): value is KeptEdit {
 interface Editing {
   value: FieldValue;
   display: string | undefined;
-  before: Before;
+  before: Baseline;
 }
 
 export interface FieldEdit {

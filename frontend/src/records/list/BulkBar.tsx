@@ -5,9 +5,9 @@ import type { KindDetail } from '@/bridge/api.gen';
 import type { BulkTarget, Mutation } from '@/bridge/types';
 import { bulkEditMax } from '@/bridge/api';
 import { queries } from '@/bridge/queries';
-import { changeMany } from '@/state/bulk';
+import { bulkEdit } from '@/state/bulk';
 import { useText } from '@/state/language';
-import { useMyself } from '@/state/queries';
+import { useMyself } from '@/state/metadata';
 import { toast, toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 import { RefInput } from '@/records/fields/RefInput';
@@ -69,7 +69,7 @@ export function BulkBar(props: BulkProps) {
     setDialog(null);
     setBusy(true);
     try {
-      const { changed, refused } = await changeMany(client, meant, {
+      const { changed, refused } = await bulkEdit(client, meant, {
         action,
         ...(along ?? { changes }),
       });

@@ -6,9 +6,9 @@ import { api } from '@/bridge/api';
 import type { FieldEffect, FieldMeta, FieldValue, KindDetail, ManyChanged } from '@/bridge/api.gen';
 import type { BulkTarget, Mutation, Values } from '@/bridge/types';
 import { fieldLabel } from '@/lib/i18n';
-import { asList } from '@/state/changes';
+import { asList } from '@/state/mutations';
 import { useText } from '@/state/language';
-import { useMeta } from '@/state/queries';
+import { useMeta } from '@/state/metadata';
 import { FieldInput } from '@/records/fields/FieldInput';
 import { specOf } from '@/records/fields/spec';
 import type { ListWords } from './listDefinition';
@@ -66,7 +66,7 @@ export function BulkChange({ kind, meant, words, submit }: BulkChangeProps) {
   const [settled] = useDebouncedValue(JSON.stringify(changes), typingMs);
   const plan = useQuery({
     queryKey: ['bulk', meant, settled],
-    queryFn: () => api.changeMany({ ...meant, action: 'edit', changes: JSON.parse(settled) as Mutation[], dry: true }),
+    queryFn: () => api.bulkEdit({ ...meant, action: 'edit', changes: JSON.parse(settled) as Mutation[], dry: true }),
     enabled: settled !== '[]',
     gcTime: 0,
   });

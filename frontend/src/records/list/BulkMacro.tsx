@@ -23,7 +23,7 @@ export function BulkMacro({ macros, meant, words, submit }: BulkMacroProps) {
   const go = useRef<HTMLButtonElement>(null);
   const plan = useQuery({
     queryKey: ['bulk', meant, 'macro', chosen],
-    queryFn: () => api.changeMany({ ...meant, action: 'macro', macro: chosen, dry: true }),
+    queryFn: () => api.bulkEdit({ ...meant, action: 'macro', macro: chosen, dry: true }),
     enabled: chosen !== '',
     gcTime: 0,
   });

@@ -20,12 +20,12 @@ interface BulkReplyProps {
 export function BulkReply({ id, meant, words, submit }: BulkReplyProps) {
   const t = useText();
   const [key, setKey] = useState<string | null>(null);
-  const { data } = useQuery({ ...queries.readyReplies(id), enabled: id !== '' });
+  const { data } = useQuery({ ...queries.cannedResponses(id), enabled: id !== '' });
   const replies = data?.replies ?? [];
   const reply = replies.find((one) => one.key === key);
   const plan = useQuery({
     queryKey: ['bulk', meant, 'reply', key],
-    queryFn: () => api.changeMany({ ...meant, action: 'reply', reply: key ?? '', dry: true }),
+    queryFn: () => api.bulkEdit({ ...meant, action: 'reply', reply: key ?? '', dry: true }),
     enabled: key !== null,
     gcTime: 0,
   });

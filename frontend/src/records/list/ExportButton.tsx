@@ -1,7 +1,7 @@
 import { Button, Menu } from '@mantine/core';
 import { IconTableExport } from '@tabler/icons-react';
 import { api } from '@/bridge/api';
-import { saveAnswers } from '@/bridge/window';
+import { saveDownloads } from '@/bridge/window';
 import { siteZone } from '@/lib/zone';
 import { useLanguage, useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
@@ -29,7 +29,7 @@ export function SaveTable({ title, kinds, request, columns }: SaveTableProps) {
     const named = format !== 'csv' || columns.some((column) => column.id === 'number' || column.id === 'kind');
     const written = named ? columns : [...columns, { id: 'kind', label: t.tickets.kind }];
     const readers = known.map((kind) => readerOf(t, language, kind.detail, kind.one[language]));
-    const address = api.tableAddress({
+    const address = api.exportUrl({
       ...request,
       title,
       language,
@@ -41,7 +41,7 @@ export function SaveTable({ title, kinds, request, columns }: SaveTableProps) {
       headings: written.map((column) => column.label),
     });
     const name = `${title}.${format}`;
-    saveAnswers({ title: t.records.saveTable, name, kind: t.records.tableFormats[format], extensions: [format] }, [
+    saveDownloads({ title: t.records.saveTable, name, kind: t.records.tableFormats[format], extensions: [format] }, [
       address,
     ])
       .then((where) => {

@@ -11,7 +11,7 @@ import { recordRequest, withFilter } from '@/lib/recordQuery';
 import { dayStoredAs } from '@/lib/dateOnly';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
-import { allOf, rememberNeighbours } from '@/state/listMemory';
+import { fixedNeighbours, rememberNeighbours } from '@/state/listMemory';
 import { toast } from '@/state/toasts';
 import { usePathOf } from '@/records/kinds';
 import { numberOf, openedBy } from '@/records/links';
@@ -83,7 +83,7 @@ export function RecordCalendar(props: ShownRecords) {
     if (day !== (dateOnly ? dayStoredAs(from) : dayOf(from))) void setDate(client, entry.id, by, moved);
   };
   const open = (entry: Entry) => {
-    rememberNeighbours(allOf(days.flatMap((day) => day.records.map((one) => one.id))));
+    rememberNeighbours(fixedNeighbours(days.flatMap((day) => day.records.map((one) => one.id))));
     void navigate({ to: pathOf(entry) });
   };
   const press = (entry: Entry) => (event: MouseEvent) => {

@@ -7,7 +7,7 @@ import type { Catalogue, Language } from '@/lib/i18n';
 import { nextSort, recordParams, recordRequest } from '@/lib/recordQuery';
 import { formatSearch } from '@/lib/search';
 import { useLanguage, useText } from '@/state/language';
-import { type Neighbours, placeIn, rememberNeighbours, rememberPlace } from '@/state/listMemory';
+import { type Neighbours, positionIn, rememberNeighbours, rememberPosition } from '@/state/listMemory';
 import { usePagedRecords } from '@/state/pages';
 import { usePrefs } from '@/state/prefs';
 import { useShortcuts } from '@/state/shortcuts';
@@ -49,7 +49,7 @@ export function RecordTable(props: ShownRecords) {
   const size = rowHeight[usePrefs().density];
   const scroller = useRef<HTMLDivElement>(null);
   const searchBox = useRef<HTMLInputElement>(null);
-  const [shown, setShown] = useState(() => shownFrom(placeIn(list).scroll, size));
+  const [shown, setShown] = useState(() => shownFrom(positionIn(list).scroll, size));
   const [dialog, setDialog] = useState<BulkDialog>(null);
   const [wholeOf, setWholeOf] = useState('');
   const { columns, seen, ids, fields, choose } = useColumns(props);
@@ -67,7 +67,7 @@ export function RecordTable(props: ShownRecords) {
   const rows = useRows({ scroller, count: total, size, head: headRow, shown, setShown });
   const there = total > 0;
   useEffect(() => {
-    scroller.current?.scrollTo({ top: placeIn(list).scroll });
+    scroller.current?.scrollTo({ top: positionIn(list).scroll });
     // Whoever types or chooses a filter goes on with it.
     if (document.activeElement === document.body) scroller.current?.focus({ preventScroll: true });
   }, [list, there]);
@@ -234,7 +234,7 @@ export function RecordTable(props: ShownRecords) {
           aria-activedescendant={rowId(cursor)}
           onKeyDown={onKeyDown}
           onScroll={(e) => {
-            rememberPlace(list, { scroll: e.currentTarget.scrollTop });
+            rememberPosition(list, { scroll: e.currentTarget.scrollTop });
             rows.onScroll();
           }}
         >

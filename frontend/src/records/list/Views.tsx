@@ -14,7 +14,7 @@ import {
 import type { KindDetail } from '@/bridge/api.gen';
 import type { Catalogue } from '@/lib/i18n';
 import { useText } from '@/state/language';
-import { useMay } from '@/state/queries';
+import { useMay } from '@/state/metadata';
 import { type Audience, type SavedView, useViewEdits } from '@/state/savedViews';
 import { toast } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';

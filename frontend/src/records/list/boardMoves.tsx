@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { FieldValue, KindDetail, RecordDetail, Step } from '@/bridge/api.gen';
 import type { Catalogue } from '@/lib/i18n';
-import { changesOf } from '@/state/changes';
+import { mutationsFor } from '@/state/mutations';
 import { saveEdit, useRecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
@@ -57,7 +57,7 @@ export function useMoves(field: string): Moves {
         return;
       }
       const action = way.step !== undefined ? 'transition' : field === 'assignee' ? 'assign' : 'edit';
-      await saveEdit(client, record.id, action, changesOf(state, state, key === nothing ? null : key));
+      await saveEdit(client, record.id, action, mutationsFor(state, state, key === nothing ? null : key));
     },
     form:
       asked === null ? null : (
@@ -78,7 +78,7 @@ function StepForm({ record, from, step, close }: AskedStep & { close: () => void
 /** Reads a record that is about to be moved; null, with a message, where it cannot be read. */
 export async function readMoved(id: string): Promise<RecordDetail | null> {
   try {
-    return await api.detail(id);
+    return await api.record(id);
   } catch (error) {
     toastError(error);
     return null;
@@ -93,5 +93,5 @@ export const isMovable = (kind: KindDetail | undefined, date: string): boolean =
 export async function setDate(client: ReturnType<typeof useQueryClient>, id: string, field: string, value: FieldValue) {
   const record = await readMoved(id);
   const now = record?.fields.find((one) => one.name === field);
-  if (now !== undefined) await saveEdit(client, id, 'edit', changesOf(now, now, value));
+  if (now !== undefined) await saveEdit(client, id, 'edit', mutationsFor(now, now, value));
 }

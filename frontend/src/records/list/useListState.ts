@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { Row } from '@/bridge/api.gen';
 import { readStoredJson, writeStoredJson } from '@/lib/storage';
-import { placeIn, rememberPlace } from '@/state/listMemory';
+import { positionIn, rememberPosition } from '@/state/listMemory';
 import type { RecordColumn } from './columns';
 
 type Visibility = Readonly<Record<string, boolean>>;
@@ -28,11 +28,11 @@ export const isShown = (column: RecordColumn, choice: Visibility): boolean =>
 
 /** The active row and the selected ones, remembered for when the list is opened again. */
 export function useListPlace(list: string, rowAt: (index: number) => Row | undefined) {
-  const [state, setState] = useState(() => ({ list, ...placeIn(list) }));
-  if (state.list !== list) setState({ list, ...placeIn(list) });
+  const [state, setState] = useState(() => ({ list, ...positionIn(list) }));
+  if (state.list !== list) setState({ list, ...positionIn(list) });
   const update = (part: { cursor?: number; selected?: ReadonlySet<string> }) => {
     setState((before) => ({ ...before, ...part }));
-    rememberPlace(list, part);
+    rememberPosition(list, part);
   };
   const select = (row: Row, index: number, range: boolean) => {
     const next = new Set(state.selected);

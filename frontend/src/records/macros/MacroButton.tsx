@@ -4,7 +4,7 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { Macro } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
-import { changeMany } from '@/state/bulk';
+import { bulkEdit } from '@/state/bulk';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
@@ -25,7 +25,7 @@ export function MacroButton({ record }: { record: { id: string; kind: string; ar
     const label = t.common.word(macro.label);
     setBusy(true);
     try {
-      const done = await changeMany(client, { records: [record.id] }, { action: 'macro', macro: macro.key });
+      const done = await bulkEdit(client, { records: [record.id] }, { action: 'macro', macro: macro.key });
       const [refused] = done.reasons;
       if (refused !== undefined)
         toast({ tone: 'bad', sentence: t.macros.refused(label, t.errors.said(refused.code, refused.sentence)) });

@@ -173,7 +173,7 @@ function LinkForm({ record, meanings, link, close }: LinkFormProps) {
   const kinds = useAllKinds();
   const [chosen, setChosen] = useState<string | null>(null);
   const [other, setOther] = useState<{ id: string; name: string } | null>(null);
-  const found = useQuery({ ...queries.plain(other?.id ?? ''), enabled: other !== null });
+  const found = useQuery({ ...queries.basicRecord(other?.id ?? ''), enabled: other !== null });
   const usual = meanings.find((one) => found.data !== undefined && one.usualWith?.includes(found.data.kind) === true);
   const as = chosen ?? (usual ?? meanings[0])?.as ?? '';
   const [tried, setTried] = useState(false);

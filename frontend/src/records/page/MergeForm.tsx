@@ -6,7 +6,7 @@ import type { RecordView } from '@/bridge/api.gen';
 import type { Mutation } from '@/bridge/types';
 import { queries } from '@/bridge/queries';
 import { ticketKinds } from '@/bridge/ticketKinds';
-import { changeMany } from '@/state/bulk';
+import { bulkEdit } from '@/state/bulk';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { RefInput } from '../fields/RefInput';
@@ -26,16 +26,16 @@ export function MergeForm({ ids, close }: { ids: readonly string[]; close: (merg
   const [chosen, setChosen] = useState<string | null | undefined>(undefined);
   const [busy, setBusy] = useState(false);
   const several = ids.length > 1;
-  const known = useQueries({ queries: several ? ids.slice(0, lookedAt).map((id) => queries.plain(id)) : [] });
+  const known = useQueries({ queries: several ? ids.slice(0, lookedAt).map((id) => queries.basicRecord(id)) : [] });
   const oldest = known
     .flatMap(({ data }) => (data === undefined ? [] : [data]))
     .reduce<RecordView | null>((first, one) => (first === null || one.createdAt < first.createdAt ? one : first), null);
   const into = (chosen === undefined ? oldest?.id : chosen) ?? '';
-  const { data: remaining } = useQuery({ ...queries.plain(into), enabled: into !== '' });
+  const { data: remaining } = useQuery({ ...queries.basicRecord(into), enabled: into !== '' });
   const records = ids.filter((id) => id !== into);
   const plan = useQuery({
     queryKey: ['merge', records, into],
-    queryFn: () => api.changeMany({ records, action: 'merge', changes: mergedInto(into), dry: true }),
+    queryFn: () => api.bulkEdit({ records, action: 'merge', changes: mergedInto(into), dry: true }),
     enabled: into !== '' && records.length > 0,
     gcTime: 0,
   });
@@ -45,7 +45,7 @@ export function MergeForm({ ids, close }: { ids: readonly string[]; close: (merg
     if (busy || plan.data === undefined || plan.data.changed === 0) return;
     setBusy(true);
     try {
-      const { changed } = await changeMany(client, { records }, { action: 'merge', changes: mergedInto(into) });
+      const { changed } = await bulkEdit(client, { records }, { action: 'merge', changes: mergedInto(into) });
       close(true);
       toastDone(t, t.merging.done(changed, remaining === undefined ? '' : numberOf(remaining)), undo);
     } catch (error) {

@@ -4,7 +4,7 @@ import { useNavigate } from '@tanstack/react-router';
 import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
 import { keys } from '@/bridge/keys';
-import { showRecord } from '@/state/edits';
+import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { fieldLeftOpen } from '../fields/useSubmission';
@@ -27,8 +27,8 @@ export function ProblemForm({ ids, close }: { ids: readonly string[]; close: () 
     setBusy(true);
     try {
       if (known === null) {
-        const made = await api.makeProblem([...ids]);
-        showRecord(client, made);
+        const made = await api.createProblem([...ids]);
+        updateCachedRecord(client, made);
         toast({ tone: 'good', sentence: t.problems.made(made.title) });
         close();
         await navigate({ to: pathOf(made) });

@@ -3,11 +3,11 @@ import { IconArrowLeft } from '@tabler/icons-react';
 import { useNavigate } from '@tanstack/react-router';
 import { type ReactNode, useEffect } from 'react';
 import type { FieldView, RecordView } from '@/bridge/api.gen';
-import { nameWindow } from '@/bridge/window';
+import { setWindowTitle } from '@/bridge/window';
 import { defaultSort } from '@/lib/recordQuery';
 import { type RecordEdits, useRecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
-import { asLeft } from '@/state/listMemory';
+import { lastAddressOf } from '@/state/listMemory';
 import { rememberOpened } from '@/state/recent';
 import { useShortcuts } from '@/state/shortcuts';
 import { Ago } from '@/ui/RelativeTime';
@@ -63,11 +63,11 @@ export function RecordPage({
   const { detail } = useKind(record.kind);
   const title = fieldNamed(record, detail?.title ?? 'title');
   const may = detail?.may.edit !== false;
-  const left = asLeft(back.to);
+  const left = lastAddressOf(back.to);
   const goBack = () => void navigate(left === undefined ? { to: back.to, search: back.search ?? {} } : { href: left });
   useShortcuts([{ keys: 'Escape', label: t.shortcuts.back, group: 'everywhere', run: goBack }]);
   useEffect(() => {
-    nameWindow(`${record.title} · Holdfast`);
+    setWindowTitle(`${record.title} · Holdfast`);
     rememberOpened({ id: record.id, kind: record.kind, title: record.title, number });
   }, [record.id, record.kind, record.title, number]);
   return (

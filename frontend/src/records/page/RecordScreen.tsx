@@ -81,7 +81,7 @@ function Shown({ record: read, kind, detail }: { record: RecordDetail; kind: Kno
   };
   useSeenMention(record);
   const say = (said: ComposerKind, { item, ...value }: NewEntry, along: readonly ChangeWish[]) =>
-    api.change(record.id, {
+    api.edit(record.id, {
       action: said,
       changes: [{ op: 'append', field: said === 'reply' ? 'replies' : 'notes', item, value }, ...along],
     });

@@ -7,7 +7,7 @@ import { queries } from '@/bridge/queries';
 import { fieldLabel } from '@/lib/i18n';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
-import { useMay } from '@/state/queries';
+import { useMay } from '@/state/metadata';
 import { FieldConflict } from '../fields/ConflictCard';
 import { Property } from '../fields/Property';
 import { RefShow } from '../fields/RefValue';
@@ -126,7 +126,7 @@ function State({ record, field, phase, edits, open, setOpen }: StateProps) {
 
 /** Leads to what a field names. Where that may be of any kind, the record itself says which. */
 function LinkTo({ id, kind, ...rest }: { id: string; kind: string; children?: ReactNode }) {
-  const { data } = useQuery({ ...queries.plain(id), enabled: kind === '' });
+  const { data } = useQuery({ ...queries.basicRecord(id), enabled: kind === '' });
   return <RecordLink record={{ id, kind: kind === '' ? (data?.kind ?? '') : kind, title: '' }} {...rest} />;
 }
 

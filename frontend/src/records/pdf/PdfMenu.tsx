@@ -16,7 +16,7 @@ export function PaperMenu({ record }: { record: RecordView }) {
   const { detail, one } = useKind(record.kind);
   const save = (notes: boolean) => {
     const reader = readerOf(t, language, detail, one[language]);
-    void savePaper(t, `${numberOf(record)} ${record.title}`, api.paperAddress(record.id, { ...reader, notes }));
+    void savePaper(t, `${numberOf(record)} ${record.title}`, api.pdfUrl(record.id, { ...reader, notes }));
   };
   const print = () => {
     window.print();

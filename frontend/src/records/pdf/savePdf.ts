@@ -1,4 +1,4 @@
-import { saveAnswers } from '@/bridge/window';
+import { saveDownloads } from '@/bridge/window';
 import type { Catalogue } from '@/lib/i18n';
 import { toast, toastError } from '@/state/toasts';
 
@@ -14,7 +14,7 @@ export async function savePaper(
 ): Promise<void> {
   const file = `${name.replace(notInNames, ' ').replace(/\s+/g, ' ').trim()}.${as}`;
   try {
-    const where = await saveAnswers(
+    const where = await saveDownloads(
       { title: as === 'pdf' ? t.papers.save : t.common.save, name: file, kind: as.toUpperCase(), extensions: [as] },
       [address],
     );

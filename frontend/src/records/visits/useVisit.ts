@@ -6,7 +6,7 @@ import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { newId } from '@/lib/ids';
 import { saveEdit } from '@/state/edits';
-import { useMyself } from '@/state/queries';
+import { useMyself } from '@/state/metadata';
 import { toastError } from '@/state/toasts';
 import { isUnderWay, type VisitStep } from './steps';
 

@@ -6,7 +6,7 @@ import { isTicketKind } from '@/bridge/ticketKinds';
 import { useDraft } from '@/state/drafts';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
-import { useMeta } from '@/state/queries';
+import { useMeta } from '@/state/metadata';
 import { Dialog } from '@/ui/Dialog';
 import { FieldInput } from '../fields/FieldInput';
 import { specOf } from '../fields/spec';

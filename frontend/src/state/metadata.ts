@@ -6,12 +6,12 @@ export function useMeta(): Meta | undefined {
   return useQuery(queries.meta()).data;
 }
 
-/** The person who works here. */
+/** The current user. */
 export function useMyself(): Ref | null {
   return useQuery(queries.me()).data?.person ?? null;
 }
 
-/** Whether the person's roles allow an action; unknown counts as allowed, because the leader decides anyway. */
+/** Whether the user's roles allow an action. True while that is unknown, because the Raft leader enforces it anyway. */
 export function useMay(action: string): boolean {
   return useQuery(queries.me()).data?.may[action] ?? true;
 }

@@ -1,7 +1,7 @@
 const scheme = 'data-mantine-color-scheme';
 
-/** Prints in the colours of the day: on paper, light letters on a ground that is not printed are gone. */
-export function printInLight(): void {
+/** Switches to the light theme while printing: backgrounds are not printed, so light text would be invisible. */
+export function printInLightTheme(): void {
   let shown: string | null = null;
   window.addEventListener('beforeprint', () => {
     shown = document.documentElement.getAttribute(scheme);

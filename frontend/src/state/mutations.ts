@@ -1,8 +1,8 @@
 import type { FieldValue, FieldView, RecordView } from '@/bridge/api.gen';
 import type { FieldRule, Mutation, Seen } from '@/bridge/types';
 
-/** What the author saw in a field when editing began. */
-export interface Before {
+/** The state of a field when editing began. */
+export interface Baseline {
   value: FieldValue;
   seen: Seen;
 }
@@ -21,8 +21,8 @@ export function sameValue(a: FieldValue, b: FieldValue): boolean {
   return (a ?? '') === (b ?? '');
 }
 
-/** The changes that bring a field from what its author saw to next; none when nothing differs. */
-export function changesOf(field: { name: string; rule: FieldRule }, before: Before, next: FieldValue): Mutation[] {
+/** Returns the mutations that take a field from its baseline to `next`; none when they are equal. */
+export function mutationsFor(field: { name: string; rule: FieldRule }, before: Baseline, next: FieldValue): Mutation[] {
   if (sameValue(before.value, next)) return [];
   switch (field.rule) {
     case 'text':
@@ -50,13 +50,13 @@ export function changesOf(field: { name: string; rule: FieldRule }, before: Befo
   }
 }
 
-/** The edit ids that settling a field's conflict must have seen: those of all its values. */
+/** Returns the edit ids of all of a field's values. A mutation must have seen them all to resolve a conflict. */
 export function seenOfAll(field: Pick<FieldView, 'seen' | 'conflicts'>): Seen {
   return [...new Set([...field.seen, ...field.conflicts.map((held) => held.edit)])];
 }
 
-/** The change that leaves one value in a field that holds several. */
-export function settleChange(
+/** Returns the mutation that resolves a field's conflict in favour of `value`. */
+export function resolveConflict(
   field: { name: string; rule: FieldRule; value: FieldValue },
   seen: Seen,
   value: FieldValue,
@@ -66,75 +66,83 @@ export function settleChange(
   return { op: 'set', field: field.name, value, seen };
 }
 
-/** The change that takes another one back, made against the field as it is now; null where that is not simple. */
-export function inverseOf(change: Mutation, before: Before, now: FieldView): Mutation | null {
-  switch (change.op) {
+/**
+ * Returns the mutation that reverses another, based on the field's current state; null when there is no simple inverse.
+ */
+export function inverseOf(mutation: Mutation, before: Baseline, now: FieldView): Mutation | null {
+  switch (mutation.op) {
     case 'set':
     case 'claim':
-      return { op: 'set', field: change.field, value: before.value, seen: now.seen };
+      return { op: 'set', field: mutation.field, value: before.value, seen: now.seen };
     case 'text':
-      return { op: 'text', field: change.field, value: asText(before.value), base: asText(now.value), seen: now.seen };
+      return {
+        op: 'text',
+        field: mutation.field,
+        value: asText(before.value),
+        base: asText(now.value),
+        seen: now.seen,
+      };
     case 'add':
-      return { op: 'remove', field: change.field, value: change.value, seen: now.seen };
+      return { op: 'remove', field: mutation.field, value: mutation.value, seen: now.seen };
     case 'remove':
-      return { op: 'add', field: change.field, value: change.value };
+      return { op: 'add', field: mutation.field, value: mutation.value };
     case 'count':
-      return { op: 'count', field: change.field, delta: -change.delta };
+      return { op: 'count', field: mutation.field, delta: -mutation.delta };
     default:
       return null;
   }
 }
 
-/** The record as it will look once the changes are stored: painted at once, marked as waiting. */
-export function withChanges<R extends RecordView>(
+/** Applies mutations to a record optimistically, and marks the fields as pending. */
+export function withMutations<R extends RecordView>(
   record: R,
-  changes: readonly Mutation[],
+  mutations: readonly Mutation[],
   display: string | undefined,
 ): R {
   const touched = new Map<string, Mutation[]>();
-  for (const change of changes) {
-    const name = change.op === 'transition' ? 'status' : 'field' in change ? change.field : null;
-    if (name !== null) touched.set(name, [...(touched.get(name) ?? []), change]);
+  for (const mutation of mutations) {
+    const name = mutation.op === 'transition' ? 'status' : 'field' in mutation ? mutation.field : null;
+    if (name !== null) touched.set(name, [...(touched.get(name) ?? []), mutation]);
   }
   const fields = record.fields.map((field) => {
     const own = touched.get(field.name);
     if (own === undefined) return field;
     const value = own.reduce<FieldValue>(nextValue, field.value);
     const settled = own.some(
-      (change) => 'seen' in change && field.conflicts.every((held) => change.seen?.includes(held.edit)),
+      (mutation) => 'seen' in mutation && field.conflicts.every((held) => mutation.seen?.includes(held.edit)),
     );
     return {
       ...field,
       value,
       pending: true,
       conflicts: settled ? [] : field.conflicts,
-      display: display ?? shownAs(field, value),
+      display: display ?? displayText(field, value),
     };
   });
   const title = fields.find((field) => field.name === 'title')?.value;
   return { ...record, fields, title: typeof title === 'string' ? title : record.title, pending: record.pending + 1 };
 }
 
-function nextValue(value: FieldValue, change: Mutation): FieldValue {
-  switch (change.op) {
+function nextValue(value: FieldValue, mutation: Mutation): FieldValue {
+  switch (mutation.op) {
     case 'set':
     case 'text':
     case 'claim':
-      return change.value;
+      return mutation.value;
     case 'add':
-      return [...asList(value).filter((one) => one !== change.value), change.value];
+      return [...asList(value).filter((one) => one !== mutation.value), mutation.value];
     case 'remove':
-      return asList(value).filter((one) => one !== change.value);
+      return asList(value).filter((one) => one !== mutation.value);
     case 'count':
-      return Number(value ?? 0) + change.delta;
+      return Number(value ?? 0) + mutation.delta;
     case 'transition':
-      return change.to;
+      return mutation.to;
     default:
       return value;
   }
 }
 
-function shownAs(field: FieldView, value: FieldValue): string | undefined {
+function displayText(field: FieldView, value: FieldValue): string | undefined {
   if (sameValue(field.value, value)) return field.display;
   return typeof value === 'string' && (field.type === 'text' || field.type === 'markdown') ? value : undefined;
 }

@@ -1,14 +1,14 @@
 import { QueryClient } from '@tanstack/react-query';
 import { ApiError } from './http';
 
-/** The cache of what was read. Nothing goes stale by time: change events say what to fetch again. */
+/** Creates the query cache. Data never goes stale with time: change events invalidate it. */
 export function newQueryClient(): QueryClient {
   return new QueryClient({
     defaultOptions: {
       queries: {
         staleTime: Infinity,
         gcTime: 10 * 60_000,
-        // The program is on this machine: the browser's idea of being online says nothing about it.
+        // The program runs on this machine, so the browser's online state is irrelevant.
         networkMode: 'always',
         refetchOnWindowFocus: false,
         retry: (count, error) => error instanceof ApiError && error.status === 0 && count < 3,

@@ -3,32 +3,32 @@ import type { Language } from '@/lib/i18n';
 import { liveQuery } from './liveQuery';
 import { type BodyOf, post, put, type QueryOf, urlOf } from './http';
 
-/** What is asked of a figure. It is also what stands in the address of the screen that explores it. */
-export type Question = { figure: string; where?: string[]; statistic?: string } & Pick<
-  ReportQuery,
+/** The metric and options of a report. The metric explorer keeps the same values in its address. */
+export type ReportQuery = { figure: string; where?: string[]; statistic?: string } & Pick<
+  ReportParameters,
   'by' | 'period' | 'from' | 'to' | 'row'
 >;
 
-type ReportQuery = QueryOf<'/reports/{name}'>;
+type ReportParameters = QueryOf<'/reports/{name}'>;
 
 /** The statistic may come from the address bar. It is passed on as it is, because the program explains why it refuses one. */
-const parametersOf = ({ figure: _figure, statistic, ...question }: Question) => ({
+const parametersOf = ({ figure: _figure, statistic, ...question }: ReportQuery) => ({
   ...question,
-  statistic: statistic as ReportQuery['statistic'],
+  statistic: statistic as ReportParameters['statistic'],
 });
 
 const always = () => true;
 
-export const figureQueries = {
+export const reportQueries = {
   all: (language: Language) => liveQuery('/reports', { query: { language } }),
   report: (
-    question: Question,
+    question: ReportQuery,
     language: Language,
-    tracing: Pick<ReportQuery, 'explain' | 'offset' | 'limit'> = {},
+    drillDown: Pick<ReportParameters, 'explain' | 'offset' | 'limit'> = {},
   ) => ({
     ...liveQuery(
       '/reports/{name}',
-      { path: { name: question.figure }, query: { ...parametersOf(question), ...tracing, language } },
+      { path: { name: question.figure }, query: { ...parametersOf(question), ...drillDown, language } },
       always,
     ),
     placeholderData: keepPreviousData,
@@ -46,7 +46,7 @@ export const figureQueries = {
   due: () => liveQuery('/due', {}),
 };
 
-export const figureApi = {
+export const reportApi = {
   saveDashboard: (body: BodyOf<'/dashboards/{key}', 'put'>) =>
     put('/dashboards/{key}', { path: { key: body.key }, body }),
   measure: (id: string, as: BodyOf<'/improvements/{id}/measure'>['as'], language: Language) =>
@@ -54,7 +54,7 @@ export const figureApi = {
   rate: (id: string, body: BodyOf<'/tickets/{id}/survey'>) => post('/tickets/{id}/survey', { path: { id }, body }),
 };
 
-export const reportFile = (
-  question: Question,
+export const reportFileUrl = (
+  question: ReportQuery,
   more: Pick<QueryOf<'/reports/{name}/file'>, 'language' | 'format' | 'title'>,
 ) => urlOf('/reports/{name}/file', { path: { name: question.figure }, query: { ...parametersOf(question), ...more } });

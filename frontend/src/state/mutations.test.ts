@@ -1,43 +1,43 @@
 import { describe, expect, it } from 'vitest';
 import { field, mia, record } from '@test/world';
-import { changesOf, inverseOf, sameValue, seenOfAll, settleChange, withChanges } from './changes';
+import { mutationsFor, inverseOf, sameValue, seenOfAll, resolveConflict, withMutations } from './mutations';
 
 const before = (value: string | string[] | number | null) => ({ value, seen: ['e1'] });
 
-describe('changesOf', () => {
+describe('mutationsFor', () => {
   it('says what the author saw', () => {
-    expect(changesOf({ name: 'impact', rule: 'register' }, before('low'), 'high')).toEqual([
+    expect(mutationsFor({ name: 'impact', rule: 'register' }, before('low'), 'high')).toEqual([
       { op: 'set', field: 'impact', value: 'high', seen: ['e1'] },
     ]);
   });
 
   it('hands on the text that the author began from, so that two edits can be merged', () => {
-    expect(changesOf({ name: 'description', rule: 'text' }, before('a\nb'), 'a\nc')).toEqual([
+    expect(mutationsFor({ name: 'description', rule: 'text' }, before('a\nb'), 'a\nc')).toEqual([
       { op: 'text', field: 'description', value: 'a\nc', base: 'a\nb', seen: ['e1'] },
     ]);
   });
 
   it('adds and removes members of a set one by one', () => {
-    expect(changesOf({ name: 'tags', rule: 'set' }, before(['a', 'b']), ['b', 'c'])).toEqual([
+    expect(mutationsFor({ name: 'tags', rule: 'set' }, before(['a', 'b']), ['b', 'c'])).toEqual([
       { op: 'add', field: 'tags', value: 'c' },
       { op: 'remove', field: 'tags', value: 'a', seen: ['e1'] },
     ]);
   });
 
   it('counts by difference', () => {
-    expect(changesOf({ name: 'helpful', rule: 'counter' }, before(4), 6)).toEqual([
+    expect(mutationsFor({ name: 'helpful', rule: 'counter' }, before(4), 6)).toEqual([
       { op: 'count', field: 'helpful', delta: 2 },
     ]);
   });
 
   it('changes nothing when nothing differs, whatever the order or the kind of empty', () => {
-    expect(changesOf({ name: 'tags', rule: 'set' }, before(['a', 'b']), ['b', 'a'])).toEqual([]);
-    expect(changesOf({ name: 'location', rule: 'register' }, before(null), '')).toEqual([]);
+    expect(mutationsFor({ name: 'tags', rule: 'set' }, before(['a', 'b']), ['b', 'a'])).toEqual([]);
+    expect(mutationsFor({ name: 'location', rule: 'register' }, before(null), '')).toEqual([]);
     expect(sameValue([], null)).toBe(true);
   });
 
   it('never writes what the program allocates', () => {
-    expect(changesOf({ name: 'number', rule: 'number' }, before('1'), '2')).toEqual([]);
+    expect(mutationsFor({ name: 'number', rule: 'number' }, before('1'), '2')).toEqual([]);
   });
 });
 
@@ -49,13 +49,13 @@ describe('settling', () => {
   });
 
   it('is a set, or a text against the one shown', () => {
-    expect(settleChange({ name: 'impact', rule: 'register', value: 'low' }, ['e1', 'e9'], 'high')).toEqual({
+    expect(resolveConflict({ name: 'impact', rule: 'register', value: 'low' }, ['e1', 'e9'], 'high')).toEqual({
       op: 'set',
       field: 'impact',
       value: 'high',
       seen: ['e1', 'e9'],
     });
-    expect(settleChange({ name: 'body', rule: 'text', value: 'a' }, ['e1'], 'b')).toEqual({
+    expect(resolveConflict({ name: 'body', rule: 'text', value: 'a' }, ['e1'], 'b')).toEqual({
       op: 'text',
       field: 'body',
       value: 'b',
@@ -99,9 +99,9 @@ describe('inverseOf', () => {
   });
 });
 
-describe('withChanges', () => {
+describe('withMutations', () => {
   it('paints the new value as waiting, and keeps the rest', () => {
-    const shown = withChanges(
+    const shown = withMutations(
       record([field('title', { value: 'a' }), field('impact', { value: 'low', display: 'Low' })]),
       [{ op: 'set', field: 'title', value: 'b', seen: [] }],
       undefined,
@@ -118,16 +118,16 @@ describe('withChanges', () => {
     const held = { edit: 'e9', value: 'x', display: 'x', by: mia, at: '', device: '' };
     const start = record([field('title', { value: 'a', conflicts: [held] })]);
     expect(
-      withChanges(start, [{ op: 'set', field: 'title', value: 'b', seen: ['e1'] }], undefined).fields[0]?.conflicts,
+      withMutations(start, [{ op: 'set', field: 'title', value: 'b', seen: ['e1'] }], undefined).fields[0]?.conflicts,
     ).toHaveLength(1);
     expect(
-      withChanges(start, [{ op: 'set', field: 'title', value: 'b', seen: ['e1', 'e9'] }], undefined).fields[0]
+      withMutations(start, [{ op: 'set', field: 'title', value: 'b', seen: ['e1', 'e9'] }], undefined).fields[0]
         ?.conflicts,
     ).toHaveLength(0);
   });
 
   it('moves the state and changes sets in order', () => {
-    const shown = withChanges(
+    const shown = withMutations(
       record([field('status', { rule: 'state', value: 'new' }), field('tags', { rule: 'set', value: ['a'] })]),
       [
         { op: 'transition', to: 'resolved', from: 'new', with: {} },

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { problem, program } from '@test/world';
-import { fetchDrafts, handOverOnLeaving, sendAll } from './draftKeeper';
+import { fetchDrafts, flushDraftsOnExit, flushDrafts } from './draftSync';
 import { dropDraft, readDraft, writeDraft } from './drafts';
 import { fetchOpened, recentlyOpened, rememberOpened } from './recent';
 import { toasts } from './toasts';
@@ -61,7 +61,7 @@ describe('drafts in the data folder', () => {
   beforeEach(async () => {
     vi.useFakeTimers({ now: typedAt });
     keeper();
-    await sendAll(); // what the test before has dropped
+    await flushDrafts(); // what the test before has dropped
   });
   afterEach(() => {
     vi.useRealTimers();
@@ -82,7 +82,7 @@ describe('drafts in the data folder', () => {
 
   it('are handed over by a page that is closed right away', () => {
     const asked = keeper();
-    const stop = handOverOnLeaving();
+    const stop = flushDraftsOnExit();
     writeDraft('t1/note', 'x');
     window.dispatchEvent(new Event('pagehide'));
     stop();
@@ -92,7 +92,7 @@ describe('drafts in the data folder', () => {
   it('are there before the native window closes', async () => {
     const asked = keeper();
     const native = nativeWindow();
-    const stop = handOverOnLeaving();
+    const stop = flushDraftsOnExit();
     writeDraft('t1/note', 'x');
     native.close();
     await native.closed;
@@ -109,7 +109,7 @@ describe('drafts in the data folder', () => {
       return new Response('{}');
     });
     const native = nativeWindow();
-    const stop = handOverOnLeaving();
+    const stop = flushDraftsOnExit();
     writeDraft('t1/note', 'half');
     await vi.advanceTimersByTimeAsync(500); // the first letters are on their way
     writeDraft('t1/note', 'half a sentence');
@@ -129,7 +129,7 @@ describe('drafts in the data folder', () => {
 
   it('keep a page open that holds more than a closing one can hand over', () => {
     keeper();
-    const stop = handOverOnLeaving();
+    const stop = flushDraftsOnExit();
     const closing = () => {
       const event = new Event('beforeunload', { cancelable: true });
       window.dispatchEvent(event);
@@ -159,7 +159,7 @@ describe('drafts in the data folder', () => {
     writeDraft('t2/note', 'typed now');
     await fetchDrafts();
     expect([readDraft('t1/note'), readDraft('t2/note')]).toEqual(['from elsewhere', 'typed now']);
-    await sendAll();
+    await flushDrafts();
     keeper([]);
     await fetchDrafts();
     expect(readDraft('t1/note')).toBeUndefined();
@@ -172,7 +172,7 @@ describe('drafts in the data folder', () => {
     await fetchDrafts();
     expect([readDraft('t1/note'), readDraft('newer')]).toEqual(['before the update', 'in the folder']);
     expect(localStorage.getItem('holdfast:draft:t1/note')).not.toBeNull();
-    await sendAll();
+    await flushDrafts();
     expect(kept(asked)).toEqual([['t1/note', 'before the update']]);
     expect(localStorage).toHaveLength(0);
   });
