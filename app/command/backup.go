@@ -10,6 +10,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/program"
+	"holdfast/app/recovery"
 	"holdfast/backend/core/fault"
 )
 
@@ -60,10 +61,10 @@ func (e *environment) restoreCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			done, err := program.Restore(
+			done, err := recovery.Restore(
 				c.Context(),
-				program.Config{Data: e.data, Version: e.Version, Keys: e.keys(), Log: e.logger()},
-				program.Restoring{File: args[0], Key: text, Device: device, Encrypt: encrypt, Anyway: anyway},
+				program.ForRecovery(program.Config{Data: e.data, Version: e.Version, Keys: e.keys(), Log: e.logger()}),
+				recovery.Restoring{File: args[0], Key: text, Device: device, Encrypt: encrypt, Anyway: anyway},
 			)
 			if err != nil {
 				return err

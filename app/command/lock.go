@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"holdfast/app/program"
+	"holdfast/app/datafolder"
 	"holdfast/app/vault"
 	"holdfast/backend/core/fault"
 )
@@ -24,8 +24,8 @@ const (
 const codeAlone = "This computer has no keyring that Holdfast can use, so the data folder needs its recovery code at the next start, too. " +
 	"To open it with a passphrase from then on, set the same one in " + passphraseVariable + " and " + againVariable + " beside the code."
 
-func (e *environment) keys() program.Keys {
-	keys := program.Keys{Keyring: e.Keyring, Passphrase: os.Getenv(passphraseVariable), Again: os.Getenv(againVariable), Recovery: e.recovery}
+func (e *environment) keys() datafolder.Keys {
+	keys := datafolder.Keys{Keyring: e.Keyring, Passphrase: os.Getenv(passphraseVariable), Again: os.Getenv(againVariable), Recovery: e.recovery}
 	if keys.Recovery == "" {
 		keys.Recovery = os.Getenv(recoveryVariable)
 	}

@@ -14,7 +14,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"holdfast/app/api"
+	"holdfast/app/cluster"
 	"holdfast/app/program"
+	"holdfast/app/recovery"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
 )
@@ -38,10 +40,10 @@ func (e *environment) recoverCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			done, err := program.Recover(
+			done, err := recovery.Recover(
 				c.Context(),
-				program.Config{Data: e.data, Version: e.Version, Keys: e.keys(), Log: e.logger()},
-				program.Recovering{Key: text, Incomplete: incomplete, Anyway: anyway},
+				program.ForRecovery(program.Config{Data: e.data, Version: e.Version, Keys: e.keys(), Log: e.logger()}),
+				recovery.Recovering{Key: text, Incomplete: incomplete, Anyway: anyway},
 			)
 			if err != nil {
 				return err
@@ -72,7 +74,7 @@ func (e *environment) rejoinCommand() *cobra.Command {
 				return e.noSite()
 			}
 			config := program.Config{Data: e.data, Version: e.Version, Listen: listen, Advertise: advertise, Keys: e.keys(), Log: e.quietLogger()}
-			done, err := program.Rejoin(c.Context(), config, args[0], func(sentence string) { fmt.Fprintln(e.Stderr, sentence) })
+			done, err := recovery.Rejoin(c.Context(), program.ForRecovery(config), args[0], func(sentence string) { fmt.Fprintln(e.Stderr, sentence) })
 			if err != nil {
 				return err
 			}
@@ -83,7 +85,7 @@ func (e *environment) rejoinCommand() *cobra.Command {
 			})
 		},
 	}
-	c.Flags().StringVar(&listen, "listen", program.DefaultListen, "the address for other devices; the one that it had when left out")
+	c.Flags().StringVar(&listen, "listen", cluster.DefaultListen, "the address for other devices; the one that it had when left out")
 	advertiseFlag(c, &advertise)
 	return c
 }
@@ -106,7 +108,7 @@ func recoveryKeyOf(named string) (string, error) {
 	return strings.TrimSpace(string(raw)), nil
 }
 
-func printRecovered(w io.Writer, done *program.Recovered) {
+func printRecovered(w io.Writer, done *recovery.Recovered) {
 	fmt.Fprintf(w, "%s begins anew on this device, in generation %s.\n\n", done.Cluster, done.Generation)
 	table := tabwriter.NewWriter(w, 0, 4, 2, ' ', 0)
 	fmt.Fprintln(table, "SPACE\tCOMMIT\tDIGEST")

@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"holdfast/app/datafolder"
 	"holdfast/app/program"
 	"holdfast/app/vault"
 	"holdfast/backend/core/fault"
@@ -45,7 +46,7 @@ type WindowWish struct {
 	Data   string
 	Ready  string // file to write once the first screen is shown
 	Screen string // the path of the one to show; "": the usual
-	Keys   program.Keys
+	Keys   datafolder.Keys
 	Log    *slog.Logger
 	// Language is "de" or "en", as the computer's: for what is said before the interface can speak.
 	Language string

@@ -12,6 +12,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/browser"
+	"holdfast/app/cluster"
 	"holdfast/app/gateway"
 	"holdfast/app/program"
 	"holdfast/backend/core/diskfile"
@@ -227,7 +228,7 @@ func (e *environment) serveCommand() *cobra.Command {
 		},
 	}
 	c.Flags().StringVar(&listen, "listen", "127.0.0.1:0", "the address to serve on")
-	c.Flags().StringVar(&peers, "peers", program.DefaultListen, "the address on which other devices of the site reach this one")
+	c.Flags().StringVar(&peers, "peers", cluster.DefaultListen, "the address on which other devices of the site reach this one")
 	advertiseFlag(c, &advertise)
 	others.addTo(c)
 	c.Flags().StringVar(&ready, "ready", "", `file to write {"url","token","pid"} to once it can be used`)
@@ -322,7 +323,7 @@ func (e *environment) sayReady(said readiness, url, file string) error {
 }
 
 func (e *environment) nodeCommand() *cobra.Command {
-	var listen, cluster, site, language, zone, invite, device, ready, console, keyFile string
+	var listen, clusterName, site, language, zone, invite, device, ready, console, keyFile string
 	var advertise []string
 	var others gatewayFlags
 	var bootstrap, encrypt, berlin bool
@@ -338,7 +339,7 @@ func (e *environment) nodeCommand() *cobra.Command {
 				c.Context(),
 				p,
 				bootstrap,
-				api.FirstSite{Name: cluster, Code: site, Device: device, Encrypt: encrypt, Language: language, Zone: zone, BerlinCalendar: berlin},
+				api.FirstSite{Name: clusterName, Code: site, Device: device, Encrypt: encrypt, Language: language, Zone: zone, BerlinCalendar: berlin},
 				api.Joining{Invite: invite, Device: device, Encrypt: encrypt},
 			)
 			showRecovery(e.Stderr, recovery) // what a node prints is for scripts
@@ -351,12 +352,12 @@ func (e *environment) nodeCommand() *cobra.Command {
 			return e.host(c.Context(), p, console, ready, others)
 		},
 	}
-	c.Flags().StringVar(&listen, "listen", program.DefaultListen, "the address for other devices")
+	c.Flags().StringVar(&listen, "listen", cluster.DefaultListen, "the address for other devices")
 	advertiseFlag(c, &advertise)
 	others.addTo(c)
 	c.Flags().StringVar(&console, "console", "127.0.0.1:0", "the address on this computer for the interface and scripts")
 	c.Flags().BoolVar(&bootstrap, "bootstrap", false, "start a new cluster with this node")
-	c.Flags().StringVar(&cluster, "cluster", "", "with --bootstrap: the cluster's name")
+	c.Flags().StringVar(&clusterName, "cluster", "", "with --bootstrap: the cluster's name")
 	c.Flags().StringVar(&site, "site", "", "with --bootstrap: the code of the node's site")
 	languageFlag(c, &language, "with --bootstrap: in which the cluster's configuration is written: en or de")
 	zoneFlags(c, &zone, &berlin, "with --bootstrap: ")

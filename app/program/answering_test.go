@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"holdfast/app/api"
+	"holdfast/app/cluster"
+	"holdfast/app/recovery"
 	"holdfast/backend/core/fault"
 )
 
@@ -21,21 +23,21 @@ func TestNobodyRecoversWhileNodesAnswer(t *testing.T) {
 	desktop := joined(t, p, folder)
 	come(t, func() bool { return desktop.entered().store.Frontier("org") == p.entered().store.Frontier("org") })
 	shutAt(t, desktop)
-	if _, err := Recover(t.Context(), quietly(folder), Recovering{Key: key}); !fault.Is(err, NodesAnswer) ||
-		!strings.Contains(fault.SentenceOf(err), deviceName()) {
+	if _, err := recovery.Recover(t.Context(), ForRecovery(quietly(folder)), recovery.Recovering{Key: key}); !fault.Is(err, recovery.NodesAnswer) ||
+		!strings.Contains(fault.SentenceOf(err), cluster.DefaultDeviceName()) {
 		t.Errorf("a recovery beside a node that answers: %v", err)
 	}
 	file, fresh := filepath.Join(t.TempDir(), "backup.age"), filepath.Join(t.TempDir(), "data")
 	if _, err := p.Services().Sync.Backup(t.Context(), file); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := Restore(t.Context(), quietly(fresh), Restoring{File: file, Key: key}); !fault.Is(err, NodesAnswer) {
+	if _, err := recovery.Restore(t.Context(), ForRecovery(quietly(fresh)), recovery.Restoring{File: file, Key: key}); !fault.Is(err, recovery.NodesAnswer) {
 		t.Errorf("a restore beside a node that answers: %v", err)
 	}
-	if done, err := Restore(t.Context(), quietly(fresh), Restoring{File: file, Key: key, Anyway: true}); err != nil || done.Former != 1 {
+	if done, err := recovery.Restore(t.Context(), ForRecovery(quietly(fresh)), recovery.Restoring{File: file, Key: key, Anyway: true}); err != nil || done.Former != 1 {
 		t.Errorf("a restore that is wanted all the same: %+v, %v", done, err)
 	}
-	if _, err := Recover(t.Context(), quietly(folder), Recovering{Key: key, Anyway: true}); err != nil {
+	if _, err := recovery.Recover(t.Context(), ForRecovery(quietly(folder)), recovery.Recovering{Key: key, Anyway: true}); err != nil {
 		t.Errorf("a recovery that is wanted all the same: %v", err)
 	}
 }
@@ -45,7 +47,7 @@ func TestADeviceIsNamed(t *testing.T) {
 	defer shutAt(t, p)
 	other := joined(t, p, t.TempDir())
 	defer shutAt(t, other)
-	id := other.device.ID().String()
+	id := other.folder.Device.ID().String()
 	if err := other.Services().Sync.Rename(t.Context(), id, "Mine"); !fault.Is(err, fault.Forbidden) {
 		t.Errorf("a technician may name devices: %v", err)
 	}
@@ -84,7 +86,7 @@ func TestANodeThatBelongsToTheClusterIsToldSo(t *testing.T) {
 		t.Fatal(err)
 	}
 	shutAt(t, node)
-	if _, err := Rejoin(t.Context(), config, inviteFor(t, p, "node"), func(string) {}); !fault.Is(err, fault.Conflict) {
+	if _, err := recovery.Rejoin(t.Context(), ForRecovery(config), inviteFor(t, p, "node"), func(string) {}); !fault.Is(err, fault.Conflict) {
 		t.Errorf("a node that nobody left behind: %v", err)
 	}
 }

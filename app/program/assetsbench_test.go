@@ -54,7 +54,7 @@ func BenchmarkAssets(b *testing.B) {
 	for _, count := range []int{10_000, 100_000} {
 		fillWith(b, p, made, count-made, laptops)
 		made = count
-		p.site.feed.settle(b.Context())
+		p.site.feed.FlushIndex(b.Context())
 		b.Run(fmt.Sprint(count, "/page"), timing(p, "/records?kind=asset&limit=50&sort=title&filter=class:laptop"))
 		b.Run(fmt.Sprint(count, "/untidy"), timing(p, "/assets/untidy"))
 		b.Run(fmt.Sprint(count, "/stocktake"), timing(p, "/records/"+round.ID+"/stocktake"))

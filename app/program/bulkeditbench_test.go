@@ -25,7 +25,7 @@ func BenchmarkChangeTogether(b *testing.B) {
 	p := founded(b, b.TempDir())
 	defer shutAt(b, p)
 	fillWith(b, p, 0, tickets, written)
-	p.site.feed.settle(b.Context())
+	p.site.feed.FlushIndex(b.Context())
 	chosen := p.site.tables.For("incident").Having(nil)[:count]
 	words := []string{"one", "two", "three", "four", "five", "six", "seven", "eight"}
 	for i := 0; b.Loop(); i++ {

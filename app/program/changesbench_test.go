@@ -28,7 +28,7 @@ func BenchmarkChanges(b *testing.B) {
 	for _, count := range []int{5_000, 50_000} {
 		fillWith(b, p, made, count-made, changes)
 		made = count
-		p.site.feed.catchUp(b.Context())
+		p.site.feed.CatchUp(b.Context())
 		b.Run(fmt.Sprint(count, "/quarter"), timing(p, "/changes/schedule?by=assets&"+quarter))
 		b.Run(fmt.Sprint(count, "/clashes"), timing(p, "/changes/"+p.site.tables.For("change").Having(nil)[0].String()+"/clashes"))
 		b.Run(fmt.Sprint(count, "/calendar"), timing(p, changeapi.ChangeCalendarPath))

@@ -15,7 +15,7 @@ import (
 // untilStatus waits until sharing stands as wanted.
 func untilStatus(t *testing.T, p *Program, so func(api.SyncStatus) bool) api.SyncStatus {
 	t.Helper()
-	changes, done := p.site.sharing.syncer.Changes()
+	changes, done := p.site.sharing.Syncer().Changes()
 	defer done()
 	patience := time.After(time.Minute)
 	for {

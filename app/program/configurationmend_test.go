@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"holdfast/app/configsync"
 	"holdfast/backend/engine/config"
 )
 
@@ -74,14 +75,11 @@ func asWritten(t *testing.T, folder string) string {
 }
 
 // reopened opens the configuration in a folder, with the records of p.
-func reopened(t *testing.T, p *Program, folder string) *configuration {
+func reopened(t *testing.T, p *Program, folder string) *configsync.Service {
 	t.Helper()
-	there := p.config
-	there.Data = folder
-	c, err := openConfiguration(
-		t.Context(),
-		&site{program: &Program{config: there, device: p.device}, store: p.site.store, trust: p.site.trust, desk: p.site.desk},
-	)
+	there := p.site.configsyncConfig()
+	there.Dir = filepath.Join(folder, "configuration.git")
+	c, err := configsync.Open(t.Context(), there)
 	if err != nil {
 		t.Fatalf("the configuration does not open: %v", err)
 	}
@@ -104,16 +102,16 @@ func filesIn(t *testing.T, folder string) []string {
 }
 
 // what a person has of the configuration: the version in force, and the draft.
-func had(t *testing.T, c *configuration) (published config.Hash, draft config.Tree) {
+func had(t *testing.T, c *configsync.Service) (published config.Hash, draft config.Tree) {
 	t.Helper()
-	head, err := c.repository.Head(branchDraft)
+	head, err := c.Repository().Head(config.Draft)
 	if err == nil {
-		draft, err = c.repository.ReadTree(t.Context(), head)
+		draft, err = c.Repository().ReadTree(t.Context(), head)
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	return c.force.Load().commit, draft
+	return c.InForce().Commit, draft
 }
 
 func TestAnyDamagedFileOfTheConfigurationIsMended(t *testing.T) {
@@ -122,14 +120,14 @@ func TestAnyDamagedFileOfTheConfigurationIsMended(t *testing.T) {
 	same := func(t *testing.T, cut, how string) {
 		t.Helper()
 		c := reopened(t, p, cut)
-		if err := c.verify(t.Context()); err != nil {
+		if err := c.VerifyAndRepair(t.Context()); err != nil {
 			t.Fatalf("%s: %v", how, err)
 		}
 		commit, now := had(t, c)
-		if commit != published || len(changesBetween(draft, now)) > 0 {
-			t.Errorf("%s: %s is in force, not %s, and the draft differs in %d files", how, commit, published, len(changesBetween(draft, now)))
+		if commit != published || len(configsync.EditsBetween(draft, now)) > 0 {
+			t.Errorf("%s: %s is in force, not %s, and the draft differs in %d files", how, commit, published, len(configsync.EditsBetween(draft, now)))
 		}
-		damaged, err := c.repository.Damaged(t.Context(), published)
+		damaged, err := c.Repository().Damaged(t.Context(), published)
 		if err != nil || damaged > 0 {
 			t.Errorf("%s: %d objects stay damaged: %v", how, damaged, err)
 		}
@@ -178,7 +176,7 @@ func TestAnyDamagedFileOfTheConfigurationIsMended(t *testing.T) {
 func TestADraftWithoutACopyIsKeptAsFarAsItCanBeRead(t *testing.T) {
 	p, folder := withDraft(t)
 	published, draft := had(t, p.site.config)
-	head, err := p.site.config.repository.Head(branchDraft)
+	head, err := p.site.config.Repository().Head(config.Draft)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -190,11 +188,11 @@ func TestADraftWithoutACopyIsKeptAsFarAsItCanBeRead(t *testing.T) {
 	}
 	c := reopened(t, p, folder)
 	commit, now := had(t, c)
-	if commit != published || len(changesBetween(draft, now)) > 0 {
-		t.Errorf("%s is in force, not %s, and the draft differs in %d files", commit, published, len(changesBetween(draft, now)))
+	if commit != published || len(configsync.EditsBetween(draft, now)) > 0 {
+		t.Errorf("%s is in force, not %s, and the draft differs in %d files", commit, published, len(configsync.EditsBetween(draft, now)))
 	}
 	checks, err := c.Verify(t.Context())
-	if err != nil || len(checks) != 1 || checks[0].Name != checkConfigurationLost || !strings.Contains(checks[0].Sentence, "draft") {
+	if err != nil || len(checks) != 1 || checks[0].Name != "configuration_lost" || !strings.Contains(checks[0].Sentence, "draft") {
 		t.Errorf("it says %+v: %v", checks, err)
 	}
 }

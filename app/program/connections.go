@@ -14,10 +14,10 @@ import (
 )
 
 func (s *site) startConnector() error {
-	identity, err := s.program.device.FileIdentity()
+	identity, err := s.program.folder.Device.FileIdentity()
 	s.connector = connector.New(connector.Config{
-		Services: s.services, Store: s.store, CatchUp: s.feed.catchUp, Identity: identity, Log: s.program.config.Log,
-		Leads: func() bool { return s.sharing.node.Deciding() },
+		Services: s.services, Store: s.store, CatchUp: s.feed.CatchUp, Identity: identity, Log: s.program.config.Log,
+		Leads: func() bool { return s.sharing.Node().Deciding() },
 	})
 	s.services.Seal = s.connector.Seal
 	return err
@@ -27,7 +27,7 @@ func (s *site) startConnector() error {
 func (p *Program) Connector() (*connector.Connector, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.site == nil || !p.site.sharing.member() {
+	if p.site == nil || !p.site.sharing.IsNode() {
 		return nil, fault.New(fault.Unavailable, "program.Connector", "This device is no sync node, or is still starting. Use the gateway of a node.")
 	}
 	return p.site.connector, nil

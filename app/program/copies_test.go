@@ -21,7 +21,7 @@ func TestAdministratorsAreToldOfACopiedDevice(t *testing.T) {
 	a := joined(t, p, first)
 	reportOnly(t, a) // both copies go on behind it
 	come(t, func() bool { return a.site.store.PendingCount() == 0 })
-	id := a.device.ID().String()
+	id := a.folder.Device.ID().String()
 	shutAt(t, a)
 	// A copied disk keeps the folder's number, by which a copied folder would be known: so the two copies take turns in one folder.
 	aside := t.TempDir()

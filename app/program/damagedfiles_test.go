@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"holdfast/app/api"
+	"holdfast/app/datafolder"
 	"holdfast/app/drafts"
 	"holdfast/app/prefs"
 	"holdfast/backend/engine/record"
@@ -31,9 +32,9 @@ func TestAnyDamagedFileOfADataFolderIsMended(t *testing.T) {
 	}
 	shutAt(t, p)
 	damageEach(t, plain, "", func(cut, how string) {
-		worksOn(t, cut, how, Keys{}, made)
+		worksOn(t, cut, how, datafolder.Keys{}, made)
 	})
-	keys := Keys{Keyring: &keyring{secrets: map[string]string{}}}
+	keys := datafolder.Keys{Keyring: &keyring{secrets: map[string]string{}}}
 	locked, _, made := encrypted(t, keys)
 	damageEach(t, locked, "device", func(cut, how string) {
 		worksOn(t, cut, how+" of an encrypted folder", keys, made)
@@ -61,7 +62,7 @@ func damageEach(t *testing.T, folder, part string, try func(cut, how string)) {
 	}
 }
 
-func worksOn(t *testing.T, folder, how string, keys Keys, made record.ID) {
+func worksOn(t *testing.T, folder, how string, keys datafolder.Keys, made record.ID) {
 	t.Helper()
 	p, err := tryOpen(t, folder, keys)
 	if err != nil {
@@ -77,7 +78,7 @@ func worksOn(t *testing.T, folder, how string, keys Keys, made record.ID) {
 		t.Errorf("%s: the ticket is gone: %v", how, err)
 	}
 	report(t, p)
-	told := slices.ContainsFunc(p.Services().Sync.Status().Notices, func(notice api.Check) bool { return notice.Name == checkMended })
+	told := slices.ContainsFunc(p.Services().Sync.Status().Notices, func(notice api.Check) bool { return notice.Name == "mended" })
 	name, way, _ := strings.Cut(how, " ")
 	if want := slices.Contains(spared, name) && !strings.HasPrefix(way, "missing"); told != want {
 		t.Errorf("%s: its person is told: %v", how, told)

@@ -16,7 +16,7 @@ const draftsFolder = "drafts"
 func (p *Program) Drafts() *drafts.Drafts { return p.drafts }
 
 func (p *Program) draftsUnder(key []byte) *drafts.Drafts {
-	return drafts.New(drafts.Config{Dir: p.path(draftsFolder), Key: key, Random: p.config.Random, Log: p.config.Log})
+	return drafts.New(drafts.Config{Dir: p.folder.Path(draftsFolder), Key: key, Random: p.config.Random, Log: p.config.Log})
 }
 
 // dropRemovedDrafts forgets what was being made of a text that was removed for good since: it begins with that text.

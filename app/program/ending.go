@@ -33,14 +33,14 @@ func (s *site) startEnding(context.Context) error {
 	if p.config.Crash == nil {
 		return nil
 	}
-	said, err := lastWords(p.path(endingName))
+	said, err := lastWords(p.folder.Path(endingName))
 	if len(said) > 0 {
 		s.ended = endedBy(said)
-		p.config.Log.Error("the program ended by a fault the last time", "file", p.path(endedName))
-		err = diskfile.Replace(p.path(endedName), said, 0o600)
+		p.config.Log.Error("the program ended by a fault the last time", "file", p.folder.Path(endedName))
+		err = diskfile.Replace(p.folder.Path(endedName), said, 0o600)
 	}
 	if err == nil {
-		err = writeEndings(p.path(endingName), p.config.Crash)
+		err = writeEndings(p.folder.Path(endingName), p.config.Crash)
 	}
 	if err != nil {
 		p.config.Log.Warn("should the program end by a fault, nothing will say so afterwards", "error", err)

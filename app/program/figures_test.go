@@ -16,6 +16,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
+	"holdfast/app/scheduler"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
@@ -125,7 +126,7 @@ func fill(b testing.TB, p *Program, count int) {
 // fillWith stores the tickets that made gives, from a number on.
 func fillWith(b testing.TB, p *Program, from, count int, made func(b testing.TB, from, count int, author record.ID) []record.Draft) {
 	b.Helper()
-	writer := &paced{Store: p.site.store, ahead: massAhead, patience: time.Minute}
+	writer := &scheduler.PacedStore{Store: p.site.store, Ahead: scheduler.MaxUncommitted, Patience: time.Minute}
 	for done := 0; done < count; done += limit.BatchEdits {
 		if _, err := writer.Append(b.Context(), made(b, from+done, min(limit.BatchEdits, count-done), p.site.actor().Person)...); err != nil {
 			b.Fatal(err)
@@ -206,7 +207,7 @@ func keptFolder(b *testing.B, name string, build func(folder string) *Program) s
 		b.Fatal(err)
 	}
 	p := build(building)
-	p.site.feed.settle(context.Background())
+	p.site.feed.FlushIndex(context.Background())
 	shutAt(b, p)
 	if err := os.Rename(building, folder); err != nil {
 		b.Fatal(err)
@@ -219,7 +220,7 @@ func BenchmarkMemory(b *testing.B) {
 	folder := stocked(b, 100_000)
 	for b.Loop() {
 		p := openAt(b, folder)
-		p.site.feed.settle(b.Context())
+		p.site.feed.FlushIndex(b.Context())
 		runtime.GC()
 		var memory runtime.MemStats
 		runtime.ReadMemStats(&memory)
@@ -234,7 +235,7 @@ func BenchmarkDisk(b *testing.B) {
 		folder := b.TempDir()
 		p := founded(b, folder)
 		fill(b, p, count)
-		p.site.feed.settle(context.Background())
+		p.site.feed.FlushIndex(context.Background())
 		shutAt(b, p)
 		var bytes int64
 		err := filepath.WalkDir(folder, func(_ string, entry fs.DirEntry, err error) error {
@@ -270,8 +271,8 @@ func BenchmarkIncrementalSync(b *testing.B) {
 					b.Fatal(err)
 				}
 				retitle(b, p, changed, together)
-				p.site.feed.settle(b.Context())
-				other.site.feed.settle(b.Context())
+				p.site.feed.FlushIndex(b.Context())
+				other.site.feed.FlushIndex(b.Context())
 				start := time.Now()
 				if err := other.site.sharing.Resume(); err != nil {
 					b.Fatal(err)

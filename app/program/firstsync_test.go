@@ -45,7 +45,7 @@ func TestOpenTicketsAreForemost(t *testing.T) {
 	fill(t, p, count)
 	tickets := p.site.tables.For(ticket.Incident)
 	until(t, p, func() bool { return tickets.Len() == count })
-	first := p.site.sharing.foremost(record.SiteSpace("LYO"))
+	first := p.site.lists.SyncFirst(p.site.tables, record.SiteSpace("LYO"))
 	open := 0
 	err := p.site.store.EachView(t.Context(), func(state *record.State) error {
 		status := state.Shown("status").AsText()
@@ -57,10 +57,10 @@ func TestOpenTicketsAreForemost(t *testing.T) {
 		}
 		return nil
 	})
-	if err != nil || open == 0 || len(first) < newestFirst+open {
+	if err != nil || open == 0 || len(first) < 50+open {
 		t.Errorf("%d tickets come first, and %d are open: %v", len(first), open, err)
 	}
-	if others := p.site.sharing.foremost(record.SiteSpace("BER")); len(others) != 0 {
+	if others := p.site.lists.SyncFirst(p.site.tables, record.SiteSpace("BER")); len(others) != 0 {
 		t.Errorf("%d tickets of another site come first", len(others))
 	}
 }

@@ -56,7 +56,7 @@ func listsFollow(t testing.TB, p *Program) {
 	s := p.site
 	p.mu.Unlock()
 	if _, measured := t.(*testing.B); s != nil && !measured {
-		s.feed.catchUp(t.Context())
+		s.feed.CatchUp(t.Context())
 	}
 }
 
@@ -123,7 +123,7 @@ type facts = map[string]any
 // shownBy asks once the lists have all that was written.
 func shownBy[T any](t *testing.T, p *Program, path string) T {
 	t.Helper()
-	p.site.feed.catchUp(t.Context())
+	p.site.feed.CatchUp(t.Context())
 	return asked[T](t, p, "GET", path, nil)
 }
 

@@ -8,12 +8,12 @@ import (
 	"os"
 	"slices"
 
+	"holdfast/app/gateway"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/engine/identity"
-	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/inventory"
-	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/monitoring/alert"
+	monitoringservice "holdfast/backend/itsm/monitoring/service"
 )
 
 // TakeInventories brings in what agents tell of devices, and gives for each why it was not taken, or nil.
@@ -31,7 +31,7 @@ func (p *Program) TakeInventories(ctx context.Context, all ...*inventory.Invento
 // GatewaySecret gives what the addresses for other programs follow from. It is made at the first call, and anew when its file is gone.
 func (p *Program) GatewaySecret() ([]byte, error) {
 	const op = "program.GatewaySecret"
-	path := p.path("device", "gateway-secret")
+	path := p.folder.Path("device", "gateway-secret")
 	fresh := []byte(rand.Text())
 	secret, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) || err == nil && len(secret) < len(fresh) {
@@ -40,24 +40,18 @@ func (p *Program) GatewaySecret() ([]byte, error) {
 	return secret, fault.Wrap(err, fault.Unavailable, op, "The data folder's device folder cannot be read. Check its permissions.")
 }
 
-// aroundDevices walks through all people and some assets, by their lists.
-type aroundDevices struct {
-	site  *site
-	meant func(name string) bool
-}
-
-// EachView implements exchange.Walker.
-func (w aroundDevices) EachView(ctx context.Context, yield func(*record.State) error) error {
-	w.site.feed.catchUp(ctx)
-	devices := w.site.tables.For(asset.Asset).KnownAs(w.meant, asset.FieldTag, asset.FieldSerial)
-	for _, id := range append(devices, w.site.tables.For(identity.Person).Having(nil)...) {
-		state, err := w.site.store.View(id)
-		if err == nil && state != nil {
-			err = yield(state)
-		}
-		if err != nil {
-			return err
-		}
+// AlertsOf returns the function that takes the alerts of a source. Faults: fault.Forbidden (no such source, or not its token),
+// fault.Unavailable.
+func (p *Program) AlertsOf(source, token string) (gateway.TakeAlerts, error) {
+	s := p.entered()
+	if s == nil || s.sharing.Node() == nil {
+		return nil, fault.New(fault.Unavailable, "program.AlertsOf", "This device is no sync node, or is still starting. Send alerts to a node.")
 	}
-	return ctx.Err()
+	state, err := monitoringservice.AuthorizeAlertSource(s.jobEnv, source, token)
+	if err != nil {
+		return nil, err
+	}
+	return func(ctx context.Context, signals []alert.Signal) error {
+		return monitoringservice.RecordSignals(ctx, s.jobEnv, state, state.Space.Site(), signals)
+	}, nil
 }

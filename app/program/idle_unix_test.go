@@ -33,7 +33,7 @@ func BenchmarkIdle(b *testing.B) {
 	fill(b, desktop, 1000)
 	for _, p := range []*Program{node, desktop} {
 		upToDate(b, p)
-		p.site.feed.settle(b.Context())
+		p.site.feed.FlushIndex(b.Context())
 	}
 	for b.Loop() {
 		before, start := processorTime(b), time.Now()
@@ -45,9 +45,9 @@ func BenchmarkIdle(b *testing.B) {
 // upToDate waits until sharing says so.
 func upToDate(b testing.TB, p *Program) {
 	b.Helper()
-	changes, done := p.site.sharing.syncer.Changes()
+	changes, done := p.site.sharing.Syncer().Changes()
 	defer done()
-	for p.site.sharing.syncer.Status().State != syncer.UpToDate {
+	for p.site.sharing.Syncer().Status().State != syncer.UpToDate {
 		select {
 		case <-changes:
 		case <-b.Context().Done():

@@ -115,15 +115,15 @@ func BenchmarkLookAtOverdue(b *testing.B) {
 	imported(b, p, exported(b, count), count)
 	until(b, p, func() bool { return p.site.store.PendingCount() == 0 && p.site.tables.For("incident").Len() == count })
 	for range 2 { // what was proposed at first is looked at once more
-		if err := p.site.sharing.noteOverdue(b.Context()); err != nil {
+		if err := p.RunJob(b.Context(), "sla-breaches"); err != nil {
 			b.Fatal(err)
 		}
 		agreed(b, p)
 	}
 	for b.Loop() {
-		if err := p.site.sharing.noteOverdue(b.Context()); err != nil {
+		if err := p.RunJob(b.Context(), "sla-breaches"); err != nil {
 			b.Fatal(err)
 		}
 	}
-	b.ReportMetric(float64(p.site.overdue.count.Load()), "overdue")
+	b.ReportMetric(float64(p.site.overdue.Len()), "overdue")
 }

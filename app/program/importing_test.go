@@ -5,6 +5,7 @@ import (
 	"context"
 	"testing"
 
+	"holdfast/app/scheduler"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
@@ -52,7 +53,7 @@ func exported(b testing.TB, count int) []byte {
 // A person goes on working while an import runs: what they make is agreed among its tickets and not behind them all, and few of these are on their way at a
 // time.
 func TestAPersonWorksWhileAnImportRuns(t *testing.T) {
-	const count, onTheWay = 6_000, massAhead + 3*limit.BatchEdits
+	const count, onTheWay = 6_000, scheduler.MaxUncommitted + 3*limit.BatchEdits
 	p := founded(t, t.TempDir())
 	defer shutAt(t, p)
 	imports := p.Services().Exchange

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"holdfast/app/broadcast"
 	"holdfast/backend/engine/search"
 )
 
@@ -12,12 +13,12 @@ import (
 func TestWindowsSearchAgainOnceTheIndexIsWhole(t *testing.T) {
 	p := founded(t, t.TempDir())
 	defer shutAt(t, p)
-	told := p.site.feed.changes.subscribe(t.Context())
-	p.site.feed.refill()
+	told := p.Changes(t.Context())
+	p.site.feed.RebuildIndex()
 	for {
 		select {
 		case event := <-told:
-			if slices.Contains(event.Kinds, everyKind) {
+			if slices.Contains(event.Kinds, broadcast.AllKinds) {
 				return
 			}
 		case <-time.After(time.Minute):
@@ -34,7 +35,7 @@ func TestTheSearchIndexIsKept(t *testing.T) {
 	shutAt(t, p)
 	p = openAt(t, folder)
 	defer func() { shutAt(t, p) }()
-	if again, told, err := p.site.feed.unindexed(t.Context()); err != nil || !told || len(again) > 0 {
+	if again, told, err := p.site.feed.UnindexedRecords(t.Context()); err != nil || !told || len(again) > 0 {
 		t.Errorf("the index takes in %d records again, or all of them (%v): %v", len(again), !told, err)
 	}
 	hits, err := p.site.index.Search(t.Context(), search.Request{Text: "fussmatte", Limit: 5})

@@ -41,9 +41,9 @@ func twoNodes(t *testing.T, invites func(first *Program) []string) (first, secon
 	})
 	made = invites(first)
 	shutAt(t, second)
-	raw, err := os.ReadFile(first.path("device", "invites"))
+	raw, err := os.ReadFile(first.folder.Path("device", "invites"))
 	if err == nil {
-		err = os.WriteFile(second.path("device", "invites"), raw, 0o600)
+		err = os.WriteFile(second.folder.Path("device", "invites"), raw, 0o600)
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -62,7 +62,7 @@ func TestTwoNodesAreOfferedTheSameInvite(t *testing.T) {
 	})
 	defer shutAt(t, first)
 	defer shutAt(t, second)
-	come(t, func() bool { return !second.site.sharing.node.Leader().Leader.IsZero() })
+	come(t, func() bool { return !second.site.sharing.Node().Leader().Leader.IsZero() })
 	before := devicesOf(first)
 	for _, text := range invites {
 		var joining sync.WaitGroup
@@ -72,7 +72,7 @@ func TestTwoNodesAreOfferedTheSameInvite(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			invite.Addresses = node.site.sharing.addresses()
+			invite.Addresses = node.site.sharing.Addresses()
 			here, err := invite.Text()
 			if err != nil {
 				t.Fatal(err)
@@ -105,12 +105,12 @@ func TestAnInviteThatIsUndecidedIsNotUsed(t *testing.T) {
 	device, invite := record.DeviceID{7}, identity.InviteRecord(enrol.InviteID{7})
 	nobody, end := context.WithCancel(t.Context())
 	end()
-	if err := p.site.invitedAs(nobody, invite, device); !fault.Is(err, fault.Unavailable) {
+	if err := p.site.replica.AwaitInviteUse(nobody, invite, device); !fault.Is(err, fault.Unavailable) {
 		t.Errorf("with nobody to decide: %v", err)
 	}
 	var waiting sync.WaitGroup
 	waiting.Go(func() {
-		if err := p.site.invitedAs(t.Context(), invite, device); err != nil {
+		if err := p.site.replica.AwaitInviteUse(t.Context(), invite, device); err != nil {
 			t.Errorf("once it is decided: %v", err)
 		}
 	})
@@ -120,7 +120,7 @@ func TestAnInviteThatIsUndecidedIsNotUsed(t *testing.T) {
 		t.Fatal(err)
 	}
 	waiting.Wait()
-	if err := p.site.invitedAs(t.Context(), invite, record.DeviceID{8}); !fault.Is(err, enrol.InviteUsed) {
+	if err := p.site.replica.AwaitInviteUse(t.Context(), invite, record.DeviceID{8}); !fault.Is(err, enrol.InviteUsed) {
 		t.Errorf("for another device: %v", err)
 	}
 }

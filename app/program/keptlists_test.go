@@ -123,7 +123,7 @@ func remake(t *testing.T, p *Program) []string {
 	t.Helper()
 	anew := query.NewTables(query.TablesConfig{
 		Store: p.site.store, Kinds: p.site.desk.Kinds(), Groups: [][]string{{ticket.Incident, ticket.Request}}, Phase: p.site.desk.PhaseOf,
-		Provisional: p.site.provisional, Parked: p.site.parked.of, Due: p.site.desk.Due,
+		Provisional: p.site.provisional, Parked: p.site.feed.ParkedEdits, Due: p.site.desk.Due,
 	})
 	if _, err := anew.Load(t.Context()); err != nil {
 		t.Fatal(err)
@@ -135,9 +135,7 @@ func remake(t *testing.T, p *Program) []string {
 func keepNow(t *testing.T, p *Program) {
 	t.Helper()
 	followed(t, p)
-	until(t, p, func() bool { return p.site.feed.keep(part{share: 1, more: -1 << 30}) })
-	p.site.feed.keeping.Lock()
-	defer p.site.feed.keeping.Unlock()
+	until(t, p, p.site.feed.SaveSnapshot)
 }
 
 // A desktop is closed or killed again and again while it and its site work, cut off from each other or not. What it lists after each start, from the disk and
@@ -177,7 +175,7 @@ func TestListsFromTheDiskAreThoseMadeAnew(t *testing.T) {
 			folder = killed
 		}
 		other = openAt(t, folder)
-		if round > 3 && int(other.site.feed.changed.Load()) >= other.site.tables.Len() {
+		if round > 3 && other.site.feed.UnsavedRows() >= other.site.tables.Len() {
 			t.Errorf("round %d: all records were read", round)
 		}
 		sameAnew(t, other)
@@ -228,7 +226,7 @@ func TestListsFromTheDiskFollowWhatDueTimesHangOn(t *testing.T) {
 		shutAt(t, p)
 		folder = killed
 		p = openAt(t, folder)
-		if restored := int(p.site.feed.changed.Load()) < p.site.tables.Len(); restored != step.restore || dueIn(p, id) != step.due {
+		if restored := p.site.feed.UnsavedRows() < p.site.tables.Len(); restored != step.restore || dueIn(p, id) != step.due {
 			t.Errorf(
 				"%s: the lists came from the disk: %v, want %v; the ticket is due after %s, want %s",
 				step.what,
@@ -300,5 +298,5 @@ func workedOn(t *testing.T, p *Program, draw *rand.Rand, tickets []record.ID, se
 // followed waits until the lists have taken in what the store told.
 func followed(t *testing.T, p *Program) {
 	t.Helper()
-	until(t, p, func() bool { return p.site.feed.taken.Load() >= p.site.store.Revision() })
+	until(t, p, func() bool { return p.site.feed.Revision() >= p.site.store.Revision() })
 }

@@ -5,12 +5,13 @@ import (
 	"testing"
 
 	"holdfast/app/api"
+	"holdfast/app/datafolder"
 	"holdfast/backend/engine/query"
 )
 
 func TestASiteBeginsInTheLanguageOfWhoStartsIt(t *testing.T) {
 	for language, want := range map[string]struct{ service, state string }{"": {"Remote access (VPN)", "On hold"}, "de": {"Zugang von unterwegs (VPN)", "Zurückgestellt"}} {
-		p, err := tryOpen(t, t.TempDir(), Keys{})
+		p, err := tryOpen(t, t.TempDir(), datafolder.Keys{})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"holdfast/app/api"
+	"holdfast/app/datafolder"
 	"holdfast/app/drafts"
 	"holdfast/app/vault"
 	"holdfast/backend/core/fault"
@@ -49,13 +50,13 @@ func (k *keyring) Set(name, secret string) error {
 	return k.down
 }
 
-func tryOpen(t *testing.T, folder string, keys Keys) (*Program, error) {
+func tryOpen(t *testing.T, folder string, keys datafolder.Keys) (*Program, error) {
 	t.Helper()
 	return openWith(t, Config{Data: folder, Version: "test", Listen: "127.0.0.1:0", Keys: keys, Log: slog.New(slog.DiscardHandler)})
 }
 
 // encrypted founds a site in an encrypted folder, with one ticket.
-func encrypted(t *testing.T, keys Keys) (folder, recovery string, made record.ID) {
+func encrypted(t *testing.T, keys datafolder.Keys) (folder, recovery string, made record.ID) {
 	t.Helper()
 	folder = t.TempDir()
 	p, err := tryOpen(t, folder, keys)
@@ -93,7 +94,7 @@ func report(t *testing.T, p *Program) record.ID {
 }
 
 // complete checks that keys open the folder with its ticket in it, and that the ticket is found by its words.
-func complete(t *testing.T, folder string, keys Keys, made record.ID) {
+func complete(t *testing.T, folder string, keys datafolder.Keys, made record.ID) {
 	t.Helper()
 	p, err := tryOpen(t, folder, keys)
 	if err != nil {
@@ -108,7 +109,7 @@ func complete(t *testing.T, folder string, keys Keys, made record.ID) {
 }
 
 // refused checks that keys do not open the folder, that a sentence says what to do, and that no file changes.
-func refused(t *testing.T, folder string, keys Keys, code fault.Code, hint string) {
+func refused(t *testing.T, folder string, keys datafolder.Keys, code fault.Code, hint string) {
 	t.Helper()
 	before := files(t, folder)
 	p, err := tryOpen(t, folder, keys)
@@ -180,7 +181,7 @@ func TestAnEncryptedFolderSaysNothing(t *testing.T) {
 	}
 	shutAt(t, p)
 
-	keys := Keys{Passphrase: passphrase}
+	keys := datafolder.Keys{Passphrase: passphrase}
 	folder, _, first := encrypted(t, keys)
 	p, err := tryOpen(t, folder, keys)
 	if err != nil {
@@ -233,7 +234,7 @@ func work(t *testing.T, p *Program) record.ID {
 }
 
 func TestSearchInAnEncryptedFolder(t *testing.T) {
-	keys := Keys{Passphrase: passphrase}
+	keys := datafolder.Keys{Passphrase: passphrase}
 	folder, _, made := encrypted(t, keys)
 	left := filepath.Join(folder, "search", "left over by a power cut")
 	if err := errors.Join(os.MkdirAll(filepath.Dir(left), 0o700), os.WriteFile(left, []byte(secret), 0o600)); err != nil {
@@ -258,38 +259,38 @@ func TestSearchInAnEncryptedFolder(t *testing.T) {
 
 func TestKeyringMissingOrChanged(t *testing.T) {
 	ring := &keyring{secrets: map[string]string{}}
-	folder, recovery, made := encrypted(t, Keys{Keyring: ring})
-	complete(t, folder, Keys{Keyring: ring}, made)
-	refused(t, folder, Keys{}, vault.KeyringMissing, "recovery code")
-	refused(t, folder, Keys{Keyring: &keyring{down: errors.New("no bus")}}, vault.KeyringMissing, "recovery code")
+	folder, recovery, made := encrypted(t, datafolder.Keys{Keyring: ring})
+	complete(t, folder, datafolder.Keys{Keyring: ring}, made)
+	refused(t, folder, datafolder.Keys{}, vault.KeyringMissing, "recovery code")
+	refused(t, folder, datafolder.Keys{Keyring: &keyring{down: errors.New("no bus")}}, vault.KeyringMissing, "recovery code")
 	changed := &keyring{secrets: map[string]string{}}
-	refused(t, folder, Keys{Keyring: changed}, vault.KeyringChanged, "recovery code")
-	complete(t, folder, Keys{Recovery: recovery}, made)
-	complete(t, folder, Keys{Keyring: changed, Recovery: recovery}, made)
-	complete(t, folder, Keys{Keyring: changed}, made)
+	refused(t, folder, datafolder.Keys{Keyring: changed}, vault.KeyringChanged, "recovery code")
+	complete(t, folder, datafolder.Keys{Recovery: recovery}, made)
+	complete(t, folder, datafolder.Keys{Keyring: changed, Recovery: recovery}, made)
+	complete(t, folder, datafolder.Keys{Keyring: changed}, made)
 }
 
 func TestPassphraseWrong(t *testing.T) {
-	folder, recovery, made := encrypted(t, Keys{Passphrase: passphrase})
-	refused(t, folder, Keys{}, vault.PassphraseMissing, "HOLDFAST_PASSPHRASE")
-	refused(t, folder, Keys{Passphrase: "another horse, stapled"}, vault.PassphraseWrong, "recovery code")
-	refused(t, folder, Keys{Recovery: strings.Repeat("0", 32)}, vault.RecoveryWrong, "typing mistake")
-	complete(t, folder, Keys{Passphrase: passphrase}, made)
-	refused(t, folder, Keys{Passphrase: "another horse, stapled", Recovery: recovery}, vault.PassphraseUnconfirmed, "HOLDFAST_PASSPHRASE_AGAIN")
+	folder, recovery, made := encrypted(t, datafolder.Keys{Passphrase: passphrase})
+	refused(t, folder, datafolder.Keys{}, vault.PassphraseMissing, "HOLDFAST_PASSPHRASE")
+	refused(t, folder, datafolder.Keys{Passphrase: "another horse, stapled"}, vault.PassphraseWrong, "recovery code")
+	refused(t, folder, datafolder.Keys{Recovery: strings.Repeat("0", 32)}, vault.RecoveryWrong, "typing mistake")
+	complete(t, folder, datafolder.Keys{Passphrase: passphrase}, made)
+	refused(t, folder, datafolder.Keys{Passphrase: "another horse, stapled", Recovery: recovery}, vault.PassphraseUnconfirmed, "HOLDFAST_PASSPHRASE_AGAIN")
 	refused(
 		t,
 		folder,
-		Keys{Passphrase: "another horse, stapled", Again: "another horse, stapeld", Recovery: recovery},
+		datafolder.Keys{Passphrase: "another horse, stapled", Again: "another horse, stapeld", Recovery: recovery},
 		vault.PassphraseUnconfirmed,
 		"HOLDFAST_PASSPHRASE_AGAIN",
 	)
-	complete(t, folder, Keys{Passphrase: "another horse, stapled", Again: "another horse, stapled", Recovery: recovery}, made)
-	complete(t, folder, Keys{Passphrase: "another horse, stapled"}, made)
+	complete(t, folder, datafolder.Keys{Passphrase: "another horse, stapled", Again: "another horse, stapled", Recovery: recovery}, made)
+	complete(t, folder, datafolder.Keys{Passphrase: "another horse, stapled"}, made)
 }
 
 // Whoever has the disk must not be able to pose as the device, nor to open the authority that is sealed to it.
 func TestAStolenDiskIsNoDevice(t *testing.T) {
-	keys := Keys{Passphrase: passphrase}
+	keys := datafolder.Keys{Passphrase: passphrase}
 	folder, _, made := encrypted(t, keys)
 	if _, err := enrol.LoadOrCreateDevice(filepath.Join(folder, "device", "key"), nil, rand.Reader); !fault.Is(err, enrol.DeviceKeySealed) {
 		t.Errorf("the device's key is read without the folder's: %v", err)
@@ -298,7 +299,7 @@ func TestAStolenDiskIsNoDevice(t *testing.T) {
 }
 
 func TestTheVaultIsLost(t *testing.T) {
-	keys := Keys{Passphrase: passphrase}
+	keys := datafolder.Keys{Passphrase: passphrase}
 	folder, _, made := encrypted(t, keys)
 	file := filepath.Join(folder, "device", "vault.json")
 	spare := file + ".copy"
@@ -320,7 +321,7 @@ func TestTheVaultIsLost(t *testing.T) {
 
 // TestNoKeyringForANewFolder: nothing is begun that cannot be opened again, and the person may go on without encryption.
 func TestNoKeyringForANewFolder(t *testing.T) {
-	p, err := tryOpen(t, t.TempDir(), Keys{Keyring: &keyring{down: errors.New("no bus")}})
+	p, err := tryOpen(t, t.TempDir(), datafolder.Keys{Keyring: &keyring{down: errors.New("no bus")}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -344,7 +345,7 @@ func TestJoiningWithEncryption(t *testing.T) {
 	}
 	joining := api.Joining{Invite: invite.Text, Person: "Ben", Encrypt: true}
 	folder := t.TempDir()
-	without, err := tryOpen(t, folder, Keys{})
+	without, err := tryOpen(t, folder, datafolder.Keys{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -352,7 +353,7 @@ func TestJoiningWithEncryption(t *testing.T) {
 		t.Errorf("joining without a keyring says %v", err)
 	}
 	shutAt(t, without)
-	p, err := tryOpen(t, folder, Keys{Passphrase: passphrase})
+	p, err := tryOpen(t, folder, datafolder.Keys{Passphrase: passphrase})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -363,7 +364,7 @@ func TestJoiningWithEncryption(t *testing.T) {
 	made := report(t, host)
 	until(t, p, func() bool { return known(p, made) })
 	shutAt(t, p)
-	complete(t, folder, Keys{Recovery: recovery}, made)
+	complete(t, folder, datafolder.Keys{Recovery: recovery}, made)
 	if found := saying(t, folder); len(found) > 0 {
 		t.Errorf("the ticket stands in the clear in %v", found)
 	}

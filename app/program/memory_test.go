@@ -26,7 +26,7 @@ func TestWhatATicketTakesInMemory(t *testing.T) {
 	for i, count := range []int{few, more} {
 		p := openAt(t, folder)
 		fillWith(t, p, i*few, count, written)
-		p.site.feed.settle(t.Context())
+		p.site.feed.FlushIndex(t.Context())
 		shutAt(t, p)
 		taken = append(taken, leastMemory(t, folder))
 	}
@@ -59,7 +59,7 @@ func openMemory(t *testing.T, folder string) int64 {
 	t.Helper()
 	p := openAt(t, folder)
 	defer shutAt(t, p)
-	p.site.feed.settle(t.Context())
+	p.site.feed.FlushIndex(t.Context())
 	for range 2 { // what a pool holds goes with the second
 		runtime.GC()
 	}

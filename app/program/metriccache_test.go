@@ -45,7 +45,7 @@ func TestFiguresOfTheFileAreThoseMadeAnew(t *testing.T) {
 	reportOnly(t, p)
 	for _, damaged := range []bool{false, true} {
 		shutAt(t, p)
-		if _, err := os.Stat(p.path(figuresFile)); err != nil || damaged && os.Truncate(p.path(figuresFile), 999) != nil {
+		if _, err := os.Stat(p.folder.Path(figuresFile)); err != nil || damaged && os.Truncate(p.folder.Path(figuresFile), 999) != nil {
 			t.Fatal(err)
 		}
 		p = openAt(t, folder)

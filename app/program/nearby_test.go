@@ -10,7 +10,7 @@ import (
 func TestTheOnlyDeviceLooksForNobody(t *testing.T) {
 	folder := t.TempDir()
 	first := founded(t, folder)
-	if !first.site.sharing.onlyDevice() {
+	if !first.site.sharing.IsOnlyDevice() {
 		t.Error("a site that was just begun looks for others")
 	}
 	second := openAt(t, t.TempDir())
@@ -18,14 +18,14 @@ func TestTheOnlyDeviceLooksForNobody(t *testing.T) {
 	if _, err := second.Join(t.Context(), api.Joining{Invite: inviteFor(t, first, "desktop"), Person: "Ben"}); err != nil {
 		t.Fatal(err)
 	}
-	if second.site.sharing.onlyDevice() {
+	if second.site.sharing.IsOnlyDevice() {
 		t.Error("a device that joined looks for nobody")
 	}
-	come(t, func() bool { return !first.site.sharing.onlyDevice() })
+	come(t, func() bool { return !first.site.sharing.IsOnlyDevice() })
 	shutAt(t, first)
 	first = openAt(t, folder)
 	defer shutAt(t, first)
-	if first.site.sharing.onlyDevice() {
+	if first.site.sharing.IsOnlyDevice() {
 		t.Error("after a start, the site's first device looks for nobody")
 	}
 }

@@ -37,7 +37,7 @@ func (s *site) objectToPlan(planned *change.Planned) (lacking []string, why stri
 	if !planned.End.IsZero() && planned.End.Before(planned.Start) {
 		return nil, desk.EndsBeforeItBegins
 	}
-	around := changeservice.SurroundingsOf(s.desk, s.tables, changeconfig.Rules(s.config.force.Load().value), planned.Start.Add(-time.Hour))
+	around := changeservice.SurroundingsOf(s.desk, s.tables, changeconfig.Rules(s.config.InForce().Value), planned.Start.Add(-time.Hour))
 	for _, clash := range around.Clashes(planned) {
 		if clash.Reason == change.InBlackout && !clash.Overrides {
 			return nil, change.BlackoutRefusal(clash.Label)
@@ -52,7 +52,7 @@ func (s *site) changeWindows() []change.Window {
 	if s.tables == nil || s.config == nil {
 		return nil
 	}
-	return changeservice.WindowsOf(s.desk, s.tables, changeconfig.Rules(s.config.force.Load().value))
+	return changeservice.WindowsOf(s.desk, s.tables, changeconfig.Rules(s.config.InForce().Value))
 }
 
 // readyAhead is how long before its start people may get ready for a change.

@@ -2,7 +2,6 @@ package program
 
 import (
 	"context"
-	"errors"
 
 	"holdfast/backend/engine/store"
 )
@@ -21,28 +20,23 @@ func (p *Program) Store() *store.Store {
 // AwaitLists blocks until the lists show every edit that the store held when it was called, or until ctx ends.
 func (p *Program) AwaitLists(ctx context.Context) {
 	if s := p.entered(); s != nil {
-		s.feed.catchUp(ctx)
+		s.feed.CatchUp(ctx)
 	}
 }
 
 // RunDueJobs runs each of the leader's scheduled jobs once, at the current time of Config.Wall. It returns when their edits are proposed,
 // which may be before they are committed. On a device that is not the Raft leader it does nothing.
 func (p *Program) RunDueJobs(ctx context.Context) error {
-	s := p.entered()
-	if s == nil || s.sharing.node == nil || !s.sharing.node.Deciding() {
-		return nil
+	if s := p.entered(); s != nil {
+		return s.scheduler.RunLeaderJobs(ctx)
 	}
-	sh := s.sharing
-	err := errors.Join(sh.closeResolved(ctx), sh.tend(ctx), sh.noteOverdue(ctx), sh.noteReminders(ctx), sh.makeRecurring(ctx))
-	_, alertErr := sh.correlate(ctx, true)
-	return errors.Join(err, alertErr)
+	return nil
 }
 
-// RunDueChecks runs the monitoring checks that are due on this node and saves their results.
-func (p *Program) RunDueChecks(ctx context.Context) error {
-	s := p.entered()
-	if s == nil || s.sharing.node == nil {
-		return nil
+// RunJob runs the job with the given name once, unless it belongs on another device.
+func (p *Program) RunJob(ctx context.Context, name string) error {
+	if s := p.entered(); s != nil {
+		return s.scheduler.RunJob(ctx, name)
 	}
-	return s.sharing.runChecks(ctx)
+	return nil
 }

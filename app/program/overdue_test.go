@@ -3,6 +3,8 @@ package program
 import (
 	"testing"
 	"time"
+
+	"holdfast/app/scheduler"
 )
 
 // lookOverdue has the leader look at what is overdue, twice, as a tick and a new leadership would.
@@ -10,7 +12,7 @@ func lookOverdue(t *testing.T, p *Program) {
 	t.Helper()
 	followed(t, p) // the lists say what is due
 	for range 2 {
-		if err := p.site.sharing.noteOverdue(t.Context()); err != nil {
+		if err := p.RunJob(t.Context(), "sla-breaches"); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -28,21 +30,21 @@ func TestAStartKnowsWhatIsOverdue(t *testing.T) {
 	lookOverdue(t, p)
 	untilListed(t, p)
 	lookOverdue(t, p)
-	known, _ := p.site.overdue.kept()
+	known, _ := p.site.overdue.Snapshot()
 	shutAt(t, p)
 	p = openAt(t, folder)
 	defer shutAt(t, p)
-	found, told := p.site.overdue.kept()
+	found, told := p.site.overdue.Snapshot()
 	for !told { // the leader is looking
 		time.Sleep(time.Millisecond)
-		found, told = p.site.overdue.kept()
+		found, told = p.site.overdue.Snapshot()
 	}
 	if len(known) == 0 || len(found) != len(known) {
-		t.Errorf("%d overdue tickets were known, %d are after the start", len(known)/lookedBytes, len(found)/lookedBytes)
+		t.Errorf("%d overdue tickets were known, %d are after the start", len(known)/scheduler.CheckBytes, len(found)/scheduler.CheckBytes)
 	}
-	var again overdue
-	again.restore(found, nil)
-	if got, _ := again.kept(); len(got) != len(found) || again.count.Load() != int64(len(found)/lookedBytes) {
-		t.Errorf("%d tickets were restored, want %d", len(got)/lookedBytes, len(found)/lookedBytes)
+	var again scheduler.CheckCache
+	again.Restore(found, nil)
+	if got, _ := again.Snapshot(); len(got) != len(found) || again.Len() != len(found)/scheduler.CheckBytes {
+		t.Errorf("%d tickets were restored, want %d", len(got)/scheduler.CheckBytes, len(found)/scheduler.CheckBytes)
 	}
 }

@@ -29,7 +29,7 @@ func TestAClockThatRunsBehindIsPutRight(t *testing.T) {
 		t.Fatal(err)
 	}
 	off := func() time.Duration {
-		state, err := p.site.store.Committed(identity.DeviceRecord(q.device.ID()))
+		state, err := p.site.store.Committed(identity.DeviceRecord(q.folder.Device.ID()))
 		if err != nil || state == nil {
 			t.Fatal(err)
 		}

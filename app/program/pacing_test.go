@@ -3,13 +3,15 @@ package program
 import (
 	"testing"
 	"time"
+
+	"holdfast/app/scheduler"
 )
 
 // An import of a million tickets must not lie in memory while the group agrees on them.
 func TestWhoeverWritesMuchWaitsForTheGroup(t *testing.T) {
 	p := founded(t, t.TempDir())
 	defer shutAt(t, p)
-	writer := &paced{Store: p.site.store, patience: time.Minute}
+	writer := &scheduler.PacedStore{Store: p.site.store, Patience: time.Minute}
 	if _, err := writer.Append(t.Context(), ticketDrafts(t, 0, 500, p.site.actor().Person)...); err != nil {
 		t.Fatal(err)
 	}
@@ -24,12 +26,12 @@ func TestWhoeverWritesMuchGoesOnWhereNobodyAgrees(t *testing.T) {
 	defer shutAt(t, p)
 	agreed(t, p)
 	shutAt(t, founder)
-	writer := &paced{Store: p.site.store, patience: 10 * time.Millisecond}
+	writer := &scheduler.PacedStore{Store: p.site.store, Patience: 10 * time.Millisecond}
 	person := p.site.actor().Person
 	if _, err := writer.Append(t.Context(), ticketDrafts(t, 0, 10, person)...); err != nil {
 		t.Fatal(err)
 	}
-	writer.patience = time.Hour // it has learned that nobody agrees
+	writer.Patience = time.Hour // it has learned that nobody agrees
 	if _, err := writer.Append(t.Context(), ticketDrafts(t, 10, 10, person)...); err != nil {
 		t.Fatal(err)
 	}

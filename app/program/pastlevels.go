@@ -1,11 +1,15 @@
 package program
 
 import (
+	"cmp"
 	"context"
+	"slices"
 	"time"
 
 	"holdfast/app/api"
+	"holdfast/app/configsync"
 	"holdfast/app/metriccache"
+	"holdfast/backend/core/clock"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/query"
@@ -49,4 +53,99 @@ func (s *site) pastLevels(ctx context.Context, would *desk.Desk, all bool) (past
 	after, _ := q.Answer(metrics.FactsOf(facts[would]...))
 	past.Kept, past.Would = before.Value, after.Value
 	return past, err
+}
+
+// Effects says what the draft would change for open tickets once it is published.
+func (c previewing) Effects(ctx context.Context, name, text string, all bool) (api.LevelEffects, error) {
+	loaded, rules, err := c.DraftRules(ctx, name, text)
+	if err != nil {
+		return api.LevelEffects{}, err
+	}
+	would, err := c.site.newDesk(c.site.store, func() *desk.Rulebook { return rules })
+	if err != nil {
+		return api.LevelEffects{}, err
+	}
+	effects, err := c.site.effects(ctx, would, all)
+	if err != nil || loaded.Clockwork == c.Words().Clockwork() {
+		return effects, err
+	}
+	rules.At = nil // as if it had always been so
+	effects.Past, err = c.site.pastLevels(ctx, would, all)
+	return effects, err
+}
+
+// effects holds when open tickets are due against when they would be by another desk.
+func (s *site) effects(ctx context.Context, would *desk.Desk, all bool) (api.LevelEffects, error) {
+	tickets, now := s.tables.For(ticket.Incident), s.program.config.Wall()
+	open := tickets.Having(map[string][]string{query.FacetPhase: {string(workflow.Open)}})
+	rows := make([]query.Row, 0, len(open))
+	for _, id := range open {
+		if row, listed := tickets.Row(id); listed {
+			rows = append(rows, row)
+		}
+	}
+	effects := api.LevelEffects{Examples: []api.LevelEffect{}}
+	for _, row := range configsync.PreviewRows(rows, all) {
+		if ctx.Err() != nil {
+			break
+		}
+		effects.Tickets++
+		state, err := s.store.View(row.ID)
+		if err != nil {
+			return effects, err
+		}
+		if state == nil {
+			continue
+		}
+		before, after := s.desk.Due(state), would.Due(state)
+		if before == after {
+			continue
+		}
+		if after != 0 && (before == 0 || after < before) {
+			effects.Earlier++
+			if !after.Time().After(now) && (before == 0 || before.Time().After(now)) {
+				effects.Overdue++
+			}
+		} else {
+			effects.Later++
+		}
+		effects.Examples = append(effects.Examples, api.LevelEffect{
+			ID: row.ID.String(), Number: row.Number, Title: row.Title, Before: instantOf(before), After: instantOf(after),
+		})
+	}
+	effects.Left = len(rows) - effects.Tickets
+	slices.SortStableFunc(effects.Examples, func(a, b api.LevelEffect) int {
+		return cmp.Or(byInstant(a.After, b.After), cmp.Compare(a.Number, b.Number))
+	})
+	effects.Examples = effects.Examples[:min(len(effects.Examples), effectsShown)]
+	return effects, nil
+}
+
+func instantOf(stamp clock.Stamp) *time.Time {
+	if stamp == 0 {
+		return nil
+	}
+	at := stamp.Time()
+	return &at
+}
+
+// byInstant puts those without an instant last.
+func byInstant(a, b *time.Time) int {
+	switch {
+	case a == nil && b == nil:
+		return 0
+	case a == nil:
+		return 1
+	case b == nil:
+		return -1
+	}
+	return a.Compare(*b)
+}
+
+const effectsShown = 20
+
+// previewing adds the preview of SLAs to the configuration.
+type previewing struct {
+	*configsync.Service
+	site *site
 }

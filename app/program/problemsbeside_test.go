@@ -49,7 +49,7 @@ func BenchmarkProblemsBesideTickets(b *testing.B) {
 	defer shutAt(b, p)
 	fillWith(b, p, 0, count, written)
 	fillWith(b, p, 0, count, asProblems)
-	p.site.feed.settle(b.Context())
+	p.site.feed.FlushIndex(b.Context())
 	me := p.site.actor().Person.String()
 	queries := tickettest.Queries(count, 100)
 	read := func(path string) {

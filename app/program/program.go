@@ -2,6 +2,7 @@
 package program
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -16,9 +17,14 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	"holdfast/app/broadcast"
+	"holdfast/app/cluster"
+	"holdfast/app/datafolder"
 	"holdfast/app/drafts"
 	"holdfast/app/logfile"
 	"holdfast/app/prefs"
+	"holdfast/app/recovery"
+	"holdfast/app/scheduler"
 	"holdfast/app/upgrade"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
@@ -34,9 +40,6 @@ const (
 	Node    = enrol.Node
 )
 
-// DefaultListen is where other devices reach this one: on all its addresses, on any free port that is then kept.
-const DefaultListen = ":0"
-
 // Config is what a program is made of.
 type Config struct {
 	Data    string // the data folder; made when it is missing
@@ -45,9 +48,9 @@ type Config struct {
 	// Advertise is what others are told in place of Listen, host:port each, where they reach this device by way of a forwarded port or another name;
 	// empty: where it listens.
 	Advertise []string
-	Role      Role   // what a new device becomes; Desktop when empty
-	Prefs     string // the settings' file; inside the data folder when empty
-	Keys      Keys   // for data folders that are encrypted
+	Role      Role            // what a new device becomes; Desktop when empty
+	Prefs     string          // the settings' file; inside the data folder when empty
+	Keys      datafolder.Keys // for data folders that are encrypted
 	// Ask opens the program also where Keys do not open the data folder, and waits for somebody to unlock it in the interface.
 	Ask bool
 	// Crash has the Go runtime write what it says when it ends the program to a file, too, from its current offset on; nil ends that. A nil Crash: nobody
@@ -56,6 +59,7 @@ type Config struct {
 	Wall   clock.Wall
 	Random io.Reader
 	Log    *slog.Logger
+	Timers scheduler.Timers // of the background jobs; the system's when nil
 }
 
 // Program is one running Holdfast on one data folder. It is safe for concurrent use.
@@ -63,17 +67,14 @@ type Program struct {
 	config  Config
 	prefs   *prefs.Prefs
 	drafts  *drafts.Drafts
-	device  *enrol.Device
+	folder  *datafolder.Folder
 	handler http.Handler
 	scripts sync.Map // the same for each person as whom tokens act
-	changes *broadcast
-	key     []byte // of an encrypted folder; nil: plain. Set before the site is entered
+	changes *broadcast.Hub
 
 	mu   sync.Mutex // held while a site is entered or left
 	site *site      // nil before the first run is done
 	shut fault.Code // what keeps the data folder shut until somebody unlocks it; "" where it is open. Guarded by mu.
-	// codeAlone: the folder will need its recovery code at the next start, too.
-	codeAlone bool
 	// reserved is the port that a joining device has told the cluster of, until sharing takes it over. Guarded by mu.
 	reserved net.Listener
 
@@ -100,7 +101,7 @@ func defaults(c Config) Config {
 
 // Open opens the data folder and, when the device belongs to a site, starts its services. Close ends them.
 func Open(ctx context.Context, c Config) (*Program, error) {
-	if err := checkReturned(c.Data); err != nil {
+	if err := recovery.CheckRejoinFinished(c.Data); err != nil {
 		return nil, err
 	}
 	return start(ctx, c)
@@ -111,7 +112,7 @@ func start(ctx context.Context, c Config) (*Program, error) {
 	const op = "program.Open"
 	c = defaults(c)
 	if c.Listen == "" {
-		c.Listen = DefaultListen
+		c.Listen = cluster.DefaultListen
 	}
 	if c.Role == "" {
 		c.Role = Desktop
@@ -133,7 +134,7 @@ func start(ctx context.Context, c Config) (*Program, error) {
 		)
 	}
 	c.Log = logfile.Beside(c.Log, c.Data)
-	p := &Program{config: c, changes: newBroadcast()}
+	p := &Program{config: c, folder: c.folder(), changes: broadcast.New()}
 	p.life, p.end = context.WithCancel(context.Background())
 	if err := p.open(ctx); err != nil {
 		p.end()
@@ -163,11 +164,11 @@ func checkOwned(folder string) error {
 }
 
 func (p *Program) open(ctx context.Context) error {
-	if err := p.checkRestored(); err != nil {
+	if err := recovery.CheckRestoreFinished(p.folder); err != nil {
 		return err
 	}
 	var err error
-	if p.prefs, err = prefs.Open(p.settingsFile()); err != nil {
+	if p.prefs, err = prefs.Open(p.config.settingsFile()); err != nil {
 		// The person can work without settings; what could not be read stays as it is.
 		p.config.Log.Warn("settings are not in force", "error", err)
 	}
@@ -175,11 +176,11 @@ func (p *Program) open(ctx context.Context) error {
 	if err := p.finishWipe(); err != nil {
 		return err
 	}
-	membership, err := enrol.LoadMembership(p.path("device", "membership.json"))
+	membership, err := enrol.LoadMembership(p.folder.Path("device", "membership.json"))
 	first := fault.Is(err, fault.NotFound)
 	p.handler = api.New(api.Config{Modules: APIModules(), Version: p.config.Version, Program: p, Log: p.config.Log})
 	if err == nil {
-		err = p.unlock(p.config.Keys)
+		err = p.folder.Unlock(p.config.Keys)
 		if p.config.Ask && canBeAsked(err) {
 			p.shut = fault.CodeOf(err)
 			return nil
@@ -188,7 +189,7 @@ func (p *Program) open(ctx context.Context) error {
 	if err != nil && !first {
 		return err
 	}
-	p.drafts = p.draftsUnder(p.key)
+	p.drafts = p.draftsUnder(p.folder.Key)
 	if first {
 		if err := p.takeOver(ctx); err != nil {
 			return err
@@ -217,19 +218,37 @@ func (p *Program) takeOver(ctx context.Context) error {
 	if err := upgrade.Prepare(ctx, p.config.Data, p.config.Version, p.config.Wall()); err != nil {
 		return err
 	}
-	return p.identify()
+	return p.folder.LoadDevice()
 }
 
-func (p *Program) settingsFile() string {
-	if p.config.Prefs != "" {
-		return p.config.Prefs
+func (c *Config) settingsFile() string {
+	return cmp.Or(c.Prefs, filepath.Join(c.Data, "settings.json"))
+}
+
+func (c *Config) folder() *datafolder.Folder {
+	return &datafolder.Folder{Dir: c.Data, Keys: c.Keys, Wall: c.Wall, Random: c.Random, Log: c.Log}
+}
+
+// ForRecovery returns the configuration with which package recovery works on the data folder of c.
+func ForRecovery(c Config) recovery.Config {
+	c = defaults(c)
+	return recovery.Config{
+		Folder: *c.folder(), Listen: c.Listen, SettingsFile: c.settingsFile(),
+		StartNode: func(ctx context.Context, listen string) (recovery.Program, error) {
+			asNode := c
+			asNode.Role, asNode.Listen = Node, listen
+			p, err := start(ctx, asNode)
+			if err != nil {
+				return nil, err
+			}
+			return p, nil
+		},
 	}
-	return p.path("settings.json")
 }
 
 // holdFolder checks that the folder can be written before anyone types anything into the first run.
 func (p *Program) holdFolder() error {
-	probe := p.path(".probe")
+	probe := p.folder.Path(".probe")
 	err := os.WriteFile(probe, nil, 0o600)
 	if err == nil {
 		err = os.Remove(probe)
@@ -245,15 +264,11 @@ func (p *Program) holdFolder() error {
 	return nil
 }
 
-func (p *Program) path(parts ...string) string {
-	return filepath.Join(append([]string{p.config.Data}, parts...)...)
-}
-
 // Close ends everything that runs and waits for it.
 func (p *Program) Close() error {
 	p.end()
 	p.running.Wait()
-	p.changes.close()
+	p.changes.Close()
 	err := p.leave()
 	p.leaving.Wait()
 	return err
@@ -296,7 +311,7 @@ func (p *Program) Version() string { return p.config.Version }
 
 // Changes tells about changes until ctx ends.
 func (p *Program) Changes(ctx context.Context) <-chan api.ChangeEvent {
-	return p.changes.subscribe(ctx)
+	return p.changes.Subscribe(ctx)
 }
 
 // Address gives where other devices reach this one; "" before the first run is done.
@@ -306,5 +321,13 @@ func (p *Program) Address() string {
 	if p.site == nil {
 		return ""
 	}
-	return p.site.address()
+	return p.site.sharing.Address()
+}
+
+// Cluster returns this device's connection with its cluster, or nil before the first run is done.
+func (p *Program) Cluster() *cluster.Service {
+	if s := p.entered(); s != nil {
+		return s.sharing
+	}
+	return nil
 }

@@ -71,18 +71,18 @@ const (
 func TestAStopBetweenTwoBranchesLeavesADraftThatFollows(t *testing.T) {
 	folder := t.TempDir()
 	p := founded(t, folder)
-	repository := p.site.config.repository
-	before, err := repository.Head(branchDraft)
+	repository := p.site.config.Repository()
+	before, err := repository.Head(config.Draft)
 	if err != nil {
 		t.Fatal(err)
 	}
 	write(t, p, "runbooks/site-cut-off.md", runbook)
 	publish(t, p)
 	until(t, p, func() bool {
-		draft, err := repository.Head(branchDraft)
-		return err == nil && draft != before && draft == p.site.config.force.Load().commit
+		draft, err := repository.Head(config.Draft)
+		return err == nil && draft != before && draft == p.site.config.InForce().Commit
 	})
-	if err := repository.SetHead(branchDraft, before); err != nil {
+	if err := repository.SetHead(config.Draft, before); err != nil {
 		t.Fatal(err)
 	}
 	shutAt(t, p)
@@ -116,17 +116,17 @@ func TestPublicationsThatMeetAreMerged(t *testing.T) {
 	}
 	both := func(at *Program) func() bool {
 		return func() bool {
-			tree := at.site.config.force.Load().tree
+			tree := at.site.config.InForce().Tree
 			return strings.Contains(tree["categories.yaml"], "drones") && strings.Contains(tree["runbooks/site-cut-off.md"], "pilot")
 		}
 	}
 	follow(t, p, both(p))
 	follow(t, other, both(other))
-	commit := p.site.config.force.Load().commit
-	if theirs := other.site.config.force.Load().commit; theirs != commit {
+	commit := p.site.config.InForce().Commit
+	if theirs := other.site.config.InForce().Commit; theirs != commit {
 		t.Errorf("one desktop is at %s, the other at %s", commit, theirs)
 	}
-	version, err := p.site.config.repository.Version(commit)
+	version, err := p.site.config.Repository().Version(commit)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -165,11 +165,11 @@ func TestSeveralPublicationsThatWait(t *testing.T) {
 			}
 			for _, at := range []*Program{p, away} {
 				follow(t, at, func() bool {
-					tree := at.site.config.force.Load().tree
+					tree := at.site.config.InForce().Tree
 					return strings.Contains(tree["runbooks/site-cut-off.md"], "First.\nSecond.\n") && strings.Contains(tree["categories.yaml"], other)
 				})
 			}
-			if left, err := away.site.config.overtaken(t.Context()); err != nil || len(left) != 0 {
+			if left, err := away.site.config.OvertakenPublications(t.Context()); err != nil || len(left) != 0 {
 				t.Errorf("%d publications are left behind: %v", len(left), err)
 			}
 		})
@@ -217,11 +217,11 @@ func TestWhatDoesNotValidateIsNotPublished(t *testing.T) {
 	if err != nil || len(edited.Problems) == 0 || edited.Problems[0].Line == 0 {
 		t.Fatalf("problems %v, %v", edited.Problems, err)
 	}
-	before := p.site.config.force.Load().commit
+	before := p.site.config.InForce().Commit
 	if got := publish(t, p); got.State != "refused" || len(got.Problems) == 0 {
 		t.Errorf("the publication is %s with %v, want refused", got.State, got.Problems)
 	}
-	if p.site.config.force.Load().commit != before {
+	if p.site.config.InForce().Commit != before {
 		t.Error("something else is in force now")
 	}
 }
@@ -260,7 +260,7 @@ func twoPublish(t *testing.T, p, other *Program, name string) (first, second api
 		t.Fatal(err)
 	}
 	come(t, func() bool {
-		return string(other.site.config.force.Load().commit) == first.Commit && other.site.store.PendingCount() == 0
+		return string(other.site.config.InForce().Commit) == first.Commit && other.site.store.PendingCount() == 0
 	})
 	return first, second
 }
@@ -294,17 +294,17 @@ func TestOfTwoPublicationsFromOneBaseOneSucceeds(t *testing.T) {
 	if last.State != "published" && last.State != "merged" {
 		t.Fatalf("settled, it is %+v", last)
 	}
-	come(t, func() bool { return string(p.site.config.force.Load().commit) == last.Commit })
+	come(t, func() bool { return string(p.site.config.InForce().Commit) == last.Commit })
 	for _, at := range []*Program{p, other} {
-		if head, err := at.site.config.repository.Head(branchMain); err != nil || string(head) != last.Commit {
+		if head, err := at.site.config.Repository().Head(config.Main); err != nil || string(head) != last.Commit {
 			t.Errorf("the branch stands at %s, %v", head, err)
 		}
 		for _, commit := range []string{first.Commit, second.Commit} {
-			if above, err := at.site.config.repository.IsAncestor(config.Hash(commit), config.Hash(last.Commit)); err != nil || !above {
+			if above, err := at.site.config.Repository().IsAncestor(config.Hash(commit), config.Hash(last.Commit)); err != nil || !above {
 				t.Errorf("%s is not in the history: %v", commit, err)
 			}
 		}
-		if tree := at.site.config.force.Load().tree[name]; !strings.Contains(tree, "Ana: ask") || !strings.Contains(tree, "Ben: ask") {
+		if tree := at.site.config.InForce().Tree[name]; !strings.Contains(tree, "Ana: ask") || !strings.Contains(tree, "Ben: ask") {
 			t.Errorf("published is %q", tree)
 		}
 	}
@@ -321,8 +321,8 @@ func TestAThirdDesktopMergesWhatTwoWrote(t *testing.T) {
 	promote(t, p, third)
 	first, second := twoPublish(t, p, other, name)
 	come(t, func() bool {
-		_, err := third.site.config.repository.Version(config.Hash(second.Commit))
-		return err == nil && string(third.site.config.force.Load().commit) == first.Commit
+		_, err := third.site.config.Repository().Version(config.Hash(second.Commit))
+		return err == nil && string(third.site.config.InForce().Commit) == first.Commit
 	})
 	merged, err := third.Services().Config.Merge(t.Context(), second.Commit)
 	if err != nil || merged.State != "conflict" || len(merged.Conflicts) != 1 {
@@ -334,8 +334,8 @@ func TestAThirdDesktopMergesWhatTwoWrote(t *testing.T) {
 		t.Fatalf("the merge is %+v", last)
 	}
 	for _, at := range []*Program{p, other, third} {
-		come(t, func() bool { return string(at.site.config.force.Load().commit) == last.Commit })
-		version, err := at.site.config.repository.Version(config.Hash(last.Commit))
+		come(t, func() bool { return string(at.site.config.InForce().Commit) == last.Commit })
+		version, err := at.site.config.Repository().Version(config.Hash(last.Commit))
 		if err != nil || len(version.Parents) != 2 || string(version.Parents[0]) != first.Commit || string(version.Parents[1]) != second.Commit {
 			t.Errorf("the merge has the parents %v, want %s and %s: %v", version.Parents, first.Commit, second.Commit, err)
 		}

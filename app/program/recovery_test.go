@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"holdfast/app/api"
+	"holdfast/app/recovery"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/engine/clusterrecovery"
 	"holdfast/backend/engine/record"
@@ -126,9 +127,9 @@ func TestARecoveryThatCrashesAtAnyStepIsRunAgain(t *testing.T) {
 	before := filepath.Join(t.TempDir(), "data")
 	copyFolder(t, folder, before)
 	stops := newCrashes(t, folder)
-	r := newRecovery(defaults(quietly(folder)))
-	r.reached = stops.at
-	if _, err := r.recover(t.Context(), Recovering{Key: key}); err != nil {
+	config := ForRecovery(quietly(folder))
+	config.AfterStep = stops.at
+	if _, err := recovery.Recover(t.Context(), config, recovery.Recovering{Key: key}); err != nil {
 		t.Fatal(err)
 	}
 	if len(stops.folders) != 5 {
@@ -146,7 +147,7 @@ func TestARecoveryThatCrashesAtAnyStepIsRunAgain(t *testing.T) {
 				}
 				shutAt(t, p)
 			}
-			if _, err := Recover(t.Context(), quietly(at), Recovering{Key: key}); err != nil {
+			if _, err := recovery.Recover(t.Context(), ForRecovery(quietly(at)), recovery.Recovering{Key: key}); err != nil {
 				t.Fatal(err)
 			}
 			goesOn(t, at, agreed, waiting)
@@ -154,7 +155,7 @@ func TestARecoveryThatCrashesAtAnyStepIsRunAgain(t *testing.T) {
 	}
 	cancelled := 0
 	for n := int64(1); ; n++ {
-		_, err := Recover(newCountdown(t, n), quietly(before), Recovering{Key: key})
+		_, err := recovery.Recover(newCountdown(t, n), ForRecovery(quietly(before)), recovery.Recovering{Key: key})
 		if err == nil {
 			break
 		}
@@ -211,9 +212,9 @@ func TestARestoreThatCrashesAtAnyStepIsRunAgain(t *testing.T) {
 	shutAt(t, p)
 	folder := filepath.Join(t.TempDir(), "new")
 	stops := newCrashes(t, folder)
-	r := newRecovery(defaults(quietly(folder)))
-	r.reached = stops.at
-	if _, err := r.restore(t.Context(), Restoring{File: file, Key: key}); err != nil {
+	config := ForRecovery(quietly(folder))
+	config.AfterStep = stops.at
+	if _, err := recovery.Restore(t.Context(), config, recovery.Restoring{File: file, Key: key}); err != nil {
 		t.Fatal(err)
 	}
 	goesOn(t, folder, id)
@@ -228,13 +229,13 @@ func TestARestoreThatCrashesAtAnyStepIsRunAgain(t *testing.T) {
 				}
 				t.Errorf("half a restore is opened: %v", err)
 			}
-			if _, err := Restore(t.Context(), quietly(at), Restoring{File: file, Key: key}); err != nil {
+			if _, err := recovery.Restore(t.Context(), ForRecovery(quietly(at)), recovery.Restoring{File: file, Key: key}); err != nil {
 				t.Fatal(err)
 			}
 			goesOn(t, at, id)
 		})
 	}
-	if _, err := Restore(t.Context(), quietly(folder), Restoring{File: file, Key: key}); !fault.Is(err, fault.Conflict) {
+	if _, err := recovery.Restore(t.Context(), ForRecovery(quietly(folder)), recovery.Restoring{File: file, Key: key}); !fault.Is(err, fault.Conflict) {
 		t.Errorf("a folder in use is restored over: %v", err)
 	}
 }
@@ -255,7 +256,7 @@ func TestABackupThatIsBrokenOffIsMadeAgain(t *testing.T) {
 			t.Fatalf("broken off for the %dth time, it stands under its name", n)
 		}
 		// What a crash would leave beside it.
-		for _, left := range []string{file + ".part", filepath.Join(p.path("backup-trial"), "store", "junk")} {
+		for _, left := range []string{file + ".part", filepath.Join(p.folder.Path("backup-trial"), "store", "junk")} {
 			if err := os.MkdirAll(filepath.Dir(left), 0o700); err != nil {
 				t.Fatal(err)
 			}
@@ -268,11 +269,11 @@ func TestABackupThatIsBrokenOffIsMadeAgain(t *testing.T) {
 	if broken == 0 || made.File != file {
 		t.Errorf("broken off %d times, then %+v", broken, made)
 	}
-	if _, err := os.Stat(p.path("backup-trial")); err == nil {
+	if _, err := os.Stat(p.folder.Path("backup-trial")); err == nil {
 		t.Error("the trial restore is left")
 	}
 	folder := filepath.Join(t.TempDir(), "new")
-	if _, err := Restore(t.Context(), quietly(folder), Restoring{File: file, Key: key, Anyway: true}); err != nil {
+	if _, err := recovery.Restore(t.Context(), ForRecovery(quietly(folder)), recovery.Restoring{File: file, Key: key, Anyway: true}); err != nil {
 		t.Fatal(err)
 	}
 	goesOn(t, folder, id)
@@ -305,7 +306,7 @@ func TestABackupIsNotDisturbedByAnotherOne(t *testing.T) {
 		t.Fatalf("the first says %v, the second %v", err, second)
 	}
 	folder := filepath.Join(t.TempDir(), "new")
-	if _, err := Restore(t.Context(), quietly(folder), Restoring{File: file, Key: key, Anyway: true}); err != nil {
+	if _, err := recovery.Restore(t.Context(), ForRecovery(quietly(folder)), recovery.Restoring{File: file, Key: key, Anyway: true}); err != nil {
 		t.Fatal(err)
 	}
 	goesOn(t, folder, id)
@@ -344,7 +345,7 @@ func TestABackupLetsDevicesForgetWhatItCovers(t *testing.T) {
 	if err := s.TrimLog(t.Context(), space, s.Frontier(space).Commit+1); err != nil {
 		t.Fatal(err)
 	}
-	if err := desktop.site.sharing.tendStore(t.Context()); err != nil {
+	if err := desktop.site.sharing.MaintainStore(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	for id, want := range map[record.ID]bool{made: false, later: true} {
@@ -412,17 +413,17 @@ func TestARebuiltDatabaseIsNotRecoveredFromUnknowingly(t *testing.T) {
 	folder, key, _, waiting := burnt(t)
 	breakTables(t, folder)
 	for range 2 {
-		done, err := Recover(t.Context(), quietly(folder), Recovering{Key: key})
-		if !fault.Is(err, DataIncomplete) || !strings.Contains(fault.SentenceOf(err), "damaged") || done.Generation != "" {
+		done, err := recovery.Recover(t.Context(), ForRecovery(quietly(folder)), recovery.Recovering{Key: key})
+		if !fault.Is(err, recovery.DataIncomplete) || !strings.Contains(fault.SentenceOf(err), "damaged") || done.Generation != "" {
 			t.Fatalf("it began %+v: %v", done, err)
 		}
 	}
 	p := openAt(t, folder) // it is still what it was
-	if !seen(p, waiting) || p.site.book.Generation() != 0 {
+	if !seen(p, waiting) || p.site.replica.Book.Generation() != 0 {
 		t.Error("the refused recovery changed something")
 	}
 	shutAt(t, p)
-	if _, err := Recover(t.Context(), quietly(folder), Recovering{Key: key, Incomplete: true}); fault.Is(err, DataIncomplete) {
+	if _, err := recovery.Recover(t.Context(), ForRecovery(quietly(folder)), recovery.Recovering{Key: key, Incomplete: true}); fault.Is(err, recovery.DataIncomplete) {
 		t.Errorf("it does not go on although the person said so: %v", err)
 	}
 }

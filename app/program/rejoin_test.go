@@ -11,6 +11,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
+	"holdfast/app/recovery"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -48,7 +49,7 @@ func leftBehind(t *testing.T) (home string, recovered *Program, only record.ID, 
 	}
 	until(t, p, func() bool { return p.site.store.PendingCount() == 0 })
 	shutAt(t, p)
-	if _, err := Recover(t.Context(), quietly(folder), Recovering{Key: key}); err != nil {
+	if _, err := recovery.Recover(t.Context(), ForRecovery(quietly(folder)), recovery.Recovering{Key: key}); err != nil {
 		t.Fatal(err)
 	}
 	recovered, err = openWith(t, quietly(folder))
@@ -73,18 +74,17 @@ func inviteFor(t *testing.T, p *Program, role string) string {
 var errCrash = fault.New(fault.Internal, "test", "The computer crashed.")
 
 // crashAt runs the return until it reaches a step that it has not reached before.
-func crashAt(t *testing.T, home, invite string, reached map[string]bool) (done Rejoined, err error) {
+func crashAt(t *testing.T, home, invite string, reached map[string]bool) (done recovery.Rejoined, err error) {
 	t.Helper()
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	config := defaults(quietly(home))
-	config.Role = Node
-	r := newRejoining(config, invite, func(sentence string) {
+	config := ForRecovery(quietly(home))
+	told := func(sentence string) {
 		if strings.Contains(sentence, "holdfast rejoin") {
 			t.Errorf("whoever has just typed it is told to: %s", sentence)
 		}
-	})
-	r.reached = func(step string) {
+	}
+	config.AfterStep = func(step string) {
 		if reached[step] {
 			return
 		}
@@ -100,7 +100,7 @@ func crashAt(t *testing.T, home, invite string, reached map[string]bool) (done R
 			err = crash.(error)
 		}
 	}()
-	return r.rejoin(ctx)
+	return recovery.Rejoin(ctx, config, invite, told)
 }
 
 // startedHalfway starts Holdfast as usual, as a computer does after a crash, where a node has not joined again yet.
@@ -119,15 +119,15 @@ func TestANodeThatWasLeftBehindJoinsAgain(t *testing.T) {
 	home, recovered, only, file := leftBehind(t)
 	defer shutAt(t, recovered)
 	before := founderOf(t, home)
-	if own := recovered.device.ID(); !recovered.site.out(before) || recovered.site.out(own) {
+	if own := recovered.folder.Device.ID(); !recovered.site.replica.IsExcluded(before) || recovered.site.replica.IsExcluded(own) {
 		t.Error("files that only the lost node is known to keep are dropped")
 	}
-	if _, err := Rejoin(t.Context(), quietly(home), inviteFor(t, recovered, "desktop"), func(string) {}); !fault.Is(err, fault.Invalid) {
+	if _, err := recovery.Rejoin(t.Context(), ForRecovery(quietly(home)), inviteFor(t, recovered, "desktop"), func(string) {}); !fault.Is(err, fault.Invalid) {
 		t.Errorf("with an invite for a desktop: %v", err)
 	}
 	invite := inviteFor(t, recovered, "node")
 	reached := map[string]bool{}
-	var done Rejoined
+	var done recovery.Rejoined
 	err := error(errCrash)
 	crashes := 0
 	for ; err != nil; crashes++ {
@@ -160,18 +160,18 @@ func TestANodeThatWasLeftBehindJoinsAgain(t *testing.T) {
 	come(t, func() bool {
 		return node.entered().store.Frontier(record.SiteSpace("LYO")) == recovered.site.store.Frontier(record.SiteSpace("LYO")) && seen(node, only)
 	})
-	if !node.entered().store.Blobs().Has(file) || node.device.ID() == before || node.entered().sharing.fenced() {
+	if !node.entered().store.Blobs().Has(file) || node.folder.Device.ID() == before || node.entered().sharing.IsFenced() {
 		t.Errorf(
 			"file there: %v, a new device: %v, fenced: %v",
 			node.entered().store.Blobs().Has(file),
-			node.device.ID() != before,
-			node.entered().sharing.fenced(),
+			node.folder.Device.ID() != before,
+			node.entered().sharing.IsFenced(),
 		)
 	}
 	come(t, func() bool {
 		state, err := recovered.site.store.Committed(identity.DeviceRecord(before))
 		return err == nil && state.Shown(identity.FieldShutOut).AsText() == identity.Left &&
-			strings.Contains(state.Shown(identity.FieldRevoked).AsText(), node.device.ID().String())
+			strings.Contains(state.Shown(identity.FieldRevoked).AsText(), node.folder.Device.ID().String())
 	})
 	come(t, func() bool {
 		members, err := recovered.Services().Sync.Members(t.Context())
@@ -184,7 +184,7 @@ func founderOf(t *testing.T, folder string) record.DeviceID {
 	t.Helper()
 	p := openAt(t, folder)
 	defer shutAt(t, p)
-	return p.device.ID()
+	return p.folder.Device.ID()
 }
 
 func TestWhoWasNotLeftBehindDoesNotJoinAgain(t *testing.T) {
@@ -193,15 +193,15 @@ func TestWhoWasNotLeftBehindDoesNotJoinAgain(t *testing.T) {
 	desktop := joined(t, p, elsewhere)
 	shutAt(t, desktop)
 	invite := inviteFor(t, p, "node")
-	if _, err := Rejoin(t.Context(), quietly(elsewhere), invite, func(string) {}); !fault.Is(err, fault.Conflict) {
+	if _, err := recovery.Rejoin(t.Context(), ForRecovery(quietly(elsewhere)), invite, func(string) {}); !fault.Is(err, fault.Conflict) {
 		t.Errorf("a desktop: %v", err)
 	}
-	if _, err := Rejoin(t.Context(), quietly(home), invite, func(string) {}); !fault.Is(err, fault.InUse) {
+	if _, err := recovery.Rejoin(t.Context(), ForRecovery(quietly(home)), invite, func(string) {}); !fault.Is(err, fault.InUse) {
 		t.Errorf("a folder in use: %v", err)
 	}
 	shutAt(t, p)
 	ctx, cancel := context.WithCancel(t.Context())
-	_, err := Rejoin(ctx, quietly(home), invite, func(string) { cancel() })
+	_, err := recovery.Rejoin(ctx, ForRecovery(quietly(home)), invite, func(string) { cancel() })
 	if !fault.Is(err, fault.Unavailable) || !strings.Contains(fault.SentenceOf(err), "Nothing was changed") {
 		t.Errorf("a node of a cluster that was never recovered: %v", err)
 	}
@@ -215,7 +215,7 @@ func TestAnInviteLeadsADeviceToItsOwnCluster(t *testing.T) {
 	home, folder := t.TempDir(), t.TempDir()
 	p := founded(t, home)
 	desktop := joined(t, p, folder)
-	before := []string{desktop.site.sharing.place.Listen, p.site.sharing.place.Listen}
+	before := []string{desktop.site.sharing.Listener().Addresses()[0], p.site.sharing.Listener().Addresses()[0]}
 	shutAt(t, desktop)
 	shutAt(t, p)
 	for _, address := range before { // neither finds the other where it was

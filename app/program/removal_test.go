@@ -59,14 +59,14 @@ func TestANodeThatIsShutOutLeavesTheGroup(t *testing.T) {
 			}
 			defer shutAt(t, stays)
 			defer shutAt(t, out)
-			id := out.device.ID()
+			id := out.folder.Device.ID()
 			if err := stays.Services().Sync.ShutOut(t.Context(), id.String(), api.ShutOutWish{As: identity.Compromised, Why: "Stolen"}); err != nil {
 				t.Fatal(err)
 			}
 			come(t, func() bool {
 				left := voters(t, stays)
-				return len(left) == 1 && left[0] == stays.device.ID().String() && stays.site.sharing.node.Leader().Self &&
-					!slices.Contains(stays.site.sharing.listener.Connected(), id)
+				return len(left) == 1 && left[0] == stays.folder.Device.ID().String() && stays.site.sharing.Node().Leader().Self &&
+					!slices.Contains(stays.site.sharing.Listener().Connected(), id)
 			})
 			made, err := stays.site.desk.Create(t.Context(), stays.site.actor(), desk.Creation{Kind: identity.Site, Fields: map[string]record.Value{
 				identity.FieldTitle: record.Text("Bern"), identity.FieldCode: record.Text("BER"),
@@ -86,34 +86,14 @@ func TestANodeThatIsShutOutLeavesTheGroup(t *testing.T) {
 func TestNobodyIsShutOutWhereNobodyCanBeTakenOut(t *testing.T) {
 	p, other := pair(t)
 	defer shutAt(t, p)
-	id := other.device.ID()
+	id := other.folder.Device.ID()
 	shutAt(t, other)
-	come(t, func() bool { return p.site.sharing.node.Leader().Leader == record.DeviceID{} })
+	come(t, func() bool { return p.site.sharing.Node().Leader().Leader == record.DeviceID{} })
 	if err := p.Services().Sync.Remove(t.Context(), id.String()); !fault.Is(err, node.NotLeader) {
 		t.Errorf("a node is taken out of a group without a leader: %v", err)
 	}
 	state, err := p.site.store.View(identity.DeviceRecord(id))
 	if err != nil || state == nil || len(state.Shown(identity.FieldRevoked)) > 0 {
 		t.Errorf("it was shut out all the same: %v, %v", state.Shown(identity.FieldRevoked), err)
-	}
-}
-
-// A node that follows does not say of its neighbours that they do not answer; the leader does, and so does a node of a group that nobody leads.
-func TestWhoCanTellThatANodeDoesNotAnswer(t *testing.T) {
-	leads := record.DeviceID{1}
-	for name, c := range map[string]struct {
-		healthy bool
-		leader  node.Leadership
-		want    bool
-	}{
-		"the leader, of one that answers":       {true, node.Leadership{Leader: leads, Self: true}, false},
-		"the leader, of one that does not":      {false, node.Leadership{Leader: leads, Self: true}, false},
-		"one that follows, of another follower": {false, node.Leadership{Leader: leads}, true},
-		"one that follows, of the leader":       {true, node.Leadership{Leader: leads}, false},
-		"one of a group that nobody leads":      {false, node.Leadership{}, false},
-	} {
-		if got := unheard(&node.Member{Healthy: c.healthy}, c.leader); got != c.want {
-			t.Errorf("%s: %v", name, got)
-		}
 	}
 }

@@ -45,9 +45,9 @@ func TestCertificatesAreRenewed(t *testing.T) {
 	for _, p := range []*Program{founder, desktop} {
 		renewed(t, p, due)
 	}
-	identity := desktop.site.trust.Identity()
+	identity := desktop.site.replica.Trust.Identity()
 	shutAt(t, desktop)
-	if again := open(folders[1]).site.trust.Identity(); !again.Expires.Equal(identity.Expires) || again.Person != identity.Person {
+	if again := open(folders[1]).site.replica.Trust.Identity(); !again.Expires.Equal(identity.Expires) || again.Person != identity.Person {
 		t.Errorf("after another start the certificate says %+v, want %+v", again, identity)
 	}
 }
@@ -57,9 +57,9 @@ func renewed(t *testing.T, p *Program, due time.Time) {
 	t.Helper()
 	ticker := time.NewTicker(5 * time.Millisecond)
 	defer ticker.Stop()
-	for end := time.Now().Add(20 * time.Second); !p.site.trust.Identity().Expires.After(due); <-ticker.C {
+	for end := time.Now().Add(20 * time.Second); !p.site.replica.Trust.Identity().Expires.After(due); <-ticker.C {
 		if time.Now().After(end) {
-			t.Fatalf("the certificate still expires on %v", p.site.trust.Identity().Expires)
+			t.Fatalf("the certificate still expires on %v", p.site.replica.Trust.Identity().Expires)
 		}
 	}
 }

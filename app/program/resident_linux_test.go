@@ -14,7 +14,7 @@ func BenchmarkResident(b *testing.B) {
 	folder := stocked(b, 100_000)
 	for b.Loop() {
 		p := openAt(b, folder)
-		p.site.feed.settle(b.Context())
+		p.site.feed.FlushIndex(b.Context())
 		<-time.After(idleWindow)
 		status, err := os.ReadFile("/proc/self/status")
 		if err != nil {

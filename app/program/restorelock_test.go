@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"testing"
 
+	"holdfast/app/datafolder"
+	"holdfast/app/recovery"
 	"holdfast/app/vault"
 	"holdfast/backend/core/diskfile/diskfiletest"
 	"holdfast/backend/core/fault"
@@ -16,14 +18,14 @@ func TestABackupIsRestoredIntoAnEncryptedFolder(t *testing.T) {
 	p, file, key, id := backedUp(t)
 	shutAt(t, p)
 	config := quietly(filepath.Join(t.TempDir(), "new"))
-	if _, err := Restore(t.Context(), config, Restoring{File: file, Key: key, Encrypt: true}); err == nil {
+	if _, err := recovery.Restore(t.Context(), ForRecovery(config), recovery.Restoring{File: file, Key: key, Encrypt: true}); err == nil {
 		t.Fatal("a folder is encrypted with nothing that could open it")
 	}
 	if _, err := os.Stat(config.Data); err == nil {
 		t.Error("the restore that was refused left something behind")
 	}
-	config.Keys = Keys{Passphrase: passphrase}
-	done, err := Restore(t.Context(), config, Restoring{File: file, Key: key, Encrypt: true})
+	config.Keys = datafolder.Keys{Passphrase: passphrase}
+	done, err := recovery.Restore(t.Context(), ForRecovery(config), recovery.Restoring{File: file, Key: key, Encrypt: true})
 	if err != nil || done.Recovery == "" {
 		t.Fatalf("%+v, %v", done, err)
 	}
@@ -36,7 +38,7 @@ func TestABackupIsRestoredIntoAnEncryptedFolder(t *testing.T) {
 		}
 		t.Errorf("it opens without its passphrase: %v", err)
 	}
-	for _, keys := range []Keys{{Passphrase: passphrase}, {Passphrase: passphrase, Recovery: done.Recovery}} {
+	for _, keys := range []datafolder.Keys{{Passphrase: passphrase}, {Passphrase: passphrase, Recovery: done.Recovery}} {
 		config.Keys = keys
 		p, err := openWith(t, config)
 		if err != nil {

@@ -18,7 +18,7 @@ func (s *site) addPast(ctx context.Context, f api.FirstSite) error {
 	await := func(left int) error {
 		for ; len(waiting) > left; waiting = waiting[1:] {
 			for _, edit := range slices.Backward(waiting[0]) {
-				if err := s.agreed(ctx, edit); err != nil {
+				if err := s.replica.AwaitCommit(ctx, edit); err != nil {
 					return err
 				}
 			}

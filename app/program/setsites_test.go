@@ -20,7 +20,7 @@ func TestADesktopMovesToAnotherSiteWhileItRuns(t *testing.T) {
 	defer shutAt(t, p)
 	other := joined(t, p, t.TempDir())
 	defer func() { shutAt(t, other) }()
-	device := other.device.ID().String()
+	device := other.folder.Device.ID().String()
 	if err := other.Services().Sync.SetSites(t.Context(), device, api.SitesWish{Site: "BER"}); !fault.Is(err, fault.Forbidden) {
 		t.Fatalf("a technician may choose sites: %v", err)
 	}
@@ -42,7 +42,7 @@ func TestADesktopMovesToAnotherSiteWhileItRuns(t *testing.T) {
 		t.Fatal(err)
 	}
 	come(t, func() bool {
-		return slices.Equal(other.entered().trust.Identity().Sites, []string{"BER"}) && other.Services() != nil && other.Services().Actor.Site == "BER" &&
+		return slices.Equal(other.entered().replica.Trust.Identity().Sites, []string{"BER"}) && other.Services() != nil && other.Services().Actor.Site == "BER" &&
 			!seen(other, waiting)
 	})
 	if state, err := p.entered().store.Committed(waiting); err != nil || state == nil || state.Space != record.SiteSpace("LYO") {
@@ -55,7 +55,9 @@ func TestADesktopMovesToAnotherSiteWhileItRuns(t *testing.T) {
 	})
 
 	set(api.SitesWish{Site: "BER", Sites: []string{"HAM"}})
-	come(t, func() bool { return slices.Equal(other.entered().trust.Identity().Sites, []string{"BER", "HAM"}) })
+	come(t, func() bool {
+		return slices.Equal(other.entered().replica.Trust.Identity().Sites, []string{"BER", "HAM"})
+	})
 	devices, err := p.Services().Sync.Devices(t.Context())
 	if err != nil {
 		t.Fatal(err)
@@ -116,7 +118,7 @@ func TestTheGroupIsToldWhereANodeIsReached(t *testing.T) {
 			return found
 		}
 		for _, m := range members.Members {
-			if m.ID == other.device.ID().String() {
+			if m.ID == other.folder.Device.ID().String() {
 				found = m
 			}
 		}
@@ -132,17 +134,17 @@ func TestTheGroupIsToldWhereANodeIsReached(t *testing.T) {
 		id, address string
 		code        fault.Code
 	}{
-		{other.device.ID().String(), "localhost", fault.Invalid},
-		{other.device.ID().String(), "localhost:0", fault.Invalid},
-		{other.device.ID().String(), ":" + port, fault.Invalid},
-		{p.device.ID().String(), moved, fault.Invalid},
+		{other.folder.Device.ID().String(), "localhost", fault.Invalid},
+		{other.folder.Device.ID().String(), "localhost:0", fault.Invalid},
+		{other.folder.Device.ID().String(), ":" + port, fault.Invalid},
+		{p.folder.Device.ID().String(), moved, fault.Invalid},
 		{record.DeviceID{1}.String(), moved, fault.NotFound},
 	} {
 		if err := sync.SetAddress(t.Context(), wrong.id, wrong.address); !fault.Is(err, wrong.code) {
 			t.Errorf("%s at %q: %v, want %s", wrong.id, wrong.address, err, wrong.code)
 		}
 	}
-	if err := sync.SetAddress(t.Context(), other.device.ID().String(), moved); err != nil {
+	if err := sync.SetAddress(t.Context(), other.folder.Device.ID().String(), moved); err != nil {
 		t.Fatal(err)
 	}
 	if m := member(); m.Address != moved || !m.Voter {
@@ -151,7 +153,7 @@ func TestTheGroupIsToldWhereANodeIsReached(t *testing.T) {
 	ticket, _ := writeThere(t, p) // two of two have to agree, so the leader reaches it there
 	come(t, func() bool {
 		state, err := other.entered().store.Committed(ticket)
-		device, lookErr := other.entered().store.Committed(identity.DeviceRecord(other.device.ID()))
+		device, lookErr := other.entered().store.Committed(identity.DeviceRecord(other.folder.Device.ID()))
 		return err == nil && lookErr == nil && state != nil && device.Shown(identity.FieldAddress).AsText() == moved
 	})
 }

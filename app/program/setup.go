@@ -5,17 +5,16 @@ import (
 	"context"
 	"errors"
 	"net"
-	"os"
 	"strings"
 	"time"
 
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
+	"holdfast/app/cluster"
 	"holdfast/app/drafts"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
-	"holdfast/backend/engine/record"
 	"holdfast/backend/service/sla"
 	"holdfast/sync/enrol"
 )
@@ -33,7 +32,7 @@ func (p *Program) Found(ctx context.Context, f api.FirstSite) (recovery string, 
 	if err != nil {
 		return "", err
 	}
-	authority, membership, err := enrol.Found(p.device, enrol.Founding{
+	authority, membership, err := enrol.Found(p.folder.Device, enrol.Founding{
 		ClusterName: founding.SiteName,
 		Founder:     enrol.Identity{Role: Node, Name: founding.DeviceName, Person: founding.Person, Sites: []string{founding.SiteCode}},
 		Hosts:       []string{"localhost", "127.0.0.1"},
@@ -41,10 +40,10 @@ func (p *Program) Found(ctx context.Context, f api.FirstSite) (recovery string, 
 	if err != nil {
 		return "", err
 	}
-	if recovery, err = p.lock(f.Encrypt, f.Passphrase); err != nil {
+	if recovery, err = p.folder.Encrypt(f.Encrypt, f.Passphrase); err != nil {
 		return "", err
 	}
-	if err := enrol.SaveAuthority(p.path("device", "authority"), p.device, authority); err != nil {
+	if err := enrol.SaveAuthority(p.folder.Path("device", "authority"), p.folder.Device, authority); err != nil {
 		return "", err
 	}
 	if err := p.settle(ctx, membership, true, toWriteDown(f.Keep, recovery)); err != nil {
@@ -57,7 +56,7 @@ func (p *Program) Found(ctx context.Context, f api.FirstSite) (recovery string, 
 		return recovery, err
 	}
 	if f.Keep {
-		if _, err := p.site.sharing.RecoveryKey(beginning, true); err != nil {
+		if _, err := (cluster.Admin{Service: p.site.sharing}).RecoveryKey(beginning, true); err != nil {
 			p.config.Log.Warn("the new site has no recovery key yet; the Sync screen asks for one", "error", err)
 		}
 	}
@@ -75,7 +74,7 @@ func (p *Program) mayBegin(op string) error {
 	if p.site != nil {
 		return errSetUp(op)
 	}
-	_, err := enrol.LoadMembership(p.path("device", "membership.json"))
+	_, err := enrol.LoadMembership(p.folder.Path("device", "membership.json"))
 	if fault.Is(err, fault.NotFound) {
 		return nil
 	}
@@ -91,13 +90,13 @@ func (p *Program) mayBegin(op string) error {
 
 // foundingOf completes and checks what a person said of the new site.
 func (p *Program) foundingOf(f api.FirstSite) (desk.Founding, error) {
-	named, err := deviceNamed(f.Device)
+	named, err := cluster.ParseDeviceName(f.Device)
 	if err != nil {
 		return desk.Founding{}, err
 	}
 	founding := desk.Founding{
 		SiteName: strings.TrimSpace(f.Name), SiteCode: strings.ToUpper(strings.TrimSpace(f.Code)), PersonName: strings.TrimSpace(f.Person),
-		DeviceName: cmp.Or(named, deviceName()), Device: p.device.PublicKey(),
+		DeviceName: cmp.Or(named, cluster.DefaultDeviceName()), Device: p.folder.Device.PublicKey(),
 	}
 	zone, err := sla.ZoneNamed(cmp.Or(strings.TrimSpace(f.Zone), p.ComputerZone().String()))
 	if err != nil {
@@ -122,7 +121,7 @@ func (p *Program) settle(ctx context.Context, membership *enrol.Membership, foun
 		return err
 	}
 	if err = p.forgetWipe(); err == nil {
-		err = p.drafts.Reopen(p.key)
+		err = p.drafts.Reopen(p.folder.Key)
 	}
 	if err == nil {
 		err = p.drafts.Written() // of a first run that did not end
@@ -131,10 +130,10 @@ func (p *Program) settle(ctx context.Context, membership *enrol.Membership, foun
 		err = p.drafts.KeepUnwritten(unwritten, p.config.Wall())
 	}
 	if err == nil {
-		err = enrol.SaveMembership(p.path("device", "membership.json"), membership)
+		err = enrol.SaveMembership(p.folder.Path("device", "membership.json"), membership)
 	}
-	if err == nil && p.key != nil { // from now on the folder is unlocked before the device's key is read
-		_, err = enrol.LoadOrCreateDevice(p.path("device", "key"), p.key, p.config.Random)
+	if err == nil && p.folder.Key != nil { // from now on the folder is unlocked before the device's key is read
+		_, err = enrol.LoadOrCreateDevice(p.folder.Path("device", "key"), p.folder.Key, p.config.Random)
 	}
 	if err != nil {
 		return errors.Join(err, entered.close()) // nobody is to work where the next start would not go on
@@ -147,15 +146,15 @@ func (p *Program) settle(ctx context.Context, membership *enrol.Membership, foun
 // begin writes the first edits of a site and waits until they are agreed.
 func (p *Program) begin(ctx context.Context, founding desk.Founding, f api.FirstSite) error {
 	s := p.site
-	founding.Address = s.address()
+	founding.Address = s.sharing.Address()
 	first, err := s.desk.Found(ctx, founding)
 	if err != nil {
 		return err
 	}
-	if err := s.agreed(ctx, first); err != nil {
+	if err := s.replica.AwaitCommit(ctx, first); err != nil {
 		return err
 	}
-	if err := s.config.beginFor(ctx, f, s.zone()); err != nil {
+	if err := s.config.PublishStarter(ctx, f, s.zone()); err != nil {
 		return err
 	}
 	if f.Tickets > 0 || !f.Starter && !f.Sample { // the sample organisation runs the services of the starter pack; its past brings both
@@ -166,7 +165,7 @@ func (p *Program) begin(ctx context.Context, founding desk.Founding, f api.First
 		return err
 	}
 	for _, edit := range edits {
-		if err := s.agreed(ctx, edit); err != nil {
+		if err := s.replica.AwaitCommit(ctx, edit); err != nil {
 			return err
 		}
 	}
@@ -182,8 +181,8 @@ func (p *Program) Join(ctx context.Context, j api.Joining) (recovery string, err
 	if err != nil {
 		return "", err
 	}
-	if s := p.entered(); s != nil && s.trust.Membership().Cluster == invite.Cluster {
-		return "", s.sharing.findAgain(ctx, invite.Addresses)
+	if s := p.entered(); s != nil && s.replica.Trust.Membership().Cluster == invite.Cluster {
+		return "", s.sharing.Reconnect(ctx, invite.Addresses)
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -191,11 +190,11 @@ func (p *Program) Join(ctx context.Context, j api.Joining) (recovery string, err
 		return "", err
 	}
 	// Before the invite is used: what stands against a name or encryption must not cost one.
-	named, err := deviceNamed(j.Device)
+	named, err := cluster.ParseDeviceName(j.Device)
 	if err != nil {
 		return "", err
 	}
-	if recovery, err = p.lock(j.Encrypt, j.Passphrase); err != nil {
+	if recovery, err = p.folder.Encrypt(j.Encrypt, j.Passphrase); err != nil {
 		return "", err
 	}
 	addresses, err := p.reserve()
@@ -204,21 +203,21 @@ func (p *Program) Join(ctx context.Context, j api.Joining) (recovery string, err
 	}
 	defer p.release()
 	joined, err := enrol.Applicant{
-		Device: p.device, Name: cmp.Or(named, deviceName()), PersonName: strings.TrimSpace(j.Person), AskAlike: j.AskAlike, Addresses: addresses,
+		Device: p.folder.Device, Name: cmp.Or(named, cluster.DefaultDeviceName()), PersonName: strings.TrimSpace(j.Person), AskAlike: j.AskAlike, Addresses: addresses,
 		Hosts: []string{"localhost", "127.0.0.1"}, Wall: p.config.Wall, Random: p.config.Random,
 	}.Join(ctx, invite)
 	if err != nil {
 		return "", err
 	}
 	if joined.Authority != nil {
-		if err := enrol.SaveAuthority(p.path("device", "authority"), p.device, joined.Authority); err != nil {
+		if err := enrol.SaveAuthority(p.folder.Path("device", "authority"), p.folder.Device, joined.Authority); err != nil {
 			return "", err
 		}
 	}
 	if err := p.settle(ctx, joined.Membership, false, toWriteDown(j.Keep, recovery)); err != nil {
 		return "", err
 	}
-	return recovery, p.site.firstSync(ctx)
+	return recovery, p.site.replica.AwaitFirstSync(ctx)
 }
 
 // reserve opens the port that this device will listen on, so that the cluster learns of it while the device joins, and nobody else takes it meanwhile. Who
@@ -234,7 +233,14 @@ func (p *Program) reserve() ([]string, error) {
 		)
 	}
 	p.reserved, p.config.Listen = socket, socket.Addr().String()
-	return p.reachable([]string{p.config.Listen}), nil
+	return cluster.Reachable(p.config.Advertise, []string{p.config.Listen}), nil
+}
+
+// takeReserved hands over the reserved port, or returns nil if there is none. The caller holds mu.
+func (p *Program) takeReserved() net.Listener {
+	reserved := p.reserved
+	p.reserved = nil
+	return reserved
 }
 
 // release closes the reserved port unless it is in use by now.
@@ -243,63 +249,4 @@ func (p *Program) release() {
 		_ = p.reserved.Close() // nobody was connected yet
 		p.reserved = nil
 	}
-}
-
-func deviceName() string {
-	name, err := os.Hostname()
-	if err != nil || name == "" {
-		return "This device"
-	}
-	return name
-}
-
-// agreed waits until the group has decided an edit.
-func (s *site) agreed(ctx context.Context, edit record.EditID) error {
-	if edit.IsZero() {
-		return nil
-	}
-	err := s.until(ctx, func() (bool, error) {
-		outcome, decided := s.store.Outcome(edit)
-		if decided && (outcome.Result == record.Parked || outcome.Result == record.Poison) {
-			return false, fault.New(fault.Internal, "program.agreed", cmp.Or(reasonOf(outcome), "The first change of this site was refused."))
-		}
-		return decided, nil
-	})
-	if err != nil && err == ctx.Err() {
-		return fault.Wrap(
-			err,
-			fault.Unavailable,
-			"program.agreed",
-			"No sync node could agree to the change in time. It is kept; try again when the nodes are back.",
-		)
-	}
-	return err
-}
-
-func reasonOf(outcome *record.Outcome) string {
-	if outcome.Reason == nil {
-		return ""
-	}
-	return outcome.Reason.Sentence
-}
-
-// firstSyncTime bounds how long a device that joined waits for its first records.
-const firstSyncTime = time.Minute
-
-// firstSync waits until the organisation's first records are here, so that the first screen knows who works here. A peer that goes away
-// meanwhile stops nothing: the rest follows when it is back.
-func (s *site) firstSync(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, firstSyncTime)
-	defer cancel()
-	var unreadable error
-	_ = s.until(ctx, func() (bool, error) { // neither the end of ctx nor that of the store is a fault here
-		if s.store.Frontier(record.Organisation).Commit == 0 {
-			return false, nil
-		}
-		person := s.actor().Person
-		var state *record.State
-		state, unreadable = s.store.View(person)
-		return unreadable != nil || state != nil || person == (record.ID{}), nil
-	})
-	return unreadable
 }

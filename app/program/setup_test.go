@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"holdfast/app/api"
+	"holdfast/app/datafolder"
 	"holdfast/backend/core/fault"
 )
 
@@ -37,7 +38,7 @@ func TestASiteThatCannotBeEnteredAgainIsNotReplaced(t *testing.T) {
 	if now, err := os.ReadFile(filepath.Join(folder, "device", "authority")); err != nil || !bytes.Equal(now, authority) {
 		t.Errorf("the authority is another one: %v", err)
 	}
-	complete(t, folder, Keys{}, made)
+	complete(t, folder, datafolder.Keys{}, made)
 }
 
 // Where the folder does not take the last file of a new site, nobody works in a site that the next start would know nothing of.

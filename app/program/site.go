@@ -4,66 +4,62 @@ import (
 	"context"
 	"errors"
 	"maps"
-	"slices"
 	"sync"
-	"sync/atomic"
 
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
 	"holdfast/app/bundles"
+	"holdfast/app/cluster"
+	"holdfast/app/configsync"
 	"holdfast/app/connector"
 	"holdfast/app/filecache"
 	"holdfast/app/imports"
 	"holdfast/app/metriccache"
+	"holdfast/app/projection"
+	"holdfast/app/scheduler"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
+	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/search"
 	"holdfast/backend/engine/store"
 	"holdfast/backend/exchange"
 	"holdfast/backend/format/markdown"
-	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/itsm"
 	"holdfast/sync/enrol"
-	"holdfast/sync/generation"
+	"holdfast/sync/node"
 )
 
-// site is everything that runs while this device belongs to a site.
+// site holds the parts that run while this device belongs to a site.
 type site struct {
-	inactive atomic.Pointer[func() bool] // whether a node said that this device's person is inactive; nil until sync starts
+	program  *Program
+	founding bool // this start founds the cluster
+	kinds    record.Catalogue
+	lists    projection.Modules
 
-	connector *connector.Connector
-	tally     *metriccache.Tally
-	intake    intake
-	program   *Program
-	founding  bool // this start founds the cluster
-	trust     *enrol.Credentials
-	clock     *ownClock
+	replica   *cluster.Replica
 	store     *store.Store
-	roster    *roster
+	config    *configsync.Service
+	names     *configsync.NameHistory
 	desk      *desk.Desk
-	config    *configuration
 	tables    *query.Tables
 	index     *search.Index
-	feed      *feed
-	tender    *tender
-	overdue   overdue
-	reminding reminding
+	feed      *projection.Feed
+	tally     *metriccache.Tally
+	pending   *scheduler.Queue
+	overdue   scheduler.CheckCache
+	jobEnv    *scheduler.Env
+	scheduler *scheduler.Scheduler
+	files     *filecache.Files
+	sharing   *cluster.Service
 	imports   *imports.Imports
 	bundles   *bundles.Bundles
-	files     *filecache.Files
-	sharing   *sharing
+	connector *connector.Connector
 	services  *api.Services
-	names     *nameHistory
-	kinds     record.Catalogue
-	parked    parkedCount
-	// book is what is known of the cluster's recoveries; recovered holds a value when there is a new one.
-	book      *generation.Book
-	recovered chan struct{}
 
-	rebuild rebuilding  // of a node that takes everything over anew
 	ended   []api.Check // how the program ended the last time, where that is worth telling
 	closers []func() error
 }
@@ -81,28 +77,18 @@ func (p *Program) enter(ctx context.Context, membership *enrol.Membership, found
 // start brings up the parts, each on top of those before it.
 func (s *site) start(ctx context.Context, membership *enrol.Membership) error {
 	var err error
-	s.roster = &roster{refounder: s.refounder}
-	if s.trust, err = enrol.NewCredentials(s.program.device, membership, s.roster.standing); err != nil {
+	s.replica, err = cluster.OpenReplica(ctx, cluster.ReplicaConfig{
+		Folder: s.program.folder, Membership: membership, Kinds: s.kinds, Server: s.program.config.Role == Node,
+	})
+	if err != nil {
 		return err
 	}
-	s.roster.trust = s.trust
-	if s.rebuild, err = s.program.readRebuilding(); err != nil {
-		return err
-	}
-	s.clock = &ownClock{wall: s.program.config.Wall}
-	if s.store, err = store.Open(ctx, store.Config{
-		Dir: s.program.path("store"), Device: s.program.device, Kinds: s.kinds,
-		Wall: s.clock.now, Random: s.program.config.Random, Log: s.program.config.Log,
-		Key: s.program.key, Afresh: s.rebuild.empties(),
-	}); err != nil {
-		return lockFault(err)
-	}
-	s.roster.store = s.store
+	s.store = s.replica.Store
 	s.onClose(s.endInOrder)
 	s.onClose(s.store.Close)
 	steps := []func(context.Context) error{
-		s.beginAnew, s.startEnding, s.openBook, s.leaveOthers, s.startDesk,
-		s.startReading, s.startFiles, s.startSharing, s.noteMendedFiles, s.startImports, s.startBundles,
+		s.replica.SetDamagedLogAside, s.startEnding, s.replica.OpenBook, s.leaveOthers, s.startDesk,
+		s.startReading, s.prepareJobs, s.startFiles, s.startSharing, s.replica.NoteRepairedFiles, s.startImports, s.startBundles,
 	}
 	for _, step := range steps {
 		if err := step(ctx); err != nil {
@@ -121,9 +107,9 @@ func (s *site) start(ctx context.Context, membership *enrol.Membership) error {
 func (s *site) startRounds() {
 	life, end := context.WithCancel(context.Background())
 	var running sync.WaitGroup
-	running.Go(func() { s.keepPack(life) })
-	if s.sharing.node != nil {
-		running.Go(func() { s.sharing.keepChecking(life) })
+	scheduler.SetState(s.jobEnv, s.services)
+	s.scheduler.StartLocalJobs(life, &running)
+	if s.sharing.Node() != nil {
 		running.Go(func() { s.connector.Run(life) })
 	}
 	s.onClose(func() error {
@@ -148,22 +134,39 @@ func (s *site) close() error {
 
 func (s *site) startDesk(ctx context.Context) error {
 	var err error
-	if s.config, err = openConfiguration(ctx, s); err != nil {
+	if s.config, err = configsync.Open(ctx, s.configsyncConfig()); err != nil {
 		return err
 	}
-	kept, err := keepRoles(s.store, s.actor().Person, s.program.path("device", "roles"), s.program.config.Log)
+	kept, err := s.replica.DeskStore()
 	if err != nil {
 		return err
 	}
-	s.names = &nameHistory{site: s}
-	s.desk, err = s.newDesk(reportedInactive{kept, s}, s.config.rulebook)
+	s.names = s.config.NameHistory(s.kinds)
+	s.desk, err = s.newDesk(kept, s.config.Rulebook)
+	s.replica.Desk = s.desk
 	return err
+}
+
+func (s *site) configsyncConfig() configsync.Config {
+	p := s.program
+	occurrences := map[string]configsync.Occurrences{}
+	for _, module := range itsm.Areas() {
+		maps.Copy(occurrences, module.Occurrences)
+	}
+	return configsync.Config{
+		Schema: itsm.ConfigSchema(), Occurrences: occurrences,
+		Dir: p.folder.Path("configuration.git"), Store: s.store, Device: p.folder.Device.ID(), Actor: s.actor, Zone: s.zone,
+		Desk:     func() *desk.Desk { return s.desk },
+		Tables:   func() *query.Tables { return s.tables },
+		Words:    func(c *config.Configuration) api.Words { return words{c} },
+		Rulebook: rulebookOf, Wall: p.config.Wall, Log: p.config.Log,
+	}
 }
 
 // newDesk makes a desk that works by the rulebook that it is given at each moment.
 func (s *site) newDesk(kept desk.Store, rulebook func() *desk.Rulebook) (*desk.Desk, error) {
 	return desk.New(desk.Config{
-		Store: kept, Kinds: s.kinds, Rulebook: rulebook, NewID: uuid.NewV7, System: s.refounder, Log: s.program.config.Log,
+		Store: kept, Kinds: s.kinds, Rulebook: rulebook, NewID: uuid.NewV7, System: s.replica.Refounder, Log: s.program.config.Log,
 		Pointing: func(id record.ID) []record.ID { return s.tables.Pointing(id) },
 		Having: func(kind string, wanted map[string][]string) []record.ID {
 			if s.tables == nil || s.tables.For(kind) == nil {
@@ -178,46 +181,52 @@ func (s *site) newDesk(kept desk.Store, rulebook func() *desk.Rulebook) (*desk.D
 
 // startReading fills tables and index and keeps them current.
 func (s *site) startReading(ctx context.Context) error {
-	s.parked.store = s.store
 	s.tally = s.newTally()
-	s.tender = newTender(func(state *record.State) bool {
+	s.pending = scheduler.NewQueue(func(state *record.State) bool {
 		return desk.Owes(state) || desk.BelongsTo(state) != (record.ID{}) || s.desk.MayOweBreaches(state) || s.desk.MayOweWork(state)
 	}, s.program.config.Wall())
-	s.tables = query.NewTables(query.TablesConfig{
-		Store: noting{s.store, s.tender}, Kinds: s.desk.Kinds(), Groups: [][]string{{ticket.Incident, ticket.Request}}, Phase: s.desk.PhaseOf,
-		Provisional: s.provisional, Parked: s.parked.of, Due: s.desk.Due,
+	for _, module := range itsm.Areas() {
+		s.lists = append(s.lists, module.Lists)
+	}
+	p := s.program
+	s.feed = projection.New(projection.Config{
+		Store: s.store, Desk: s.desk, Configuration: s.config, Modules: s.lists, Changes: p.changes, Provisional: s.provisional,
+		Pending: s.pending, Overdue: &s.overdue,
+		SnapshotDir: p.folder.Path(projection.SnapshotFolder), Key: p.folder.Key, Version: p.config.Version, Log: p.config.Log,
 	})
-	if err := s.openIndex(ctx); err != nil {
+	s.tables, s.replica.Tables = s.feed.Tables(), s.feed.Tables()
+	var err error
+	if s.index, err = projection.OpenIndex(ctx, s.store, search.Config{Dir: p.folder.Path("search"), Key: p.folder.Key, Log: p.config.Log}); err != nil {
 		return err
 	}
-	s.feed = &feed{
-		store: s.store, tables: s.tables, index: s.index, desk: s.desk, changes: s.program.changes, log: s.program.config.Log,
-		version: s.program.config.Version, repository: s.config.follow, rules: s.config.news, parked: &s.parked, tender: s.tender,
-		overdue: &s.overdue, rulebook: s.config.rulebook,
-		kept:          &keptLists{folder: s.program.path(listsFolder), key: s.program.key, log: s.program.config.Log},
-		configuration: func() string { return string(s.config.force.Load().commit) },
-	}
-	if err := s.feed.start(ctx); err != nil {
+	s.onClose(s.index.Close)
+	if err := s.feed.Start(ctx, s.index); err != nil {
 		return err
 	}
 	s.onClose(func() error {
-		s.feed.close()
+		s.feed.Close()
 		return nil
 	})
 	return nil
 }
 
-// openIndex opens the search index, which is encrypted where the folder is.
-func (s *site) openIndex(ctx context.Context) error {
-	folder := s.program.path("search")
-	if err := s.freshIndex(ctx, folder); err != nil {
-		return err
+// prepareJobs builds the scheduler from the areas' jobs and the generic ones. Nothing runs yet.
+func (s *site) prepareJobs(context.Context) error {
+	p := s.program
+	s.jobEnv = &scheduler.Env{
+		Desk: s.desk, Store: s.store, Tables: s.tables, Rulebook: s.config.Rulebook, Now: p.config.Wall, Log: p.config.Log,
+		Device: p.folder.Device.ID(), Paced: scheduler.NewPacedStore(s.store), CatchUp: s.feed.CatchUp, Overdue: &s.overdue,
+		Site:           func() string { return s.actor().Site },
+		ConnectedNodes: func() []record.DeviceID { return s.sharing.ConnectedNodes() },
 	}
-	var err error
-	if s.index, err = search.Open(search.Config{Dir: folder, Key: s.program.key, Log: s.program.config.Log}); err != nil {
-		return err
+	jobs := []scheduler.Job{scheduler.TimedTransitions()}
+	for _, module := range itsm.Areas() {
+		jobs = append(jobs, module.Jobs...)
 	}
-	s.onClose(s.index.Close)
+	s.scheduler = scheduler.New(scheduler.Config{
+		Env: s.jobEnv, Jobs: append(jobs, scheduler.RecurringRecords()), Pending: s.pending, LastRecovery: s.replica.LastRecovery,
+		Timers: p.config.Timers,
+	})
 	return nil
 }
 
@@ -226,35 +235,57 @@ func (s *site) provisional(state *record.State) string { return desk.Provisional
 // startFiles looks after the attached files. Whoever is enrolled as a node keeps all, so that others may let go of theirs.
 func (s *site) startFiles(context.Context) error {
 	s.files = filecache.New(filecache.Config{
-		Store: s.store, Blobs: s.store.Blobs(), Prefs: s.program.prefs, KeepsAll: s.trust.Identity().Role == Node,
-		Out: s.out, Wall: s.program.config.Wall, Log: s.program.config.Log,
+		Store: s.store, Blobs: s.store.Blobs(), Prefs: s.program.prefs, KeepsAll: s.replica.Trust.Identity().Role == Node,
+		Out: s.replica.IsExcluded, Wall: s.program.config.Wall, Log: s.program.config.Log,
 	})
 	s.onClose(s.files.Close)
 	return nil
 }
 
+// startSharing connects this device with its cluster.
 func (s *site) startSharing(ctx context.Context) error {
+	p := s.program
 	var err error
-	if s.sharing, err = startSharing(ctx, s); err == nil {
-		s.files.Share(s.sharing.syncer)
+	s.sharing, err = cluster.Start(ctx, cluster.Config{
+		Replica: s.replica, Founding: s.founding, Version: p.config.Version,
+		Listen: p.config.Listen, Advertise: p.config.Advertise, TakeReserved: p.takeReserved,
+		Prefs: p.prefs, Drafts: p.drafts, Files: s.files, Changes: p.changes, Configuration: s.config, Zone: s.zone, CrashChecks: s.ended,
+		SyncFirst:    func(space record.Space) []record.ID { return s.lists.SyncFirst(s.tables, space) },
+		PurgeDerived: s.purgeDerived,
+		StartLeaderJobs: func(life context.Context, raft *node.Node, running *sync.WaitGroup) {
+			s.scheduler.StartLeaderJobs(life, raft, running)
+		},
+		Restart:   func() { p.leaving.Go(p.heal) },
+		StandDown: func() { p.leaving.Go(p.standDown) },
+		Wipe:      func() { p.leaving.Go(p.wipe) },
+	})
+	if err != nil {
+		return err
 	}
-	return err
+	s.onClose(s.sharing.Close)
+	s.files.Share(s.sharing.Syncer())
+	return nil
 }
+
+// actor returns the person who works on this device.
+func (s *site) actor() desk.Actor { return s.replica.Actor() }
 
 func (s *site) startImports(context.Context) error {
 	var err error
 	s.imports, err = imports.New(imports.Config{
-		Dir: s.program.path("incoming"), Store: newPaced(s.store), Files: s.store.Blobs(), Kinds: s.desk.Kinds, Actor: s.actor(),
-		AroundDevices: func(meant func(string) bool) exchange.Walker { return aroundDevices{s, meant} },
+		Dir: s.program.folder.Path("incoming"), Store: scheduler.NewPacedStore(s.store), Files: s.store.Blobs(), Kinds: s.desk.Kinds, Actor: s.actor(),
+		AroundDevices: func(meant func(string) bool) exchange.Walker {
+			return imports.DeviceWalker{Store: s.store, Tables: s.tables, CatchUp: s.feed.CatchUp, Matches: meant}
+		},
 		May: func(permission string) (bool, error) {
 			may, err := s.desk.May(s.actor().Person, []string{permission})
 			return may[permission], err
 		},
 		Refusal: func(draft record.Draft) (string, error) {
-			return s.desk.Refusal(s.program.device.ID(), draft, clock.At(s.program.config.Wall()))
+			return s.desk.Refusal(s.program.folder.Device.ID(), draft, clock.At(s.program.config.Wall()))
 		},
 		Zone:       s.zone,
-		LogMapping: s.config.logMapping, Initial: s.desk.Initial, Asked: s.desk.Asked, Phase: s.desk.Phase, Kept: s.keptMappings(), Choices: s.choices, Wall: s.program.config.Wall, Log: s.program.config.Log,
+		LogMapping: s.config.LogMapping, Initial: s.desk.Initial, Asked: s.desk.Asked, Phase: s.desk.Phase, Kept: s.keptMappings(), Choices: s.choices, Wall: s.program.config.Wall, Log: s.program.config.Log,
 	})
 	if err != nil {
 		return err
@@ -265,10 +296,10 @@ func (s *site) startImports(context.Context) error {
 
 // keptMappings gives the file with the mappings of earlier imports. An encrypted folder has none: they hold words of people's tables.
 func (s *site) keptMappings() string {
-	if s.program.key != nil {
+	if s.program.folder.Key != nil {
 		return ""
 	}
-	return s.program.path("import-mappings.json")
+	return s.program.folder.Path("import-mappings.json")
 }
 
 // choices are those of the configuration in force, and the states of the life cycle that holds, built-in or not.
@@ -288,71 +319,14 @@ func (s *site) choices(kind, field string) []api.Choice {
 	return states
 }
 
-// actor is the person of this device. A node that is nobody's acts for the system.
-func (s *site) actor() desk.Actor {
-	identity := s.trust.Identity()
-	return desk.Actor{Person: identity.Person, Site: identity.Site()}
-}
-
 func (s *site) offer() *api.Services {
 	return &api.Services{
-		Desk: s.desk, Kinds: s.desk.Kinds(), Store: s.store, Tables: s.tables, Search: s.index, Config: s.config, Sync: s.sharing, Exchange: s.imports, Audit: s, Bundles: s.bundles,
-		Files: s.files, Company: s.sharing.company, Pack: s.packKeeper(), Tally: s.tally,
-		Actor: s.actor(), Device: s.program.device.ID(), Provisional: s.provisional, Now: s.program.config.Wall, Markdown: markdown.NewForRecords(),
+		Desk: s.desk, Kinds: s.desk.Kinds(), Store: s.store, Tables: s.tables, Search: s.index, Config: previewing{s.config, s},
+		Sync: cluster.Admin{Service: s.sharing}, Exchange: s.imports, Audit: s.replica, Bundles: s.bundles,
+		Files: s.files, Company: s.sharing.Presence(), Pack: s.packKeeper(), Tally: s.tally,
+		Actor: s.actor(), Device: s.program.folder.Device.ID(), Provisional: s.provisional, Now: s.program.config.Wall, Markdown: markdown.NewForRecords(),
 		ComputerZone: s.program.ComputerZone(), Extensions: api.NewExtensions(APIModules()),
 	}
-}
-
-// address gives where other devices reach this one.
-func (s *site) address() string {
-	addresses := s.sharing.addresses()
-	if len(addresses) == 0 {
-		return ""
-	}
-	return addresses[0]
-}
-
-// parkedCount counts the parked edits of each record, for lists.
-type parkedCount struct {
-	store *store.Store
-	mu    sync.RWMutex
-	count map[record.ID]int
-}
-
-func (c *parkedCount) of(id record.ID) int {
-	c.mu.RLock()
-	defer c.mu.RUnlock()
-	return c.count[id]
-}
-
-// all names the records that have some.
-func (c *parkedCount) all() []record.ID {
-	c.mu.RLock()
-	defer c.mu.RUnlock()
-	return slices.Collect(maps.Keys(c.count))
-}
-
-// refresh counts anew. There are few parked edits: each waits for a person.
-func (c *parkedCount) refresh(ctx context.Context) error {
-	count := map[record.ID]int{}
-	for cursor, first := "", true; first || cursor != ""; first = false {
-		edits, next, err := c.store.Parked(ctx, cursor)
-		if err != nil {
-			return err
-		}
-		cursor = next
-		for _, parked := range edits {
-			for i := range parked.Edit.Mutations {
-				if id := parked.Edit.Mutations[i].Record; i == 0 || id != parked.Edit.Mutations[i-1].Record {
-					count[id]++
-				}
-			}
-		}
-	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.count = count
-	return nil
 }
 
 // errSetUp refuses a second site on one data folder.

@@ -7,8 +7,9 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	"holdfast/app/broadcast"
+	"holdfast/app/projection"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 )
 
@@ -57,8 +58,8 @@ func (p *Program) entered() *site {
 
 // stand brings certificate and spaces in line with what the cluster says of this device. A site is left once nothing in it waits to be agreed any more.
 func (p *Program) stand(ctx context.Context, s *site) error {
-	identity := s.trust.Identity()
-	wanted := s.sitesOf(identity.Device)
+	identity := s.replica.Trust.Identity()
+	wanted := s.replica.SitesOf(identity.Device)
 	var leaving []record.Space
 	for _, code := range identity.Sites {
 		if identity.Role != Node && len(wanted) > 0 && !slices.Contains(wanted, code) {
@@ -70,27 +71,18 @@ func (p *Program) stand(ctx context.Context, s *site) error {
 	if waits || len(wanted) == 0 || slices.Equal(wanted, identity.Sites) {
 		return nil
 	}
-	if err := s.sharing.renew(ctx); err != nil {
+	if err := s.sharing.RenewCertificate(ctx); err != nil {
 		return err
 	}
-	if got := s.trust.Identity().Sites; !slices.Equal(got, wanted) {
+	if got := s.replica.Trust.Identity().Sites; !slices.Equal(got, wanted) {
 		return fault.New(fault.Unavailable, "program.stand", "The node that renewed the certificate does not know yet for which sites this device is.")
 	}
 	if len(leaving) > 0 || wanted[0] != identity.Site() { // who works here works at another site from now on
 		return p.reenter(ctx)
 	}
-	s.sharing.syncer.Renew()
-	p.changes.send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true})
+	s.sharing.Syncer().Renew()
+	p.changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true})
 	return nil
-}
-
-// sitesOf gives the sites that the cluster says a device is for; none while it says nothing.
-func (s *site) sitesOf(device record.DeviceID) []string {
-	state, err := s.store.Committed(identity.DeviceRecord(device))
-	if err != nil {
-		return nil
-	}
-	return identity.SitesOf(state)
 }
 
 // reenter ends everything that runs for the site and starts it anew, so that nothing in memory goes on with what the device has left.
@@ -100,7 +92,7 @@ func (p *Program) reenter(ctx context.Context) error {
 	if p.site == nil {
 		return nil
 	}
-	membership := p.site.trust.Membership()
+	membership := p.site.replica.Trust.Membership()
 	if err := p.site.close(); err != nil {
 		p.config.Log.Warn("not everything ended in good order", "error", err)
 	}
@@ -110,25 +102,25 @@ func (p *Program) reenter(ctx context.Context) error {
 		return fault.Wrap(err, fault.CodeOf(err), "program.reenter", "The site could not be entered again. Start Holdfast anew; nothing was lost.")
 	}
 	p.site = entered
-	p.changes.send(api.ChangeEvent{IDs: []string{}, Kinds: []string{everyKind}, Config: true, Sync: true})
+	p.changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{broadcast.AllKinds}, Config: true, Sync: true})
 	return nil
 }
 
 // leaveOthers removes what the store holds of spaces that this device is no longer for. What waits to be agreed keeps its space until it is.
 func (s *site) leaveOthers(ctx context.Context) error {
-	identity := s.trust.Identity()
+	identity := s.replica.Trust.Identity()
 	foreign := slices.DeleteFunc(s.store.Spaces(), identity.MayRead)
 	if len(foreign) == 0 {
 		return nil
 	}
 	// First what can be made again: nothing is looked for once the spaces are gone, and a crash must not leave it.
-	for _, derived := range []string{"search", listsFolder, figuresFile} {
-		if err := os.RemoveAll(s.program.path(derived)); err != nil {
+	for _, derived := range []string{"search", projection.SnapshotFolder, figuresFile} {
+		if err := os.RemoveAll(s.program.folder.Path(derived)); err != nil {
 			return fault.Wrap(
 				err,
 				fault.ReadOnly,
 				"program.leaveOthers",
-				"What this device made of another site's records could not be removed. Check the permissions of "+s.program.path(derived)+".",
+				"What this device made of another site's records could not be removed. Check the permissions of "+s.program.folder.Path(derived)+".",
 			)
 		}
 	}
@@ -138,4 +130,30 @@ func (s *site) leaveOthers(ctx context.Context) error {
 		return nil
 	}
 	return err
+}
+
+// standDown enters the site again, in the place that the newest recovery leaves to this device.
+func (p *Program) standDown() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.site == nil {
+		return
+	}
+	membership := p.site.replica.Trust.Membership()
+	err := p.site.close()
+	p.site = nil
+	if err != nil {
+		p.config.Log.Error("a part of this node did not stop in good order", "error", err)
+	}
+	if p.site, err = p.enter(context.Background(), membership, false); err != nil {
+		p.config.Log.Error("this node could not go on after it stood down; start it again", "error", err)
+	}
+	p.changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true, Config: true})
+}
+
+// heal enters the site again, which mends what can be mended.
+func (p *Program) heal() {
+	if err := p.reenter(context.WithoutCancel(p.life)); err != nil {
+		p.config.Log.Error("this node could not go on by itself; start it again", "error", err)
+	}
 }

@@ -46,7 +46,7 @@ func writeThere(t *testing.T, p *Program) (record.ID, record.Hash) {
 // sitesAre makes the sites of other's device those given beside its own.
 func sitesAre(t *testing.T, p, other *Program, op record.Op, code string) {
 	t.Helper()
-	device := identity.DeviceRecord(other.device.ID())
+	device := identity.DeviceRecord(other.folder.Device.ID())
 	m := record.Mutation{Op: op, Field: identity.FieldSites, Value: record.Text(code)}
 	if _, err := p.site.desk.Change(t.Context(), p.site.actor(), desk.Intent{Record: device, Mutations: []record.Mutation{m}}); err != nil {
 		t.Fatal(err)
@@ -95,7 +95,7 @@ func TestADeviceReceivesOnlyItsSites(t *testing.T) {
 	}
 	come(t, agreed(p, ticket))
 	sitesAre(t, p, other, record.OpAdd, "HAM") // a change that other hears of: what came before it had its time too
-	come(t, func() bool { return len(other.entered().trust.Identity().Sites) == 2 })
+	come(t, func() bool { return len(other.entered().replica.Trust.Identity().Sites) == 2 })
 	if seen(other, ticket) || len(diskfiletest.Holding(t, folder, marker)) > 0 {
 		t.Fatal("a device holds what belongs to a site that is not its own")
 	}
@@ -114,7 +114,7 @@ func TestADeviceReceivesOnlyItsSites(t *testing.T) {
 		t.Fatal(err)
 	}
 	come(t, agreed(p, own)) // handed over before it was left
-	come(t, func() bool { return len(other.entered().trust.Identity().Sites) == 2 && !seen(other, own) })
+	come(t, func() bool { return len(other.entered().replica.Trust.Identity().Sites) == 2 && !seen(other, own) })
 	if seen(other, ticket) || finds(t, other, marker) || other.entered().store.Blobs().Has(file) {
 		t.Error("a site that was left is still seen")
 	}
@@ -141,7 +141,7 @@ func TestADeviceIsForASiteAgain(t *testing.T) {
 	other := joined(t, p, folder)
 	defer func() { shutAt(t, other) }()
 	sitesAre(t, p, other, record.OpAdd, "BER")
-	come(t, func() bool { return len(other.entered().trust.Identity().Sites) == 2 })
+	come(t, func() bool { return len(other.entered().replica.Trust.Identity().Sites) == 2 })
 	var written []record.ID
 	agreed := func() bool {
 		at, store := p.entered().store, other.entered().store
@@ -154,7 +154,7 @@ func TestADeviceIsForASiteAgain(t *testing.T) {
 		come(t, agreed)
 
 		sitesAre(t, p, other, record.OpRemove, "BER")
-		come(t, func() bool { return len(other.entered().trust.Identity().Sites) == 1 && !seen(other, ticket) })
+		come(t, func() bool { return len(other.entered().replica.Trust.Identity().Sites) == 1 && !seen(other, ticket) })
 		sitesAre(t, p, other, record.OpAdd, "BER")
 		come(t, agreed)
 	}

@@ -1,13 +1,10 @@
 package program
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
 	"holdfast/app/metriccache"
-	"holdfast/backend/engine/query"
-	"holdfast/backend/itsm/catalog"
 )
 
 const figuresFile = "figures"
@@ -15,18 +12,14 @@ const figuresFile = "figures"
 func (s *site) newTally() *metriccache.Tally {
 	p := s.program
 	return &metriccache.Tally{Config: metriccache.Config{
-		Store: s.store, Desk: s.desk, Rules: s.factRules, File: p.path(figuresFile), Key: p.key, Now: p.config.Wall, Log: p.config.Log,
+		Store: s.store, Desk: s.desk, Rules: s.factRules, File: p.folder.Path(figuresFile), Key: p.folder.Key, Now: p.config.Wall, Log: p.config.Log,
 	}}
 }
 
-// factRules changes with the program, with the clocks of the configuration, and when a service names another service level.
+// factRules returns a text that changes whenever cached report data becomes invalid: with the program's version, with the configured
+// workflows and SLAs, and with what the areas name.
 func (s *site) factRules() string {
-	rules, services := []string{s.program.config.Version, s.config.Words().Clockwork()}, s.tables.For(catalog.Service)
-	for _, id := range services.Having(nil) {
-		if row, listed := services.Row(id); listed && !slices.Contains(services.Values(&row, catalog.FieldSLA), query.None) {
-			rules = append(rules, fmt.Sprint(id, services.Values(&row, catalog.FieldSLA)))
-		}
-	}
+	rules := append([]string{s.program.config.Version, s.config.Words().Clockwork()}, s.lists.MetricInputs(s.tables)...)
 	slices.Sort(rules)
 	return strings.Join(rules, " ")
 }

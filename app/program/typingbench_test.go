@@ -44,7 +44,7 @@ func BenchmarkWhileTyping(b *testing.B) {
 			b.Fatal(err)
 		}
 	}
-	p.site.feed.settle(b.Context())
+	p.site.feed.FlushIndex(b.Context())
 	for name, path := range map[string]string{"articles": "/articles/fitting?text=", "known-errors": "/problems/known-errors?text="} {
 		b.Run(name, func(b *testing.B) {
 			var took []time.Duration

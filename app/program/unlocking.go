@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"holdfast/app/api"
+	"holdfast/app/datafolder"
 	"holdfast/app/vault"
 	"holdfast/backend/core/fault"
 	"holdfast/sync/enrol"
@@ -27,7 +28,7 @@ func (p *Program) Locked() fault.Code {
 func (p *Program) NeedsCode() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.codeAlone
+	return p.folder.NeedsCode
 }
 
 // Unlock opens an encrypted data folder with what a person gives, and enters its site. Whoever asks has had a new passphrase typed twice. It does nothing where
@@ -38,20 +39,20 @@ func (p *Program) Unlock(ctx context.Context, with api.Unlocking) error {
 	if p.shut == "" {
 		return nil
 	}
-	keys := Keys{Keyring: p.config.Keys.Keyring, Passphrase: with.Passphrase, Again: with.Passphrase, Recovery: with.RecoveryCode}
-	if err := p.unlock(keys); err != nil {
+	keys := datafolder.Keys{Keyring: p.config.Keys.Keyring, Passphrase: with.Passphrase, Again: with.Passphrase, Recovery: with.RecoveryCode}
+	if err := p.folder.Unlock(keys); err != nil {
 		return err
 	}
-	membership, err := enrol.LoadMembership(p.path("device", "membership.json"))
+	membership, err := enrol.LoadMembership(p.folder.Path("device", "membership.json"))
 	if err == nil {
 		err = p.goOn(ctx, membership)
 	}
 	if err != nil {
-		p.key = nil
+		p.folder.Key = nil
 		return err
 	}
 	p.shut = ""
-	if err := p.drafts.Reopen(p.key); err != nil { // people can work without them
+	if err := p.drafts.Reopen(p.folder.Key); err != nil { // people can work without them
 		p.config.Log.Warn("what was typed before cannot be read", "error", err)
 	}
 	return nil

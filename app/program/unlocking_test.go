@@ -5,13 +5,14 @@ import (
 	"testing"
 
 	"holdfast/app/api"
+	"holdfast/app/datafolder"
 	"holdfast/app/drafts"
 	"holdfast/app/vault"
 	"holdfast/backend/core/fault"
 )
 
 // asking opens a folder as the window does.
-func asking(t *testing.T, folder string, keys Keys) *Program {
+func asking(t *testing.T, folder string, keys datafolder.Keys) *Program {
 	t.Helper()
 	p, err := openWith(t, Config{Data: folder, Version: "test", Listen: "127.0.0.1:0", Keys: keys, Ask: true, Log: slog.New(slog.DiscardHandler)})
 	if err != nil {
@@ -22,7 +23,7 @@ func asking(t *testing.T, folder string, keys Keys) *Program {
 
 func TestAPassphraseIsGivenInTheWindow(t *testing.T) {
 	folder := t.TempDir()
-	p := asking(t, folder, Keys{})
+	p := asking(t, folder, datafolder.Keys{})
 	first := api.FirstSite{Name: "Lyon office", Code: "LYO", Person: "Ana", Encrypt: true}
 	if _, err := p.Found(t.Context(), first); !fault.Is(err, vault.KeyringMissing) {
 		t.Fatalf("without a keyring it says %v", err)
@@ -38,7 +39,7 @@ func TestAPassphraseIsGivenInTheWindow(t *testing.T) {
 	}
 	shutAt(t, p)
 
-	p = asking(t, folder, Keys{})
+	p = asking(t, folder, datafolder.Keys{})
 	if p.Locked() != vault.PassphraseMissing || p.Services() != nil {
 		t.Fatalf("the next start is shut by %q", p.Locked())
 	}
@@ -67,11 +68,11 @@ func TestAPassphraseIsGivenInTheWindow(t *testing.T) {
 
 	// Whoever lost the passphrase has the code, and gives a new one.
 	const fresh = "a mule, correctly stapled"
-	p = asking(t, folder, Keys{})
+	p = asking(t, folder, datafolder.Keys{})
 	if err := p.Unlock(t.Context(), api.Unlocking{RecoveryCode: recovery, Passphrase: fresh}); err != nil {
 		t.Fatal(err)
 	}
 	shutAt(t, p)
-	complete(t, folder, Keys{Passphrase: fresh}, made)
-	refused(t, folder, Keys{}, vault.PassphraseMissing, "HOLDFAST_PASSPHRASE") // commands and scripts are told
+	complete(t, folder, datafolder.Keys{Passphrase: fresh}, made)
+	refused(t, folder, datafolder.Keys{}, vault.PassphraseMissing, "HOLDFAST_PASSPHRASE") // commands and scripts are told
 }

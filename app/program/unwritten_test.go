@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"holdfast/app/api"
+	"holdfast/app/datafolder"
 	"holdfast/app/drafts"
 	"holdfast/app/vault"
 )
@@ -21,7 +22,7 @@ func unwritten(t *testing.T, p *Program) drafts.Secrets {
 
 // The page may be reloaded, and the program may end, before the person has the secrets on paper.
 func TestSecretsAreKeptUntilTheyAreWrittenDown(t *testing.T) {
-	folder, keys := t.TempDir(), Keys{Keyring: &keyring{secrets: map[string]string{}}}
+	folder, keys := t.TempDir(), datafolder.Keys{Keyring: &keyring{secrets: map[string]string{}}}
 	p, err := tryOpen(t, folder, keys)
 	if err != nil {
 		t.Fatal(err)
@@ -49,7 +50,7 @@ func TestSecretsAreKeptUntilTheyAreWrittenDown(t *testing.T) {
 	if again := unwritten(t, p); again != made {
 		t.Errorf("after a start %+v is kept, want %+v", again, made)
 	}
-	if _, err := vault.Reissue(folder, keys.means(), rand.Reader); err != nil {
+	if _, err := vault.Reissue(folder, keys.Means(), rand.Reader); err != nil {
 		t.Fatal(err)
 	}
 	if left := unwritten(t, p); left != (drafts.Secrets{RecoveryKey: made.RecoveryKey}) {
@@ -64,7 +65,7 @@ func TestSecretsAreKeptUntilTheyAreWrittenDown(t *testing.T) {
 }
 
 func TestAVoidRecoveryKeyIsNoneToWriteDown(t *testing.T) {
-	p, err := tryOpen(t, t.TempDir(), Keys{})
+	p, err := tryOpen(t, t.TempDir(), datafolder.Keys{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -23,7 +23,7 @@ func TestWhatATicketTakesOnTheDisk(t *testing.T) {
 			p = openAt(t, folder)
 		}
 		fill(t, p, count)
-		p.site.feed.settle(t.Context())
+		p.site.feed.FlushIndex(t.Context())
 		shutAt(t, p)
 		sizes = append(sizes, folderBytes(t, folder))
 	}

@@ -47,7 +47,7 @@ func TestPublicationsFillOneVolumeAfterAnother(t *testing.T) {
 		return config.Hash(table.Shown(desk.FieldMain).AsText())
 	}
 	come(t, func() bool {
-		head, err := late.site.config.repository.Head(branchMain)
+		head, err := late.site.config.Repository().Head(config.Main)
 		return err == nil && head != "" && head == published(p) && published(late) == head
 	})
 }

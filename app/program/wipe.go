@@ -10,11 +10,14 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	"holdfast/app/cluster"
+	"holdfast/app/datafolder"
+	"holdfast/app/projection"
+	"holdfast/app/recovery"
 	"holdfast/app/upgrade"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/engine/config"
-	"holdfast/sync/enrol"
 )
 
 // wiped is what stays behind in a folder whose data was removed.
@@ -31,37 +34,25 @@ const wipedFile = "wiped.json"
 // others.
 var siteParts = []string{
 	"search",
-	listsFolder,
+	projection.SnapshotFolder,
 	figuresFile,
 	draftsFolder,
 	"incoming",
 	"bundles",
-	backupTrial,
+	cluster.BackupTrialFolder,
 	"raft",
 	"store",
 	"configuration.git",
 	"configuration" + config.KeptEnding,
 	endingName,
 	endedName,
-	rejoinFile,
+	recovery.RejoinFile,
 	upgrade.Folder,
 	"device",
 }
 
 // asideParts begin the names of what a recovery or a return has set aside in the data folder: records lie there too.
-var asideParts = []string{logAside, folderAside, upgrade.AsideBegins}
-
-// obeyWipe removes this device's data once a node has told it to. It gives false as long as nobody has.
-func (sh *sharing) obeyWipe() bool {
-	status := sh.syncer.Status()
-	for i := range status.Peers {
-		if trouble := status.Peers[i].Trouble; trouble != nil && trouble.Code == enrol.WipeAsked {
-			sh.site.program.leaving.Go(sh.site.program.wipe)
-			return true
-		}
-	}
-	return false
-}
+var asideParts = []string{datafolder.RaftLogAsidePrefix, recovery.FolderAsidePrefix, upgrade.AsideBegins}
 
 // wipe leaves the site and removes its data. What a crash leaves undone is done at the next start, before anything is opened.
 func (p *Program) wipe() {
@@ -72,11 +63,11 @@ func (p *Program) wipe() {
 	}
 	site := p.site
 	p.site = nil
-	mark := wiped{At: p.config.Wall().UTC(), Cluster: site.trust.Membership().ClusterName}
+	mark := wiped{At: p.config.Wall().UTC(), Cluster: site.replica.Trust.Membership().ClusterName}
 	if err := errors.Join(p.markWiped(mark), site.close(), p.completeWipe(mark)); err != nil {
 		p.config.Log.Error("the data of this device could not all be removed; the rest is removed at the next start", "error", err)
 	}
-	p.changes.send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true, Config: true})
+	p.changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true, Config: true})
 }
 
 // finishWipe goes on with what an interrupted wipe left.
@@ -101,11 +92,11 @@ func (p *Program) markWiped(mark wiped) error {
 	if err != nil {
 		return err
 	}
-	return diskfile.Replace(p.path(wipedFile), raw, 0o600)
+	return diskfile.Replace(p.folder.Path(wipedFile), raw, 0o600)
 }
 
 func (p *Program) wipedMark() (mark wiped, found bool) {
-	raw, err := os.ReadFile(p.path(wipedFile))
+	raw, err := os.ReadFile(p.folder.Path(wipedFile))
 	return mark, err == nil && json.Unmarshal(raw, &mark) == nil
 }
 
@@ -122,18 +113,18 @@ func (p *Program) removeSite() error {
 		)
 	}
 	for _, part := range append(parts, siteParts...) {
-		if err := os.RemoveAll(p.path(part)); err != nil {
-			return fault.Wrap(err, fault.ReadOnly, op, "The data of this device was to be removed, but "+p.path(part)+" cannot be deleted. Delete it yourself.")
+		if err := os.RemoveAll(p.folder.Path(part)); err != nil {
+			return fault.Wrap(err, fault.ReadOnly, op, "The data of this device was to be removed, but "+p.folder.Path(part)+" cannot be deleted. Delete it yourself.")
 		}
 	}
-	if err := os.MkdirAll(p.path("device"), 0o700); err != nil {
+	if err := os.MkdirAll(p.folder.Path("device"), 0o700); err != nil {
 		return fault.Wrap(err, fault.ReadOnly, op, "The data folder cannot be written. Choose another with --data, or change its permissions.")
 	}
-	p.key = nil
+	p.folder.Key = nil
 	if err := p.drafts.Reopen(nil); err != nil {
 		return err
 	}
-	return p.identify()
+	return p.folder.LoadDevice()
 }
 
 // setAside names what was set aside in the data folder.
@@ -161,7 +152,7 @@ func (p *Program) Wiped() string {
 
 // forgetWipe lets a folder begin again.
 func (p *Program) forgetWipe() error {
-	if err := os.Remove(p.path(wipedFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := os.Remove(p.folder.Path(wipedFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fault.Wrap(
 			err,
 			fault.ReadOnly,

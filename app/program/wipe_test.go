@@ -4,6 +4,8 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"holdfast/app/recovery"
 )
 
 // What a recovery and a return set aside holds what people typed, as the store does: an administrator who has the data removed means that too.
@@ -16,10 +18,10 @@ func TestNothingThatWasTypedStaysBehindAWipe(t *testing.T) {
 	}
 	typing(t, p, report(t, p), "title", secret)
 	shutAt(t, p)
-	if _, err := Recover(t.Context(), quietly(folder), Recovering{Key: key}); err != nil {
+	if _, err := recovery.Recover(t.Context(), ForRecovery(quietly(folder)), recovery.Recovering{Key: key}); err != nil {
 		t.Fatal(err)
 	}
-	joinedAgain := filepath.Join(folder, folderAside+"20260101T000000.000", "store")
+	joinedAgain := filepath.Join(folder, recovery.FolderAsidePrefix+"20260101T000000.000", "store")
 	if err := os.CopyFS(joinedAgain, os.DirFS(filepath.Join(folder, "store"))); err != nil {
 		t.Fatal(err)
 	}

@@ -3,6 +3,9 @@ package area
 
 import (
 	"holdfast/app/api"
+	"holdfast/app/configsync"
+	"holdfast/app/projection"
+	"holdfast/app/scheduler"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/config"
 )
@@ -17,4 +20,13 @@ type Module struct {
 
 	// Config holds the area's configuration files.
 	Config []config.Section
+
+	// Jobs holds the area's background work.
+	Jobs []scheduler.Job
+
+	// Lists says how the area's records affect each other's rows in the lists.
+	Lists projection.Module
+
+	// Occurrences lets the form of a configuration file preview the schedule that the file defines. The key is the file's folder.
+	Occurrences map[string]configsync.Occurrences
 }

@@ -2,8 +2,10 @@
 package module
 
 import (
+	"holdfast/app/projection"
 	"holdfast/backend/itsm/area"
 	catalogapi "holdfast/backend/itsm/catalog/httpapi"
+	catalogservice "holdfast/backend/itsm/catalog/service"
 )
 
 // Module returns everything that the catalog area adds to the program.
@@ -15,6 +17,6 @@ func Module() area.Module {
 
 		// config
 
-		// jobs
+		Lists: projection.Module{MetricInputs: catalogservice.SLAAssignments},
 	}
 }

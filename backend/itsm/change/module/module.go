@@ -2,6 +2,7 @@
 package module
 
 import (
+	"holdfast/app/configsync"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/itsm/area"
 	"holdfast/backend/itsm/change/changeconfig"
@@ -17,6 +18,6 @@ func Module() area.Module {
 
 		Config: []config.Section{changeconfig.Section()},
 
-		// jobs
+		Occurrences: map[string]configsync.Occurrences{"changes/periods": changeapi.UpcomingPeriods},
 	}
 }

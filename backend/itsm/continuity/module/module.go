@@ -2,6 +2,7 @@
 package module
 
 import (
+	"holdfast/app/scheduler"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/itsm/area"
 	"holdfast/backend/itsm/continuity/continuityconfig"
@@ -17,6 +18,6 @@ func Module() area.Module {
 
 		Config: []config.Section{continuityconfig.Section()},
 
-		// jobs
+		Jobs: []scheduler.Job{continuityapi.EmergencyPackJob()},
 	}
 }

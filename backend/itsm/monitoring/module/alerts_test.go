@@ -237,7 +237,7 @@ func TestAFailingCheckIsAnOutage(t *testing.T) {
 	lookAfter := func(passed time.Duration) []*record.State {
 		alerted(t, p, monitoringapi.SourceToken{})
 		p.Clock.Advance(passed)
-		if err := p.RunDueChecks(t.Context()); err != nil {
+		if err := p.RunJob(t.Context(), "checks"); err != nil {
 			t.Fatal(err)
 		}
 		return alerted(t, p, monitoringapi.SourceToken{})

@@ -4,6 +4,7 @@ package module
 import (
 	"holdfast/backend/itsm/area"
 	monitoringapi "holdfast/backend/itsm/monitoring/httpapi"
+	monitoringservice "holdfast/backend/itsm/monitoring/service"
 )
 
 // Module returns everything that the monitoring area adds to the program.
@@ -15,6 +16,6 @@ func Module() area.Module {
 
 		// config
 
-		// jobs
+		Jobs: monitoringservice.Jobs(),
 	}
 }

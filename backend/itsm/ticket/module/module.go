@@ -5,6 +5,7 @@ import (
 	"holdfast/backend/engine/config"
 	"holdfast/backend/itsm/area"
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/itsm/ticket/ticketconfig"
 )
 
@@ -17,6 +18,7 @@ func Module() area.Module {
 
 		Config: []config.Section{ticketconfig.Section()},
 
-		// jobs
+		Jobs:  ticketservice.Jobs(),
+		Lists: ticketservice.Lists(),
 	}
 }

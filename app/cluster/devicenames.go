@@ -1,0 +1,62 @@
+package cluster
+
+import (
+	"context"
+	"os"
+	"strings"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/limit"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+)
+
+// Rename says what people call a device from now on. Its certificate keeps the name that it was enrolled with; shown is that of the record.
+func (sh Admin) Rename(ctx context.Context, id, name string) error {
+	const op = "program.Rename"
+	if err := sh.mayManage(op); err != nil {
+		return err
+	}
+	device, err := record.ParseDevice(id)
+	if err != nil {
+		return err
+	}
+	if name, err = ParseDeviceName(name); err != nil {
+		return err
+	}
+	if name == "" {
+		return fault.New(fault.Invalid, op, "A device needs a name.")
+	}
+	state, err := sh.replica.Store.View(identity.DeviceRecord(device))
+	if err != nil {
+		return err
+	}
+	if state == nil || state.Kind != identity.Device {
+		return fault.New(fault.NotFound, op, "This device is not known here.")
+	}
+	if state.Shown(identity.FieldTitle).AsText() == name {
+		return nil
+	}
+	_, err = sh.replica.Desk.Change(ctx, sh.replica.operator(), desk.Intent{Record: state.ID, Action: "rename", Mutations: []record.Mutation{{
+		Op: record.OpSet, Field: identity.FieldTitle, Value: record.Text(name), Seen: state.SeenIn(identity.FieldTitle),
+	}}})
+	return err
+}
+
+// ParseDeviceName gives the name that a person typed for a device, without the blanks around it.
+func ParseDeviceName(typed string) (string, error) {
+	name := strings.TrimSpace(typed)
+	if len(name) > limit.NameBytesMax {
+		return "", fault.New(fault.Invalid, "program.deviceNamed", "This name is too long for a device. Choose a shorter one.")
+	}
+	return name, nil
+}
+
+func DefaultDeviceName() string {
+	name, err := os.Hostname()
+	if err != nil || name == "" {
+		return "This device"
+	}
+	return name
+}

@@ -1,0 +1,170 @@
+package cluster
+
+import (
+	"cmp"
+	"context"
+	"io"
+	"log/slog"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"holdfast/app/datafolder"
+	"holdfast/app/storewatch"
+	"holdfast/backend/core/clock"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
+	"holdfast/sync/enrol"
+	"holdfast/sync/generation"
+)
+
+// environment is what every part of this package needs to know of the device.
+type environment struct {
+	folder *datafolder.Folder
+	device *enrol.Device
+	server bool // started as a sync node, not as a desktop
+	wall   clock.Wall
+	random io.Reader
+	log    *slog.Logger
+}
+
+// Replica is this device's copy of the site's data, with what the device knows of the cluster without a network: its credentials, the
+// other devices and the recoveries.
+type Replica struct {
+	environment
+	Store  *store.Store
+	Trust  *enrol.Credentials
+	Roster *Roster
+	Book   *generation.Book // the cluster's recoveries; set by OpenBook
+
+	// Desk and Tables are built on the replica. The program sets them before it calls Start.
+	Desk   *desk.Desk
+	Tables *query.Tables
+
+	clock     *ownClock
+	rebuild   rebuilding
+	recovered chan struct{}               // holds a value after a new recovery has become known
+	inactive  atomic.Pointer[func() bool] // whether a node said that this device's person is inactive; nil until sync starts
+}
+
+// ReplicaConfig is what OpenReplica needs.
+type ReplicaConfig struct {
+	Folder     *datafolder.Folder // unlocked, with its device loaded
+	Membership *enrol.Membership
+	Kinds      record.Catalogue
+	Server     bool // the program was started as a sync node, not as a desktop
+}
+
+// OpenReplica opens the store, empty if the node has to rebuild its data. The caller closes Store.
+func OpenReplica(ctx context.Context, c ReplicaConfig) (*Replica, error) {
+	f := c.Folder
+	s := &Replica{
+		environment: environment{folder: f, device: f.Device, server: c.Server, wall: f.Wall, random: f.Random, log: f.Log},
+		clock:       &ownClock{wall: f.Wall},
+	}
+	var err error
+	s.Roster = &Roster{refounder: s.Refounder}
+	if s.Trust, err = enrol.NewCredentials(s.device, c.Membership, s.Roster.standing); err != nil {
+		return nil, err
+	}
+	s.Roster.trust = s.Trust
+	if s.rebuild, err = s.readRebuilding(); err != nil {
+		return nil, err
+	}
+	config := f.StoreConfig(c.Kinds)
+	config.Wall, config.Afresh = s.clock.now, s.rebuild.empties()
+	if s.Store, err = store.Open(ctx, config); err != nil {
+		return nil, datafolder.ExplainWrongKey(err)
+	}
+	s.Roster.store = s.Store
+	return s, nil
+}
+
+// DeskStore returns the store as the desk should read it: it knows the roles of this device's person even while the database is being
+// rebuilt, and shows that person as inactive once a node has said so.
+func (s *Replica) DeskStore() (desk.Store, error) {
+	kept, err := keepRoles(s.Store, s.Actor().Person, s.folder.Path("device", "roles"), s.log)
+	if err != nil {
+		return nil, err
+	}
+	return reportedInactive{kept, s}, nil
+}
+
+// LastRecovery returns when the cluster was last recovered, or the zero time if it never was.
+func (s *Replica) LastRecovery() time.Time {
+	recoveries := s.Book.Lineage()
+	if len(recoveries) == 0 {
+		return time.Time{}
+	}
+	return time.Unix(recoveries[len(recoveries)-1].Begun, 0)
+}
+
+// Actor is the person of this device. A node that is nobody's acts for the system.
+func (s *Replica) Actor() desk.Actor {
+	identity := s.Trust.Identity()
+	return desk.Actor{Person: identity.Person, Site: identity.Site()}
+}
+
+// AwaitCommit waits until the group has decided an edit.
+func (s *Replica) AwaitCommit(ctx context.Context, edit record.EditID) error {
+	if edit.IsZero() {
+		return nil
+	}
+	err := storewatch.Until(ctx, s.Store, func() (bool, error) {
+		outcome, decided := s.Store.Outcome(edit)
+		if decided && (outcome.Result == record.Parked || outcome.Result == record.Poison) {
+			return false, fault.New(fault.Internal, "program.agreed", cmp.Or(reasonOf(outcome), "The first change of this site was refused."))
+		}
+		return decided, nil
+	})
+	if err != nil && err == ctx.Err() {
+		return fault.Wrap(
+			err,
+			fault.Unavailable,
+			"program.agreed",
+			"No sync node could agree to the change in time. It is kept; try again when the nodes are back.",
+		)
+	}
+	return err
+}
+
+func reasonOf(outcome *record.Outcome) string {
+	if outcome.Reason == nil {
+		return ""
+	}
+	return outcome.Reason.Sentence
+}
+
+// firstSyncTime bounds how long a device that joined waits for its first records.
+const firstSyncTime = time.Minute
+
+// AwaitFirstSync waits until the organisation's first records are here, so that the first screen knows who works here. A peer that goes away
+// meanwhile stops nothing: the rest follows when it is back.
+func (s *Replica) AwaitFirstSync(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, firstSyncTime)
+	defer cancel()
+	var unreadable error
+	_ = storewatch.Until(ctx, s.Store, func() (bool, error) { // neither the end of ctx nor that of the store is a fault here
+		if s.Store.Frontier(record.Organisation).Commit == 0 {
+			return false, nil
+		}
+		person := s.Actor().Person
+		var state *record.State
+		state, unreadable = s.Store.View(person)
+		return unreadable != nil || state != nil || person == (record.ID{}), nil
+	})
+	return unreadable
+}
+
+// HasPendingEditsOf reports whether something that a device wrote is tentative here.
+func (s *Replica) HasPendingEditsOf(device record.DeviceID) bool {
+	for _, space := range s.Store.Spaces() {
+		if slices.ContainsFunc(s.Store.Tails(space), func(tail store.Tail) bool { return tail.Incarnation.Device == device }) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,107 @@
+package cluster
+
+import (
+	"context"
+	"encoding/binary"
+	"io"
+
+	"holdfast/app/datafolder"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
+	"holdfast/sync/enrol"
+	"holdfast/sync/generation"
+)
+
+// NewGeneration describes a generation that this device begins from its own store.
+type NewGeneration struct {
+	Folder    *datafolder.Folder
+	Store     *store.Store
+	Cluster   string // the cluster's id
+	Authority *enrol.Authority
+
+	// Salvaged says that entries of the lost Raft log were applied to the store. Before is where the store stood until then.
+	Salvaged bool
+	Before   map[record.Space]record.Frontier
+}
+
+// SignedGeneration is the result of NewGeneration.Sign.
+type SignedGeneration struct {
+	Number     uint64
+	Statement  []byte            // signed by the cluster's authority
+	Frontiers  []record.Frontier // from which the spaces continue
+	LeftBehind int               // nodes, not counting those that were revoked already
+}
+
+// Sign returns the signed statement of a generation that continues from the store as it is.
+func (r *NewGeneration) Sign(ctx context.Context, book *generation.Book, abandoned []record.Frontier) (signed SignedGeneration, err error) {
+	var salt [4]byte
+	if _, err := io.ReadFull(r.Folder.Random, salt[:]); err != nil {
+		return signed, fault.Wrap(err, fault.Internal, "program.Recover", "This computer gave no random numbers. Nothing was changed; try again.")
+	}
+	statement := generation.Statement{
+		Cluster: r.Cluster, Founder: r.Folder.Device.ID(), Begun: r.Folder.Wall().Unix(), Abandoned: abandoned,
+	}
+	newest, room, all := max(book.Generation(), 1), generation.TailsMax, r.Store.Frontiers()
+	for i, f := range all {
+		newest = max(newest, f.Generation)
+		tail, err := r.tailOf(ctx, f, room/(len(all)-i), room)
+		if err != nil {
+			return signed, err
+		}
+		room -= len(tail)
+		statement.Bases = append(statement.Bases, generation.Base{Space: f.Space, Generation: f.Generation, Commit: f.Commit, Chain: f.Chain, Tail: tail})
+	}
+	if statement.Former, signed.LeftBehind, err = r.otherNodes(ctx); err != nil {
+		return signed, err
+	}
+	statement.Generation = generation.After(newest, binary.BigEndian.Uint32(salt[:]))
+	signed.Number, signed.Frontiers = statement.Generation, all
+	signed.Statement, err = statement.Sign(r.Authority.Sign)
+	return signed, err
+}
+
+// tailOf gives the chain at each of the newest commits of a space, so that whoever holds others in their place is known to do so: share of them, as far as the
+// log here reaches, or else those that came out of the log of this node, the newest ones if there are more than most.
+func (r *NewGeneration) tailOf(ctx context.Context, now record.Frontier, share, most int) ([]record.Hash, error) {
+	before := r.Before[now.Space]
+	proven, err := r.Store.Chains(ctx, now.Space, share)
+	if err != nil || len(proven) > 0 && uint64(len(proven)) >= now.Commit-min(before.Commit, now.Commit) {
+		return proven, err
+	}
+	if !r.Salvaged || before.Generation != now.Generation && before.Commit > 0 {
+		return nil, nil
+	}
+	var tail []record.Hash
+	for at, chain := before.Commit+1, before.Chain; at <= now.Commit; {
+		commits, err := r.Store.Commits(now.Space, at, chainBytes)
+		if err != nil || len(commits) == 0 {
+			return nil, err
+		}
+		for i := range commits {
+			chain = record.ChainHash(chain, commits[i].Outcome)
+			tail = append(tail, chain)
+		}
+		at += uint64(len(commits))
+	}
+	return tail[max(0, len(tail)-most):], nil
+}
+
+// chainBytes is how much of a log is read at once to reckon its chain.
+const chainBytes = 1 << 20
+
+// otherNodes gives the nodes that the cluster knows, but for this device.
+func (r *NewGeneration) otherNodes(ctx context.Context) (others []record.DeviceID, active int, err error) {
+	err = r.Store.EachView(ctx, func(state *record.State) error {
+		device := record.DeviceID(state.ID)
+		if state.Kind == identity.Device && state.Shown(identity.FieldRole).AsText() == identity.RoleNode && device != r.Folder.Device.ID() {
+			others = append(others, device)
+			if len(state.Shown(identity.FieldRevoked)) == 0 { // the others take no part as it is
+				active++
+			}
+		}
+		return nil
+	})
+	return others, active, err
+}

@@ -1,0 +1,91 @@
+package configsync
+
+import (
+	"cmp"
+	"context"
+	"path"
+	"slices"
+	"strings"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/service/automation"
+)
+
+// rehearsedShown is how many of the records that a rule would have met are shown.
+const rehearsedShown = 50
+
+// Rehearse says what a rule would have done to the records that are here, from their histories, the newest first.
+func (c *Service) Rehearse(ctx context.Context, name, text string, all bool) (api.Rehearsal, error) {
+	const op = "program.Rehearse"
+	tree, err := c.draftWith(ctx, name, text)
+	if err != nil {
+		return api.Rehearsal{}, err
+	}
+	loaded, problems := c.env.Schema.Load(tree)
+	if len(problems) > 0 {
+		return api.Rehearsal{}, fault.Newf(fault.Invalid, op, "%s, line %d: %s", problems[0].File, problems[0].Line, problems[0].What)
+	}
+	key := strings.TrimSuffix(path.Base(name), path.Ext(name))
+	at := slices.IndexFunc(loaded.Automation, func(rule automation.Rule) bool { return rule.Key == key })
+	if at < 0 {
+		return api.Rehearsal{}, fault.Newf(fault.Invalid, op, "%s holds no rule.", name)
+	}
+	return c.rehearse(ctx, &loaded.Automation[at], loaded.Kinds(), all)
+}
+
+func (c *Service) rehearse(ctx context.Context, rule *automation.Rule, kinds record.Catalogue, all bool) (api.Rehearsal, error) {
+	now := c.env.Wall()
+	seen := api.Rehearsal{Examples: []api.Rehearsed{}}
+	rows := c.rowsOf(rule.Kinds)
+	for _, row := range PreviewRows(rows, all) {
+		if ctx.Err() != nil {
+			break
+		}
+		kind, known := kinds.Kind(row.Kind)
+		if !known {
+			continue
+		}
+		changes, err := c.env.Store.History(ctx, row.ID)
+		if err != nil {
+			return seen, err
+		}
+		seen.Records++
+		seen.Since = row.Created.Time()
+		times := automation.Rehearse(rule, kind, changes, trait.FieldCaller, c.env.Desk().RefersByID(c.env.Store, rule.Do.File), now)
+		if len(times) == 0 {
+			continue
+		}
+		seen.Met++
+		seen.Times += len(times)
+		if len(seen.Examples) < rehearsedShown {
+			seen.Examples = append(seen.Examples, api.Rehearsed{
+				ID: row.ID.String(), Kind: row.Kind, Number: cmp.Or(row.Number, row.Provisional), Title: row.Title, At: times[len(times)-1], Times: len(times),
+			})
+		}
+	}
+	seen.Left = len(rows) - seen.Records
+	return seen, nil
+}
+
+// rowsOf gives the records of some kinds.
+func (c *Service) rowsOf(kinds []string) []query.Row {
+	var rows []query.Row
+	var tables []*query.Table
+	for _, kind := range kinds {
+		table := c.env.Tables().For(kind)
+		if table == nil || slices.Contains(tables, table) {
+			continue
+		}
+		tables = append(tables, table)
+		for _, id := range table.Having(nil) {
+			if row, listed := table.Row(id); listed && slices.Contains(kinds, row.Kind) {
+				rows = append(rows, row)
+			}
+		}
+	}
+	return rows
+}

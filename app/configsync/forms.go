@@ -1,0 +1,135 @@
+package configsync
+
+import (
+	"cmp"
+	"context"
+	"path"
+	"slices"
+	"strings"
+	"time"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/format/icalendar"
+	"holdfast/backend/service/sla"
+)
+
+// opensShown is how many times of opening a calendar's form shows.
+const opensShown = 10
+
+// Occurrences returns the next occurrences, at most limit, of the schedule that the file with the given key defines.
+type Occurrences func(loaded *config.Configuration, key string, now time.Time, limit int) []api.OpenSpan
+
+// Form reads a file for a form, or writes a form's value into it. Nothing is saved.
+func (c *Service) Form(ctx context.Context, name, text string, value map[string]any) (api.ConfigForm, error) {
+	schema, known := c.env.Schema.Describe(name)
+	if !known {
+		return api.ConfigForm{}, fault.Newf(fault.Invalid, "program.Form", "A file at %s has no meaning, so it has no form.", name)
+	}
+	if value != nil {
+		var err error
+		if text, err = config.Rewrite(text, value, schema.Shape); err != nil {
+			return api.ConfigForm{}, err
+		}
+	}
+	tree, err := c.draftWith(ctx, name, text)
+	if err != nil {
+		return api.ConfigForm{}, err
+	}
+	form := api.ConfigForm{Text: text, Value: map[string]any{}, Problems: []api.ConfigProblem{}, Opens: []api.OpenSpan{}}
+	if read, err := config.Value(text); err == nil {
+		if said, isMap := read.(map[string]any); isMap {
+			form.Value = said
+		}
+	}
+	loaded, problems := c.env.Schema.Load(tree)
+	form.Problems = problemsOf(slices.DeleteFunc(problems, func(p config.Mistake) bool { return p.File != name }))
+	if path.Dir(name) == "recurring" && len(problems) == 0 {
+		form.Opens, form.Zone = comesNext(loaded, strings.TrimSuffix(path.Base(name), path.Ext(name)), c.env.Wall())
+	}
+	if preview := c.env.Occurrences[path.Dir(name)]; preview != nil && len(problems) == 0 {
+		form.Opens = preview(loaded, strings.TrimSuffix(path.Base(name), path.Ext(name)), c.env.Wall(), opensShown)
+	}
+	if path.Dir(name) != "calendars" || len(form.Problems) > 0 {
+		return form, nil
+	}
+	calendar, err := tree.CalendarNamed(strings.TrimSuffix(path.Base(name), path.Ext(name)))
+	if err != nil {
+		return form, err
+	}
+	for _, span := range calendar.Upcoming(c.env.Wall(), opensShown) {
+		form.Opens = append(form.Opens, api.OpenSpan{From: span.From, To: span.To})
+	}
+	return form, nil
+}
+
+// comesNext gives when a recurring record is made next, and in which time zone.
+func comesNext(loaded *config.Configuration, key string, now time.Time) (next []api.OpenSpan, zone string) {
+	next = []api.OpenSpan{}
+	for i := range loaded.Recurring {
+		if one := &loaded.Recurring[i]; one.Key == key {
+			for _, at := range one.Plan.Next(now, opensShown) {
+				next = append(next, api.OpenSpan{From: at, To: at})
+				zone = at.Location().String()
+			}
+		}
+	}
+	return next, zone
+}
+
+// draftWith gives the files of the draft with one as it is typed; none for no name.
+func (c *Service) draftWith(ctx context.Context, name, text string) (config.Tree, error) {
+	draft, err := c.repository.Head(branchDraft)
+	if err != nil {
+		return nil, err
+	}
+	tree, err := c.repository.ReadTree(ctx, draft)
+	if err == nil && name != "" {
+		tree[c.env.Schema.StoredPath(name)] = text
+	}
+	return tree, err
+}
+
+// Holidays reads the days of an iCalendar file.
+func (c *Service) Holidays(text string) (api.Holidays, error) {
+	found, err := icalendar.ReadHolidays(text, sla.DateOf(c.env.Wall().In(c.env.Zone())))
+	view := api.Holidays{Days: make([]api.Holiday, 0, len(found.Days)), Left: found.Skipped, LastYear: found.LastYear}
+	for _, d := range found.Days {
+		view.Days = append(view.Days, api.Holiday{From: d.From.String(), To: d.To.String(), Yearly: d.Yearly, Name: d.Name, Group: d.Group})
+	}
+	return view, err
+}
+
+const (
+	firstLook = 5_000 // records, unless all are asked for: a number and no time, so that asking again gives the same answer
+)
+
+// PreviewRows gives the rows that a preview goes through, the newest first.
+func PreviewRows(rows []query.Row, all bool) []query.Row {
+	slices.SortFunc(rows, func(a, b query.Row) int {
+		return cmp.Or(cmp.Compare(b.Created, a.Created), slices.Compare(a.ID[:], b.ID[:]))
+	})
+	if all {
+		return rows
+	}
+	return rows[:min(len(rows), firstLook)]
+}
+
+// DraftRules loads the draft, with the file name replaced by text, and returns it with its rulebook. It fails with fault.Invalid if the
+// draft has errors.
+func (c *Service) DraftRules(ctx context.Context, name, text string) (*config.Configuration, *desk.Rulebook, error) {
+	tree, err := c.draftWith(ctx, name, text)
+	if err != nil {
+		return nil, nil, err
+	}
+	loaded, problems := c.env.Schema.Load(tree)
+	if len(problems) > 0 {
+		return nil, nil, fault.Newf(fault.Invalid, "program.Effects", "%s, line %d: %s", problems[0].File, problems[0].Line, problems[0].What)
+	}
+	rules := c.env.Rulebook(loaded, branchDraft)
+	rules.At = c.rulebookAt
+	return loaded, rules, nil
+}

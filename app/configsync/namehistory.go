@@ -1,0 +1,166 @@
+package configsync
+
+import (
+	"context"
+	"math"
+	"slices"
+	"sync"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/reference"
+)
+
+// nameHistory derives former names from the records' histories, so it covers renames made offline, by an import or by an older release.
+// It stores nothing, and reads a kind only once the configuration names one of its records.
+type NameHistory struct {
+	service   *Service
+	catalogue record.Catalogue
+
+	kinds     sync.Map // kind -> *kindNames
+	renamed   sync.Map // record.ID -> renamedRecord
+	published sync.Map // reference.Name -> publishedName
+}
+
+// kindNames holds the names of a kind's records at one edition of its list. It is replaced, never modified.
+type kindNames struct {
+	edition query.Edition
+	records map[record.ID]listedNames
+	holders sync.Map // key of a name -> []reference.Tenure
+}
+
+type listedNames struct {
+	edited  clock.Stamp
+	title   string
+	tenures []reference.Tenure
+}
+
+type renamedRecord struct {
+	edits   []record.EditID // of its name fields
+	tenures []reference.Tenure
+}
+
+type publishedName struct {
+	version config.Hash
+	since   clock.Stamp
+}
+
+// OfRecord lists the names of one record.
+func (h *NameHistory) OfRecord(state *record.State) []reference.Tenure {
+	fields := desk.NameFields(h.catalogue, state.Kind)
+	if !reference.Renamed(state, fields) {
+		return reference.Tenures(state, fields, nil)
+	}
+	var edits []record.EditID
+	for _, name := range fields {
+		field := state.Fields[name]
+		edits = append(edits, field.Seen()...)
+	}
+	if known, ok := cached[renamedRecord](&h.renamed, state.ID); ok && slices.Equal(known.edits, edits) {
+		return known.tenures
+	}
+	history, err := h.service.env.Store.History(context.Background(), state.ID)
+	tenures := reference.Tenures(state, fields, history)
+	if err != nil {
+		h.service.env.Log.Warn("the former names of a record could not be read", "error", err)
+		return tenures
+	}
+	h.renamed.Store(state.ID, renamedRecord{edits, tenures})
+	return tenures
+}
+
+// OfName lists who had a name among the records of a kind that are not archived.
+func (h *NameHistory) OfName(kind, name string) []reference.Tenure {
+	if h.service.env.Tables() == nil || h.service.env.Tables().For(kind) == nil {
+		return nil
+	}
+	names, key := h.namesOf(kind), reference.Key(name)
+	holders, known := cached[[]reference.Tenure](&names.holders, key)
+	if known {
+		return holders
+	}
+	for _, listed := range names.records {
+		for _, tenure := range listed.tenures {
+			if tenure.Key == key {
+				holders = append(holders, tenure)
+			}
+		}
+	}
+	names.holders.Store(key, holders)
+	return holders
+}
+
+// namesOf brings the names of a kind up to date, reading only the records whose rows have changed.
+func (h *NameHistory) namesOf(kind string) *kindNames {
+	table := h.service.env.Tables().For(kind)
+	names := &kindNames{edition: table.Edition(), records: map[record.ID]listedNames{}}
+	before, known := cached[*kindNames](&h.kinds, kind)
+	if !known {
+		before = &kindNames{}
+	}
+	if before.edition == names.edition {
+		return before
+	}
+	for _, id := range table.Having(nil) {
+		row, _ := table.Row(id)
+		listed, known := before.records[id]
+		if !known || listed.edited != row.Edited || listed.title != row.Title {
+			state, err := h.service.env.Store.View(id)
+			if err != nil || state == nil {
+				continue // it is read again with the next edition
+			}
+			listed = listedNames{row.Edited, row.Title, h.OfRecord(state)}
+		}
+		names.records[id] = listed
+	}
+	h.kinds.Store(kind, names)
+	return names
+}
+
+// Published gives the time since which a file contains a name without interruption. A name that only a draft has counts as written now.
+func (h *NameHistory) Published(name reference.Name) clock.Stamp {
+	force := h.service.force.Load()
+	if known, ok := cached[publishedName](&h.published, name); ok && known.version == force.Commit {
+		return known.since
+	}
+	since, err := h.firstPublished(force, name)
+	if err != nil {
+		h.service.env.Log.Warn("a former version of the configuration could not be read", "error", err)
+		return since
+	}
+	h.published.Store(name, publishedName{force.Commit, since})
+	return since
+}
+
+func (h *NameHistory) firstPublished(force *Version, name reference.Name) (clock.Stamp, error) {
+	since, checked := clock.Stamp(math.MaxInt64), force.Tree[name.File]
+	if !config.Mentions(checked, name.Text) {
+		return since, nil
+	}
+	for _, version := range slices.Backward(force.published()) {
+		content, err := h.service.repository.ReadFile(version.commit, name.File)
+		if err != nil || content != checked && !config.Mentions(content, name.Text) {
+			return since, err
+		}
+		since, checked = version.stamp, content
+	}
+	starter, err := config.Starter()
+	if err != nil || !config.Mentions(starter[name.File], name.Text) {
+		return since, err
+	}
+	return 0, nil
+}
+
+func cached[T any](cache *sync.Map, key any) (T, bool) {
+	stored, _ := cache.Load(key)
+	value, ok := stored.(T)
+	return value, ok
+}
+
+// NameHistory returns the source of former names, with which the desk resolves the names of records in the configuration.
+func (c *Service) NameHistory(kinds record.Catalogue) *NameHistory {
+	return &NameHistory{service: c, catalogue: kinds}
+}

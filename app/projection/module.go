@@ -1,0 +1,78 @@
+package projection
+
+import (
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+)
+
+// Module is what an ITSM area adds to the lists. Every part is optional.
+type Module struct {
+	// SharedTables holds groups of kinds that are listed in one table.
+	SharedTables [][]string
+
+	// Related returns other records whose rows and pages must be refreshed with the changed ones. It is called while the tables still
+	// hold the old rows.
+	Related func(tables *query.Tables, changed []*record.State) []record.ID
+
+	// Dependents returns the records whose rows are derived from the changed one. There may be many: they are refreshed in batches,
+	// queued for pending work, and the interface reloads everything.
+	Dependents func(tables *query.Tables, changed *record.State) []record.ID
+
+	// SyncFirst returns the records of a space that a new device should receive before the rest.
+	SyncFirst func(tables *query.Tables, space record.Space) []record.ID
+
+	// MetricInputs describes what in the lists the cached report data of other records depends on.
+	MetricInputs func(tables *query.Tables) []string
+}
+
+// Modules combines the modules of all areas. Each method concatenates their answers in order.
+type Modules []Module
+
+func collect[T any](modules Modules, of func(*Module) []T) (all []T) {
+	for i := range modules {
+		all = append(all, of(&modules[i])...)
+	}
+	return all
+}
+
+func (ms Modules) sharedTables() [][]string {
+	return collect(ms, func(m *Module) [][]string { return m.SharedTables })
+}
+
+func (ms Modules) related(tables *query.Tables, changed []*record.State) []record.ID {
+	return collect(ms, func(m *Module) []record.ID {
+		if m.Related == nil {
+			return nil
+		}
+		return m.Related(tables, changed)
+	})
+}
+
+func (ms Modules) dependents(tables *query.Tables, changed *record.State) []record.ID {
+	return collect(ms, func(m *Module) []record.ID {
+		if m.Dependents == nil {
+			return nil
+		}
+		return m.Dependents(tables, changed)
+	})
+}
+
+// SyncFirst implements Module.SyncFirst for all areas.
+func (ms Modules) SyncFirst(tables *query.Tables, space record.Space) []record.ID {
+	return collect(ms, func(m *Module) []record.ID {
+		if m.SyncFirst == nil {
+			return nil
+		}
+		return m.SyncFirst(tables, space)
+	})
+}
+
+// MetricInputs implements Module.MetricInputs for all areas.
+func (ms Modules) MetricInputs(tables *query.Tables) []string {
+	return collect(ms, func(m *Module) []string {
+		if m.MetricInputs == nil {
+			return nil
+		}
+		return m.MetricInputs(tables)
+	})
+}

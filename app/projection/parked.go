@@ -1,0 +1,57 @@
+package projection
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"sync"
+
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
+)
+
+// parkedCount counts the parked edits of each record, for lists.
+type parkedCount struct {
+	store *store.Store
+	mu    sync.RWMutex
+	count map[record.ID]int
+}
+
+func (c *parkedCount) of(id record.ID) int {
+	c.mu.RLock()
+	defer c.mu.RUnlock()
+	return c.count[id]
+}
+
+// all names the records that have some.
+func (c *parkedCount) all() []record.ID {
+	c.mu.RLock()
+	defer c.mu.RUnlock()
+	return slices.Collect(maps.Keys(c.count))
+}
+
+// refresh counts anew. There are few parked edits: each waits for a person.
+func (c *parkedCount) refresh(ctx context.Context) error {
+	count := map[record.ID]int{}
+	for cursor, first := "", true; first || cursor != ""; first = false {
+		edits, next, err := c.store.Parked(ctx, cursor)
+		if err != nil {
+			return err
+		}
+		cursor = next
+		for _, parked := range edits {
+			for i := range parked.Edit.Mutations {
+				if id := parked.Edit.Mutations[i].Record; i == 0 || id != parked.Edit.Mutations[i-1].Record {
+					count[id]++
+				}
+			}
+		}
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.count = count
+	return nil
+}
+
+// ParkedEdits returns the number of parked edits of a record, as its row shows it.
+func (f *Feed) ParkedEdits(id record.ID) int { return f.parked.of(id) }

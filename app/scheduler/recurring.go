@@ -1,0 +1,23 @@
+package scheduler
+
+import (
+	"context"
+)
+
+// RecurringRecords returns the job that creates the configuration's recurring records when they fall due.
+func RecurringRecords() Job { return Job{Name: "recurring-records", Run: createRecurringRecords} }
+
+func createRecurringRecords(ctx context.Context, env *Env) error {
+	if len(env.Rulebook().Recurring) == 0 {
+		return nil
+	}
+	drafts, errs := env.Desk.ComingBack(env.Store, env.Now())
+	for label, err := range errs {
+		env.Log.Warn("what comes back cannot be made", "what", label, "error", err)
+	}
+	due := env.Proposals()
+	if err := due.Add(ctx, drafts...); err != nil {
+		return err
+	}
+	return due.Send(ctx)
+}

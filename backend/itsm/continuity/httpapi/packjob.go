@@ -1,0 +1,23 @@
+package httpapi
+
+import (
+	"context"
+	"time"
+
+	"holdfast/app/api"
+	"holdfast/app/scheduler"
+)
+
+// packInterval is short enough for a USB drive that is plugged in during a coffee break, and lets a starting device sync first.
+const packInterval = 5 * time.Minute
+
+// EmergencyPackJob returns the job that keeps this device's emergency pack current.
+func EmergencyPackJob() scheduler.Job {
+	return scheduler.Job{
+		Name: "emergency-pack", On: scheduler.OnEveryDevice, Interval: packInterval,
+		Run: func(ctx context.Context, env *scheduler.Env) error {
+			scheduler.State[api.Services](env).Pack.Renew(ctx) // the keeper shows its own failures
+			return nil
+		},
+	}
+}

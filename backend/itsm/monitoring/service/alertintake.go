@@ -1,0 +1,108 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"sync"
+
+	"github.com/google/uuid"
+
+	"holdfast/app/scheduler"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/limit"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/monitoring/alert"
+)
+
+// intake takes one call at a time: each has to find the alerts of the one before.
+type intake struct {
+	mu        sync.Mutex
+	matcher   alert.Matcher
+	revisions map[string]query.Edition // of the lists that the matcher is made of, by kind
+}
+
+// AuthorizeAlertSource returns the committed record of an alert source. It fails with fault.Forbidden if there is no such source, or if
+// the token is wrong or has expired.
+func AuthorizeAlertSource(env *scheduler.Env, source, token string) (*record.State, error) {
+	const op = "program.AlertsOf"
+	id, _ := uuid.Parse(source) // anything else is no source
+	state, err := env.Store.Committed(id)
+	if err != nil {
+		return nil, err
+	}
+	if !alert.Admits(alert.KindSource, state, token, env.Now()) {
+		return nil, fault.New(fault.Forbidden, op, "This is not the token of this source, or it has run out. Make a new one on the source's page.")
+	}
+	return state, nil
+}
+
+// RecordSignals turns the signals of an alert source or a check into edits of alerts, and returns once those are on disk.
+func RecordSignals(ctx context.Context, env *scheduler.Env, origin *record.State, site string, signals []alert.Signal) error {
+	in := scheduler.State[intake](env)
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	if slices.ContainsFunc(signals, func(one alert.Signal) bool { return one.Occurrence == "" }) { // the others find their alert by its id
+		env.CatchUp(ctx)
+	}
+	matcher, err := in.currentMatcher(env)
+	if err := cmp.Or(ctx.Err(), err); err != nil {
+		return err
+	}
+	for i := range signals {
+		signals[i].Meaning = matcher.Meaning(&signals[i], origin)
+	}
+	drafts, err := env.Desk.Heard(origin.ID, site, signals, env.Now())
+	for batch := range slices.Chunk(drafts, limit.BatchEdits) {
+		if err == nil {
+			_, err = env.Paced.Append(ctx, batch...)
+		}
+	}
+	return err
+}
+
+// currentMatcher gives the rules as they are agreed, and the names as they are listed.
+func (in *intake) currentMatcher(env *scheduler.Env) (*alert.Matcher, error) {
+	m, shelf := &in.matcher, env.Desk.AgreedShelf()
+	if in.stale(env.Tables.For(alert.KindRule)) {
+		m.Rules = nil
+		for _, rule := range shelf.All(alert.KindRule, nil) {
+			m.Rules = append(m.Rules, alert.RuleOf(rule))
+		}
+	}
+	if table := env.Tables.For(asset.Asset); in.stale(table) {
+		m.Assets = namesIn(table)
+	}
+	if table := env.Tables.For(catalog.Service); in.stale(table) {
+		m.Services = namesIn(table)
+	}
+	if shelf.Err() != nil {
+		clear(in.revisions)
+	}
+	return m, shelf.Err()
+}
+
+// stale reports whether a list has changed since this was last asked.
+func (in *intake) stale(table *query.Table) bool {
+	if in.revisions == nil {
+		in.revisions = map[string]query.Edition{}
+	}
+	kind, now := table.Kinds()[0], table.Edition()
+	before := in.revisions[kind]
+	in.revisions[kind] = now
+	return before != now
+}
+
+func namesIn(table *query.Table) alert.Names {
+	names := alert.Names{}
+	for _, id := range table.Having(map[string][]string{query.FacetPhase: {string(workflow.Open), string(workflow.Paused)}}) {
+		if row, listed := table.Row(id); listed {
+			names.Add(row.Title, id)
+		}
+	}
+	return names
+}

@@ -1,0 +1,132 @@
+package service
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/google/uuid"
+
+	"holdfast/app/scheduler"
+	"holdfast/backend/core/clock"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/monitoring/alert"
+	"holdfast/backend/itsm/monitoring/check"
+	"holdfast/backend/itsm/monitoring/probe"
+	"holdfast/backend/itsm/reporting"
+)
+
+const (
+	checkTick   = 5 * time.Second
+	looksAtOnce = 64
+)
+
+// lookout runs the checks of this node's site.
+type lookout struct {
+	mu      sync.Mutex
+	watches map[record.ID]*check.Watch
+}
+
+// runChecks makes the looks that are due. Only what is agreed sends a node anywhere: a tentative check may be anybody's.
+func runChecks(ctx context.Context, env *scheduler.Env) error {
+	runner := scheduler.State[lookout](env)
+	runner.mu.Lock()
+	defer runner.mu.Unlock()
+	shelf, site, now := env.Desk.AgreedShelf(), env.Site(), env.Now()
+	checks, before := shelf.All(check.Kind, nil), runner.watches
+	runner.watches = map[record.ID]*check.Watch{}
+	if len(checks)+len(before) == 0 || !looksFor(env, site, shelf) {
+		return shelf.Err()
+	}
+	var looking sync.WaitGroup
+	turns, errs := make(chan struct{}, looksAtOnce), make([]error, len(checks))
+	for i, state := range checks {
+		if !shelf.IsFor(state, check.FieldSite, site) {
+			continue
+		}
+		watch := before[state.ID]
+		if watch == nil || watch.Check != check.Of(state) {
+			watch = &check.Watch{Check: check.Of(state), Site: site, History: check.HistoryOf(shelf.One(historyOf(env, state.ID, site)))}
+		}
+		delete(before, state.ID)
+		if runner.watches[state.ID] = watch; watch.Due(now) {
+			turns <- struct{}{}
+			looking.Go(func() {
+				defer func() { <-turns }()
+				errs[i] = lookAt(ctx, env, state, watch, now)
+			})
+		}
+	}
+	looking.Wait()
+	for id, watch := range before { // archived, or for another site by now
+		if state := shelf.One(id); state != nil {
+			errs = append(errs, RecordSignals(ctx, env, state, site, watch.Ended()))
+		}
+	}
+	return errors.Join(append(errs, shelf.Err())...)
+}
+
+// looksFor reports whether this node is the first of those at a site that reach each other. One is enough.
+func looksFor(env *scheduler.Env, site string, shelf *desk.Shelf) bool {
+	own := env.Device
+	for _, peer := range env.ConnectedNodes() {
+		if bytes.Compare(peer[:], own[:]) > 0 {
+			continue
+		}
+		if cmp.Or(identity.SitesOf(shelf.One(identity.DeviceRecord(peer)))...) == site {
+			return false
+		}
+	}
+	return true
+}
+
+// historyOf gives the id of what this node keeps of a check.
+func historyOf(env *scheduler.Env, id record.ID, site string) record.ID {
+	return uuid.NewSHA1(id, []byte(site+env.Device.String()))
+}
+
+func lookAt(ctx context.Context, env *scheduler.Env, state *record.State, watch *check.Watch, now time.Time) error {
+	result := probe.Prober{}.Look(ctx, watch.Check)
+	if ctx.Err() != nil { // the node stops; nothing has failed
+		return nil
+	}
+	result.At = now
+	signals, tell := watch.Take(result)
+	if !tell {
+		return nil
+	}
+	if err := RecordSignals(ctx, env, state, watch.Site, signals); err != nil {
+		return err
+	}
+	id := historyOf(env, state.ID, watch.Site)
+	system := desk.Actor{Site: watch.Site}
+	kept, err := env.Desk.Create(ctx, system, desk.Creation{
+		ID: id, Kind: check.KindHistory, Fields: map[string]record.Value{check.FieldCheck: record.Ref(state.ID), check.FieldLooks: watch.Value()},
+	})
+	if err == nil && !kept.Shown(check.FieldLooks).Equal(watch.Value()) {
+		_, err = env.Desk.Change(ctx, system, desk.Intent{Record: id, Mutations: []record.Mutation{kept.Setting(check.FieldLooks, watch.Value())}})
+	}
+	if err != nil {
+		return err
+	}
+	watch.Told()
+	took := slices.DeleteFunc(slices.Sorted(slices.Values(watch.Hours[:])), func(milliseconds int) bool { return milliseconds <= 0 })
+	if len(took) == 0 || len(state.Shown(alert.FieldService)) == 0 {
+		return nil
+	}
+	// One measurement a day outlives the history: the median of its hours.
+	_, err = env.Desk.Create(ctx, system, desk.Creation{
+		ID: uuid.NewSHA1(id, []byte(now.UTC().Format(time.DateOnly))), Kind: reporting.KindMeasurement, Action: desk.ActionKeep, Fields: map[string]record.Value{
+			trait.FieldTitle: state.Shown(trait.FieldTitle), alert.FieldService: state.Shown(alert.FieldService),
+			reporting.FieldMeasuredAt: record.Instant(clock.At(now)), reporting.FieldMilliseconds: record.Integer(int64(took[len(took)/2])),
+		},
+	})
+	return err
+}

@@ -1,0 +1,86 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"sync"
+	"time"
+
+	"holdfast/app/scheduler"
+	"holdfast/backend/core/limit"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/impact"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/monitoring/alert"
+)
+
+// gatherTime lets the alerts of one moment arrive together, so that the gravest names their incident.
+const gatherTime = 300 * time.Millisecond
+
+// correlator turns alerts into incidents, one batch of proposals at a time.
+type correlator struct {
+	mu       sync.Mutex
+	proposed []record.EditID // by the last run
+	sweepDue bool            // a sweep was asked for and has not run yet
+}
+
+// run correlates alerts, unless proposals of the last run are still undecided. A sweep also handles what only time brings about.
+func (c *correlator) run(ctx context.Context, env *scheduler.Env, sweep bool) (err error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.sweepDue = c.sweepDue || sweep
+	for _, id := range c.proposed {
+		if _, undecided := env.Store.PendingEdit(id); undecided {
+			return nil
+		}
+	}
+	c.proposed, err = correlate(ctx, env, c.sweepDue)
+	c.sweepDue = false
+	return err
+}
+
+func correlate(ctx context.Context, env *scheduler.Env, sweep bool) (proposed []record.EditID, err error) {
+	before := env.Store.Revision()
+	drafts, err := owedToAlerts(ctx, env, sweep)
+	if len(drafts) > 0 && env.Store.Revision() != before { // it may have seen half of a call
+		drafts, err = owedToAlerts(ctx, env, sweep)
+	}
+	if err != nil {
+		return nil, err
+	}
+	for batch := range slices.Chunk(drafts, limit.BatchEdits) {
+		ids, err := env.Paced.Append(ctx, batch...)
+		if proposed = append(proposed, ids...); err != nil {
+			return proposed, err
+		}
+	}
+	return proposed, nil
+}
+
+func owedToAlerts(ctx context.Context, env *scheduler.Env, sweep bool) ([]record.Draft, error) {
+	env.CatchUp(ctx)
+	if env.Tables.For(alert.Kind).Len() == 0 || ctx.Err() != nil {
+		return nil, nil
+	}
+	now, shelf := env.Now(), env.Desk.AgreedShelf()
+	silences := sync.OnceValue(func() map[record.ID]record.ID { return silencedRecords(env, shelf, now) })
+	drafts, err := env.Desk.Correlate(desk.Correlation{Now: now, Sweep: sweep, Silence: func(id record.ID) record.ID { return silences()[id] }})
+	return drafts, cmp.Or(err, shelf.Err())
+}
+
+// silencedRecords gives the approved change whose time it is, for what it touches and for all that breaks with that.
+func silencedRecords(env *scheduler.Env, shelf *desk.Shelf, now time.Time) map[record.ID]record.ID {
+	silenced := map[record.ID]record.ID{}
+	for _, one := range shelf.All(change.Change, map[string][]string{trait.FieldStatus: {change.Scheduled, change.Implement}}) {
+		if now.Before(one.Time(trait.FieldStart)) || !now.Before(one.Time(trait.FieldEnd)) || one.Shown(change.FieldOnHold).AsFlag() {
+			continue
+		}
+		for _, id := range impact.Reach(one.Refs(change.FieldAssets, change.FieldServices), impact.Breaks, env.Tables.Relations) {
+			silenced[id] = one.ID
+		}
+	}
+	return silenced
+}

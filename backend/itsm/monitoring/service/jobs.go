@@ -1,0 +1,27 @@
+package service
+
+import (
+	"context"
+	"time"
+
+	"holdfast/app/scheduler"
+)
+
+// Jobs returns the leader's job that turns alerts into incidents, and the nodes' job that runs checks.
+func Jobs() []scheduler.Job {
+	correlation := func(sweep bool) func(context.Context, *scheduler.Env) error {
+		return func(ctx context.Context, env *scheduler.Env) error {
+			return scheduler.State[correlator](env).run(ctx, env, sweep)
+		}
+	}
+	return []scheduler.Job{
+		{
+			Name: "alert-correlation", Interval: time.Minute, Run: correlation(true), OnChange: correlation(false), Debounce: gatherTime,
+			Failure: "alerts could not be made into incidents; it is tried again",
+		},
+		{
+			Name: "checks", On: scheduler.OnNodes, Interval: checkTick, Run: runChecks,
+			Failure: "what a check found could not be written down; it looks again",
+		},
+	}
+}

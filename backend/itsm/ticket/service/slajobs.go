@@ -1,0 +1,105 @@
+package service
+
+import (
+	"context"
+
+	"holdfast/app/scheduler"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/ticket"
+)
+
+// Jobs returns the leader's jobs that record SLA breaches and reminders.
+func Jobs() []scheduler.Job {
+	return []scheduler.Job{
+		{Name: "sla-breaches", Run: proposeBreaches},
+		{Name: "sla-reminders", Run: proposeReminders},
+	}
+}
+
+type slaChecks = map[record.ID]scheduler.Check
+
+// proposeBreaches records every SLA target that was breached since the last run. The lists know which tickets are overdue, so no other
+// ticket is read, and none is read twice for the same breach.
+func proposeBreaches(ctx context.Context, env *scheduler.Env) error {
+	return env.Overdue.Scan(env.Rulebook(), func(previous slaChecks) (slaChecks, error) {
+		now, tickets := env.Now(), env.Tables.For(ticket.Incident)
+		checks, proposals := make(slaChecks, len(previous)), env.Proposals()
+		for _, id := range tickets.Having(map[string][]string{query.FacetPhase: {string(workflow.Open)}}) {
+			row, listed := tickets.Row(id)
+			if !listed || row.Due == 0 || row.Due.Time().After(now) {
+				continue
+			}
+			if check, known := previous[id]; known && check.IsCurrent(&row, now) {
+				checks[id] = check
+				continue
+			}
+			state, err := env.Store.Committed(id)
+			if err != nil {
+				return nil, err
+			}
+			if state == nil {
+				continue
+			}
+			drafts, next := env.Desk.Breaches(env.Store, state, now)
+			// A proposal may be refused, and the lists may be ahead of the committed state. Then the ticket is checked again.
+			if len(drafts) == 0 && state.Changed.At == row.Edited {
+				checks[id] = scheduler.NewCheck(row.Edited, row.Due, next)
+			}
+			if err := proposals.Add(ctx, drafts...); err != nil {
+				return nil, err
+			}
+		}
+		return checks, proposals.Send(ctx)
+	})
+}
+
+// reminderChecks remembers when the SLA clocks of open tickets reach their next reminder step.
+type reminderChecks struct{ scheduler.CheckCache }
+
+// maxReminderReads limits the tickets that one run reads. After a start or a new configuration, the rest follow in later runs.
+const maxReminderReads = 5000
+
+// proposeReminders records the reminder steps that SLA clocks have reached since the last run. It costs nothing if no SLA has steps.
+func proposeReminders(ctx context.Context, env *scheduler.Env) error {
+	rules := env.Rulebook()
+	if !rules.Reminds {
+		return nil
+	}
+	return scheduler.State[reminderChecks](env).Scan(rules, func(previous slaChecks) (slaChecks, error) {
+		now, tickets := env.Now(), env.Tables.For(ticket.Incident)
+		checks, proposals, read := make(slaChecks, len(previous)), env.Proposals(), 0
+		for _, id := range tickets.Having(map[string][]string{query.FacetPhase: {string(workflow.Open)}}) {
+			row, listed := tickets.Row(id)
+			if !listed || row.Due == 0 {
+				continue
+			}
+			if check, known := previous[id]; known && check.IsCurrent(&row, now) {
+				checks[id] = check
+				continue
+			}
+			if read++; read > maxReminderReads {
+				continue
+			}
+			state, err := env.Store.Committed(id)
+			if err != nil {
+				return nil, err
+			}
+			if state == nil {
+				continue
+			}
+			draft, next := env.Desk.Reminders(env.Store, state, now)
+			if draft == nil {
+				if state.Changed.When() == row.Changed {
+					checks[id] = scheduler.NewCheck(row.Changed, row.Due, next)
+				}
+				continue
+			}
+			if err := proposals.Add(ctx, *draft); err != nil {
+				return nil, err
+			}
+		}
+		return checks, proposals.Send(ctx)
+	})
+}

@@ -1,0 +1,44 @@
+package service
+
+import (
+	"holdfast/backend/core/limit"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/ticket"
+)
+
+const (
+	// newestFirst and openFirst are how many tickets a new device of the site shows before the rest has come: those that changed last, then open ones.
+	newestFirst, openFirst = 50, 600
+	// maxSyncFirstPages bounds how much of the lists is looked through for them, where they hold other sites' tickets too.
+	maxSyncFirstPages = 20
+)
+
+// ticketsToSyncFirst returns the tickets of a space that people of a new device want to see first.
+func ticketsToSyncFirst(tables *query.Tables, space record.Space) []record.ID {
+	open := map[string][]string{query.FacetPhase: {string(workflow.Open)}}
+	return append(recentlyChanged(tables, space, nil, newestFirst), recentlyChanged(tables, space, open, openFirst)...)
+}
+
+func recentlyChanged(tables *query.Tables, space record.Space, filters map[string][]string, most int) []record.ID {
+	tickets := tables.For(ticket.Incident)
+	var ids []record.ID
+	for page := range maxSyncFirstPages {
+		found, err := tickets.List(query.Request{
+			Filters: filters, Order: query.OrderChanged, Descending: true, Offset: page * limit.PageRowsMax, Limit: limit.PageRowsMax,
+		})
+		if err != nil || len(found.Rows) == 0 {
+			return ids // without them people wait for all
+		}
+		for i := range found.Rows {
+			if found.Rows[i].Space == space && len(ids) < most {
+				ids = append(ids, found.Rows[i].ID)
+			}
+		}
+		if len(ids) == most {
+			break
+		}
+	}
+	return ids
+}
