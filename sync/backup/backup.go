@@ -1,5 +1,6 @@
-// Package backup writes everything that a replica holds into one encrypted file, proves the file by restoring it, and restores it. It is one instant of the
-// store: committed state, log, tentative edits and attached files, with the cluster's recoveries.
+// Package backup writes everything that a replica holds into one encrypted file, verifies the file by a trial restore, and restores it.
+// A backup is a point-in-time copy of the store: committed state, log, tentative edits and attached files, with the cluster's recovery
+// statements.
 package backup
 
 import (
@@ -25,7 +26,7 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// Head says what a backup is of.
+// Header describes what a backup contains.
 type Head struct {
 	Format      uint64            `cbor:"1,keyasint"`
 	Cluster     string            `cbor:"2,keyasint"`
@@ -41,9 +42,9 @@ type Head struct {
 
 const format = 1
 
-// A backup's plain content is a run of pieces: one byte of kind, the length of the body in four bytes (big-endian), the body.
+// A backup's plaintext is a sequence of pieces, each a kind (1 byte), the body's length (4 bytes, big-endian) and the body.
 const (
-	pieceHead     = 'H' // Head, the first
+	pieceHead     = 'H' // Header; always first
 	pieceSnapshot = 'S' // part of the store's snapshot stream
 	pieceBlob     = 'B' // a file begins; the body is its hash
 	pieceContent  = 'C' // part of that file
@@ -52,7 +53,7 @@ const (
 	chunkBytes    = 256 << 10
 )
 
-// Making is what a backup is made of.
+// Request describes the backup to create.
 type Making struct {
 	Store     *store.Store
 	Head      Head              // Format, Frontiers and Pending are filled in
@@ -61,8 +62,8 @@ type Making struct {
 	Scratch   string            // a folder for the trial restore; it is removed again
 }
 
-// Made says what a backup holds.
-type Made struct {
+// Result describes a created backup.
+type Result struct {
 	Head  Head
 	Bytes int64
 	Blobs int
@@ -70,40 +71,41 @@ type Made struct {
 	Damaged int
 }
 
-// Make writes a backup and restores it once, into Scratch, to prove it: the file stands under its name only when every space had the digest that it has here.
-// Faults: fault.Conflict (the file exists), fault.DiskFull, fault.ReadOnly, fault.Corrupt (it could not be restored; the store is damaged, or the disk).
-func Make(ctx context.Context, m Making) (Made, error) {
+// Create writes a backup and verifies it by restoring it into Scratch. The file gets its final name only if every space has the same
+// digest as here. Errors: fault.Conflict (the file exists), fault.DiskFull, fault.ReadOnly, fault.Corrupt (the trial restore failed, so
+// the store or the disk is damaged).
+func Make(ctx context.Context, m Making) (Result, error) {
 	const op = "backup.Make"
 	if info, err := os.Stat(m.File); err == nil && info.IsDir() {
-		return Made{}, fault.New(fault.Invalid, op, m.File+" is a folder. Name a new file in it, such as "+filepath.Join(m.File, "holdfast-monday.age")+".")
+		return Result{}, fault.New(fault.Invalid, op, m.File+" is a folder. Name a new file in it, such as "+filepath.Join(m.File, "holdfast-monday.age")+".")
 	}
 	if _, err := os.Stat(filepath.Dir(m.File)); errors.Is(err, fs.ErrNotExist) {
-		return Made{}, fault.New(fault.NotFound, op, "There is no folder "+filepath.Dir(m.File)+". Is its disk there? Nothing was written.")
+		return Result{}, fault.New(fault.NotFound, op, "There is no folder "+filepath.Dir(m.File)+". Is its disk there? Nothing was written.")
 	}
 	if _, err := os.Stat(m.File); !errors.Is(err, fs.ErrNotExist) {
-		return Made{}, fault.New(fault.Conflict, op, "The file "+m.File+" exists already. Name a new one; backups are never overwritten.")
+		return Result{}, fault.New(fault.Conflict, op, "The file "+m.File+" exists already. Name a new one; backups are never overwritten.")
 	}
-	trial, err := age.GenerateX25519Identity() // proves the file, and is forgotten with this call
+	trial, err := age.GenerateX25519Identity() // used only for the trial restore and never stored
 	if err != nil {
-		return Made{}, err
+		return Result{}, err
 	}
 	part := m.File + ".part"
-	made, err := m.write(ctx, part, trial.Recipient())
+	result, err := m.writeFile(ctx, part, trial.Recipient())
 	if err == nil {
-		err = prove(ctx, part, trial, m.Scratch, &made)
+		err = trialRestore(ctx, part, trial, m.Scratch, &result)
 	}
 	if err == nil {
 		err = diskfile.Rename(part, m.File)
 	}
 	if err == nil {
-		return made, diskfile.SyncFolder(filepath.Dir(m.File))
+		return result, diskfile.SyncFolder(filepath.Dir(m.File))
 	}
-	// The remains are of no use to anybody; what went wrong first matters more.
+	// The partial file is useless, and the original error matters more.
 	_ = os.Remove(part)
-	return Made{}, fileFault(err, op, m.File)
+	return Result{}, fileError(err, op, m.File)
 }
 
-func fileFault(err error, op, file string) error {
+func fileError(err error, op, file string) error {
 	var known *fault.Fault
 	if err == nil || errors.As(err, &known) {
 		return err
@@ -116,96 +118,98 @@ func fileFault(err error, op, file string) error {
 	)
 }
 
-func (m *Making) write(ctx context.Context, part string, trial age.Recipient) (made Made, err error) {
+// writeFile writes the backup to the path part, encrypted to both the recovery key and the trial key.
+func (m *Making) writeFile(ctx context.Context, part string, trial age.Recipient) (result Result, err error) {
 	public, err := ssh.NewPublicKey(m.Recipient)
 	if err != nil {
-		return made, err
+		return result, err
 	}
 	recipient, err := agessh.NewEd25519Recipient(public)
 	if err != nil {
-		return made, err
+		return result, err
 	}
 	file, err := os.OpenFile(part, os.O_CREATE|os.O_TRUNC|os.O_WRONLY, 0o600)
 	if err != nil {
-		return made, err
+		return result, err
 	}
 	defer func() { err = errors.Join(err, file.Close()) }()
 	buffered := bufio.NewWriterSize(file, chunkBytes)
 	sealed, err := age.Encrypt(buffered, recipient, trial)
 	if err != nil {
-		return made, err
+		return result, err
 	}
-	if err := m.content(ctx, &pieces{w: sealed}, &made); err != nil {
-		return made, err
+	if err := m.writeContent(ctx, &pieceWriter{w: sealed}, &result); err != nil {
+		return result, err
 	}
 	if err := errors.Join(sealed.Close(), buffered.Flush(), file.Sync()); err != nil {
-		return made, err
+		return result, err
 	}
 	info, err := file.Stat()
 	if err == nil {
-		made.Bytes = info.Size()
+		result.Bytes = info.Size()
 	}
-	return made, err
+	return result, err
 }
 
-func (m *Making) content(ctx context.Context, out *pieces, made *Made) error {
+// writeContent writes the header, the store's snapshot, the attached files and the end marker.
+func (m *Making) writeContent(ctx context.Context, out *pieceWriter, result *Result) error {
 	snapshot, err := m.Store.WholeSnapshot(ctx)
 	if err != nil {
 		return err
 	}
 	defer snapshot.Close()
-	made.Head = m.Head
-	made.Head.Format = format
-	if made.Head.Frontiers, err = snapshot.Frontiers(); err != nil {
+	result.Head = m.Head
+	result.Head.Format = format
+	if result.Head.Frontiers, err = snapshot.Frontiers(); err != nil {
 		return err
 	}
-	raw, err := record.Encode(made.Head)
+	raw, err := record.Encode(result.Head)
 	if err != nil {
 		return err
 	}
-	if err := out.piece(pieceHead, raw); err != nil {
+	if err := out.writePiece(pieceHead, raw); err != nil {
 		return err
 	}
-	if _, err := snapshot.WriteTo(&stream{out, pieceSnapshot}); err != nil {
+	if _, err := snapshot.WriteTo(&pieceStreamWriter{out, pieceSnapshot}); err != nil {
 		return err
 	}
 	err = m.Store.Blobs().Each(ctx, func(hash record.Hash) error {
-		err := m.blob(hash, out)
+		err := m.writeBlob(hash, out)
 		if fault.Is(err, fault.NotFound) {
 			return nil // it is damaged, which must not prevent the backup of everything else
 		}
-		made.Blobs++
+		result.Blobs++
 		return err
 	})
 	if err == nil {
-		made.Damaged, err = m.Store.Blobs().Damaged()
+		result.Damaged, err = m.Store.Blobs().Damaged()
 	}
 	if err != nil {
 		return err
 	}
-	return out.piece(pieceEnd, nil)
+	return out.writePiece(pieceEnd, nil)
 }
 
-func (m *Making) blob(hash record.Hash, out *pieces) error {
+func (m *Making) writeBlob(hash record.Hash, out *pieceWriter) error {
 	file, err := m.Store.Blobs().Open(hash)
 	if err != nil {
 		return err
 	}
 	defer file.Close()
-	if err := out.piece(pieceBlob, hash[:]); err != nil {
+	if err := out.writePiece(pieceBlob, hash[:]); err != nil {
 		return err
 	}
-	_, err = io.CopyBuffer(&stream{out, pieceContent}, onlyReader{file}, make([]byte, chunkBytes))
+	_, err = io.CopyBuffer(&pieceStreamWriter{out, pieceContent}, onlyReader{file}, make([]byte, chunkBytes))
 	return err
 }
 
-// onlyReader hides what else a file can do, so that copying goes chunk by chunk.
+// onlyReader hides a file's other methods, so that copying goes chunk by chunk.
 type onlyReader struct{ io.Reader }
 
-// pieces writes pieces.
-type pieces struct{ w io.Writer }
+// pieceWriter writes pieces.
+type pieceWriter struct{ w io.Writer }
 
-func (p *pieces) piece(kind byte, body []byte) error {
+func (p *pieceWriter) writePiece(kind byte, body []byte) error {
 	head := binary.BigEndian.AppendUint32([]byte{kind}, uint32(len(body)))
 	if _, err := p.w.Write(head); err != nil {
 		return err
@@ -214,23 +218,23 @@ func (p *pieces) piece(kind byte, body []byte) error {
 	return err
 }
 
-// stream writes everything as pieces of one kind.
-type stream struct {
-	to   *pieces
+// pieceStreamWriter writes a byte stream as pieces of one kind.
+type pieceStreamWriter struct {
+	to   *pieceWriter
 	kind byte
 }
 
-func (s *stream) Write(part []byte) (int, error) {
+func (s *pieceStreamWriter) Write(part []byte) (int, error) {
 	for chunk := range slices.Chunk(part, chunkBytes) {
-		if err := s.to.piece(s.kind, chunk); err != nil {
+		if err := s.to.writePiece(s.kind, chunk); err != nil {
 			return 0, err
 		}
 	}
 	return len(part), nil
 }
 
-// damaged is the fault of a file that is no whole backup.
-func damaged(err error) error {
+// damagedError returns the error for a file that is not a complete backup.
+func damagedError(err error) error {
 	return &fault.Fault{
 		Code:     fault.Corrupt,
 		Op:       "backup.Restore",
@@ -239,6 +243,6 @@ func damaged(err error) error {
 	}
 }
 
-func wrongFrontier(got, want record.Frontier) error {
-	return damaged(fmt.Errorf("%s stands at %d %s, want %d %s", want.Space, got.Commit, got.Digest, want.Commit, want.Digest))
+func frontierMismatchError(got, want record.Frontier) error {
+	return damagedError(fmt.Errorf("%s stands at %d %s, want %d %s", want.Space, got.Commit, got.Digest, want.Commit, want.Digest))
 }

@@ -22,8 +22,8 @@ import (
 // WrongKey is the code of a backup that the key does not open.
 const WrongKey fault.Code = "backup_key_wrong"
 
-// Restore reads a backup into a store that holds nothing yet, and checks that every space has the digest that it had. Faults: WrongKey, fault.Corrupt,
-// fault.NewerFormat, those of the store.
+// Restore reads a backup into an empty store and checks that every space has its original digest. Errors: WrongKey, fault.Corrupt,
+// fault.NewerFormat, and those of the store.
 func Restore(ctx context.Context, file string, key age.Identity, into *store.Store) (Head, error) {
 	const op = "backup.Restore"
 	source, err := os.Open(file)
@@ -31,7 +31,7 @@ func Restore(ctx context.Context, file string, key age.Identity, into *store.Sto
 		return Head{}, fault.Wrap(err, fault.NotFound, op, "There is no backup "+file+". Correct the name, or is its disk not there? Nothing was changed.")
 	}
 	if err != nil {
-		return Head{}, fileFault(err, op, file)
+		return Head{}, fileError(err, op, file)
 	}
 	defer source.Close()
 	plain, err := age.Decrypt(bufio.NewReaderSize(source, chunkBytes), key)
@@ -45,14 +45,14 @@ func Restore(ctx context.Context, file string, key age.Identity, into *store.Sto
 		)
 	}
 	if err != nil {
-		return Head{}, damaged(err)
+		return Head{}, damagedError(err)
 	}
-	r := &restoring{in: bufio.NewReaderSize(plain, chunkBytes), into: into}
+	r := &restorer{in: bufio.NewReaderSize(plain, chunkBytes), into: into}
 	return r.run(ctx)
 }
 
-// restoring is one call of Restore.
-type restoring struct {
+// restorer holds the state of one call of Restore.
+type restorer struct {
 	in   *bufio.Reader
 	into *store.Store
 	kind byte
@@ -60,28 +60,28 @@ type restoring struct {
 }
 
 // next reads the next piece.
-func (r *restoring) next() error {
+func (r *restorer) next() error {
 	var head [5]byte
 	if _, err := io.ReadFull(r.in, head[:]); err != nil {
-		return damaged(err)
+		return damagedError(err)
 	}
 	length := binary.BigEndian.Uint32(head[1:])
 	if length > pieceBytesMax {
-		return damaged(errors.New("a piece is too long"))
+		return damagedError(errors.New("a piece is too long"))
 	}
 	r.kind, r.body = head[0], make([]byte, length)
 	if _, err := io.ReadFull(r.in, r.body); err != nil {
-		return damaged(err)
+		return damagedError(err)
 	}
 	return nil
 }
 
-func (r *restoring) run(ctx context.Context) (head Head, err error) {
+func (r *restorer) run(ctx context.Context) (head Head, err error) {
 	if err := r.next(); err != nil {
 		return head, err
 	}
 	if r.kind != pieceHead || record.Decode(r.body, &head) != nil {
-		return head, damaged(errors.New("it does not begin as a backup does"))
+		return head, damagedError(errors.New("it does not begin as a backup does"))
 	}
 	if head.Format > format {
 		return head, fault.New(fault.NewerFormat, "backup.Restore", "The backup was made by a newer Holdfast. Install the newer version; nothing was changed.")
@@ -89,83 +89,83 @@ func (r *restoring) run(ctx context.Context) (head Head, err error) {
 	if err := r.next(); err != nil {
 		return head, err
 	}
-	if err := r.into.Restore(ctx, &part{r, pieceSnapshot}); err != nil {
+	if err := r.into.Restore(ctx, &pieceStreamReader{r, pieceSnapshot}); err != nil {
 		return head, err
 	}
-	for r.kind == pieceSnapshot { // what the snapshot's own end left over
+	for r.kind == pieceSnapshot { // skip the pieces after the snapshot's own end marker
 		if err := r.next(); err != nil {
 			return head, err
 		}
 	}
 	for r.kind != pieceEnd {
-		if err := r.blob(ctx); err != nil {
+		if err := r.restoreBlob(ctx); err != nil {
 			return head, err
 		}
 	}
 	if _, err := r.in.ReadByte(); !errors.Is(err, io.EOF) {
-		return head, damaged(errors.New("something follows its end"))
+		return head, damagedError(errors.New("something follows its end"))
 	}
-	return head, compare(&head, r.into)
+	return head, verifyFrontiers(&head, r.into)
 }
 
-func (r *restoring) blob(ctx context.Context) error {
+func (r *restorer) restoreBlob(ctx context.Context) error {
 	if r.kind != pieceBlob || len(r.body) != len(record.Hash{}) {
-		return damaged(errors.New("a piece is in the wrong place"))
+		return damagedError(errors.New("a piece is in the wrong place"))
 	}
 	want := record.Hash(r.body)
 	if err := r.next(); err != nil {
 		return err
 	}
-	got, _, err := r.into.Blobs().Put(ctx, &part{r, pieceContent})
+	got, _, err := r.into.Blobs().Put(ctx, &pieceStreamReader{r, pieceContent})
 	if fault.Is(err, fault.Forbidden) {
-		return nil // it was removed for good, and the disk had not followed when the backup was made
+		return nil // it had been erased, but was still on disk when the backup was made
 	}
 	if err == nil && got != want {
-		err = damaged(errors.New("an attached file is another one"))
+		err = damagedError(errors.New("an attached file is another one"))
 	}
 	return err
 }
 
-// part reads the pieces of one kind from the current one on, and leaves the restoring at the first of another kind.
-type part struct {
-	of   *restoring
-	kind byte
+// pieceStreamReader reads consecutive pieces of one kind as a byte stream, and leaves the restorer at the first piece of another kind.
+type pieceStreamReader struct {
+	restorer *restorer
+	kind     byte
 }
 
-func (p *part) Read(into []byte) (int, error) {
-	for len(p.of.body) == 0 || p.of.kind != p.kind {
-		if p.of.kind != p.kind {
+func (p *pieceStreamReader) Read(into []byte) (int, error) {
+	for len(p.restorer.body) == 0 || p.restorer.kind != p.kind {
+		if p.restorer.kind != p.kind {
 			return 0, io.EOF
 		}
-		if err := p.of.next(); err != nil {
+		if err := p.restorer.next(); err != nil {
 			return 0, err
 		}
 	}
-	n := copy(into, p.of.body)
-	p.of.body = p.of.body[n:]
+	n := copy(into, p.restorer.body)
+	p.restorer.body = p.restorer.body[n:]
 	return n, nil
 }
 
-// compare holds a store against what its backup says.
-func compare(head *Head, s *store.Store) error {
+// verifyFrontiers checks that a store has exactly the frontiers in a backup's header.
+func verifyFrontiers(head *Head, s *store.Store) error {
 	have := map[record.Space]record.Frontier{}
 	for _, f := range s.Frontiers() {
 		have[f.Space] = f
 	}
 	for _, want := range head.Frontiers {
 		if have[want.Space] != want {
-			return wrongFrontier(have[want.Space], want)
+			return frontierMismatchError(have[want.Space], want)
 		}
 		delete(have, want.Space)
 	}
 	for _, f := range have {
-		return wrongFrontier(f, record.Frontier{Space: f.Space})
+		return frontierMismatchError(f, record.Frontier{Space: f.Space})
 	}
 	return nil
 }
 
-// prove restores a backup into a folder that is removed again, encrypted with a key that nobody keeps.
-func prove(ctx context.Context, file string, key age.Identity, scratch string, made *Made) (err error) {
+// trialRestore restores a backup into a temporary folder, encrypted with a throwaway key, and verifies it.
+func trialRestore(ctx context.Context, file string, key age.Identity, scratch string, result *Result) (err error) {
 	secret := make([]byte, 32)
 	if _, err := rand.Read(secret); err != nil {
 		return err
@@ -178,7 +178,7 @@ func prove(ctx context.Context, file string, key age.Identity, scratch string, m
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(scratch)) }()
-	trial, err := store.Open(ctx, store.Config{Dir: filepath.Join(scratch, "store"), Device: nobody{device}, Key: secret})
+	trial, err := store.Open(ctx, store.Config{Dir: filepath.Join(scratch, "store"), Device: trialSigner{device}, Key: secret})
 	if err != nil {
 		return err
 	}
@@ -187,13 +187,13 @@ func prove(ctx context.Context, file string, key age.Identity, scratch string, m
 	if err != nil {
 		return err
 	}
-	made.Head.Pending = uint64(trial.PendingCount())
-	return compare(&head, trial)
+	result.Head.Pending = uint64(trial.PendingCount())
+	return verifyFrontiers(&head, trial)
 }
 
-// nobody is the device of a trial restore: it writes nothing.
-type nobody struct{ key ed25519.PrivateKey }
+// trialSigner is the throwaway device of a trial restore. It writes no edits.
+type trialSigner struct{ key ed25519.PrivateKey }
 
-func (n nobody) ID() record.DeviceID          { return record.DeviceOf(n.PublicKey()) }
-func (n nobody) Sign(message []byte) []byte   { return ed25519.Sign(n.key, message) }
-func (n nobody) PublicKey() ed25519.PublicKey { return n.key.Public().(ed25519.PublicKey) }
+func (n trialSigner) ID() record.DeviceID          { return record.DeviceOf(n.PublicKey()) }
+func (n trialSigner) Sign(message []byte) []byte   { return ed25519.Sign(n.key, message) }
+func (n trialSigner) PublicKey() ed25519.PublicKey { return n.key.Public().(ed25519.PublicKey) }

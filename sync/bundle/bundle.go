@@ -1,5 +1,6 @@
-// Package bundle carries a session's output in files: signed by the device that wrote them, encrypted to the devices that may read them, cut into parts that
-// each stand for themselves. What the files hold are the session's own messages, made and taken in by its step function.
+// Package bundle writes and reads offline bundles, which carry a sync session in files, as on a USB drive. A bundle is signed by the
+// device that wrote it, encrypted to the devices that may read it, and split into self-contained parts. It holds ordinary session
+// messages, which the session's own step function produces and consumes.
 package bundle
 
 import (
@@ -20,17 +21,17 @@ import (
 
 // The codes of this package.
 const (
-	NotABundle fault.Code = "not_a_bundle"      // the file is something else
-	Truncated  fault.Code = "bundle_truncated"  // the part ends before its end
-	Altered    fault.Code = "bundle_altered"    // the part is not what was signed
-	NotForUs   fault.Code = "bundle_not_for_us" // nothing in it is encrypted for this device
-	NoReaders  fault.Code = "bundle_no_readers" // no other device is known that could read it
-	Broken     fault.Code = "bundle_broken"     // signed as it is, but what is inside breaks the rules
-	TooBehind  fault.Code = "bundle_too_new"    // it builds on agreed changes that this device lacks
+	NotABundle       fault.Code = "not_a_bundle"      // the file is something else
+	Truncated        fault.Code = "bundle_truncated"  // the part ends before its end
+	Altered          fault.Code = "bundle_altered"    // the part is not what was signed
+	NotForThisDevice fault.Code = "bundle_not_for_us" // nothing in it is encrypted for this device
+	NoReaders        fault.Code = "bundle_no_readers" // no other device is known that could read it
+	InvalidContent   fault.Code = "bundle_broken"     // correctly signed, but the content breaks the protocol
+	MissingCommits   fault.Code = "bundle_too_new"    // it builds on commits that this device lacks
 )
 
 const (
-	// PartBytesMin bounds how small a part may be asked for: every message of a session fits into one.
+	// PartBytesMin is the smallest part size that may be requested. Every session message fits into it.
 	PartBytesMin = 4 << 20
 	// PartsMax bounds the parts of one bundle.
 	PartsMax = 9999
@@ -44,17 +45,17 @@ type ID [16]byte
 // String gives the id in hexadecimal.
 func (i ID) String() string { return hex.EncodeToString(i[:]) }
 
-// Store is the replica with its named values; *store.Store is one.
+// Store is the replica with its named values. *store.Store implements it.
 type Store interface {
 	session.Replica
 	peerprogress.Values
 	Spaces() []record.Space
 }
 
-// Blobs are the attached files; *store.Blobs are some.
+// Blobs stores the attached files. *store.Blobs implements it.
 type Blobs interface {
 	session.Blobs
-	// NamedIn gives the files that agreed changes of a space name, whether they are here or not, ordered by their hashes.
+	// NamedIn returns the files that a space's commits refer to, stored here or not, sorted by hash.
 	NamedIn(space record.Space) ([]record.Hash, error)
 }
 
@@ -63,16 +64,16 @@ type Config struct {
 	Credentials *enrol.Credentials
 	Store       Store
 	Devices     session.Devices
-	// Readers gives the public keys of the devices that may read a space, as far as this device knows them; whom the cluster has shut out is not among them.
+	// Readers returns the public keys of the known, unrevoked devices that may read a space.
 	Readers func(space record.Space) []ed25519.PublicKey
 	// MayRead reports whether a device may read a space.
 	MayRead         func(device record.DeviceID, space record.Space) bool
 	CommitsFromRaft bool // as in session.Config
-	// Generation and Generations are as in session.Config; nil: the cluster was never recovered, as far as anybody here knows.
+	// Generation and Generations are as in session.Config. Nil means that no recovery is known.
 	Generation  uint64
 	Generations session.Generations
-	Snapshots   session.Snapshots // nil: whole spaces are neither given nor taken
-	Blobs       Blobs             // nil: files are neither given nor taken
+	Snapshots   session.Snapshots // nil disables snapshots in both directions
+	Blobs       Blobs             // nil disables files in both directions
 	Claims      *session.Claims   // as in session.Config
 	Wall        clock.Wall
 	Random      io.Reader
@@ -83,7 +84,8 @@ func (c *Config) cluster() string { return c.Credentials.Identity().Cluster.Stri
 
 func (c *Config) self() record.DeviceID { return c.Credentials.Identity().Device }
 
-// Part is what one file of a bundle says of itself without being opened: its signature fits, but by whom it really is only the inside proves.
+// Part is the unencrypted metadata of one file of a bundle. Its signature is valid, but only the certificate inside proves who the
+// signer is.
 type Part struct {
 	Bundle  ID
 	Number  int // from 1
@@ -104,15 +106,16 @@ type Content struct {
 type SpaceContent struct {
 	Space      record.Space
 	Generation uint64
-	Edits      int // changes that were not agreed when the bundle was made
-	Commits    int // agreed changes, one by one
+	Edits      int // edits that were tentative when the bundle was written
+	Commits    int // individual commits
 	From, To   uint64
-	// Snapshot says that the agreed state came as a whole, up to commit To.
+	// Snapshot is true if the committed state is included as a snapshot, up to commit To.
 	Snapshot bool
-	// Incomplete says that the writer no longer kept agreed changes that its readers may lack.
+	// Incomplete is true if the writer had trimmed commits that its readers may lack.
 	Incomplete bool
 }
 
+// space returns the counts of a space, adding them if they are missing.
 func (c *Content) space(name record.Space) *SpaceContent {
 	for i := range c.Spaces {
 		if c.Spaces[i].Space == name {
@@ -123,7 +126,7 @@ func (c *Content) space(name record.Space) *SpaceContent {
 	return &c.Spaces[len(c.Spaces)-1]
 }
 
-func (s *SpaceContent) commits(from, count uint64) {
+func (s *SpaceContent) addCommits(from, count uint64) {
 	if s.Commits == 0 && !s.Snapshot {
 		s.From = from
 	}
@@ -131,7 +134,7 @@ func (s *SpaceContent) commits(from, count uint64) {
 	s.To = max(s.To, from+count-1)
 }
 
-// contextReader ends with the context.
+// contextReader is a reader that fails once its context has ended.
 type contextReader struct {
 	ctx context.Context
 	r   io.Reader

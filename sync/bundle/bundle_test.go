@@ -27,7 +27,7 @@ func TestWorkCrossesTwiceWithoutHarm(t *testing.T) {
 		t.Fatalf("%+v", written)
 	}
 	first := b.read(files...)
-	if !first.Changed() || !first.Whole() || first.Author.Name != "Ana" || first.Author.Trust != bundle.Trusted {
+	if !first.Changed() || !first.IsComplete() || first.Author.Name != "Ana" || first.Author.Trust != bundle.Trusted {
 		t.Fatalf("%+v", first)
 	}
 	for _, space := range []record.Space{org, "site/LYO"} {
@@ -79,7 +79,7 @@ func TestAgreedChangesGoBackAboveWhatTheOtherHolds(t *testing.T) {
 	a.read(back...)
 	same(t, org, a, n)
 	_, all := n.export(bundle.Wish{For: a.id(), Commits: bundle.All})
-	_, none := n.export(bundle.Wish{For: a.id(), Commits: bundle.NoneOf})
+	_, none := n.export(bundle.Wish{For: a.id(), Commits: bundle.None})
 	if all.Spaces[0].Commits != 6 || none.Spaces[0].Commits != 0 {
 		t.Fatalf("%+v, %+v", all.Content, none.Content)
 	}
@@ -102,7 +102,7 @@ func TestWhatBuildsOnAbsentChangesIsLeftWithAReason(t *testing.T) {
 	n.write(org, "three")
 	files, _ := n.export(bundle.Wish{For: a.id()})
 	got := c.read(files...).Taken[0]
-	if got.LeftCommits != 1 || got.NewEdits != 1 || len(got.Why) != 1 || got.Why[0].Code != bundle.TooBehind {
+	if got.LeftCommits != 1 || got.NewEdits != 1 || len(got.Why) != 1 || got.Why[0].Code != bundle.MissingCommits {
 		t.Fatalf("%+v", got)
 	}
 	files, _ = n.export(bundle.Wish{Commits: bundle.All})
@@ -132,7 +132,7 @@ func TestASpaceReachesOnlyWhoMayReadIt(t *testing.T) {
 	}
 	late := w.add("Late", enrol.Desktop, "LYO")
 	id, _ := late.take(files...)
-	if _, err := bundle.Read(t.Context(), late.config(), late.inbox, id, nil); !fault.Is(err, bundle.NotForUs) {
+	if _, err := bundle.Read(t.Context(), late.config(), late.inbox, id, nil); !fault.Is(err, bundle.NotForThisDevice) {
 		t.Fatal(err)
 	}
 	raw, err := os.ReadFile(files[0])
@@ -163,7 +163,7 @@ func TestWhoeverIsShutOutBringsChangesOnly(t *testing.T) {
 	}
 	files, _ = n.export(bundle.Wish{})
 	id, _ := a.take(files...)
-	if _, err := bundle.Read(t.Context(), a.config(), a.inbox, id, nil); !fault.Is(err, bundle.NotForUs) {
+	if _, err := bundle.Read(t.Context(), a.config(), a.inbox, id, nil); !fault.Is(err, bundle.NotForThisDevice) {
 		t.Fatal("a device that is shut out can read what was written since", err)
 	}
 	w.revoked[a.id()] = false
@@ -251,7 +251,7 @@ func TestPartsComeInAnyOrderAndOneByOne(t *testing.T) {
 	if got := b.read(files[last]); got.Changed() || len(got.Here) != 1 || len(got.Missing) != last {
 		t.Fatalf("%+v", got.Waiting)
 	}
-	if got := b.read(files[0]); !got.Changed() || !slices.Equal(got.Now, []int{1}) || len(got.Missing) != last-1 {
+	if got := b.read(files[0]); !got.Changed() || !slices.Equal(got.ReadNow, []int{1}) || len(got.Missing) != last-1 {
 		t.Fatalf("%+v", got.Waiting)
 	}
 	damaged, err := os.ReadFile(files[1])
@@ -266,7 +266,7 @@ func TestPartsComeInAnyOrderAndOneByOne(t *testing.T) {
 	if again.Changed() || !slices.Equal(again.Missing[:1], []int{2}) {
 		t.Fatalf("%+v", again.Waiting)
 	}
-	if got := b.read(files[1:]...); !got.Whole() || len(got.Now) != last {
+	if got := b.read(files[1:]...); !got.IsComplete() || len(got.ReadNow) != last {
 		t.Fatalf("%+v", got.Waiting)
 	}
 	same(t, org, a, b)
@@ -312,7 +312,7 @@ func TestAFreshDeviceTakesTheStateAsAWhole(t *testing.T) {
 		t.Fatalf("%+v", got.Taken)
 	}
 	got := b.read(files...)
-	if !got.Whole() || !got.Taken[0].Snapshot || got.Taken[0].NewEdits != 1 {
+	if !got.IsComplete() || !got.Taken[0].Snapshot || got.Taken[0].NewEdits != 1 {
 		t.Fatalf("%+v", got.Taken)
 	}
 	if x, y := n.store.Frontier(org), b.store.Frontier(org); x != y || b.store.PendingCount() != 2 {
@@ -418,7 +418,7 @@ func TestALongAbsenceEndsWithANodesBundle(t *testing.T) {
 	if err := n.store.TrimLog(t.Context(), org, 30); err != nil {
 		t.Fatal(err)
 	}
-	out, _ := b.export(bundle.Wish{Commits: bundle.NoneOf})
+	out, _ := b.export(bundle.Wish{Commits: bundle.None})
 	n.read(out...)
 	files, written := n.export(bundle.Wish{For: b.id()})
 	if !written.Spaces[0].Snapshot {
@@ -429,7 +429,7 @@ func TestALongAbsenceEndsWithANodesBundle(t *testing.T) {
 		t.Fatal(err)
 	}
 	fromPeer, _ := peer.export(bundle.Wish{Commits: bundle.All})
-	if got := b.read(fromPeer...).Taken[0]; got.Snapshot || len(got.Why) == 0 || got.Why[0].Code != bundle.TooBehind {
+	if got := b.read(fromPeer...).Taken[0]; got.Snapshot || len(got.Why) == 0 || got.Why[0].Code != bundle.MissingCommits {
 		t.Fatalf("%+v", got)
 	}
 	if got := b.read(files...).Taken[0]; !got.Snapshot {

@@ -12,89 +12,90 @@ import (
 	"holdfast/sync/session"
 )
 
-// Commits says which agreed changes a bundle carries.
+// CommitSelection chooses the commits that a bundle carries.
 type Commits string
 
 // The choices.
 const (
-	Lacking Commits = "lacking" // those beyond what its readers are known to hold; all that are kept where nothing is known
-	All     Commits = "all"     // all that are kept, or the agreed state as a whole where not all are
-	NoneOf  Commits = "none"
+	MissingOnly Commits = "lacking" // those beyond what its readers are known to hold, or all in the log if nothing is known
+	All         Commits = "all"     // all in the log, or a snapshot if the log was trimmed
+	None        Commits = "none"
 )
 
-// Wish says what a bundle is to hold. What waits to be agreed is always in it, whoever made it.
+// ExportRequest describes the bundle to write. Tentative edits are always included, whoever their author is.
 type Wish struct {
-	For     record.DeviceID // the device that it is made for; zero: any
-	Commits Commits         // Lacking when empty
+	For     record.DeviceID // the intended reader; zero for any device
+	Commits Commits         // MissingOnly if empty
 	Files   bool            // attached files too
-	// PartBytes is how large one part may be; zero: there is one part of any size.
+	// PartBytes is the maximum size of a part. Zero means a single part of any size.
 	PartBytes int64
-	// Progress, when set, is told how many bytes are written.
+	// Progress, if set, is called with the number of bytes written so far.
 	Progress func(bytes int64)
 }
 
-// Written says what was written.
+// ExportResult describes a written bundle.
 type Written struct {
 	Bundle  ID
 	Parts   []int64 // their sizes in bytes
-	Readers int     // devices that can read some of it, this one aside
+	Readers int     // other devices that can read at least some of it
 	Content
-	FilesAbsent int // files that changes name and that are not on this device
+	FilesAbsent int // files that edits refer to and that this device lacks
 }
 
-// Export writes a bundle into a folder that is there and empty: a file for each part, named by its number (see PartName). When it fails the folder holds
-// nothing that could be taken for a bundle.
-func Export(ctx context.Context, cfg Config, folder string, wish Wish) (Written, error) {
-	x := &exporter{cfg: &cfg, wish: wish, readers: map[record.Space]recipients{}}
-	if _, err := io.ReadFull(cfg.Random, x.written.Bundle[:]); err != nil {
+// Export writes a bundle into an existing, empty folder, as one numbered file per part (see PartName). On failure it leaves nothing
+// that could be mistaken for a bundle.
+func Export(ctx context.Context, cfg Config, folder string, request Wish) (Written, error) {
+	x := &exporter{cfg: &cfg, request: request, readers: map[record.Space]recipients{}}
+	if _, err := io.ReadFull(cfg.Random, x.result.Bundle[:]); err != nil {
 		return Written{}, fault.Wrap(err, fault.Internal, "bundle.Export", "This machine gave no random numbers, so no bundle could be made.")
 	}
 	var err error
 	if x.framing, err = newFraming(); err != nil {
 		return Written{}, err
 	}
-	spaces, err := x.spaces()
+	spaces, err := x.selectSpaces()
 	if err != nil {
 		return Written{}, err
 	}
-	x.volume = &volume{folder: folder, head: head{
-		Bundle: x.written.Bundle, Cluster: cfg.cluster(), Key: cfg.Credentials.Device().PublicKey(), Made: cfg.Wall().UnixMilli(),
+	x.volume = &partSet{folder: folder, head: head{
+		Bundle: x.result.Bundle, Cluster: cfg.cluster(), Key: cfg.Credentials.Device().PublicKey(), Made: cfg.Wall().UnixMilli(),
 	}}
-	defer x.volume.abandon()
+	defer x.volume.removeIfIncomplete()
 	for _, space := range spaces {
-		if err := x.carry(ctx, space); err != nil {
+		if err := x.writeSpace(ctx, space); err != nil {
 			return Written{}, err
 		}
 	}
-	x.written.Parts, err = x.volume.finish(cfg.Credentials.Device().Sign)
-	return x.written, err
+	x.result.Parts, err = x.volume.finish(cfg.Credentials.Device().Sign)
+	return x.result, err
 }
 
 // exporter writes one bundle.
 type exporter struct {
 	cfg     *Config
-	wish    Wish
+	request Wish
 	framing *framing
 	readers map[record.Space]recipients
-	volume  *volume
-	written Written
+	volume  *partSet
+	result  Written
 
-	// of the space at hand
-	space   record.Space
-	section *sectionWriter
-	hello   *session.Hello
-	offer   *session.SnapshotOffer // while a snapshot is being written: it is said again in each part
-	fresh   bool                   // nothing but the greeting stands in the section
-	files   map[record.Hash]bool
+	// The state of the space being written.
+	space        record.Space
+	section      *sectionWriter
+	hello        *session.Hello
+	offer        *session.SnapshotOffer // set while a snapshot is being written, because each part repeats the offer
+	sectionEmpty bool                   // the section holds only its opening messages
+	files        map[record.Hash]bool
 }
 
-// spaces gives the spaces to write: those that this device may read, and the one that it is for.
-func (x *exporter) spaces() ([]record.Space, error) {
+// selectSpaces returns the spaces that both this device and the intended reader may read, and collects the recipients of each. It fails
+// if no other device could read the bundle.
+func (x *exporter) selectSpaces() ([]record.Space, error) {
 	identity := x.cfg.Credentials.Identity()
 	all := slices.Concat(identity.Spaces(), x.cfg.Store.Spaces())
 	slices.Sort(all)
 	all = slices.DeleteFunc(slices.Compact(all), func(space record.Space) bool {
-		return !identity.MayRead(space) || !x.wish.For.IsZero() && !x.cfg.MayRead(x.wish.For, space)
+		return !identity.MayRead(space) || !x.request.For.IsZero() && !x.cfg.MayRead(x.request.For, space)
 	})
 	reading := map[record.DeviceID]bool{}
 	for _, space := range all {
@@ -104,13 +105,13 @@ func (x *exporter) spaces() ([]record.Space, error) {
 		}
 		own := x.cfg.Credentials.Device().PublicKey()
 		if !reading[x.cfg.self()] {
-			keys = append(keys, own) // so that whoever wrote it can look into it
+			keys = append(keys, own) // so that the writer can inspect its own bundle
 		}
 		x.readers[space] = recipientsOf(keys, x.cfg.Log)
 	}
 	delete(reading, x.cfg.self())
-	x.written.Readers = len(reading)
-	if x.written.Readers == 0 {
+	x.result.Readers = len(reading)
+	if x.result.Readers == 0 {
 		return nil, fault.New(
 			NoReaders,
 			"bundle.Export",
@@ -120,14 +121,14 @@ func (x *exporter) spaces() ([]record.Space, error) {
 	return all, nil
 }
 
-// base gives the frontier beyond which agreed changes are written.
-func (x *exporter) base(space record.Space) (record.Frontier, error) {
+// baseFrontier returns the frontier after which commits are written: the lowest known one among the readers.
+func (x *exporter) baseFrontier(space record.Space) (record.Frontier, error) {
 	none := record.Frontier{Space: space}
-	if x.wish.Commits == All || x.wish.Commits == NoneOf {
+	if x.request.Commits == All || x.request.Commits == None {
 		return none, nil
 	}
-	devices := []record.DeviceID{x.wish.For}
-	if x.wish.For.IsZero() {
+	devices := []record.DeviceID{x.request.For}
+	if x.request.For.IsZero() {
 		var err error
 		if devices, err = peerprogress.Devices(x.cfg.Store); err != nil {
 			return none, err
@@ -135,88 +136,90 @@ func (x *exporter) base(space record.Space) (record.Frontier, error) {
 	}
 	mine := x.cfg.Store.Frontier(space)
 	lowest := mine
-	heard := false
+	anyKnown := false
 	for _, device := range devices {
 		if device == x.cfg.self() || x.cfg.Credentials.Revoked(device) || !x.cfg.MayRead(device, space) {
 			continue
 		}
-		fronts, err := peerprogress.Of(x.cfg.Store, device)
+		frontiers, err := peerprogress.Of(x.cfg.Store, device)
 		if err != nil {
 			return none, err
 		}
-		at := slices.IndexFunc(fronts, func(f record.Frontier) bool { return f.Space == space })
+		at := slices.IndexFunc(frontiers, func(f record.Frontier) bool { return f.Space == space })
 		switch {
-		case at >= 0 && fronts[at].Commit == 0:
+		case at >= 0 && frontiers[at].Commit == 0:
 			return none, nil // it has nothing yet
-		case at >= 0 && !x.wish.For.IsZero() && x.cfg.left(fronts[at]):
-			return fronts[at], nil // it needs the agreed state as a whole, which a node gives
-		case at < 0 || fronts[at].Generation != mine.Generation:
-			if x.wish.For.IsZero() {
-				continue // nothing can be said for it
+		case at >= 0 && !x.request.For.IsZero() && x.cfg.isAbandoned(frontiers[at]):
+			return frontiers[at], nil // it needs a snapshot, which only a node can provide
+		case at < 0 || frontiers[at].Generation != mine.Generation:
+			if x.request.For.IsZero() {
+				continue // nothing useful is known about it
 			}
 			return none, nil
 		}
-		heard = true
-		if fronts[at].Commit < lowest.Commit {
-			lowest = fronts[at]
+		anyKnown = true
+		if frontiers[at].Commit < lowest.Commit {
+			lowest = frontiers[at]
 		}
 	}
-	if !heard {
+	if !anyKnown {
 		return none, nil
 	}
 	return lowest, nil
 }
 
-// carry writes one space: it holds the session's side of a conversation with a peer that stands at the base, takes everything and asks for nothing but files.
-func (x *exporter) carry(ctx context.Context, space record.Space) error {
-	base, err := x.base(space)
+// writeSpace writes one space. It runs a session against a simulated peer that is at the base frontier, accepts everything and requests
+// only files.
+func (x *exporter) writeSpace(ctx context.Context, space record.Space) error {
+	base, err := x.baseFrontier(space)
 	if err != nil {
 		return err
 	}
 	x.space, x.offer, x.files = space, nil, map[record.Hash]bool{}
 	cfg := session.Config{
 		Self: x.cfg.self(), Role: session.RoleDesktop, Cluster: x.cfg.cluster(), Spaces: []record.Space{space}, Devices: x.cfg.Devices,
-		Snapshots: x.cfg.Snapshots, SnapshotAbove: 1 << 62, Blobs: x.cfg.Blobs, Generations: x.cfg.settled(), Log: x.cfg.Log,
+		Snapshots: x.cfg.Snapshots, SnapshotAbove: 1 << 62, Blobs: x.cfg.Blobs, Generations: x.cfg.generationsForExport(), Log: x.cfg.Log,
 	}
 	s := session.New(cfg, x.cfg.Store)
 	defer s.End()
 	x.hello = s.Start()[0].(*session.Hello)
-	x.written.space(space).Generation = x.cfg.Store.Frontier(space).Generation
-	if err := x.begin(); err != nil {
+	x.result.space(space).Generation = x.cfg.Store.Frontier(space).Generation
+	if err := x.beginSection(); err != nil {
 		return err
 	}
 	reader := &session.Hello{
 		Protocol: x.hello.Protocol, Format: x.hello.Format, Cluster: cfg.Cluster, Role: session.RoleDesktop,
-		Positions: []session.Position{{Frontier: base}}, OwnCommits: x.wish.Commits == NoneOf,
+		Positions: []session.Position{{Frontier: base}}, OwnCommits: x.request.Commits == None,
 		Replaces: x.cfg.Credentials.Identity().Role == enrol.Node,
 	}
-	taken := uint64(0)
-	if err := x.listen(ctx, s, reader, &taken); err != nil {
+	received := uint64(0)
+	if err := x.exchange(ctx, s, reader, &received); err != nil {
 		return err
 	}
-	if err := x.wantAllFiles(); err != nil {
+	if err := x.addAllFilesIfNeeded(); err != nil {
 		return err
 	}
-	if err := x.carryFiles(ctx, s, &taken); err != nil {
+	if err := x.writeFiles(ctx, s, &received); err != nil {
 		return err
 	}
-	return x.end()
+	return x.endSection()
 }
 
-// listen gives the session a message of the reader and writes what it answers, and goes on for as long as there is more.
-func (x *exporter) listen(ctx context.Context, s *session.Session, m session.Message, taken *uint64) error {
+// exchange passes a message of the simulated reader to the session and writes the replies, acknowledging them until the session has
+// nothing more to send.
+func (x *exporter) exchange(ctx context.Context, s *session.Session, m session.Message, received *uint64) error {
 	for m != nil {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
-		said, err := s.Step(ctx, m)
+		replies, err := s.Step(ctx, m)
 		if err != nil {
 			return err
 		}
 		m = nil
-		before := *taken
-		for _, one := range said {
-			offered, err := x.note(one, taken)
+		before := *received
+		for _, reply := range replies {
+			offered, err := x.recordMessage(reply, received)
 			if err != nil {
 				return err
 			}
@@ -224,63 +227,64 @@ func (x *exporter) listen(ctx context.Context, s *session.Session, m session.Mes
 				m = &session.SnapshotWant{Space: x.space}
 			}
 		}
-		if m == nil && *taken > before {
-			m = &session.Progress{Taken: *taken}
+		if m == nil && *received > before {
+			m = &session.Progress{Taken: *received}
 		}
 	}
 	return nil
 }
 
-// note writes a message that the reader needs and counts it. It says whether a snapshot is offered.
-func (x *exporter) note(m session.Message, taken *uint64) (offered bool, err error) {
-	counts := x.written.space(x.space)
+// recordMessage writes and counts a message that the reader needs, and reports whether it is a snapshot offer.
+func (x *exporter) recordMessage(m session.Message, received *uint64) (offered bool, err error) {
+	counts := x.result.space(x.space)
 	switch m := m.(type) {
 	case *session.SnapshotOffer:
-		m.RecordsFirst = false // whoever reads goes by the order of the keys
+		m.RecordsFirst = false // the reader relies on key order
 		x.offer = m
 		counts.Snapshot, counts.To = true, m.Frontier.Commit
 		return true, x.write(m)
 	case *session.Snapshot:
-		*taken++
+		*received++
 		err := x.write(m)
 		if m.Chunk.Done {
 			x.offer = nil
 		}
 		return false, err
 	case *session.Commits:
-		*taken++
-		counts.commits(m.From, uint64(len(m.Rows)))
+		*received++
+		counts.addCommits(m.From, uint64(len(m.Rows)))
 		for i := range m.Rows {
 			if m.Rows[i].Sealed != nil {
-				x.wantFiles(m.Rows[i].Sealed)
+				x.addFilesOf(m.Rows[i].Sealed)
 			}
 		}
 	case *session.Edits:
-		*taken++
+		*received++
 		counts.Edits += len(m.Run)
 		for i := range m.Run {
-			x.wantFiles(&m.Run[i])
+			x.addFilesOf(&m.Run[i])
 		}
 	case *session.BlobChunk:
 		if m.Missing {
-			x.written.FilesAbsent++
+			x.result.FilesAbsent++
 			return false, nil
 		}
-		*taken++
+		*received++
 		if m.Offset+uint64(len(m.Bytes)) == m.Total {
-			x.written.Files++
+			x.result.Files++
 		}
 	case *session.OutOfReach:
 		counts.Incomplete = true
 	case *session.Introductions:
 	default:
-		return false, nil // what a file cannot answer is not said to it
+		return false, nil // messages that expect an answer are not written
 	}
 	return false, x.write(m)
 }
 
-func (x *exporter) wantFiles(sealed *record.Sealed) {
-	if !x.wish.Files || x.cfg.Blobs == nil {
+// addFilesOf marks the files that an edit refers to for inclusion, if files are requested.
+func (x *exporter) addFilesOf(sealed *record.Sealed) {
+	if !x.request.Files || x.cfg.Blobs == nil {
 		return
 	}
 	edit, err := record.Open(*sealed)
@@ -292,11 +296,11 @@ func (x *exporter) wantFiles(sealed *record.Sealed) {
 	}
 }
 
-// wantAllFiles has every file of the space come along where agreed changes were not written one by one, but as a whole state or not at all: nothing names the
-// files then that a reader lacks. So it is after anything was removed for good.
-func (x *exporter) wantAllFiles() error {
-	counts := x.written.space(x.space)
-	if !counts.Snapshot && !counts.Incomplete || !x.wish.Files || x.cfg.Blobs == nil {
+// addAllFilesIfNeeded includes every file of the space if its commits were written as a snapshot or left out, as happens after an
+// erasure. In that case no edit tells which files a reader lacks.
+func (x *exporter) addAllFilesIfNeeded() error {
+	counts := x.result.space(x.space)
+	if !counts.Snapshot && !counts.Incomplete || !x.request.Files || x.cfg.Blobs == nil {
 		return nil
 	}
 	named, err := x.cfg.Blobs.NamedIn(x.space)
@@ -306,44 +310,44 @@ func (x *exporter) wantAllFiles() error {
 	return err
 }
 
-// carryFiles asks for the files that the changes written name, one by one, in the order of their hashes.
-func (x *exporter) carryFiles(ctx context.Context, s *session.Session, taken *uint64) error {
+// writeFiles writes the included files one by one, in order of their hashes.
+func (x *exporter) writeFiles(ctx context.Context, s *session.Session, received *uint64) error {
 	hashes := make([]record.Hash, 0, len(x.files))
 	for hash := range x.files {
 		hashes = append(hashes, hash)
 	}
 	slices.SortFunc(hashes, func(a, b record.Hash) int { return slices.Compare(a[:], b[:]) })
 	for _, hash := range hashes {
-		if err := x.listen(ctx, s, &session.BlobWant{Hash: hash}, taken); err != nil {
+		if err := x.exchange(ctx, s, &session.BlobWant{Hash: hash}, received); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// write puts a message into the bundle, in a new part when the one at hand has no more room.
+// write adds a message to the bundle, starting a new part if the current one is full.
 func (x *exporter) write(m session.Message) error {
 	frame, err := x.encode(m)
 	if err != nil {
 		return err
 	}
-	if limit := x.wish.PartBytes; limit > 0 && x.section.after(len(frame)) > limit {
-		if x.fresh && x.volume.alone() {
+	if limit := x.request.PartBytes; limit > 0 && x.section.partSizeAfter(len(frame)) > limit {
+		if x.sectionEmpty && x.volume.hasSingleSection() {
 			return fault.Newf(fault.Invalid, "bundle.Export", "Parts of %d bytes are too small: one message alone takes more. Choose larger parts.", limit)
 		}
-		if err := x.turnOver(); err != nil {
+		if err := x.continueInNewPart(); err != nil {
 			return err
 		}
-		if x.section.after(len(frame)) > limit {
+		if x.section.partSizeAfter(len(frame)) > limit {
 			return fault.Newf(fault.Invalid, "bundle.Export", "Parts of %d bytes are too small: one message alone takes more. Choose larger parts.", limit)
 		}
 	}
-	x.fresh = false
+	x.sectionEmpty = false
 	if err := x.section.write(frame); err != nil {
-		return x.volume.failure(err)
+		return x.volume.wrapError(err)
 	}
-	if x.wish.Progress != nil {
-		x.wish.Progress(x.volume.size())
+	if x.request.Progress != nil {
+		x.request.Progress(x.volume.size())
 	}
 	return nil
 }
@@ -356,28 +360,28 @@ func (x *exporter) encode(m session.Message) ([]byte, error) {
 	return x.framing.frame(raw)
 }
 
-// turnOver goes on with the space in a new part.
-func (x *exporter) turnOver() error {
-	if err := x.end(); err != nil {
+// continueInNewPart ends the current part and reopens the space's section in a new one.
+func (x *exporter) continueInNewPart() error {
+	if err := x.endSection(); err != nil {
 		return err
 	}
-	if err := x.volume.turn(); err != nil {
+	if err := x.volume.closePart(); err != nil {
 		return err
 	}
-	return x.begin()
+	return x.beginSection()
 }
 
-// begin starts the space's section with who writes and where this device stands.
-func (x *exporter) begin() error {
-	part, err := x.volume.part()
+// beginSection starts the space's section with the writer's certificate, its Hello and any snapshot offer in progress.
+func (x *exporter) beginSection() error {
+	part, err := x.volume.partForNewSection()
 	if err != nil {
 		return err
 	}
-	if x.section, err = beginSection(part, x.readers[x.space]); err != nil {
-		return x.volume.failure(err)
+	if x.section, err = newSectionWriter(part, x.readers[x.space]); err != nil {
+		return x.volume.wrapError(err)
 	}
-	raw, err := record.Encode(opening{
-		Bundle: x.written.Bundle, Number: uint64(x.volume.number()), Certificate: x.cfg.Credentials.Membership().Certificate, Space: x.space,
+	raw, err := record.Encode(sectionHeader{
+		Bundle: x.result.Bundle, Number: uint64(x.volume.number()), Certificate: x.cfg.Credentials.Membership().Certificate, Space: x.space,
 	})
 	if err != nil {
 		return err
@@ -399,13 +403,13 @@ func (x *exporter) begin() error {
 		}
 		frames = append(frames, frame)
 	}
-	x.fresh = true
+	x.sectionEmpty = true
 	for _, frame := range frames {
 		if err := x.section.write(frame); err != nil {
-			return x.volume.failure(err)
+			return x.volume.wrapError(err)
 		}
 	}
 	return nil
 }
 
-func (x *exporter) end() error { return x.volume.failure(x.section.close()) }
+func (x *exporter) endSection() error { return x.volume.wrapError(x.section.close()) }

@@ -8,22 +8,23 @@ import (
 	"holdfast/sync/session"
 )
 
-// wantedMax is how many absent files are looked through for those that a section brings.
+// wantedMax bounds the missing files that are compared with those in a section.
 const wantedMax = 1 << 20
 
-// offered is the replica's files, of which it wants only the one that comes next: a file cannot be asked for others.
-type offered struct {
+// sectionBlobs wraps the replica's blobs so that only the next file in the section is wanted, because a bundle cannot answer requests
+// for others.
+type sectionBlobs struct {
 	session.Blobs
-	wanted map[record.Hash]bool // by edits that are here; looked up at the first file
+	wanted map[record.Hash]bool // files that stored edits refer to; loaded at the first file
 	next   []record.Hash
 }
 
-// Wanted gives the file that comes next while it is wanted.
-func (o *offered) Wanted(int) []record.Hash {
+// Wanted returns the next file in the section, unless it is already stored.
+func (o *sectionBlobs) Wanted(int) []record.Hash {
 	return slices.DeleteFunc(slices.Clone(o.next), o.Has)
 }
 
-func (o *offered) wants(hash record.Hash) bool {
+func (o *sectionBlobs) isWanted(hash record.Hash) bool {
 	if o.wanted == nil {
 		o.wanted = map[record.Hash]bool{}
 		for _, absent := range o.Blobs.Wanted(wantedMax) {
@@ -33,13 +34,13 @@ func (o *offered) wants(hash record.Hash) bool {
 	return o.wanted[hash]
 }
 
-// fileChunk takes a piece of an attached file when a change that is here names it.
-func (t *taker) fileChunk(ctx context.Context, m *session.BlobChunk) error {
+// importFileChunk stores a chunk of an attached file if a stored edit refers to the file.
+func (t *importer) importFileChunk(ctx context.Context, m *session.BlobChunk) error {
 	if t.files == nil || m.Missing || len(m.Bytes) == 0 && m.Total > 0 {
 		return nil
 	}
 	if m.Hash != t.file {
-		if err := t.expect(ctx, m.Hash); err != nil {
+		if err := t.beginFile(ctx, m.Hash); err != nil {
 			return err
 		}
 	}
@@ -56,20 +57,20 @@ func (t *taker) fileChunk(ctx context.Context, m *session.BlobChunk) error {
 	if end == int64(m.Total) {
 		t.from = -1
 		if t.files.Has(m.Hash) {
-			t.reading.Files++
+			t.result.Files++
 		}
 	}
 	return nil
 }
 
-// expect has the session ask for the file that comes next, if it is wanted and nobody else brings it at this moment.
-func (t *taker) expect(ctx context.Context, hash record.Hash) error {
+// beginFile makes the session request the next file, if it is wanted and no other session is fetching it.
+func (t *importer) beginFile(ctx context.Context, hash record.Hash) error {
 	t.file, t.from, t.files.next = hash, -1, nil
-	if !t.files.wants(hash) {
+	if !t.files.isWanted(hash) {
 		return nil
 	}
 	t.files.next = []record.Hash{hash}
-	said, err := t.session.Poll(ctx)
-	t.observe(said)
+	replies, err := t.session.Poll(ctx)
+	t.inspectReplies(replies)
 	return err
 }

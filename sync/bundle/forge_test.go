@@ -33,11 +33,11 @@ func Forge(t testing.TB, cfg Config, f Forged) []byte {
 	h := head{Bundle: ID{1}, Number: 1, Cluster: cfg.cluster(), Key: cfg.Credentials.Device().PublicKey(), Made: cfg.Wall().UnixMilli()}
 	part, err := newPartWriter(&out, &h)
 	fail(err)
-	section, err := beginSection(part, recipientsOf(cfg.Readers(f.Space), cfg.Log))
+	section, err := newSectionWriter(part, recipientsOf(cfg.Readers(f.Space), cfg.Log))
 	fail(err)
 	framing, err := newFraming()
 	fail(err)
-	first := opening{Bundle: h.Bundle, Number: 1, Certificate: cfg.Credentials.Membership().Certificate, Space: f.Space}
+	first := sectionHeader{Bundle: h.Bundle, Number: 1, Certificate: cfg.Credentials.Membership().Certificate, Space: f.Space}
 	if f.Number != 0 {
 		first.Number = f.Number
 	}
@@ -54,7 +54,7 @@ func Forge(t testing.TB, cfg Config, f Forged) []byte {
 	fail(section.write(f.Raw))
 	fail(section.close())
 	fail(part.out.Flush())
-	end, err := tailOf(1, part.sum.Sum(nil), cfg.Credentials.Device().Sign)
+	end, err := encodeTail(1, part.sum.Sum(nil), cfg.Credentials.Device().Sign)
 	fail(err)
 	return append(out.Bytes(), end...)
 }
@@ -95,14 +95,14 @@ func Resign(t testing.TB, cfg Config, part []byte) []byte {
 		if kind == blockTail {
 			break
 		}
-		if err := w.block(kind, body); err != nil {
+		if err := w.writeBlock(kind, body); err != nil {
 			t.Fatal(err)
 		}
 	}
 	if err := w.out.Flush(); err != nil {
 		t.Fatal(err)
 	}
-	end, err := tailOf(1, w.sum.Sum(nil), cfg.Credentials.Device().Sign)
+	end, err := encodeTail(1, w.sum.Sum(nil), cfg.Credentials.Device().Sign)
 	if err != nil {
 		t.Fatal(err)
 	}

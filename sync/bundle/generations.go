@@ -10,97 +10,98 @@ import (
 	"holdfast/sync/session"
 )
 
-// What people are told of agreed changes across a recovery of the cluster.
+// User-facing messages about commits across a recovery of the cluster.
 const (
-	otherBranch = "The agreed changes in the bundle were agreed by nodes that a recovery of the cluster has replaced. What is not agreed here was taken as changes that wait, to be agreed anew."
-	ownBranch   = "This device has agreed changes that the recovered cluster does not have, so it takes the agreed state from a node only: let it meet one, or read a bundle that a node has made for it. Changes that wait were taken."
-	unexplained = "The cluster was recovered since this device or the one that wrote the bundle last took part. Agreed changes were left out; changes that wait were taken."
-	standsDown  = "The bundle says that the cluster was recovered without this node, which stands down now. Read the bundle again in a moment."
+	writerAbandonedMessage       = "The agreed changes in the bundle were agreed by nodes that a recovery of the cluster has replaced. What is not agreed here was taken as changes that wait, to be agreed anew."
+	readerAbandonedMessage       = "This device has agreed changes that the recovered cluster does not have, so it takes the agreed state from a node only: let it meet one, or read a bundle that a node has made for it. Changes that wait were taken."
+	unexplainedGenerationMessage = "The cluster was recovered since this device or the one that wrote the bundle last took part. Agreed changes were left out; changes that wait were taken."
+	nodeReplacedMessage          = "The bundle says that the cluster was recovered without this node, which stands down now. Read the bundle again in a moment."
 )
 
-// settled are recoveries as a writer looks at them: what it stands at is what it writes, and writing moves nothing.
-type settled struct{ session.Generations }
+// readOnlyGenerations is the writer's view of recoveries. It never advances a generation or learns a statement, so exporting does not
+// change the replica.
+type readOnlyGenerations struct{ session.Generations }
 
-func (settled) Next(record.Frontier) uint64           { return 0 }
-func (settled) Learn(context.Context, [][]byte) error { return nil }
+func (readOnlyGenerations) Next(record.Frontier) uint64           { return 0 }
+func (readOnlyGenerations) Learn(context.Context, [][]byte) error { return nil }
 
-// settled gives what a session that only writes needs to know of recoveries.
-func (c *Config) settled() session.Generations {
+// generationsForExport returns the read-only view of recoveries for an exporting session, or nil.
+func (c *Config) generationsForExport() session.Generations {
 	if c.Generations == nil {
 		return nil
 	}
-	return settled{c.Generations}
+	return readOnlyGenerations{c.Generations}
 }
 
-// learn takes in the recoveries that a bundle tells of. The authority signed each, so it does not matter who carries them.
-func (c *Config) learn(ctx context.Context, statements [][]byte) error {
+// learnRecoveries stores the recovery statements in a bundle. The authority signed each, so it does not matter who carries them.
+func (c *Config) learnRecoveries(ctx context.Context, statements [][]byte) error {
 	if c.Generations == nil {
 		return nil
 	}
 	err := c.Generations.Learn(ctx, statements)
 	if fault.Is(err, generation.Unproven) {
-		return broken(err)
+		return invalidContentError(err)
 	}
 	if err == nil && c.CommitsFromRaft && c.Generations.Generation() > c.Generation {
-		return fault.New(fault.Unavailable, "bundle.Read", standsDown)
+		return fault.New(fault.Unavailable, "bundle.Read", nodeReplacedMessage)
 	}
 	return err
 }
 
-func (c *Config) left(front record.Frontier) bool {
+func (c *Config) isAbandoned(front record.Frontier) bool {
 	return c.Generations != nil && c.Generations.Left(front)
 }
 
-// explained reports whether the recoveries that are known say how two frontiers of different generations belong together.
-func (c *Config) explained(mine, theirs record.Frontier) bool {
+// areGenerationsExplained reports whether the known recoveries explain how two frontiers of different generations relate.
+func (c *Config) areGenerationsExplained(mine, theirs record.Frontier) bool {
 	return mine.Commit == 0 || theirs.Commit == 0 || mine.Generation == theirs.Generation ||
 		c.Generations != nil && max(mine.Generation, theirs.Generation) <= c.Generations.Generation()
 }
 
-// judgeGenerations leaves agreed changes out that a recovery of the cluster keeps apart from those that are here.
-func (t *taker) judgeGenerations(mine record.Frontier) {
+// checkGenerations rejects the bundle's commits if a recovery separates them from the local ones.
+func (t *importer) checkGenerations(mine record.Frontier) {
 	switch {
-	case t.cfg.left(t.theirs):
-		t.loose = map[record.Incarnation][]record.Sealed{}
-		t.refuseCommits(session.CodeGenerationBehind, otherBranch)
-	case t.cfg.left(mine) && !t.trusted:
-		t.refuseCommits(session.CodeGenerationBehind, ownBranch)
-	case !t.cfg.left(mine) && !t.cfg.explained(mine, t.theirs):
-		t.refuseCommits(session.CodeGenerationBehind, unexplained)
+	case t.cfg.isAbandoned(t.theirs):
+		t.unsignedEdits = map[record.Incarnation][]record.Sealed{}
+		t.refuseCommits(session.CodeGenerationBehind, writerAbandonedMessage)
+	case t.cfg.isAbandoned(mine) && !t.trusted:
+		t.refuseCommits(session.CodeGenerationBehind, readerAbandonedMessage)
+	case !t.cfg.isAbandoned(mine) && !t.cfg.areGenerationsExplained(mine, t.theirs):
+		t.refuseCommits(session.CodeGenerationBehind, unexplainedGenerationMessage)
 	}
 }
 
-// looseMax bounds the edits that wait for the signed one at the end of their batch.
-const looseMax = 4 * limit.BatchEdits
+// unsignedEditsMax bounds the edits that wait for the signed edit at the end of their batch.
+const unsignedEditsMax = 4 * limit.BatchEdits
 
-// salvage takes agreed changes of a branch that a recovery has left behind as the changes that they were: here they wait to be agreed anew.
-func (t *taker) salvage(ctx context.Context, m *session.Commits) error {
+// importCommitsAsEdits imports the commits of an abandoned branch as tentative edits, to be decided again.
+func (t *importer) importCommitsAsEdits(ctx context.Context, m *session.Commits) error {
 	for i := range m.Rows {
 		place, err := record.DecodeOutcomePlace(m.Rows[i].Outcome)
 		if err != nil {
-			return broken(err)
+			return invalidContentError(err)
 		}
 		of, sealed := place.Edit.Incarnation, m.Rows[i].Sealed
-		if sealed == nil || len(t.loose[of]) >= looseMax || len(t.loose) >= looseMax {
-			delete(t.loose, of)
+		if sealed == nil || len(t.unsignedEdits[of]) >= unsignedEditsMax || len(t.unsignedEdits) >= unsignedEditsMax {
+			delete(t.unsignedEdits, of)
 			continue
 		}
-		run := append(t.loose[of], *sealed)
-		t.loose[of] = run
+		run := append(t.unsignedEdits[of], *sealed)
+		t.unsignedEdits[of] = run
 		if len(sealed.Signature) == 0 {
 			continue
 		}
-		delete(t.loose, of)
+		delete(t.unsignedEdits, of)
 		from := place.Edit.Sequence + 1 - min(place.Edit.Sequence, uint64(len(run)))
-		if err := t.edits(ctx, &session.Edits{Space: t.space, Incarnation: of, From: from, Run: run}); err != nil {
+		if err := t.importEdits(ctx, &session.Edits{Space: t.space, Incarnation: of, From: from, Run: run}); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// strand leaves single agreed changes out that this device cannot go on with, since a recovery has left its own behind.
-func (t *taker) strand(rows int) {
+// skipCommitsOnAbandonedBranch counts commits that cannot be applied because this device is itself on an abandoned branch.
+func (t *importer) skipCommitsOnAbandonedBranch(rows int) {
 	t.out.LeftCommits += rows
-	t.out.because(fault.New(session.CodeGenerationBehind, "bundle.Read", ownBranch))
+	t.out.addReason(fault.New(session.CodeGenerationBehind, "bundle.Read", readerAbandonedMessage))
 }

@@ -184,12 +184,12 @@ func TestABundleTellsANodeThatItWasReplaced(t *testing.T) {
 	}
 	was := old.store.Frontier(org)
 	reading, err := bundle.Read(context.Background(), old.config(), old.inbox, id, nil)
-	if !fault.Is(err, fault.Unavailable) || len(reading.Now) > 0 || old.store.Frontier(org) != was || old.book.Generation() != next.generation {
+	if !fault.Is(err, fault.Unavailable) || len(reading.ReadNow) > 0 || old.store.Frontier(org) != was || old.book.Generation() != next.generation {
 		t.Fatalf("%+v, %v", reading, err)
 	}
 	old.raft = false
 	reading, err = bundle.Read(context.Background(), old.config(), old.inbox, id, nil)
-	if err != nil || !reading.Whole() || reading.Taken[0].NewEdits != 1 {
+	if err != nil || !reading.IsComplete() || reading.Taken[0].NewEdits != 1 {
 		t.Fatalf("%+v, %v", reading, err)
 	}
 }
@@ -219,7 +219,7 @@ func TestABundleThatMakesARecoveryUp(t *testing.T) {
 	if faults[0] != nil {
 		t.Fatal(faults)
 	}
-	if _, err := bundle.Read(context.Background(), reader.config(), reader.inbox, id, nil); !fault.Is(err, bundle.Broken) || reader.book.Generation() != 0 ||
+	if _, err := bundle.Read(context.Background(), reader.config(), reader.inbox, id, nil); !fault.Is(err, bundle.InvalidContent) || reader.book.Generation() != 0 ||
 		reader.store.PendingCount() != 0 {
 		t.Fatal(err)
 	}

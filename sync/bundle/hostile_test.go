@@ -107,31 +107,31 @@ func TestAMemberThatLiesIsRefused(t *testing.T) {
 		forged bundle.Forged
 		code   fault.Code
 	}{
-		"no greeting":        {bundle.Forged{Frames: bundle.Messages(t, edits)}, bundle.Broken},
-		"nothing":            {bundle.Forged{}, bundle.Broken},
-		"two greetings":      {bundle.Forged{Frames: bundle.Messages(t, hello, hello)}, bundle.Broken},
-		"rubbish":            {bundle.Forged{Frames: [][]byte{{200, 1, 2}}}, bundle.Broken},
-		"a huge frame":       {bundle.Forged{Frames: bundle.Messages(t, hello), Raw: []byte{0xff, 0xff, 0xff, 0xff, 0}}, bundle.Broken},
-		"a frame that lacks": {bundle.Forged{Frames: bundle.Messages(t, hello), Raw: []byte{0, 0, 10, 0, 0, 1}}, bundle.Broken},
+		"no greeting":        {bundle.Forged{Frames: bundle.Messages(t, edits)}, bundle.InvalidContent},
+		"nothing":            {bundle.Forged{}, bundle.InvalidContent},
+		"two greetings":      {bundle.Forged{Frames: bundle.Messages(t, hello, hello)}, bundle.InvalidContent},
+		"rubbish":            {bundle.Forged{Frames: [][]byte{{200, 1, 2}}}, bundle.InvalidContent},
+		"a huge frame":       {bundle.Forged{Frames: bundle.Messages(t, hello), Raw: []byte{0xff, 0xff, 0xff, 0xff, 0}}, bundle.InvalidContent},
+		"a frame that lacks": {bundle.Forged{Frames: bundle.Messages(t, hello), Raw: []byte{0, 0, 10, 0, 0, 1}}, bundle.InvalidContent},
 		"a question": {
 			bundle.Forged{Frames: bundle.Messages(t, hello, &session.WantEdits{Space: org, Incarnation: edits.Incarnation, From: 1})},
-			bundle.Broken,
+			bundle.InvalidContent,
 		},
 		"another space": {
 			bundle.Forged{Frames: bundle.Messages(t, hello, &session.Edits{Space: "site/BER", Incarnation: edits.Incarnation, From: 1, Run: edits.Run})},
-			bundle.Broken,
+			bundle.InvalidContent,
 		},
 		"a forged signature": {
 			bundle.Forged{Frames: bundle.Messages(t, hello, &session.Edits{Space: org, Incarnation: edits.Incarnation, From: 1, Run: forgedRun})},
-			bundle.Broken,
+			bundle.InvalidContent,
 		},
 		"a lying count": {
 			bundle.Forged{Frames: bundle.Messages(t, hello, &session.Edits{Space: org, Incarnation: edits.Incarnation, From: 7, Run: edits.Run})},
-			bundle.Broken,
+			bundle.InvalidContent,
 		},
 		"commits without an end": {
 			bundle.Forged{Frames: bundle.Messages(t, hello, &session.Commits{Space: org, From: 1, Rows: []session.CommitRow{{Outcome: []byte{1}}}})},
-			bundle.Broken,
+			bundle.InvalidContent,
 		},
 		"a whole state that is none": {bundle.Forged{Frames: bundle.Messages(
 			t,
@@ -141,7 +141,7 @@ func TestAMemberThatLiesIsRefused(t *testing.T) {
 				Space: org,
 				Chunk: store.Chunk{Rows: []store.Row{{Key: []byte("x"), Value: []byte("y")}}, Last: []byte("x"), Done: true},
 			},
-		)}, bundle.Broken},
+		)}, bundle.InvalidContent},
 		"another part":   {bundle.Forged{Frames: bundle.Messages(t, hello), Number: 2}, bundle.Altered},
 		"another's name": {bundle.Forged{Frames: bundle.Messages(t, hello), Certificate: b.credentials.Membership().Certificate}, bundle.Altered},
 		"a made-up name": {

@@ -19,31 +19,31 @@ import (
 	"holdfast/sync/session"
 )
 
-// Inbox is the folder in which parts wait until those before them are there: parts are read in their order, whatever the order they come in. It is safe for
+// Inbox is the folder in which parts wait for their predecessors, so that parts are read in order however they arrive. It is safe for
 // concurrent use.
 type Inbox struct {
 	folder string
 	mu     sync.Mutex // one change at a time
 }
 
-// Waiting is a bundle of which parts are here and parts are missing.
+// PendingBundle is a bundle that has not been read completely.
 type Waiting struct {
-	Part            // of any part, without Number and Bytes
-	Read      []int // parts that were read
-	Here      []int // parts that are here and wait for others
-	Missing   []int
-	lastTaken int64
+	Part               // common to all parts; Number and Bytes are zero
+	Read         []int // parts that were read
+	Here         []int // parts that are here and wait for others
+	Missing      []int
+	lastModified int64
 }
 
-// OpenInbox makes the folder ready.
+// OpenInbox creates the folder if needed and returns the inbox.
 func OpenInbox(folder string) (*Inbox, error) {
 	if err := os.MkdirAll(folder, 0o700); err != nil {
-		return nil, inboxFault(err)
+		return nil, inboxError(err)
 	}
 	return &Inbox{folder: folder}, nil
 }
 
-func inboxFault(err error) error {
+func inboxError(err error) error {
 	if err == nil || fault.CodeOf(err) != fault.Internal {
 		return err
 	}
@@ -55,22 +55,23 @@ func inboxFault(err error) error {
 	)
 }
 
-// aboutFile holds what all parts of one bundle have in common, so that parts that do not belong together are found out.
-const aboutFile = "about"
+// manifestFile holds what all parts of a bundle have in common, to detect parts that do not belong together.
+const manifestFile = "about"
 
-type about struct {
+type manifest struct {
 	Parts   uint64 `cbor:"1,keyasint"`
 	Cluster string `cbor:"2,keyasint"`
 	Device  []byte `cbor:"3,keyasint"`
 	Made    int64  `cbor:"4,keyasint"`
 }
 
-func aboutOf(p *Part) ([]byte, error) {
-	return record.Encode(about{uint64(p.Parts), p.Cluster, p.Device[:], p.Made.UnixMilli()})
+func encodeManifest(p *Part) ([]byte, error) {
+	return record.Encode(manifest{uint64(p.Parts), p.Cluster, p.Device[:], p.Made.UnixMilli()})
 }
 
-// Take checks the file of a part and moves it into the inbox; path must be on the same file system, in the caller's hands, and is gone afterwards. Fresh is
-// false for a part that is here or was read already. A fault says why the part is refused; the others stay as they are.
+// Add verifies a part's file and moves it into the inbox. path must be on the same file system and owned by the caller, and is gone
+// afterwards. fresh is false if the part is already here or was read. An error says why the part is rejected; other parts are
+// unaffected.
 func (b *Inbox) Take(ctx context.Context, path, cluster string) (part Part, fresh bool, err error) {
 	defer os.Remove(path) // moved, or of no more use
 	if part, err = checkFile(ctx, path); err != nil {
@@ -85,38 +86,39 @@ func (b *Inbox) Take(ctx context.Context, path, cluster string) (part Part, fres
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	fresh, err = b.keep(path, &part)
-	return part, fresh, inboxFault(err)
+	fresh, err = b.storePart(path, &part)
+	return part, fresh, inboxError(err)
 }
 
 func checkFile(ctx context.Context, path string) (Part, error) {
 	file, err := os.Open(path)
 	if err != nil {
-		return Part{}, inboxFault(err)
+		return Part{}, inboxError(err)
 	}
 	defer file.Close()
 	return Check(ctx, file)
 }
 
-func (b *Inbox) keep(path string, part *Part) (bool, error) {
+// storePart moves a verified part into its bundle's folder. It returns false if the part is already there or was read.
+func (b *Inbox) storePart(path string, part *Part) (bool, error) {
 	folder := filepath.Join(b.folder, part.Bundle.String())
-	want, err := aboutOf(part)
+	want, err := encodeManifest(part)
 	if err != nil {
 		return false, err
 	}
-	have, err := os.ReadFile(filepath.Join(folder, aboutFile))
+	have, err := os.ReadFile(filepath.Join(folder, manifestFile))
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		if err := b.begin(folder, want); err != nil {
+		if err := b.createBundleFolder(folder, want); err != nil {
 			return false, err
 		}
 	case err != nil:
 		return false, err
 	case string(have) != string(want):
-		return false, altered("it does not belong to the other parts of its bundle")
+		return false, alteredError("it does not belong to the other parts of its bundle")
 	}
-	to := filepath.Join(folder, hereName(part.Number))
-	for _, taken := range []string{to, filepath.Join(folder, readName(part.Number))} {
+	to := filepath.Join(folder, partFileName(part.Number))
+	for _, taken := range []string{to, filepath.Join(folder, readMarkerName(part.Number))} {
 		if _, err := os.Stat(taken); err == nil {
 			return false, nil
 		}
@@ -127,17 +129,18 @@ func (b *Inbox) keep(path string, part *Part) (bool, error) {
 	return true, diskfile.SyncFolder(folder)
 }
 
-func hereName(number int) string { return strconv.Itoa(number) + ".part" }
-func readName(number int) string { return strconv.Itoa(number) + ".read" }
+func partFileName(number int) string   { return strconv.Itoa(number) + ".part" }
+func readMarkerName(number int) string { return strconv.Itoa(number) + ".read" }
 
-// begin makes room for a bundle: the one that has waited longest goes when there are too many. Its parts can be read again from where they came.
-func (b *Inbox) begin(folder string, about []byte) error {
-	waiting, err := b.waiting()
+// createBundleFolder creates a bundle's folder, dropping the bundle that has waited longest if there are too many. Its parts can be
+// read again from their source.
+func (b *Inbox) createBundleFolder(folder string, about []byte) error {
+	waiting, err := b.listPending()
 	if err != nil {
 		return err
 	}
 	if len(waiting) >= BundlesKeptMax {
-		oldest := slices.MinFunc(waiting, func(x, y Waiting) int { return int(x.lastTaken - y.lastTaken) })
+		oldest := slices.MinFunc(waiting, func(x, y Waiting) int { return int(x.lastModified - y.lastModified) })
 		if err := os.RemoveAll(filepath.Join(b.folder, oldest.Bundle.String())); err != nil {
 			return err
 		}
@@ -145,29 +148,29 @@ func (b *Inbox) begin(folder string, about []byte) error {
 	if err := os.MkdirAll(folder, 0o700); err != nil {
 		return err
 	}
-	return diskfile.Replace(filepath.Join(folder, aboutFile), about, partMode)
+	return diskfile.Replace(filepath.Join(folder, manifestFile), about, partMode)
 }
 
-// Waiting gives the bundles that are not whole yet, in the order of their ids.
+// Pending returns the incomplete bundles, in order of their IDs.
 func (b *Inbox) Waiting() ([]Waiting, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	waiting, err := b.waiting()
-	return waiting, inboxFault(err)
+	waiting, err := b.listPending()
+	return waiting, inboxError(err)
 }
 
-// Find gives one bundle; a not_found fault when nothing of it is here.
+// Find returns one bundle, or fault.NotFound if nothing of it is here.
 func (b *Inbox) Find(id ID) (Waiting, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	w, err := b.look(id)
+	w, err := b.loadBundle(id)
 	if errors.Is(err, fs.ErrNotExist) {
 		return w, fault.New(fault.NotFound, "bundle.Inbox", "Nothing of this bundle is here any more. Read its parts again.")
 	}
-	return w, inboxFault(err)
+	return w, inboxError(err)
 }
 
-func (b *Inbox) waiting() ([]Waiting, error) {
+func (b *Inbox) listPending() ([]Waiting, error) {
 	entries, err := os.ReadDir(b.folder)
 	if err != nil {
 		return nil, err
@@ -178,9 +181,9 @@ func (b *Inbox) waiting() ([]Waiting, error) {
 		if err != nil || len(raw) != len(ID{}) {
 			continue
 		}
-		w, err := b.look(ID(raw))
+		w, err := b.loadBundle(ID(raw))
 		if errors.Is(err, fs.ErrNotExist) {
-			continue // begun in the instant of a crash
+			continue // a crash interrupted its creation
 		}
 		if err != nil {
 			return nil, err
@@ -190,13 +193,14 @@ func (b *Inbox) waiting() ([]Waiting, error) {
 	return all, nil
 }
 
-func (b *Inbox) look(id ID) (Waiting, error) {
+// loadBundle reads from a bundle's folder which parts are read, waiting or missing.
+func (b *Inbox) loadBundle(id ID) (Waiting, error) {
 	folder := filepath.Join(b.folder, id.String())
-	raw, err := os.ReadFile(filepath.Join(folder, aboutFile))
+	raw, err := os.ReadFile(filepath.Join(folder, manifestFile))
 	if err != nil {
 		return Waiting{}, err
 	}
-	var of about
+	var of manifest
 	if err := record.Decode(raw, &of); err != nil || of.Parts == 0 || of.Parts > PartsMax || len(of.Device) != len(record.DeviceID{}) {
 		return Waiting{}, fault.Newf(fault.Corrupt, "bundle.Inbox", "The folder %s is damaged. Remove it and read the bundle again.", folder)
 	}
@@ -212,7 +216,7 @@ func (b *Inbox) look(id ID) (Waiting, error) {
 			continue
 		}
 		if info, err := entry.Info(); err == nil {
-			w.lastTaken = max(w.lastTaken, info.ModTime().Unix())
+			w.lastModified = max(w.lastModified, info.ModTime().Unix())
 		}
 		if kind == "read" {
 			w.Read = append(w.Read, number)
@@ -230,45 +234,45 @@ func (b *Inbox) look(id ID) (Waiting, error) {
 	return w, nil
 }
 
-// open opens a part that is here.
-func (b *Inbox) open(id ID, number int) (*os.File, error) {
-	file, err := os.Open(filepath.Join(b.folder, id.String(), hereName(number)))
-	return file, inboxFault(err)
+// openPart opens a part that is here.
+func (b *Inbox) openPart(id ID, number int) (*os.File, error) {
+	file, err := os.Open(filepath.Join(b.folder, id.String(), partFileName(number)))
+	return file, inboxError(err)
 }
 
-// done notes that a part was read, and forgets its bytes. The bundle is forgotten with its last part.
-func (b *Inbox) done(id ID, number int) error {
+// markRead records that a part was read and deletes its content. The bundle's folder is removed with its last part.
+func (b *Inbox) markRead(id ID, number int) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	folder := filepath.Join(b.folder, id.String())
-	if err := diskfile.Replace(filepath.Join(folder, readName(number)), nil, partMode); err != nil {
-		return inboxFault(err)
+	if err := diskfile.Replace(filepath.Join(folder, readMarkerName(number)), nil, partMode); err != nil {
+		return inboxError(err)
 	}
-	if err := os.Remove(filepath.Join(folder, hereName(number))); err != nil {
-		return inboxFault(err)
+	if err := os.Remove(filepath.Join(folder, partFileName(number))); err != nil {
+		return inboxError(err)
 	}
-	w, err := b.look(id)
+	w, err := b.loadBundle(id)
 	if err == nil && len(w.Read) == w.Parts {
 		err = os.RemoveAll(folder)
 	}
-	return inboxFault(err)
+	return inboxError(err)
 }
 
-// drop forgets a part that could not be read to its end.
-func (b *Inbox) drop(id ID, number int) error {
+// dropPart deletes a part that could not be read to its end.
+func (b *Inbox) dropPart(id ID, number int) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return inboxFault(os.Remove(filepath.Join(b.folder, id.String(), hereName(number))))
+	return inboxError(os.Remove(filepath.Join(b.folder, id.String(), partFileName(number))))
 }
 
-// Forget drops a bundle that is not whole. What was read of it stays.
+// Discard deletes an incomplete bundle. What was already imported stays.
 func (b *Inbox) Forget(id ID) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return inboxFault(os.RemoveAll(filepath.Join(b.folder, id.String())))
+	return inboxError(os.RemoveAll(filepath.Join(b.folder, id.String())))
 }
 
-// Numbers writes the numbers of parts for people: "2", "2 and 5", "2, 4 and 7", "2, 3, 4 and 95 more".
+// FormatPartNumbers lists part numbers for users: "2", "2 and 5", "2, 4 and 7", "2, 3, 4 and 95 more".
 func Numbers(numbers []int) string {
 	const shown = 12
 	var texts []string

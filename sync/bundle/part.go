@@ -36,12 +36,12 @@ const (
 	tailBytesMax = 256
 )
 
-// follows is the table of the blocks that may come after each kind.
-var follows = map[byte]string{
+// allowedNextBlocks lists the kinds of block that may follow each kind.
+var allowedNextBlocks = map[byte]string{
 	0: string(rune(blockHead)), blockHead: "ST", blockBegin: "DE", blockData: "DE", blockEnd: "ST", blockTail: "",
 }
 
-// head is what a part says in the clear. It names no person, no site and no space.
+// head is a part's unencrypted header. It names no person, site or space.
 type head struct {
 	Bundle  ID     `cbor:"1,keyasint"`
 	Number  uint64 `cbor:"2,keyasint"`
@@ -56,17 +56,18 @@ type tail struct {
 	Signature []byte `cbor:"2,keyasint"`
 }
 
-// signedBytes is what the device signs. It is longer than a hash, so that no signature of edits can stand in for it.
+// signedBytes returns the bytes that the device signs. They are longer than a hash, so that no signature of edits can be used in their
+// place.
 func signedBytes(parts uint64, sum []byte) []byte {
 	return append(binary.BigEndian.AppendUint64([]byte("holdfast bundle part 1\n"), parts), sum...)
 }
 
-// partWriter writes blocks and keeps their sum.
+// partWriter writes blocks and hashes them.
 type partWriter struct {
 	out      *bufio.Writer
 	sum      hash.Hash
 	size     int64
-	sections int // begun
+	sections int // sections begun so far
 }
 
 func newPartWriter(to io.Writer, h *head) (*partWriter, error) {
@@ -78,7 +79,7 @@ func newPartWriter(to io.Writer, h *head) (*partWriter, error) {
 	if err := w.write([]byte(firstLine)); err != nil {
 		return nil, err
 	}
-	return w, w.block(blockHead, raw)
+	return w, w.writeBlock(blockHead, raw)
 }
 
 func (w *partWriter) write(p []byte) error {
@@ -88,7 +89,7 @@ func (w *partWriter) write(p []byte) error {
 	return err
 }
 
-func (w *partWriter) block(kind byte, body []byte) error {
+func (w *partWriter) writeBlock(kind byte, body []byte) error {
 	lead := binary.BigEndian.AppendUint32([]byte{kind}, uint32(len(body)))
 	if err := w.write(lead); err != nil {
 		return err
@@ -99,15 +100,15 @@ func (w *partWriter) block(kind byte, body []byte) error {
 // Write puts a section's bytes into blocks.
 func (w *partWriter) Write(p []byte) (int, error) {
 	for at := 0; at < len(p); at += dataBytesMax {
-		if err := w.block(blockData, p[at:min(at+dataBytesMax, len(p))]); err != nil {
+		if err := w.writeBlock(blockData, p[at:min(at+dataBytesMax, len(p))]); err != nil {
 			return at, err
 		}
 	}
 	return len(p), nil
 }
 
-// tailOf gives the block that ends a part whose bytes so far have the sum.
-func tailOf(parts uint64, sum []byte, sign func([]byte) []byte) ([]byte, error) {
+// encodeTail returns the signed final block of a part whose preceding bytes hash to sum.
+func encodeTail(parts uint64, sum []byte, sign func([]byte) []byte) ([]byte, error) {
 	raw, err := record.Encode(tail{Parts: parts, Signature: sign(signedBytes(parts, sum))})
 	if err != nil {
 		return nil, err
@@ -125,12 +126,12 @@ type partReader struct {
 	buf  []byte
 }
 
-func altered(why string) error {
+func alteredError(why string) error {
 	return &fault.Fault{Code: Altered, Op: "bundle.part", Err: errors.New(why),
 		Sentence: "This part was changed or damaged after it was written. It was refused as a whole; copy it again from where it was made."}
 }
 
-func truncated() error {
+func truncatedError() error {
 	return fault.New(Truncated, "bundle.part", "This part is not whole: its end is missing. It was refused as a whole; copy it again from where it was made.")
 }
 
@@ -142,7 +143,7 @@ func openPart(from io.Reader) (*partReader, error) {
 	switch {
 	case err == nil && string(line) == firstLine:
 	case err != nil && n > 0 && bytes.HasPrefix([]byte(firstLine), line[:n]):
-		return nil, truncated()
+		return nil, truncatedError()
 	case err == nil && bytes.HasPrefix(line, []byte(anyFirstLine)):
 		return nil, fault.New(
 			fault.NewerFormat,
@@ -154,73 +155,73 @@ func openPart(from io.Reader) (*partReader, error) {
 	default:
 		return nil, fault.New(NotABundle, "bundle.part", "This file is not part of a Holdfast bundle.")
 	}
-	r.note(line)
+	r.addToHash(line)
 	kind, raw, err := r.next()
 	if err != nil {
 		return nil, err
 	}
 	if kind != blockHead || record.Decode(raw, &r.head) != nil || len(r.head.Key) != ed25519.PublicKeySize ||
 		r.head.Number == 0 || r.head.Number > PartsMax || len(r.head.Cluster) > session.ClusterBytesMax {
-		return nil, altered("the head cannot be read")
+		return nil, alteredError("the head cannot be read")
 	}
 	return r, nil
 }
 
-func (r *partReader) note(p []byte) {
+func (r *partReader) addToHash(p []byte) {
 	r.sum.Write(p)
 	r.size += int64(len(p))
 }
 
-// next gives the next block; its bytes hold until the next call. A tail is not part of the sum.
+// next returns the next block, whose bytes are valid until the next call. The tail is not included in the hash.
 func (r *partReader) next() (byte, []byte, error) {
 	var lead [blockHeadBytes]byte
-	if err := r.fill(lead[:]); err != nil {
+	if err := r.readFull(lead[:]); err != nil {
 		return 0, nil, err
 	}
 	kind, size := lead[0], binary.BigEndian.Uint32(lead[1:])
 	if size > dataBytesMax || kind == blockTail && size > tailBytesMax {
-		return 0, nil, altered("a block is too long")
+		return 0, nil, alteredError("a block is too long")
 	}
-	if bytes.IndexByte([]byte(follows[r.last]), kind) < 0 || (size == 0) != (kind == blockBegin || kind == blockEnd) {
-		return 0, nil, altered("a block is out of place")
+	if bytes.IndexByte([]byte(allowedNextBlocks[r.last]), kind) < 0 || (size == 0) != (kind == blockBegin || kind == blockEnd) {
+		return 0, nil, alteredError("a block is out of place")
 	}
 	if cap(r.buf) < int(size) {
 		r.buf = make([]byte, size, dataBytesMax)
 	}
 	body := r.buf[:size]
-	if err := r.fill(body); err != nil {
+	if err := r.readFull(body); err != nil {
 		return 0, nil, err
 	}
 	r.last = kind
 	if kind != blockTail {
-		r.note(lead[:])
-		r.note(body)
+		r.addToHash(lead[:])
+		r.addToHash(body)
 	}
 	return kind, body, nil
 }
 
-func (r *partReader) fill(p []byte) error {
+func (r *partReader) readFull(p []byte) error {
 	_, err := io.ReadFull(r.in, p)
 	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
-		return truncated()
+		return truncatedError()
 	}
 	return err
 }
 
-// finish checks a part by its tail, behind which nothing may come.
+// finish verifies a part against its tail, and that nothing follows the tail.
 func (r *partReader) finish(raw []byte) (Part, error) {
 	var end tail
 	if record.Decode(raw, &end) != nil || end.Parts < r.head.Number || end.Parts > PartsMax {
-		return Part{}, altered("the tail cannot be read")
+		return Part{}, alteredError("the tail cannot be read")
 	}
 	if len(end.Signature) != ed25519.SignatureSize || !ed25519.Verify(r.head.Key, signedBytes(end.Parts, r.sum.Sum(nil)), end.Signature) {
-		return Part{}, altered("the signature does not fit")
+		return Part{}, alteredError("the signature does not fit")
 	}
 	if again, err := record.Encode(end); err != nil || !bytes.Equal(again, raw) {
-		return Part{}, altered("the tail is not as it is written")
+		return Part{}, alteredError("the tail is not as it is written")
 	}
 	if _, err := r.in.ReadByte(); !errors.Is(err, io.EOF) {
-		return Part{}, altered("something follows the end")
+		return Part{}, alteredError("something follows the end")
 	}
 	size := r.size + blockHeadBytes + int64(len(raw))
 	return Part{
@@ -229,7 +230,8 @@ func (r *partReader) finish(raw []byte) (Part, error) {
 	}, nil
 }
 
-// Check reads a whole part and says what it is; a fault says why it is refused. It opens nothing and keeps nothing in memory.
+// Check verifies a whole part and returns its metadata, or an error that says why it is rejected. It decrypts nothing and uses constant
+// memory.
 func Check(ctx context.Context, from io.Reader) (Part, error) {
 	r, err := openPart(contextReader{ctx, from})
 	if err != nil {
@@ -246,24 +248,24 @@ func Check(ctx context.Context, from io.Reader) (Part, error) {
 	}
 }
 
-// section reads one section's bytes.
-type section struct {
-	part *partReader
-	left []byte
-	over bool
+// sectionReader reads one section's bytes.
+type sectionReader struct {
+	part   *partReader
+	unread []byte
+	over   bool
 }
 
-// nextSection goes to the next section; nil at the part's end.
-func (r *partReader) nextSection() (*section, error) {
+// nextSection advances to the next section. It returns nil at the end of the part.
+func (r *partReader) nextSection() (*sectionReader, error) {
 	kind, _, err := r.next()
 	if err != nil || kind != blockBegin {
 		return nil, err
 	}
-	return &section{part: r}, nil
+	return &sectionReader{part: r}, nil
 }
 
-func (s *section) Read(p []byte) (int, error) {
-	for len(s.left) == 0 {
+func (s *sectionReader) Read(p []byte) (int, error) {
+	for len(s.unread) == 0 {
 		if s.over {
 			return 0, io.EOF
 		}
@@ -271,15 +273,15 @@ func (s *section) Read(p []byte) (int, error) {
 		if err != nil {
 			return 0, err
 		}
-		s.left, s.over = body, kind == blockEnd
+		s.unread, s.over = body, kind == blockEnd
 	}
-	n := copy(p, s.left)
-	s.left = s.left[n:]
+	n := copy(p, s.unread)
+	s.unread = s.unread[n:]
 	return n, nil
 }
 
 // skip reads the section to its end.
-func (s *section) skip() error {
+func (s *sectionReader) skip() error {
 	_, err := io.Copy(io.Discard, s)
 	return err
 }

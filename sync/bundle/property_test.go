@@ -23,7 +23,7 @@ func apart(t *testing.T, draw *rand.Rand) {
 	a, b, n := w.add("Ana", enrol.Desktop, "LYO"), w.add("Ben", enrol.Desktop, "LYO"), w.add("node", enrol.Node, "LYO")
 	all := []*device{a, b, n}
 	spaces := []record.Space{org, "site/LYO"}
-	commits := []bundle.Commits{bundle.Lacking, bundle.All, bundle.NoneOf}
+	commits := []bundle.Commits{bundle.MissingOnly, bundle.All, bundle.None}
 	for i := range 2 + draw.IntN(10) {
 		d := all[draw.IntN(len(all))]
 		switch draw.IntN(6) {

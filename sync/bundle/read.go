@@ -14,16 +14,16 @@ import (
 	"holdfast/sync/enrol"
 )
 
-// Trust says what is taken from the device that wrote a bundle.
+// Trust determines what is accepted from the device that wrote a bundle.
 type Trust string
 
-// The kinds of trust. The changes in a bundle are signed by their authors and judged by the cluster as always; agreed changes are only as good as who brings
-// them.
+// The levels of trust. Edits are signed by their authors and decided by the cluster as always, but commits are only as trustworthy as
+// the device that brings them.
 const (
 	Trusted Trust = "trusted"
-	// Expired: the certificate had run out before the bundle was made. Agreed changes are left out.
+	// Expired means that the certificate had expired when the bundle was written. Commits are skipped.
 	Expired Trust = "expired"
-	// Revoked: the device is shut out. Agreed changes are left out.
+	// Revoked means that the device is revoked. Commits are skipped.
 	Revoked Trust = "revoked"
 )
 
@@ -37,56 +37,56 @@ type Author struct {
 	Trust  Trust
 }
 
-// Inside says what this device can see of a part.
+// Inspection is what this device can read of a part.
 type Inside struct {
 	Author Author
 	Content
-	// Closed counts sections that are encrypted for others.
+	// Closed counts the sections that are encrypted only for other devices.
 	Closed int
 }
 
-// Inspect reads a part without taking anything in. Content counts what is there, not what somebody says is there. NotForUs when nothing can be opened: the Part
-// says what may be known.
+// Inspect reads a part without importing anything. Content is counted from the messages, not taken from the writer's claims. If nothing
+// can be decrypted, it returns NotForThisDevice together with the Part.
 func Inspect(ctx context.Context, cfg Config, from io.ReadSeeker) (Part, Inside, error) {
-	var inside Inside
+	var inspection Inside
 	part, err := Check(ctx, from)
 	if err != nil {
-		return part, inside, err
+		return part, inspection, err
 	}
 	if _, err := from.Seek(0, io.SeekStart); err != nil {
-		return part, inside, err
+		return part, inspection, err
 	}
-	v := &visit{cfg: &cfg, each: func(ctx context.Context, o *opened, author Author) error {
-		inside.Author = author
-		return look(ctx, o, &inside.Content)
+	v := &sectionVisitor{cfg: &cfg, each: func(ctx context.Context, o *openSection, author Author) error {
+		inspection.Author = author
+		return countSection(ctx, o, &inspection.Content)
 	}}
-	if err := v.part(ctx, from, part.Made); err != nil {
-		return part, inside, err
+	if err := v.visitPart(ctx, from, part.Made); err != nil {
+		return part, inspection, err
 	}
-	inside.Closed = v.closed
+	inspection.Closed = v.closed
 	if v.opened == 0 {
-		return part, inside, notForUs()
+		return part, inspection, notForThisDeviceError()
 	}
-	return part, inside, nil
+	return part, inspection, nil
 }
 
-func notForUs() error {
+func notForThisDeviceError() error {
 	return fault.New(
-		NotForUs,
+		NotForThisDevice,
 		"bundle.Read",
 		"Nothing in this bundle is encrypted for this device: it is of another organisation, or it was made before this device joined. Nothing was changed.",
 	)
 }
 
-// visit opens the sections of a part.
-type visit struct {
+// sectionVisitor decrypts the sections of a part and calls each for those that this device can read.
+type sectionVisitor struct {
 	cfg    *Config
-	each   func(ctx context.Context, o *opened, author Author) error
+	each   func(ctx context.Context, o *openSection, author Author) error
 	opened int
 	closed int
 }
 
-func (v *visit) part(ctx context.Context, from io.Reader, made time.Time) error {
+func (v *sectionVisitor) visitPart(ctx context.Context, from io.Reader, made time.Time) error {
 	framing, err := newFraming()
 	if err != nil {
 		return err
@@ -104,7 +104,7 @@ func (v *visit) part(ctx context.Context, from io.Reader, made time.Time) error 
 		if err != nil || s == nil {
 			return err
 		}
-		if err := v.section(ctx, framing, s, identity, made); err != nil {
+		if err := v.visitSection(ctx, framing, s, identity, made); err != nil {
 			return err
 		}
 		if err := s.skip(); err != nil {
@@ -113,7 +113,7 @@ func (v *visit) part(ctx context.Context, from io.Reader, made time.Time) error 
 	}
 }
 
-func (v *visit) section(ctx context.Context, framing *framing, s *section, identity age.Identity, made time.Time) error {
+func (v *sectionVisitor) visitSection(ctx context.Context, framing *framing, s *sectionReader, identity age.Identity, made time.Time) error {
 	o, err := framing.open(s, identity)
 	if errors.Is(err, errNotReadable) {
 		v.closed++
@@ -122,7 +122,7 @@ func (v *visit) section(ctx context.Context, framing *framing, s *section, ident
 	if err != nil {
 		return err
 	}
-	author, err := v.author(o, s.part.head.Key, made)
+	author, err := v.verifyAuthor(o, s.part.head.Key, made)
 	if err != nil {
 		return err
 	}
@@ -130,14 +130,14 @@ func (v *visit) section(ctx context.Context, framing *framing, s *section, ident
 	return v.each(ctx, o, author)
 }
 
-// author judges who wrote a section: the key that signed the part must be the one that the cluster's authority certified.
-func (v *visit) author(o *opened, key []byte, made time.Time) (Author, error) {
+// verifyAuthor identifies who wrote a section. The key that signed the part must be the one that the cluster's authority certified.
+func (v *sectionVisitor) verifyAuthor(o *openSection, key []byte, made time.Time) (Author, error) {
 	identity, err := v.cfg.Credentials.Verify(o.Certificate)
 	if err != nil {
 		return Author{}, err
 	}
 	if identity.Device != record.DeviceOf(key) {
-		return Author{}, altered("it was signed by another device than the one that wrote it")
+		return Author{}, alteredError("it was signed by another device than the one that wrote it")
 	}
 	author := Author{
 		Device: identity.Device, Name: identity.Name, Role: identity.Role, Person: identity.Person, Site: identity.Site(), Trust: Trusted,
@@ -151,34 +151,35 @@ func (v *visit) author(o *opened, key []byte, made time.Time) (Author, error) {
 	return author, nil
 }
 
-// Reading says what came of reading the parts of one bundle that were here.
+// ImportResult is the result of reading the available parts of one bundle.
 type Reading struct {
-	Waiting        // as it stands now; all of its parts are read when none is Missing and none is Here
-	Now     []int  // the parts that were read now
-	Author  Author // zero when no part was read now
-	Content        // of the parts read now
-	Taken   []Taken
-	Files   int // attached files that are here now and were not before
+	Waiting        // the current state; all parts are read when Missing and Here are empty
+	ReadNow []int  // the parts read by this call
+	Author  Author // zero if this call read no part
+	Content        // of the parts read by this call
+	Taken   []SpaceResult
+	Files   int // newly stored attached files
 	Closed  int
 }
 
-// Whole reports whether all parts of the bundle were read by now.
-func (r *Reading) Whole() bool { return len(r.Read) == r.Parts }
+// IsComplete reports whether all parts of the bundle have been read.
+func (r *Reading) IsComplete() bool { return len(r.Read) == r.Parts }
 
-// Changed reports whether anything was not here already.
+// Changed reports whether the import brought anything new.
 func (r *Reading) Changed() bool {
-	return r.Files > 0 || slices.ContainsFunc(r.Taken, func(t Taken) bool { return t.NewEdits+t.NewCommits+t.Aside > 0 || t.Snapshot })
+	return r.Files > 0 || slices.ContainsFunc(r.Taken, func(t SpaceResult) bool { return t.NewEdits+t.NewCommits+t.Aside > 0 || t.Snapshot })
 }
 
-// Read takes in the parts of a bundle that are in the inbox, in their order, up to the first one that is missing. What comes after waits in the inbox. A part
-// that fails for good is dropped and named by the fault; what was read before it stays. progress, when not nil, is told how many parts are read.
+// Read imports a bundle's parts from the inbox in order, up to the first missing one; later parts stay in the inbox. A part that fails
+// permanently is deleted and reported in the error, and what was imported before it stays. progress, if not nil, is called with the
+// number of each part read.
 func Read(ctx context.Context, cfg Config, inbox *Inbox, id ID, progress func(parts int)) (Reading, error) {
-	var reading Reading
+	var result Reading
 	waiting, err := inbox.Find(id)
 	if err != nil {
-		return reading, err
+		return result, err
 	}
-	reading.Waiting = waiting
+	result.Waiting = waiting
 	opened := 0
 	for number := 1; number <= waiting.Parts; number++ {
 		if slices.Contains(waiting.Read, number) {
@@ -187,55 +188,55 @@ func Read(ctx context.Context, cfg Config, inbox *Inbox, id ID, progress func(pa
 		if !slices.Contains(waiting.Here, number) {
 			break
 		}
-		n, err := readPart(ctx, &cfg, inbox, &reading, number)
+		n, err := readPart(ctx, &cfg, inbox, &result, number)
 		if err != nil {
-			return reading, err
+			return result, err
 		}
 		opened += n
 		if progress != nil {
 			progress(number)
 		}
 	}
-	if len(reading.Now) > 0 && opened == 0 && reading.Whole() {
-		return reading, notForUs()
+	if len(result.ReadNow) > 0 && opened == 0 && result.IsComplete() {
+		return result, notForThisDeviceError()
 	}
-	return reading, nil
+	return result, nil
 }
 
-// readPart takes in one part and gives how many of its sections could be opened.
-func readPart(ctx context.Context, cfg *Config, inbox *Inbox, reading *Reading, number int) (int, error) {
-	file, err := inbox.open(reading.Bundle, number)
+// readPart imports one part and returns how many of its sections could be decrypted.
+func readPart(ctx context.Context, cfg *Config, inbox *Inbox, result *Reading, number int) (int, error) {
+	file, err := inbox.openPart(result.Bundle, number)
 	if err != nil {
 		return 0, err
 	}
-	v := &visit{cfg: cfg, each: func(ctx context.Context, o *opened, author Author) error {
-		reading.Author = author
-		return take(ctx, cfg, o, author, reading)
+	v := &sectionVisitor{cfg: cfg, each: func(ctx context.Context, o *openSection, author Author) error {
+		result.Author = author
+		return importSection(ctx, cfg, o, author, result)
 	}}
-	err = v.part(ctx, file, reading.Made)
-	// It was read only.
+	err = v.visitPart(ctx, file, result.Made)
+	// The file was only read, so a close error does not matter.
 	_ = file.Close()
-	reading.Closed += v.closed
+	result.Closed += v.closed
 	if err != nil {
-		if forGood(err) {
-			err = errors.Join(err, inbox.drop(reading.Bundle, number))
+		if isPermanent(err) {
+			err = errors.Join(err, inbox.dropPart(result.Bundle, number))
 		}
 		return v.opened, err
 	}
-	if err := inbox.done(reading.Bundle, number); err != nil {
+	if err := inbox.markRead(result.Bundle, number); err != nil {
 		return v.opened, err
 	}
-	reading.Now = append(reading.Now, number)
-	reading.Read = append(reading.Read, number)
-	reading.Here = slices.DeleteFunc(slices.Clone(reading.Here), func(n int) bool { return n == number })
-	slices.Sort(reading.Read)
+	result.ReadNow = append(result.ReadNow, number)
+	result.Read = append(result.Read, number)
+	result.Here = slices.DeleteFunc(slices.Clone(result.Here), func(n int) bool { return n == number })
+	slices.Sort(result.Read)
 	return v.opened, nil
 }
 
-// forGood reports whether a part that failed so would fail again.
-func forGood(err error) bool {
+// isPermanent reports whether a part that failed with err would fail again.
+func isPermanent(err error) bool {
 	switch fault.CodeOf(err) {
-	case Broken, Altered, Truncated, NotABundle, enrol.NotEnrolled, enrol.OtherCluster:
+	case InvalidContent, Altered, Truncated, NotABundle, enrol.NotEnrolled, enrol.OtherCluster:
 		return true
 	}
 	return false

@@ -16,8 +16,9 @@ import (
 	"holdfast/sync/transport"
 )
 
-// opening is the first frame of a section. What it says of the part must be what the part says of itself, so that a section cannot be moved.
-type opening struct {
+// sectionHeader is the first frame of a section. It repeats the part's bundle ID and number, so that a section cannot be moved to
+// another part.
+type sectionHeader struct {
 	Bundle      ID           `cbor:"1,keyasint"`
 	Number      uint64       `cbor:"2,keyasint"`
 	Certificate []byte       `cbor:"3,keyasint"` // of the device that wrote it: its key is the one of the part's signature
@@ -25,7 +26,7 @@ type opening struct {
 }
 
 const (
-	// ageChunkBytes and ageTagBytes are how the age format cuts what it encrypts; ageNonceBytes goes before it.
+	// The age format encrypts chunks of ageChunkBytes, each with a tag of ageTagBytes, after a nonce of ageNonceBytes.
 	ageChunkBytes = 64 << 10
 	ageTagBytes   = 16
 	ageNonceBytes = 16
@@ -33,8 +34,9 @@ const (
 	ageHeaderBytesMax = 4 << 20
 )
 
-// sealedBytes gives at most how many bytes of a part so many bytes of a section take, its list of readers aside.
-func sealedBytes(plain int64) int64 {
+// encryptedSizeBound returns an upper bound on the bytes that a section with plain bytes of content takes in a part, excluding its list
+// of readers.
+func encryptedSizeBound(plain int64) int64 {
 	chunks := plain/ageChunkBytes + 1
 	return ageNonceBytes + plain + chunks*ageTagBytes + (chunks+4)*blockHeadBytes
 }
@@ -42,7 +44,8 @@ func sealedBytes(plain int64) int64 {
 // recipients are the readers of one space, ready to be encrypted to.
 type recipients []age.Recipient
 
-// recipientsOf leaves out keys that nothing can be encrypted to: one device's bad key must not keep a bundle from all others.
+// recipientsOf converts keys to age recipients. It skips invalid keys, so that one device's bad key does not block the bundle for all
+// others.
 func recipientsOf(keys []ed25519.PublicKey, log *slog.Logger) recipients {
 	var all recipients
 	for _, key := range keys {
@@ -64,8 +67,8 @@ type sectionWriter struct {
 	plain int64
 }
 
-func beginSection(part *partWriter, to recipients) (*sectionWriter, error) {
-	if err := part.block(blockBegin, nil); err != nil {
+func newSectionWriter(part *partWriter, to recipients) (*sectionWriter, error) {
+	if err := part.writeBlock(blockBegin, nil); err != nil {
 		return nil, err
 	}
 	out, err := age.Encrypt(part, to...)
@@ -81,19 +84,19 @@ func (w *sectionWriter) write(frame []byte) error {
 	return err
 }
 
-// after gives at most how many bytes the part has once the section is closed with n more bytes in it, and the part after it.
-func (w *sectionWriter) after(n int) int64 {
-	return w.begun + sealedBytes(w.plain+int64(n)) + tailBytesMax
+// partSizeAfter returns an upper bound on the size of the finished part if n more bytes are written to the section.
+func (w *sectionWriter) partSizeAfter(n int) int64 {
+	return w.begun + encryptedSizeBound(w.plain+int64(n)) + tailBytesMax
 }
 
 func (w *sectionWriter) close() error {
 	if err := w.age.Close(); err != nil {
 		return err
 	}
-	return w.part.block(blockEnd, nil)
+	return w.part.writeBlock(blockEnd, nil)
 }
 
-// framing writes and reads frames as they go between devices.
+// framing writes and reads frames in the format used between devices.
 type framing struct{ codec *transport.Codec }
 
 func newFraming() (*framing, error) {
@@ -110,15 +113,15 @@ func (f *framing) frame(payload []byte) ([]byte, error) {
 // errNotReadable says that a section is not encrypted for this device.
 var errNotReadable = errors.New("the section is for others")
 
-// opened is a section that this device can read.
-type opened struct {
-	opening
+// openSection is a decrypted section.
+type openSection struct {
+	sectionHeader
 	frames *transport.FrameReader
 }
 
 // open decrypts a section and checks that it belongs to its part.
-func (f *framing) open(s *section, identity age.Identity) (*opened, error) {
-	guard := &headerGuard{from: s, left: ageHeaderBytesMax}
+func (f *framing) open(s *sectionReader, identity age.Identity) (*openSection, error) {
+	guard := &headerLimiter{from: s, left: ageHeaderBytesMax}
 	plain, err := age.Decrypt(guard, identity)
 	guard.passed = true
 	var others *age.NoIdentityMatchError
@@ -126,60 +129,61 @@ func (f *framing) open(s *section, identity age.Identity) (*opened, error) {
 		return nil, errNotReadable
 	}
 	if err != nil {
-		return nil, broken(err)
+		return nil, invalidContentError(err)
 	}
-	o := &opened{frames: transport.NewFrameReader(plain, f.codec)}
+	o := &openSection{frames: transport.NewFrameReader(plain, f.codec)}
 	raw, err := o.frames.ReadFrame()
 	if err == nil {
-		err = record.Decode(raw, &o.opening)
+		err = record.Decode(raw, &o.sectionHeader)
 	}
 	if err != nil {
-		return nil, broken(err)
+		return nil, invalidContentError(err)
 	}
 	if o.Bundle != s.part.head.Bundle || o.Number != s.part.head.Number {
-		return nil, altered("a section belongs to another part")
+		return nil, alteredError("a section belongs to another part")
 	}
 	return o, nil
 }
 
 // next gives the next message; io.EOF at the section's end.
-func (o *opened) next() (session.Message, error) {
+func (o *openSection) next() (session.Message, error) {
 	raw, err := o.frames.ReadFrame()
 	if errors.Is(err, io.EOF) {
 		return nil, io.EOF
 	}
 	if err != nil {
-		return nil, broken(err)
+		return nil, invalidContentError(err)
 	}
 	m, err := session.Decode(raw)
 	if err != nil {
-		return nil, broken(err)
+		return nil, invalidContentError(err)
 	}
 	return m, nil
 }
 
-// broken is the fault of a part that is as it was written and yet makes no sense. What is wrong with reading it at all stays what it is.
-func broken(err error) error {
+// invalidContentError marks an error as InvalidContent: the part is intact but breaks the protocol. Errors from reading the file itself
+// are returned unchanged.
+func invalidContentError(err error) error {
 	switch fault.CodeOf(err) {
 	case Truncated, Altered, fault.NewerFormat, fault.Unavailable, fault.DiskFull, fault.ReadOnly:
 		return err
 	}
 	return fault.Wrap(
 		err,
-		Broken,
+		InvalidContent,
 		"bundle.section",
 		"What is inside this part breaks the rules: the device that wrote it is faulty, or it lies. What came before was checked and stays; the rest was refused.",
 	)
 }
 
-// headerGuard bounds what is read before the list of readers is through.
-type headerGuard struct {
+// headerLimiter bounds how much is read until the list of readers has been parsed.
+type headerLimiter struct {
 	from   io.Reader
 	left   int
 	passed bool
 }
 
-func (g *headerGuard) Read(p []byte) (int, error) {
+func (g *headerLimiter) Read(p []byte) (int, error) {
 	if g.passed {
 		return g.from.Read(p)
 	}

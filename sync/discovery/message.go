@@ -14,11 +14,11 @@ import (
 )
 
 const (
-	// service is what a question asks for, as DNS-SD has it.
+	// service is the DNS-SD service name that queries ask for.
 	service = "_holdfast._tcp.local."
-	// timeToLive is for other programs that listen; this one keeps no answers.
+	// timeToLive, in seconds, is for other listeners; this program caches no answers.
 	timeToLive = 120
-	// packetBytesMax is how long a message of multicast DNS may be, recordsMax and answersMax how much of one is looked at.
+	// packetBytesMax is the maximum size of a multicast DNS message. recordsMax and answersMax bound how much of one is examined.
 	packetBytesMax = 9000
 	recordsMax     = 64
 	answersMax     = 8
@@ -28,16 +28,17 @@ const (
 	cacheFlush = 1 << 15
 )
 
-// answer is what a device says of itself: nothing but a tag of each of its sites, which only who knows the cluster can tell from others, and its port.
-type answer struct {
-	instance string // made up for each run
+// announcement is all that a device publishes: its port, and a tag for each of its sites that only members of the cluster can
+// recognise.
+type announcement struct {
+	instance string // random for each run
 	salt     []byte
 	tags     [][]byte
 	port     uint16
 }
 
-// tags gives the tags of sites. They change with the salt, so that nobody else can tell that two answers come from one site.
-func tags(secret, salt []byte, sites []string) [][]byte {
+// siteTags returns the tags of sites. They depend on the salt, so outsiders cannot tell that two announcements come from one site.
+func siteTags(secret, salt []byte, sites []string) [][]byte {
 	all := make([][]byte, 0, len(sites))
 	for _, site := range sites[:min(len(sites), limit.AddressesMax)] {
 		mac := hmac.New(sha256.New, secret)
@@ -48,21 +49,21 @@ func tags(secret, salt []byte, sites []string) [][]byte {
 	return all
 }
 
-// secretOf gives the key of tags. The authority's certificate is known to the devices of a cluster and is shown to nobody else.
-func secretOf(authority []byte) []byte {
+// tagKey derives the HMAC key for tags from the authority's certificate, which only the cluster's devices know.
+func tagKey(authority []byte) []byte {
 	sum := sha256.Sum256(append([]byte("holdfast nearby 1\x00"), authority...))
 	return sum[:]
 }
 
-// ofSite reports whether an answer bears the tag of one of the sites.
-func (a *answer) ofSite(secret []byte, sites []string) bool {
-	return slices.ContainsFunc(tags(secret, a.salt, sites), func(own []byte) bool {
+// matchesSite reports whether an announcement has the tag of one of the sites.
+func (a *announcement) matchesSite(secret []byte, sites []string) bool {
+	return slices.ContainsFunc(siteTags(secret, a.salt, sites), func(own []byte) bool {
 		return slices.ContainsFunc(a.tags, func(tag []byte) bool { return hmac.Equal(own, tag) })
 	})
 }
 
-// question gives the message that asks who is there.
-func question() ([]byte, error) {
+// packQuery returns the DNS message that asks for Holdfast devices.
+func packQuery() ([]byte, error) {
 	name, err := dnsmessage.NewName(service)
 	if err != nil {
 		return nil, err
@@ -71,8 +72,8 @@ func question() ([]byte, error) {
 	return m.Pack()
 }
 
-// pack gives the message that says where a device is, on the interface with the address.
-func (a *answer) pack(ip netip.Addr) ([]byte, error) {
+// pack returns the announcement as a DNS message for the interface with the address ip.
+func (a *announcement) pack(ip netip.Addr) ([]byte, error) {
 	names := make([]dnsmessage.Name, 0, 3)
 	for _, text := range []string{service, a.instance + "." + service, a.instance + ".local."} {
 		name, err := dnsmessage.NewName(text)
@@ -101,9 +102,9 @@ func (a *answer) pack(ip netip.Addr) ([]byte, error) {
 	return m.Pack()
 }
 
-// parse reads a message of anybody. asks says that it asks for devices like this one; answers are those that are whole, answersMax at most. What does not
-// belong is passed over.
-func parse(packet []byte) (asks bool, answers []answer) {
+// parse reads an untrusted packet. isQuery is true if it asks for Holdfast devices. answers holds its complete announcements, at most
+// answersMax. Everything else is ignored.
+func parse(packet []byte) (isQuery bool, answers []announcement) {
 	var p dnsmessage.Parser
 	header, err := p.Start(packet)
 	if err != nil || len(packet) > packetBytesMax {
@@ -114,24 +115,24 @@ func parse(packet []byte) (asks bool, answers []answer) {
 		if err != nil {
 			break
 		}
-		asks = asks || !header.Response && q.Type == dnsmessage.TypePTR && strings.EqualFold(q.Name.String(), service)
+		isQuery = isQuery || !header.Response && q.Type == dnsmessage.TypePTR && strings.EqualFold(q.Name.String(), service)
 	}
 	if !header.Response || p.SkipAllQuestions() != nil {
-		return asks, nil
+		return isQuery, nil
 	}
-	found := gathered{}
-	if !found.section(p.AnswerHeader, p.SkipAnswer, &p) || p.SkipAllAuthorities() != nil {
-		return false, found.whole()
+	found := announcementSet{}
+	if !found.readSection(p.AnswerHeader, p.SkipAnswer, &p) || p.SkipAllAuthorities() != nil {
+		return false, found.complete()
 	}
-	found.section(p.AdditionalHeader, p.SkipAdditional, &p)
-	return false, found.whole()
+	found.readSection(p.AdditionalHeader, p.SkipAdditional, &p)
+	return false, found.complete()
 }
 
-// gathered are the answers of one message by their instance.
-type gathered []answer
+// announcementSet collects the announcements of one message by instance name.
+type announcementSet []announcement
 
-// section reads the records of one section. It is false when the message cannot be read on.
-func (g *gathered) section(next func() (dnsmessage.ResourceHeader, error), skip func() error, p *dnsmessage.Parser) bool {
+// readSection reads the records of one section. It returns false if the rest of the message cannot be read.
+func (g *announcementSet) readSection(next func() (dnsmessage.ResourceHeader, error), skip func() error, p *dnsmessage.Parser) bool {
 	for range recordsMax {
 		header, err := next()
 		if err != nil {
@@ -144,7 +145,7 @@ func (g *gathered) section(next func() (dnsmessage.ResourceHeader, error), skip 
 			if err != nil {
 				return false
 			}
-			if a := g.of(instance); a != nil {
+			if a := g.findOrAdd(instance); a != nil {
 				a.port = r.Port
 			}
 		case is && header.Type == dnsmessage.TypeTXT && header.TTL > 0:
@@ -152,8 +153,8 @@ func (g *gathered) section(next func() (dnsmessage.ResourceHeader, error), skip 
 			if err != nil {
 				return false
 			}
-			if a := g.of(instance); a != nil {
-				a.read(r.TXT)
+			if a := g.findOrAdd(instance); a != nil {
+				a.readTXT(r.TXT)
 			}
 		default:
 			if skip() != nil {
@@ -164,7 +165,8 @@ func (g *gathered) section(next func() (dnsmessage.ResourceHeader, error), skip 
 	return false
 }
 
-func (g *gathered) of(instance string) *answer {
+// findOrAdd returns an instance's announcement, adding it if needed, or nil if the set is full.
+func (g *announcementSet) findOrAdd(instance string) *announcement {
 	for i := range *g {
 		if (*g)[i].instance == instance {
 			return &(*g)[i]
@@ -173,11 +175,11 @@ func (g *gathered) of(instance string) *answer {
 	if len(*g) >= answersMax {
 		return nil
 	}
-	*g = append(*g, answer{instance: instance})
+	*g = append(*g, announcement{instance: instance})
 	return &(*g)[len(*g)-1]
 }
 
-func (a *answer) read(texts []string) {
+func (a *announcement) readTXT(texts []string) {
 	a.salt, a.tags = nil, nil
 	for _, text := range texts[:min(len(texts), recordsMax)] {
 		key, value, _ := strings.Cut(text, "=")
@@ -192,7 +194,7 @@ func (a *answer) read(texts []string) {
 	}
 }
 
-// whole gives the answers that say all that is needed.
-func (g gathered) whole() []answer {
-	return slices.DeleteFunc(g, func(a answer) bool { return a.port == 0 || a.salt == nil || len(a.tags) == 0 })
+// complete returns the announcements that have a port, a salt and at least one tag.
+func (g announcementSet) complete() []announcement {
+	return slices.DeleteFunc(g, func(a announcement) bool { return a.port == 0 || a.salt == nil || len(a.tags) == 0 })
 }

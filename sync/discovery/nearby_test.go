@@ -98,22 +98,22 @@ func TestDevicesOfASiteFindEachOther(t *testing.T) {
 	elsewhere.mustFind(t, "4716")
 }
 
-func packed(t testing.TB, a answer) []byte {
+func packed(t testing.TB, a announcement) []byte {
 	t.Helper()
 	raw, err := a.pack(netip.MustParseAddr("192.0.2.7"))
 	must(t, err)
 	return raw
 }
 
-func anAnswer(secret []byte, salt uint64, port uint16, sites ...string) answer {
-	a := answer{instance: fmt.Sprintf("device%d", salt), salt: binary.BigEndian.AppendUint64(nil, salt), port: port}
-	a.tags = tags(secret, a.salt, sites)
+func anAnswer(secret []byte, salt uint64, port uint16, sites ...string) announcement {
+	a := announcement{instance: fmt.Sprintf("device%d", salt), salt: binary.BigEndian.AppendUint64(nil, salt), port: port}
+	a.tags = siteTags(secret, a.salt, sites)
 	return a
 }
 
 // TestNothingIsAnnouncedButTagAndPort looks at the bytes on the wire.
 func TestNothingIsAnnouncedButTagAndPort(t *testing.T) {
-	secret := secretOf([]byte("acme"))
+	secret := tagKey([]byte("acme"))
 	one, two := anAnswer(secret, 1, 4711, "LYO-SECRET"), anAnswer(secret, 2, 4711, "LYO-SECRET")
 	raw := packed(t, one)
 	for _, word := range []string{"LYO", "acme", "SECRET"} {
@@ -137,27 +137,27 @@ func TestNothingIsAnnouncedButTagAndPort(t *testing.T) {
 			t.Errorf("it says %v", body)
 		}
 	}
-	if !one.ofSite(secret, []string{"BER", "LYO-SECRET"}) || one.ofSite(secret, []string{"BER"}) ||
-		one.ofSite(secretOf([]byte("other")), []string{"LYO-SECRET"}) {
+	if !one.matchesSite(secret, []string{"BER", "LYO-SECRET"}) || one.matchesSite(secret, []string{"BER"}) ||
+		one.matchesSite(tagKey([]byte("other")), []string{"LYO-SECRET"}) {
 		t.Error("the tag does not tell the site")
 	}
 }
 
 func TestParse(t *testing.T) {
-	asked, err := question()
+	asked, err := packQuery()
 	must(t, err)
 	if asks, answers := parse(asked); !asks || len(answers) != 0 {
 		t.Errorf("a question is read as %v, %v", asks, answers)
 	}
-	want := anAnswer(secretOf([]byte("acme")), 7, 4711, "LYO", "BER")
+	want := anAnswer(tagKey([]byte("acme")), 7, 4711, "LYO", "BER")
 	asks, answers := parse(packed(t, want))
 	if asks || len(answers) != 1 || fmt.Sprint(answers[0]) != fmt.Sprint(want) {
 		t.Errorf("an answer is read as %v, %v", asks, answers)
 	}
 	for name, raw := range map[string][]byte{
 		"nothing": nil, "noise": []byte(strings.Repeat("noise", 40)), "a cut answer": packed(t, want)[:60], "too long": make([]byte, packetBytesMax+1),
-		"no port": packed(t, answer{instance: "x", salt: want.salt, tags: want.tags}), "no tag": packed(t, answer{instance: "x", salt: want.salt, port: 1}),
-		"a short salt": packed(t, answer{instance: "x", salt: want.salt[1:], tags: want.tags, port: 1}),
+		"no port": packed(t, announcement{instance: "x", salt: want.salt, tags: want.tags}), "no tag": packed(t, announcement{instance: "x", salt: want.salt, port: 1}),
+		"a short salt": packed(t, announcement{instance: "x", salt: want.salt[1:], tags: want.tags, port: 1}),
 	} {
 		if asks, answers := parse(raw); asks || len(answers) > 0 {
 			t.Errorf("%s is read as %v, %v", name, asks, answers)
@@ -168,7 +168,7 @@ func TestParse(t *testing.T) {
 // TestAMessageOfManyAnswers says thousands of things in one message: what is kept of it is bounded.
 func TestAMessageOfManyAnswers(t *testing.T) {
 	m := dnsmessage.Message{Header: dnsmessage.Header{Response: true}}
-	secret := secretOf([]byte("acme"))
+	secret := tagKey([]byte("acme"))
 	for n := range 40 {
 		var one dnsmessage.Message
 		must(t, one.Unpack(packed(t, anAnswer(secret, uint64(n), 4711, "LYO"))))
@@ -222,10 +222,10 @@ func (l *lines) String() string {
 }
 
 func FuzzParse(f *testing.F) {
-	asked, err := question()
+	asked, err := packQuery()
 	must(f, err)
 	f.Add(asked)
-	f.Add(packed(f, anAnswer(secretOf([]byte("acme")), 7, 4711, "LYO", "BER")))
+	f.Add(packed(f, anAnswer(tagKey([]byte("acme")), 7, 4711, "LYO", "BER")))
 	f.Fuzz(func(t *testing.T, raw []byte) {
 		_, answers := parse(raw)
 		if len(answers) > answersMax {

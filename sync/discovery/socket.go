@@ -10,11 +10,11 @@ import (
 	"golang.org/x/net/ipv4"
 )
 
-// group is where multicast DNS is spoken.
-var group = &net.UDPAddr{IP: net.IPv4(224, 0, 0, 251), Port: 5353}
+// multicastGroup is the multicast DNS address.
+var multicastGroup = &net.UDPAddr{IP: net.IPv4(224, 0, 0, 251), Port: 5353}
 
-// hops is what multicast DNS asks of its packets; routers do not pass them on whatever it is.
-const hops = 255
+// multicastTTL is the IP time to live that multicast DNS requires. Routers do not forward these packets regardless.
+const multicastTTL = 255
 
 // Interface is one interface of this computer with its IPv4 addresses.
 type Interface struct {
@@ -22,8 +22,8 @@ type Interface struct {
 	Prefixes []netip.Prefix
 }
 
-// Interfaces gives the interfaces on which a port that listens at host is reached by others: all that are up and carry multicast where host names none, that
-// of host otherwise. Loopback reaches nobody else and is not among them.
+// Interfaces returns the interfaces on which others can reach a port that listens at host: all that are up and support multicast if
+// host is unspecified, and otherwise the one with that address. Loopback is excluded, because it reaches no other device.
 func Interfaces(host string) ([]Interface, error) {
 	all, err := net.Interfaces()
 	if err != nil {
@@ -31,16 +31,16 @@ func Interfaces(host string) ([]Interface, error) {
 	}
 	only, err := netip.ParseAddr(host)
 	if host != "" && err != nil {
-		return nil, nil // a name: who listens at one has said where
+		return nil, nil // a host name: whoever listens at one has already said where to reach it
 	}
 	any := host == "" || only.IsUnspecified()
 	var found []Interface
-	for _, one := range all {
+	for _, iface := range all {
 		const needed = net.FlagUp | net.FlagMulticast
-		if one.Flags&needed != needed || one.Flags&net.FlagLoopback != 0 {
+		if iface.Flags&needed != needed || iface.Flags&net.FlagLoopback != 0 {
 			continue
 		}
-		i := Interface{one, prefixesOf(one)}
+		i := Interface{iface, prefixesOf(iface)}
 		if slices.ContainsFunc(i.Prefixes, func(p netip.Prefix) bool { return any || p.Addr() == only.Unmap() }) {
 			found = append(found, i)
 		}
@@ -48,8 +48,8 @@ func Interfaces(host string) ([]Interface, error) {
 	return found, nil
 }
 
-func prefixesOf(one net.Interface) []netip.Prefix {
-	addresses, err := one.Addrs()
+func prefixesOf(iface net.Interface) []netip.Prefix {
+	addresses, err := iface.Addrs()
 	if err != nil {
 		return nil // gone meanwhile
 	}
@@ -66,52 +66,53 @@ func sameInterfaces(a, b []Interface) bool {
 	return slices.EqualFunc(a, b, func(a, b Interface) bool { return a.Index == b.Index && slices.Equal(a.Prefixes, b.Prefixes) })
 }
 
-// socket speaks multicast DNS on some interfaces.
+// socket sends and receives multicast DNS on a set of interfaces.
 type socket struct {
 	conn       *net.UDPConn
 	packets    *ipv4.PacketConn
 	interfaces []Interface
-	sending    sync.Mutex // an interface is chosen, then the packet goes out
+	sending    sync.Mutex // held from selecting an interface until the packet is sent
 }
 
 func openSocket(interfaces []Interface) (*socket, error) {
-	// The port is shared with the operating system's own multicast DNS, which this call sees to everywhere.
-	conn, err := net.ListenMulticastUDP("udp4", &interfaces[0].Interface, group)
+	// This call shares the port with the operating system's own multicast DNS on every platform.
+	conn, err := net.ListenMulticastUDP("udp4", &interfaces[0].Interface, multicastGroup)
 	if err != nil {
 		return nil, err
 	}
 	s := &socket{conn: conn, packets: ipv4.NewPacketConn(conn), interfaces: interfaces[:1:1]}
 	for i := range interfaces[1:] {
-		if err := s.packets.JoinGroup(&interfaces[i+1].Interface, group); err == nil {
+		if err := s.packets.JoinGroup(&interfaces[i+1].Interface, multicastGroup); err == nil {
 			s.interfaces = append(s.interfaces, interfaces[i+1]) // one that refuses is left out
 		}
 	}
-	// Another Holdfast of this computer is found too. Where it cannot be said how far packets go, they go no further than by default: to the next router.
+	// Loopback lets another Holdfast on this computer be found too. If the TTL cannot be set, the default applies and packets stop at
+	// the next router.
 	_ = s.packets.SetMulticastLoopback(true)
-	_ = s.packets.SetMulticastTTL(hops)
+	_ = s.packets.SetMulticastTTL(multicastTTL)
 	return s, nil
 }
 
-// near reports whether a packet came from the network of one of the interfaces.
-func (s *socket) near(from netip.Addr) bool {
+// isOnLocalNetwork reports whether an address lies in the network of one of the interfaces.
+func (s *socket) isOnLocalNetwork(from netip.Addr) bool {
 	return slices.ContainsFunc(s.interfaces, func(i Interface) bool {
 		return slices.ContainsFunc(i.Prefixes, func(p netip.Prefix) bool { return p.Contains(from) })
 	})
 }
 
-// send sends what make gives for each interface's address. It fails where none of them lets anything out.
-func (s *socket) send(make func(ip netip.Addr) ([]byte, error)) error {
+// send sends the packet that build returns for each interface's address. It fails only if no interface could send.
+func (s *socket) send(build func(ip netip.Addr) ([]byte, error)) error {
 	s.sending.Lock()
 	defer s.sending.Unlock()
 	var failed error
 	out := 0
 	for i := range s.interfaces {
-		packet, err := make(s.interfaces[i].Prefixes[0].Addr())
+		packet, err := build(s.interfaces[i].Prefixes[0].Addr())
 		if err == nil {
 			err = s.packets.SetMulticastInterface(&s.interfaces[i].Interface)
 		}
 		if err == nil {
-			_, err = s.conn.WriteToUDP(packet, group)
+			_, err = s.conn.WriteToUDP(packet, multicastGroup)
 		}
 		if err == nil {
 			out++

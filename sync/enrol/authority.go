@@ -22,18 +22,21 @@ import (
 
 const (
 	year = 365 * 24 * time.Hour
-	// CertificateTime is how long a device's certificate lasts; it is renewed once a third of it is over, so that a device can be cut off
+	// CertificateValidity is the lifetime of a device's certificate. It is renewed after a third of that, so a device can be offline
 	// for eight months and still connect.
-	CertificateTime = year
-	authorityTime   = 10 * year
-	// backdated is how far before its issue a certificate is valid already: a device whose clock is behind must get far enough to be told so.
+	CertificateTime   = year
+	authorityValidity = 10 * year
+	// backdated is how long before its issue a certificate is already valid. A device whose clock is behind must get far enough to be
+	// told so.
 	backdated = 20 * year
 )
 
-// Fingerprint names an authority: the SHA-256 of its public key in SubjectPublicKeyInfo form, so that its certificate can be renewed.
+// Fingerprint identifies an authority. It is the SHA-256 of the public key in SubjectPublicKeyInfo form, so it survives a renewal of
+// the certificate.
 type Fingerprint [sha256.Size]byte
 
-// Authority can admit devices to one cluster. Every node holds it. It is immutable and safe for concurrent use.
+// Authority is a cluster's certificate authority, which admits devices. Every node holds it. It is immutable and safe for concurrent
+// use.
 type Authority struct {
 	cluster     uuid.UUID
 	name        string
@@ -42,7 +45,8 @@ type Authority struct {
 	random      io.Reader
 }
 
-// NewAuthority founds a cluster: a new id, key and self-signed certificate. random must be safe for concurrent use.
+// NewAuthority creates the authority of a new cluster, with a new ID, key and self-signed certificate. random must be safe for
+// concurrent use.
 func NewAuthority(clusterName string, wall clock.Wall, random io.Reader) (*Authority, error) {
 	const op = "enrol.NewAuthority"
 	if clusterName == "" || len(clusterName) > limit.NameBytesMax {
@@ -63,7 +67,7 @@ func NewAuthority(clusterName string, wall clock.Wall, random io.Reader) (*Autho
 		Subject:               pkix.Name{CommonName: clusterName, Organization: []string{cluster.String()}},
 		URIs:                  []*url.URL{{Scheme: uriScheme, Host: uriHost, Path: "/" + cluster.String()}},
 		NotBefore:             now.Add(-backdated),
-		NotAfter:              now.Add(authorityTime),
+		NotAfter:              now.Add(authorityValidity),
 		IsCA:                  true,
 		BasicConstraintsValid: true,
 		MaxPathLenZero:        true,
@@ -86,15 +90,15 @@ func (a *Authority) ClusterName() string { return a.name }
 // Certificate gives the authority's certificate (DER). The caller must not change it.
 func (a *Authority) Certificate() []byte { return a.certificate.Raw }
 
-// Fingerprint gives what an invite pins.
+// Fingerprint returns the fingerprint that an invite pins.
 func (a *Authority) Fingerprint() Fingerprint { return fingerprintOf(a.certificate) }
 
 func fingerprintOf(certificate *x509.Certificate) Fingerprint {
 	return sha256.Sum256(certificate.RawSubjectPublicKeyInfo)
 }
 
-// Issue makes the certificate (DER) of the device that has the key, valid for CertificateTime from now. The identity's Cluster, Device
-// and Expires are filled in here. hosts are names and IP addresses under which tools that know nothing of device ids may reach it.
+// Issue creates a certificate (DER) for the device with the key, valid for CertificateValidity from now. It fills in the identity's
+// Cluster, Device and Expires. hosts are the names and IP addresses for tools that do not know device IDs.
 func (a *Authority) Issue(identity Identity, key ed25519.PublicKey, hosts []string, now time.Time) ([]byte, error) {
 	if len(key) != ed25519.PublicKeySize {
 		return nil, fault.New(fault.Invalid, "enrol.Authority.Issue", "The device's key is not valid.")

@@ -13,13 +13,13 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Trust judges certificates by one cluster's authority.
+// Trust verifies certificates against one cluster's authority.
 type Trust struct {
 	cluster   uuid.UUID
 	authority *x509.Certificate
 }
 
-// NewTrust takes the authority's certificate (DER).
+// NewTrust returns the Trust for an authority's certificate (DER).
 func NewTrust(authority []byte) (*Trust, error) {
 	certificate, cluster, err := parseAuthority(authority)
 	if err != nil {
@@ -28,15 +28,15 @@ func NewTrust(authority []byte) (*Trust, error) {
 	return &Trust{cluster: cluster, authority: certificate}, nil
 }
 
-// Verify checks that the authority signed a device's certificate (DER) and gives what it says. Whether the certificate has expired is
-// left to the caller, who knows both clocks (Identity.Expires); the authority's own expiry is advice, never enforced.
+// Verify checks that the authority signed a device's certificate (DER) and returns the identity in it. The caller, who knows both
+// clocks, checks Identity.Expires. The authority's own expiry is never enforced.
 func (t *Trust) Verify(der []byte) (Identity, error) {
 	const op = "enrol.Trust.Verify"
 	certificate, err := x509.ParseCertificate(der)
 	if err != nil {
 		return Identity{}, fault.Wrap(err, NotEnrolled, op, "The other side's certificate could not be read.")
 	}
-	identity, err := identityIn(certificate)
+	identity, err := parseIdentity(certificate)
 	if err != nil {
 		return Identity{}, err
 	}
@@ -49,46 +49,46 @@ func (t *Trust) Verify(der []byte) (Identity, error) {
 	return identity, nil
 }
 
-// Fingerprint names the authority.
+// Fingerprint returns the authority's fingerprint.
 func (t *Trust) Fingerprint() Fingerprint { return fingerprintOf(t.authority) }
 
-// Credentials are what this device shows and how it judges others. They change without a restart: the next connection uses what Replace
-// put in. Safe for concurrent use.
+// Credentials hold this device's certificate and the means to verify others. They can change without a restart: the next connection
+// uses what Replace installed. They are safe for concurrent use.
 type Credentials struct {
 	device   *Device
-	standing func(record.DeviceID) Standing
-	current  atomic.Pointer[credential]
+	statusOf func(record.DeviceID) Standing
+	current  atomic.Pointer[credentialSet]
 }
 
-// Standing is what the cluster has decided about a device.
+// DeviceStatus is the access that the cluster grants a device.
 type Standing int
 
-// The standings.
+// The device statuses.
 const (
 	Welcome Standing = iota
 	ShutOut
-	ToBeWiped // shut out, and its data is to be removed at the next contact
+	ToBeWiped // revoked, and its data is to be wiped at the next contact
 	Inactive  // the desktop of an inactive person: it receives nothing, and only nodes take its edits
 )
 
-type credential struct {
-	membership *Membership
-	trust      *Trust
-	identity   Identity
-	shown      *tls.Certificate
+type credentialSet struct {
+	membership  *Membership
+	trust       *Trust
+	identity    Identity
+	certificate *tls.Certificate
 }
 
-// NewCredentials joins a device with its membership. standing (nil: all are welcome) reports what the cluster has decided about a device;
-// it is called at every handshake, from several goroutines.
-func NewCredentials(device *Device, membership *Membership, standing func(record.DeviceID) Standing) (*Credentials, error) {
-	if standing == nil {
-		standing = func(record.DeviceID) Standing { return Welcome }
+// NewCredentials combines a device with its membership. statusOf returns the status of any device; it is called at every handshake,
+// from several goroutines. If it is nil, all devices are active.
+func NewCredentials(device *Device, membership *Membership, statusOf func(record.DeviceID) Standing) (*Credentials, error) {
+	if statusOf == nil {
+		statusOf = func(record.DeviceID) Standing { return Welcome }
 	}
-	c := &Credentials{device: device, standing: standing}
+	c := &Credentials{device: device, statusOf: statusOf}
 	return c, c.Replace(membership)
 }
 
-// Replace puts a renewed membership, or one of another cluster, in force.
+// Replace installs a renewed membership, or one of another cluster.
 func (c *Credentials) Replace(membership *Membership) error {
 	trust, err := NewTrust(membership.Authority)
 	if err != nil {
@@ -115,37 +115,37 @@ func (c *Credentials) Replace(membership *Membership) error {
 		Leaf:                         leaf,
 		SupportedSignatureAlgorithms: []tls.SignatureScheme{tls.Ed25519},
 	}
-	c.current.Store(&credential{membership: membership, trust: trust, identity: identity, shown: shown})
+	c.current.Store(&credentialSet{membership: membership, trust: trust, identity: identity, certificate: shown})
 	return nil
 }
 
 // Device gives the device's own keys.
 func (c *Credentials) Device() *Device { return c.device }
 
-// Identity gives what this device's certificate says.
+// Identity returns the identity in this device's certificate.
 func (c *Credentials) Identity() Identity { return c.current.Load().identity }
 
-// Membership gives what is in force. The caller must not change it.
+// Membership returns the current membership. The caller must not change it.
 func (c *Credentials) Membership() *Membership { return c.current.Load().membership }
 
-// Certificate gives what to show in a TLS handshake: the device's certificate and the authority's.
-func (c *Credentials) Certificate() *tls.Certificate { return c.current.Load().shown }
+// Certificate returns the chain to present in a TLS handshake: the device's certificate and the authority's.
+func (c *Credentials) Certificate() *tls.Certificate { return c.current.Load().certificate }
 
-// Pool gives the authority as browsers and tools want it: whose client certificates to offer.
+// Pool returns a pool with the authority's certificate, which tells browsers and tools which client certificates to offer.
 func (c *Credentials) Pool() *x509.CertPool {
 	pool := x509.NewCertPool()
 	pool.AddCert(c.current.Load().trust.authority)
 	return pool
 }
 
-// Verify is Trust.Verify by the cluster's authority.
+// Verify calls Trust.Verify with the cluster's authority.
 func (c *Credentials) Verify(der []byte) (Identity, error) { return c.current.Load().trust.Verify(der) }
 
-// Standing gives what the cluster has decided about a device.
-func (c *Credentials) Standing(device record.DeviceID) Standing { return c.standing(device) }
+// StatusOf returns the access that the cluster grants a device.
+func (c *Credentials) Standing(device record.DeviceID) Standing { return c.statusOf(device) }
 
 // Revoked reports whether a device may no longer receive data: it is revoked, or its person is inactive.
-func (c *Credentials) Revoked(device record.DeviceID) bool { return c.standing(device) != Welcome }
+func (c *Credentials) Revoked(device record.DeviceID) bool { return c.statusOf(device) != Welcome }
 
 // RenewalDue reports whether it is time to renew this device's certificate.
 func (c *Credentials) RenewalDue(now time.Time) bool {

@@ -1,5 +1,5 @@
-// Package enrol is a cluster's own authority: devices and their keys, the certificates that say who they are, and the invites that let
-// new ones in. The only secrets that ever travel are the authority's key, encrypted to a joining node.
+// Package enrol implements a cluster's certificate authority and device enrolment: device keys, the certificates that identify devices,
+// and the invites that admit new ones. The only secret that is ever transmitted is the authority's key, encrypted to a joining node.
 package enrol
 
 import (
@@ -26,16 +26,16 @@ type Device struct {
 	box *ecdh.PrivateKey
 }
 
-// NewDevice makes a device from 32 bytes of random. Programs use LoadOrCreateDevice.
+// NewDevice creates a device from 32 random bytes. Programs use LoadOrCreateDevice.
 func NewDevice(random io.Reader) (*Device, error) {
 	seed := make([]byte, ed25519.SeedSize)
 	if _, err := io.ReadFull(random, seed); err != nil {
 		return nil, fault.Wrap(err, fault.Internal, "enrol.NewDevice", "This machine gave no random numbers, so no device key could be made.")
 	}
-	return deviceOf(seed)
+	return deviceFromSeed(seed)
 }
 
-func deviceOf(seed []byte) (*Device, error) {
+func deviceFromSeed(seed []byte) (*Device, error) {
 	if len(seed) != ed25519.SeedSize {
 		return nil, fault.New(fault.Corrupt, "enrol.deviceOf", "This is no device key.")
 	}
@@ -51,7 +51,7 @@ func deviceOf(seed []byte) (*Device, error) {
 	return &Device{id: record.DeviceOf(key.Public().(ed25519.PublicKey)), key: key, box: box}, nil
 }
 
-// ID gives the device's id, which its public key proves.
+// ID returns the device's ID, which is derived from its public key.
 func (d *Device) ID() record.DeviceID { return d.id }
 
 // PublicKey gives the raw Ed25519 key. The caller must not change it.
@@ -90,7 +90,8 @@ func (d *Device) OpenSealed(sealed []byte, purpose string) ([]byte, error) {
 	return plain, fault.Wrap(err, fault.Corrupt, op, sentence)
 }
 
-// FileIdentity opens files that were encrypted to the device's public key in the age format, as ssh-ed25519. The key stays inside.
+// FileIdentity returns the age identity that decrypts files encrypted to the device's public key (ssh-ed25519), without exposing the
+// key.
 func (d *Device) FileIdentity() (age.Identity, error) {
 	identity, err := agessh.NewEd25519Identity(d.key)
 	return identity, fault.Wrap(err, fault.Internal, "enrol.Device.FileIdentity", "This device's key cannot open files.")

@@ -17,19 +17,19 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// The device key's file: PEM with the key's seed, in the clear or encrypted with a key that follows from the data folder's.
+// The device key file is PEM with the key's seed, either unencrypted or encrypted with a key derived from the data folder's.
 const (
 	keyFileType       = "HOLDFAST DEVICE KEY"
 	sealedKeyFileType = "HOLDFAST ENCRYPTED DEVICE KEY"
-	keyFileDevice     = "Device" // header with the id that belongs to the key, so that a damaged key is found out
+	keyFileDevice     = "Device" // header with the key's device ID, used to detect a damaged key
 	secretMode        = 0o600
 	keyFileLabel      = "holdfast device key 1"
 )
 
-// LoadOrCreateDevice reads the device key at path, or makes one when nothing stands there. folderKey is the data folder's where that is encrypted, or nil: with
-// it the file is encrypted too, also one that was in the clear before. The file belongs outside the replica's database folder, so that a copy of the folder is
-// not a copy of the device. Where it is damaged or gone, its spare takes its place; without one, a file that cannot be read is never replaced: fault.Corrupt,
-// fault.ReadOnly (no right to read it), DeviceKeySealed.
+// LoadOrCreateDevice loads the device key at path, or creates one if there is none. folderKey is the key of an encrypted data folder,
+// or nil; with it the file is encrypted too, even if it was not before. The file belongs outside the replica's database folder, so that
+// a copy of that folder is not a copy of the device. A damaged or missing file is restored from its spare copy. Without a spare, an
+// unreadable file is never replaced. Errors: fault.Corrupt, fault.ReadOnly (no permission to read it), DeviceKeySealed.
 func LoadOrCreateDevice(path string, folderKey []byte, random io.Reader) (*Device, error) {
 	f, err := newDeviceFile(path, folderKey, random)
 	if err != nil {
@@ -50,7 +50,7 @@ func (f *deviceFile) loadOrCreate() (*Device, error) {
 		device, plain, err = read.load()
 		return device, err
 	})
-	if err == nil && plain && f.lock != nil {
+	if err == nil && plain && f.aead != nil {
 		return device, f.write(device, diskfile.Replace)
 	}
 	if !errors.Is(err, fs.ErrNotExist) {
@@ -60,7 +60,7 @@ func (f *deviceFile) loadOrCreate() (*Device, error) {
 		return nil, err
 	}
 	err = f.write(device, diskfile.Create)
-	if errors.Is(err, fs.ErrExist) { // another process made it in this instant
+	if errors.Is(err, fs.ErrExist) { // another process has just created it
 		device, _, err = f.load()
 	}
 	if err != nil {
@@ -69,10 +69,10 @@ func (f *deviceFile) loadOrCreate() (*Device, error) {
 	return device, nil
 }
 
-// deviceFile is where a device's key lies.
+// deviceFile reads and writes a device's key file.
 type deviceFile struct {
 	path   string
-	lock   cipher.AEAD // nil: in the clear
+	aead   cipher.AEAD // nil if unencrypted
 	random io.Reader
 }
 
@@ -83,24 +83,24 @@ func newDeviceFile(path string, folderKey []byte, random io.Reader) (*deviceFile
 	}
 	key, err := hkdf.Key(sha256.New, folderKey, nil, keyFileLabel, chacha20poly1305.KeySize)
 	if err == nil {
-		f.lock, err = chacha20poly1305.NewX(key)
+		f.aead, err = chacha20poly1305.NewX(key)
 	}
 	return f, err
 }
 
 func (f *deviceFile) write(d *Device, put func(string, []byte, fs.FileMode) error) error {
 	block := &pem.Block{Type: keyFileType, Headers: map[string]string{keyFileDevice: d.id.String()}, Bytes: d.key.Seed()}
-	if f.lock != nil {
-		nonce := make([]byte, f.lock.NonceSize())
+	if f.aead != nil {
+		nonce := make([]byte, f.aead.NonceSize())
 		if _, err := io.ReadFull(f.random, nonce); err != nil {
 			return fault.Wrap(err, fault.Internal, "enrol.LoadOrCreateDevice", "This machine gave no random numbers, so the device key could not be encrypted.")
 		}
-		block.Type, block.Bytes = sealedKeyFileType, f.lock.Seal(nonce, nonce, block.Bytes, d.id[:])
+		block.Type, block.Bytes = sealedKeyFileType, f.aead.Seal(nonce, nonce, block.Bytes, d.id[:])
 	}
 	return put(f.path, pem.EncodeToMemory(block), secretMode)
 }
 
-// load reads the device; plain says that its key lay in the clear.
+// load reads the device. plain is true if its key was stored unencrypted.
 func (f *deviceFile) load() (device *Device, plain bool, err error) {
 	const op = "enrol.LoadOrCreateDevice"
 	raw, err := os.ReadFile(f.path)
@@ -130,7 +130,7 @@ func (f *deviceFile) load() (device *Device, plain bool, err error) {
 	}
 	seed := block.Bytes
 	if block.Type == sealedKeyFileType {
-		if seed, err = f.open(seed, id); err != nil {
+		if seed, err = f.decrypt(seed, id); err != nil {
 			return nil, false, fault.Wrap(
 				err,
 				DeviceKeySealed,
@@ -139,16 +139,16 @@ func (f *deviceFile) load() (device *Device, plain bool, err error) {
 			)
 		}
 	}
-	if device, err = deviceOf(seed); err != nil || device.id != id {
+	if device, err = deviceFromSeed(seed); err != nil || device.id != id {
 		return nil, false, damaged
 	}
 	return device, block.Type == keyFileType, nil
 }
 
-func (f *deviceFile) open(sealed []byte, id record.DeviceID) ([]byte, error) {
-	if f.lock == nil || len(sealed) < f.lock.NonceSize() {
+func (f *deviceFile) decrypt(sealed []byte, id record.DeviceID) ([]byte, error) {
+	if f.aead == nil || len(sealed) < f.aead.NonceSize() {
 		return nil, errors.New("there is no key for it")
 	}
-	n := f.lock.NonceSize()
-	return f.lock.Open(nil, sealed[:n], sealed[n:], id[:])
+	n := f.aead.NonceSize()
+	return f.aead.Open(nil, sealed[:n], sealed[n:], id[:])
 }

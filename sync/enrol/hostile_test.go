@@ -44,7 +44,7 @@ func cutOff(t *testing.T, conn net.Conn) {
 
 // Whoever begins an enrolment and never goes on, or goes on byte by byte, is cut off, and meanwhile others join.
 func TestASlowEnrolmentIsCutOff(t *testing.T) {
-	o := openOffice(t, func(c *enrol.IssuerConfig) { c.Time = 300 * time.Millisecond })
+	o := openOffice(t, func(c *enrol.IssuerConfig) { c.Timeout = 300 * time.Millisecond })
 	silent, slow := enrolling(t, o), enrolling(t, o)
 	if _, err := slow.Write(binary.BigEndian.AppendUint32(nil, limit.EnrolmentBytesMax)); err != nil {
 		t.Fatal(err)

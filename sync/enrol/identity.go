@@ -21,7 +21,7 @@ type Role string
 const (
 	// Desktop is a person's replica.
 	Desktop Role = "desktop"
-	// Node is a replica that may be a voter of the Raft group, holds every space, and can admit further devices.
+	// Node is a replica that may vote in the Raft cluster, holds every space, and can admit further devices.
 	Node Role = "node"
 )
 
@@ -30,13 +30,13 @@ type Identity struct {
 	Cluster uuid.UUID
 	Device  record.DeviceID
 	Role    Role
-	Name    string    // of the device, for people
-	Person  record.ID // whose device it is; zero for a node that is nobody's
-	Sites   []string  // codes; the first is where the device stands
-	Expires time.Time // of the certificate; zero in what is yet to be issued
+	Name    string    // the device's display name
+	Person  record.ID // the device's owner; zero for a node without one
+	Sites   []string  // site codes; the first is the device's location
+	Expires time.Time // of the certificate; zero before it is issued
 }
 
-// Site gives the code of the site where the device stands, or "".
+// Site returns the code of the site where the device is located, or "".
 func (i Identity) Site() string {
 	if len(i.Sites) == 0 {
 		return ""
@@ -44,7 +44,7 @@ func (i Identity) Site() string {
 	return i.Sites[0]
 }
 
-// Spaces gives the spaces that the device is for: the organisation's and its sites'. A node may read all others too.
+// Spaces returns the device's own spaces: the organisation's and those of its sites. A node may read all others too.
 func (i Identity) Spaces() []record.Space {
 	spaces := []record.Space{record.Organisation}
 	for _, site := range i.Sites {
@@ -90,8 +90,8 @@ func (i Identity) uri() *url.URL {
 	return &url.URL{Scheme: uriScheme, Host: uriHost, Path: "/" + i.Cluster.String() + "/device/" + i.Device.String(), RawQuery: query.Encode()}
 }
 
-// identityIn reads what a certificate says; whether to believe it is Trust's matter.
-func identityIn(certificate *x509.Certificate) (Identity, error) {
+// parseIdentity reads the identity in a certificate without verifying it; that is done by Trust.
+func parseIdentity(certificate *x509.Certificate) (Identity, error) {
 	refused := fault.New(NotEnrolled, "enrol.identityIn", "The other side's certificate is not one of a Holdfast device.")
 	key, isEd25519 := certificate.PublicKey.(ed25519.PublicKey)
 	if !isEd25519 || len(certificate.URIs) != 1 {

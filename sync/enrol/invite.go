@@ -16,11 +16,11 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// InviteID names an invite without giving its secret away.
+// InviteID identifies an invite without revealing its secret.
 type InviteID [16]byte
 
-// Secret is what makes an invite worth something: 128 random bits. From it the joiner derives a key pair; the issuer keeps the public
-// half only, so that its ledger admits nobody.
+// Secret is an invite's 128 random bits. The joining device derives a key pair from it. The issuer keeps only the public key, so a
+// stolen ledger admits nobody.
 type Secret [16]byte
 
 // Invite admits one device, once, within a short time.
@@ -36,7 +36,7 @@ type Invite struct {
 	Expires     time.Time // to the second
 }
 
-// inviteWire is the array that an invite's text carries.
+// inviteWire is the CBOR array encoded in an invite's text.
 type inviteWire struct {
 	_           struct{} `cbor:",toarray"`
 	Cluster     uuid.UUID
@@ -55,11 +55,11 @@ const (
 	inviteTextMax    = 4096
 	inviteGroup      = 5
 	inviteCheckBytes = 4
-	// inviteAlphabet is Crockford's: no I, L, O or U, so that nothing is read as something else.
+	// inviteAlphabet is Crockford's base32, which omits I, L, O and U to avoid misreading.
 	inviteAlphabet = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
 )
 
-// key derives the pair that proves the secret.
+// key derives the private key that proves knowledge of the secret.
 func (s Secret) key() ed25519.PrivateKey {
 	seed := sha256.Sum256(append([]byte("holdfast invite 1\x00"), s[:]...))
 	return ed25519.NewKeyFromSeed(seed[:])
@@ -75,17 +75,17 @@ func inviteIDOf(verifier ed25519.PublicKey) InviteID {
 // ID gives the name under which the issuer knows the invite.
 func (i Invite) ID() InviteID { return inviteIDOf(i.Secret.verifier()) }
 
-// ExpiredAt gives a fault once the invite's time is over by this clock. The issuer's clock decides; this is for screens and for an
-// issuer that does not answer.
-func (i Invite) ExpiredAt(now time.Time) error {
+// CheckExpiry returns an error if the invite has expired at now. The issuer's clock decides; this check is for the interface and for
+// when the issuer does not answer.
+func (i Invite) CheckExpiry(now time.Time) error {
 	if now.Before(i.Expires) {
 		return nil
 	}
-	return expired(i.Expires)
+	return inviteExpiredError(i.Expires)
 }
 
-func expired(at time.Time) error {
-	return fault.Newf(InviteExpired, "enrol.Invite", "This invite expired on %s. Ask for a new one.", forPeople(at))
+func inviteExpiredError(at time.Time) error {
+	return fault.Newf(InviteExpired, "enrol.Invite", "This invite expired on %s. Ask for a new one.", formatTime(at))
 }
 
 // Text gives the invite for copying and typing: HF1- and groups of five letters and digits, with a checksum.
@@ -101,7 +101,7 @@ func (i Invite) Text() (string, error) {
 	if err != nil {
 		return "", fault.Wrap(err, fault.Invalid, "enrol.Invite.Text", "The invite could not be written: a name or address in it is not valid.")
 	}
-	letters := inviteEncoding().EncodeToString(append(raw, inviteCheck(raw)...))
+	letters := inviteEncoding().EncodeToString(append(raw, inviteChecksum(raw)...))
 	var text strings.Builder
 	text.WriteString(strings.TrimSuffix(invitePrefix, "-"))
 	for start := 0; start < len(letters); start += inviteGroup {
@@ -124,8 +124,8 @@ func (i Invite) QR() ([]byte, error) {
 	return code.PNG(), nil
 }
 
-// ParseInvite reads an invite's text, whatever the case, the spaces and the dashes. It says nothing about whether the invite still holds.
-// Faults: NotAnInvite, InviteDamaged, fault.NewerFormat.
+// ParseInvite reads an invite's text, ignoring case, spaces and dashes. It does not check whether the invite is still valid. Errors:
+// NotAnInvite, InviteDamaged, fault.NewerFormat.
 func ParseInvite(text string) (Invite, error) {
 	const op = "enrol.ParseInvite"
 	notOne := fault.Newf(NotAnInvite, op, "This is not an invite. An invite starts with %s; copy the whole of it.", invitePrefix)
@@ -146,7 +146,7 @@ func ParseInvite(text string) (Invite, error) {
 		return Invite{}, damaged
 	}
 	payload, check := raw[:len(raw)-inviteCheckBytes], raw[len(raw)-inviteCheckBytes:]
-	if !bytes.Equal(check, inviteCheck(payload)) {
+	if !bytes.Equal(check, inviteChecksum(payload)) {
 		return Invite{}, damaged
 	}
 	var wire inviteWire
@@ -206,7 +206,7 @@ func inviteEncoding() *base32.Encoding {
 	return base32.NewEncoding(inviteAlphabet).WithPadding(base32.NoPadding)
 }
 
-func inviteCheck(payload []byte) []byte {
+func inviteChecksum(payload []byte) []byte {
 	sum := sha256.Sum256(append([]byte("holdfast invite check\x00"), payload...))
 	return sum[:inviteCheckBytes]
 }

@@ -123,10 +123,10 @@ func TestWrongTextsAreNotInvites(t *testing.T) {
 
 func TestInviteExpiresOnItsSecond(t *testing.T) {
 	i := anInvite()
-	if err := i.ExpiredAt(i.Expires.Add(-time.Second)); err != nil {
+	if err := i.CheckExpiry(i.Expires.Add(-time.Second)); err != nil {
 		t.Errorf("a second before: %v", err)
 	}
-	err := i.ExpiredAt(i.Expires)
+	err := i.CheckExpiry(i.Expires)
 	if !fault.Is(err, enrol.InviteExpired) || !strings.Contains(fault.SentenceOf(err), "22 November 2026, 08:00 UTC") {
 		t.Errorf("on the second: %v", err)
 	}

@@ -27,49 +27,50 @@ type Admission struct {
 	PersonName string
 	Addresses  []string
 	Renewal    bool
-	Invite     InviteID // that the device came with; none for a renewal
+	Invite     InviteID // the invite that the device used; zero for a renewal
 }
 
-// IssuerConfig is what an Issuer needs; the functions but Wall may be nil.
+// IssuerConfig configures an Issuer. All functions except Wall may be nil.
 type IssuerConfig struct {
 	Authority *Authority
 	Ledger    Ledger
-	Peers     func() []Peer              // whom a new device should know; at most 64 are told
+	Peers     func() []Peer              // the devices that a new one should know; at most 64 are sent
 	Recovery  func() []byte              // the signed statement of the cluster's newest recovery, or nil
-	Revoked   func(record.DeviceID) bool // whom the cluster has shut out: they get no renewal
-	// ClaimPerson says whether a device that was invited without a person may be this one's: when the id is free, or the device's already.
-	// nil: no. Otherwise anyone invited could make himself the administrator.
+	Revoked   func(record.DeviceID) bool // revoked devices get no renewal
+	// ClaimPerson reports whether a device invited without a person may belong to this one, which is so if the ID is unused or already
+	// the device's. Nil means never. Without this check any invitee could claim to be the administrator.
 	ClaimPerson func(context.Context, record.ID, record.DeviceID) bool
-	// Alike names those whom the cluster knows by a name like this, but for one person; nil: nobody.
+	// SimilarNames returns the names of known people that resemble name, except the person but.
 	Alike func(name string, but record.ID) []string
-	// Sites gives the sites that the cluster says a device is for by now, the one where it stands first; a renewed certificate names them. Nil, or none given:
-	// those of its certificate.
+	// Sites returns the sites that the cluster now assigns to a device, its location first, for a renewed certificate. If it is nil or
+	// returns none, those of the old certificate are kept.
 	Sites func(record.DeviceID) []string
-	// Admitted is told before the device gets its certificate, so that the cluster knows the device's key before its first edit. An error stops the admission;
-	// the device may try again with the same invite, unless the fault is InviteUsed: the cluster knows that the invite admitted another device elsewhere, as it
-	// may where the ledger of a node was copied or put back. It may be called more than once for a device.
+	// OnAdmit is called before the device gets its certificate, so that the cluster knows the device's key before its first edit. It
+	// may be called more than once for a device. An error stops the admission, and the device may retry with the same invite unless the
+	// error is InviteUsed. That means that the invite has admitted another device elsewhere, which can happen if a node's ledger was
+	// copied or restored.
 	Admitted func(context.Context, Admission) error
-	// Time bounds a whole enrolment on the issuer's side; 0: twice limit.HandshakeTime.
-	Time   time.Duration
-	Wall   clock.Wall
-	Random io.Reader // safe for concurrent use
-	Log    *slog.Logger
+	// Timeout bounds a whole enrolment on the issuer's side. 0 means twice limit.HandshakeTime.
+	Timeout time.Duration
+	Wall    clock.Wall
+	Random  io.Reader // safe for concurrent use
+	Log     *slog.Logger
 }
 
 // Issuer admits devices. It is safe for concurrent use.
 type Issuer struct{ IssuerConfig }
 
 const (
-	peersToldMax     = 64
-	inviteTime       = 24 * time.Hour
-	inviteTimeMax    = 30 * 24 * time.Hour
-	concurrentServes = limit.HandshakesMax
+	peersSentMax      = 64
+	inviteValidity    = 24 * time.Hour
+	inviteValidityMax = 30 * 24 * time.Hour
+	concurrentServes  = limit.HandshakesMax
 )
 
-// NewIssuer checks nothing but fills in what may be left out.
+// NewIssuer fills in the defaults of c, without validating it.
 func NewIssuer(c IssuerConfig) *Issuer {
-	if c.Time == 0 {
-		c.Time = enrolmentTime
+	if c.Timeout == 0 {
+		c.Timeout = enrolmentTimeout
 	}
 	if c.Peers == nil {
 		c.Peers = func() []Peer { return nil }
@@ -92,7 +93,7 @@ func NewIssuer(c IssuerConfig) *Issuer {
 	return &Issuer{c}
 }
 
-// InviteWish says whom to invite.
+// InviteRequest describes the invite to create.
 type InviteWish struct {
 	Site      string
 	Role      Role
@@ -102,19 +103,19 @@ type InviteWish struct {
 	ValidFor  time.Duration // 0: a day; at most 30 days
 }
 
-// Invite makes an invite and remembers it.
-func (i *Issuer) Invite(ctx context.Context, wish InviteWish) (Invite, error) {
+// Invite creates an invite and records it in the ledger.
+func (i *Issuer) Invite(ctx context.Context, req InviteWish) (Invite, error) {
 	const op = "enrol.Issuer.Invite"
-	if wish.ValidFor == 0 {
-		wish.ValidFor = inviteTime
+	if req.ValidFor == 0 {
+		req.ValidFor = inviteValidity
 	}
-	if wish.ValidFor < 0 || wish.ValidFor > inviteTimeMax {
+	if req.ValidFor < 0 || req.ValidFor > inviteValidityMax {
 		return Invite{}, fault.New(fault.Invalid, op, "An invite is valid for at most 30 days.")
 	}
 	now := i.Wall().UTC()
 	invite := Invite{
-		Cluster: i.Authority.Cluster(), ClusterName: i.Authority.ClusterName(), Site: wish.Site, Role: wish.Role, Person: wish.Person,
-		Addresses: wish.Addresses, Authority: i.Authority.Fingerprint(), Expires: now.Add(wish.ValidFor).Truncate(time.Second),
+		Cluster: i.Authority.Cluster(), ClusterName: i.Authority.ClusterName(), Site: req.Site, Role: req.Role, Person: req.Person,
+		Addresses: req.Addresses, Authority: i.Authority.Fingerprint(), Expires: now.Add(req.ValidFor).Truncate(time.Second),
 	}
 	if err := invite.validate(); err != nil {
 		return Invite{}, err
@@ -122,17 +123,17 @@ func (i *Issuer) Invite(ctx context.Context, wish InviteWish) (Invite, error) {
 	if _, err := io.ReadFull(i.Random, invite.Secret[:]); err != nil {
 		return Invite{}, fault.Wrap(err, fault.Internal, op, "This machine gave no random numbers, so no invite could be made.")
 	}
-	return invite, i.Ledger.Add(ctx, Issued{
-		ID: invite.ID(), Verifier: invite.Secret.verifier(), Role: wish.Role, Site: wish.Site, Person: wish.Person,
-		Expires: invite.Expires, Issued: now, IssuedBy: wish.IssuedBy,
+	return invite, i.Ledger.Add(ctx, IssuedInvite{
+		ID: invite.ID(), Verifier: invite.Secret.verifier(), Role: req.Role, Site: req.Site, Person: req.Person,
+		Expires: invite.Expires, Issued: now, IssuedBy: req.IssuedBy,
 	})
 }
 
-// Serve answers enrolments until the listener is closed or ctx ends, then waits for those under way. The listener's connections must be
-// TLS 1.3 with the ALPN name Protocol and tell their ConnectionState.
+// Serve answers enrolments until the listener is closed or ctx ends, then waits for those in progress. The listener's connections must
+// be TLS 1.3 with the ALPN name Protocol and provide ConnectionState.
 func (i *Issuer) Serve(ctx context.Context, listener net.Listener) error {
-	var underWay sync.WaitGroup
-	defer underWay.Wait()
+	var inProgress sync.WaitGroup
+	defer inProgress.Wait()
 	defer context.AfterFunc(ctx, func() { listener.Close() })()
 	slots := make(chan struct{}, concurrentServes)
 	for {
@@ -144,9 +145,9 @@ func (i *Issuer) Serve(ctx context.Context, listener net.Listener) error {
 			return err
 		}
 		slots <- struct{}{}
-		underWay.Go(func() {
+		inProgress.Go(func() {
 			defer func() { <-slots }()
-			if err := errors.Join(i.serve(ctx, conn), conn.Close()); err != nil {
+			if err := errors.Join(i.serveConn(ctx, conn), conn.Close()); err != nil {
 				i.Log.Info("enrolment ended", "remote", conn.RemoteAddr(), "error", err)
 			}
 		})
@@ -159,34 +160,36 @@ type tlsConn interface {
 	ConnectionState() tls.ConnectionState
 }
 
-func (i *Issuer) serve(ctx context.Context, conn net.Conn) error {
+// serveConn runs the issuer's side of one enrolment.
+func (i *Issuer) serveConn(ctx context.Context, conn net.Conn) error {
 	secured, isTLS := conn.(tlsConn)
 	if !isTLS {
 		return fault.New(fault.Internal, "enrol.Issuer.serve", "An enrolment came without TLS.")
 	}
-	defer timed(ctx, conn, i.Time)()
+	defer setDeadline(ctx, conn, i.Timeout)()
 	if err := secured.HandshakeContext(ctx); err != nil {
 		return err
 	}
-	bound, err := binding(secured.ConnectionState())
+	binding, err := channelBinding(secured.ConnectionState())
 	if err != nil {
 		return err
 	}
-	if err := send(conn, welcome{Protocol: protocolNow, Millis: i.Wall().UnixMilli()}); err != nil {
+	if err := send(conn, welcome{Protocol: protocolVersion, Millis: i.Wall().UnixMilli()}); err != nil {
 		return err
 	}
 	var signed signedRequest
 	if err := receive(conn, &signed); err != nil {
 		return err
 	}
-	granted, refusal := i.decide(ctx, signed, bound)
+	granted, refusal := i.handleRequest(ctx, signed, binding)
 	if refusal != nil {
-		granted = &answer{Code: fault.CodeOf(refusal), Sentence: fault.SentenceOf(refusal)}
+		granted = &response{Code: fault.CodeOf(refusal), Sentence: fault.SentenceOf(refusal)}
 	}
 	return errors.Join(refusal, send(conn, granted))
 }
 
-func (i *Issuer) decide(ctx context.Context, signed signedRequest, bound []byte) (*answer, error) {
+// handleRequest decodes and validates a request, then treats it as a renewal or a join.
+func (i *Issuer) handleRequest(ctx context.Context, signed signedRequest, binding []byte) (*response, error) {
 	var r request
 	if err := record.Decode(signed.Body, &r); err != nil {
 		return nil, err
@@ -197,10 +200,10 @@ func (i *Issuer) decide(ctx context.Context, signed signedRequest, bound []byte)
 	if err := r.validate(); err != nil {
 		return nil, err
 	}
-	if r.renews() {
-		return i.renew(ctx, &r, signed, bound)
+	if r.isRenewal() {
+		return i.renew(ctx, &r, signed, binding)
 	}
-	return i.join(ctx, &r, signed, bound)
+	return i.join(ctx, &r, signed, binding)
 }
 
 func (r *request) validate() error {
@@ -210,31 +213,32 @@ func (r *request) validate() error {
 	return errors.Join(checkAddresses(r.Hosts), checkAddresses(r.Addresses))
 }
 
-func (i *Issuer) join(ctx context.Context, r *request, signed signedRequest, bound []byte) (*answer, error) {
+// join checks the proofs of the invite and the device key, uses up the invite and issues a certificate. A node also gets the authority.
+func (i *Issuer) join(ctx context.Context, r *request, signed signedRequest, binding []byte) (*response, error) {
 	const op = "enrol.Issuer.join"
 	issued, err := i.Ledger.Find(ctx, r.Invite)
 	if err != nil {
 		return nil, err
 	}
-	if !proves(issued.Verifier, inviteProof, bound, signed.Body, signed.InviteProof) {
-		return nil, unknownInvite(op)
+	if !verifyProof(issued.Verifier, inviteProof, binding, signed.Body, signed.InviteProof) {
+		return nil, unknownInviteError(op)
 	}
-	if !proves(r.Key, deviceProof, bound, signed.Body, signed.DeviceProof) {
+	if !verifyProof(r.Key, deviceProof, binding, signed.Body, signed.DeviceProof) {
 		return nil, fault.New(fault.Invalid, op, "The device could not show that it holds its own key.")
 	}
 	device := record.DeviceOf(r.Key)
-	if err := i.admissible(device); err != nil {
+	if err := i.checkNotRevoked(device); err != nil {
 		return nil, err
 	}
 	now := i.Wall()
 	if !now.Before(issued.Expires) {
-		if err := issued.use(device, now); err != nil { // "used" tells more than "expired"
+		if err := issued.use(device, now); err != nil { // "used" is more informative than "expired"
 			return nil, err
 		}
-		return nil, expired(issued.Expires)
+		return nil, inviteExpiredError(issued.Expires)
 	}
-	person := i.personOf(ctx, issued, r, device)
-	if err := i.askAlike(issued, r, person); err != nil {
+	person := i.resolvePerson(ctx, issued, r, device)
+	if err := i.checkSimilarNames(issued, r, person); err != nil {
 		return nil, err
 	}
 	if err := i.Ledger.Use(ctx, issued.ID, device, now); err != nil {
@@ -248,9 +252,10 @@ func (i *Issuer) join(ctx context.Context, r *request, signed signedRequest, bou
 	return granted, err
 }
 
-// askAlike keeps somebody from becoming a stranger to their own work by a slip in their name: whoever is meant has to say so.
-func (i *Issuer) askAlike(issued Issued, r *request, person record.ID) error {
-	if !r.AskAlike || issued.Person != uuid.Nil || strings.TrimSpace(r.PersonName) == "" || i.Alike == nil {
+// checkSimilarNames returns PersonKnown if a known person has a similar name, so that a typing error does not separate users from their
+// own work. They must then confirm who they are.
+func (i *Issuer) checkSimilarNames(issued IssuedInvite, r *request, person record.ID) error {
+	if !r.CheckSimilarNames || issued.Person != uuid.Nil || strings.TrimSpace(r.PersonName) == "" || i.Alike == nil {
 		return nil
 	}
 	names := i.Alike(r.PersonName, person)
@@ -262,16 +267,17 @@ func (i *Issuer) askAlike(issued Issued, r *request, person record.ID) error {
 		"enrol.Issuer.join",
 		"Did you mean %s? Then ask for an invite for that person, so that your tickets and roles are yours here, too. "+
 			"If you are somebody else, say that you are new.",
-		strings.Join(names[:min(len(names), alikeTold)], " or "),
+		strings.Join(names[:min(len(names), similarNamesMax)], " or "),
 	)
 }
 
-// alikeTold is how many similar names are told at most.
-const alikeTold = 3
+// similarNamesMax bounds the similar names in the message.
+const similarNamesMax = 3
 
-// personOf gives whose device it will be: whom the invite names, else whom the device names if the program agrees, else somebody new; a node
-// that names nobody is nobody's. The id of somebody new follows from the device, so that a repeated enrolment gives the same.
-func (i *Issuer) personOf(ctx context.Context, issued Issued, r *request, device record.DeviceID) record.ID {
+// resolvePerson returns the device's owner: the person in the invite, else the one that the device claims if ClaimPerson agrees, else a
+// new person. A node that names nobody has no owner. A new person's ID is derived from the device, so a repeated enrolment yields the
+// same one.
+func (i *Issuer) resolvePerson(ctx context.Context, issued IssuedInvite, r *request, device record.DeviceID) record.ID {
 	switch {
 	case issued.Person != uuid.Nil:
 		return issued.Person
@@ -283,8 +289,8 @@ func (i *Issuer) personOf(ctx context.Context, issued Issued, r *request, device
 	return uuid.NewSHA1(i.Authority.Cluster(), append([]byte("person of device "), device[:]...))
 }
 
-// renew replaces a certificate, an expired one too: a device that was cut off for long must be able to hand over its work.
-func (i *Issuer) renew(ctx context.Context, r *request, signed signedRequest, bound []byte) (*answer, error) {
+// renew replaces a certificate, even an expired one, because a device that was offline for long must be able to hand over its work.
+func (i *Issuer) renew(ctx context.Context, r *request, signed signedRequest, binding []byte) (*response, error) {
 	trust, err := NewTrust(i.Authority.Certificate())
 	if err != nil {
 		return nil, err
@@ -297,10 +303,10 @@ func (i *Issuer) renew(ctx context.Context, r *request, signed signedRequest, bo
 	if err != nil {
 		return nil, err
 	}
-	if !proves(key, deviceProof, bound, signed.Body, signed.DeviceProof) {
+	if !verifyProof(key, deviceProof, binding, signed.Body, signed.DeviceProof) {
 		return nil, fault.New(NotEnrolled, "enrol.Issuer.renew", "The device could not show that the certificate is its own.")
 	}
-	if err := i.admissible(identity.Device); err != nil {
+	if err := i.checkNotRevoked(identity.Device); err != nil {
 		return nil, err
 	}
 	if sites := i.Sites(identity.Device); len(sites) > 0 {
@@ -309,19 +315,19 @@ func (i *Issuer) renew(ctx context.Context, r *request, signed signedRequest, bo
 	return i.certify(ctx, identity, r, key, InviteID{})
 }
 
-func (i *Issuer) admissible(device record.DeviceID) error {
+func (i *Issuer) checkNotRevoked(device record.DeviceID) error {
 	if !i.Revoked(device) {
 		return nil
 	}
-	return revokedFault("enrol.Issuer.admissible")
+	return revokedError("enrol.Issuer.admissible")
 }
 
-func revokedFault(op string) error {
+func revokedError(op string) error {
 	return fault.New(DeviceRevoked, op, "This device was shut out of the cluster. Ask an administrator; its work is kept on it.")
 }
 
-// certify issues the certificate and tells the program; without an invite it is a renewal.
-func (i *Issuer) certify(ctx context.Context, identity Identity, r *request, key ed25519.PublicKey, invite InviteID) (*answer, error) {
+// certify issues the certificate and calls OnAdmit. A zero invite means a renewal.
+func (i *Issuer) certify(ctx context.Context, identity Identity, r *request, key ed25519.PublicKey, invite InviteID) (*response, error) {
 	certificate, err := i.Authority.Issue(identity, key, r.Hosts, i.Wall())
 	if err != nil {
 		return nil, err
@@ -340,8 +346,8 @@ func (i *Issuer) certify(ctx context.Context, identity Identity, r *request, key
 		)
 	}
 	peers := i.Peers()
-	return &answer{
+	return &response{
 		Cluster: i.Authority.Cluster(), ClusterName: i.Authority.ClusterName(), Certificate: certificate,
-		Authority: i.Authority.Certificate(), Peers: peers[:min(len(peers), peersToldMax)], Recovery: i.Recovery(),
+		Authority: i.Authority.Certificate(), Peers: peers[:min(len(peers), peersSentMax)], Recovery: i.Recovery(),
 	}, nil
 }

@@ -16,37 +16,37 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// sentenceBytesMax bounds what of a refusal is shown.
+// sentenceBytesMax bounds how much of a refusal's message is shown.
 const sentenceBytesMax = 512
 
 // Applicant is a device that wants to join, or to renew its certificate.
 type Applicant struct {
 	Device     *Device
 	Name       string    // of the device
-	Person     record.ID // who its person has been so far, when the invite does not say; the issuer may agree or not
+	Person     record.ID // the device's person so far, if the invite names none; the issuer may reject it
 	PersonName string
-	AskAlike   bool     // fail as PersonKnown, with the invite unused, where somebody with a name like this is known already
+	AskAlike   bool     // fail with PersonKnown, leaving the invite unused, if a known person has a similar name
 	Hosts      []string // as in Authority.Issue
 	Addresses  []string // where the device itself can be reached, if at all
 	Wall       clock.Wall
 	Random     io.Reader // safe for concurrent use
-	// Dial connects (TCP); nil is the real thing.
+	// Dial opens the connection below TLS. Nil means TCP.
 	Dial func(ctx context.Context, address string) (net.Conn, error)
 }
 
-// Joined is what an enrolment gives. Authority is nil for a desktop.
-type Joined struct {
+// JoinResult is the result of an enrolment. Authority is nil for a desktop.
+type JoinResult struct {
 	Membership *Membership
 	Authority  *Authority
 }
 
-// Join redeems an invite at the first of its addresses that decides. Faults: those of the issuer (InviteUnknown, InviteExpired,
-// InviteUsed, DeviceRevoked …), fault.ClockSkewed, WrongAuthority, and fault.Unavailable when nobody answered. It may be repeated by the
-// same device with the same invite when an answer was lost.
-func (a Applicant) Join(ctx context.Context, invite Invite) (*Joined, error) {
+// Join redeems an invite at the first of its addresses that gives a definite answer. The same device may repeat it with the same invite
+// if an answer was lost. Errors: those of the issuer (InviteUnknown, InviteExpired, InviteUsed, DeviceRevoked …), fault.ClockSkewed,
+// WrongAuthority, and fault.Unavailable if nobody answered.
+func (a Applicant) Join(ctx context.Context, invite Invite) (*JoinResult, error) {
 	body, err := record.Encode(request{
 		Millis: a.Wall().UnixMilli(), Invite: invite.ID(), Key: a.Device.PublicKey(), Box: a.Device.BoxKey(),
-		Name: a.Name, Person: a.Person, PersonName: a.PersonName, Hosts: a.Hosts, Addresses: a.Addresses, AskAlike: a.AskAlike,
+		Name: a.Name, Person: a.Person, PersonName: a.PersonName, Hosts: a.Hosts, Addresses: a.Addresses, CheckSimilarNames: a.AskAlike,
 	})
 	if err != nil {
 		return nil, err
@@ -64,18 +64,18 @@ func (a Applicant) Join(ctx context.Context, invite Invite) (*Joined, error) {
 			DeviceProof: a.Device.Sign(proofText(deviceProof, bound, body)),
 		}
 	}
-	granted, err := a.firstAnswer(ctx, invite.Addresses, check, sign)
-	if fault.Is(err, fault.Unavailable) && invite.ExpiredAt(a.Wall()) != nil {
-		return nil, invite.ExpiredAt(a.Wall())
+	granted, err := a.tryAddresses(ctx, invite.Addresses, check, sign)
+	if fault.Is(err, fault.Unavailable) && invite.CheckExpiry(a.Wall()) != nil {
+		return nil, invite.CheckExpiry(a.Wall())
 	}
 	if err != nil {
 		return nil, err
 	}
-	return a.accept(granted, invite.Authority)
+	return a.verifyResponse(granted, invite.Authority)
 }
 
-// Renew replaces the certificate of the membership at the first of the addresses that decides.
-func (a Applicant) Renew(ctx context.Context, m *Membership, addresses []string) (*Joined, error) {
+// Renew replaces the membership's certificate at the first of the addresses that gives a definite answer.
+func (a Applicant) Renew(ctx context.Context, m *Membership, addresses []string) (*JoinResult, error) {
 	trust, err := NewTrust(m.Authority)
 	if err != nil {
 		return nil, err
@@ -95,24 +95,25 @@ func (a Applicant) Renew(ctx context.Context, m *Membership, addresses []string)
 	sign := func(bound []byte) signedRequest {
 		return signedRequest{Body: body, DeviceProof: a.Device.Sign(proofText(deviceProof, bound, body))}
 	}
-	granted, err := a.firstAnswer(ctx, addresses, check, sign)
+	granted, err := a.tryAddresses(ctx, addresses, check, sign)
 	if err != nil {
 		return nil, err
 	}
-	return a.accept(granted, trust.Fingerprint())
+	return a.verifyResponse(granted, trust.Fingerprint())
 }
 
-// firstAnswer asks one address after the other until one decides; who is only unreachable, somebody else or unable just now does not.
-func (a Applicant) firstAnswer(
+// tryAddresses tries the addresses in order until one grants or refuses the request. It moves on if an address is unreachable, belongs
+// to somebody else, or fails temporarily.
+func (a Applicant) tryAddresses(
 	ctx context.Context,
 	addresses []string,
 	check func(*Trust, Identity) error,
 	sign func(bound []byte) signedRequest,
-) (*answer, error) {
+) (*response, error) {
 	const op = "enrol.firstAnswer"
 	var failures []error
 	for _, address := range addresses {
-		granted, err := a.ask(ctx, address, check, sign)
+		granted, err := a.requestAt(ctx, address, check, sign)
 		if err == nil {
 			if err = granted.refusal(); err == nil {
 				return granted, nil
@@ -130,7 +131,7 @@ func (a Applicant) firstAnswer(
 		failures = append(failures, err)
 	}
 	for _, err := range failures {
-		if !fault.Is(err, fault.Unavailable) { // somebody did answer, and this tells more
+		if !fault.Is(err, fault.Unavailable) { // somebody did answer, so this error is more informative
 			return nil, err
 		}
 	}
@@ -141,15 +142,16 @@ func (a Applicant) firstAnswer(
 		"Nobody could answer at "+strings.Join(addresses, ", ")+". Check the network, and that the device there runs; then try again.")
 }
 
-// refusal gives why not, in the issuer's words.
-func (a *answer) refusal() error {
+// refusal returns the issuer's reason for refusing, or nil if the request was granted.
+func (a *response) refusal() error {
 	if a.Code == "" {
 		return nil
 	}
 	return fault.New(a.Code, "enrol.Issuer", a.Sentence[:min(len(a.Sentence), sentenceBytesMax)])
 }
 
-func (a Applicant) ask(ctx context.Context, address string, check func(*Trust, Identity) error, sign func(bound []byte) signedRequest) (*answer, error) {
+// requestAt dials one address and runs the enrolment protocol there.
+func (a Applicant) requestAt(ctx context.Context, address string, check func(*Trust, Identity) error, sign func(bound []byte) signedRequest) (*response, error) {
 	dial := a.Dial
 	if dial == nil {
 		dial = func(ctx context.Context, address string) (net.Conn, error) {
@@ -158,44 +160,45 @@ func (a Applicant) ask(ctx context.Context, address string, check func(*Trust, I
 	}
 	raw, err := dial(ctx, address)
 	if err != nil {
-		return nil, unreachable(err, address)
+		return nil, unreachableError(err, address)
 	}
 	defer raw.Close()
-	defer timed(ctx, raw, enrolmentTime)()
+	defer setDeadline(ctx, raw, enrolmentTimeout)()
 	conn := tls.Client(raw, clientConfig(check))
 	if err := conn.HandshakeContext(ctx); err != nil {
-		return nil, unreachable(err, address)
+		return nil, unreachableError(err, address)
 	}
-	return a.converse(conn, address, sign)
+	return a.exchangeMessages(conn, address, sign)
 }
 
-func (a Applicant) converse(conn *tls.Conn, address string, sign func(bound []byte) signedRequest) (*answer, error) {
-	bound, err := binding(conn.ConnectionState())
+// exchangeMessages checks the issuer's protocol version and clock, sends the signed request and returns the response.
+func (a Applicant) exchangeMessages(conn *tls.Conn, address string, sign func(bound []byte) signedRequest) (*response, error) {
+	bound, err := channelBinding(conn.ConnectionState())
 	if err != nil {
-		return nil, unreachable(err, address)
+		return nil, unreachableError(err, address)
 	}
 	var hello welcome
 	if err := receive(conn, &hello); err != nil {
-		return nil, unreachable(err, address)
+		return nil, unreachableError(err, address)
 	}
-	if hello.Protocol != protocolNow {
+	if hello.Protocol != protocolVersion {
 		return nil, fault.New(fault.NewerFormat, "enrol.converse", "The other side runs a newer Holdfast. Update this one first.")
 	}
 	if err := CompareClocks(a.Wall(), time.UnixMilli(hello.Millis)); err != nil {
 		return nil, err
 	}
 	if err := send(conn, sign(bound)); err != nil {
-		return nil, unreachable(err, address)
+		return nil, unreachableError(err, address)
 	}
-	var granted answer
+	var granted response
 	if err := receive(conn, &granted); err != nil {
-		return nil, unreachable(err, address)
+		return nil, unreachableError(err, address)
 	}
 	return &granted, nil
 }
 
-// unreachable keeps what already is a fault; all else may work at another address or later.
-func unreachable(err error, address string) error {
+// unreachableError marks an error without a code as temporary, since another address or a later attempt may work.
+func unreachableError(err error, address string) error {
 	var f *fault.Fault
 	if errors.As(err, &f) {
 		return err
@@ -203,12 +206,12 @@ func unreachable(err error, address string) error {
 	return fault.Wrap(err, fault.Unavailable, "enrol.ask", "The device at "+address+" could not be reached.")
 }
 
-// clientConfig judges the issuing side by check instead of by names and clocks.
+// clientConfig returns a TLS configuration that verifies the issuer with check instead of host names and validity dates.
 func clientConfig(check func(*Trust, Identity) error) *tls.Config {
 	return &tls.Config{
 		MinVersion:         tls.VersionTLS13,
 		NextProtos:         []string{Protocol},
-		InsecureSkipVerify: true, // VerifyConnection judges
+		InsecureSkipVerify: true, // VerifyConnection verifies instead
 		VerifyConnection: func(state tls.ConnectionState) error {
 			if len(state.PeerCertificates) != 2 {
 				return fault.New(NotEnrolled, "enrol.clientConfig", "Whoever answered is not a Holdfast device.")
@@ -226,9 +229,9 @@ func clientConfig(check func(*Trust, Identity) error) *tls.Config {
 	}
 }
 
-// accept believes nothing that the certificates do not bear out.
-func (a Applicant) accept(granted *answer, pinned Fingerprint) (*Joined, error) {
-	joined := &Joined{Membership: &Membership{
+// verifyResponse checks a granted response against its certificates and the pinned authority, and returns the result.
+func (a Applicant) verifyResponse(granted *response, pinned Fingerprint) (*JoinResult, error) {
+	joined := &JoinResult{Membership: &Membership{
 		Cluster: granted.Cluster, ClusterName: granted.ClusterName, Certificate: granted.Certificate,
 		Authority: granted.Authority, Peers: granted.Peers, Recovery: granted.Recovery, Joined: a.Wall().UTC(),
 	}}

@@ -16,8 +16,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Issued is what the issuing side remembers of an invite. It admits nobody: the secret is not in it.
-type Issued struct {
+// IssuedInvite is the issuer's record of an invite. It lacks the secret, so it cannot admit anybody.
+type IssuedInvite struct {
 	ID        InviteID          `cbor:"1,keyasint"`
 	Verifier  ed25519.PublicKey `cbor:"2,keyasint"` // checks the proof of the secret
 	Role      Role              `cbor:"3,keyasint"`
@@ -31,31 +31,32 @@ type Issued struct {
 	Withdrawn bool              `cbor:"11,keyasint"`
 }
 
-// Ledger remembers invites. What a call changed is durable when it returns; calls may come from several goroutines. Only the node
-// that issued an invite knows it; that it admits one device even where that node's file was copied or put back is the cluster's to see (IssuerConfig.Admitted).
+// Ledger records invites. Changes are durable when a call returns, and calls may come from several goroutines. Only the node that
+// issued an invite knows it. If that node's file is copied or restored, the cluster still limits the invite to one device
+// (IssuerConfig.OnAdmit).
 type Ledger interface {
 	// Add keeps a new invite.
-	Add(ctx context.Context, i Issued) error
-	// Find gives an invite; fault InviteUnknown when there is none.
-	Find(ctx context.Context, id InviteID) (Issued, error)
+	Add(ctx context.Context, i IssuedInvite) error
+	// Find returns an invite, or the error InviteUnknown.
+	Find(ctx context.Context, id InviteID) (IssuedInvite, error)
 	// Use marks an invite as used by a device, at most once. The same device may do so again, since its first answer may have been lost;
 	// another one gets the fault InviteUsed.
 	Use(ctx context.Context, id InviteID, device record.DeviceID, at time.Time) error
-	// Withdraw makes an invite worthless; one that was used gets the fault InviteUsed.
+	// Withdraw invalidates an invite. It fails with InviteUsed if the invite was used.
 	Withdraw(ctx context.Context, id InviteID) error
 	// List gives all invites, newest first.
-	List(ctx context.Context) ([]Issued, error)
+	List(ctx context.Context) ([]IssuedInvite, error)
 }
 
-func unknownInvite(op string) error {
+func unknownInviteError(op string) error {
 	return fault.New(InviteUnknown, op, "This invite is not known here, or it was withdrawn. Ask for a new one.")
 }
 
-// use is the rule of Ledger.Use.
-func (i *Issued) use(device record.DeviceID, at time.Time) error {
+// use implements the rule of Ledger.Use.
+func (i *IssuedInvite) use(device record.DeviceID, at time.Time) error {
 	switch {
 	case i.Withdrawn:
-		return unknownInvite("enrol.Ledger.Use")
+		return unknownInviteError("enrol.Ledger.Use")
 	case i.UsedBy == device:
 		return nil
 	case !i.UsedBy.IsZero():
@@ -63,7 +64,7 @@ func (i *Issued) use(device record.DeviceID, at time.Time) error {
 			InviteUsed,
 			"enrol.Ledger.Use",
 			"This invite was used by another device on %s. Each invite admits one device; ask for a new one.",
-			forPeople(i.UsedAt),
+			formatTime(i.UsedAt),
 		)
 	}
 	i.UsedBy, i.UsedAt = device, at.UTC()
@@ -72,16 +73,16 @@ func (i *Issued) use(device record.DeviceID, at time.Time) error {
 
 // FileLedger is a Ledger in one small file.
 type FileLedger struct {
-	path string
-	mu   sync.Mutex
-	held map[InviteID]Issued
+	path    string
+	mu      sync.Mutex
+	invites map[InviteID]IssuedInvite
 }
 
 var _ Ledger = (*FileLedger)(nil)
 
 type ledgerFile struct {
-	Format  int      `cbor:"1,keyasint"`
-	Invites []Issued `cbor:"2,keyasint"`
+	Format  int            `cbor:"1,keyasint"`
+	Invites []IssuedInvite `cbor:"2,keyasint"`
 }
 
 const ledgerFormat = 1
@@ -89,7 +90,7 @@ const ledgerFormat = 1
 // OpenFileLedger reads the ledger at path, an absent file being an empty one. A file that cannot be read is never replaced.
 func OpenFileLedger(path string) (*FileLedger, error) {
 	const op = "enrol.OpenFileLedger"
-	l := &FileLedger{path: path, held: map[InviteID]Issued{}}
+	l := &FileLedger{path: path, invites: map[InviteID]IssuedInvite{}}
 	raw, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return l, nil
@@ -115,32 +116,32 @@ func OpenFileLedger(path string) (*FileLedger, error) {
 		return nil, fault.New(fault.NewerFormat, op, "The list of invites "+path+" was written by a newer Holdfast. Start the newer version.")
 	}
 	for _, i := range stored.Invites {
-		l.held[i.ID] = i
+		l.invites[i.ID] = i
 	}
 	return l, nil
 }
 
 // Add implements Ledger. At most limit.InvitesMax are kept; those of earliest expiry make room.
-func (l *FileLedger) Add(_ context.Context, i Issued) error {
-	return l.change(i.ID, func(held *Issued, _ bool) error { *held = i; return nil })
+func (l *FileLedger) Add(_ context.Context, i IssuedInvite) error {
+	return l.update(i.ID, func(held *IssuedInvite, _ bool) error { *held = i; return nil })
 }
 
 // Find implements Ledger.
-func (l *FileLedger) Find(_ context.Context, id InviteID) (Issued, error) {
+func (l *FileLedger) Find(_ context.Context, id InviteID) (IssuedInvite, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	i, found := l.held[id]
+	i, found := l.invites[id]
 	if !found {
-		return Issued{}, unknownInvite("enrol.FileLedger.Find")
+		return IssuedInvite{}, unknownInviteError("enrol.FileLedger.Find")
 	}
 	return i, nil
 }
 
 // Use implements Ledger.
 func (l *FileLedger) Use(_ context.Context, id InviteID, device record.DeviceID, at time.Time) error {
-	return l.change(id, func(held *Issued, found bool) error {
+	return l.update(id, func(held *IssuedInvite, found bool) error {
 		if !found {
-			return unknownInvite("enrol.FileLedger.Use")
+			return unknownInviteError("enrol.FileLedger.Use")
 		}
 		return held.use(device, at)
 	})
@@ -148,9 +149,9 @@ func (l *FileLedger) Use(_ context.Context, id InviteID, device record.DeviceID,
 
 // Withdraw implements Ledger.
 func (l *FileLedger) Withdraw(_ context.Context, id InviteID) error {
-	return l.change(id, func(held *Issued, found bool) error {
+	return l.update(id, func(held *IssuedInvite, found bool) error {
 		if !found {
-			return unknownInvite("enrol.FileLedger.Withdraw")
+			return unknownInviteError("enrol.FileLedger.Withdraw")
 		}
 		if !held.UsedBy.IsZero() {
 			return fault.New(InviteUsed, "enrol.FileLedger.Withdraw", "This invite was used in the meantime. Shut out the device that it admitted instead.")
@@ -161,27 +162,27 @@ func (l *FileLedger) Withdraw(_ context.Context, id InviteID) error {
 }
 
 // List implements Ledger.
-func (l *FileLedger) List(context.Context) ([]Issued, error) {
+func (l *FileLedger) List(context.Context) ([]IssuedInvite, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return sortedBy(l.held, func(i Issued) time.Time { return i.Issued }), nil
+	return sortedNewestFirst(l.invites, func(i IssuedInvite) time.Time { return i.Issued }), nil
 }
 
-// change applies one rule to one invite and makes the outcome durable before it counts.
-func (l *FileLedger) change(id InviteID, rule func(held *Issued, found bool) error) error {
+// update applies a function to one invite and saves the ledger. If saving fails, the change is undone.
+func (l *FileLedger) update(id InviteID, rule func(held *IssuedInvite, found bool) error) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	before, found := l.held[id]
+	before, found := l.invites[id]
 	after := before
 	if err := rule(&after, found); err != nil {
 		return err
 	}
-	l.held[id] = after
+	l.invites[id] = after
 	if err := l.save(); err != nil {
 		if found {
-			l.held[id] = before
+			l.invites[id] = before
 		} else {
-			delete(l.held, id)
+			delete(l.invites, id)
 		}
 		return err
 	}
@@ -189,9 +190,9 @@ func (l *FileLedger) change(id InviteID, rule func(held *Issued, found bool) err
 }
 
 func (l *FileLedger) save() error {
-	kept := sortedBy(l.held, func(i Issued) time.Time { return i.Expires })
+	kept := sortedNewestFirst(l.invites, func(i IssuedInvite) time.Time { return i.Expires })
 	for _, surplus := range kept[min(len(kept), limit.InvitesMax):] {
-		delete(l.held, surplus.ID)
+		delete(l.invites, surplus.ID)
 	}
 	raw, err := record.Encode(ledgerFile{Format: ledgerFormat, Invites: kept[:min(len(kept), limit.InvitesMax)]})
 	if err != nil {
@@ -200,13 +201,13 @@ func (l *FileLedger) save() error {
 	return diskfile.Replace(l.path, raw, secretMode)
 }
 
-// sortedBy gives the invites latest first.
-func sortedBy(held map[InviteID]Issued, at func(Issued) time.Time) []Issued {
-	all := make([]Issued, 0, len(held))
+// sortedNewestFirst returns the invites sorted by the time that at returns, latest first.
+func sortedNewestFirst(held map[InviteID]IssuedInvite, at func(IssuedInvite) time.Time) []IssuedInvite {
+	all := make([]IssuedInvite, 0, len(held))
 	for _, i := range held {
 		all = append(all, i)
 	}
-	slices.SortFunc(all, func(a, b Issued) int {
+	slices.SortFunc(all, func(a, b IssuedInvite) int {
 		if c := at(b).Compare(at(a)); c != 0 {
 			return c
 		}

@@ -30,7 +30,7 @@ func TestLedgerRemembersAcrossRestarts(t *testing.T) {
 	device, other := record.DeviceID{1}, record.DeviceID{2}
 	l := openLedger(t, path)
 	for i, id := range []enrol.InviteID{first, second} {
-		issued := enrol.Issued{
+		issued := enrol.IssuedInvite{
 			ID:       id,
 			Verifier: []byte{1},
 			Role:     enrol.Node,
@@ -79,7 +79,7 @@ func TestLedgerRemembersAcrossRestarts(t *testing.T) {
 func TestOneDeviceWinsAnInvite(t *testing.T) {
 	l := openLedger(t, filepath.Join(t.TempDir(), "invites"))
 	id := enrol.InviteID{1}
-	if err := l.Add(t.Context(), enrol.Issued{ID: id}); err != nil {
+	if err := l.Add(t.Context(), enrol.IssuedInvite{ID: id}); err != nil {
 		t.Fatal(err)
 	}
 	var won atomic.Int32
@@ -107,7 +107,7 @@ func TestLedgerThatCannotBeWrittenAdmitsNobody(t *testing.T) {
 	}
 	l := openLedger(t, filepath.Join(folder, "invites"))
 	id := enrol.InviteID{1}
-	if err := l.Add(t.Context(), enrol.Issued{ID: id}); err != nil {
+	if err := l.Add(t.Context(), enrol.IssuedInvite{ID: id}); err != nil {
 		t.Fatal(err)
 	}
 	if err := os.RemoveAll(folder); err != nil {
@@ -119,7 +119,7 @@ func TestLedgerThatCannotBeWrittenAdmitsNobody(t *testing.T) {
 	if issued, err := l.Find(t.Context(), id); err != nil || !issued.UsedBy.IsZero() {
 		t.Fatalf("the failed use counted: %+v, %v", issued, err)
 	}
-	if err := l.Add(t.Context(), enrol.Issued{ID: enrol.InviteID{2}}); err == nil {
+	if err := l.Add(t.Context(), enrol.IssuedInvite{ID: enrol.InviteID{2}}); err == nil {
 		t.Fatal("added without a trace")
 	}
 	if all, _ := l.List(t.Context()); len(all) != 1 {
@@ -152,9 +152,9 @@ func TestLedgerFilesThatAreRefused(t *testing.T) {
 func TestLedgerIsBounded(t *testing.T) {
 	folder := t.TempDir()
 	full := map[int]any{1: 1}
-	var invites []enrol.Issued
+	var invites []enrol.IssuedInvite
 	for i := range limit.InvitesMax {
-		invites = append(invites, enrol.Issued{ID: enrol.InviteID{1, byte(i), byte(i >> 8)}, Expires: time.Unix(int64(1000+i), 0)})
+		invites = append(invites, enrol.IssuedInvite{ID: enrol.InviteID{1, byte(i), byte(i >> 8)}, Expires: time.Unix(int64(1000+i), 0)})
 	}
 	full[2] = invites
 	raw, err := record.Encode(full)
@@ -167,7 +167,7 @@ func TestLedgerIsBounded(t *testing.T) {
 	}
 	l := openLedger(t, path)
 	latest := enrol.InviteID{9}
-	if err := l.Add(t.Context(), enrol.Issued{ID: latest, Expires: time.Unix(1e9, 0)}); err != nil {
+	if err := l.Add(t.Context(), enrol.IssuedInvite{ID: latest, Expires: time.Unix(1e9, 0)}); err != nil {
 		t.Fatal(err)
 	}
 	all, err := l.List(t.Context())

@@ -17,7 +17,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Membership is what a device has got by joining: nothing in it is secret.
+// Membership is what a device receives when it joins a cluster. None of it is secret.
 type Membership struct {
 	Cluster     uuid.UUID `json:"cluster"`
 	ClusterName string    `json:"clusterName"`
@@ -37,14 +37,14 @@ type Peer struct {
 	Addresses []string        `json:"addresses" cbor:"4,keyasint"`
 }
 
-// Founding says what a new cluster starts with. The founder is its first device.
+// ClusterSpec describes a new cluster. The founder is its first device.
 type Founding struct {
 	ClusterName string
 	Founder     Identity // Role, Name, Person and Sites
 	Hosts       []string // as in Authority.Issue
 }
 
-// Found makes a new cluster with the device as its first member and holder of the authority.
+// CreateCluster creates a new cluster with the device as its first member and holder of the authority.
 func Found(device *Device, f Founding, wall clock.Wall, random io.Reader) (*Authority, *Membership, error) {
 	authority, err := NewAuthority(f.ClusterName, wall, random)
 	if err != nil {
@@ -64,7 +64,7 @@ func Found(device *Device, f Founding, wall clock.Wall, random io.Reader) (*Auth
 	}, nil
 }
 
-// SaveMembership writes a membership to path, durably and never torn.
+// SaveMembership writes a membership to path, durably and atomically.
 func SaveMembership(path string, m *Membership) error {
 	stored := *m
 	stored.Peers = nil
@@ -79,8 +79,8 @@ func SaveMembership(path string, m *Membership) error {
 	return diskfile.ReplaceBoth(path, append(raw, '\n'), secretMode)
 }
 
-// LoadMembership reads what SaveMembership wrote. A device that has joined nothing has no such file: fault.NotFound. Where it is damaged, its spare takes its
-// place.
+// LoadMembership reads what SaveMembership wrote. It returns fault.NotFound if the device has not joined a cluster. A damaged file is
+// restored from its spare copy.
 func LoadMembership(path string) (*Membership, error) {
 	return diskfile.Load(path, secretMode, readMembership)
 }
@@ -110,7 +110,7 @@ func readMembership(path string) (*Membership, error) {
 	return &m, nil
 }
 
-// SaveAuthority writes the authority to path, encrypted to the device, so that a copy of the folder does not give it away.
+// SaveAuthority writes the authority to path, encrypted to the device, so that a copy of the folder does not reveal it.
 func SaveAuthority(path string, device *Device, a *Authority) error {
 	sealed, err := a.Seal(device.BoxKey())
 	if err != nil {
@@ -119,7 +119,8 @@ func SaveAuthority(path string, device *Device, a *Authority) error {
 	return diskfile.ReplaceBoth(path, sealed, secretMode)
 }
 
-// LoadAuthority reads what SaveAuthority wrote; fault.NotFound where this device does not hold the authority. Where it is damaged, its spare takes its place.
+// LoadAuthority reads what SaveAuthority wrote. It returns fault.NotFound if this device does not hold the authority. A damaged file is
+// restored from its spare copy.
 func LoadAuthority(path string, device *Device, random io.Reader) (*Authority, error) {
 	return diskfile.Load(path, secretMode, func(path string) (*Authority, error) {
 		sealed, err := readStored(path, "enrol.LoadAuthority", "This device cannot admit others: it does not hold the cluster's authority. Use a node.")
@@ -135,6 +136,7 @@ func LoadAuthority(path string, device *Device, random io.Reader) (*Authority, e
 	})
 }
 
+// readStored reads a file. If it is missing, the error is fault.NotFound with the message absent.
 func readStored(path, op, absent string) ([]byte, error) {
 	raw, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) {

@@ -25,11 +25,11 @@ import (
 const Protocol = "holdfast-enrol/1"
 
 const (
-	exporterLabel = "EXPORTER-holdfast-enrol-1"
-	exporterBytes = 32
-	inviteProof   = "holdfast enrol 1 invite\x00"
-	deviceProof   = "holdfast enrol 1 device\x00"
-	protocolNow   = 1
+	exporterLabel   = "EXPORTER-holdfast-enrol-1"
+	exporterBytes   = 32
+	inviteProof     = "holdfast enrol 1 invite\x00"
+	deviceProof     = "holdfast enrol 1 device\x00"
+	protocolVersion = 1
 )
 
 type welcome struct {
@@ -52,14 +52,15 @@ type request struct {
 	PersonName  string    `cbor:"6,keyasint"` // join
 	Person      record.ID `cbor:"7,keyasint"` // join: the record that the person has already, or zero
 	Hosts       []string  `cbor:"8,keyasint"`
-	Addresses   []string  `cbor:"9,keyasint"`            // where the device itself can be reached
-	Certificate []byte    `cbor:"10,keyasint"`           // renew: the one to be replaced, DER
-	AskAlike    bool      `cbor:"11,keyasint,omitempty"` // join: its person can be asked whether they are somebody whom the cluster knows by a name like theirs
+	Addresses   []string  `cbor:"9,keyasint"`  // where the device itself can be reached
+	Certificate []byte    `cbor:"10,keyasint"` // renew: the one to be replaced, DER
+	// join: the user can be asked whether they are a known person with a similar name
+	CheckSimilarNames bool `cbor:"11,keyasint,omitempty"`
 }
 
-func (r *request) renews() bool { return len(r.Certificate) > 0 }
+func (r *request) isRenewal() bool { return len(r.Certificate) > 0 }
 
-type answer struct {
+type response struct {
 	Code            fault.Code `cbor:"1,keyasint"` // empty: granted
 	Sentence        string     `cbor:"2,keyasint"`
 	Cluster         uuid.UUID  `cbor:"3,keyasint"`
@@ -71,18 +72,18 @@ type answer struct {
 	Recovery        []byte     `cbor:"9,keyasint,omitempty"`
 }
 
-// binding gives bytes that only the two ends of this TLS connection know, so that a proof is worthless on any other.
-func binding(state tls.ConnectionState) ([]byte, error) {
+// channelBinding returns bytes that only the two ends of this TLS connection know, so that a proof is useless on any other.
+func channelBinding(state tls.ConnectionState) ([]byte, error) {
 	return state.ExportKeyingMaterial(exporterLabel, nil, exporterBytes)
 }
 
-func proofText(label string, bound, body []byte) []byte {
-	text := append([]byte(label), bound...)
+func proofText(label string, binding, body []byte) []byte {
+	text := append([]byte(label), binding...)
 	return append(text, body...)
 }
 
-func proves(key ed25519.PublicKey, label string, bound, body, signature []byte) bool {
-	return len(key) == ed25519.PublicKeySize && ed25519.Verify(key, proofText(label, bound, body), signature)
+func verifyProof(key ed25519.PublicKey, label string, binding, body, signature []byte) bool {
+	return len(key) == ed25519.PublicKeySize && ed25519.Verify(key, proofText(label, binding, body), signature)
 }
 
 func send(w io.Writer, message any) error {
@@ -113,16 +114,16 @@ func receive(r io.Reader, into any) error {
 	return record.Decode(raw, into)
 }
 
-// enrolmentTime is how long an enrolment may take.
-const enrolmentTime = 2 * limit.HandshakeTime
+// enrolmentTimeout is how long an enrolment may take.
+const enrolmentTimeout = 2 * limit.HandshakeTime
 
-// timed gives a connection the whole of an enrolment's time, and ends it with ctx.
-func timed(ctx context.Context, conn net.Conn, whole time.Duration) (stop func()) {
-	deadline := time.Now().Add(whole)
+// setDeadline limits all I/O on conn to timeout from now, and interrupts it when ctx ends. stop detaches it from ctx.
+func setDeadline(ctx context.Context, conn net.Conn, timeout time.Duration) (stop func()) {
+	deadline := time.Now().Add(timeout)
 	if earlier, set := ctx.Deadline(); set && earlier.Before(deadline) {
 		deadline = earlier
 	}
-	conn.SetDeadline(deadline) // fails only on a closed connection, as the next read then does
+	conn.SetDeadline(deadline) // fails only on a closed connection, and then so does the next read
 	undo := context.AfterFunc(ctx, func() { conn.SetDeadline(time.Unix(1, 0)) })
 	return func() { undo() }
 }

@@ -8,7 +8,7 @@ import (
 	"golang.org/x/crypto/ssh"
 )
 
-// FileRecipient gives what encrypts to the FileIdentity of the device with a key.
+// FileRecipient returns the age recipient that matches the FileIdentity of the device with the key.
 func FileRecipient(key ed25519.PublicKey) (age.Recipient, error) {
 	public, err := ssh.NewPublicKey(key)
 	if err != nil {

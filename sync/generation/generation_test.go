@@ -119,7 +119,7 @@ func TestWhatARecoveryLeavesBehind(t *testing.T) {
 		if left := c.lineage.Left(c.at); left != c.left {
 			t.Errorf("%s: left behind is %v", name, left)
 		}
-		if next := c.lineage.Next(c.at); next != c.next {
+		if next := c.lineage.NextGeneration(c.at); next != c.next {
 			t.Errorf("%s: next is %s, want %s", name, generation.Name(next), generation.Name(c.next))
 		}
 		if common := c.lineage.Common(c.at); c.lineage != nil && c.at.Commit > 0 && common != c.common {
@@ -176,7 +176,7 @@ func TestWhatTheFounderAloneHeldIsNotTakenForAgreed(t *testing.T) {
 		"at its number, otherwise":  {odd(100), true, 0, 97},
 		"beyond, from who knows it": {odd(105), true, 0, 97},
 	} {
-		if left, next, common := l.Left(c.at), l.Next(c.at), l.Common(c.at); left != c.left || next != c.next || common != c.common {
+		if left, next, common := l.Left(c.at), l.NextGeneration(c.at), l.Common(c.at); left != c.left || next != c.next || common != c.common {
 			t.Errorf("%s: left %v, next %d, common %d", name, left, next, common)
 		}
 	}

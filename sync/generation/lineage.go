@@ -7,10 +7,10 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// KeptMax is how many statements a replica keeps and passes on: the newest.
-const KeptMax = 16
+// StatementsMax is how many of the newest statements a replica keeps and passes on.
+const StatementsMax = 16
 
-// Lineage is the recoveries that a replica knows of, oldest first. It is a value: With gives another one.
+// Lineage lists the recoveries that a replica knows, oldest first. It is immutable; With returns a new one.
 type Lineage []*Statement
 
 // With gives the lineage with one more statement, and whether it is new.
@@ -20,7 +20,7 @@ func (l Lineage) With(s *Statement) (Lineage, bool) {
 		return l, false
 	}
 	longer := slices.Insert(slices.Clone(l), at, s)
-	return longer[max(0, len(longer)-KeptMax):], true
+	return longer[max(0, len(longer)-StatementsMax):], true
 }
 
 func byGeneration(s *Statement, generation uint64) int { return cmp.Compare(s.Generation, generation) }
@@ -41,7 +41,7 @@ func (l Lineage) Generation() uint64 {
 	return 0
 }
 
-func (l Lineage) of(generation uint64) *Statement {
+func (l Lineage) find(generation uint64) *Statement {
 	at, found := slices.BinarySearchFunc(l, generation, byGeneration)
 	if !found {
 		return nil
@@ -49,7 +49,8 @@ func (l Lineage) of(generation uint64) *Statement {
 	return l[at]
 }
 
-// Left reports whether a frontier lies on a branch that a recovery has left behind: the newest generation does not go on from it.
+// IsAbandoned reports whether a frontier lies on a branch that a recovery abandoned, so that the newest generation does not continue
+// from it.
 func (l Lineage) Left(f record.Frontier) bool {
 	s := l.Latest()
 	for s != nil && f.Commit > 0 && f.Generation < s.Generation {
@@ -57,32 +58,33 @@ func (l Lineage) Left(f record.Frontier) bool {
 		switch {
 		case f.Generation > b.Generation || f.Commit > b.Commit || s.abandons(f):
 			return true
-		case f.Generation == b.Generation && (f.Commit == b.Commit || f.Commit > b.agreed()):
+		case f.Generation == b.Generation && (f.Commit == b.Commit || f.Commit > b.lastUndisputedCommit()):
 			return f.Chain != b.chainAt(f.Commit)
 		}
-		s = l.of(b.Generation)
+		s = l.find(b.Generation)
 	}
 	return false
 }
 
-// Next gives the generation that takes the space over exactly at a frontier, or 0.
-func (l Lineage) Next(f record.Frontier) uint64 {
+// NextGeneration returns the generation that starts exactly at a frontier, or 0.
+func (l Lineage) NextGeneration(f record.Frontier) uint64 {
 	s, next := l.Latest(), uint64(0)
 	for s != nil && f.Commit > 0 && f.Generation < s.Generation {
 		b := s.base(f.Space)
 		if b.Generation == f.Generation && b.Commit == f.Commit && b.Chain == f.Chain {
 			next = s.Generation
 		}
-		s = l.of(b.Generation)
+		s = l.find(b.Generation)
 	}
 	return next
 }
 
-// Common gives the commit number up to which a frontier's history is the newest generation's too, as far as the statements tell; 0 when they do not.
+// LastCommonCommit returns the commit number up to which a frontier's history is shared with the newest generation, or 0 if the
+// statements do not tell.
 func (l Lineage) Common(f record.Frontier) uint64 {
-	// Where a recovery itself was left behind, what it went on from may still be common.
+	// If a recovery was itself abandoned, its base may still be shared.
 	common := f
-	for s := l.of(f.Generation); s != nil; s = l.of(common.Generation) {
+	for s := l.find(f.Generation); s != nil; s = l.find(common.Generation) {
 		if !l.Left(common) {
 			return common.Commit
 		}
@@ -96,12 +98,13 @@ func (l Lineage) Common(f record.Frontier) uint64 {
 			return common.Commit
 		case b.Generation < common.Generation:
 			return 0
-		case b.Generation == common.Generation && l.Left(common): // who has gone on from the founder's tail takes a little more back than it must
-			return min(b.agreed(), common.Commit)
+		// a replica that continued from the founder's tail withdraws a little more than necessary
+		case b.Generation == common.Generation && l.Left(common):
+			return min(b.lastUndisputedCommit(), common.Commit)
 		case b.Generation == common.Generation:
 			return min(b.Commit, common.Commit)
 		}
-		s = l.of(b.Generation)
+		s = l.find(b.Generation)
 	}
 	return 0
 }

@@ -1,5 +1,5 @@
-// Package generation is what a cluster's authority says about its forced recoveries: which generation begins, from what state, and which nodes are left behind.
-// It is pure: who keeps the statements, and who signs them, is others' business.
+// Package generation defines the statements that a cluster's authority signs about forced recoveries: which generation begins, from
+// what state, and which nodes are abandoned. It compares frontiers against them. Storage and signing are supplied by the caller.
 package generation
 
 import (
@@ -27,56 +27,56 @@ const (
 	format   = 1
 )
 
-// Base says where a generation takes a space over.
+// Base is the frontier from which a generation continues a space.
 type Base struct {
 	Space      record.Space `cbor:"1,keyasint"`
-	Generation uint64       `cbor:"2,keyasint"` // the one that goes on
+	Generation uint64       `cbor:"2,keyasint"` // the generation that is continued
 	Commit     uint64       `cbor:"3,keyasint"`
 	Chain      record.Hash  `cbor:"4,keyasint"`
-	// Tail is the chain at each of the newest commits, the last one at Commit: they were in the founder's log only, and the group before may have agreed on
-	// others in their place.
+	// Tail holds the chain hash at each of the newest commits, ending at Commit. They were only in the founder's log, and the previous
+	// Raft cluster may have committed others in their place.
 	Tail []record.Hash `cbor:"5,keyasint,omitempty"`
 }
 
-// agreed gives the commit up to which there is one history.
-func (b *Base) agreed() uint64 { return b.Commit - uint64(len(b.Tail)) }
+// lastUndisputedCommit returns the last commit before the tail, up to which there is only one history.
+func (b *Base) lastUndisputedCommit() uint64 { return b.Commit - uint64(len(b.Tail)) }
 
-// chainAt gives the chain at one of the commits behind the agreed ones.
+// chainAt returns the chain hash at Commit or at a commit in the tail.
 func (b *Base) chainAt(commit uint64) record.Hash {
 	if commit == b.Commit {
 		return b.Chain
 	}
-	return b.Tail[commit-b.agreed()-1]
+	return b.Tail[commit-b.lastUndisputedCommit()-1]
 }
 
-// Statement begins a generation. A space that it does not name has no agreed changes in that generation.
+// Statement begins a generation. A space that it does not list starts without commits in that generation.
 type Statement struct {
 	Format     uint64            `cbor:"1,keyasint"`
 	Cluster    string            `cbor:"2,keyasint"`
 	Generation uint64            `cbor:"3,keyasint"`
 	Bases      []Base            `cbor:"4,keyasint"` // by space
 	Founder    record.DeviceID   `cbor:"5,keyasint"` // the first voter
-	Former     []record.DeviceID `cbor:"6,keyasint"` // the nodes of the groups before, which take no part any more
-	Begun      int64             `cbor:"7,keyasint"` // Unix time, for people
-	// Abandoned are frontiers that are known to lie on another branch, however far behind the tails of the bases. Earlier releases ignore them.
+	Former     []record.DeviceID `cbor:"6,keyasint"` // the nodes of earlier Raft clusters, which no longer take part
+	Begun      int64             `cbor:"7,keyasint"` // Unix time, for display
+	// Abandoned lists frontiers known to lie on another branch, even if they precede the bases' tails. Earlier releases ignore them.
 	Abandoned []record.Frontier `cbor:"8,keyasint,omitempty"`
 }
 
-type signed struct {
+type signedStatement struct {
 	Statement []byte `cbor:"1,keyasint"`
 	Signature []byte `cbor:"2,keyasint"`
 }
 
-// saltBits is how many low bits of a generation tell two recoveries apart that were begun without knowledge of each other.
+// saltBits is how many low bits of a generation number distinguish two recoveries that were started independently.
 const saltBits = 32
 
-// After gives the number of a generation that follows one. salt is random: of two recoveries that follow the same generation, the one with the higher number
-// counts.
+// After returns the number of the generation that follows one. salt is random; of two recoveries from the same generation, the higher
+// number wins.
 func After(generation uint64, salt uint32) uint64 {
 	return (ordinal(generation)+1)<<saltBits | uint64(salt)
 }
 
-// ordinal gives which generation it is; the first of a cluster has no salt.
+// ordinal returns a generation's number without its salt. A cluster's first generation has no salt.
 func ordinal(generation uint64) uint64 {
 	if generation < 1<<saltBits {
 		return generation
@@ -84,7 +84,7 @@ func ordinal(generation uint64) uint64 {
 	return generation >> saltBits
 }
 
-// Name gives a generation as people read it: "1", "2-9f3a01c7".
+// Name formats a generation for display: "1", "2-9f3a01c7".
 func Name(generation uint64) string {
 	if generation < 1<<saltBits {
 		return fmt.Sprint(generation)
@@ -92,25 +92,26 @@ func Name(generation uint64) string {
 	return fmt.Sprintf("%d-%08x", ordinal(generation), uint32(generation))
 }
 
-// Sign gives the statement with the authority's signature, as it is kept and passed on.
+// Sign returns the encoded statement with the authority's signature, as it is stored and transmitted.
 func (s Statement) Sign(sign func(message []byte) []byte) ([]byte, error) {
 	s.Format = format
 	slices.SortFunc(s.Bases, func(a, b Base) int { return cmp.Compare(a.Space, b.Space) })
-	if wrong := s.check(); wrong != "" {
-		return nil, fault.New(fault.Invalid, "generation.Sign", "The recovery cannot be written down: "+wrong+".")
+	if problem := s.validate(); problem != "" {
+		return nil, fault.New(fault.Invalid, "generation.Sign", "The recovery cannot be written down: "+problem+".")
 	}
 	body, err := record.Encode(s)
 	if err != nil {
 		return nil, err
 	}
-	raw, err := record.Encode(signed{body, sign(append([]byte(purpose), body...))})
+	raw, err := record.Encode(signedStatement{body, sign(append([]byte(purpose), body...))})
 	if err == nil && len(raw) > BytesMax {
 		err = fault.New(fault.Invalid, "generation.Sign", "The recovery cannot be written down: it names too much.")
 	}
 	return raw, err
 }
 
-// Open reads a statement of a cluster; verify says whether the authority signed the message. Faults: Unproven, fault.NewerFormat.
+// Open decodes and verifies a signed statement of a cluster. verify reports whether the authority signed a message. Errors: Unproven,
+// fault.NewerFormat.
 func Open(raw []byte, verify func(message, signature []byte) bool, cluster string) (*Statement, error) {
 	const op = "generation.Open"
 	refused := func(err error) error {
@@ -121,7 +122,7 @@ func Open(raw []byte, verify func(message, signature []byte) bool, cluster strin
 			Sentence: "A message says that the cluster was recovered, and the cluster's authority has not signed it. It was not believed.",
 		}
 	}
-	var outer signed
+	var outer signedStatement
 	if len(raw) > BytesMax || record.Decode(raw, &outer) != nil || !verify(append([]byte(purpose), outer.Statement...), outer.Signature) {
 		return nil, refused(nil)
 	}
@@ -132,13 +133,14 @@ func Open(raw []byte, verify func(message, signature []byte) bool, cluster strin
 	if s.Format > format {
 		return nil, fault.New(fault.NewerFormat, op, "The cluster was recovered by a newer Holdfast. Install the newer version; nothing was changed.")
 	}
-	if wrong := s.check(); wrong != "" || s.Cluster != cluster {
-		return nil, refused(fault.New(fault.Invalid, op, wrong))
+	if problem := s.validate(); problem != "" || s.Cluster != cluster {
+		return nil, refused(fault.New(fault.Invalid, op, problem))
 	}
 	return s, nil
 }
 
-func (s *Statement) check() string {
+// validate describes what is wrong with the statement, or returns "".
+func (s *Statement) validate() string {
 	switch {
 	case s.Generation < 2 || s.Cluster == "" || s.Founder.IsZero():
 		return "it lacks its generation, its cluster or its first node"
@@ -160,7 +162,7 @@ func (s *Statement) check() string {
 	return ""
 }
 
-// base gives where the statement takes a space over; the zero Base for a space that begins anew.
+// base returns the statement's base for a space, or an empty one for a space that starts without commits.
 func (s *Statement) base(space record.Space) Base {
 	at, found := slices.BinarySearchFunc(s.Bases, space, func(b Base, space record.Space) int { return cmp.Compare(b.Space, space) })
 	if !found {
@@ -169,7 +171,7 @@ func (s *Statement) base(space record.Space) Base {
 	return s.Bases[at]
 }
 
-// abandons reports whether the statement names a frontier as one of another branch.
+// abandons reports whether the statement lists a frontier as abandoned.
 func (s *Statement) abandons(f record.Frontier) bool {
 	return slices.ContainsFunc(s.Abandoned, func(a record.Frontier) bool { return a.Space == f.Space && a.Commit == f.Commit && a.Chain == f.Chain })
 }

@@ -14,8 +14,8 @@ import (
 )
 
 const (
-	// One witness may be mistaken or lying, so on its word alone the leader stops only for a limited time: long enough for a laptop that was
-	// closed to come back, and briefly where several nodes, a majority of which would have to be restored, agree with each other.
+	// One witness may be mistaken or lying, so alone it stops the leader only for a limited time. For a single node that is long enough
+	// for a closed laptop to come back. It is brief if several nodes agree, because a majority of them would have had to be restored.
 	stopSingleNode   = time.Hour
 	stopSeveralNodes = 2 * time.Minute
 	// evidenceMax keeps the stored evidence within one named value of the store.
@@ -31,7 +31,7 @@ type evidence struct {
 	// Confirmed is the Unix time at which this node, as the leader and with its whole log applied, still lacked the commits. Until then it is
 	// zero: the node may merely be behind its leader.
 	Confirmed int64 `cbor:"4,keyasint,omitempty"`
-	// Superseded says that a new generation has left the frontier behind, and the witness has yet to hand over its commits.
+	// Superseded is true if a new generation has abandoned the frontier and the witness has yet to hand over its commits.
 	Superseded bool `cbor:"5,keyasint,omitempty"`
 	// Trimmed says that the witness may not have all those commits in its log, so that a new generation would lose some.
 	Trimmed bool `cbor:"6,keyasint,omitempty"`
@@ -39,9 +39,9 @@ type evidence struct {
 	download *download
 }
 
-func (e *evidence) replayable() bool { return e.Confirmed != 0 && !e.Diverged && !e.Superseded }
+func (e *evidence) isReplayable() bool { return e.Confirmed != 0 && !e.Diverged && !e.Superseded }
 
-func (e *evidence) expired(now time.Time, limit time.Duration) bool {
+func (e *evidence) isExpired(now time.Time, limit time.Duration) bool {
 	return e.Confirmed != 0 && now.Sub(time.Unix(e.Confirmed, 0)).Abs() >= limit
 }
 
@@ -49,7 +49,7 @@ func (e *evidence) expired(now time.Time, limit time.Duration) bool {
 func mustStop(all []*evidence, now time.Time, limit time.Duration) bool {
 	var witnesses []record.DeviceID
 	for _, e := range all {
-		if !e.expired(now, limit) {
+		if !e.isExpired(now, limit) {
 			return true
 		}
 		if !e.Superseded && !slices.Contains(witnesses, e.Witness) {

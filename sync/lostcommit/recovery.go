@@ -13,16 +13,16 @@ import (
 )
 
 const (
-	// tick is how often the evidence is looked at while there is any.
-	tick = 500 * time.Millisecond
-	// sourcePatience is how long a witness may send nothing before another one is asked.
-	sourcePatience = 15 * time.Second
+	// checkInterval is how often the evidence is reviewed while there is any.
+	checkInterval = 500 * time.Millisecond
+	// sourceTimeout is how long a witness may send nothing before another one is asked.
+	sourceTimeout = 15 * time.Second
 	// repeatAfter is how long a witness that caused a stop cannot cause another one.
 	repeatAfter = 24 * time.Hour
 )
 
-// Group is the Raft cluster; *node.Node is one.
-type Group interface {
+// RaftCluster is the node's Raft member. *node.Node implements it.
+type RaftCluster interface {
 	Leader() node.Leadership
 	Err() error
 	Members() ([]node.Member, error)
@@ -31,7 +31,7 @@ type Group interface {
 	Resume()
 }
 
-// Peers are the node's sessions; *syncer.Syncer is one.
+// Peers gives access to the node's sessions. *syncer.Syncer implements it.
 type Peers interface {
 	Spaces(device record.DeviceID) []session.SpaceStatus
 	Reconnect(device record.DeviceID)
@@ -39,11 +39,11 @@ type Peers interface {
 
 // Host is the program that the tracker runs in.
 type Host struct {
-	Group Group
+	Group RaftCluster
 	Peers Peers
-	// MayBegin reports whether this node can begin a generation without leaving another node behind.
+	// CanBeginGeneration reports whether this node can begin a generation without abandoning another node.
 	MayBegin func() bool
-	// Begin begins a generation that continues from this node's history and leaves the frontiers behind.
+	// BeginGeneration begins a generation that continues from this node's history and abandons the frontiers.
 	Begin func(ctx context.Context, abandoned []record.Frontier) error
 	// Changed is called when Status has changed.
 	Changed func()
@@ -51,20 +51,20 @@ type Host struct {
 
 // Run works through the evidence until ctx ends. It sleeps while there is none.
 func (t *Tracker) Run(ctx context.Context, host Host) {
-	var told Status
+	var reported Status
 	for {
 		if err := errors.Join(t.step(ctx, host), t.save(ctx)); err != nil && ctx.Err() == nil {
 			t.cfg.Log.Warn("The recovery of lost commits is tried again.", "error", err)
 		}
 		host.Group.Resume()
 		now := t.Status()
-		if !slices.Equal(now.Witnesses, told.Witnesses) || now.Stopped != told.Stopped || now.Manual != told.Manual {
-			told = now
+		if !slices.Equal(now.Witnesses, reported.Witnesses) || now.Stopped != reported.Stopped || now.Manual != reported.Manual {
+			reported = now
 			host.Changed()
 		}
 		var again <-chan time.Time
 		if len(t.copyOfEvidence()) > 0 {
-			again = time.After(tick)
+			again = time.After(checkInterval)
 		}
 		select {
 		case <-ctx.Done():
@@ -85,12 +85,14 @@ func (t *Tracker) copyOfEvidence() []evidence {
 	return all
 }
 
+// step reviews all evidence. On the leader it then replays downloaded commits, picks the next witness and begins a new generation if
+// needed.
 func (t *Tracker) step(ctx context.Context, host Host) error {
 	all := t.copyOfEvidence()
 	if len(all) == 0 {
 		return nil
 	}
-	// Only the leader, once it has applied its whole log, knows that commits which it lacks are not on their way.
+	// Only the leader, once it has applied its whole log, knows that the commits it lacks are not still in transit.
 	leads := host.Group.Leader().Self
 	certain := leads && slices.ContainsFunc(all, func(e evidence) bool { return e.Confirmed == 0 }) && host.Group.Barrier(ctx) == nil
 	if host.Group.Err() != nil { // it applies nothing, and is about to copy everything from the others
@@ -101,10 +103,10 @@ func (t *Tracker) step(ctx context.Context, host Host) error {
 		return err
 	}
 	t.mu.Lock()
-	t.several = len(members) > 1
+	t.severalNodes = len(members) > 1
 	t.mu.Unlock()
 	for i := range all {
-		t.review(&all[i], host.Peers, certain)
+		t.reviewEvidence(&all[i], host.Peers, certain)
 	}
 	if !leads {
 		return nil
@@ -116,11 +118,11 @@ func (t *Tracker) step(ctx context.Context, host Host) error {
 		return err
 	}
 	t.chooseSource(host.Peers)
-	return t.supersede(ctx, host)
+	return t.beginGenerationIfDiverged(ctx, host)
 }
 
-// review compares one piece of evidence with the store: it is dropped, confirmed, or found to have diverged.
-func (t *Tracker) review(seen *evidence, peers Peers, certain bool) {
+// reviewEvidence compares one piece of evidence with the store, and drops it, confirms it or marks it as diverged.
+func (t *Tracker) reviewEvidence(seen *evidence, peers Peers, certain bool) {
 	excluded, superseded := t.cfg.Excluded(seen.Witness), t.cfg.Generations.Left(seen.Frontier)
 	handedOver := superseded && hasHandedOver(peers.Spaces(seen.Witness), seen.Frontier)
 	relation := session.Diverged
@@ -138,7 +140,7 @@ func (t *Tracker) review(seen *evidence, peers Peers, certain bool) {
 	if recovered && e.Confirmed != 0 {
 		t.recovered = now.Unix()
 	}
-	if recovered || excluded || superseded && (e.Confirmed == 0 || e.expired(now, t.limit())) {
+	if recovered || excluded || superseded && (e.Confirmed == 0 || e.isExpired(now, t.stopLimit())) {
 		t.evidence = slices.DeleteFunc(t.evidence, func(other *evidence) bool { return other == e })
 		return
 	}
@@ -162,7 +164,7 @@ func hasHandedOver(spaces []session.SpaceStatus, abandoned record.Frontier) bool
 func (t *Tracker) chooseSource(peers Peers) {
 	var candidates, connected []record.DeviceID
 	for _, e := range t.copyOfEvidence() {
-		if !e.replayable() {
+		if !e.isReplayable() {
 			continue
 		}
 		if candidates = append(candidates, e.Witness); len(peers.Spaces(e.Witness)) > 0 {
@@ -171,7 +173,7 @@ func (t *Tracker) chooseSource(peers Peers) {
 	}
 	now := t.cfg.Wall()
 	t.mu.Lock()
-	if len(candidates) == 0 || slices.Contains(candidates, t.source) && now.Sub(t.progress[t.source]).Abs() < sourcePatience {
+	if len(candidates) == 0 || slices.Contains(candidates, t.source) && now.Sub(t.progress[t.source]).Abs() < sourceTimeout {
 		t.mu.Unlock()
 		return
 	}
@@ -194,17 +196,17 @@ func (t *Tracker) replayDownloaded(ctx context.Context, host Host) error {
 	t.mu.Lock()
 	var ready []*evidence
 	for _, e := range t.evidence {
-		if e.Witness == t.source && e.replayable() {
+		if e.Witness == t.source && e.isReplayable() {
 			ready = append(ready, e)
 		}
 	}
-	if len(ready) == 0 || slices.ContainsFunc(ready, func(e *evidence) bool { return !e.downloaded() }) {
+	if len(ready) == 0 || slices.ContainsFunc(ready, func(e *evidence) bool { return !e.isDownloaded() }) {
 		t.mu.Unlock()
 		return nil
 	}
-	var scripts []*script
+	var scripts []*replayQueue
 	for _, e := range ready {
-		if s, joins := scriptOf(e, t.cfg.Store.Frontier(e.Frontier.Space)); joins {
+		if s, joins := newReplayQueue(e, t.cfg.Store.Frontier(e.Frontier.Space)); joins {
 			scripts = append(scripts, s)
 		}
 	}
@@ -220,7 +222,7 @@ func (t *Tracker) replayDownloaded(ctx context.Context, host Host) error {
 		return err
 	}
 	for _, e := range ready {
-		e.Diverged = e.Diverged || e.downloaded() && session.Compare(t.cfg.Store, e.Frontier) != session.Contained
+		e.Diverged = e.Diverged || e.isDownloaded() && session.Compare(t.cfg.Store, e.Frontier) != session.Contained
 		e.download = nil
 	}
 	t.source = record.DeviceID{}
@@ -228,21 +230,21 @@ func (t *Tracker) replayDownloaded(ctx context.Context, host Host) error {
 	return nil
 }
 
-// supersede begins a new generation for the histories that have diverged, after whatever can be replayed.
-func (t *Tracker) supersede(ctx context.Context, host Host) error {
-	may, now := host.MayBegin(), t.cfg.Wall()
+// beginGenerationIfDiverged begins a new generation for the histories that have diverged, once everything replayable has been replayed.
+func (t *Tracker) beginGenerationIfDiverged(ctx context.Context, host Host) error {
+	canBegin, now := host.MayBegin(), t.cfg.Wall()
 	t.mu.Lock()
 	var abandoned []record.Frontier
 	waits := false
 	for _, e := range t.evidence {
-		waits = waits || e.Confirmed == 0 || e.replayable() && !e.expired(now, t.limit())
+		waits = waits || e.Confirmed == 0 || e.isReplayable() && !e.isExpired(now, t.stopLimit())
 		if e.Confirmed != 0 && e.Diverged && !e.Superseded {
-			abandoned, may = append(abandoned, e.Frontier), may && !e.Trimmed
+			abandoned, canBegin = append(abandoned, e.Frontier), canBegin && !e.Trimmed
 		}
 	}
-	t.manual = len(abandoned) > 0 && !may
+	t.manual = len(abandoned) > 0 && !canBegin
 	t.mu.Unlock()
-	if waits || !may || len(abandoned) == 0 {
+	if waits || !canBegin || len(abandoned) == 0 {
 		return nil
 	}
 	return host.Begin(ctx, abandoned)

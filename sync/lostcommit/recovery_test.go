@@ -96,7 +96,7 @@ func TestAWitnessWithATrimmedLogNeedsAnAdministrator(t *testing.T) {
 }
 
 // follower is a member that does not lead.
-type follower struct{ Group }
+type follower struct{ RaftCluster }
 
 func (follower) Leader() node.Leadership { return node.Leadership{Leader: record.DeviceID{7}} }
 

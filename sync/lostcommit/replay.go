@@ -11,14 +11,14 @@ import (
 	"holdfast/sync/session"
 )
 
-// script is the part of a witness's history of one space that is still to be replayed.
-type script struct {
+// replayQueue holds the commits of a witness's history of one space that are still to be replayed.
+type replayQueue struct {
 	space record.Space
 	rows  []session.CommitRow
 }
 
-// scriptOf gives the downloaded commits that lead from this node's frontier to the witness's; false where they do not.
-func scriptOf(e *evidence, mine record.Frontier) (*script, bool) {
+// newReplayQueue returns the downloaded commits that lead from this node's frontier to the witness's. It returns false if they do not.
+func newReplayQueue(e *evidence, mine record.Frontier) (*replayQueue, bool) {
 	d, theirs := e.download, e.Frontier
 	if d.from > mine.Commit+1 || theirs.Commit <= mine.Commit {
 		return nil, false
@@ -27,47 +27,47 @@ func scriptOf(e *evidence, mine record.Frontier) (*script, bool) {
 	for i := range rows {
 		chain = record.ChainHash(chain, rows[i].Outcome)
 	}
-	return &script{theirs.Space, rows}, chain == theirs.Chain
+	return &replayQueue{theirs.Space, rows}, chain == theirs.Chain
 }
 
-// replay decides the scripts' edits again. Spaces are interleaved by time, because a decision reads people and devices in another space. A
-// space whose replay fails permanently is skipped; only temporary errors are returned.
-func (t *Tracker) replay(ctx context.Context, group Group, scripts []*script) error {
-	for len(scripts) > 0 {
-		next := slices.MinFunc(scripts, func(a, b *script) int { return cmp.Compare(a.rows[0].Time, b.rows[0].Time) })
-		err := t.replayEntry(ctx, group, next)
-		if err != nil && !permanent(err) {
+// replay decides the queued edits again. Spaces are interleaved by time, because a decision reads people and devices in another space.
+// A space whose replay fails permanently is skipped; only temporary errors are returned.
+func (t *Tracker) replay(ctx context.Context, cluster RaftCluster, queues []*replayQueue) error {
+	for len(queues) > 0 {
+		next := slices.MinFunc(queues, func(a, b *replayQueue) int { return cmp.Compare(a.rows[0].Time, b.rows[0].Time) })
+		err := t.replayEntry(ctx, cluster, next)
+		if err != nil && !isPermanent(err) {
 			return err
 		}
 		if err != nil {
 			t.cfg.Log.Warn("A lost commit cannot be replayed.", "space", next.space, "error", err)
 			next.rows = nil
 		}
-		scripts = slices.DeleteFunc(scripts, func(s *script) bool { return len(s.rows) == 0 })
+		queues = slices.DeleteFunc(queues, func(s *replayQueue) bool { return len(s.rows) == 0 })
 	}
 	return nil
 }
 
-func permanent(err error) bool {
+func isPermanent(err error) bool {
 	return !slices.Contains([]fault.Code{fault.Unavailable, fault.DiskFull, node.NotLeader}, fault.CodeOf(err))
 }
 
-// replayEntry replays the script's first commits that share one time: they were one entry.
-func (t *Tracker) replayEntry(ctx context.Context, group Group, s *script) error {
+// replayEntry replays the queue's first commits that share one time, since they were one entry.
+func (t *Tracker) replayEntry(ctx context.Context, cluster RaftCluster, s *replayQueue) error {
 	at := s.rows[0].Time
 	var edits []*record.Edit
 	for ; len(s.rows) > 0 && s.rows[0].Time == at; s.rows = s.rows[1:] {
-		edit, err := t.tentative(ctx, s)
+		edit, err := t.storeAsTentative(ctx, s)
 		if err != nil {
 			return err
 		}
 		edits = append(edits, edit)
 	}
-	return group.Replay(ctx, s.space, edits, at)
+	return cluster.Replay(ctx, s.space, edits, at)
 }
 
-// tentative gives the edit of the script's first commit, which the store verifies and keeps like any edit that it receives.
-func (t *Tracker) tentative(ctx context.Context, s *script) (*record.Edit, error) {
+// storeAsTentative stores the edit of the queue's first commit as a tentative edit, verified like any received one, and returns it.
+func (t *Tracker) storeAsTentative(ctx context.Context, s *replayQueue) (*record.Edit, error) {
 	place, err := record.DecodeOutcomePlace(s.rows[0].Outcome)
 	if err != nil {
 		return nil, err

@@ -17,7 +17,7 @@ import (
 // storedName is the store's named value that holds the confirmed evidence.
 const storedName = "lost_commits"
 
-type stored struct {
+type storedState struct {
 	Evidence  []*evidence `cbor:"1,keyasint,omitempty"`
 	Recovered int64       `cbor:"2,keyasint,omitempty"` // Unix time
 	Several   bool        `cbor:"3,keyasint,omitempty"`
@@ -28,7 +28,7 @@ type Config struct {
 	Store       *store.Store
 	Devices     session.Devices
 	Generations session.Generations
-	// Excluded reports whether a device's word counts for nothing, as when it is revoked.
+	// IsExcluded reports whether a device's evidence is ignored, as when it is revoked.
 	Excluded func(record.DeviceID) bool
 	Wall     clock.Wall
 	Log      *slog.Logger
@@ -39,26 +39,26 @@ type Tracker struct {
 	cfg  Config
 	wake chan struct{}
 
-	mu        sync.Mutex
-	evidence  []*evidence
-	recovered int64 // when commits were last recovered
-	several   bool  // the Raft cluster has other members
-	manual    bool  // only an administrator can begin the generation that is needed
-	replaying bool
-	source    record.DeviceID               // the witness whose commits are being downloaded
-	progress  map[record.DeviceID]time.Time // when each witness was last asked for commits or sent some
-	confirmed map[record.DeviceID]time.Time // when each witness first caused a stop, so that it cannot renew it
+	mu           sync.Mutex
+	evidence     []*evidence
+	recovered    int64 // when commits were last recovered
+	severalNodes bool  // the Raft cluster has other members
+	manual       bool  // only an administrator can begin the generation that is needed
+	replaying    bool
+	source       record.DeviceID               // the witness whose commits are being downloaded
+	progress     map[record.DeviceID]time.Time // when each witness was last asked for commits or sent some
+	confirmed    map[record.DeviceID]time.Time // when each witness first caused a stop, so that it cannot renew it
 }
 
 // Open loads the evidence of earlier runs, so that a stop outlasts a restart.
 func Open(cfg Config) (*Tracker, error) {
-	var before stored
+	var before storedState
 	raw, err := cfg.Store.Meta(storedName)
 	if err == nil && len(raw) > 0 {
 		err = record.Decode(raw, &before)
 	}
 	return &Tracker{
-		cfg: cfg, wake: make(chan struct{}, 1), evidence: before.Evidence, recovered: before.Recovered, several: before.Several,
+		cfg: cfg, wake: make(chan struct{}, 1), evidence: before.Evidence, recovered: before.Recovered, severalNodes: before.Several,
 		progress: map[record.DeviceID]time.Time{}, confirmed: map[record.DeviceID]time.Time{},
 	}, err
 }
@@ -67,19 +67,22 @@ func Open(cfg Config) (*Tracker, error) {
 func (t *Tracker) Stopped() bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	return t.stopped()
+	return t.stoppedLocked()
 }
 
-func (t *Tracker) stopped() bool { return t.replaying || mustStop(t.evidence, t.cfg.Wall(), t.limit()) }
+func (t *Tracker) stoppedLocked() bool {
+	return t.replaying || mustStop(t.evidence, t.cfg.Wall(), t.stopLimit())
+}
 
-func (t *Tracker) limit() time.Duration {
-	if t.several {
+// stopLimit returns how long a single witness may stop the leader. The caller holds mu.
+func (t *Tracker) stopLimit() time.Duration {
+	if t.severalNodes {
 		return stopSeveralNodes
 	}
 	return stopSingleNode
 }
 
-// Status is what people are told.
+// Status is the state of the recovery as shown to users.
 type Status struct {
 	Witnesses []record.DeviceID // those that hold commits which this node is confirmed to lack
 	Stopped   bool
@@ -97,7 +100,7 @@ func (t *Tracker) Status() Status {
 			s.Witnesses = append(s.Witnesses, e.Witness)
 		}
 	}
-	s.Stopped, s.Manual = len(s.Witnesses) > 0 && t.stopped(), t.manual
+	s.Stopped, s.Manual = len(s.Witnesses) > 0 && t.stoppedLocked(), t.manual
 	if t.recovered != 0 {
 		s.Recovered = time.Unix(t.recovered, 0)
 	}
@@ -116,7 +119,7 @@ func (t *Tracker) save(ctx context.Context) error {
 	t.mu.Lock()
 	confirmed := slices.DeleteFunc(slices.Clone(t.evidence), func(e *evidence) bool { return e.Confirmed == 0 })
 	empty := len(confirmed) == 0 && t.recovered == 0
-	raw, err := record.Encode(stored{confirmed, t.recovered, t.several})
+	raw, err := record.Encode(storedState{confirmed, t.recovered, t.severalNodes})
 	t.mu.Unlock()
 	if err != nil {
 		return err

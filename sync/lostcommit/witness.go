@@ -19,11 +19,11 @@ type download struct {
 
 func (d *download) next() uint64 { return d.from + uint64(len(d.rows)) }
 
-func (e *evidence) downloaded() bool {
+func (e *evidence) isDownloaded() bool {
 	return e.download != nil && e.download.next() > e.Frontier.Commit
 }
 
-// Witness gives what a session with a desktop reports to.
+// Witness returns the session.Witness for a session with a desktop.
 func (t *Tracker) Witness(device record.DeviceID) session.Witness { return witness{t, device} }
 
 type witness struct {
@@ -65,19 +65,19 @@ func (w witness) Report(found session.Finding) {
 func (w witness) Wanted() (record.Space, bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	at := slices.IndexFunc(w.evidence, func(e *evidence) bool { return e.Witness == w.device && e.replayable() && !e.downloaded() })
+	at := slices.IndexFunc(w.evidence, func(e *evidence) bool { return e.Witness == w.device && e.isReplayable() && !e.isDownloaded() })
 	if at < 0 || w.source != w.device {
 		return "", false
 	}
 	return w.evidence[at].Frontier.Space, true
 }
 
-// Take implements session.Witness.
+// AddCommits implements session.Witness.
 func (w witness) Take(m *session.Commits) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	e := w.find(m.Space)
-	if e == nil || !e.replayable() || w.source != w.device {
+	if e == nil || !e.isReplayable() || w.source != w.device {
 		return
 	}
 	if e.download == nil || e.download.next() != m.From {

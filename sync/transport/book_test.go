@@ -15,21 +15,21 @@ import (
 )
 
 func TestBookPutsWhatWorkedFirst(t *testing.T) {
-	book, device, start := transport.NewBook(), record.DeviceID{1}, time.Unix(1_795_000_000, 0)
+	book, device, start := transport.NewAddressBook(), record.DeviceID{1}, time.Unix(1_795_000_000, 0)
 	at := func(minutes int) time.Time { return start.Add(time.Duration(minutes) * time.Minute) }
-	book.Heard(device, at(0), "10.0.0.1:7", "10.0.0.2:7", "not an address", "")
-	book.Reached(device, at(1), "10.0.0.2:7")
-	book.Heard(device, at(9), "10.0.0.3:7", "10.0.0.2:7")
+	book.AddReported(device, at(0), "10.0.0.1:7", "10.0.0.2:7", "not an address", "")
+	book.MarkReached(device, at(1), "10.0.0.2:7")
+	book.AddReported(device, at(9), "10.0.0.3:7", "10.0.0.2:7")
 	want := []string{"10.0.0.2:7", "10.0.0.3:7", "10.0.0.1:7"}
 	if got := book.Addresses(device); !slices.Equal(got, want) {
 		t.Fatalf("got %v, want %v", got, want)
 	}
-	book.Reached(device, at(10), "10.0.0.1:7")
+	book.MarkReached(device, at(10), "10.0.0.1:7")
 	raw, err := book.Encode()
 	if err != nil {
 		t.Fatal(err)
 	}
-	again, err := transport.OpenBook(raw)
+	again, err := transport.OpenAddressBook(raw)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -44,17 +44,17 @@ func TestBookPutsWhatWorkedFirst(t *testing.T) {
 	if len(again.Addresses(device))+len(again.Devices()) != 0 {
 		t.Fatal("a forgotten device is still known")
 	}
-	if _, err := transport.OpenBook([]byte("damaged")); !fault.Is(err, fault.Corrupt) {
+	if _, err := transport.OpenAddressBook([]byte("damaged")); !fault.Is(err, fault.Corrupt) {
 		t.Fatalf("damaged book: %v", err)
 	}
 }
 
 func TestBookIsBounded(t *testing.T) {
-	book, device := transport.NewBook(), record.DeviceID{1}
+	book, device := transport.NewAddressBook(), record.DeviceID{1}
 	now := time.Unix(1_795_000_000, 0)
-	book.Reached(device, now, "10.0.0.1:1")
+	book.MarkReached(device, now, "10.0.0.1:1")
 	for i := range 100 {
-		book.Heard(device, now.Add(time.Hour), fmt.Sprintf("10.0.1.%d:1", i))
+		book.AddReported(device, now.Add(time.Hour), fmt.Sprintf("10.0.1.%d:1", i))
 	}
 	got := book.Addresses(device)
 	if len(got) != limit.AddressesMax || got[0] != "10.0.0.1:1" {

@@ -12,14 +12,14 @@ import (
 	"holdfast/sync/enrol"
 )
 
-// Conn is a connection whose other end is known.
+// Conn is a connection to an authenticated device.
 type Conn struct {
 	*tls.Conn
 	peer     Peer
 	protocol string
 }
 
-// Peer gives whom the connection leads to.
+// Peer returns the device at the other end.
 func (c *Conn) Peer() Peer { return c.peer }
 
 // Protocol gives the ALPN name that both sides agreed on.
@@ -38,19 +38,19 @@ type Dialer struct {
 // limit.HandshakeTime bound the dialling, not the connection. Faults: fault.Unavailable (may work later), WrongPeer, OwnDevice,
 // fault.ClockSkewed, and enrol's NotEnrolled, OtherCluster, DeviceRevoked and CertificateExpired.
 func (d *Dialer) Dial(ctx context.Context, address, protocol string, expect record.DeviceID) (*Conn, error) {
-	if amongNodes(protocol) && d.Credentials.Identity().Role != enrol.Node {
-		return nil, notANode("transport.Dial")
+	if isNodesOnly(protocol) && d.Credentials.Identity().Role != enrol.Node {
+		return nil, notANodeError("transport.Dial")
 	}
 	ctx, cancel := context.WithTimeout(ctx, limit.HandshakeTime)
 	defer cancel()
 	raw, err := d.connect(ctx, address)
 	if err != nil {
-		return nil, explain(err, "transport.Dial", address)
+		return nil, wrapDialError(err, "transport.Dial", address)
 	}
-	conn, err := d.secure(ctx, raw, protocol, expect)
+	conn, err := d.handshake(ctx, raw, protocol, expect)
 	if err != nil {
 		raw.Close()
-		return nil, explain(err, "transport.Dial", address)
+		return nil, wrapDialError(err, "transport.Dial", address)
 	}
 	return conn, nil
 }
@@ -62,30 +62,31 @@ func (d *Dialer) connect(ctx context.Context, address string) (net.Conn, error) 
 	return new(net.Dialer).DialContext(ctx, "tcp", address)
 }
 
-func (d *Dialer) secure(ctx context.Context, raw net.Conn, protocol string, expect record.DeviceID) (*Conn, error) {
-	defer bounded(ctx, raw)()
+// handshake performs the TLS handshake and the greeting on a dialled connection.
+func (d *Dialer) handshake(ctx context.Context, raw net.Conn, protocol string, expect record.DeviceID) (*Conn, error) {
+	defer interruptOnCancel(ctx, raw)()
 	secured := tls.Client(raw, dialConfig(d.Credentials, protocol, expect))
 	if err := secured.HandshakeContext(ctx); err != nil {
 		return nil, err
 	}
-	peer, err := introduce(secured, d.Credentials, d.Wall(), d.Entries)
+	peer, err := greetPeer(secured, d.Credentials, d.Wall(), d.Entries)
 	if err != nil {
 		return nil, err
 	}
 	return &Conn{Conn: secured, peer: peer, protocol: protocol}, nil
 }
 
-// introduce greets a peer whose certificate the handshake has verified.
-func introduce(secured *tls.Conn, credentials *enrol.Credentials, now time.Time, entries uint64) (Peer, error) {
-	identity, err := peerOf(credentials, secured.ConnectionState().PeerCertificates)
+// greetPeer exchanges greetings with a peer whose certificate the TLS handshake has verified.
+func greetPeer(secured *tls.Conn, credentials *enrol.Credentials, now time.Time, entryFormat uint64) (Peer, error) {
+	identity, err := verifyPeer(credentials, secured.ConnectionState().PeerCertificates)
 	if err != nil {
 		return Peer{}, err
 	}
-	return greet(secured, identity, now, entries, objection(credentials, identity, now))
+	return greet(secured, identity, now, entryFormat, checkPeerAllowed(credentials, identity, now))
 }
 
-// bounded lets a connection wait no longer than ctx; the returned function lifts that.
-func bounded(ctx context.Context, conn net.Conn) (lift func()) {
+// interruptOnCancel makes blocked calls on conn fail when ctx ends. The returned function undoes that and clears the deadline.
+func interruptOnCancel(ctx context.Context, conn net.Conn) (undo func()) {
 	ended := make(chan struct{})
 	stop := context.AfterFunc(ctx, func() {
 		defer close(ended)
@@ -106,14 +107,14 @@ func ClientTLS(credentials *enrol.Credentials, expect record.DeviceID) *tls.Conf
 	return config
 }
 
-// HTTPPeer tells which device of the cluster makes a request; false for a browser, which shows no certificate, and for a device whose
-// certificate is expired or that was shut out.
+// HTTPPeer identifies the device of the cluster that made a request. It returns false for a browser, which presents no certificate, and
+// for a device that is revoked or whose certificate has expired.
 func HTTPPeer(credentials *enrol.Credentials, state *tls.ConnectionState, now time.Time) (enrol.Identity, bool) {
 	if state == nil {
 		return enrol.Identity{}, false
 	}
-	identity, err := peerOf(credentials, state.PeerCertificates)
-	if err != nil || credentials.Revoked(identity.Device) || expiry(identity, now) != nil {
+	identity, err := verifyPeer(credentials, state.PeerCertificates)
+	if err != nil || credentials.Revoked(identity.Device) || checkExpiry(identity, now) != nil {
 		return enrol.Identity{}, false
 	}
 	return identity, true

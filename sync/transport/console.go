@@ -19,12 +19,12 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// consoleTime is the longest that browsers accept.
-const consoleTime = 397 * 24 * time.Hour
+// consoleValidity is the longest certificate lifetime that browsers accept.
+const consoleValidity = 397 * 24 * time.Hour
 
-// ConsoleCertificate reads the certificate that browsers are shown, or makes one at path. Browsers know no Ed25519, so it is an ECDSA P-256
-// certificate signed by itself; people compare its fingerprint once. It is made anew when it has expired or cannot be read: nothing
-// hangs on it.
+// ConsoleCertificate loads the certificate presented to browsers from path, or creates it there. Browsers do not support Ed25519, so it
+// is a self-signed ECDSA P-256 certificate whose fingerprint users compare once. Nothing depends on it, so it is recreated when it has
+// expired or cannot be parsed.
 func ConsoleCertificate(path string, hosts []string, now time.Time) (*tls.Certificate, error) {
 	raw, err := os.ReadFile(path)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -35,10 +35,10 @@ func ConsoleCertificate(path string, hosts []string, now time.Time) (*tls.Certif
 			"The file "+path+" could not be read. Give this user the right to read it.",
 		)
 	}
-	if held, err := tls.X509KeyPair(raw, raw); err == nil && now.Before(held.Leaf.NotAfter) {
-		return &held, nil
+	if stored, err := tls.X509KeyPair(raw, raw); err == nil && now.Before(stored.Leaf.NotAfter) {
+		return &stored, nil
 	}
-	if raw, err = makeConsole(hosts, now); err != nil {
+	if raw, err = createConsoleCertificate(hosts, now); err != nil {
 		return nil, fault.Wrap(err, fault.Internal, "transport.ConsoleCertificate", "A certificate for browsers could not be made.")
 	}
 	if err := diskfile.Replace(path, raw, 0o600); err != nil {
@@ -48,8 +48,9 @@ func ConsoleCertificate(path string, hosts []string, now time.Time) (*tls.Certif
 	return &made, err
 }
 
-// makeConsole gives certificate and key as PEM. The key's randomness is the library's own: crypto/ecdsa takes no other.
-func makeConsole(hosts []string, now time.Time) ([]byte, error) {
+// createConsoleCertificate returns a new certificate and its key as PEM. It uses crypto/rand, because crypto/ecdsa accepts no other
+// source.
+func createConsoleCertificate(hosts []string, now time.Time) ([]byte, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return nil, err
@@ -58,7 +59,7 @@ func makeConsole(hosts []string, now time.Time) ([]byte, error) {
 		SerialNumber: big.NewInt(now.UnixNano()),
 		Subject:      pkix.Name{CommonName: "Holdfast"},
 		NotBefore:    now.Add(-24 * time.Hour),
-		NotAfter:     now.Add(consoleTime - 24*time.Hour),
+		NotAfter:     now.Add(consoleValidity - 24*time.Hour),
 		KeyUsage:     x509.KeyUsageDigitalSignature,
 		ExtKeyUsage:  []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
 	}

@@ -30,7 +30,7 @@ func TestConsoleCertificateIsKeptUntilItExpires(t *testing.T) {
 	if !bytes.Equal(first, get(now.Add(300*24*time.Hour))) {
 		t.Error("made anew while it was valid")
 	}
-	renewed := get(now.Add(consoleTime))
+	renewed := get(now.Add(consoleValidity))
 	if bytes.Equal(first, renewed) {
 		t.Error("kept after it expired")
 	}

@@ -18,21 +18,22 @@ const (
 	frameHeaderBytes = 5
 	framePlain       = 0
 	frameZstd        = 1
-	// compressFromBytes is where compressing begins to pay.
+	// compressFromBytes is the payload size from which compression pays off.
 	compressFromBytes = 256
-	// pieceBytes is how much moves under one deadline, and how memory for a frame grows: with what came, not with what was announced.
+	// pieceBytes is how much is transferred under one deadline. A frame's buffer grows with the pieces received, not with the announced
+	// length.
 	pieceBytes = 64 << 10
 	// windowBytes bounds the memory of one compression.
 	windowBytes = 256 << 10
 )
 
-// Codec compresses for any number of connections at once with bounded memory. One serves a process.
+// Codec compresses frames for any number of connections with bounded memory. One per process is enough.
 type Codec struct {
 	encoder *zstd.Encoder
 	decoder *zstd.Decoder
 }
 
-// NewCodec makes a codec that works on at most so many frames at once; more wait.
+// NewCodec returns a codec that works on at most concurrent frames at once; further calls wait.
 func NewCodec(concurrent int) (*Codec, error) {
 	const op, sentence = "transport.NewCodec", "The compressor could not be set up."
 	encoder, err := zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedFastest), zstd.WithEncoderConcurrency(concurrent),
@@ -45,44 +46,44 @@ func NewCodec(concurrent int) (*Codec, error) {
 	return &Codec{encoder: encoder, decoder: decoder}, fault.Wrap(err, fault.Internal, op, sentence)
 }
 
-// deadlines is what net.Conn has and a buffer in a test has not.
-type deadlines interface {
+// deadlineSetter is the part of net.Conn that plain readers and writers lack.
+type deadlineSetter interface {
 	SetReadDeadline(time.Time) error
 	SetWriteDeadline(time.Time) error
 }
 
 // FrameReader reads frames. It is for one goroutine.
 type FrameReader struct {
-	from  io.Reader
-	codec *Codec
-	timed deadlines
+	from      io.Reader
+	codec     *Codec
+	deadlines deadlineSetter
 }
 
-// NewFrameReader reads from a connection, or from anything else. When it is a connection, a frame that has begun must keep coming:
-// each piece of it within limit.StallTime. The wait for a frame's begin is not bounded.
+// NewFrameReader reads frames from a connection or any other reader. On a connection, each piece of a frame that has begun must arrive
+// within limit.StallTime. The wait for the start of a frame is unbounded.
 func NewFrameReader(from io.Reader, codec *Codec) *FrameReader {
-	timed, _ := from.(deadlines)
-	return &FrameReader{from: from, codec: codec, timed: timed}
+	timed, _ := from.(deadlineSetter)
+	return &FrameReader{from: from, codec: codec, deadlines: timed}
 }
 
-// ReadFrame gives the next payload, which is the caller's to keep. io.EOF is the end between two frames, io.ErrUnexpectedEOF one within;
-// fault.Invalid what breaks a bound: the connection is of no more use then.
+// ReadFrame returns the next payload, which the caller may keep. It returns io.EOF between frames, io.ErrUnexpectedEOF within one, and
+// fault.Invalid for a frame that breaks a limit, after which the connection is unusable.
 func (r *FrameReader) ReadFrame() ([]byte, error) {
 	var header [frameHeaderBytes]byte
 	if _, err := io.ReadFull(r.from, header[:1]); err != nil {
 		return nil, err
 	}
-	if r.timed != nil {
-		defer r.timed.SetReadDeadline(time.Time{})
+	if r.deadlines != nil {
+		defer r.deadlines.SetReadDeadline(time.Time{})
 	}
-	if err := r.fill(header[1:]); err != nil {
+	if err := r.readPiece(header[1:]); err != nil {
 		return nil, err
 	}
 	length := binary.BigEndian.Uint32(header[:4])
 	if length < 1 || length-1 > limit.FrameBytesMax {
-		return nil, badFrame("its length is out of bounds")
+		return nil, badFrameError("its length is out of bounds")
 	}
-	payload, err := r.payload(int(length - 1))
+	payload, err := r.readPayload(int(length - 1))
 	if err != nil {
 		return nil, err
 	}
@@ -92,15 +93,15 @@ func (r *FrameReader) ReadFrame() ([]byte, error) {
 	case frameZstd:
 		plain, err := r.codec.decoder.DecodeAll(payload, nil)
 		if err != nil || len(plain) > limit.FrameBytesMax {
-			return nil, badFrame("it cannot be decompressed within bounds")
+			return nil, badFrameError("it cannot be decompressed within bounds")
 		}
 		return plain, nil
 	}
-	return nil, badFrame("its encoding is unknown")
+	return nil, badFrameError("its encoding is unknown")
 }
 
-// payload reads n bytes; what is allocated follows what came.
-func (r *FrameReader) payload(n int) ([]byte, error) {
+// readPayload reads n bytes, allocating only as they arrive.
+func (r *FrameReader) readPayload(n int) ([]byte, error) {
 	out := make([]byte, 0, min(n, pieceBytes))
 	for len(out) < n {
 		start := len(out)
@@ -111,16 +112,16 @@ func (r *FrameReader) payload(n int) ([]byte, error) {
 			out = grown
 		}
 		out = out[:start+piece]
-		if err := r.fill(out[start:]); err != nil {
+		if err := r.readPiece(out[start:]); err != nil {
 			return nil, err
 		}
 	}
 	return out, nil
 }
 
-func (r *FrameReader) fill(piece []byte) error {
-	if r.timed != nil {
-		if err := r.timed.SetReadDeadline(time.Now().Add(limit.StallTime)); err != nil {
+func (r *FrameReader) readPiece(piece []byte) error {
+	if r.deadlines != nil {
+		if err := r.deadlines.SetReadDeadline(time.Now().Add(limit.StallTime)); err != nil {
 			return err
 		}
 	}
@@ -131,25 +132,26 @@ func (r *FrameReader) fill(piece []byte) error {
 	return err
 }
 
-func badFrame(why string) error {
+func badFrameError(why string) error {
 	return fault.New(fault.Invalid, "transport.ReadFrame", "The other side sent a message that was refused: "+why+". Nothing was changed.")
 }
 
 // FrameWriter writes frames. It is safe for concurrent use: frames never mix.
 type FrameWriter struct {
-	mu    sync.Mutex
-	to    io.Writer
-	codec *Codec
-	timed deadlines
+	mu        sync.Mutex
+	to        io.Writer
+	codec     *Codec
+	deadlines deadlineSetter
 }
 
-// NewFrameWriter writes to a connection, or to anything else. When it is a connection, the peer must take each piece within limit.StallTime.
+// NewFrameWriter writes frames to a connection or any other writer. On a connection, the peer must accept each piece within
+// limit.StallTime.
 func NewFrameWriter(to io.Writer, codec *Codec) *FrameWriter {
-	timed, _ := to.(deadlines)
-	return &FrameWriter{to: to, codec: codec, timed: timed}
+	timed, _ := to.(deadlineSetter)
+	return &FrameWriter{to: to, codec: codec, deadlines: timed}
 }
 
-// WriteFrame sends one payload of at most limit.FrameBytesMax. After an error the connection is of no more use.
+// WriteFrame sends one payload of at most limit.FrameBytesMax. After an error the connection is unusable.
 func (w *FrameWriter) WriteFrame(payload []byte) error {
 	if len(payload) > limit.FrameBytesMax {
 		return fault.New(fault.Internal, "transport.WriteFrame", "A message to another device grew too large to be sent.")
@@ -157,13 +159,13 @@ func (w *FrameWriter) WriteFrame(payload []byte) error {
 	frame := w.encode(payload)
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if w.timed != nil {
-		defer w.timed.SetWriteDeadline(time.Time{})
+	if w.deadlines != nil {
+		defer w.deadlines.SetWriteDeadline(time.Time{})
 	}
 	for len(frame) > 0 {
 		piece := frame[:min(len(frame), pieceBytes)]
-		if w.timed != nil {
-			if err := w.timed.SetWriteDeadline(time.Now().Add(limit.StallTime)); err != nil {
+		if w.deadlines != nil {
+			if err := w.deadlines.SetWriteDeadline(time.Now().Add(limit.StallTime)); err != nil {
 				return err
 			}
 		}
@@ -175,6 +177,7 @@ func (w *FrameWriter) WriteFrame(payload []byte) error {
 	return nil
 }
 
+// encode builds a frame, compressing the payload if that makes it smaller.
 func (w *FrameWriter) encode(payload []byte) []byte {
 	frame := make([]byte, frameHeaderBytes, frameHeaderBytes+len(payload))
 	if len(payload) >= compressFromBytes {

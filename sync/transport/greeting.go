@@ -10,60 +10,60 @@ import (
 	"holdfast/sync/enrol"
 )
 
-// After the TLS handshake of a protocol of ours each side sends a greeting and reads the other's, before anything else. TLS can only
-// say "bad certificate"; here a wrong clock, an expired certificate or a device shut out is said in a sentence, to both sides.
-//
-// A greeting is a length (2 bytes, big-endian) and CBOR.
+// After the TLS handshake of a peer protocol, each side first sends a greeting and reads the other's. TLS can only report "bad
+// certificate"; the greeting tells both sides in plain words about a wrong clock, an expired certificate or a revoked device. A
+// greeting is a length (2 bytes, big-endian) followed by CBOR.
 type greeting struct {
 	Millis   int64      `cbor:"1,keyasint"` // Unix time
-	Code     fault.Code `cbor:"2,keyasint"` // empty: welcome
+	Code     fault.Code `cbor:"2,keyasint"` // empty if the peer is accepted
 	Sentence string     `cbor:"3,keyasint"`
-	// Entries is the newest format of the cluster's log that the program reads; 0, as older programs say, is the first.
-	Entries uint64 `cbor:"4,keyasint,omitempty"`
+	// EntryFormat is the newest Raft entry format that the program reads. Older releases send 0, which means the first.
+	EntryFormat uint64 `cbor:"4,keyasint,omitempty"`
 }
 
 const greetingBytesMax = 1024
 
-// greet exchanges greetings. entries is this program's newest format of the log. refusal is what this side has against the peer so far, or nil; the peer is
-// told. A wrong clock comes before everything else, since it makes good certificates look expired.
-func greet(conn io.ReadWriter, peer enrol.Identity, now time.Time, entries uint64, refusal error) (Peer, error) {
-	mine := greeting{Millis: now.UnixMilli(), Entries: entries}
+// greet exchanges greetings. entryFormat is the newest Raft entry format that this program reads. refusal, if not nil, is this side's
+// reason to reject the peer and is sent to it. A wrong clock is reported before anything else, because it makes valid certificates look
+// expired.
+func greet(conn io.ReadWriter, peer enrol.Identity, now time.Time, entryFormat uint64, refusal error) (Peer, error) {
+	mine := greeting{Millis: now.UnixMilli(), EntryFormat: entryFormat}
 	if refusal != nil {
 		mine.Code, mine.Sentence = fault.CodeOf(refusal), fault.SentenceOf(refusal)
 	}
 	if err := sendGreeting(conn, mine); err != nil {
-		return Peer{}, firstOf(refusal, err)
+		return Peer{}, firstError(refusal, err)
 	}
-	// The other's is read even so: closing on unread data may reset the connection, and the refusal would be lost on its way.
+	// The peer's greeting is read even after a refusal: closing with unread data may reset the connection and lose the refusal.
 	var theirs greeting
 	if err := receiveGreeting(conn, &theirs); err != nil {
-		return Peer{}, firstOf(refusal, err)
+		return Peer{}, firstError(refusal, err)
 	}
 	clock := time.UnixMilli(theirs.Millis)
-	if err := firstOf(enrol.CompareClocks(now, clock), refusal); err != nil {
+	if err := firstError(enrol.CompareClocks(now, clock), refusal); err != nil {
 		return Peer{}, err
 	}
 	if theirs.Code == enrol.WipeAsked && peer.Role != enrol.Node {
-		return Peer{}, shutOut("you work on") // only a node's word removes data
+		return Peer{}, revokedError("you work on") // only a node may order a wipe
 	}
 	if theirs.Code != "" {
 		return Peer{}, fault.New(theirs.Code, "transport.peer", theirs.Sentence)
 	}
-	return Peer{Identity: peer, Skew: clock.Sub(now).Round(time.Second), Entries: max(theirs.Entries, 1)}, nil
+	return Peer{Identity: peer, Skew: clock.Sub(now).Round(time.Second), EntryFormat: max(theirs.EntryFormat, 1)}, nil
 }
 
-func firstOf(first, second error) error {
+func firstError(first, second error) error {
 	if first != nil {
 		return first
 	}
 	return second
 }
 
-// objection gives what speaks against a peer whose certificate is genuine.
-func objection(credentials *enrol.Credentials, peer enrol.Identity, now time.Time) error {
+// checkPeerAllowed returns the reason to reject a peer whose certificate is genuine, or nil.
+func checkPeerAllowed(credentials *enrol.Credentials, peer enrol.Identity, now time.Time) error {
 	switch credentials.Standing(peer.Device) {
 	case enrol.ShutOut:
-		return shutOut(peer.Name)
+		return revokedError(peer.Name)
 	case enrol.Inactive:
 		if credentials.Identity().Role != enrol.Node {
 			return fault.Newf(enrol.PersonInactive, "transport.objection", "The person of the device %s is inactive.", peer.Name)
@@ -76,10 +76,10 @@ func objection(credentials *enrol.Credentials, peer enrol.Identity, now time.Tim
 			peer.Name,
 		)
 	}
-	return expiry(peer, now)
+	return checkExpiry(peer, now)
 }
 
-func shutOut(device string) error {
+func revokedError(device string) error {
 	return fault.Newf(
 		enrol.DeviceRevoked,
 		"transport.objection",
@@ -88,8 +88,8 @@ func shutOut(device string) error {
 	)
 }
 
-// expiry judges a certificate's time by this device's clock.
-func expiry(peer enrol.Identity, now time.Time) error {
+// checkExpiry returns an error if a certificate has expired by this device's clock.
+func checkExpiry(peer enrol.Identity, now time.Time) error {
 	if now.Before(peer.Expires) {
 		return nil
 	}

@@ -14,11 +14,11 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// RaftID gives a device's name in the Raft group.
+// RaftID returns a device's server ID in the Raft cluster.
 func RaftID(device record.DeviceID) raft.ServerID { return raft.ServerID(device.String()) }
 
-// RaftAddress gives the address by which the Raft group knows a node: "device@host:port". The device is in it because the library hands
-// Dial nothing else, and whoever answers must be that device.
+// RaftAddress returns a node's address in the Raft cluster, "device@host:port". It includes the device because the library passes
+// nothing else to Dial, and whoever answers must be that device.
 func RaftAddress(device record.DeviceID, address string) raft.ServerAddress {
 	return raft.ServerAddress(device.String() + "@" + address)
 }
@@ -33,19 +33,19 @@ func ParseRaftAddress(text raft.ServerAddress) (device record.DeviceID, address 
 	return device, address, err
 }
 
-// RaftLayer is the raft.StreamLayer of a node: mutual TLS, and the peer's certificate is that of the member meant.
+// RaftLayer is a node's raft.StreamLayer. It uses mutual TLS and checks that the peer's certificate is that of the intended member.
 type RaftLayer struct {
 	net.Listener
 	dialer *Dialer
 	own    raftAddr
-	// protocol is that of the group's generation.
+	// protocol is the ALPN name for the Raft cluster's generation.
 	protocol string
 	// lookup gives where a node is known to be now, or "".
 	lookup func(record.DeviceID) string
 
-	mu     sync.Mutex
-	reads  map[record.DeviceID]uint64 // Peer.Entries of the members that were dialled
-	dialed map[*raftConn]struct{}     // those that are open; nil once the layer is closed
+	mu      sync.Mutex
+	formats map[record.DeviceID]uint64 // Peer.EntryFormat of each member that was dialled
+	dialed  map[*raftConn]struct{}     // those that are open; nil once the layer is closed
 }
 
 // raftConn is a connection that the layer has dialled.
@@ -64,9 +64,9 @@ func (c *raftConn) Close() error {
 
 var _ raft.StreamLayer = (*RaftLayer)(nil)
 
-// NewRaftLayer serves listener's Raft connections and dials with dialer. advertised ("host:port") is where other nodes reach this one. lookup, which may be
-// nil, overrides the address that the group remembers for a node, so that a node may move without a change of membership. protocol is RaftOf the group's
-// generation, and that of the listener's connections.
+// NewRaftLayer serves listener's Raft connections and dials with dialer. advertised ("host:port") is where other nodes reach this one.
+// lookup, which may be nil, overrides the address that Raft has for a node, so that a node can move without a membership change.
+// protocol is RaftProtocol of the cluster's generation and must match the listener's.
 func NewRaftLayer(listener net.Listener, dialer *Dialer, protocol, advertised string, lookup func(record.DeviceID) string) *RaftLayer {
 	if lookup == nil {
 		lookup = func(record.DeviceID) string { return "" }
@@ -78,7 +78,7 @@ func NewRaftLayer(listener net.Listener, dialer *Dialer, protocol, advertised st
 		own:      own,
 		protocol: protocol,
 		lookup:   lookup,
-		reads:    map[record.DeviceID]uint64{},
+		formats:  map[record.DeviceID]uint64{},
 		dialed:   map[*raftConn]struct{}{},
 	}
 }
@@ -103,14 +103,14 @@ func (l *RaftLayer) Dial(to raft.ServerAddress, timeout time.Duration) (net.Conn
 	if l.dialed == nil {
 		return nil, errors.Join(net.ErrClosed, conn.Close())
 	}
-	l.reads[device] = conn.Peer().Entries
+	l.formats[device] = conn.Peer().EntryFormat
 	kept := &raftConn{conn, l}
 	l.dialed[kept] = struct{}{}
 	return kept, nil
 }
 
-// Close implements net.Listener. The connections that were dialled end with it: the library keeps those that it may need again, and forgets them when it is
-// closed, so that the other members would wait for a node that stood down until their own time is over.
+// Close implements net.Listener. It also closes the dialled connections: the library pools them and does not close them at shutdown, so
+// other members would wait for a stopped node until they time out.
 func (l *RaftLayer) Close() error {
 	l.mu.Lock()
 	open := l.dialed
@@ -123,14 +123,14 @@ func (l *RaftLayer) Close() error {
 	return err
 }
 
-// Reads gives the newest format of the log that a member reads, as it said when it was dialled last; 0 when it never was.
+// MemberFormat returns the newest entry format that a member reported when it was last dialled, or 0 if it never was.
 func (l *RaftLayer) Reads(member record.DeviceID) uint64 {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.reads[member]
+	return l.formats[member]
 }
 
-// Addr gives this node's own address in the group's form.
+// Addr returns this node's own address in the form of RaftAddress.
 func (l *RaftLayer) Addr() net.Addr { return l.own }
 
 type raftAddr string

@@ -1,5 +1,5 @@
-// Package transport carries everything between two devices over one TLS 1.3 port a process. Both sides show certificates of the cluster's
-// authority, on loopback too; ALPN names tell sessions, Raft, enrolment and the browser console apart.
+// Package transport carries all traffic between two devices over one TLS 1.3 port per process. Both sides present certificates of the
+// cluster's authority, even on loopback. ALPN names distinguish sessions, Raft, enrolment and the browser console.
 package transport
 
 import (
@@ -19,10 +19,10 @@ import (
 // The ALPN names of what a port can carry.
 const (
 	Session   = "holdfast-session/1"
-	Raft      = "holdfast-raft/1"  // between nodes only, while the cluster was never recovered; see RaftOf
-	Leave     = "holdfast-leave/1" // between nodes only: one whose data is damaged asks the group to go on without it
-	Enrolment = enrol.Protocol     // the device that comes has no certificate yet
-	HTTP1     = "http/1.1"         // a browser has no certificate at all, a device may show its own
+	Raft      = "holdfast-raft/1"  // between nodes only, in a cluster that was never recovered; see RaftProtocol
+	Leave     = "holdfast-leave/1" // between nodes only: one with damaged data asks to leave the Raft cluster
+	Enrolment = enrol.Protocol     // the joining device has no certificate yet
+	HTTP1     = "http/1.1"         // a browser has no certificate; a device may present its own
 	HTTP2     = "h2"
 )
 
@@ -32,16 +32,17 @@ const (
 	OwnDevice fault.Code = "own_device" // the address leads back to this device, or to a copy of its disk
 )
 
-// Peer is whom a connection leads to.
+// Peer is the device at the other end of a connection.
 type Peer struct {
 	enrol.Identity
 	// Skew is how far the peer's clock is ahead of this device's, to the second or so.
 	Skew time.Duration
-	// Entries is the newest format of the cluster's log that the peer's program reads, at least 1.
-	Entries uint64
+	// EntryFormat is the newest Raft entry format that the peer's program reads, at least 1.
+	EntryFormat uint64
 }
 
-// RaftOf gives the name of Raft in a generation of the cluster: members of different generations do not even get to talk. 0 is the first.
+// RaftProtocol returns the ALPN name for Raft in a generation of the cluster, so that members of different generations cannot even
+// connect. 0 is the first generation.
 func RaftOf(generation uint64) string {
 	if generation == 0 {
 		return Raft
@@ -51,32 +52,34 @@ func RaftOf(generation uint64) string {
 
 func isRaft(protocol string) bool { return protocol == Raft || strings.HasPrefix(protocol, Raft+"-") }
 
-// amongNodes reports whether only nodes may speak a protocol.
-func amongNodes(protocol string) bool { return protocol == Leave || isRaft(protocol) }
+// isNodesOnly reports whether only nodes may use a protocol.
+func isNodesOnly(protocol string) bool { return protocol == Leave || isRaft(protocol) }
 
-// isOurs reports whether a protocol begins with the greeting and demands certificates of both sides.
-func isOurs(protocol string) bool { return protocol == Session || amongNodes(protocol) }
+// isPeerProtocol reports whether a protocol requires certificates from both sides and begins with the greeting.
+func isPeerProtocol(protocol string) bool { return protocol == Session || isNodesOnly(protocol) }
 
-// peerOf judges whoever showed the certificates. Only the first is looked at: the authority is known, not taken from the wire.
-func peerOf(credentials *enrol.Credentials, shown []*x509.Certificate) (enrol.Identity, error) {
-	if len(shown) == 0 {
+// verifyPeer verifies the presented certificates and returns the peer's identity. Only the first is used, because the authority is
+// already known and is never taken from the wire.
+func verifyPeer(credentials *enrol.Credentials, presented []*x509.Certificate) (enrol.Identity, error) {
+	if len(presented) == 0 {
 		return enrol.Identity{}, fault.New(enrol.NotEnrolled, "transport.peerOf", "The other side shows no certificate: it has not joined this cluster.")
 	}
-	return credentials.Verify(shown[0].Raw)
+	return credentials.Verify(presented[0].Raw)
 }
 
-// dialConfig is the TLS side of Dial. Names and clocks play no part: the authority's signature and the device's id do.
+// dialConfig returns the TLS configuration for Dial. It checks the authority's signature and the device ID, not host names or validity
+// dates.
 func dialConfig(credentials *enrol.Credentials, protocol string, expect record.DeviceID) *tls.Config {
 	return &tls.Config{
 		MinVersion:             tls.VersionTLS13,
 		NextProtos:             []string{protocol},
-		InsecureSkipVerify:     true, // VerifyConnection judges
+		InsecureSkipVerify:     true, // VerifyConnection verifies instead
 		SessionTicketsDisabled: true,
 		GetClientCertificate: func(*tls.CertificateRequestInfo) (*tls.Certificate, error) {
 			return credentials.Certificate(), nil
 		},
 		VerifyConnection: func(state tls.ConnectionState) error {
-			peer, err := peerOf(credentials, state.PeerCertificates)
+			peer, err := verifyPeer(credentials, state.PeerCertificates)
 			if err != nil {
 				return err
 			}
@@ -85,6 +88,7 @@ func dialConfig(credentials *enrol.Credentials, protocol string, expect record.D
 	}
 }
 
+// checkExpected rejects a peer that is this device itself, is not the expected device, or is a desktop on a protocol for nodes.
 func checkExpected(peer enrol.Identity, protocol string, own, expect record.DeviceID) error {
 	const op = "transport.checkExpected"
 	if peer.Device == own && peer.Device != expect {
@@ -97,27 +101,28 @@ func checkExpected(peer enrol.Identity, protocol string, own, expect record.Devi
 	if !expect.IsZero() && peer.Device != expect {
 		return fault.Newf(WrongPeer, op, "Another device (%s) answers at this address than was expected. Its address may have changed.", peer.Name)
 	}
-	if amongNodes(protocol) && peer.Role != enrol.Node {
-		return notANode(op)
+	if isNodesOnly(protocol) && peer.Role != enrol.Node {
+		return notANodeError(op)
 	}
 	return nil
 }
 
-func notANode(op string) error {
+func notANodeError(op string) error {
 	return fault.New(fault.Forbidden, op, "Only nodes take part in the cluster's log; one of the two devices is a desktop.")
 }
 
-// explain gives whatever a handshake ran into a code and a sentence. What already is a fault stays; what else a network does may pass.
-func explain(err error, op, address string) error {
+// wrapDialError gives a dial or handshake error a code and a user-facing message. Errors that already have a code are returned
+// unchanged, and other network errors count as temporary.
+func wrapDialError(err error, op, address string) error {
 	var f *fault.Fault
 	var refused *net.OpError
-	told := errors.As(err, &refused) && refused.Op == "remote error" // crypto/tls's mark for an alert, which it gives no type
+	isAlert := errors.As(err, &refused) && refused.Op == "remote error" // how crypto/tls marks a TLS alert, for which it exports no type
 	switch {
 	case err == nil || errors.As(err, &f):
 		return err
-	case told && strings.HasSuffix(refused.Err.Error(), "no application protocol"):
+	case isAlert && strings.HasSuffix(refused.Err.Error(), "no application protocol"):
 		return fault.Wrap(err, fault.Unavailable, op, "The device at "+address+" does not offer what was asked of it.")
-	case told:
+	case isAlert:
 		return fault.Wrap(err, enrol.NotEnrolled, op, "The device at "+address+" refused this device's certificate: the two belong to different clusters.")
 	}
 	return fault.Wrap(err, fault.Unavailable, op, "The device at "+address+" could not be reached, or ended the connection. It is tried again.")

@@ -1,4 +1,4 @@
-// Package enroltest gives tests real devices of a real cluster without the steps of an enrolment.
+// Package enroltest creates real devices of a real cluster for tests, without running an enrolment.
 package enroltest
 
 import (
@@ -13,17 +13,17 @@ import (
 	"holdfast/sync/enrol"
 )
 
-// Cluster is a cluster of its own authority.
+// Cluster is a test cluster with its own authority.
 type Cluster struct {
 	Authority *enrol.Authority
 	Wall      clock.Wall
 }
 
-// New founds a cluster on the real clock.
-func New(t testing.TB) *Cluster { return At(t, time.Now) }
+// New creates a cluster that uses the real clock.
+func New(t testing.TB) *Cluster { return NewWithClock(t, time.Now) }
 
-// At founds a cluster on another clock.
-func At(t testing.TB, wall clock.Wall) *Cluster {
+// NewWithClock creates a cluster that uses the given clock.
+func NewWithClock(t testing.TB, wall clock.Wall) *Cluster {
 	t.Helper()
 	authority, err := enrol.NewAuthority("Test cluster", wall, rand.Reader)
 	if err != nil {
@@ -44,14 +44,14 @@ func (c *Cluster) Desktop(t testing.TB, name, site string) *enrol.Credentials {
 	return c.Member(t, enrol.Identity{Role: enrol.Desktop, Name: name, Person: uuid.Must(uuid.NewV7()), Sites: []string{site}}, nil)
 }
 
-// Member makes any device; standing is what it holds of others, nil: all are welcome.
-func (c *Cluster) Member(t testing.TB, identity enrol.Identity, standing func(record.DeviceID) enrol.Standing) *enrol.Credentials {
+// Member creates a device with any identity. statusOf is its view of other devices; nil means that all are active.
+func (c *Cluster) Member(t testing.TB, identity enrol.Identity, statusOf func(record.DeviceID) enrol.Standing) *enrol.Credentials {
 	t.Helper()
 	device, err := enrol.NewDevice(rand.Reader)
 	if err != nil {
 		t.Fatal(err)
 	}
-	credentials, err := enrol.NewCredentials(device, c.Membership(t, device, identity), standing)
+	credentials, err := enrol.NewCredentials(device, c.Membership(t, device, identity), statusOf)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -71,10 +71,10 @@ func (c *Cluster) Membership(t testing.TB, device *enrol.Device, identity enrol.
 	}
 }
 
-// ShuttingOut gives a standing that shuts out the devices that out names and welcomes all others.
-func ShuttingOut(out func(record.DeviceID) bool) func(record.DeviceID) enrol.Standing {
+// Revoking returns a status function under which the devices that isRevoked selects are revoked and all others are active.
+func ShuttingOut(isRevoked func(record.DeviceID) bool) func(record.DeviceID) enrol.Standing {
 	return func(d record.DeviceID) enrol.Standing {
-		if out(d) {
+		if isRevoked(d) {
 			return enrol.ShutOut
 		}
 		return enrol.Welcome

@@ -11,8 +11,8 @@ import (
 
 func timeOf(milliseconds int64) time.Time { return time.UnixMilli(milliseconds).UTC() }
 
-// look counts what a section holds.
-func look(ctx context.Context, o *opened, counts *Content) error {
+// countSection adds a section's messages to counts.
+func countSection(ctx context.Context, o *openSection, counts *Content) error {
 	space := counts.space(o.Space)
 	for {
 		if err := ctx.Err(); err != nil {
@@ -25,11 +25,11 @@ func look(ctx context.Context, o *opened, counts *Content) error {
 		if err != nil {
 			return err
 		}
-		count(m, space, counts)
+		countMessage(m, space, counts)
 	}
 }
 
-func count(m session.Message, space *SpaceContent, counts *Content) {
+func countMessage(m session.Message, space *SpaceContent, counts *Content) {
 	switch m := m.(type) {
 	case *session.Hello:
 		for _, position := range m.Positions {
@@ -40,7 +40,7 @@ func count(m session.Message, space *SpaceContent, counts *Content) {
 	case *session.Edits:
 		space.Edits += len(m.Run)
 	case *session.Commits:
-		space.commits(m.From, uint64(len(m.Rows)))
+		space.addCommits(m.From, uint64(len(m.Rows)))
 	case *session.SnapshotOffer:
 		space.Snapshot, space.To = true, m.Frontier.Commit
 	case *session.OutOfReach:

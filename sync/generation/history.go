@@ -9,38 +9,38 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Named keeps named values durably; *store.Store is one.
-type Named interface {
+// MetaStore stores named values durably. *store.Store implements it.
+type MetaStore interface {
 	Meta(name string) ([]byte, error)
 	SetMeta(ctx context.Context, name string, value []byte) error
 	MetaNames(prefix string) ([]string, error)
 }
 
-// keptName is where statements lie among the named values: behind it stands the generation.
-const keptName = "generation/"
+// keyPrefix, followed by the generation, is the name under which a statement is stored.
+const keyPrefix = "generation/"
 
-// Book keeps the statements that a replica knows of. It is safe for concurrent use.
+// History stores the recovery statements that a replica knows. It is safe for concurrent use.
 type Book struct {
-	named   Named
-	verify  func(message, signature []byte) bool
-	cluster string
-	news    func(Lineage)
+	meta       MetaStore
+	verify     func(message, signature []byte) bool
+	cluster    string
+	onRecovery func(Lineage)
 
 	mu      sync.Mutex
 	lineage Lineage
 	raw     map[uint64][]byte
 }
 
-// OpenBook reads the statements among the named values of a replica of the cluster. verify says whether the cluster's authority signed a message. news (nil:
-// nobody) is told, from the goroutine that learned it, when a newer recovery becomes known.
-func OpenBook(named Named, cluster string, verify func(message, signature []byte) bool, news func(Lineage)) (*Book, error) {
-	b := &Book{named: named, verify: verify, cluster: cluster, news: news, raw: map[uint64][]byte{}}
-	names, err := named.MetaNames(keptName)
+// OpenHistory loads the statements from the named values of a replica of the cluster. verify reports whether the cluster's authority
+// signed a message. onRecovery, which may be nil, is called from Learn's goroutine when a newer recovery becomes known.
+func OpenBook(meta MetaStore, cluster string, verify func(message, signature []byte) bool, onRecovery func(Lineage)) (*Book, error) {
+	b := &Book{meta: meta, verify: verify, cluster: cluster, onRecovery: onRecovery, raw: map[uint64][]byte{}}
+	names, err := meta.MetaNames(keyPrefix)
 	if err != nil {
 		return nil, err
 	}
 	for _, name := range names {
-		raw, err := named.Meta(name)
+		raw, err := meta.Meta(name)
 		if err != nil {
 			return nil, err
 		}
@@ -57,7 +57,7 @@ func OpenBook(named Named, cluster string, verify func(message, signature []byte
 	return b, nil
 }
 
-// Lineage gives what is known by now.
+// Lineage returns the currently known statements.
 func (b *Book) Lineage() Lineage {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -75,7 +75,7 @@ func (b *Book) Statements() [][]byte {
 	return all
 }
 
-// Learn keeps statements that are new, durably. One that the authority has not signed is a fault, and nothing of what comes with it is kept.
+// Learn stores the new statements durably. If the authority has not signed one of them, it returns an error and stores none.
 func (b *Book) Learn(ctx context.Context, statements [][]byte) error {
 	opened := make([]*Statement, 0, len(statements))
 	for _, raw := range statements {
@@ -85,14 +85,15 @@ func (b *Book) Learn(ctx context.Context, statements [][]byte) error {
 		}
 		opened = append(opened, s)
 	}
-	newest, changed, err := b.keep(ctx, opened, statements)
-	if changed && b.news != nil {
-		b.news(newest)
+	newest, changed, err := b.storeNew(ctx, opened, statements)
+	if changed && b.onRecovery != nil {
+		b.onRecovery(newest)
 	}
 	return err
 }
 
-func (b *Book) keep(ctx context.Context, opened []*Statement, raw [][]byte) (newest Lineage, changed bool, err error) {
+// storeNew stores the statements that are not yet known, and reports whether the newest generation changed.
+func (b *Book) storeNew(ctx context.Context, opened []*Statement, raw [][]byte) (newest Lineage, changed bool, err error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	before := b.lineage.Generation()
@@ -101,7 +102,7 @@ func (b *Book) keep(ctx context.Context, opened []*Statement, raw [][]byte) (new
 		if !isNew {
 			continue
 		}
-		if err := b.named.SetMeta(ctx, fmt.Sprintf("%s%016x", keptName, s.Generation), raw[i]); err != nil {
+		if err := b.meta.SetMeta(ctx, fmt.Sprintf("%s%016x", keyPrefix, s.Generation), raw[i]); err != nil {
 			return b.lineage, b.lineage.Generation() != before, err
 		}
 		b.lineage = longer
@@ -113,11 +114,11 @@ func (b *Book) keep(ctx context.Context, opened []*Statement, raw [][]byte) (new
 // Generation gives the newest generation that is known, or 0.
 func (b *Book) Generation() uint64 { return b.Lineage().Generation() }
 
-// Left is Lineage.Left by now.
+// IsAbandoned calls Lineage.IsAbandoned on the current lineage.
 func (b *Book) Left(f record.Frontier) bool { return b.Lineage().Left(f) }
 
-// Next is Lineage.Next by now.
-func (b *Book) Next(f record.Frontier) uint64 { return b.Lineage().Next(f) }
+// NextGeneration calls Lineage.NextGeneration on the current lineage.
+func (b *Book) Next(f record.Frontier) uint64 { return b.Lineage().NextGeneration(f) }
 
-// Common is Lineage.Common by now.
+// LastCommonCommit calls Lineage.LastCommonCommit on the current lineage.
 func (b *Book) Common(f record.Frontier) uint64 { return b.Lineage().Common(f) }

@@ -12,45 +12,45 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Book remembers at which addresses devices were last reached. It grants no trust: whoever answers must show the certificate. Safe for
-// concurrent use; its owner stores Encode's bytes and gives them to OpenBook at the next start.
-type Book struct {
+// AddressBook remembers the addresses at which devices were last reached. It grants no trust: whoever answers must present its
+// certificate. It is safe for concurrent use. Its owner stores the result of Encode and passes it to OpenAddressBook at the next start.
+type AddressBook struct {
 	mu    sync.Mutex
-	known map[record.DeviceID][]Sighting
+	known map[record.DeviceID][]KnownAddress
 }
 
-// Sighting is one address of a device.
-type Sighting struct {
+// KnownAddress is one address of a device.
+type KnownAddress struct {
 	Address string    `cbor:"1,keyasint"` // "host:port"
-	Reached time.Time `cbor:"2,keyasint"` // when it last worked; zero: only heard of
+	Reached time.Time `cbor:"2,keyasint"` // when it last worked; zero if it was only reported
 	Heard   time.Time `cbor:"3,keyasint"`
 }
 
 type bookEntry struct {
 	Device    record.DeviceID `cbor:"1,keyasint"`
-	Sightings []Sighting      `cbor:"2,keyasint"`
+	Addresses []KnownAddress  `cbor:"2,keyasint"`
 }
 
 const devicesMax = 10_000
 
-// NewBook makes an empty book.
-func NewBook() *Book { return &Book{known: map[record.DeviceID][]Sighting{}} }
+// NewAddressBook returns an empty address book.
+func NewAddressBook() *AddressBook { return &AddressBook{known: map[record.DeviceID][]KnownAddress{}} }
 
-// OpenBook reads what Encode wrote.
-func OpenBook(raw []byte) (*Book, error) {
+// OpenAddressBook reads what Encode wrote.
+func OpenAddressBook(raw []byte) (*AddressBook, error) {
 	var entries []bookEntry
 	if err := record.Decode(raw, &entries); err != nil {
 		return nil, fault.Wrap(err, fault.Corrupt, "transport.OpenBook", "The list of known addresses is damaged. It is gathered anew.")
 	}
-	b := NewBook()
+	b := NewAddressBook()
 	for _, e := range entries {
-		b.known[e.Device] = e.Sightings
+		b.known[e.Device] = e.Addresses
 	}
 	return b, nil
 }
 
-// Encode gives the book's content, the same bytes for the same content.
-func (b *Book) Encode() ([]byte, error) {
+// Encode returns the book's content in a deterministic encoding.
+func (b *AddressBook) Encode() ([]byte, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	entries := make([]bookEntry, 0, len(b.known))
@@ -61,27 +61,27 @@ func (b *Book) Encode() ([]byte, error) {
 	return record.Encode(entries)
 }
 
-// Heard notes addresses that somebody named: an invite, the device itself, another peer.
-func (b *Book) Heard(device record.DeviceID, now time.Time, addresses ...string) {
+// AddReported records addresses that an invite, the device itself or another peer has named.
+func (b *AddressBook) AddReported(device record.DeviceID, now time.Time, addresses ...string) {
 	for _, address := range addresses {
-		b.note(device, Sighting{Address: address, Heard: now.UTC()})
+		b.add(device, KnownAddress{Address: address, Heard: now.UTC()})
 	}
 }
 
-// Reached notes that a device showed its certificate at an address.
-func (b *Book) Reached(device record.DeviceID, now time.Time, address string) {
-	b.note(device, Sighting{Address: address, Reached: now.UTC(), Heard: now.UTC()})
+// MarkReached records that a device presented its certificate at an address.
+func (b *AddressBook) MarkReached(device record.DeviceID, now time.Time, address string) {
+	b.add(device, KnownAddress{Address: address, Reached: now.UTC(), Heard: now.UTC()})
 }
 
 // Forget drops a device.
-func (b *Book) Forget(device record.DeviceID) {
+func (b *AddressBook) Forget(device record.DeviceID) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	delete(b.known, device)
 }
 
 // Addresses gives a device's addresses, the one that last worked first.
-func (b *Book) Addresses(device record.DeviceID) []string {
+func (b *AddressBook) Addresses(device record.DeviceID) []string {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	addresses := make([]string, 0, limit.AddressesMax)
@@ -92,7 +92,7 @@ func (b *Book) Addresses(device record.DeviceID) []string {
 }
 
 // Devices gives all devices that have an address, in no particular order.
-func (b *Book) Devices() []record.DeviceID {
+func (b *AddressBook) Devices() []record.DeviceID {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	devices := make([]record.DeviceID, 0, len(b.known))
@@ -102,27 +102,27 @@ func (b *Book) Devices() []record.DeviceID {
 	return devices
 }
 
-// note keeps the best limit.AddressesMax addresses of a device.
-func (b *Book) note(device record.DeviceID, s Sighting) {
+// add merges an address into a device's list and keeps the best limit.AddressesMax.
+func (b *AddressBook) add(device record.DeviceID, s KnownAddress) {
 	if _, _, err := net.SplitHostPort(s.Address); err != nil || len(s.Address) > limit.AddressBytesMax {
 		return
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	held := b.known[device]
-	if held == nil && len(b.known) >= devicesMax {
+	addresses := b.known[device]
+	if addresses == nil && len(b.known) >= devicesMax {
 		return
 	}
-	if i := slices.IndexFunc(held, func(h Sighting) bool { return h.Address == s.Address }); i >= 0 {
-		held[i].Reached = later(held[i].Reached, s.Reached)
-		held[i].Heard = later(held[i].Heard, s.Heard)
+	if i := slices.IndexFunc(addresses, func(h KnownAddress) bool { return h.Address == s.Address }); i >= 0 {
+		addresses[i].Reached = later(addresses[i].Reached, s.Reached)
+		addresses[i].Heard = later(addresses[i].Heard, s.Heard)
 	} else {
-		held = append(held, s)
+		addresses = append(addresses, s)
 	}
-	slices.SortStableFunc(held, func(x, y Sighting) int {
+	slices.SortStableFunc(addresses, func(x, y KnownAddress) int {
 		return cmp.Or(y.Reached.Compare(x.Reached), y.Heard.Compare(x.Heard))
 	})
-	b.known[device] = held[:min(len(held), limit.AddressesMax)]
+	b.known[device] = addresses[:min(len(addresses), limit.AddressesMax)]
 }
 
 func later(a, b time.Time) time.Time {
@@ -132,8 +132,8 @@ func later(a, b time.Time) time.Time {
 	return a
 }
 
-// Reachable gives the addresses by which others can reach a port that listens at address: itself, or, when it listens on all interfaces, the
-// machine's addresses: those of the network, those that it gave itself (IPv4), loopback.
+// ReachableAddresses returns the addresses at which others can reach a port that listens at address. That is the address itself or, if
+// it listens on all interfaces, the machine's addresses in the order routable, IPv4 link-local, loopback.
 func Reachable(address string) ([]string, error) {
 	host, port, err := net.SplitHostPort(address)
 	if err != nil {
@@ -146,21 +146,21 @@ func Reachable(address string) ([]string, error) {
 	if err != nil {
 		return nil, fault.Wrap(err, fault.Unavailable, "transport.Reachable", "This machine's network addresses could not be listed.")
 	}
-	var network, given, loopback []string
+	var network, linkLocal, loopback []string
 	for _, a := range interfaces {
 		prefix, isNet := a.(*net.IPNet)
 		if !isNet || prefix.IP.IsLinkLocalUnicast() && prefix.IP.To4() == nil {
-			continue // such an address of IPv6 leads nowhere without the name of the other's interface
+			continue // a link-local IPv6 address is useless without the other side's interface name
 		}
 		switch joined := net.JoinHostPort(prefix.IP.String(), port); {
 		case prefix.IP.IsLoopback():
 			loopback = append(loopback, joined)
 		case prefix.IP.IsLinkLocalUnicast():
-			given = append(given, joined)
+			linkLocal = append(linkLocal, joined)
 		default:
 			network = append(network, joined)
 		}
 	}
-	all := slices.Concat(network, given, loopback)
+	all := slices.Concat(network, linkLocal, loopback)
 	return all[:min(len(all), limit.AddressesMax)], nil
 }

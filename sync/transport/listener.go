@@ -22,10 +22,10 @@ import (
 // Config is what a Listener needs.
 type Config struct {
 	Addresses   []string     // "host:port" each; port 0: any free one; host "": all interfaces
-	Socket      net.Listener // one that is open already, before those of Addresses; nil: none. Listen owns it from then on
-	Protocols   []string     // what is offered, most wanted first
+	Socket      net.Listener // an already open socket, listed before those of Addresses and owned by Listen; may be nil
+	Protocols   []string     // the ALPN names to offer, most preferred first
 	Credentials *enrol.Credentials
-	Console     *tls.Certificate // shown to browsers, which do not know Ed25519; nil: none, they cannot connect
+	Console     *tls.Certificate // presented to browsers, which do not support Ed25519; if nil, they cannot connect
 	Wall        clock.Wall
 	Log         *slog.Logger
 	Entries     uint64 // the newest format of the cluster's log that this program reads; 0: the first
@@ -35,7 +35,7 @@ type Config struct {
 	HandshakeTime  time.Duration // 0: limit.HandshakeTime
 }
 
-func (c *Config) fill() error {
+func (c *Config) validateAndSetDefaults() error {
 	if len(c.Addresses) == 0 && c.Socket == nil || len(c.Protocols) == 0 || c.Credentials == nil {
 		return fault.New(fault.Invalid, "transport.Listen", "A port needs an address, something to offer, and this device's certificate.")
 	}
@@ -53,21 +53,22 @@ func (c *Config) fill() error {
 
 // Listener is one process's port, on one address or several.
 type Listener struct {
-	config  Config
-	sockets []net.Listener
-	doors   map[string]*door // one for each protocol; HTTP1 and HTTP2 share theirs
-	crowd   *crowd
-	end     context.CancelFunc
-	running sync.WaitGroup
+	config    Config
+	sockets   []net.Listener
+	protocols map[string]*protocolListener // one for each protocol; HTTP1 and HTTP2 share theirs
+	limiter   *connLimiter
+	cancel    context.CancelFunc
+	running   sync.WaitGroup
 }
 
-// Listen opens the port and serves it until Close or the end of ctx. Connections wait behind Protocol's listeners, and are closed when nobody
-// takes them within the time of a handshake. Faults: fault.PortInUse, fault.Forbidden (a port that needs more rights), fault.Invalid.
+// Listen opens the port and serves it until Close or the end of ctx. Connections are handed out by the listeners that Protocol returns,
+// and are closed if none accepts them within the handshake time. Errors: fault.PortInUse, fault.Forbidden (a privileged port),
+// fault.Invalid.
 func Listen(ctx context.Context, c Config) (*Listener, error) {
-	if err := c.fill(); err != nil {
+	if err := c.validateAndSetDefaults(); err != nil {
 		return nil, err
 	}
-	l := &Listener{config: c, crowd: newCrowd(c.ConnectionsMax, c.HandshakesMax), doors: map[string]*door{}}
+	l := &Listener{config: c, limiter: newConnLimiter(c.ConnectionsMax, c.HandshakesMax), protocols: map[string]*protocolListener{}}
 	if c.Socket != nil {
 		l.sockets = append(l.sockets, c.Socket)
 	}
@@ -75,44 +76,44 @@ func Listen(ctx context.Context, c Config) (*Listener, error) {
 		socket, err := new(net.ListenConfig).Listen(ctx, "tcp", address)
 		if err != nil {
 			l.closeSockets()
-			return nil, explainListen(err, address)
+			return nil, wrapListenError(err, address)
 		}
 		l.sockets = append(l.sockets, socket)
 	}
 	for _, protocol := range c.Protocols {
-		if name := doorOf(protocol); l.doors[name] == nil {
-			l.doors[name] = newDoor(l.sockets[0].Addr())
+		if name := listenerKey(protocol); l.protocols[name] == nil {
+			l.protocols[name] = newProtocolListener(l.sockets[0].Addr())
 		}
 	}
-	ctx, l.end = context.WithCancel(ctx)
+	ctx, l.cancel = context.WithCancel(ctx)
 	for _, socket := range l.sockets {
-		l.running.Go(func() { l.accept(ctx, socket) })
+		l.running.Go(func() { l.acceptLoop(ctx, socket) })
 	}
 	l.running.Go(func() {
 		<-ctx.Done()
-		l.shut()
+		l.shutDown()
 	})
 	return l, nil
 }
 
-// doorOf gives the name under which a protocol's connections are handed out.
-func doorOf(protocol string) string {
+// listenerKey returns the key of the listener that hands out a protocol's connections.
+func listenerKey(protocol string) string {
 	if protocol == HTTP2 {
 		return HTTP1
 	}
 	return protocol
 }
 
-// Protocol gives the listener of one protocol that was offered; nil for one that was not. Session and Raft connections are *Conn, the others
-// *tls.Conn, HTTP1 and HTTP2 coming from one listener. Closing it stops offering the protocol and leaves the rest alone.
+// Protocol returns the listener of an offered protocol, or nil for any other. Session and Raft connections are *Conn and the others
+// *tls.Conn; HTTP1 and HTTP2 share one listener. Closing it stops offering that protocol only.
 func (l *Listener) Protocol(name string) net.Listener {
-	if d := l.doors[doorOf(name)]; d != nil {
+	if d := l.protocols[listenerKey(name)]; d != nil {
 		return d
 	}
 	return nil
 }
 
-// Addresses gives where the port listens, with its real port numbers.
+// Addresses returns the addresses that the port listens on, with the actual port numbers.
 func (l *Listener) Addresses() []string {
 	addresses := make([]string, len(l.sockets))
 	for i, socket := range l.sockets {
@@ -121,25 +122,25 @@ func (l *Listener) Addresses() []string {
 	return addresses
 }
 
-// Connected gives the devices that have connections which came in, in no order.
-func (l *Listener) Connected() []record.DeviceID { return l.crowd.devices() }
+// Connected returns the devices with incoming connections, in no particular order.
+func (l *Listener) Connected() []record.DeviceID { return l.limiter.devices() }
 
-// Drop ends the connections of a device, as when it is shut out of the cluster.
-func (l *Listener) Drop(device record.DeviceID) { l.crowd.drop(device) }
+// Drop closes the incoming connections of a device, as when it is revoked.
+func (l *Listener) Drop(device record.DeviceID) { l.limiter.closeDevice(device) }
 
-// Close stops listening, ends every connection that came in, and waits for what the listener itself runs.
+// Close stops listening, closes every incoming connection and waits for the listener's goroutines.
 func (l *Listener) Close() error {
-	l.end()
+	l.cancel()
 	l.running.Wait()
 	return nil
 }
 
-func (l *Listener) shut() {
+func (l *Listener) shutDown() {
 	l.closeSockets()
-	for _, d := range l.doors {
+	for _, d := range l.protocols {
 		d.Close()
 	}
-	l.crowd.dismiss()
+	l.limiter.closeAll()
 }
 
 func (l *Listener) closeSockets() {
@@ -150,7 +151,7 @@ func (l *Listener) closeSockets() {
 
 const acceptPause = 100 * time.Millisecond // after a failure such as too many open files
 
-func (l *Listener) accept(ctx context.Context, socket net.Listener) {
+func (l *Listener) acceptLoop(ctx context.Context, socket net.Listener) {
 	for {
 		raw, err := socket.Accept()
 		if errors.Is(err, net.ErrClosed) || ctx.Err() != nil {
@@ -167,58 +168,59 @@ func (l *Listener) accept(ctx context.Context, socket net.Listener) {
 			}
 			continue
 		}
-		guest, err := l.crowd.enter(raw)
+		tracked, err := l.limiter.admit(raw)
 		if err != nil {
 			l.config.Log.Info("connection turned away", "remote", raw.RemoteAddr(), "error", err)
 			raw.Close()
 			continue
 		}
-		l.running.Go(func() { l.receive(ctx, guest) })
+		l.running.Go(func() { l.handleConn(ctx, tracked) })
 	}
 }
 
-// receive brings a connection from its first byte to whoever serves its protocol.
-func (l *Listener) receive(ctx context.Context, guest *guest) {
+// handleConn performs the handshake of a new connection and hands it to its protocol's listener.
+func (l *Listener) handleConn(ctx context.Context, tracked *trackedConn) {
 	ctx, cancel := context.WithTimeout(ctx, l.config.HandshakeTime)
 	defer cancel()
-	conn, protocol, err := l.handshake(ctx, guest)
+	conn, protocol, err := l.handshake(ctx, tracked)
 	if err == nil {
-		err = l.doors[doorOf(protocol)].offer(ctx, conn)
+		err = l.protocols[listenerKey(protocol)].offer(ctx, conn)
 	}
 	if err != nil {
-		l.config.Log.Info("connection ended in its handshake", "remote", guest.RemoteAddr(), "error", err)
-		guest.Close()
+		l.config.Log.Info("connection ended in its handshake", "remote", tracked.RemoteAddr(), "error", err)
+		tracked.Close()
 	}
 }
 
-func (l *Listener) handshake(ctx context.Context, guest *guest) (net.Conn, string, error) {
-	defer bounded(ctx, guest)()
-	secured := tls.Server(guest, &tls.Config{MinVersion: tls.VersionTLS13, GetConfigForClient: l.configFor})
+func (l *Listener) handshake(ctx context.Context, tracked *trackedConn) (net.Conn, string, error) {
+	defer interruptOnCancel(ctx, tracked)()
+	secured := tls.Server(tracked, &tls.Config{MinVersion: tls.VersionTLS13, GetConfigForClient: l.configFor})
 	if err := secured.HandshakeContext(ctx); err != nil {
 		return nil, "", err
 	}
 	protocol := secured.ConnectionState().NegotiatedProtocol
-	if protocol == "" { // configFor admits only HTTP so
+	if protocol == "" { // configFor admits a client without ALPN only for HTTP
 		protocol = HTTP1
 	}
-	if !isOurs(protocol) {
-		return secured, protocol, guest.settle(record.DeviceID{})
+	if !isPeerProtocol(protocol) {
+		return secured, protocol, tracked.identify(record.DeviceID{})
 	}
-	peer, err := introduce(secured, l.config.Credentials, l.config.Wall(), l.config.Entries)
+	peer, err := greetPeer(secured, l.config.Credentials, l.config.Wall(), l.config.Entries)
 	if err != nil {
 		return nil, "", err
 	}
-	return &Conn{Conn: secured, peer: peer, protocol: protocol}, protocol, guest.settle(peer.Device)
+	return &Conn{Conn: secured, peer: peer, protocol: protocol}, protocol, tracked.identify(peer.Device)
 }
 
-// configFor picks the one protocol for a client, and with it what certificates are demanded: the client cannot mix the two.
+// configFor selects one protocol for a client, and with it the certificate requirements, so that a client cannot combine one protocol
+// with another's requirements.
 func (l *Listener) configFor(hello *tls.ClientHelloInfo) (*tls.Config, error) {
 	for _, protocol := range l.config.Protocols {
-		if slices.Contains(hello.SupportedProtos, protocol) && l.doors[doorOf(protocol)].open() {
+		if slices.Contains(hello.SupportedProtos, protocol) && l.protocols[listenerKey(protocol)].isOpen() {
 			return l.serverConfig(protocol, []string{protocol}), nil
 		}
 	}
-	if web := l.doors[HTTP1]; len(hello.SupportedProtos) == 0 && web != nil && web.open() {
+	if web := l.protocols[HTTP1]; len(hello.SupportedProtos) == 0 && web != nil && web.isOpen() {
 		return l.serverConfig(HTTP1, nil), nil
 	}
 	// TLS itself answers with the alert for "no protocol in common".
@@ -233,30 +235,30 @@ func (l *Listener) serverConfig(protocol string, names []string) *tls.Config {
 		SessionTicketsDisabled: true,
 		GetCertificate: func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
 			own := credentials.Certificate()
-			if l.config.Console != nil && doorOf(protocol) == HTTP1 && hello.SupportsCertificate(own) != nil {
+			if l.config.Console != nil && listenerKey(protocol) == HTTP1 && hello.SupportsCertificate(own) != nil {
 				return l.config.Console, nil
 			}
 			return own, nil
 		},
 	}
 	switch {
-	case isOurs(protocol):
+	case isPeerProtocol(protocol):
 		config.ClientAuth = tls.RequireAnyClientCert
 		config.VerifyConnection = func(state tls.ConnectionState) error {
-			peer, err := peerOf(credentials, state.PeerCertificates)
+			peer, err := verifyPeer(credentials, state.PeerCertificates)
 			if err != nil {
 				return err
 			}
 			return checkExpected(peer, protocol, credentials.Device().ID(), record.DeviceID{})
 		}
-	case doorOf(protocol) == HTTP1:
-		config.ClientAuth = tls.RequestClientCert // HTTPPeer judges what was shown
+	case listenerKey(protocol) == HTTP1:
+		config.ClientAuth = tls.RequestClientCert // HTTPPeer verifies the certificate
 		config.ClientCAs = credentials.Pool()
 	}
 	return config
 }
 
-func explainListen(err error, address string) error {
+func wrapListenError(err error, address string) error {
 	const op = "transport.Listen"
 	const windowsInUse, windowsForbidden = syscall.Errno(10048), syscall.Errno(10013)
 	var number syscall.Errno

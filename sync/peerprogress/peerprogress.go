@@ -1,4 +1,4 @@
-// Package peerprogress remembers how far other devices said that they are, so that what is made for them while they cannot be reached begins there.
+// Package peerprogress stores the frontiers that other devices last reported, so that an offline bundle for them can start there.
 package peerprogress
 
 import (
@@ -9,7 +9,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Values are named values that outlast the program; *store.Store keeps such.
+// MetaStore stores named values durably. *store.Store implements it.
 type Values interface {
 	Meta(name string) ([]byte, error)
 	SetMeta(ctx context.Context, name string, value []byte) error
@@ -22,21 +22,21 @@ const (
 	spacesMax = 256
 )
 
-// Note remembers where a device stands, also that it has nothing agreed in a space. A space that it said nothing of now keeps what was known, and so does one
-// in which it was further in the same generation: it does not go back.
+// Save records a device's frontiers, including spaces without commits. A space that is not in now keeps its stored frontier, and so
+// does one whose stored frontier is later.
 func Note(ctx context.Context, values Values, device record.DeviceID, now []record.Frontier) error {
 	known, err := Of(values, device)
 	if err != nil {
 		return err
 	}
 	merged := slices.Clone(known)
-	for _, front := range now {
-		at := slices.IndexFunc(merged, func(f record.Frontier) bool { return f.Space == front.Space })
+	for _, frontier := range now {
+		at := slices.IndexFunc(merged, func(f record.Frontier) bool { return f.Space == frontier.Space })
 		switch {
 		case at < 0 && len(merged) < spacesMax:
-			merged = append(merged, front)
-		case at >= 0 && (front.Generation > merged[at].Generation || front.Generation == merged[at].Generation && front.Commit > merged[at].Commit):
-			merged[at] = front
+			merged = append(merged, frontier)
+		case at >= 0 && (frontier.Generation > merged[at].Generation || frontier.Generation == merged[at].Generation && frontier.Commit > merged[at].Commit):
+			merged[at] = frontier
 		}
 	}
 	if slices.Equal(known, merged) {
@@ -49,17 +49,17 @@ func Note(ctx context.Context, values Values, device record.DeviceID, now []reco
 	return values.SetMeta(ctx, prefix+device.String(), raw)
 }
 
-// Of gives where a device said last that it stands; nothing when it never did.
+// Load returns the frontiers that a device last reported, or nil if it never did.
 func Of(values Values, device record.DeviceID) ([]record.Frontier, error) {
 	raw, err := values.Meta(prefix + device.String())
 	if err != nil || raw == nil {
 		return nil, err
 	}
-	var fronts []record.Frontier
-	return fronts, record.Decode(raw, &fronts)
+	var frontiers []record.Frontier
+	return frontiers, record.Decode(raw, &frontiers)
 }
 
-// Devices gives the devices of which something is known.
+// Devices returns the devices with stored frontiers.
 func Devices(values Values) ([]record.DeviceID, error) {
 	names, err := values.MetaNames(prefix)
 	if err != nil {

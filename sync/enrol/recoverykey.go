@@ -29,8 +29,8 @@ const (
 	statementContext   = "holdfast authority statement 1\x00"
 )
 
-// RecoveryKey opens the cluster's authority on any of its devices. A cluster keeps no copy of it: whoever has it, and any one replica, can begin the cluster
-// anew.
+// RecoveryKey decrypts the cluster's authority on any of its devices. The cluster keeps no copy of it. Whoever has it and any one
+// replica can recover the cluster.
 type RecoveryKey struct{ secret [recoveryBytes]byte }
 
 // NewRecoveryKey makes a key.
@@ -40,9 +40,9 @@ func NewRecoveryKey(random io.Reader) (RecoveryKey, error) {
 	return k, fault.Wrap(err, fault.Internal, "enrol.NewRecoveryKey", "This machine gave no random numbers, so no recovery key could be made.")
 }
 
-// Text gives the key as people keep it: HK1 and eight groups of five letters and digits.
+// Text returns the key as users write it down: HK1 and eight groups of five letters and digits.
 func (k RecoveryKey) Text() string {
-	letters := inviteEncoding().EncodeToString(append(k.secret[:], k.check()...))
+	letters := inviteEncoding().EncodeToString(append(k.secret[:], k.checksum()...))
 	var text strings.Builder
 	text.WriteString(recoveryPrefix)
 	for start := 0; start < len(letters); start += recoveryGroup {
@@ -52,7 +52,7 @@ func (k RecoveryKey) Text() string {
 	return text.String()
 }
 
-func (k RecoveryKey) check() []byte {
+func (k RecoveryKey) checksum() []byte {
 	sum := sha256.Sum256(append([]byte("holdfast recovery key check\x00"), k.secret[:]...))
 	return sum[:recoveryCheckBytes]
 }
@@ -71,24 +71,24 @@ func ParseRecoveryKey(text string) (RecoveryKey, error) {
 		return RecoveryKey{}, refused
 	}
 	k := RecoveryKey{secret: [recoveryBytes]byte(raw)}
-	if !bytes.Equal(raw[recoveryBytes:], k.check()) {
+	if !bytes.Equal(raw[recoveryBytes:], k.checksum()) {
 		return RecoveryKey{}, refused
 	}
 	return k, nil
 }
 
-// holder is the key as what others encrypt to.
-func (k RecoveryKey) holder() (*Device, error) {
+// asDevice derives the key pair to which data for this recovery key is encrypted.
+func (k RecoveryKey) asDevice() (*Device, error) {
 	seed, err := hkdf.Key(sha256.New, k.secret[:], nil, recoveryLabel, ed25519.SeedSize)
 	if err != nil {
 		return nil, err
 	}
-	return deviceOf(seed)
+	return deviceFromSeed(seed)
 }
 
 // BoxKey gives the raw X25519 key to which SealTo encrypts for whoever has the recovery key. It is no secret.
 func (k RecoveryKey) BoxKey() ([]byte, error) {
-	holder, err := k.holder()
+	holder, err := k.asDevice()
 	if err != nil {
 		return nil, err
 	}
@@ -97,15 +97,15 @@ func (k RecoveryKey) BoxKey() ([]byte, error) {
 
 // OpenSealed decrypts what SealTo made for the key and the purpose. Fault: RecoveryKeyWrong.
 func (k RecoveryKey) OpenSealed(sealed []byte, purpose string) ([]byte, error) {
-	holder, err := k.holder()
+	holder, err := k.asDevice()
 	if err != nil {
 		return nil, err
 	}
 	plain, err := holder.OpenSealed(sealed, purpose)
-	return plain, wrongRecoveryKey(err)
+	return plain, wrongRecoveryKeyError(err)
 }
 
-func wrongRecoveryKey(err error) error {
+func wrongRecoveryKeyError(err error) error {
 	return fault.Wrap(
 		err,
 		RecoveryKeyWrong,
@@ -119,14 +119,15 @@ func (k RecoveryKey) OpenAuthority(sealed []byte, random io.Reader) (*Authority,
 	if _, err := k.OpenSealed(sealed, authorityPurpose); err != nil {
 		return nil, err
 	}
-	holder, err := k.holder()
+	holder, err := k.asDevice()
 	if err != nil {
 		return nil, err
 	}
 	return OpenAuthority(holder, sealed, random)
 }
 
-// Sign signs a statement of the authority, such as that a generation begins. Such a signature is none on a certificate.
+// Sign signs a statement of the authority, such as the start of a generation. A context prefix keeps the signature from being valid on
+// a certificate.
 func (a *Authority) Sign(statement []byte) []byte {
 	return ed25519.Sign(a.key, append([]byte(statementContext), statement...))
 }
@@ -137,14 +138,14 @@ func (t *Trust) VerifyStatement(statement, signature []byte) bool {
 	return isEd25519 && ed25519.Verify(key, append([]byte(statementContext), statement...), signature)
 }
 
-// VerifyStatement is Trust.VerifyStatement by the cluster's authority.
+// VerifyStatement calls Trust.VerifyStatement with the cluster's authority.
 func (c *Credentials) VerifyStatement(statement, signature []byte) bool {
 	return c.current.Load().trust.VerifyStatement(statement, signature)
 }
 
 // PublicKey gives the Ed25519 key to which backups are encrypted, as ssh-ed25519, for whoever has the recovery key. It is no secret.
 func (k RecoveryKey) PublicKey() (ed25519.PublicKey, error) {
-	holder, err := k.holder()
+	holder, err := k.asDevice()
 	if err != nil {
 		return nil, err
 	}
@@ -153,7 +154,7 @@ func (k RecoveryKey) PublicKey() (ed25519.PublicKey, error) {
 
 // FileIdentity opens files that were encrypted to PublicKey in the age format.
 func (k RecoveryKey) FileIdentity() (age.Identity, error) {
-	holder, err := k.holder()
+	holder, err := k.asDevice()
 	if err != nil {
 		return nil, err
 	}

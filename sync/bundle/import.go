@@ -1,0 +1,356 @@
+package bundle
+
+import (
+	"bytes"
+	"context"
+	"crypto/ed25519"
+	"errors"
+	"io"
+	"slices"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
+	"holdfast/sync/enrol"
+	"holdfast/sync/peerprogress"
+	"holdfast/sync/session"
+)
+
+// SpaceResult is the result of importing one space.
+type SpaceResult struct {
+	Space        record.Space
+	NewEdits     int // edits that were new to this device
+	KnownEdits   int
+	Aside        int // edits set aside for review, because another edit here has the same ID
+	LeftEdits    int // edits that could not be imported
+	NewCommits   int // commits that were new to this device
+	KnownCommits int
+	LeftCommits  int
+	Snapshot     bool // the committed state was imported as a snapshot
+	// Reasons says why data was skipped, with one error for each code.
+	Why []*fault.Fault
+}
+
+func (t *SpaceResult) addReason(why *fault.Fault) {
+	if !slices.ContainsFunc(t.Why, func(f *fault.Fault) bool { return f.Code == why.Code }) {
+		t.Why = append(t.Why, why)
+	}
+}
+
+func (r *Reading) resultFor(space record.Space) *SpaceResult {
+	for i := range r.Taken {
+		if r.Taken[i].Space == space {
+			return &r.Taken[i]
+		}
+	}
+	r.Taken = append(r.Taken, SpaceResult{Space: space})
+	return &r.Taken[len(r.Taken)-1]
+}
+
+// countingReplica wraps the replica and counts what a session writes to it.
+type countingReplica struct {
+	session.Replica
+	accepted, known, quarantined, applied int
+}
+
+// Receive stores a run and counts the results.
+func (t *countingReplica) Receive(ctx context.Context, keys func(record.DeviceID) ed25519.PublicKey, space record.Space, run []record.Sealed) (store.Received, error) {
+	received, err := t.Replica.Receive(ctx, keys, space, run)
+	if err == nil {
+		t.accepted += received.Accepted
+		t.known += received.Known
+		t.quarantined += len(received.Quarantined)
+	}
+	return received, err
+}
+
+// ApplyRun counts what was applied.
+func (t *countingReplica) ApplyRun(ctx context.Context, entries []record.Entry, at store.RaftPosition) (bool, error) {
+	applied, err := t.Replica.ApplyRun(ctx, entries, at)
+	if applied && err == nil {
+		for i := range entries {
+			t.applied += len(entries[i].Outcomes)
+		}
+	}
+	return applied, err
+}
+
+// importer plays the receiving side of the session that a section recorded.
+type importer struct {
+	cfg     *Config
+	result  *Reading
+	out     *SpaceResult
+	space   record.Space
+	theirs  record.Frontier // the writer's frontier
+	session *session.Session
+	counter *countingReplica
+	files   *sectionBlobs
+
+	trusted      bool // the writer is a node, so its snapshot may replace this device's committed state
+	skipCommits  bool // the bundle's commits are not imported
+	skipSilently bool // skipping them is expected and is not reported
+	// unsignedEdits collects the edits of abandoned commits until the signed end of their batch arrives. It is nil unless commits are
+	// imported as edits.
+	unsignedEdits map[record.Incarnation][]record.Sealed
+	snapshot      bool // the session has accepted a snapshot offer
+	after         []byte
+	file          record.Hash // the file being read
+	from          int64       // the offset at which this device continues it; negative if it is not wanted
+}
+
+// importSection imports one decrypted section.
+func importSection(ctx context.Context, cfg *Config, o *openSection, author Author, result *Reading) error {
+	first, err := o.next()
+	if err != nil {
+		return invalidContentError(err)
+	}
+	hello, is := first.(*session.Hello)
+	if !is {
+		return invalidContentError(errors.New("a section does not begin with a greeting"))
+	}
+	if !cfg.Credentials.Identity().MayRead(o.Space) {
+		return nil // the writer encrypted it to this device by mistake; it must not reach this disk
+	}
+	if err := cfg.learnRecoveries(ctx, hello.Generations); err != nil {
+		return err
+	}
+	t := &importer{cfg: cfg, result: result, space: o.Space, counter: &countingReplica{Replica: cfg.Store}, from: -1}
+	result.space(o.Space)
+	t.out = result.resultFor(o.Space)
+	countMessage(hello, result.space(o.Space), &result.Content)
+	t.startSession(hello, author)
+	defer func() {
+		t.session.End()
+		t.out.NewEdits += t.counter.accepted
+		t.out.KnownEdits += t.counter.known
+		t.out.Aside += t.counter.quarantined
+		t.out.NewCommits += t.counter.applied
+	}()
+	if err := t.importMessages(ctx, hello, o); err != nil {
+		return err
+	}
+	if author.Trust == Trusted && author.Device != cfg.self() {
+		return peerprogress.Note(ctx, cfg.Store, author.Device, []record.Frontier{t.theirs})
+	}
+	return nil
+}
+
+// startSession creates the session and decides what may be imported from the section. It rewrites hello to announce only that.
+func (t *importer) startSession(hello *session.Hello, author Author) {
+	t.theirs.Space = t.space
+	for _, position := range hello.Positions {
+		if position.Frontier.Space == t.space {
+			t.theirs = position.Frontier
+		}
+	}
+	t.trusted = author.Role == enrol.Node && author.Trust == Trusted
+	mine := t.cfg.Store.Frontier(t.space)
+	switch {
+	case t.cfg.CommitsFromRaft:
+		t.skipCommits, t.skipSilently = true, true
+		if t.cfg.isAbandoned(t.theirs) {
+			t.skipSilently = false
+			t.checkGenerations(mine)
+		}
+	case author.Trust == Revoked:
+		t.refuseCommits(
+			"author_revoked",
+			"The device that wrote the bundle was shut out. The changes in it are signed by their authors and were taken; agreed changes are taken from other devices only.",
+		)
+	case author.Trust == Expired:
+		t.refuseCommits(
+			"author_expired",
+			"The certificate of the device that wrote the bundle had run out. The changes in it are signed by their authors and were taken; agreed changes are taken from other devices only.",
+		)
+	default:
+		t.checkGenerations(mine)
+	}
+	position := session.Position{Frontier: t.theirs}
+	if t.skipCommits {
+		position.Frontier = record.Frontier{Space: t.space}
+	}
+	hello.Positions, hello.Device = []session.Position{position}, author.Device
+	if author.Device == t.cfg.self() {
+		hello.Device = record.DeviceID{} // a device may read what it wrote itself
+	}
+	cfg := session.Config{
+		Self: t.cfg.self(), Role: session.RoleDesktop, Cluster: t.cfg.cluster(), Spaces: []record.Space{t.space},
+		CommitsFromRaft: t.cfg.CommitsFromRaft, Generation: t.cfg.Generation, Generations: t.cfg.Generations, Devices: t.cfg.Devices, Snapshots: t.cfg.Snapshots, Claims: t.cfg.Claims,
+		Trusted: t.trusted, TakesOnly: true, Log: t.cfg.Log,
+	}
+	if t.cfg.Blobs != nil {
+		t.files = &sectionBlobs{Blobs: t.cfg.Blobs}
+		cfg.Blobs = t.files
+	}
+	t.session = session.New(cfg, t.counter)
+	t.session.Start()
+}
+
+func (t *importer) refuseCommits(code fault.Code, sentence string) {
+	t.skipCommits = true
+	t.out.addReason(fault.New(code, "bundle.Read", sentence))
+}
+
+// importMessages feeds the Hello and the section's messages to the session.
+func (t *importer) importMessages(ctx context.Context, hello *session.Hello, o *openSection) error {
+	err := t.step(ctx, hello)
+	for err == nil {
+		var m session.Message
+		if m, err = o.next(); errors.Is(err, io.EOF) {
+			return nil
+		}
+		if err == nil {
+			err = ctx.Err()
+		}
+		if err == nil {
+			countMessage(m, t.result.space(t.space), &t.result.Content)
+			err = t.importMessage(ctx, m)
+		}
+	}
+	switch fault.CodeOf(err) {
+	case session.CodeHistoryDiffers, session.CodeGenerationBehind:
+		// This concerns only this space, and nothing of it was written.
+		t.out.addReason(fault.New(fault.CodeOf(err), "bundle.Read", fault.SentenceOf(err)))
+		return nil
+	case session.CodeProtocol:
+		return fault.Wrap(
+			err,
+			fault.NewerFormat,
+			"bundle.Read",
+			"This bundle was written by a Holdfast that is too far from this one. Update the older of the two.",
+		)
+	case session.CodeViolation:
+		return invalidContentError(err)
+	}
+	return err
+}
+
+// importMessage imports one message.
+func (t *importer) importMessage(ctx context.Context, m session.Message) error {
+	switch m := m.(type) {
+	case *session.Introductions:
+		return t.step(ctx, m)
+	case *session.Edits:
+		return t.importEdits(ctx, m)
+	case *session.Commits:
+		return t.importCommits(ctx, m)
+	case *session.OutOfReach:
+		t.out.addReason(fault.New(MissingCommits, "bundle.Read", missingCommitsMessage))
+		return nil
+	case *session.SnapshotOffer:
+		return t.importOffer(ctx, m)
+	case *session.Snapshot:
+		return t.importSnapshotChunk(ctx, m)
+	case *session.BlobChunk:
+		return t.importFileChunk(ctx, m)
+	}
+	return invalidContentError(errors.New("a message stands in a file that belongs into a conversation"))
+}
+
+const missingCommitsMessage = "Some of the bundle builds on agreed changes that this device lacks. Make a bundle with all agreed changes on the other device, or let the two meet."
+
+func (t *importer) importEdits(ctx context.Context, m *session.Edits) error {
+	before := t.counter.accepted + t.counter.known + t.counter.quarantined
+	err := t.step(ctx, m)
+	t.out.LeftEdits += len(m.Run) - (t.counter.accepted + t.counter.known + t.counter.quarantined - before)
+	return err
+}
+
+func (t *importer) importCommits(ctx context.Context, m *session.Commits) error {
+	frontier, rows := t.cfg.Store.Frontier(t.space), uint64(len(m.Rows))
+	switch {
+	case t.skipCommits && t.skipSilently:
+		return nil
+	case t.skipCommits:
+		t.out.LeftCommits += len(m.Rows)
+		if t.unsignedEdits != nil {
+			return t.importCommitsAsEdits(ctx, m)
+		}
+		return nil
+	case t.cfg.isAbandoned(frontier):
+		t.skipCommitsOnAbandonedBranch(len(m.Rows))
+		return nil
+	case m.From > frontier.Commit+1:
+		t.out.LeftCommits += len(m.Rows)
+		t.out.addReason(fault.New(MissingCommits, "bundle.Read", missingCommitsMessage))
+		return nil
+	}
+	known := 0
+	if frontier.Commit >= m.From {
+		known = int(min(frontier.Commit-m.From+1, rows))
+	}
+	before := t.counter.applied
+	err := t.step(ctx, m)
+	t.out.KnownCommits += known
+	t.out.LeftCommits += max(0, len(m.Rows)-known-(t.counter.applied-before))
+	return err
+}
+
+// importOffer passes a snapshot offer to the session if this device needs the snapshot and may accept it.
+func (t *importer) importOffer(ctx context.Context, m *session.SnapshotOffer) error {
+	frontier := t.cfg.Store.Frontier(t.space)
+	if t.skipCommits || t.cfg.Snapshots == nil || frontier.Commit >= m.Frontier.Commit && !t.cfg.isAbandoned(frontier) {
+		return nil
+	}
+	if frontier.Commit > 0 && !t.trusted {
+		t.out.addReason(fault.New(MissingCommits, "bundle.Read", missingCommitsMessage))
+		return nil
+	}
+	if err := t.step(ctx, m); err != nil {
+		return err
+	}
+	if !t.snapshot {
+		return fault.New(
+			fault.Unavailable,
+			"bundle.Read",
+			"This device is just taking the agreed state from another device. Read the bundle again in a moment.",
+		)
+	}
+	return nil
+}
+
+// importSnapshotChunk imports a chunk of a snapshot, without the rows that an earlier read has imported.
+func (t *importer) importSnapshotChunk(ctx context.Context, m *session.Snapshot) error {
+	if !t.snapshot {
+		return nil
+	}
+	for len(m.Chunk.Rows) > 0 && bytes.Compare(m.Chunk.Rows[0].Key, t.after) <= 0 {
+		m.Chunk.Rows = m.Chunk.Rows[1:]
+	}
+	if len(m.Chunk.Rows) == 0 && !m.Chunk.Done {
+		return nil
+	}
+	if err := t.step(ctx, m); err != nil {
+		return err
+	}
+	t.after = m.Chunk.Last
+	if m.Chunk.Done {
+		t.snapshot, t.out.Snapshot = false, true
+	}
+	return nil
+}
+
+// step passes a message to the session and inspects its replies.
+func (t *importer) step(ctx context.Context, m session.Message) error {
+	replies, err := t.session.Step(ctx, m)
+	t.inspectReplies(replies)
+	return err
+}
+
+// inspectReplies derives from the session's requests, which a file cannot answer, what was skipped and where transfers continue.
+func (t *importer) inspectReplies(replies []session.Message) {
+	for _, m := range replies {
+		switch m := m.(type) {
+		case *session.WantEdits, *session.WantCommits:
+			t.out.addReason(fault.New(MissingCommits, "bundle.Read", missingCommitsMessage))
+		case *session.WantDevices:
+			t.out.addReason(fault.New("author_unknown", "bundle.Read", "Some changes are by devices that this device does not know yet. They are taken once it does."))
+		case *session.SnapshotWant:
+			t.snapshot, t.after = true, m.After
+		case *session.BlobWant:
+			if m.Hash == t.file {
+				t.from = int64(m.Offset)
+			}
+		}
+	}
+}

@@ -1,0 +1,244 @@
+// Package discovery finds devices of the same site on the local network by multicast DNS, for when no known address works. What it
+// finds is only a hint where to dial. It grants no trust: whoever answers must present a certificate of the cluster.
+package discovery
+
+import (
+	"context"
+	"encoding/hex"
+	"errors"
+	"io"
+	"log/slog"
+	"net"
+	"net/netip"
+	"strconv"
+	"sync"
+	"time"
+
+	"holdfast/backend/core/fault"
+)
+
+// Config says what to announce and where.
+type Config struct {
+	// Authority is the certificate of the cluster's authority, DER; Sites are the codes of the device's sites.
+	Authority []byte
+	Sites     []string
+	Port      uint16 // the port that this device listens on; 0 to search without announcing
+	// Interfaces returns the interfaces to use. It is called periodically, because networks come and go. Without any, nothing is sent.
+	Interfaces func() ([]Interface, error)
+	// Found is called with the address ("ip:port") of a device that claims to be of one of the sites. It is called from one of the
+	// Service's goroutines, again for each announcement.
+	Found  func(address string)
+	Random io.Reader
+	Log    *slog.Logger
+}
+
+// Service announces this device, answers queries, and sends queries while searching is on. All methods are safe for concurrent use.
+type Nearby struct {
+	cfg     Config
+	secret  []byte
+	own     announcement
+	cancel  context.CancelFunc
+	running sync.WaitGroup
+	wake    chan struct{} // searching has changed
+
+	mu         sync.Mutex
+	searching  bool
+	lastAnswer time.Time
+	lastError  string // the last error that was logged
+}
+
+const (
+	// queryIntervalMin is the pause after the first query. It doubles each time, up to queryIntervalMax.
+	queryIntervalMin = time.Second
+	queryIntervalMax = time.Minute
+	// interfaceCheckInterval is how often the interfaces are checked for changes.
+	interfaceCheckInterval = time.Minute
+	// failuresMax is how many consecutive reads may fail before a socket is given up until the interfaces change.
+	failuresMax = 100
+	// answerPause is the minimum time between two answers, since one reaches everybody who asked.
+	answerPause = time.Second
+)
+
+// New starts announcing and listening until Close. If multicast is not allowed, it logs that once and retries periodically.
+func New(c Config) (*Nearby, error) {
+	const op = "nearby.New"
+	if c.Interfaces == nil || c.Found == nil || c.Random == nil || c.Log == nil {
+		return nil, fault.New(fault.Invalid, op, "Looking for devices nearby needs interfaces and somebody to tell.")
+	}
+	random := make([]byte, 2*saltBytes)
+	if _, err := io.ReadFull(c.Random, random); err != nil {
+		return nil, fault.Wrap(err, fault.Internal, op, "This machine gave no random numbers, so devices nearby cannot be looked for.")
+	}
+	n := &Nearby{cfg: c, secret: tagKey(c.Authority), wake: make(chan struct{}, 1)}
+	n.own = announcement{instance: hex.EncodeToString(random[saltBytes:]), salt: random[:saltBytes], port: c.Port}
+	n.own.tags = siteTags(n.secret, n.own.salt, c.Sites)
+	ctx, end := context.WithCancel(context.Background())
+	n.cancel = end
+	n.running.Go(func() { n.run(ctx) })
+	return n, nil
+}
+
+// Close stops the service and waits for its goroutines.
+func (n *Nearby) Close() error {
+	n.cancel()
+	n.running.Wait()
+	return nil
+}
+
+// SetSearching starts or stops sending queries. Devices that announce themselves are found either way.
+func (n *Nearby) Look(on bool) {
+	n.mu.Lock()
+	changed := n.searching != on
+	n.searching = on
+	n.mu.Unlock()
+	if changed {
+		select {
+		case n.wake <- struct{}{}:
+		default:
+		}
+	}
+}
+
+func (n *Nearby) isSearching() bool {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return n.searching
+}
+
+// run keeps a socket open, and reopens it whenever the interfaces change.
+func (n *Nearby) run(ctx context.Context) {
+	for ctx.Err() == nil {
+		interfaces, err := n.cfg.Interfaces()
+		if err != nil || len(interfaces) == 0 {
+			n.logErrorOnce(err)
+			n.pause(ctx, interfaceCheckInterval)
+			continue
+		}
+		s, err := openSocket(interfaces)
+		if err != nil {
+			n.logErrorOnce(err)
+			n.pause(ctx, interfaceCheckInterval)
+			continue
+		}
+		var reading sync.WaitGroup
+		reading.Go(func() { n.receiveLoop(s) })
+		n.sendLoop(ctx, s, interfaces)
+		_ = s.conn.Close() // anything unsent is sent on the next socket
+		reading.Wait()
+	}
+}
+
+func (n *Nearby) pause(ctx context.Context, length time.Duration) {
+	timer := time.NewTimer(length)
+	defer timer.Stop()
+	select {
+	case <-ctx.Done():
+	case <-timer.C:
+	}
+}
+
+// sendLoop announces this device and sends queries while searching, until the interfaces change.
+func (n *Nearby) sendLoop(ctx context.Context, s *socket, interfaces []Interface) {
+	n.announce(s)
+	again := time.NewTimer(queryIntervalMin) // an announcement may be lost
+	defer again.Stop()
+	look := time.NewTicker(interfaceCheckInterval)
+	defer look.Stop()
+	asking := time.NewTimer(0)
+	defer asking.Stop()
+	pause := queryIntervalMin
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-again.C:
+			n.announce(s)
+		case <-n.wake:
+			pause = queryIntervalMin
+			asking.Reset(0)
+		case <-asking.C:
+			if n.isSearching() {
+				n.query(s)
+				asking.Reset(pause)
+				pause = min(2*pause, queryIntervalMax)
+			}
+		case <-look.C:
+			if now, err := n.cfg.Interfaces(); err != nil || !sameInterfaces(now, interfaces) {
+				return
+			}
+		}
+	}
+}
+
+func (n *Nearby) announce(s *socket) {
+	if n.cfg.Port != 0 {
+		n.logErrorOnce(s.send(n.own.pack))
+	}
+}
+
+func (n *Nearby) query(s *socket) {
+	n.logErrorOnce(s.send(func(netip.Addr) ([]byte, error) { return packQuery() }))
+}
+
+// logErrorOnce logs why discovery does not work, unless the same error was logged last. Nil resets it.
+func (n *Nearby) logErrorOnce(err error) {
+	said := ""
+	if err != nil && !errors.Is(err, net.ErrClosed) {
+		said = err.Error()
+	}
+	n.mu.Lock()
+	fresh := said != n.lastError
+	n.lastError = said
+	n.mu.Unlock()
+	if fresh && said != "" {
+		n.cfg.Log.Warn(
+			"Devices nearby cannot be looked for: this computer or its network does not let multicast pass. Devices whose address is known are reached as always.",
+			"error",
+			err,
+		)
+	}
+}
+
+// receiveLoop reads packets until the socket is closed.
+func (n *Nearby) receiveLoop(s *socket) {
+	packet := make([]byte, packetBytesMax+1)
+	for failures := 0; failures < failuresMax; {
+		length, from, err := s.conn.ReadFromUDPAddrPort(packet)
+		if errors.Is(err, net.ErrClosed) {
+			return
+		}
+		if err != nil { // some systems fail at a packet that is too long
+			failures++
+			continue
+		}
+		failures = 0
+		if ip := from.Addr().Unmap(); s.isOnLocalNetwork(ip) {
+			n.handlePacket(s, packet[:length], ip)
+		}
+	}
+}
+
+// handlePacket answers a query and reports the devices of the site. It uses the packet's source address, whatever the packet claims.
+func (n *Nearby) handlePacket(s *socket, packet []byte, from netip.Addr) {
+	isQuery, answers := parse(packet)
+	if isQuery && n.takeAnswerSlot() {
+		n.announce(s)
+	}
+	for i := range answers {
+		if answers[i].instance != n.own.instance && answers[i].matchesSite(n.secret, n.cfg.Sites) {
+			n.cfg.Found(net.JoinHostPort(from.String(), strconv.Itoa(int(answers[i].port))))
+		}
+	}
+}
+
+// takeAnswerSlot reports whether answerPause has passed since the last answer, and if so records a new one.
+func (n *Nearby) takeAnswerSlot() bool {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	now := time.Now()
+	if now.Sub(n.lastAnswer) < answerPause {
+		return false
+	}
+	n.lastAnswer = now
+	return true
+}

@@ -1,0 +1,205 @@
+package transport
+
+import (
+	"context"
+	"maps"
+	"net"
+	"slices"
+	"sync"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/record"
+)
+
+// connLimiter counts the connections of a port, so that unauthenticated ones cost a bounded amount and one host cannot lock out the
+// others.
+type connLimiter struct {
+	connectionsMax, handshakesMax int
+
+	mu         sync.Mutex
+	closed     bool
+	conns      map[*trackedConn]struct{}
+	handshakes int            // connections that are still in their handshake
+	anonymous  int            // browsers and enrolling devices, which need no certificate; at most half of connectionsMax
+	fromHost   map[string]int // unauthenticated connections by remote host
+}
+
+// trackedConn is a raw connection, below TLS. Closing it, any number of times, releases its place in the limiter.
+type trackedConn struct {
+	net.Conn
+	limiter     *connLimiter
+	host        string
+	inHandshake bool            // guarded by limiter.mu
+	anonymous   bool            // guarded by limiter.mu
+	device      record.DeviceID // guarded by limiter.mu; zero for an anonymous connection
+}
+
+func newConnLimiter(connectionsMax, handshakesMax int) *connLimiter {
+	return &connLimiter{connectionsMax: connectionsMax, handshakesMax: handshakesMax, conns: map[*trackedConn]struct{}{}, fromHost: map[string]int{}}
+}
+
+// admit starts tracking a new connection, or returns an error if a limit is reached.
+func (c *connLimiter) admit(raw net.Conn) (*trackedConn, error) {
+	host := hostOf(raw.RemoteAddr())
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	switch {
+	case c.closed:
+		return nil, net.ErrClosed
+	case len(c.conns) >= c.connectionsMax:
+		return nil, fault.New(fault.Unavailable, "transport.enter", "This device has as many connections as it takes.")
+	case c.handshakes >= c.handshakesMax, host != "" && c.fromHost[host] >= max(1, c.handshakesMax/4):
+		return nil, fault.New(fault.Unavailable, "transport.enter", "Too many connections at once have not shown who they are.")
+	}
+	g := &trackedConn{Conn: raw, limiter: c, host: host, inHandshake: true}
+	c.conns[g] = struct{}{}
+	c.handshakes++
+	c.fromHost[host]++
+	return g, nil
+}
+
+// hostOf returns the remote IP address, or "" for loopback, which is exempt from the per-host limit because many devices may run on
+// this machine.
+func hostOf(address net.Addr) string {
+	tcp, isTCP := address.(*net.TCPAddr)
+	if !isTCP || tcp.IP.IsLoopback() {
+		return ""
+	}
+	return tcp.IP.String()
+}
+
+// identify records the connection's device after the handshake. A zero device marks it as anonymous, which fails if there are too many
+// of those.
+func (g *trackedConn) identify(device record.DeviceID) error {
+	c := g.limiter
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if _, here := c.conns[g]; !here {
+		return net.ErrClosed
+	}
+	if device.IsZero() && c.anonymous >= max(1, c.connectionsMax/2) {
+		return fault.New(fault.Unavailable, "transport.settle", "Too many browsers are connected at once.")
+	}
+	c.endHandshake(g)
+	if g.device, g.anonymous = device, device.IsZero(); g.anonymous {
+		c.anonymous++
+	}
+	return nil
+}
+
+// endHandshake stops counting a connection as unauthenticated. The caller holds mu.
+func (c *connLimiter) endHandshake(g *trackedConn) {
+	if !g.inHandshake {
+		return
+	}
+	g.inHandshake = false
+	c.handshakes--
+	if c.fromHost[g.host]--; c.fromHost[g.host] == 0 {
+		delete(c.fromHost, g.host)
+	}
+}
+
+// Close ends the connection.
+func (g *trackedConn) Close() error {
+	g.limiter.release(g)
+	return g.Conn.Close()
+}
+
+func (c *connLimiter) release(g *trackedConn) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.endHandshake(g)
+	if g.anonymous {
+		g.anonymous = false
+		c.anonymous--
+	}
+	delete(c.conns, g)
+}
+
+func (c *connLimiter) devices() []record.DeviceID {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	found := map[record.DeviceID]bool{}
+	for g := range c.conns {
+		if !g.device.IsZero() {
+			found[g.device] = true
+		}
+	}
+	return slices.Collect(maps.Keys(found))
+}
+
+func (c *connLimiter) closeDevice(device record.DeviceID) {
+	for _, g := range c.filter(func(g *trackedConn) bool { return g.device == device && !device.IsZero() }) {
+		g.Close()
+	}
+}
+
+// closeAll closes all connections and admits no more.
+func (c *connLimiter) closeAll() {
+	c.mu.Lock()
+	c.closed = true
+	c.mu.Unlock()
+	for _, g := range c.filter(func(*trackedConn) bool { return true }) {
+		g.Close()
+	}
+}
+
+func (c *connLimiter) filter(matches func(*trackedConn) bool) (found []*trackedConn) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for g := range c.conns {
+		if matches(g) {
+			found = append(found, g)
+		}
+	}
+	return found
+}
+
+// protocolListener is the net.Listener that hands out the connections of one protocol.
+type protocolListener struct {
+	address net.Addr
+	conns   chan net.Conn
+	closed  chan struct{}
+	once    sync.Once
+}
+
+func newProtocolListener(address net.Addr) *protocolListener {
+	return &protocolListener{address: address, conns: make(chan net.Conn), closed: make(chan struct{})}
+}
+
+// offer hands a connection to Accept, waiting until the listener closes or ctx ends.
+func (d *protocolListener) offer(ctx context.Context, conn net.Conn) error {
+	select {
+	case d.conns <- conn:
+		return nil
+	case <-d.closed:
+		return net.ErrClosed
+	case <-ctx.Done():
+		return fault.Wrap(ctx.Err(), fault.Unavailable, "transport.offer", "Nobody served the connection in time.")
+	}
+}
+
+func (d *protocolListener) isOpen() bool {
+	select {
+	case <-d.closed:
+		return false
+	default:
+		return true
+	}
+}
+
+func (d *protocolListener) Accept() (net.Conn, error) {
+	select {
+	case conn := <-d.conns:
+		return conn, nil
+	case <-d.closed:
+		return nil, net.ErrClosed
+	}
+}
+
+func (d *protocolListener) Close() error {
+	d.once.Do(func() { close(d.closed) })
+	return nil
+}
+
+func (d *protocolListener) Addr() net.Addr { return d.address }
