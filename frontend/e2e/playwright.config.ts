@@ -13,7 +13,8 @@ export default defineConfig({
   retries: 0,
   forbidOnly: true,
   timeout: 120_000,
-  expect: { timeout: 20_000 },
+  // By default toPass backs off to one attempt a second, long after most conditions hold.
+  expect: { timeout: 20_000, toPass: { intervals: [50, 100, 200] } },
   reporter: [['./support/reporter.ts']],
   use: {
     actionTimeout: 15_000,
@@ -23,8 +24,6 @@ export default defineConfig({
     trace: 'off',
     launchOptions: {
       executablePath: chromium,
-      // The quickest typist's milliseconds between two actions. Without any, a key overtakes the dialog that the one before it opens.
-      slowMo: 50,
       args: [
         '--headless',
         '--no-sandbox',

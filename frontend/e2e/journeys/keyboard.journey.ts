@@ -1,10 +1,6 @@
 import { NewTicket } from '../pages/newTicket';
 import { TicketPage } from '../pages/ticket';
-import config from '../playwright.config';
 import { expect, journey } from '../support/world';
-
-// This one is about keys that come before their field, so it makes no pause between them.
-journey.use({ launchOptions: { ...config.use?.launchOptions, slowMo: 0 } });
 
 journey('What is typed goes where its author means it', async ({ world }) => {
   const { device, page, frame } = await world.site('A', { starter: true });

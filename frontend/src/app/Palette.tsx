@@ -69,8 +69,6 @@ export function Palette({ opened, close, showShortcuts }: PaletteProps) {
       yOffset="12vh"
       attributes={{ content: { 'aria-label': t.palette.title } }}
       returnFocus
-      // While it faded it would keep the focus, and swallow the next keys.
-      transitionProps={{ duration: 0 }}
     >
       {opened && <PaletteBody close={close} showShortcuts={showShortcuts} />}
     </Modal>

@@ -18,11 +18,11 @@ it('begins in its first field, not on its cross', async () => {
   });
 });
 
-it('takes no more keys once it is done, although it is still seen to fade', async () => {
+it('takes no more keys once it is closed', async () => {
   const Tag = () => {
     const [opened, setOpened] = useState(true);
     return (
-      <Dialog opened={opened} onClose={() => {}} title="Tag" transitionProps={{ duration: 60_000 }}>
+      <Dialog opened={opened} onClose={() => {}} title="Tag">
         <input
           aria-label="Tag"
           onKeyDown={() => {

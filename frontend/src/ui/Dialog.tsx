@@ -1,30 +1,21 @@
 import { Modal, type ModalProps } from '@mantine/core';
-import { type ReactNode, useLayoutEffect, useRef } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
+import { focusDialog } from './overlayFocus';
 
-const fields =
-  'input:not([type="hidden"]):not([type="file"]):not([disabled]), textarea:not([disabled]), select:not([disabled])';
-
-/** A dialog that begins in its first field. Without one it begins at its cross, where Enter does no harm. */
-export function Dialog({ children, ...props }: ModalProps) {
+/** A dialog that focuses its first field as it opens. Without a field it focuses its close button, where Enter does no harm. */
+export function Dialog({ children, ...props }: Omit<ModalProps, 'transitionProps'>) {
   return (
     <Modal {...props}>
-      <Content opened={props.opened}>{children}</Content>
+      <Content>{children}</Content>
     </Modal>
   );
 }
 
-function Content({ children, opened }: { children: ReactNode; opened: boolean }) {
+function Content({ children }: { children: ReactNode }) {
   const box = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => {
-    // A dialog that fades has done its work: the next keys are meant for the page below it.
-    const active = document.activeElement;
-    if (!opened && active instanceof HTMLElement && box.current?.contains(active) === true) active.blur();
-  }, [opened]);
-  useLayoutEffect(() => {
-    const content = box.current;
-    if (content === null || content.querySelector('[data-autofocus]') !== null) return;
-    // By this mark Mantine finds what gets the focus.
-    content.querySelector(fields)?.setAttribute('data-autofocus', 'true');
+  useEffect(() => {
+    const dialog = box.current?.closest<HTMLElement>('[role="dialog"]');
+    if (dialog) focusDialog(dialog);
   }, []);
   return <div ref={box}>{children}</div>;
 }

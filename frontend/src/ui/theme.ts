@@ -18,7 +18,7 @@ import {
   TagsInput,
   Tooltip,
 } from '@mantine/core';
-import { focusPastDisabled } from './menuFocus';
+import { focusMenu, focusPopover } from './overlayFocus';
 import {
   accentSteps,
   colors,
@@ -34,6 +34,12 @@ import {
   space,
   type,
 } from './tokens';
+
+/**
+ * With a transition, Mantine mounts an overlay one frame late and keeps it after it has closed; keys typed in between go astray.
+ * Overlays fade in by a CSS animation instead.
+ */
+const transitionProps = { duration: 0 };
 
 export const theme = createTheme({
   primaryColor: 'accent',
@@ -68,12 +74,13 @@ export const theme = createTheme({
       defaultProps: { openDelay: 400, withArrow: false, events: { hover: true, focus: true, touch: false } },
     }),
     Menu: Menu.extend({
-      defaultProps: { withInitialFocusPlaceholder: false, shadow: 'md', transitionProps: { duration: 80 } },
+      defaultProps: { withInitialFocusPlaceholder: false, shadow: 'md', transitionProps },
     }),
-    MenuDropdown: { defaultProps: { ref: focusPastDisabled } },
-    Popover: Popover.extend({ defaultProps: { shadow: 'md', transitionProps: { duration: 80 } } }),
+    MenuDropdown: { defaultProps: { ref: focusMenu } },
+    PopoverDropdown: { defaultProps: { ref: focusPopover } },
+    Popover: Popover.extend({ defaultProps: { shadow: 'md', transitionProps } }),
     Modal: Modal.extend({
-      defaultProps: { transitionProps: { duration: 80 }, overlayProps: { backgroundOpacity: 0.35 } },
+      defaultProps: { transitionProps, overlayProps: { backgroundOpacity: 0.35 } },
     }),
     Tabs: Tabs.extend({ defaultProps: { keepMounted: false } }),
   },

@@ -1,0 +1,56 @@
+/**
+ * Mantine focuses a dialog, menu or popover from a timer. Browsers handle input before timers, so a key that follows quickly would reach
+ * the page below and run a shortcut there. These functions move the focus within the task that opened the overlay.
+ */
+
+const controls = 'a[href], button, input:not([type="hidden"]):not([type="file"]), select, textarea, [tabindex]';
+const fields = 'input, select, textarea';
+
+/** The element marked with `data-autofocus`, or else the first enabled control that `prefer` matches, or else the first of any sort. */
+function initialTarget(overlay: HTMLElement, prefer: string): HTMLElement {
+  const enabled = [...overlay.querySelectorAll<HTMLElement>(controls)].filter((one) => !one.matches(':disabled'));
+  return (
+    overlay.querySelector<HTMLElement>('[data-autofocus]') ??
+    enabled.find((one) => one.matches(prefer)) ??
+    enabled.find((one) => one.tabIndex >= 0) ??
+    overlay
+  );
+}
+
+/** Mantine's timer still fires and focuses the marked element. The mark follows the focus, so that the timer cannot undo a quick Tab. */
+function mark(overlay: HTMLElement, target: EventTarget | null): void {
+  if (!(target instanceof HTMLElement)) return;
+  for (const marked of overlay.querySelectorAll('[data-autofocus]')) marked.removeAttribute('data-autofocus');
+  target.setAttribute('data-autofocus', 'true');
+}
+
+const handled = new WeakSet<HTMLElement>();
+
+function focusOverlay(overlay: HTMLElement, prefer: string): void {
+  if (handled.has(overlay)) return;
+  handled.add(overlay);
+  // The microtask runs after Mantine's effects have noted where to return the focus, and before the next key.
+  queueMicrotask(() => {
+    const target = initialTarget(overlay, prefer);
+    mark(overlay, target);
+    overlay.addEventListener('focusin', (event) => {
+      mark(overlay, event.target);
+    });
+    target.focus({ preventScroll: true });
+  });
+}
+
+/** Focuses the first field of a dialog, or its close button if it has none. Call it from an effect when the content has mounted. */
+export function focusDialog(dialog: HTMLElement): void {
+  focusOverlay(dialog, fields);
+}
+
+/** A ref for a menu's dropdown that focuses the first enabled item. */
+export function focusMenu(menu: HTMLElement | null): void {
+  if (menu !== null) focusOverlay(menu, '[data-menu-item]');
+}
+
+/** A ref for a popover's dropdown that focuses its first control. The option list of a combobox leaves the focus in its input. */
+export function focusPopover(dropdown: HTMLElement | null): void {
+  if (dropdown?.matches('[role="dialog"]') === true) focusOverlay(dropdown, '[data-autofocus]');
+}
