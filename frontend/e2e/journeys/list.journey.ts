@@ -15,7 +15,7 @@ async function listed(world: World): Promise<[Desktop, TicketList]> {
 }
 
 journey('the list of 890 incidents is filtered, sorted, scrolled and walked through by keyboard', async ({ world }) => {
-  const [{ page }, list] = await listed(world);
+  const [{ page, frame }, list] = await listed(world);
 
   const choices = await list.filter('Status');
   const closed = await list.facetCount(choices, 'Closed');
@@ -59,17 +59,16 @@ journey('the list of 890 incidents is filtered, sorted, scrolled and walked thro
   await expect(new TicketPage(page).title).toHaveText(title ?? '');
   await page.keyboard.press('Escape');
   await expect(list.active).toHaveAttribute('aria-rowindex', '3');
-});
 
-journey('the palette opens a ticket by its number, typed in one go with Enter', async ({ world }) => {
-  const [{ page, frame }] = await listed(world);
-  for (const number of ['INC-LYO-00042', 'INC-LYO-00007', 'INC-LYO-00890']) {
-    await frame.openPalette();
-    await page.keyboard.type(number);
-    await page.keyboard.press('Enter');
-    await expect(new TicketPage(page).number).toHaveText(number);
-    await expect(frame.palette).toBeHidden();
-  }
+  await journey.step('the palette opens a ticket by its number, typed in one go with Enter', async () => {
+    for (const number of ['INC-LYO-00042', 'INC-LYO-00007', 'INC-LYO-00890']) {
+      await frame.openPalette();
+      await page.keyboard.type(number);
+      await page.keyboard.press('Enter');
+      await expect(new TicketPage(page).number).toHaveText(number);
+      await expect(frame.palette).toBeHidden();
+    }
+  });
 });
 
 journey('the sheet of keys says what can be pressed on the screen below it', async ({ world }) => {

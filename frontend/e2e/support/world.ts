@@ -42,9 +42,7 @@ export class World {
 
   /** A desktop that belongs to the cluster of the node. The first person of a cluster is its administrator. */
   async joined(name: string, node: Device, person: string): Promise<Desktop> {
-    const device = this.keep(Device.desktop(this.program, name, this.folder));
-    await device.join(await node.invite(), person);
-    return this.open(await device.start());
+    return this.open(await this.startJoined(name, node, person));
   }
 
   /** A desktop that is a site of its own, Ada's; prepare does what has to be there before it starts. */
@@ -61,8 +59,9 @@ export class World {
   /** A node with the desktops of Ada, who administers, and Blaise. */
   async office(): Promise<{ node: Device; a: Desktop; b: Desktop }> {
     const node = await this.node();
-    const a = await this.joined('A', node, 'Ada Lovelace');
-    const b = await this.joined('B', node, 'Blaise Pascal');
+    // Ada must join first to become the administrator; her window loads while Blaise joins.
+    const first = await this.startJoined('A', node, 'Ada Lovelace');
+    const [a, b] = await Promise.all([this.open(first), this.joined('B', node, 'Blaise Pascal')]);
     return { node, a, b };
   }
 
@@ -93,6 +92,12 @@ export class World {
     await Promise.all(this.browser.contexts().map((context) => context.close()));
     await Promise.all(this.devices.map((device) => device.kill()));
     await rm(this.folder, { recursive: true, force: true, maxRetries: 5 });
+  }
+
+  private async startJoined(name: string, node: Device, person: string): Promise<Device> {
+    const device = this.keep(Device.desktop(this.program, name, this.folder));
+    await device.join(await node.invite(), person);
+    return device.start();
   }
 
   private keep(device: Device): Device {
