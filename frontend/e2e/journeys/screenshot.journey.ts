@@ -19,11 +19,10 @@ journey(
   async ({ world }) => {
     const { a, b } = await world.office();
     const { id } = await a.device.incident({ title: 'The login page shows an error' });
-    for (const { page } of [a, b]) {
-      await expect(async () => {
-        await page.goto(new URL(`/tickets/${id}`, page.url()).href);
-        await expect(new TicketPage(page).title).toHaveText('The login page shows an error', { timeout: 4_000 });
-      }).toPass();
+    for (const { device, page } of [a, b]) {
+      await expect(() => device.call('GET', `/tickets/${id}`)).toPass();
+      await page.goto(new URL(`/tickets/${id}`, page.url()).href);
+      await expect(new TicketPage(page).title).toHaveText('The login page shows an error');
     }
     const filesOf = (page: typeof a.page) => page.getByRole('region', { name: 'Attachments' }).getByRole('listitem');
     await a.page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
