@@ -1,5 +1,5 @@
-// Package clock gives hybrid logical time (Kulkarni et al., "Logical Physical Clocks", OPODIS 2014): stamps that are close
-// to the wall clock and never run backwards on a replica.
+// Package clock implements a hybrid logical clock (Kulkarni et al., "Logical Physical Clocks", OPODIS 2014), whose stamps stay close to
+// the wall clock and never run backwards on a replica.
 package clock
 
 import (
@@ -14,7 +14,7 @@ type Stamp uint64
 
 const logicalBits = 16
 
-// At gives the earliest stamp of an instant; instants before 1970 give zero.
+// At returns the earliest stamp of an instant; instants before 1970 give zero.
 func At(t time.Time) Stamp {
 	ms := t.UnixMilli()
 	if ms < 0 {
@@ -23,13 +23,13 @@ func At(t time.Time) Stamp {
 	return Stamp(ms) << logicalBits
 }
 
-// Time gives the stamp's wall-clock part in UTC, to the millisecond.
+// Time returns the stamp's wall-clock part in UTC, to the millisecond.
 func (s Stamp) Time() time.Time { return time.UnixMilli(int64(s >> logicalBits)).UTC() }
 
 // Add moves the stamp by d, keeping the logical part.
 func (s Stamp) Add(d time.Duration) Stamp { return s + Stamp(d.Milliseconds())<<logicalBits }
 
-// Wall reads the wall clock. time.Now is the real one; tests hand in their own.
+// Wall reads the wall clock. Production code uses time.Now; tests supply their own.
 type Wall func() time.Time
 
 // Hybrid issues stamps. It is safe for concurrent use.
@@ -42,7 +42,7 @@ type Hybrid struct {
 // NewHybrid makes a clock that never issues a stamp at or below floor (the newest stamp the replica has stored).
 func NewHybrid(wall Wall, floor Stamp) *Hybrid { return &Hybrid{wall: wall, last: floor} }
 
-// Now issues the next stamp: the wall clock's, or one logical step after the last when the wall clock stands or runs back.
+// Now issues the next stamp: the wall clock's, or the previous stamp plus one if the wall clock has not advanced.
 func (h *Hybrid) Now() Stamp {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -54,8 +54,8 @@ func (h *Hybrid) Now() Stamp {
 	return h.last
 }
 
-// Observe takes note of a remote stamp, so that what is written next is later than what was read. It moves the clock at
-// most limit.ClockStepMax beyond the wall clock, so one wrong clock cannot drag the others with it.
+// Observe advances the clock to a remote stamp, so that later writes sort after what was read. It moves at most limit.ClockStepMax
+// beyond the wall clock, so one wrong clock cannot drag the others along.
 func (h *Hybrid) Observe(remote Stamp) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -63,15 +63,15 @@ func (h *Hybrid) Observe(remote Stamp) {
 	h.last = max(h.last, min(remote, bound))
 }
 
-// Astray reports whether the clock is much further ahead of the wall clock than any remote stamp moves it: the wall clock was wrong and has been set right
-// since.
+// IsFarAhead reports whether the clock is further ahead of the wall clock than remote stamps can explain, which means that the wall
+// clock was wrong and has been corrected.
 func (h *Hybrid) Astray() bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.last > At(h.wall()).Add(2*limit.ClockStepMax)
 }
 
-// TimeOrZero gives an instant as rules reckon with it; the zero time where there is none.
+// TimeOrZero returns an instant as rules reckon with it; the zero time where there is none.
 func TimeOrZero(at Stamp) time.Time {
 	if at == 0 {
 		return time.Time{}

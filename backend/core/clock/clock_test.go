@@ -13,10 +13,10 @@ import (
 
 var noon = time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
 
-// hands is a wall clock that a test moves.
-type hands struct{ now time.Time }
+// fakeWall is a wall clock that a test sets.
+type fakeWall struct{ now time.Time }
 
-func (h *hands) wall() time.Time { return h.now }
+func (h *fakeWall) wall() time.Time { return h.now }
 
 func TestStampKeepsItsInstant(t *testing.T) {
 	for name, c := range map[string]struct{ in, want time.Time }{
@@ -44,7 +44,7 @@ func TestAddKeepsTheCounter(t *testing.T) {
 }
 
 func TestNowFollowsTheWallClock(t *testing.T) {
-	h := &hands{now: noon}
+	h := &fakeWall{now: noon}
 	c := clock.NewHybrid(h.wall, 0)
 	if got := c.Now(); got != clock.At(noon) {
 		t.Errorf("first %d, want %d", got, clock.At(noon))
@@ -60,7 +60,7 @@ func TestNowFollowsTheWallClock(t *testing.T) {
 
 func TestNowNeverRunsBack(t *testing.T) {
 	for name, year := range map[string]int{"to 1970": 1970, "to 2099": 2099, "to 1900": 1900} {
-		h := &hands{now: noon}
+		h := &fakeWall{now: noon}
 		c := clock.NewHybrid(h.wall, clock.At(noon)+9)
 		first := c.Now()
 		if first <= clock.At(noon)+9 {
@@ -76,7 +76,7 @@ func TestNowNeverRunsBack(t *testing.T) {
 }
 
 func TestWhatIsWrittenAfterReadingIsLater(t *testing.T) {
-	h := &hands{now: noon}
+	h := &fakeWall{now: noon}
 	c := clock.NewHybrid(h.wall, 0)
 	remote := clock.At(noon.Add(time.Minute)) + 3
 	c.Observe(remote)
@@ -90,7 +90,7 @@ func TestWhatIsWrittenAfterReadingIsLater(t *testing.T) {
 }
 
 func TestOneWrongClockCannotDragTheOthers(t *testing.T) {
-	h := &hands{now: noon}
+	h := &fakeWall{now: noon}
 	c := clock.NewHybrid(h.wall, 0)
 	for range 100 {
 		c.Observe(clock.At(time.Date(2099, 1, 1, 0, 0, 0, 0, time.UTC)))
@@ -106,7 +106,7 @@ func TestOneWrongClockCannotDragTheOthers(t *testing.T) {
 }
 
 func TestAClockThatWasSetRightIsAstray(t *testing.T) {
-	h := &hands{now: noon}
+	h := &fakeWall{now: noon}
 	c := clock.NewHybrid(h.wall, 0)
 	c.Observe(clock.At(noon.AddDate(70, 0, 0)))
 	c.Now()
@@ -125,7 +125,7 @@ func TestAClockThatWasSetRightIsAstray(t *testing.T) {
 }
 
 func TestClockWithoutBatteryGoesOnFromWhatItStored(t *testing.T) {
-	h := &hands{now: time.Date(1970, 1, 1, 0, 0, 0, 0, time.UTC)}
+	h := &fakeWall{now: time.Date(1970, 1, 1, 0, 0, 0, 0, time.UTC)}
 	c := clock.NewHybrid(h.wall, clock.At(noon))
 	if got := c.Now(); got != clock.At(noon)+1 {
 		t.Errorf("%s", got.Time())
@@ -136,10 +136,11 @@ func TestClockWithoutBatteryGoesOnFromWhatItStored(t *testing.T) {
 	}
 }
 
-// TestAnyHistory: whatever the wall clock and the peers do, stamps rise, and never pass the larger of what was there and the bound.
+// TestStampsIncreaseAndStayBounded checks that, whatever the wall clock and the peers do, stamps increase and never exceed the larger
+// of the previous stamp and the bound.
 func TestAnyHistory(t *testing.T) {
 	rapid.Check(t, func(r *rapid.T) {
-		h := &hands{now: noon}
+		h := &fakeWall{now: noon}
 		instant := rapid.Int64Range(0, 4102444800000)
 		floor := clock.Stamp(rapid.Uint64Range(0, uint64(clock.At(noon))).Draw(r, "floor"))
 		c := clock.NewHybrid(h.wall, floor)

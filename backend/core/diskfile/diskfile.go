@@ -1,4 +1,5 @@
-// Package diskfile writes small files so that a crash at any instant leaves the old content or the new, never a torn one.
+// Package diskfile writes files atomically, so that a crash at any instant leaves either the old or the new content, and keeps backup
+// copies of small critical files.
 package diskfile
 
 import (
@@ -13,8 +14,8 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// Replace makes data the content of path, atomically and durably: a temporary file beside it is written, synced and
-// renamed over it, then the folder is synced. The folder must exist.
+// Replace atomically and durably sets the content of path: it writes and syncs a temporary file, renames it over path and syncs the
+// folder. The folder must exist.
 func Replace(path string, data []byte, mode fs.FileMode) error {
 	return Write(path, mode, func(to io.Writer) error {
 		_, err := to.Write(data)
@@ -22,38 +23,38 @@ func Replace(path string, data []byte, mode fs.FileMode) error {
 	})
 }
 
-// Write is Replace for content that is too much to be held in memory. When content fails, path stays as it was.
+// Write is Replace for content that is too large to hold in memory. If content fails, path is unchanged.
 func Write(path string, mode fs.FileMode, content func(io.Writer) error) error {
 	const op = "diskfile.Replace"
-	temporary, err := writeBeside(path, content, mode)
+	temporary, err := writeTemporary(path, content, mode)
 	if err != nil {
-		return explain(err, op, path)
+		return writeFault(err, op, path)
 	}
 	if err := Rename(temporary, path); err != nil {
 		os.Remove(temporary)
-		return explain(err, op, path)
+		return writeFault(err, op, path)
 	}
-	return explain(SyncFolder(filepath.Dir(path)), op, path)
+	return writeFault(SyncFolder(filepath.Dir(path)), op, path)
 }
 
-// Create is Replace for a path at which nothing may stand yet: when something does, also when another process was faster by an instant,
-// it stays untouched and errors.Is(err, fs.ErrExist) holds.
+// Create is Replace for a path that must not exist yet. If it does, even because of a race with another process, it is left untouched
+// and the error matches fs.ErrExist.
 func Create(path string, data []byte, mode fs.FileMode) error {
-	temporary, err := writeBeside(path, func(to io.Writer) error {
+	temporary, err := writeTemporary(path, func(to io.Writer) error {
 		_, err := to.Write(data)
 		return err
 	}, mode)
 	if err != nil {
-		return explain(err, "diskfile.Create", path)
+		return writeFault(err, "diskfile.Create", path)
 	}
 	defer os.Remove(temporary)
 	if err := linkNew(temporary, path); err != nil {
-		return explain(err, "diskfile.Create", path)
+		return writeFault(err, "diskfile.Create", path)
 	}
-	return explain(SyncFolder(filepath.Dir(path)), "diskfile.Create", path)
+	return writeFault(SyncFolder(filepath.Dir(path)), "diskfile.Create", path)
 }
 
-// SyncFolder makes names created in or renamed into a folder durable. Windows keeps them with the file and offers no such call.
+// SyncFolder makes the entries of a folder durable. It does nothing on Windows, which stores them with the file and has no such call.
 func SyncFolder(folder string) error {
 	if runtime.GOOS == "windows" {
 		return nil
@@ -65,7 +66,7 @@ func SyncFolder(folder string) error {
 	return errors.Join(f.Sync(), f.Close())
 }
 
-// Code sorts an error of the file system: fault.DiskFull, fault.ReadOnly, fault.NotFound, or fault.Unavailable for what may pass.
+// Code classifies a file system error as fault.DiskFull, fault.ReadOnly, fault.NotFound or, if it may be temporary, fault.Unavailable.
 func Code(err error) fault.Code {
 	const windowsHandleDiskFull, windowsDiskFull = syscall.Errno(39), syscall.Errno(112)
 	var number syscall.Errno
@@ -84,7 +85,8 @@ func Code(err error) fault.Code {
 	}
 }
 
-func explain(err error, op, path string) error {
+// writeFault wraps an error from writing path in a fault with a matching code and message. It returns nil for nil.
+func writeFault(err error, op, path string) error {
 	if err == nil {
 		return nil
 	}
@@ -99,7 +101,8 @@ func explain(err error, op, path string) error {
 	return fault.Wrap(err, code, op, sentence)
 }
 
-func writeBeside(path string, content func(io.Writer) error, mode fs.FileMode) (temporary string, err error) {
+// writeTemporary writes and syncs a temporary file in the folder of path and returns its name.
+func writeTemporary(path string, content func(io.Writer) error, mode fs.FileMode) (temporary string, err error) {
 	f, err := os.CreateTemp(filepath.Dir(path), "."+filepath.Base(path)+".*")
 	if err != nil {
 		return "", err
@@ -112,8 +115,8 @@ func writeBeside(path string, content func(io.Writer) error, mode fs.FileMode) (
 	return f.Name(), nil
 }
 
-// linkNew gives temporary its final name without ever replacing a file. Where the file system knows no hard links (FAT), the check
-// and the rename are two steps.
+// linkNew returns temporary its final name without replacing an existing file. On file systems without hard links (FAT), the check and
+// the rename are not atomic.
 func linkNew(temporary, path string) error {
 	err := os.Link(temporary, path)
 	if err == nil || errors.Is(err, fs.ErrExist) {

@@ -24,7 +24,7 @@ func TestReplaceSwapsTheWholeContent(t *testing.T) {
 			t.Fatalf("read %q, %v; want %q", got, err, content)
 		}
 	}
-	onlyOneFileIn(t, filepath.Dir(path))
+	assertSingleFile(t, filepath.Dir(path))
 }
 
 func TestCreateNeverReplaces(t *testing.T) {
@@ -49,7 +49,7 @@ func TestCreateNeverReplaces(t *testing.T) {
 	if got, _ := os.ReadFile(path); string(got) != fmt.Sprintf("writer %d", winner) {
 		t.Fatalf("content %q, winner %d", got, winner)
 	}
-	onlyOneFileIn(t, filepath.Dir(path))
+	assertSingleFile(t, filepath.Dir(path))
 }
 
 func TestMissingFolderIsNamed(t *testing.T) {
@@ -78,7 +78,7 @@ func TestCodeSortsSystemErrors(t *testing.T) {
 	}
 }
 
-func onlyOneFileIn(t *testing.T, folder string) {
+func assertSingleFile(t *testing.T, folder string) {
 	t.Helper()
 	entries, err := os.ReadDir(folder)
 	if err != nil || len(entries) != 1 {

@@ -8,12 +8,12 @@ import (
 	"time"
 )
 
-// What Windows answers stands here as numbers, so that every system runs the test.
+// The Windows errors are given as numbers, so that the test runs on every system.
 func TestARenameThatIsHeldUpIsTriedAgain(t *testing.T) {
 	refusal := func(number syscall.Errno) error { return &os.LinkError{Op: "rename", Old: "a", New: "b", Err: number} }
 	for _, c := range []struct {
 		name    string
-		answers []error // the last one stays
+		answers []error // the last one repeats
 		tries   int
 		failed  bool
 		within  time.Duration
@@ -24,7 +24,7 @@ func TestARenameThatIsHeldUpIsTriedAgain(t *testing.T) {
 		{"nothing there", []error{refusal(2)}, 1, true, 0},
 	} {
 		tries, waited := 0, time.Duration(0)
-		err := patiently(func(pause time.Duration) { waited += pause }, func() error {
+		err := retryWhileLocked(func(pause time.Duration) { waited += pause }, func() error {
 			tries++
 			return c.answers[min(tries, len(c.answers))-1]
 		})

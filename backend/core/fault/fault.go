@@ -1,5 +1,5 @@
-// Package fault defines the one error shape of Holdfast: a stable code for programs, the operation that failed for
-// engineers, and a sentence a person can act on.
+// Package fault defines Holdfast's error type: a stable code for programs, the failed operation for engineers, and a message that a
+// user can act on.
 package fault
 
 import (
@@ -14,7 +14,7 @@ type Code string
 const (
 	Invalid     Code = "invalid"      // the caller's input breaks a rule; the sentence names the rule
 	NotFound    Code = "not_found"    // nothing is stored under that id
-	Conflict    Code = "conflict"     // the state moved on since the caller looked
+	Conflict    Code = "conflict"     // the state changed since the caller read it
 	Forbidden   Code = "forbidden"    // the person's roles do not allow it
 	Unavailable Code = "unavailable"  // it may work later; nothing was lost
 	DiskFull    Code = "disk_full"    // no room on the data disk
@@ -23,7 +23,7 @@ const (
 	PortInUse   Code = "port_in_use"  // another program listens on the address
 	Corrupt     Code = "corrupt"      // stored bytes fail their checksum
 	NewerFormat Code = "newer_format" // written by a newer Holdfast
-	ClockSkewed Code = "clock_skewed" // this device's clock is too far off to go on
+	ClockSkewed Code = "clock_skewed" // this device's clock is too far off to continue
 	Internal    Code = "internal"     // a defect of Holdfast
 )
 
@@ -31,11 +31,11 @@ const (
 type Fault struct {
 	Code     Code
 	Op       string // "store.Open": package and function, for engineers
-	Sentence string // for people; safe to show, complete, ends with a full stop
+	Sentence string // the message for users: safe to show, complete and ending with a full stop
 	Err      error  // the cause, or nil
 }
 
-// Error gives the operation, the sentence and the cause in one line.
+// Error returns the operation, the sentence and the cause in one line.
 func (f *Fault) Error() string {
 	if f.Err != nil {
 		return fmt.Sprintf("%s: %s (%s): %v", f.Op, f.Sentence, f.Code, f.Err)
@@ -43,7 +43,7 @@ func (f *Fault) Error() string {
 	return fmt.Sprintf("%s: %s (%s)", f.Op, f.Sentence, f.Code)
 }
 
-// Unwrap gives the cause.
+// Unwrap returns the cause.
 func (f *Fault) Unwrap() error { return f.Err }
 
 // New makes a fault without a cause.
@@ -56,7 +56,7 @@ func Newf(code Code, op, format string, args ...any) *Fault {
 	return New(code, op, fmt.Sprintf(format, args...))
 }
 
-// Wrap gives err a code, an operation and a sentence. It returns nil for a nil err.
+// Wrap returns err a code, an operation and a sentence. It returns nil for a nil err.
 func Wrap(err error, code Code, op, sentence string) error {
 	if err == nil {
 		return nil
@@ -64,7 +64,7 @@ func Wrap(err error, code Code, op, sentence string) error {
 	return &Fault{Code: code, Op: op, Sentence: sentence, Err: err}
 }
 
-// CodeOf gives the code of the outermost fault in err's chain, or Internal when there is none.
+// CodeOf returns the code of the outermost fault in err's chain, or Internal when there is none.
 func CodeOf(err error) Code {
 	var f *Fault
 	if errors.As(err, &f) {
@@ -73,7 +73,7 @@ func CodeOf(err error) Code {
 	return Internal
 }
 
-// SentenceOf gives the sentence to show for err.
+// SentenceOf returns the message to show to a user for err. For an error that is not a fault it returns a generic message.
 func SentenceOf(err error) string {
 	var f *Fault
 	if errors.As(err, &f) {

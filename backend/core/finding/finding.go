@@ -1,4 +1,5 @@
-// Package finding is how a rule says what is wrong with a definition that a person wrote: where, what, and what would be right.
+// Package finding describes validation errors in definitions that users write: where the problem is, what it is, and which values are
+// allowed.
 package finding
 
 import (
@@ -10,22 +11,23 @@ import (
 
 // Finding is one thing that is wrong with a definition.
 type Finding struct {
-	// Path leads to the place in the definition, in the words of its file: "transitions[2].to"; empty for the whole of it.
+	// Path locates the problem using the file's own keys, as in "transitions[2].to". It is empty for the definition as a whole.
 	Path string
-	// What is wrong, in one sentence for people, with its full stop.
+	// What describes the problem in one complete sentence for users.
 	What string
-	// Allowed lists what may stand there, when that is a short list.
+	// Allowed lists the valid values, if there are only a few.
 	Allowed []string
-	// Notice says that the definition works all the same: this part of it is passed over.
+	// Notice marks a warning: the definition still works, and this part of it is ignored.
 	Notice bool
 }
 
-// Faults gives the findings that keep a definition from working.
+// Faults returns the findings that are errors and not just warnings.
 func Faults(findings []Finding) []Finding {
 	return slices.DeleteFunc(slices.Clone(findings), func(f Finding) bool { return f.Notice })
 }
 
-// Error gives one fault for all findings that are no notices, or nil when there is none. subject names the definition at the start of the sentence.
+// Error combines all findings except warnings into one fault, or returns nil if there are none. subject names the definition at the
+// start of the message.
 func Error(findings []Finding, op, subject string) error {
 	findings = Faults(findings)
 	if len(findings) == 0 {

@@ -2,19 +2,19 @@ package finding
 
 import "strings"
 
-// Nearest gives the word of a list that a typed one was probably meant to be; "": none is near.
+// Nearest returns the word that typed is most likely a misspelling of, or "" if none is close.
 func Nearest(typed string, words []string) string {
 	best, least := "", len(typed)/3+1
 	for _, word := range words {
-		if distance := editsBetween(strings.ToLower(typed), strings.ToLower(word)); distance <= least && (best == "" || distance < least) {
+		if distance := editDistance(strings.ToLower(typed), strings.ToLower(word)); distance <= least && (best == "" || distance < least) {
 			best, least = word, distance
 		}
 	}
 	return best
 }
 
-// editsBetween counts the letters that have to be put in, left out or exchanged to make one word another.
-func editsBetween(a, b string) int {
+// editDistance returns the Levenshtein distance between two words.
+func editDistance(a, b string) int {
 	from, to := []rune(a), []rune(b)
 	row := make([]int, len(to)+1)
 	for j := range row {

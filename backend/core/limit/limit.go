@@ -1,4 +1,4 @@
-// Package limit is the one home of the bounds on sizes, counts and times, unit last in each name.
+// Package limit defines the system-wide limits on sizes, counts and durations in one place.
 package limit
 
 import "time"
@@ -22,9 +22,10 @@ const (
 	// BlobBytesMax bounds one blob; BlobChunkBytes is how much of it one message carries.
 	BlobBytesMax   = 1 << 30
 	BlobChunkBytes = 256 << 10
-	// UploadsMax bounds the files that may be on their way into one device at a time.
+	// UploadsMax bounds the uploads in progress on one device.
 	UploadsMax = 64
-	// AttachmentsMax bounds the files attached to one record, FileNameBytesMax and MediaTypeBytesMax what is said of each.
+	// AttachmentsMax bounds the files attached to one record. FileNameBytesMax and MediaTypeBytesMax bound each file's name and media
+	// type.
 	AttachmentsMax    = 500
 	FileNameBytesMax  = 255
 	MediaTypeBytesMax = 127
@@ -36,32 +37,33 @@ const (
 	NestingMax = 16
 	// ClockStepMax bounds how far a remote stamp moves a local clock beyond its wall clock.
 	ClockStepMax = 5 * time.Minute
-	// ClockTolerance is how far ahead of the leader's clock an author's stamp may be before it is cut back.
+	// ClockTolerance is how far an author's stamp may be ahead of the leader's clock before it is clamped.
 	ClockTolerance = 5 * time.Minute
-	// ClockSkewMax is how far two clocks may be apart for their devices to connect: beyond it one of them must be set right first.
+	// ClockSkewMax is the largest difference between two devices' clocks at which they still connect.
 	ClockSkewMax = 30 * 24 * time.Hour
-	// EnrolmentBytesMax bounds one message of an enrolment, AddressesMax and AddressBytesMax the addresses that one device is known by.
+	// EnrolmentBytesMax bounds one enrolment message. AddressesMax and AddressBytesMax bound the number and length of a device's
+	// addresses.
 	EnrolmentBytesMax = 64 << 10
 	AddressesMax      = 8
 	AddressBytesMax   = 128
-	// DraftBytesMax bounds one text or form that is typed and not saved, DraftsMax and DraftsBytesMax all that a device keeps of them, DraftKeyBytesMax the
-	// name of one.
+	// DraftBytesMax bounds one unsaved text or form, and DraftKeyBytesMax its key. DraftsMax and DraftsBytesMax bound the number and
+	// total size of a device's drafts.
 	DraftBytesMax    = 2 << 20
 	DraftsBytesMax   = 64 << 20
 	DraftsMax        = 5000
 	DraftKeyBytesMax = 512
 	// InvitesMax bounds the invites that an issuer remembers.
 	InvitesMax = 10_000
-	// ConnectionsMax bounds the connections that one process serves, HandshakesMax those of them that have not yet shown who they are.
+	// ConnectionsMax bounds the connections that one process serves, and HandshakesMax those that have not authenticated yet.
 	ConnectionsMax = 1024
 	HandshakesMax  = 64
-	// HandshakeTime bounds how long a connection may take to show who it is.
+	// HandshakeTime bounds how long a connection may take to authenticate.
 	HandshakeTime = 10 * time.Second
-	// StallTime bounds how long a peer may take to send or take the next piece of a frame.
+	// StallTime bounds how long a peer may take to send or receive the next part of a frame.
 	StallTime = time.Minute
 )
 
-// The relations that the bounds must keep, checked by the compiler.
+// Compile-time checks of the relations between the limits.
 const (
 	_ = uint(FrameBytesMax - 2*BatchBytes)
 	_ = uint(FrameBytesMax - EditBytesMax)

@@ -1,13 +1,13 @@
 package record
 
-// With gives the committed state with one write of an outcome in it. s is nil where the write brings the record into being.
+// With returns a copy of the committed state with one write applied. s is nil if the write creates the record.
 func (s *State) With(w Write) *State {
 	next := s.copy(w.Record)
-	next.apply(&w)
+	next.applyWrite(&w)
 	return next
 }
 
-// WithAll is With for all writes of an outcome that concern this record; the others are passed over.
+// WithAll is like With for all the writes to record id. It ignores writes to other records.
 func (s *State) WithAll(id ID, writes []Write) *State {
 	var next *State
 	for i := range writes {
@@ -17,7 +17,7 @@ func (s *State) WithAll(id ID, writes []Write) *State {
 		if next == nil {
 			next = s.copy(id)
 		}
-		next.apply(&writes[i])
+		next.applyWrite(&writes[i])
 	}
 	if next == nil {
 		return s
@@ -25,14 +25,14 @@ func (s *State) WithAll(id ID, writes []Write) *State {
 	return next
 }
 
-func (s *State) apply(w *Write) {
+func (s *State) applyWrite(w *Write) {
 	if w.Kind != "" {
 		s.Kind, s.Space = w.Kind, w.Space
 		if w.Created != nil {
 			s.Created = *w.Created
 		}
 	}
-	if w.Changed != nil && (s.Changed.Edit.IsZero() || later(w.Changed, &s.Changed) > 0) {
+	if w.Changed != nil && (s.Changed.Edit.IsZero() || compareOrigins(w.Changed, &s.Changed) > 0) {
 		s.Changed = *w.Changed
 	}
 	if w.State != nil {
@@ -50,7 +50,7 @@ func (s *State) apply(w *Write) {
 	}
 }
 
-// Records gives the ids of the records that the outcome writes, each once, in order of their first write.
+// Records returns the ids of the records that the outcome writes, each once, in order of their first write.
 func (o *Outcome) Records() []ID {
 	var ids []ID
 	known := map[ID]bool{}
@@ -63,7 +63,8 @@ func (o *Outcome) Records() []ID {
 	return ids
 }
 
-// Apply gives the new committed states of the records that the outcome writes. before gives the committed ones, nil where there is none.
+// Apply returns the new committed states of the records that the outcome writes. before returns a record's current committed state, or
+// nil if it has none.
 func (o *Outcome) Apply(before func(ID) (*State, error)) (map[ID]*State, error) {
 	states := make(map[ID]*State, 2)
 	for i := range o.Writes {
@@ -77,7 +78,7 @@ func (o *Outcome) Apply(before func(ID) (*State, error)) (map[ID]*State, error) 
 			s = committed.copy(w.Record)
 			states[w.Record] = s
 		}
-		s.apply(w)
+		s.applyWrite(w)
 	}
 	if r := o.Redacts; r != nil {
 		if states[r.Record] == nil {
@@ -87,7 +88,7 @@ func (o *Outcome) Apply(before func(ID) (*State, error)) (map[ID]*State, error) 
 			}
 			states[r.Record] = committed.copy(r.Record)
 		}
-		r.within(states[r.Record])
+		r.eraseItemIn(states[r.Record])
 	}
 	return states, nil
 }

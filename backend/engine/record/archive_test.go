@@ -14,7 +14,7 @@ func archive(boat record.ID, seen ...record.EditID) record.Mutation {
 
 func TestArchiveAgainstConcurrentEditKeepsTheRecord(t *testing.T) {
 	for _, swapped := range []bool{false, true} {
-		g, boat, first, a, b := boatAndTwo(t)
+		g, boat, first, a, b := setUpBoatAndTwoLaptops(t)
 		gone := a.write(t, at(9), "archive", archive(boat, g.states[boat].SeenAll()...))
 		edits := []*record.Edit{gone, b.write(t, at(5), "note", note(boat, "n1", "wait"))}
 		if swapped {
@@ -37,7 +37,7 @@ func TestArchiveAgainstConcurrentEditKeepsTheRecord(t *testing.T) {
 }
 
 func TestArchiveTwiceAndRestore(t *testing.T) {
-	g, boat, _, a, b := boatAndTwo(t)
+	g, boat, _, a, b := setUpBoatAndTwoLaptops(t)
 	seen := g.states[boat].SeenAll()
 	g.decide(a.write(t, at(5), "archive", archive(boat, seen...)))
 	if o := g.decide(b.write(t, at(6), "archive", archive(boat, seen...))); o.Result != record.Applied || !g.states[boat].Archived {
@@ -59,7 +59,7 @@ func TestArchiveTwiceAndRestore(t *testing.T) {
 }
 
 func TestArchiveThatSawWhatComesLater(t *testing.T) {
-	g, boat, first, a, b := boatAndTwo(t)
+	g, boat, first, a, b := setUpBoatAndTwoLaptops(t)
 	comment := b.write(t, at(5), "note", note(boat, "n1", "done"))
 	g.decide(a.write(t, at(6), "archive", archive(boat, first.ID, comment.ID)))
 	if o := g.decide(comment); o.Result != record.Applied || !g.states[boat].Archived {
@@ -67,11 +67,11 @@ func TestArchiveThatSawWhatComesLater(t *testing.T) {
 	}
 }
 
-// TestArchivingNeverHidesUnseenWork: in whatever order the edits come, a record that holds an edit that nobody who archived it saw, and
-// whose author did not see the archiving, is live.
+// TestArchivingNeverHidesUnseenWork checks that, in any order of arrival, a record stays active if it has an edit that is concurrent
+// with every archiving.
 func TestArchivingNeverHidesUnseenWork(t *testing.T) {
 	rapid.Check(t, func(r *rapid.T) {
-		s := draw(r, t, func(r *rapid.T, boat record.ID, n int, seen []record.EditID) record.Mutation {
+		s := drawHistory(r, t, func(r *rapid.T, boat record.ID, n int, seen []record.EditID) record.Mutation {
 			if rapid.Bool().Draw(r, "archive") {
 				return archive(boat, seen...)
 			}
@@ -79,15 +79,15 @@ func TestArchivingNeverHidesUnseenWork(t *testing.T) {
 		})
 		state := s.fold(s.shuffled(r))
 		for _, e := range s.edits {
-			if e.Mutations[0].Op == record.OpSet && unseen(&s, e) && state.Archived {
+			if e.Mutations[0].Op == record.OpSet && isConcurrentWithArchivings(&s, e) && state.Archived {
 				r.Fatalf("archived although nobody saw %s:\n%+v", e.ID, state.Fields[record.FieldArchived])
 			}
 		}
 	})
 }
 
-// unseen reports whether there is an archiving, and none that saw e or was seen by it.
-func unseen(s *story, e *record.Edit) bool {
+// isConcurrentWithArchivings reports whether the history has an archiving, and none of them saw e or was seen by it.
+func isConcurrentWithArchivings(s *editHistory, e *record.Edit) bool {
 	archived := false
 	for _, other := range s.edits {
 		m := &other.Mutations[0]
@@ -95,11 +95,11 @@ func unseen(s *story, e *record.Edit) bool {
 			continue
 		}
 		archived = true
-		if reaches(other.ID, e.ID) || reaches(e.ID, other.ID) {
+		if covers(other.ID, e.ID) || covers(e.ID, other.ID) {
 			return false
 		}
 		for _, id := range m.Seen {
-			if reaches(id, e.ID) {
+			if covers(id, e.ID) {
 				return false
 			}
 		}
@@ -112,6 +112,6 @@ func unseen(s *story, e *record.Edit) bool {
 	return archived
 }
 
-func reaches(a, b record.EditID) bool {
+func covers(a, b record.EditID) bool {
 	return a.Incarnation == b.Incarnation && a.Sequence >= b.Sequence
 }

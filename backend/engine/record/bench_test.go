@@ -7,8 +7,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// creation gives the mutations of a plain creation with 15 fields.
-func creation(n int) []record.Mutation {
+// creationMutations returns the mutations of a plain creation with 15 fields.
+func creationMutations(n int) []record.Mutation {
 	boat := id("bench")
 	binary.BigEndian.PutUint64(boat[8:], uint64(n))
 	mutations := append(
@@ -35,7 +35,7 @@ func sealedCreations(b *testing.B) []record.Sealed {
 	sealed := make([]record.Sealed, b.N)
 	for i := range sealed {
 		var err error
-		if sealed[i], err = a.seal(at(i), "create", creation(i)...); err != nil {
+		if sealed[i], err = a.seal(at(i), "create", creationMutations(i)...); err != nil {
 			b.Fatal(err)
 		}
 	}
@@ -56,7 +56,7 @@ func openedCreations(b *testing.B) []*record.Edit {
 
 func BenchmarkSeal(b *testing.B) {
 	a := newLaptop("bench")
-	mutations := creation(1)
+	mutations := creationMutations(1)
 	h := record.Header{Format: 1, ID: a.next(), Time: at(1), Author: a.person, Space: lyon, Action: "create"}
 	p := record.Payload{Salt: []byte("0123456789abcdef"), Mutations: mutations}
 	b.ReportAllocs()
@@ -68,7 +68,7 @@ func BenchmarkSeal(b *testing.B) {
 }
 
 func BenchmarkOpen(b *testing.B) {
-	sealed, err := newLaptop("bench").seal(at(1), "create", creation(1)...)
+	sealed, err := newLaptop("bench").seal(at(1), "create", creationMutations(1)...)
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -80,7 +80,7 @@ func BenchmarkOpen(b *testing.B) {
 	}
 }
 
-// BenchmarkEvaluateCreate decides creations one after the other, as a leader does in its overlay, and applies their sequences.
+// BenchmarkEvaluateCreate evaluates creations in sequence, as a leader does in its overlay, and applies the number counters.
 func BenchmarkEvaluateCreate(b *testing.B) {
 	edits := openedCreations(b)
 	r := overlay{}
@@ -115,9 +115,9 @@ func BenchmarkFold(b *testing.B) {
 	}
 }
 
-func decided(b *testing.B) (*record.Edit, *record.Outcome, *record.State) {
+func evaluatedCreation(b *testing.B) (*record.Edit, *record.Outcome, *record.State) {
 	b.Helper()
-	e := newLaptop("bench").write(b, at(1), "create", creation(1)...)
+	e := newLaptop("bench").write(b, at(1), "create", creationMutations(1)...)
 	o, touched, err := record.Evaluate(overlay{}, rules{}, kinds(), e, at(10))
 	if err != nil {
 		b.Fatal(err)
@@ -126,7 +126,7 @@ func decided(b *testing.B) (*record.Edit, *record.Outcome, *record.State) {
 }
 
 func BenchmarkEncodeState(b *testing.B) {
-	_, _, s := decided(b)
+	_, _, s := evaluatedCreation(b)
 	b.ReportAllocs()
 	for b.Loop() {
 		b.SetBytes(int64(len(record.EncodeState(s))))
@@ -134,7 +134,7 @@ func BenchmarkEncodeState(b *testing.B) {
 }
 
 func BenchmarkDecodeState(b *testing.B) {
-	_, _, s := decided(b)
+	_, _, s := evaluatedCreation(b)
 	raw := record.EncodeState(s)
 	b.ReportAllocs()
 	for b.Loop() {
@@ -145,7 +145,7 @@ func BenchmarkDecodeState(b *testing.B) {
 }
 
 func BenchmarkEncodeOutcome(b *testing.B) {
-	_, o, _ := decided(b)
+	_, o, _ := evaluatedCreation(b)
 	b.ReportAllocs()
 	for b.Loop() {
 		raw, err := record.Encode(o)
@@ -157,7 +157,7 @@ func BenchmarkEncodeOutcome(b *testing.B) {
 }
 
 func BenchmarkDecodeOutcome(b *testing.B) {
-	_, o, _ := decided(b)
+	_, o, _ := evaluatedCreation(b)
 	raw, err := record.Encode(o)
 	if err != nil {
 		b.Fatal(err)
@@ -172,7 +172,7 @@ func BenchmarkDecodeOutcome(b *testing.B) {
 }
 
 func BenchmarkDecodeOutcomePlace(b *testing.B) {
-	_, o, _ := decided(b)
+	_, o, _ := evaluatedCreation(b)
 	raw, err := record.Encode(o)
 	if err != nil {
 		b.Fatal(err)
@@ -186,7 +186,7 @@ func BenchmarkDecodeOutcomePlace(b *testing.B) {
 }
 
 func BenchmarkChanges(b *testing.B) {
-	e, o, _ := decided(b)
+	e, o, _ := evaluatedCreation(b)
 	none := func(record.ID) *record.State { return nil }
 	b.ReportAllocs()
 	for b.Loop() {
@@ -196,9 +196,9 @@ func BenchmarkChanges(b *testing.B) {
 	}
 }
 
-// BenchmarkChangesPlain encodes the same rows as stores before the packed form did.
+// BenchmarkChangesPlain encodes the same rows in CBOR, as older releases did.
 func BenchmarkChangesPlain(b *testing.B) {
-	e, o, _ := decided(b)
+	e, o, _ := evaluatedCreation(b)
 	none := func(record.ID) *record.State { return nil }
 	b.ReportAllocs()
 	for b.Loop() {

@@ -6,20 +6,20 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// Check refuses a catalogue that cannot work: names missing, doubled or reserved, rules and types that do not go together.
+// Check validates the catalogue. It rejects missing, duplicate and reserved names, and invalid combinations of rule and type.
 func (c Catalogue) Check() error {
 	kinds, prefixes := map[string]bool{}, map[string]bool{}
 	for i := range c {
 		k := &c[i]
 		switch {
 		case k.Name == "" || !validName(k.Name):
-			return refused("kind number %d has no name, or one that is too long", i+1)
+			return errInvalidCatalogue("kind number %d has no name, or one that is too long", i+1)
 		case kinds[k.Name]:
-			return refused("the kind %q is there twice", k.Name)
+			return errInvalidCatalogue("the kind %q is there twice", k.Name)
 		case Internal(k.Name):
-			return refused("the kind %q is reserved", k.Name)
+			return errInvalidCatalogue("the kind %q is reserved", k.Name)
 		case k.Prefix != "" && prefixes[k.Prefix]:
-			return refused("the prefix %q is used twice", k.Prefix)
+			return errInvalidCatalogue("the prefix %q is used twice", k.Prefix)
 		}
 		kinds[k.Name], prefixes[k.Prefix] = true, true
 		if err := k.check(); err != nil {
@@ -29,15 +29,15 @@ func (c Catalogue) Check() error {
 	for i := range c {
 		for _, f := range c[i].Fields {
 			if f.Type == TypeRef && f.Target != "" && !kinds[f.Target] {
-				return refused("%s.%s refers to the kind %q, which is not there", c[i].Name, f.Name, f.Target)
+				return errInvalidCatalogue("%s.%s refers to the kind %q, which is not there", c[i].Name, f.Name, f.Target)
 			}
 		}
 	}
 	return nil
 }
 
-// Understands reports whether every kind that an edit makes records of is in the catalogue. An edit of a newer version waits until this one is upgraded;
-// internal kinds are nobody's to make, and known.
+// Understands reports whether the catalogue has every kind of record that an edit creates. An edit from a newer release waits until
+// this one is upgraded. Internal kinds count as known, although no edit may create them.
 func (c Catalogue) Understands(e *Edit) bool {
 	for i := range e.Mutations {
 		m := &e.Mutations[i]
@@ -48,7 +48,7 @@ func (c Catalogue) Understands(e *Edit) bool {
 	return true
 }
 
-func refused(format string, args ...any) error {
+func errInvalidCatalogue(format string, args ...any) error {
 	return fault.Newf(fault.Invalid, "record.Check", "The kinds are defined wrongly: "+format+".", args...)
 }
 
@@ -57,31 +57,31 @@ func (k *Kind) check() error {
 	for _, f := range k.Fields {
 		switch {
 		case f.Name == "" || !validName(f.Name):
-			return refused("%s has a field without a name, or with one that is too long", k.Name)
+			return errInvalidCatalogue("%s has a field without a name, or with one that is too long", k.Name)
 		case names[f.Name]:
-			return refused("%s.%s is there twice", k.Name, f.Name)
+			return errInvalidCatalogue("%s.%s is there twice", k.Name, f.Name)
 		case f.Name == FieldArchived:
-			return refused("%s.%s is a reserved name", k.Name, f.Name)
-		case !legal(f.Rule, f.Type):
-			return refused("%s.%s cannot be a %q of %q", k.Name, f.Name, f.Rule, f.Type)
+			return errInvalidCatalogue("%s.%s is a reserved name", k.Name, f.Name)
+		case !isValidRuleForType(f.Rule, f.Type):
+			return errInvalidCatalogue("%s.%s cannot be a %q of %q", k.Name, f.Name, f.Rule, f.Type)
 		case f.Claimable && f.Rule != RuleRegister:
-			return refused("%s.%s can be claimed only as a register", k.Name, f.Name)
+			return errInvalidCatalogue("%s.%s can be claimed only as a register", k.Name, f.Name)
 		case f.Rule == RuleNumber && (f.Name != FieldNumber || k.Prefix == ""):
-			return refused("%s.%s: numbers need a prefix and the name %q", k.Name, f.Name, FieldNumber)
+			return errInvalidCatalogue("%s.%s: numbers need a prefix and the name %q", k.Name, f.Name, FieldNumber)
 		}
 		names[f.Name] = true
 	}
 	if k.Prefix != "" && !names[FieldNumber] {
-		return refused("%s has a prefix but no field %q", k.Name, FieldNumber)
+		return errInvalidCatalogue("%s has a prefix but no field %q", k.Name, FieldNumber)
 	}
 	if k.Title != "" && !names[k.Title] {
-		return refused("%s is named by the field %q, which is not there", k.Name, k.Title)
+		return errInvalidCatalogue("%s is named by the field %q, which is not there", k.Name, k.Title)
 	}
 	return nil
 }
 
-// legal reports whether fields may merge by the rule and have values of the type.
-func legal(rule Rule, t Type) bool {
+// isValidRuleForType reports whether a field of type t may merge by the rule.
+func isValidRuleForType(rule Rule, t Type) bool {
 	switch t {
 	case TypeText, TypeMarkdown, TypeChoice, TypeRef, TypeInstant, TypeInteger, TypeFlag, TypeMoney, TypeEntry, TypeLink:
 	default:
@@ -93,7 +93,7 @@ func legal(rule Rule, t Type) bool {
 	case RuleText:
 		return t == TypeText || t == TypeMarkdown
 	case RuleSet:
-		return t != TypeMarkdown && t != TypeEntry // a link is made of a word and a record, and is the same wherever both are
+		return t != TypeMarkdown && t != TypeEntry // links are allowed: equal links have equal bytes
 	case RuleList:
 		return t == TypeEntry
 	case RuleCounter:
@@ -108,7 +108,7 @@ func legal(rule Rule, t Type) bool {
 	return false
 }
 
-// Called gives the kind that people mean by a word: its name, or its label for one or several, in any case.
+// KindByWord returns the kind with a given name, label or plural label, ignoring case.
 func (c Catalogue) Called(word string) (*Kind, bool) {
 	for i := range c {
 		if kind := &c[i]; strings.EqualFold(word, kind.Label) || strings.EqualFold(word, kind.Several()) {

@@ -1,11 +1,9 @@
 package record
 
-// changesVersion is the first byte of packed history rows.
-//
-//	1: the first.
+// changesVersion is the first byte of packed history rows. Version 1 is the first.
 const changesVersion = 1
 
-// EncodeChanges gives the packed form of rows of one record's history: what they have in common is written once.
+// EncodeChanges returns the packed form of one record's history rows. Shared parts are written once.
 func EncodeChanges(rows []Change) []byte {
 	p := packer{body: make([]byte, 0, 256)}
 	p.uint(uint64(len(rows)))
@@ -29,11 +27,11 @@ func EncodeChanges(rows []Change) []byte {
 	return p.bytes(changesVersion)
 }
 
-// DecodeChanges reads what EncodeChanges wrote, or the general encoding of the same rows (fault.Corrupt otherwise). Values are parts of raw: the
-// caller changes neither.
+// DecodeChanges decodes the output of EncodeChanges or the older CBOR form, and fails with fault.Corrupt otherwise. The values alias
+// raw, so the caller must modify neither.
 func DecodeChanges(raw []byte) ([]Change, error) {
 	if len(raw) > 0 && raw[0]>>5 == majorArray {
-		return decodePlainChanges(raw)
+		return decodeCBORChanges(raw)
 	}
 	u := newUnpacker(raw, changesVersion)
 	rows := make([]Change, u.count(6))
@@ -52,8 +50,8 @@ func DecodeChanges(raw []byte) ([]Change, error) {
 	return rows, nil
 }
 
-// decodePlainChanges reads rows in CBOR, as stores hold them that were written before rows were packed. No version byte looks like their first.
-func decodePlainChanges(raw []byte) ([]Change, error) {
+// decodeCBORChanges decodes rows that older releases stored as CBOR. Their first byte cannot be mistaken for a version byte.
+func decodeCBORChanges(raw []byte) ([]Change, error) {
 	var rows []Change
 	if decMode.Unmarshal(raw, &rows) != nil {
 		return nil, errDamaged("record.DecodeChanges")

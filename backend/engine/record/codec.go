@@ -9,7 +9,7 @@ import (
 	"holdfast/backend/core/limit"
 )
 
-// The two modes are constants in all but name: immutable, and safe for concurrent use.
+// The CBOR modes are immutable and safe for concurrent use.
 var (
 	encMode = mustMode(cbor.CoreDetEncOptions().EncMode())
 	decMode = mustMode(cbor.DecOptions{
@@ -25,15 +25,16 @@ var (
 
 func mustMode[M any](mode M, err error) M {
 	if err != nil {
-		panic(err) // the options are constants: this can fail only while someone edits them
+		panic(err) // the options are constants, so this is a programming error
 	}
 	return mode
 }
 
-// Encode gives the deterministic CBOR of one of this package's types, or of a message made of them.
+// Encode returns the deterministic CBOR of one of this package's types, or of a message made of them.
 func Encode(v any) ([]byte, error) { return encMode.Marshal(v) }
 
-// Decode reads deterministic CBOR with bounded nesting and counts. Unknown keys are passed over: keep the bytes.
+// Decode decodes deterministic CBOR with limits on nesting and counts. Unknown keys are ignored, so keep the original bytes if they
+// will be forwarded.
 func Decode(raw []byte, into any) error {
 	if err := decMode.Unmarshal(raw, into); err != nil {
 		return errUnreadable(err)
@@ -45,10 +46,10 @@ func errUnreadable(err error) error {
 	return fault.Wrap(err, fault.Invalid, "record.Decode", "Data from another device could not be read. It was set aside; nothing was changed.")
 }
 
-// Hash gives the hash of the edit's header: what the next edit of the incarnation and every outcome name it by.
+// Hash returns the hash of the edit's header, by which outcomes and the next edit of the incarnation refer to it.
 func (s *Sealed) Hash() Hash { return sha256.Sum256(s.Header) }
 
-// encodeValue encodes what this package's constructors hand in, all of which CBOR can hold.
+// encodeValue encodes a value for this package's constructors, whose types always encode successfully.
 func encodeValue(v any) Value {
 	raw, err := encMode.Marshal(v)
 	if err != nil {
@@ -57,6 +58,7 @@ func encodeValue(v any) Value {
 	return raw
 }
 
+// decodeValue decodes v as a T. It returns the zero value if v is empty or has another type.
 func decodeValue[T any](v Value) T {
 	var out, zero T
 	if len(v) == 0 || decMode.Unmarshal(v, &out) != nil {

@@ -13,14 +13,14 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// busy gives a state with every part of the format in use.
-func busy(t testing.TB) *record.State {
+// fullyPopulatedState returns a state that uses every part of the format.
+func fullyPopulatedState(t testing.TB) *record.State {
 	t.Helper()
-	g, a, b, c := newGroup(t), newLaptop("a"), newLaptop("b"), newLaptop("c")
+	g, a, b, c := newFakeLeader(t), newLaptop("a"), newLaptop("b"), newLaptop("c")
 	boat := id("boat")
 	first := a.write(t, at(1), "create", append(create(boat, "Ida"), set(boat, "mark", "1"))...)
 	g.decide(first)
-	marked(t, g, a, "other", "2")
+	createWithMark(t, g, a, "other", "2")
 	ghost := record.EditID{Incarnation: record.Incarnation{Device: record.DeviceID{1}, Number: 7}, Sequence: 9}
 	tag := func(op record.Op, tag string, seen ...record.EditID) record.Mutation {
 		return record.Mutation{Op: op, Record: boat, Field: "tags", Value: record.Text(tag), Seen: seen}
@@ -40,7 +40,7 @@ func busy(t testing.TB) *record.State {
 }
 
 func TestStateComesBackFromItsBytes(t *testing.T) {
-	s := busy(t)
+	s := fullyPopulatedState(t)
 	raw := record.EncodeState(s)
 	back, err := record.DecodeState(raw)
 	if err != nil {
@@ -58,7 +58,7 @@ func TestStateComesBackFromItsBytes(t *testing.T) {
 
 func TestStateComesBackWhateverTheEdits(t *testing.T) {
 	rapid.Check(t, func(r *rapid.T) {
-		s := draw(r, t, drawAny)
+		s := drawHistory(r, t, drawAny)
 		state := s.fold(s.edits)
 		raw := record.EncodeState(state)
 		back, err := record.DecodeState(raw)
@@ -69,7 +69,7 @@ func TestStateComesBackWhateverTheEdits(t *testing.T) {
 }
 
 func TestDamagedStatesAreRefused(t *testing.T) {
-	raw := record.EncodeState(busy(t))
+	raw := record.EncodeState(fullyPopulatedState(t))
 	for n := range raw {
 		if s, err := record.DecodeState(raw[:n]); !fault.Is(err, fault.Corrupt) {
 			t.Fatalf("the first %d of %d bytes: %+v, %v", n, len(raw), s, err)
@@ -131,7 +131,7 @@ func TestOutcomeComesBackFromItsBytes(t *testing.T) {
 }
 
 func TestHistoryComesBackFromItsBytes(t *testing.T) {
-	g, boat, _, a, b := boatAndTwo(t)
+	g, boat, _, a, b := setUpBoatAndTwoLaptops(t)
 	g.decide(a.write(t, at(3), "paint", set(boat, "colour", "red"), note(boat, "n", "x")))
 	g.decide(b.write(t, at(4), "sail", transition(boat, "moored", "flying", record.Pair{Field: "reason", Value: record.Text("why not")})))
 	rows := g.history[boat]
@@ -196,7 +196,7 @@ func TestChainHashIsFixed(t *testing.T) {
 }
 
 func TestKeysOfNewerProgramsStandOnceEach(t *testing.T) {
-	sealed, err := newLaptop("a").seal(at(1), "create", creation(1)...)
+	sealed, err := newLaptop("a").seal(at(1), "create", creationMutations(1)...)
 	if err != nil {
 		t.Fatal(err)
 	}

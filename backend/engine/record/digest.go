@@ -6,14 +6,14 @@ import (
 	"math/bits"
 )
 
-// DigestOf gives the digest of one record from its encoded state. The digest of a space is the sum (Hash.Plus) of its records', so it is
-// kept up by adding and taking away, and does not depend on how the state came about.
+// DigestOf returns the digest of one record's encoded state. A space's digest is the sum (Hash.Plus) of its records' digests, so it can
+// be updated incrementally and does not depend on the order of edits.
 func DigestOf(encoded []byte) Hash { return sha256.Sum256(encoded) }
 
 // Plus adds modulo 2^256.
 func (h Hash) Plus(other Hash) Hash { return h.combine(other, bits.Add64) }
 
-// Minus takes away modulo 2^256.
+// Minus subtracts modulo 2^256.
 func (h Hash) Minus(other Hash) Hash { return h.combine(other, bits.Sub64) }
 
 func (h Hash) combine(other Hash, step func(x, y, carry uint64) (uint64, uint64)) Hash {
@@ -27,7 +27,7 @@ func (h Hash) combine(other Hash, step func(x, y, carry uint64) (uint64, uint64)
 	return out
 }
 
-// ChainHash gives the hash that stands for an outcome and all before it in its space.
+// ChainHash returns the hash that covers an encoded outcome and, through previous, all earlier outcomes of its space.
 func ChainHash(previous Hash, outcome []byte) Hash {
 	sum := sha256.New()
 	sum.Write([]byte("holdfast outcome 1\n"))

@@ -6,54 +6,53 @@ import (
 	"holdfast/backend/core/clock"
 )
 
-// FormatVersion is the newest format of edits that this program writes; it reads all up to it.
-//
-//	1: the first.
+// FormatVersion is the edit format that this release writes. It reads every version up to this one. Version 1 is the first.
 const FormatVersion = 1
 
-// Op says what a mutation does. Ops are open: one that this program does not know is kept and passed on whole.
+// Op is the operation of a mutation. The set is open: an unknown op is stored and forwarded unchanged.
 type Op string
 
-// The mutations of design section 3.
+// The operations.
 const (
-	OpCreate     Op = "create"     // makes the record; Kind is set
+	OpCreate     Op = "create"     // creates the record; Kind is set
 	OpSet        Op = "set"        // register or unique: Value replaces the values named in Seen
 	OpText       Op = "text"       // text: Value was written on top of Base
 	OpAdd        Op = "add"        // set: Value joins the set
-	OpRemove     Op = "remove"     // set: Value leaves the set, as far as the adds named in Seen go
+	OpRemove     Op = "remove"     // set: undoes the adds of Value that are listed in Seen
 	OpAppend     Op = "append"     // list: Item with Value joins the list
 	OpCount      Op = "count"      // counter: Delta is added
 	OpTransition Op = "transition" // state: from From to Value, with the fields in With
 	OpClaim      Op = "claim"      // register: takes Value if the committed value is still Base
-	OpArchive    Op = "archive"    // takes the record out of the lists
-	OpRestore    Op = "restore"    // puts it back
-	OpRedact     Op = "redact"     // removes what Field ever held, or the entry Item of a list, for good; Value says why
-	OpSettle     Op = "settle"     // settles the conflict or parked edit named in Seen; Field is empty for a parked edit
-	// OpRedactSparing is OpRedact that spares what is still in use: of a field what it holds now, of an entry its file, which other records have too. It is
-	// an op of its own so that a leader who does not know it parks it, and does not take more than was meant.
+	OpArchive    Op = "archive"    // hides the record from lists
+	OpRestore    Op = "restore"    // undoes OpArchive
+	OpRedact     Op = "redact"     // permanently erases every value that Field has had, or the list entry Item; Value holds the reason
+	OpSettle     Op = "settle"     // resolves the conflict or parked edit listed in Seen; Field is empty for a parked edit
+	// OpRedactSparing is OpRedact but keeps what is still in use: a field's current value, or an entry's file that other records share.
+	// It is a separate op so that an older leader parks it instead of erasing too much.
 	OpRedactSparing Op = "redact_sparing"
 )
 
-// Redacts reports whether the op removes something for good.
+// Redacts reports whether the op permanently erases data.
 func (op Op) Redacts() bool { return op == OpRedact || op == OpRedactSparing }
 
-// Mutation is one step of an edit on one field of one record.
+// Mutation is one operation of an edit on one field of one record.
 type Mutation struct {
 	Op     Op     `cbor:"1,keyasint"`
 	Record ID     `cbor:"2,keyasint"`
 	Kind   string `cbor:"3,keyasint,omitempty"` // with OpCreate only
 	Field  string `cbor:"4,keyasint,omitempty"`
 	Value  Value  `cbor:"5,keyasint,omitzero"`
-	Base   Value  `cbor:"6,keyasint,omitzero"` // OpText: the text that the author saw; OpClaim: the value that must still stand
-	// Seen names the edits whose values the author saw: in the field; for OpTransition also in the fields of With; for OpArchive and OpRestore
-	// in the whole record (State.SeenAll); and, on an archived record, the edits that archived it (State.SeenIn adds them).
-	// For OpAppend it does not affect merging: it names tentative edits that the leader is to decide first.
+	// OpText: the text that the author saw; OpClaim: the value that the field must still have
+	Base Value `cbor:"6,keyasint,omitzero"`
+	// Seen lists the edits whose values the author saw in the field. For OpTransition it also covers the fields in With, and for
+	// OpArchive and OpRestore the whole record (State.SeenAll). On an archived record it includes the edits that archived it
+	// (State.SeenIn). For OpAppend it does not affect merging; it lists tentative edits that the leader must decide first.
 	Seen  []EditID `cbor:"7,keyasint,omitempty"`
 	From  string   `cbor:"8,keyasint,omitempty"` // OpTransition: the state that the author saw
-	With  []Pair   `cbor:"9,keyasint,omitempty"` // OpTransition: the fields that belong to the step, set together with it
+	With  []Pair   `cbor:"9,keyasint,omitempty"` // OpTransition: the fields that are set together with the transition
 	Item  ID       `cbor:"10,keyasint,omitzero"`
 	Delta int64    `cbor:"11,keyasint,omitempty"`
-	// By and On name the person and the instant of an imported step, where they are not the edit's own.
+	// By and On are the original author and time of an imported mutation, if they differ from the edit's.
 	By ID          `cbor:"12,keyasint,omitzero"`
 	On clock.Stamp `cbor:"13,keyasint,omitempty"`
 }
@@ -64,7 +63,7 @@ type Pair struct {
 	Value Value  `cbor:"2,keyasint,omitzero"`
 }
 
-// Draft is an edit that a person means to make, before the store gives it an id, a time and a place in the chain.
+// Draft is an edit before the store assigns it an id, a time and a position in the chain.
 type Draft struct {
 	Space     Space
 	Author    ID // a record of kind person, or zero for the system
@@ -89,7 +88,7 @@ type Header struct {
 
 // Payload is the part of an edit that redaction may drop.
 type Payload struct {
-	Salt      []byte     `cbor:"1,keyasint"` // 16 random bytes, so that a dropped payload cannot be guessed from its hash
+	Salt      []byte     `cbor:"1,keyasint"` // 16 random bytes, so that an erased payload cannot be guessed from its hash
 	Mutations []Mutation `cbor:"2,keyasint"`
 	Blobs     []Hash     `cbor:"3,keyasint,omitempty"`
 }
@@ -99,11 +98,11 @@ type Edit struct {
 	Header
 	Payload
 	Sealed Sealed
-	// Unreadable says why the payload, which is the one that was signed, could not be read; Mutations is empty then.
+	// Unreadable explains why a correctly signed payload could not be decoded. Mutations is then empty.
 	Unreadable string
 }
 
-// When gives the instant at which m happened: the imported step's own, or the edit's.
+// When returns the time of m: its own if it was imported, otherwise the edit's.
 func (e *Edit) When(m *Mutation) time.Time {
 	if m.On != 0 {
 		return m.On.Time()
@@ -111,7 +110,7 @@ func (e *Edit) When(m *Mutation) time.Time {
 	return e.Time.Time()
 }
 
-// By gives the person who did m: the imported step's own, or the edit's author.
+// By returns the author of m: its own if it was imported, otherwise the edit's.
 func (e *Edit) By(m *Mutation) ID {
 	if m.By != (ID{}) {
 		return m.By
@@ -119,11 +118,11 @@ func (e *Edit) By(m *Mutation) ID {
 	return e.Author
 }
 
-// Sealed is an edit as it is stored, hashed, relayed: exact bytes, never encoded again.
+// Sealed is an edit in the form that is stored, hashed and forwarded. Its bytes are never re-encoded.
 type Sealed struct {
 	Header  []byte `cbor:"1,keyasint"`
 	Payload []byte `cbor:"2,keyasint,omitempty"` // empty when redacted
-	// Signature is the device's Ed25519 signature over the hash of Header. It stands on the last edit of a batch and, through the chain,
-	// covers the batch's edits before it; on the others it is empty.
+	// Signature is the device's Ed25519 signature over the hash of Header. Only the last edit of a batch has one; it covers the earlier
+	// edits through the hash chain.
 	Signature []byte `cbor:"3,keyasint,omitempty"`
 }

@@ -48,7 +48,7 @@ func appendPayload(out []byte, p *Payload) []byte {
 func appendMutation(out []byte, m *Mutation) []byte {
 	start := len(out)
 	keys := byte(2)
-	out = append(out, 0) // the head, filled in at the end: a map of fewer than 24 pairs
+	out = append(out, 0) // placeholder for the map header; one byte suffices for fewer than 24 pairs
 	out = appendText(out, 1, string(m.Op))
 	out = appendBytes(out, 2, m.Record[:])
 	text := func(key byte, text string) {
@@ -112,22 +112,22 @@ func appendPairs(out []byte, pairs []Pair) []byte {
 	return out
 }
 
-// checkValues refuses values that are not one well-formed item each.
-func checkValues(p *Payload) bool {
-	sound := func(v Value) bool {
-		w := wire{rest: v}
+// hasWellFormedValues reports whether every value in the payload is empty or exactly one well-formed CBOR item.
+func hasWellFormedValues(p *Payload) bool {
+	wellFormed := func(v Value) bool {
+		w := cborReader{rest: v}
 		if len(v) > 0 {
 			w.skip(valueDepth)
 		}
-		return !w.bad && len(w.rest) == 0
+		return !w.failed && len(w.rest) == 0
 	}
 	for i := range p.Mutations {
 		m := &p.Mutations[i]
-		if !sound(m.Value) || !sound(m.Base) {
+		if !wellFormed(m.Value) || !wellFormed(m.Base) {
 			return false
 		}
 		for _, pair := range m.With {
-			if !sound(pair.Value) {
+			if !wellFormed(pair.Value) {
 				return false
 			}
 		}
@@ -135,23 +135,23 @@ func checkValues(p *Payload) bool {
 	return true
 }
 
-// valueDepth is how deep a value stands in a payload: payload, mutations, mutation, pairs, pair.
+// valueDepth is a value's nesting depth in a payload: below payload, mutations, mutation, pairs and pair.
 const valueDepth = 6
 
 func decodeHeader(raw []byte, h *Header) error {
-	w := wire{rest: raw}
-	w.keyed(1, func(key uint64) bool {
+	w := cborReader{rest: raw}
+	w.readIntKeyMap(1, func(key uint64) bool {
 		switch key {
 		case 1:
 			h.Format = w.uint()
 		case 2:
 			h.ID = w.editID(2)
 		case 3:
-			w.exactly(h.Previous[:])
+			w.readFixed(h.Previous[:])
 		case 4:
 			h.Time = clock.Stamp(w.uint())
 		case 5:
-			w.exactly(h.Author[:])
+			w.readFixed(h.Author[:])
 		case 6:
 			h.Space = Space(w.text())
 		case 7:
@@ -159,33 +159,34 @@ func decodeHeader(raw []byte, h *Header) error {
 		case 8:
 			h.MaySkip = w.flag()
 		case 9:
-			w.exactly(h.Payload[:])
+			w.readFixed(h.Payload[:])
 		default:
 			return false
 		}
 		return true
 	})
-	return w.done()
+	return w.finish()
 }
 
-func (w *wire) done() error {
-	if w.bad || len(w.rest) != 0 {
+// finish returns an error if reading failed or bytes are left over.
+func (w *cborReader) finish() error {
+	if w.failed || len(w.rest) != 0 {
 		return fault.New(fault.Invalid, "record.Decode", "Data from another device could not be read. It was set aside; nothing was changed.")
 	}
 	return nil
 }
 
-// decodePayload reads a payload whose values are parts of raw.
+// decodePayload decodes a payload. Its values alias raw.
 func decodePayload(raw []byte, p *Payload) error {
-	w := wire{rest: raw}
-	w.keyed(1, func(key uint64) bool {
+	w := cborReader{rest: raw}
+	w.readIntKeyMap(1, func(key uint64) bool {
 		switch key {
 		case 1:
 			p.Salt = w.span(majorBytes)
 		case 2:
 			n := w.count(majorArray)
 			if n > limit.MutationsMax {
-				w.bad = true
+				w.failed = true
 				return true
 			}
 			p.Mutations = make([]Mutation, n)
@@ -195,23 +196,23 @@ func decodePayload(raw []byte, p *Payload) error {
 		case 3:
 			p.Blobs = make([]Hash, w.count(majorArray))
 			for i := range p.Blobs {
-				w.exactly(p.Blobs[i][:])
+				w.readFixed(p.Blobs[i][:])
 			}
 		default:
 			return false
 		}
 		return true
 	})
-	return w.done()
+	return w.finish()
 }
 
-func (w *wire) mutation(m *Mutation) {
-	w.keyed(3, func(key uint64) bool {
+func (w *cborReader) mutation(m *Mutation) {
+	w.readIntKeyMap(3, func(key uint64) bool {
 		switch key {
 		case 1:
 			m.Op = w.op()
 		case 2:
-			w.exactly(m.Record[:])
+			w.readFixed(m.Record[:])
 		case 3:
 			m.Kind = w.text()
 		case 4:
@@ -227,11 +228,11 @@ func (w *wire) mutation(m *Mutation) {
 		case 9:
 			m.With = w.pairs()
 		case 10:
-			w.exactly(m.Item[:])
+			w.readFixed(m.Item[:])
 		case 11:
 			m.Delta = w.int()
 		case 12:
-			w.exactly(m.By[:])
+			w.readFixed(m.By[:])
 		case 13:
 			m.On = clock.Stamp(w.uint())
 		default:
@@ -241,23 +242,23 @@ func (w *wire) mutation(m *Mutation) {
 	})
 }
 
-// op reads an op without a copy where it is a known one.
-func (w *wire) op() Op {
+// op reads an op, without allocating for the common ones.
+func (w *cborReader) op() Op {
 	raw := w.span(majorText)
 	for _, op := range [...]Op{OpSet, OpCreate, OpText, OpAdd, OpRemove, OpAppend, OpCount, OpTransition, OpClaim} {
 		if string(raw) == string(op) {
 			return op
 		}
 	}
-	return Op(raw) // checkPayload looks at whether it is text
+	return Op(raw) // checkPayload validates the encoding later
 }
 
-func (w *wire) editID(depth int) EditID {
+func (w *cborReader) editID(depth int) EditID {
 	var id EditID
-	w.keyed(depth, func(key uint64) bool {
+	w.readIntKeyMap(depth, func(key uint64) bool {
 		switch key {
 		case 1:
-			w.exactly(id.Device[:])
+			w.readFixed(id.Device[:])
 		case 2:
 			id.Number = w.uint()
 		case 3:
@@ -270,7 +271,7 @@ func (w *wire) editID(depth int) EditID {
 	return id
 }
 
-func (w *wire) editIDs() []EditID {
+func (w *cborReader) editIDs() []EditID {
 	ids := make([]EditID, w.count(majorArray))
 	for i := range ids {
 		ids[i] = w.editID(4)
@@ -278,10 +279,10 @@ func (w *wire) editIDs() []EditID {
 	return ids
 }
 
-func (w *wire) pairs() []Pair {
+func (w *cborReader) pairs() []Pair {
 	pairs := make([]Pair, w.count(majorArray))
 	for i := range pairs {
-		w.keyed(5, func(key uint64) bool {
+		w.readIntKeyMap(5, func(key uint64) bool {
 			switch key {
 			case 1:
 				pairs[i].Field = w.text()

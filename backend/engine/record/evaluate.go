@@ -8,20 +8,20 @@ import (
 	"holdfast/backend/core/limit"
 )
 
-// Reader gives committed records.
+// Reader returns committed records.
 type Reader interface {
-	// Committed gives a record, or nil when there is none. The caller changes nothing in it.
+	// Committed returns a record, or nil when there is none. The caller changes nothing in it.
 	Committed(ID) (*State, error)
 }
 
-// Rules are what an evaluation asks of the service desk. They must be deterministic, and change nothing that is handed in. A nil
-// reason means yes.
+// Rules are the business rules that an evaluation consults. They must be deterministic and must not modify their arguments. A nil
+// Reason means allowed.
 type Rules interface {
-	// Permit says whether the author, on that device, may make this edit at all.
+	// Permit checks whether the author may make this edit on that device.
 	Permit(r Reader, e *Edit) *Reason
-	// Transition says whether the workflow allows the step m from the state s, with all that the step requires.
+	// Transition checks whether the workflow allows m from the state s and whether its required fields are set.
 	Transition(r Reader, s *State, e *Edit, m *Mutation) *Reason
-	// Consequences derives what follows from the edit. touched are the records as they are after it.
+	// Consequences returns the mutations that follow from the edit. touched holds the modified records with the edit applied.
 	Consequences(r Reader, e *Edit, touched map[ID]*State) []Mutation
 }
 
@@ -37,25 +37,25 @@ const (
 	ReasonWrongSpace  = "wrong_space"
 )
 
-// Evaluate is the leader's decision on an edit that is Ready: the outcome, with Commit left for the caller, and the committed states of the
-// records that it touches as they are then. received is the leader's time when the edit came. The error is the reader's; whatever else goes wrong
-// is an outcome. A panic gives the outcome poison, the same bytes each time.
+// Evaluate is the leader's decision on an edit that is Ready. It returns the outcome, whose Commit the caller must set, and the new
+// committed states of the modified records. received is the leader's time when the edit arrived. Only errors from the Reader are
+// returned; every other failure becomes an outcome. A panic yields a Poison outcome with deterministic bytes.
 func Evaluate(r Reader, rules Rules, kinds Catalogue, e *Edit, received clock.Stamp) (outcome *Outcome, touched map[ID]*State, err error) {
 	v := newEvaluation(r, rules, kinds, e, received)
 	defer func() {
-		if trouble := recover(); trouble != nil {
-			outcome, touched, err = v.poison(), nil, nil
-			outcome.Trouble = fmt.Sprint(trouble)
+		if panicValue := recover(); panicValue != nil {
+			outcome, touched, err = v.poisonOutcome(), nil, nil
+			outcome.Trouble = fmt.Sprint(panicValue)
 		}
 	}()
 	if e.Unreadable != "" {
-		return v.poison(), nil, nil
+		return v.poisonOutcome(), nil, nil
 	}
 	if reason := rules.Permit(r, e); reason != nil {
 		if reason.Speaks {
 			return v.park(reason)
 		}
-		return v.outcome(Parked, reason), nil, nil
+		return v.buildOutcome(Parked, reason), nil, nil
 	}
 	reason, err := v.run()
 	if err != nil {
@@ -64,32 +64,32 @@ func Evaluate(r Reader, rules Rules, kinds Catalogue, e *Edit, received clock.St
 	if reason != nil {
 		return v.park(reason)
 	}
-	return v.outcome(v.result(), nil), v.states, nil
+	return v.buildOutcome(v.appliedResult(), nil), v.states, nil
 }
 
-// PassOver is the decision on an edit that has come to nothing, and that nobody has to look at: it counts as applied, and writes nothing.
+// NoOpOutcome returns the outcome for an obsolete edit that needs no review: it counts as applied but writes nothing.
 func PassOver(e *Edit, received clock.Stamp) *Outcome {
 	v := newEvaluation(nil, nil, nil, e, received)
-	return v.outcome(Applied, nil)
+	return v.buildOutcome(Applied, nil)
 }
 
-// passedOver reports whether an outcome says that nothing came of an edit of the system.
-func (o *Outcome) passedOver(e *Edit) bool {
+// isSystemNoOp reports whether e is a system edit and its outcome has no effect.
+func (o *Outcome) isSystemNoOp(e *Edit) bool {
 	return o.Result == Applied && len(o.Writes) == 0 && len(o.Settles) == 0 && o.Redacts == nil && e.Author == (ID{})
 }
 
-// evaluation is one edit being decided.
+// evaluation holds the state for deciding one edit.
 type evaluation struct {
-	arrival
-	reader   Reader
-	rules    Rules
-	kinds    Catalogue
-	received clock.Stamp
-	states   map[ID]*State   // copies of the records touched so far
-	before   map[ID]*State   // the same as committed
-	order    []ID            // their order of first touch
-	fields   map[ID][]string // the fields touched, in order
-	settles  []EditID
+	editMerger
+	reader         Reader
+	rules          Rules
+	kinds          Catalogue
+	received       clock.Stamp
+	states         map[ID]*State   // working copies of the records loaded so far
+	before         map[ID]*State   // the committed states of the same records
+	order          []ID            // their ids in order of first use
+	modifiedFields map[ID][]string // the modified fields of each record, in order
+	resolvedParked []EditID
 
 	redaction *Redaction
 }
@@ -97,39 +97,39 @@ type evaluation struct {
 func newEvaluation(r Reader, rules Rules, kinds Catalogue, e *Edit, received clock.Stamp) *evaluation {
 	at := min(e.Time, received.Add(limit.ClockTolerance))
 	return &evaluation{
-		arrival: arrival{edit: e, at: at}, reader: r, rules: rules, kinds: kinds, received: received,
-		states: make(map[ID]*State, 2), before: make(map[ID]*State, 2), fields: make(map[ID][]string, 2),
+		editMerger: editMerger{edit: e, at: at}, reader: r, rules: rules, kinds: kinds, received: received,
+		states: make(map[ID]*State, 2), before: make(map[ID]*State, 2), modifiedFields: make(map[ID][]string, 2),
 	}
 }
 
-// run applies the edit and what follows from it, and gives the reason when a guard refuses.
+// run applies the edit, its consequences, record numbers and uniqueness. It returns a Reason if a guard rejects the edit.
 func (v *evaluation) run() (*Reason, error) {
 	if v.edit.Action == ActionRedact && !slices.ContainsFunc(v.edit.Mutations, func(m Mutation) bool { return m.Op.Redacts() }) {
 		return &Reason{Code: ReasonMisfit, Sentence: "The change says that it removes something for good, and removes nothing."}, nil
 	}
 	for i := range v.edit.Mutations {
-		if reason, err := v.mutate(&v.edit.Mutations[i]); reason != nil || err != nil {
+		if reason, err := v.applyMutation(&v.edit.Mutations[i]); reason != nil || err != nil {
 			return reason, err
 		}
 	}
-	v.touchArchived("")
+	v.reactivateArchived("")
 	derived := v.rules.Consequences(v.reader, v.edit, v.states)
 	if len(derived) > limit.MutationsMax {
 		panic("an edit has too many consequences")
 	}
 	for i := range derived {
-		if err := v.follow(&derived[i]); err != nil {
+		if err := v.applyConsequence(&derived[i]); err != nil {
 			return nil, err
 		}
 	}
-	if err := v.number(); err != nil {
+	if err := v.assignNumbers(); err != nil {
 		return nil, err
 	}
-	return nil, v.reserve()
+	return nil, v.enforceUniqueness()
 }
 
-// state gives the working copy of a record, or nil when there is none.
-func (v *evaluation) state(id ID) (*State, error) {
+// workingCopy returns the working copy of a record, or nil if it does not exist.
+func (v *evaluation) workingCopy(id ID) (*State, error) {
 	if s, ok := v.states[id]; ok {
 		return s, nil
 	}
@@ -137,53 +137,53 @@ func (v *evaluation) state(id ID) (*State, error) {
 	if err != nil || committed == nil {
 		return nil, err
 	}
-	return v.take(committed, committed.copy(id)), nil
+	return v.addWorkingCopy(committed, committed.copy(id)), nil
 }
 
-func (v *evaluation) take(before, s *State) *State {
+func (v *evaluation) addWorkingCopy(before, s *State) *State {
 	v.before[s.ID] = before
 	v.states[s.ID] = s
 	v.order = append(v.order, s.ID)
 	return s
 }
 
-// mutate applies one mutation of the edit, or gives the reason why not.
-func (v *evaluation) mutate(m *Mutation) (*Reason, error) {
+// applyMutation applies one mutation of the edit, or returns the reason for rejecting it.
+func (v *evaluation) applyMutation(m *Mutation) (*Reason, error) {
 	switch {
-	case !known(m.Op):
+	case !isKnownOp(m.Op):
 		if v.edit.MaySkip {
 			return nil, nil
 		}
 		return &Reason{Code: ReasonNewer, Sentence: "The change was made by a newer Holdfast. Update the sync nodes, then send it again."}, nil
-	case isParkedSettling(m):
-		v.settles = append(v.settles, m.Seen...)
+	case resolvesParkedEdit(m):
+		v.resolvedParked = append(v.resolvedParked, m.Seen...)
 		return nil, nil
 	case m.Op == OpCreate:
-		return v.bear(m)
+		return v.applyCreate(m)
 	}
-	s, err := v.state(m.Record)
+	s, err := v.workingCopy(m.Record)
 	if err != nil {
 		return nil, err
 	}
-	if reason := v.reachable(s); reason != nil {
+	if reason := v.checkAccessible(s); reason != nil {
 		return reason, nil
 	}
 	if m.Op == OpArchive || m.Op == OpRestore {
-		v.archive(s, m)
-		v.note(s.ID, FieldArchived)
+		v.applyArchive(s, m)
+		v.markModified(s.ID, FieldArchived)
 		return nil, nil
 	}
 	if m.Op.Redacts() {
 		return v.redact(s, m), nil
 	}
-	if reason := v.guard(s, m); reason != nil {
+	if reason := v.checkGuard(s, m); reason != nil {
 		return reason, nil
 	}
-	return v.alter(s, m), nil
+	return v.applyFieldMutation(s, m), nil
 }
 
-// reachable refuses records that the edit may not touch: none, those of another space, and those that people never see.
-func (v *evaluation) reachable(s *State) *Reason {
+// checkAccessible rejects a record that does not exist, belongs to another space or is internal.
+func (v *evaluation) checkAccessible(s *State) *Reason {
 	switch {
 	case s == nil:
 		return &Reason{Code: ReasonUnknown, Sentence: "The record that this changes does not exist."}
@@ -193,22 +193,22 @@ func (v *evaluation) reachable(s *State) *Reason {
 	return nil
 }
 
-// guard asks what must be agreed: transitions and claims.
-func (v *evaluation) guard(s *State, m *Mutation) *Reason {
+// checkGuard checks the operations that cannot be merged and need the leader's decision: transitions and claims.
+func (v *evaluation) checkGuard(s *State, m *Mutation) *Reason {
 	switch m.Op {
 	case OpTransition:
 		return v.rules.Transition(v.reader, s, v.edit, m)
 	case OpClaim:
 		if !s.Shown(m.Field).Equal(m.Base) {
-			return v.claimed(s, m)
+			return v.claimConflictReason(s, m)
 		}
 	}
 	return nil
 }
 
-// bear creates a record.
-func (v *evaluation) bear(m *Mutation) (*Reason, error) {
-	existing, err := v.state(m.Record)
+// applyCreate applies an OpCreate mutation, unless the record exists or its kind is unknown.
+func (v *evaluation) applyCreate(m *Mutation) (*Reason, error) {
+	existing, err := v.workingCopy(m.Record)
 	if err != nil {
 		return nil, err
 	}
@@ -221,35 +221,36 @@ func (v *evaluation) bear(m *Mutation) (*Reason, error) {
 	s := (*State)(nil).copy(m.Record)
 	s.Fields = make(map[string]Field, len(v.edit.Mutations))
 	v.create(s, m)
-	v.take(nil, s)
+	v.addWorkingCopy(nil, s)
 	return nil, nil
 }
 
-// alter applies a mutation of a field that passed its guard.
-func (v *evaluation) alter(s *State, m *Mutation) *Reason {
+// applyFieldMutation applies a mutation that has passed its guard. It returns a Reason if the mutation does not suit the field's merge
+// rule.
+func (v *evaluation) applyFieldMutation(s *State, m *Mutation) *Reason {
 	misfit := func() *Reason {
 		return &Reason{Code: ReasonMisfit, Sentence: "The change treats a field as something that it is not. Update the device that made it."}
 	}
 	for _, pair := range m.With {
-		if !fits(OpSet, v.rule(s, pair.Field, OpSet)) {
+		if !opSuitsRule(OpSet, v.mergeRule(s, pair.Field, OpSet)) {
 			return misfit()
 		}
 	}
-	if m.Field == "" || m.Field == FieldArchived || !v.change(s, v.rule(s, m.Field, m.Op), m) {
+	if m.Field == "" || m.Field == FieldArchived || !v.mergeMutation(s, v.mergeRule(s, m.Field, m.Op), m) {
 		return misfit()
 	}
-	v.note(s.ID, m.Field)
+	v.markModified(s.ID, m.Field)
 	if len(m.With) > 0 {
-		v.pairs(s, m, func(field string) Rule { return v.rule(s, field, OpSet) })
+		v.setTransitionFields(s, m, func(field string) Rule { return v.mergeRule(s, field, OpSet) })
 		for _, pair := range m.With {
-			v.note(s.ID, pair.Field)
+			v.markModified(s.ID, pair.Field)
 		}
 	}
 	return nil
 }
 
-// rule gives the rule of a field: the one that it has, or the definition's, or the one that the op stands for.
-func (v *evaluation) rule(s *State, field string, op Op) Rule {
+// mergeRule returns a field's merge rule: the stored one, else the definition's, else the default for the op.
+func (v *evaluation) mergeRule(s *State, field string, op Op) Rule {
 	if f, ok := s.Fields[field]; ok && f.Rule != "" {
 		return f.Rule
 	}
@@ -258,12 +259,12 @@ func (v *evaluation) rule(s *State, field string, op Op) Rule {
 			return definition.Rule
 		}
 	}
-	return ruleOf(op)
+	return defaultRule(op)
 }
 
-// follow applies a consequence. The rules answer for it, so no guard is asked; one that does not fit is a defect of theirs.
-func (v *evaluation) follow(m *Mutation) error {
-	s, err := v.state(m.Record)
+// applyConsequence applies a mutation derived by the rules, without guards. An invalid one is a bug in the rules and panics.
+func (v *evaluation) applyConsequence(m *Mutation) error {
+	s, err := v.workingCopy(m.Record)
 	if err != nil {
 		return err
 	}
@@ -271,26 +272,28 @@ func (v *evaluation) follow(m *Mutation) error {
 	case s == nil || s.Space != v.edit.Space:
 		panic("a consequence names a record that is not there")
 	case m.Op == OpArchive || m.Op == OpRestore:
-		v.archive(s, m)
-		v.note(s.ID, FieldArchived)
-	case v.alter(s, m) != nil:
+		v.applyArchive(s, m)
+		v.markModified(s.ID, FieldArchived)
+	case v.applyFieldMutation(s, m) != nil:
 		panic("a consequence does not fit its field")
 	}
 	return nil
 }
 
-func (v *evaluation) note(id ID, field string) {
-	fields, ok := v.fields[id]
+// markModified records that a field needs a write in the outcome.
+func (v *evaluation) markModified(id ID, field string) {
+	fields, ok := v.modifiedFields[id]
 	if !ok {
-		fields = make([]string, 0, min(len(v.edit.Mutations)+1, spareMax))
+		fields = make([]string, 0, min(len(v.edit.Mutations)+1, heldPoolMax))
 	}
 	if !slices.Contains(fields, field) {
-		v.fields[id] = append(fields, field)
+		v.modifiedFields[id] = append(fields, field)
 	}
 }
 
-// touchArchived lets the edit hold archived records live that its author did not know to be archived. only limits that to one op.
-func (v *evaluation) touchArchived(only Op) {
+// reactivateArchived keeps active the archived records that the author edited without seeing the archiving. If only is not empty, just
+// mutations with that op count.
+func (v *evaluation) reactivateArchived(only Op) {
 	for _, id := range v.order {
 		s := v.states[id]
 		if _, ok := s.Fields[FieldArchived]; !ok {
@@ -300,19 +303,20 @@ func (v *evaluation) touchArchived(only Op) {
 		touched := false
 		for i := range v.edit.Mutations {
 			m := &v.edit.Mutations[i]
-			if m.Record == id && touches(m) {
+			if m.Record == id && modifiesContent(m) {
 				touched = touched || only == "" || m.Op == only
 				seen = append(seen, m.Seen...)
 			}
 		}
 		if touched {
-			v.touch(s, seen)
-			v.note(id, FieldArchived)
+			v.reactivateIfUnaware(s, seen)
+			v.markModified(id, FieldArchived)
 		}
 	}
 }
 
-// touches reports whether the mutation changes what a record says, and not only whether it is in the lists.
-func touches(m *Mutation) bool {
-	return m.Op != OpArchive && m.Op != OpRestore && m.Op != OpCreate && !m.Op.Redacts() && !isParkedSettling(m)
+// modifiesContent reports whether a mutation edits an existing record's fields, as opposed to creating, archiving, restoring or
+// redacting it.
+func modifiesContent(m *Mutation) bool {
+	return m.Op != OpArchive && m.Op != OpRestore && m.Op != OpCreate && !m.Op.Redacts() && !resolvesParkedEdit(m)
 }

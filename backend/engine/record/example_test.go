@@ -11,7 +11,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// edit is what the store does for a laptop: number the edit, date it, seal it.
+// edit does what the store does on a laptop: it assigns the edit an id and a time, and seals it.
 func edit(laptop string, minute int, mutations ...record.Mutation) *record.Edit {
 	morning := time.Date(2026, 3, 1, 8, 0, 0, 0, time.UTC)
 	device := sha256.Sum256([]byte(laptop))

@@ -2,14 +2,14 @@ package record
 
 import "maps"
 
-// Fold gives the record as people see it: the committed state with tentative edits on top. committed is nil when the record is not
-// committed yet; tentative are the edits not decided on, in the order of their times. The result is nil when neither creates the
-// record. What only the group can decide is not guessed: a transition or claim that no longer fits, and all that came with it,
-// stays out except for comments; numbers are not given. Fold never fails and changes nothing that is handed in.
+// Fold returns a record as users see it: the committed state with the tentative edits applied in the given time order. committed is nil
+// for an uncommitted record, and the result is nil if no edit creates it either. Fold does not anticipate the leader's decisions: it
+// assigns no numbers, and if a transition or claim no longer matches, only the comments of that edit are applied. It never fails and
+// does not modify its arguments.
 func Fold(id ID, committed *State, tentative []*Edit) *State {
 	s := committed.copy(id)
 	for _, e := range tentative {
-		a := arrival{edit: e, at: e.Time, tentative: true}
+		a := editMerger{edit: e, at: e.Time, tentative: true}
 		if a.fold(s) {
 			s.Pending++
 		}
@@ -20,7 +20,7 @@ func Fold(id ID, committed *State, tentative []*Edit) *State {
 	return s
 }
 
-// copy gives a state of its own that shares the slices within; for a nil state a blank one.
+// copy returns a shallow copy with its own field map, or an empty state with the given id if s is nil.
 func (s *State) copy(id ID) *State {
 	if s == nil {
 		return &State{ID: id, Fields: map[string]Field{}}
@@ -33,13 +33,13 @@ func (s *State) copy(id ID) *State {
 	return &c
 }
 
-// fold brings the edit into the record and reports whether it concerns it.
-func (a *arrival) fold(s *State) bool {
+// fold applies the tentative edit to the record and reports whether the edit refers to it.
+func (a *editMerger) fold(s *State) bool {
 	mine := 0
 	guarded := false
 	for i := range a.edit.Mutations {
 		m := &a.edit.Mutations[i]
-		if m.Record == s.ID && !isParkedSettling(m) {
+		if m.Record == s.ID && !resolvesParkedEdit(m) {
 			mine++
 			guarded = guarded || m.Op == OpTransition || m.Op == OpClaim
 		}
@@ -51,15 +51,15 @@ func (a *arrival) fold(s *State) bool {
 	if guarded {
 		before.Fields = maps.Clone(s.Fields)
 	}
-	if !a.foldAll(s, mine) {
+	if !a.foldMutations(s, mine) {
 		*s = before
 		a.foldComments(s)
 	}
 	return true
 }
 
-// foldAll applies the edit's mutations of the record and reports false at the first that does not fit the record any more.
-func (a *arrival) foldAll(s *State, count int) bool {
+// foldMutations applies the edit's mutations of this record. It returns false at the first one whose precondition fails.
+func (a *editMerger) foldMutations(s *State, count int) bool {
 	if len(s.Fields) == 0 {
 		s.Fields = make(map[string]Field, count)
 	}
@@ -67,54 +67,55 @@ func (a *arrival) foldAll(s *State, count int) bool {
 	touched := false
 	for i := range a.edit.Mutations {
 		m := &a.edit.Mutations[i]
-		if m.Record != s.ID || isParkedSettling(m) {
+		if m.Record != s.ID || resolvesParkedEdit(m) {
 			continue
 		}
-		if !a.foldOne(s, m) {
+		if !a.foldMutation(s, m) {
 			return false
 		}
-		if touches(m) {
+		if modifiesContent(m) {
 			touched, seen = true, append(seen, m.Seen...)
 		}
 	}
 	if touched {
-		a.touch(s, seen)
+		a.reactivateIfUnaware(s, seen)
 	}
-	a.stamp(s)
+	a.updateChanged(s)
 	return true
 }
 
-func (a *arrival) foldOne(s *State, m *Mutation) bool {
+func (a *editMerger) foldMutation(s *State, m *Mutation) bool {
 	switch m.Op {
 	case OpCreate:
 		a.create(s, m)
 		return true
 	case OpArchive, OpRestore:
-		a.archive(s, m)
+		a.applyArchive(s, m)
 		s.markPending(FieldArchived)
 		return true
-	case OpRedact, OpRedactSparing: // nothing is gone before it is agreed
+	case OpRedact, OpRedactSparing: // nothing is erased until the edit is committed
 		s.markPending(m.Field)
 		return true
 	case OpTransition, OpClaim:
-		if !a.stillFits(s, m) {
+		if !a.preconditionHolds(s, m) {
 			return false
 		}
 	}
 	rule := s.Fields[m.Field].Rule
 	if rule == "" {
-		rule = ruleOf(m.Op)
+		rule = defaultRule(m.Op)
 	}
-	if a.change(s, rule, m) && len(m.With) > 0 {
-		a.pairs(s, m, func(string) Rule { return RuleRegister })
+	if a.mergeMutation(s, rule, m) && len(m.With) > 0 {
+		a.setTransitionFields(s, m, func(string) Rule { return RuleRegister })
 	}
 	return true
 }
 
-// stillFits reports whether a transition or claim starts from what the record shows. Imported steps are facts, not wishes.
-func (a *arrival) stillFits(s *State, m *Mutation) bool {
+// preconditionHolds reports whether a transition or claim starts from the record's current value. Imported transitions are historical
+// facts, so their starting state is not checked.
+func (a *editMerger) preconditionHolds(s *State, m *Mutation) bool {
 	for _, pair := range m.With {
-		if rule := s.Fields[pair.Field].Rule; rule != "" && !fits(OpSet, rule) {
+		if rule := s.Fields[pair.Field].Rule; rule != "" && !opSuitsRule(OpSet, rule) {
 			return false
 		}
 	}
@@ -124,47 +125,47 @@ func (a *arrival) stillFits(s *State, m *Mutation) bool {
 	return m.On != 0 || s.Shown(m.Field).AsText() == m.From
 }
 
-// foldComments applies what stays of an edit that will probably be parked.
-func (a *arrival) foldComments(s *State) {
+// foldComments applies only the comments of an edit that will probably be parked.
+func (a *editMerger) foldComments(s *State) {
 	for i := range a.edit.Mutations {
 		m := &a.edit.Mutations[i]
-		if m.Record != s.ID || isParkedSettling(m) {
+		if m.Record != s.ID || resolvesParkedEdit(m) {
 			continue
 		}
 		if m.Op == OpAppend {
-			a.change(s, RuleList, m)
+			a.mergeMutation(s, RuleList, m)
 		}
 		s.markPending(m.Field)
 	}
 }
 
-// pairs sets the fields that belong to a transition. A field that does not exist yet merges by what define says.
-func (a *arrival) pairs(s *State, m *Mutation, define func(field string) Rule) {
+// setTransitionFields sets the fields in m.With. define supplies the merge rule of a field that does not exist yet.
+func (a *editMerger) setTransitionFields(s *State, m *Mutation, define func(field string) Rule) {
 	for _, pair := range m.With {
 		f := s.Fields[pair.Field]
 		if f.Rule == "" {
 			f.Rule = define(pair.Field)
 		}
-		if !fits(OpSet, f.Rule) {
+		if !opSuitsRule(OpSet, f.Rule) {
 			continue
 		}
-		a.assign(&f, place{record: s.ID, field: pair.Field}, Held{Origin: a.origin(m), Value: pair.Value}, nil, m.Seen)
-		a.put(s, pair.Field, &f)
+		a.assign(&f, fieldKey{record: s.ID, field: pair.Field}, Held{Origin: a.origin(m), Value: pair.Value}, nil, m.Seen)
+		a.storeField(s, pair.Field, &f)
 	}
 }
 
-// create brings the record into being; a second creation changes nothing.
-func (a *arrival) create(s *State, m *Mutation) {
+// create initializes a new record. It does nothing if the record already exists.
+func (a *editMerger) create(s *State, m *Mutation) {
 	if s.Kind != "" {
 		return
 	}
 	s.Kind, s.Space, s.Created = m.Kind, a.edit.Space, a.origin(m)
 }
 
-// stamp notes the edit as the record's newest, if it is.
-func (a *arrival) stamp(s *State) {
+// updateChanged sets s.Changed to this edit if it is the newest.
+func (a *editMerger) updateChanged(s *State) {
 	o := Origin{Edit: a.edit.ID, Author: a.edit.Author, At: a.at}
-	if s.Changed.Edit.IsZero() || later(&o, &s.Changed) > 0 {
+	if s.Changed.Edit.IsZero() || compareOrigins(&o, &s.Changed) > 0 {
 		s.Changed = o
 	}
 }
@@ -180,5 +181,5 @@ func (s *State) markPending(field string) {
 	}
 }
 
-// isParkedSettling tells the settling of a parked edit, which changes no field.
-func isParkedSettling(m *Mutation) bool { return m.Op == OpSettle && m.Field == "" }
+// resolvesParkedEdit reports whether m resolves a parked edit. Such a mutation modifies no field.
+func resolvesParkedEdit(m *Mutation) bool { return m.Op == OpSettle && m.Field == "" }

@@ -10,7 +10,7 @@ import (
 )
 
 func FuzzDecodeState(f *testing.F) {
-	f.Add(record.EncodeState(busy(f)))
+	f.Add(record.EncodeState(fullyPopulatedState(f)))
 	f.Add([]byte{1})
 	f.Fuzz(func(t *testing.T, raw []byte) {
 		s, err := record.DecodeState(raw)
@@ -27,11 +27,11 @@ func FuzzDecodeState(f *testing.F) {
 	})
 }
 
-// FuzzOpen signs for any payload, as a hostile device can, and takes it through everything that a replica does with an edit.
+// FuzzOpen seals an arbitrary payload, as a hostile device could, and runs it through everything that a replica does with an edit.
 func FuzzOpen(f *testing.F) {
 	sealed := specimen(f)
 	f.Add(sealed.Header, sealed.Payload)
-	plain, err := newLaptop("a").seal(at(1), "create", creation(1)...)
+	plain, err := newLaptop("a").seal(at(1), "create", creationMutations(1)...)
 	if err != nil {
 		f.Fatal(err)
 	}
@@ -53,12 +53,12 @@ func FuzzOpen(f *testing.F) {
 		if err := record.Decode(e.Sealed.Header, &general); err != nil || general != e.Header {
 			t.Fatalf("the header is %+v, to the general decoder %+v: %v", e.Header, general, err)
 		}
-		live(t, e)
+		processEdit(t, e)
 	})
 }
 
-func live(t *testing.T, e *record.Edit) {
-	g := newGroup(t)
+func processEdit(t *testing.T, e *record.Edit) {
+	g := newFakeLeader(t)
 	e.Space = lyon
 	g.decide(newLaptop("founder").write(t, at(1), "create", create(id("boat"), "Ida")...))
 	record.Ready(g, e)

@@ -15,25 +15,25 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// ID names one record: a UUIDv7 made where the record was created. No order is derived from it.
+// ID identifies a record. It is a UUIDv7 generated on the creating device, but no ordering relies on that.
 type ID = uuid.UUID
 
 // Hash is a SHA-256.
 type Hash [sha256.Size]byte
 
-// String gives the hash in hexadecimal.
+// String returns the hash in hexadecimal.
 func (h Hash) String() string { return hex.EncodeToString(h[:]) }
 
-// DeviceID names a device: the first 16 bytes of the SHA-256 of its raw Ed25519 public key, so the key proves the id.
+// DeviceID identifies a device. It is the first 16 bytes of the SHA-256 of its raw Ed25519 public key, so the key proves the id.
 type DeviceID [16]byte
 
-// DeviceOf gives the id that belongs to a public key.
+// DeviceOf returns the id that belongs to a public key.
 func DeviceOf(key ed25519.PublicKey) DeviceID {
 	sum := sha256.Sum256(key)
 	return DeviceID(sum[:16])
 }
 
-// String gives the id in hexadecimal.
+// String returns the id in hexadecimal.
 func (d DeviceID) String() string { return hex.EncodeToString(d[:]) }
 
 // IsZero reports whether no device is named.
@@ -54,10 +54,10 @@ type Space string
 // Organisation is the space that every device of a cluster shares.
 const Organisation Space = "org"
 
-// SiteSpace gives the space of a site by its code ("LYO").
+// SiteSpace returns the space of a site by its code ("LYO").
 func SiteSpace(code string) Space { return Space("site/" + code) }
 
-// Site gives the code of a site's space, or "" for Organisation.
+// Site returns the code of a site's space, or "" for Organisation.
 func (s Space) Site() string {
 	code, found := strings.CutPrefix(string(s), "site/")
 	if !found {
@@ -66,8 +66,8 @@ func (s Space) Site() string {
 	return code
 }
 
-// Incarnation is one unbroken run of edits of one device in one space. A device begins a new one, with a random number, at first run,
-// after an unclean stop, a restore or a clone, so that two copies of a disk never continue one sequence.
+// Incarnation is an unbroken sequence of one device's edits in one space. A device starts a new one, with a random number, on first run
+// and after an unclean shutdown, a restore or a clone, so that two copies of a disk never continue the same sequence.
 type Incarnation struct {
 	Device DeviceID `cbor:"1,keyasint"`
 	Number uint64   `cbor:"2,keyasint"`
@@ -81,7 +81,7 @@ func (i Incarnation) Compare(other Incarnation) int {
 	return cmp.Compare(i.Number, other.Number)
 }
 
-// EditID names one edit: the incarnation that wrote it and its dense sequence there, from 1.
+// EditID identifies an edit by its incarnation and its sequence number, which starts at 1 and has no gaps.
 type EditID struct {
 	Incarnation
 	Sequence uint64 `cbor:"3,keyasint"`
@@ -98,7 +98,7 @@ func (e EditID) Compare(other EditID) int {
 	return cmp.Compare(e.Sequence, other.Sequence)
 }
 
-// String gives "device.incarnation.sequence", device and incarnation in hexadecimal.
+// String returns "device.incarnation.sequence", device and incarnation in hexadecimal.
 func (e EditID) String() string {
 	return fmt.Sprintf("%s.%016x.%d", e.Device, e.Number, e.Sequence)
 }

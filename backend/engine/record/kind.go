@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Type says what a field's values are. It guides forms, checks and indexes; merging needs only the Rule.
+// Type is the data type of a field. Forms, validation and indexes use it; merging needs only the Rule.
 type Type string
 
 // The types of values.
@@ -18,8 +18,8 @@ const (
 	TypeInteger  Type = "integer"
 	TypeFlag     Type = "flag"
 	TypeMoney    Type = "money" // minor units of the organisation's currency
-	TypeEntry    Type = "entry" // a list's item: a map with text, author's display and so on
-	TypeLink     Type = "link"  // another record, and what it is to this one
+	TypeEntry    Type = "entry" // a list item: a map with its text, the author's display name and so on
+	TypeLink     Type = "link"  // another record and its relationship to this one
 )
 
 // Trait names a group of fields with its rules, which kinds are composed of.
@@ -31,32 +31,32 @@ type Definition struct {
 	Label      string
 	Rule       Rule
 	Type       Type
-	Target     string // TypeRef: the kind referred to. TypeText: a kind of which it may name a record
-	As         string // TypeRef: what the record is to the one that it names, as a link between them would say it; "": nothing that others follow
+	Target     string // TypeRef: the kind referred to. TypeText: a kind whose records the text may name
+	As         string // TypeRef: this record's relationship to the target, as a link key; "" if the reference is not treated as a link
 	Required   bool   // a live record must have it
 	Claimable  bool   // OpClaim may set it
-	Facet      bool   // lists count and filter by it
-	Filter     bool   // lists filter by it, and count only what is asked for: it has too many values to choose from
-	Searchable bool   // full text covers it
-	// Day marks a date without a time. It is stored as an instant and is the same date in every zone: see sla.DateMeant.
+	Facet      bool   // lists filter by it and show counts per value
+	Filter     bool   // lists filter by it but count only the requested values, because it has too many
+	Searchable bool   // included in full-text search
+	// Day marks a date without a time. It is stored as an instant and means the same date in every time zone; see sla.DateMeant.
 	Day bool
-	// Judged says that it belongs to what people approve or refuse: a decision holds for the value that was seen.
+	// Judged marks a field that is subject to approval: a decision applies only to the value that the approver saw.
 	Judged bool
-	// ShownWhen are the fields and values of the same record of which one must hold for the field to be asked for; empty: always.
+	// ShownWhen lists conditions on the same record, at least one of which must hold for forms to show the field. Empty means always.
 	ShownWhen []Condition
-	// Open says of a field of choices that it takes others too: a site adds its own.
+	// Open means that a choice field also accepts values that a site adds.
 	Open bool
-	// Choices are the keys that it takes, where no configuration changes them.
+	// Choices are the allowed values, unless the configuration overrides them.
 	Choices []Choice
 }
 
-// Condition is that a field has one of some values.
+// Condition holds if a field has one of the listed values.
 type Condition struct {
 	Field  string
 	Values []string // keys of choices, or texts
 }
 
-// Shown reports whether the field is asked for beside what the record says otherwise.
+// Shown reports whether forms show the field. value returns the record's other fields.
 func (d *Definition) Shown(value func(field string) Value) bool {
 	if len(d.ShownWhen) == 0 {
 		return true
@@ -69,8 +69,8 @@ func (d *Definition) Shown(value func(field string) Value) bool {
 	return false
 }
 
-// OwnPrefix begins the names of fields that an organisation adds to its kinds. No built-in field ever begins so, and a record may hold values of such fields
-// after their definition is gone.
+// CustomFieldPrefix starts the names of an organisation's custom fields. No built-in field uses it. A record may still hold a custom
+// field's values after its definition was deleted.
 const OwnPrefix = "own_"
 
 // Choice is one value that people can choose.
@@ -85,31 +85,32 @@ type Kind struct {
 	Name   string // "incident"
 	Label  string // "Incident"
 	Prefix string // of numbers: "INC"; empty for a kind without numbers
-	Shared bool   // lives in Organisation; otherwise in its site's space
-	Title  string // the field that names a record to people
-	// Like is the area whose grants hold for this kind too, as long as no role names the kind itself: whoever could do the work before may do it with a new
-	// kind, without an edit of the roles.
+	Shared bool   // stored in the Organisation space instead of a site's space
+	Title  string // the field that holds a record's display name
+	// Like is the area whose grants also apply to this kind as long as no role mentions the kind itself. Existing roles can thus use a
+	// new kind without being edited.
 	Like string
-	// Curated says that everybody relies on its records from the moment that they are made: to make one is like editing in that area, not like reporting.
+	// Curated means that everyone relies on the records as soon as they exist, so creating one needs the permission to edit in that
+	// area, not just to report.
 	Curated bool
-	// LinkedAs is what a record of this kind mostly is to one of another kind: the key of a meaning, by that kind.
+	// LinkedAs maps another kind to the default link key for links to its records.
 	LinkedAs map[string]string
-	// Counted are numbers that lists show beside the fields.
+	// Counted lists the link counts that lists offer as extra columns.
 	Counted []Counted
 	Traits  []Trait
 	Fields  []Definition
 }
 
-// Counted is how many records of another kind are linked with one in some way.
+// Counted defines a column that counts the records of another kind that are linked in a particular way.
 type Counted struct {
-	Name  string // among those of the fields: "incidents"
+	Name  string // the column's name, in the same namespace as fields: "incidents"
 	Label string // "Incidents"
-	As    string // the key of the meaning, as the record says it of the others: "causes"
-	From  string // the key of the same, as the others say it: "caused_by"
-	Kind  string // of the others
+	As    string // the link key from this record to the others: "causes"
+	From  string // the inverse link key: "caused_by"
+	Kind  string // the kind of the linked records
 }
 
-// Several gives what people call more than one record of the kind.
+// PluralLabel returns the English plural of the kind's label.
 func (k *Kind) Several() string {
 	if stem, ends := strings.CutSuffix(k.Label, "y"); ends {
 		return stem + "ies"
@@ -126,7 +127,7 @@ func (k *Kind) Several() string {
 // Has reports whether the kind has a trait.
 func (k *Kind) Has(trait Trait) bool { return slices.Contains(k.Traits, trait) }
 
-// Field gives the definition of a field by name.
+// Field returns the definition of a field by name.
 func (k *Kind) Field(name string) (Definition, bool) {
 	for _, f := range k.Fields {
 		if f.Name == name {
@@ -136,8 +137,8 @@ func (k *Kind) Field(name string) (Definition, bool) {
 	return Definition{}, false
 }
 
-// Called gives the name of a field as records know it. One that the organisation added may be called by its key alone, and the one that tells records apart may
-// be called title or name, whichever of both the kind has.
+// ResolveFieldName converts a name that a user typed into the stored field name. A custom field may be given without its prefix, and
+// "title" or "name" stands for the kind's title field.
 func (k *Kind) Called(name string) string {
 	if _, known := k.Field(name); known || name == "" {
 		return name
@@ -151,47 +152,47 @@ func (k *Kind) Called(name string) string {
 	return name
 }
 
-// CallsTitle reports whether people may mean with a word what a record is called: a ticket has a title, an asset a name.
+// IsTitleAlias reports whether a word may stand for a kind's title field: a ticket has a title, an asset a name.
 func CallsTitle(word string) bool { return word == "title" || word == "name" }
 
-// Contested gives the fields in which a record holds several values: what people see as its conflicts, and can settle. That somebody archived it whom others
-// did not see is one of them.
+// ConflictedFields returns the fields in which a record has conflicting values that a person can resolve. That includes FieldArchived
+// if the record was archived concurrently with another edit.
 func (k *Kind) Contested(s *State) []Definition {
 	var fields []Definition
-	look := func(definition *Definition) {
-		if field := s.Fields[definition.Name]; field.conflicted() {
+	addIfConflicted := func(definition *Definition) {
+		if field := s.Fields[definition.Name]; field.hasConflict() {
 			fields = append(fields, *definition)
 		}
 	}
 	for i := range k.Fields {
-		look(&k.Fields[i])
+		addIfConflicted(&k.Fields[i])
 	}
-	look(&archivedField)
+	addIfConflicted(&archivedField)
 	return fields
 }
 
 // Catalogue is the list of kinds that this program knows.
 type Catalogue []Kind
 
-// With gives the catalogue with further fields, by kind. The catalogue itself stays as it is.
-func (c Catalogue) With(further map[string][]Definition) Catalogue {
-	if len(further) == 0 {
+// With returns a copy of the catalogue with additional fields, keyed by kind.
+func (c Catalogue) With(extra map[string][]Definition) Catalogue {
+	if len(extra) == 0 {
 		return c
 	}
 	all := slices.Clone(c)
 	for i := range all {
-		all[i].Fields = append(slices.Clip(all[i].Fields), further[all[i].Name]...)
+		all[i].Fields = append(slices.Clip(all[i].Fields), extra[all[i].Name]...)
 	}
 	return all
 }
 
-// Has reports whether a kind is there and has a trait.
+// Has reports whether the named kind exists and has the trait.
 func (c Catalogue) Has(name string, trait Trait) bool {
 	kind, known := c.Kind(name)
 	return known && kind.Has(trait)
 }
 
-// Kind gives a kind by name.
+// Kind returns a kind by name.
 func (c Catalogue) Kind(name string) (*Kind, bool) {
 	for i := range c {
 		if c[i].Name == name {
@@ -201,7 +202,7 @@ func (c Catalogue) Kind(name string) (*Kind, bool) {
 	return nil, false
 }
 
-// Having names the kinds with a trait.
+// Having returns the names of the kinds with a trait.
 func (c Catalogue) Having(trait Trait) (names []string) {
 	for i := range c {
 		if c[i].Has(trait) {

@@ -6,25 +6,25 @@ import (
 	"holdfast/backend/core/clock"
 )
 
-// LastChange gives when the record was changed last. What an import brought was changed when its source says so, not when it was brought, nor when one of the
-// fields beside it says that something became of it.
-func (s *State) LastChange(beside ...string) clock.Stamp {
+// LastChange returns when the record was last changed. If that was by an import, it returns the newest source time in that import,
+// ignoring the fields in except, and not the time of the import.
+func (s *State) LastChange(except ...string) clock.Stamp {
 	last := clock.Stamp(0)
-	take := func(of *Origin) {
+	consider := func(of *Origin) {
 		if of.Edit == s.Changed.Edit {
 			last = max(last, of.On)
 		}
 	}
-	take(&s.Created)
+	consider(&s.Created)
 	for name, field := range s.Fields {
-		if slices.Contains(beside, name) {
+		if slices.Contains(except, name) {
 			continue
 		}
 		for i := range field.Values {
-			take(&field.Values[i].Origin)
+			consider(&field.Values[i].Origin)
 		}
 		for i := range field.Items {
-			take(&field.Items[i].Origin)
+			consider(&field.Items[i].Origin)
 		}
 	}
 	if last == 0 || last > s.Changed.At {

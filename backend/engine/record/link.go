@@ -1,33 +1,33 @@
 package record
 
-// FieldLinks is the set in which a record keeps what it has to do with others.
+// FieldLinks is the set that holds a record's links to other records.
 const FieldLinks = "links"
 
-// Names in the map of a link.
+// Keys in the map that encodes a link.
 const (
 	linkAs = "as"
 	linkTo = "to"
 )
 
-// Link says what another record is to the one that holds it.
+// Link is a typed relationship from the record that holds it to another.
 type Link struct {
-	As string // the key of a meaning, such as "caused_by"
+	As string // the relationship's key, such as "caused_by"
 	To ID
 }
 
-// Value gives the member of FieldLinks that stands for the link. Equal links have equal values, so the same one made twice is one.
+// Value returns the link as an element of FieldLinks. Equal links have equal values, so adding one twice has no effect.
 func (l Link) Value() Value {
 	return Named(map[string]Value{linkAs: Text(l.As), linkTo: Ref(l.To)})
 }
 
-// LinkIn reads a member of FieldLinks; false for one that names no record.
+// LinkIn decodes an element of FieldLinks. It returns false if the key or the target is missing.
 func LinkIn(value Value) (Link, bool) {
 	named := value.AsNamed()
 	link := Link{As: named[linkAs].AsText(), To: named[linkTo].AsRef()}
 	return link, link.As != "" && link.To != ID{}
 }
 
-// LinksOf gives the links that a record holds.
+// LinksOf returns the links that a record holds.
 func LinksOf(state *State) []Link {
 	var links []Link
 	for _, element := range state.Fields[FieldLinks].Elements {

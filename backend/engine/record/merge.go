@@ -7,97 +7,97 @@ import (
 	"holdfast/backend/core/clock"
 )
 
-// arrival is one edit on its way into records. It changes the states handed to it, which belong to the caller, but never the slices
-// inside them, which other states share.
-type arrival struct {
+// editMerger merges one edit into record states. It modifies the states, which the caller owns, but never the slices inside them, which
+// are shared with other states.
+type editMerger struct {
 	edit *Edit
 	at   clock.Stamp // effective time
-	// tentative edits mark the fields that they touch.
+	// tentative marks the modified fields as Pending.
 	tentative bool
-	// spare is room for the first value of each field that the edit brings.
-	spare []Held
-	// overtaken are the places where the edit was replaced before it came.
-	overtaken []place
-	// merged are the places where its text was merged with another.
-	merged  []place
-	settled []EditID
+	// heldPool is preallocated storage for the first value of each field.
+	heldPool []Held
+	// superseded lists the fields in which the edit was replaced before it arrived.
+	superseded []fieldKey
+	// merged lists the fields in which the edit's text was merged with another.
+	merged            []fieldKey
+	resolvedConflicts []EditID
 }
 
-// place is a field of a record; for a set also the element.
-type place struct {
+// fieldKey identifies a field of a record, and for a set also the element.
+type fieldKey struct {
 	record  ID
 	field   string
 	element string
 }
 
-func (a *arrival) origin(m *Mutation) Origin {
+func (a *editMerger) origin(m *Mutation) Origin {
 	o := Origin{Edit: a.edit.ID, Author: a.edit.By(m), At: a.at, On: m.On}
 	return o
 }
 
-// later orders origins: by effective time, then device, then edit.
-func later(a, b *Origin) int {
+// compareOrigins orders origins by effective time, then device, then edit.
+func compareOrigins(a, b *Origin) int {
 	if c := cmp.Compare(a.At, b.At); c != 0 {
 		return c
 	}
 	return a.Edit.Compare(b.Edit)
 }
 
-// change applies a mutation that has passed its guards to the field, which merges by rule. It reports false when the mutation
-// does not fit the rule.
-func (a *arrival) change(s *State, rule Rule, m *Mutation) bool {
-	if !fits(m.Op, rule) {
+// mergeMutation applies a mutation that has passed its guards to a field with the given merge rule. It returns false if the op does not
+// suit the rule.
+func (a *editMerger) mergeMutation(s *State, rule Rule, m *Mutation) bool {
+	if !opSuitsRule(m.Op, rule) {
 		return false
 	}
 	f := s.Fields[m.Field]
 	f.Rule = rule
-	at := place{record: s.ID, field: m.Field}
+	at := fieldKey{record: s.ID, field: m.Field}
 	switch m.Op {
 	case OpSet, OpText:
 		a.assign(&f, at, Held{Origin: a.origin(m), Value: m.Value}, m.Base, m.Seen)
 	case OpAdd:
-		a.add(&f, at, m.Value)
+		a.addElement(&f, at, m.Value)
 	case OpRemove:
-		a.remove(&f, m.Value, m.Seen)
+		a.removeElement(&f, m.Value, m.Seen)
 	case OpAppend:
 		f.Items = insertItem(f.Items, Item{Origin: a.origin(m), ID: m.Item, Value: m.Value})
 	case OpCount:
 		f.Sum += m.Delta
-		f.replaced(a.edit.ID)
+		f.markReplaced(a.edit.ID)
 	case OpTransition, OpClaim:
-		f.decide(Held{Origin: a.origin(m), Value: m.Value})
+		f.overwrite(Held{Origin: a.origin(m), Value: m.Value})
 	case OpSettle:
-		a.dismiss(&f, m.Seen)
+		a.resolveConflict(&f, m.Seen)
 	}
-	a.put(s, m.Field, &f)
+	a.storeField(s, m.Field, &f)
 	return true
 }
 
-// put stores a field that the edit changed.
-func (a *arrival) put(s *State, name string, f *Field) {
-	f.tidy(a.edit.ID)
+// storeField writes a modified field back to the state.
+func (a *editMerger) storeField(s *State, name string, f *Field) {
+	f.pruneCausality(a.edit.ID)
 	f.Pending = f.Pending || a.tentative
 	s.Fields[name] = *f
 }
 
-// insert puts a value among those that survive.
-func (a *arrival) insert(f *Field, held Held) {
+// insertValue adds a value to the field's surviving values.
+func (a *editMerger) insertValue(f *Field, held Held) {
 	if len(f.Values) > 0 {
 		f.Values = insertHeld(f.Values, held)
 		return
 	}
-	if len(a.spare) == 0 {
-		a.spare = make([]Held, min(len(a.edit.Mutations), spareMax))
+	if len(a.heldPool) == 0 {
+		a.heldPool = make([]Held, min(len(a.edit.Mutations), heldPoolMax))
 	}
-	a.spare[0] = held
-	f.Values, a.spare = a.spare[:1:1], a.spare[1:]
+	a.heldPool[0] = held
+	f.Values, a.heldPool = a.heldPool[:1:1], a.heldPool[1:]
 }
 
-// spareMax bounds how many values share one piece of memory.
-const spareMax = 16
+// heldPoolMax limits how many values share one allocation.
+const heldPoolMax = 16
 
-// fits reports whether the op changes fields that merge by the rule.
-func fits(op Op, rule Rule) bool {
+// opSuitsRule reports whether the op can be applied to a field with the merge rule.
+func opSuitsRule(op Op, rule Rule) bool {
 	switch op {
 	case OpSet:
 		return rule == RuleRegister || rule == RuleUnique || rule == RuleText
@@ -119,8 +119,8 @@ func fits(op Op, rule Rule) bool {
 	return false
 }
 
-// ruleOf gives the rule by which a field that nobody defined merges: the one that the mutation stands for.
-func ruleOf(op Op) Rule {
+// defaultRule returns the merge rule that an op implies for a field without a definition.
+func defaultRule(op Op) Rule {
 	switch op {
 	case OpText:
 		return RuleText
@@ -136,33 +136,33 @@ func ruleOf(op Op) Rule {
 	return RuleRegister
 }
 
-// assign sets a register, or a text that was written on top of base.
-func (a *arrival) assign(f *Field, at place, held Held, base Value, seen []EditID) {
+// assign sets a register, or a text that was edited starting from base.
+func (a *editMerger) assign(f *Field, at fieldKey, held Held, base Value, seen []EditID) {
 	if f.Rule == RuleText {
-		held.Value = normalised(held.Value)
-		a.write(f, at, held, base, seen)
+		held.Value = normaliseText(held.Value)
+		a.assignText(f, at, held, base, seen)
 		return
 	}
 	before := f.Values
-	a.replace(f, seen)
-	if !a.isOvertaken(f, at) {
-		a.insert(f, held)
+	a.dropSeenValues(f, seen)
+	if !a.isSuperseded(f, at) {
+		a.insertValue(f, held)
 	}
-	a.settle(before, f.Values)
+	a.noteResolvedConflicts(before, f.Values)
 }
 
-// replace takes away the values that the edit saw, and its own earlier one.
-func (a *arrival) replace(f *Field, seen []EditID) {
+// dropSeenValues removes the values that the edit's author saw, and any that the edit itself set earlier.
+func (a *editMerger) dropSeenValues(f *Field, seen []EditID) {
 	self := a.edit.ID
-	f.await(seen, self)
+	f.awaitMissing(seen, self)
 	if len(f.Values) > 0 {
-		saw := newSight(seen)
-		f.drop(func(h *Held) bool { return h.Edit == self || saw.has(h.Edit) })
+		saw := newSeenSet(seen)
+		f.dropValues(func(h *Held) bool { return h.Edit == self || saw.has(h.Edit) })
 	}
 }
 
-// drop takes the values that gone picks away, remembering their edits.
-func (f *Field) drop(gone func(*Held) bool) {
+// dropValues removes the values for which gone is true and marks their edits as replaced.
+func (f *Field) dropValues(gone func(*Held) bool) {
 	var kept, dropped []Held
 	for i := range f.Values {
 		if gone(&f.Values[i]) {
@@ -176,65 +176,65 @@ func (f *Field) drop(gone func(*Held) bool) {
 	}
 	f.Values = kept
 	for i := range dropped {
-		f.replaced(dropped[i].Edit)
+		f.markReplaced(dropped[i].Edit)
 		for _, id := range dropped[i].Merged {
-			f.replaced(id)
+			f.markReplaced(id)
 		}
 	}
 }
 
-// isOvertaken reports whether somebody saw and replaced what the edit brings before it came, and notes its arrival if so.
-func (a *arrival) isOvertaken(f *Field, at place) bool {
+// isSuperseded reports whether another edit saw and replaced this one's value before it arrived. If so, it also records the arrival.
+func (a *editMerger) isSuperseded(f *Field, at fieldKey) bool {
 	id := a.edit.ID
-	if slices.Contains(a.overtaken, at) {
+	if slices.Contains(a.superseded, at) {
 		return true
 	}
 	if _, awaited := slices.BinarySearchFunc(f.Awaited, id, EditID.Compare); !awaited {
 		return false
 	}
-	f.Awaited = without(f.Awaited, func(other EditID) bool { return other == id })
-	f.replaced(id)
-	a.overtaken = append(a.overtaken, at)
+	f.Awaited = filterOut(f.Awaited, func(other EditID) bool { return other == id })
+	f.markReplaced(id)
+	a.superseded = append(a.superseded, at)
 	return true
 }
 
-// decide makes held the only value, as transitions and claims do: they are agreed, not merged.
-func (f *Field) decide(held Held) {
+// overwrite makes held the only value. Transitions and claims use it, because the leader decides them instead of merging them.
+func (f *Field) overwrite(held Held) {
 	before := f.Values
 	f.Values = []Held{held}
 	for i := range before {
-		f.replaced(before[i].Edit)
+		f.markReplaced(before[i].Edit)
 	}
 }
 
-// dismiss drops the values that were seen, except the shown one.
-func (a *arrival) dismiss(f *Field, seen []EditID) {
+// resolveConflict drops the values that the author saw, except the shown one.
+func (a *editMerger) resolveConflict(f *Field, seen []EditID) {
 	if len(f.Values) == 0 {
 		return
 	}
 	before, shown := f.Values, f.Values[0].Edit
-	saw := newSight(seen)
-	f.drop(func(h *Held) bool { return h.Edit != shown && saw.has(h.Edit) })
-	a.settle(before, f.Values)
+	saw := newSeenSet(seen)
+	f.dropValues(func(h *Held) bool { return h.Edit != shown && saw.has(h.Edit) })
+	a.noteResolvedConflicts(before, f.Values)
 }
 
-// settle notes which values stood against the shown one and are gone now.
-func (a *arrival) settle(before, after []Held) {
+// noteResolvedConflicts records the conflicting values that are in before but no longer in after.
+func (a *editMerger) noteResolvedConflicts(before, after []Held) {
 	for i := 1; i < len(before); i++ {
 		held := &before[i]
 		if held.Value.Equal(before[0].Value) ||
 			slices.ContainsFunc(after, func(h Held) bool { return h.Edit == held.Edit || slices.Contains(h.Merged, held.Edit) }) {
 			continue
 		}
-		a.settled = append(a.settled, held.Edit)
+		a.resolvedConflicts = append(a.resolvedConflicts, held.Edit)
 	}
 }
 
-// insertHeld puts a value in its place: the latest first.
+// insertHeld returns values with held inserted, newest first.
 func insertHeld(values []Held, held Held) []Held {
 	if len(values) == 0 {
 		return []Held{held}
 	}
-	at, _ := slices.BinarySearchFunc(values, held, func(x, y Held) int { return -later(&x.Origin, &y.Origin) })
+	at, _ := slices.BinarySearchFunc(values, held, func(x, y Held) int { return -compareOrigins(&x.Origin, &y.Origin) })
 	return slices.Insert(slices.Clip(values), at, held)
 }

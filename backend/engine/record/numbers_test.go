@@ -10,7 +10,7 @@ import (
 )
 
 func TestNumbersAreDenseInEachSpace(t *testing.T) {
-	g := newGroup(t)
+	g := newFakeLeader(t)
 	a, b := newLaptop("a"), newLaptop("b")
 	for i := range 3 {
 		g.decide(a.write(t, at(i), "create", create(id(fmt.Sprint("lyon ", i)), "x")...))
@@ -31,7 +31,7 @@ func TestNumbersAreDenseInEachSpace(t *testing.T) {
 }
 
 func TestParkedCreationTakesNoNumber(t *testing.T) {
-	g, a := newGroup(t), newLaptop("a")
+	g, a := newFakeLeader(t), newLaptop("a")
 	refused := append(create(id("one"), "x"), transition(id("one"), "moored", "flying"))
 	if o := g.decide(a.write(t, at(1), "create", refused...)); o.Result != record.Parked || g.states[id("one")] != nil {
 		t.Fatalf("%s", o.Result)
@@ -58,14 +58,14 @@ func TestNumberTexts(t *testing.T) {
 	}
 }
 
-func marked(t testing.TB, g *group, l *laptop, name, mark string) *record.Edit {
+func createWithMark(t testing.TB, g *fakeLeader, l *laptop, name, mark string) *record.Edit {
 	t.Helper()
 	e := l.write(t, at(1), "create", append(create(id(name), name), set(id(name), "mark", mark))...)
 	g.decide(e)
 	return e
 }
 
-func duplicates(g *group, name string) []record.ID {
+func duplicates(g *fakeLeader, name string) []record.ID {
 	var ids []record.ID
 	for _, held := range g.states[id(name)].Fields["mark"].Values {
 		ids = append(ids, held.Duplicate)
@@ -74,10 +74,10 @@ func duplicates(g *group, name string) []record.ID {
 }
 
 func TestUniqueValueStaysWithTheFirstAndPassesOn(t *testing.T) {
-	g, a := newGroup(t), newLaptop("a")
-	first := marked(t, g, a, "first", "FR-1")
-	second := marked(t, g, a, "second", "FR-1")
-	marked(t, g, a, "third", "FR-1")
+	g, a := newFakeLeader(t), newLaptop("a")
+	first := createWithMark(t, g, a, "first", "FR-1")
+	second := createWithMark(t, g, a, "second", "FR-1")
+	createWithMark(t, g, a, "third", "FR-1")
 	if shown(g.states[id("second")], "mark") != "FR-1" || duplicates(g, "second")[0] != id("first") || duplicates(g, "third")[0] != id("first") {
 		t.Fatalf("duplicates of %v and %v", duplicates(g, "second"), duplicates(g, "third"))
 	}
@@ -89,7 +89,7 @@ func TestUniqueValueStaysWithTheFirstAndPassesOn(t *testing.T) {
 	if duplicates(g, "third")[0] != (record.ID{}) {
 		t.Errorf("after the second gave it up: duplicate of %v", duplicates(g, "third"))
 	}
-	marked(t, g, a, "fourth", "FR-2")
+	createWithMark(t, g, a, "fourth", "FR-2")
 	if duplicates(g, "fourth")[0] != id("first") {
 		t.Errorf("duplicate of %v", duplicates(g, "fourth"))
 	}
@@ -101,10 +101,10 @@ func TestUniqueValueStaysWithTheFirstAndPassesOn(t *testing.T) {
 }
 
 func TestUniqueInConflictHoldsBoth(t *testing.T) {
-	g, a, b := newGroup(t), newLaptop("a"), newLaptop("b")
-	marked(t, g, a, "one", "FR-1")
-	marked(t, g, a, "two", "FR-2")
-	first := marked(t, g, a, "three", "FR-3")
+	g, a, b := newFakeLeader(t), newLaptop("a"), newLaptop("b")
+	createWithMark(t, g, a, "one", "FR-1")
+	createWithMark(t, g, a, "two", "FR-2")
+	first := createWithMark(t, g, a, "three", "FR-3")
 	g.decide(a.write(t, at(2), "mark", set(id("three"), "mark", "FR-1", first.ID)))
 	if o := g.decide(b.write(t, at(3), "mark", set(id("three"), "mark", "FR-2", first.ID))); o.Result != record.Conflict {
 		t.Errorf("%s", o.Result)

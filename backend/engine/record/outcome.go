@@ -2,29 +2,30 @@ package record
 
 import "holdfast/backend/core/clock"
 
-// Result is what the group decided for one edit.
+// Result is the leader's verdict on one edit.
 type Result string
 
-// The results of design section 1.
+// The possible results.
 const (
 	Applied  Result = "applied"
 	Merged   Result = "merged"   // applied, and a text was merged
-	Conflict Result = "conflict" // applied, and a field holds more than one value since
-	Parked   Result = "parked"   // not applied; kept for a person with Reason
+	Conflict Result = "conflict" // applied, and a field now holds more than one value
+	Parked   Result = "parked"   // not applied; kept with a Reason for a person to review
 	Poison   Result = "poison"   // cannot be evaluated
 )
 
-// Reason says why an edit was parked or found poison: a stable code, and the sentence for people.
+// Reason explains a Parked or Poison result with a stable code and a message for users.
 type Reason struct {
 	Code     string `cbor:"1,keyasint"`
 	Sentence string `cbor:"2,keyasint"`
-	// Args are the facts in the sentence, for a UI that words it itself: ids as text, instants in RFC 3339.
+	// Args holds the message's parameters for a UI that localizes it: ids as text, times in RFC 3339.
 	Args map[string]string `cbor:"3,keyasint,omitempty"`
-	// Speaks says of an edit that is refused altogether that its author may speak: its comments are kept, as those of other parked edits are. Never encoded.
+	// KeepComments makes an edit that Rules.Permit rejects keep its comments, as other parked edits do. It is never encoded.
 	Speaks bool `cbor:"-"`
 }
 
-// Outcome is the leader's decision on one edit: all that a replica must write, so that applying is mechanical.
+// Outcome is the leader's decision on one edit. It contains everything that a replica must write, so applying it needs no business
+// rules.
 type Outcome struct {
 	Edit      EditID      `cbor:"1,keyasint"`
 	Hash      Hash        `cbor:"2,keyasint"` // Sealed.Hash of the edit
@@ -35,30 +36,29 @@ type Outcome struct {
 	Skewed    bool        `cbor:"7,keyasint,omitempty"` // the author's clock was beyond the tolerance
 	// Writes are the new committed states of the fields that the edit and its consequences touched.
 	Writes []Write `cbor:"8,keyasint,omitempty"`
-	// Settles names the edits whose conflict or parked edit this one settled.
+	// Settles lists the conflicting or parked edits that this edit resolved.
 	Settles []EditID `cbor:"9,keyasint,omitempty"`
-	// Redacts is what the outcome removes for good, or nil.
+	// Redacts describes what the outcome erases, or is nil.
 	Redacts *Redaction `cbor:"10,keyasint,omitempty"`
-	// Trouble is what went wrong inside an evaluation that gave Poison: for the leader's log only, never encoded.
+	// PanicMessage is the panic behind a Poison result. It is only for the leader's log and is never encoded.
 	Trouble string `cbor:"-"`
 }
 
 // Write replaces the committed state of one field of one record; a list's Field carries only the new items.
 type Write struct {
 	Record   ID     `cbor:"1,keyasint"`
-	Kind     string `cbor:"2,keyasint,omitempty"` // set where the record comes into being
-	Field    string `cbor:"3,keyasint,omitempty"` // empty: only the record's own life cycle
+	Kind     string `cbor:"2,keyasint,omitempty"` // set if the write creates the record
+	Field    string `cbor:"3,keyasint,omitempty"` // empty if the write only creates the record
 	State    *Field `cbor:"4,keyasint,omitempty"`
 	Archived *bool  `cbor:"5,keyasint,omitempty"`
-	// Space and Created are set together with Kind. Changed is set on the first write of each record: the edit that brought it about.
+	// Space and Created are set together with Kind. Changed is set on each record's first write and identifies the edit.
 	Space   Space   `cbor:"6,keyasint,omitempty"`
 	Changed *Origin `cbor:"7,keyasint,omitempty"`
 	Created *Origin `cbor:"8,keyasint,omitempty"`
 }
 
-// EntryFormat is the newest format of entries that this program reads. A leader writes a format only once all voters read it (sync/node).
-//
-//	1: the first.
+// EntryFormat is the newest entry format that this release reads. A leader writes a format only once all voters can read it (see
+// sync/node). Version 1 is the first.
 const EntryFormat = 1
 
 // Entry is one entry of the replicated log: edits with their outcomes, evaluated at one commit number of one space.
@@ -70,17 +70,18 @@ type Entry struct {
 	Time        clock.Stamp `cbor:"5,keyasint"` // the leader's
 	Edits       []Sealed    `cbor:"6,keyasint"` // Edits[i] belongs to Outcomes[i]
 	Outcomes    [][]byte    `cbor:"7,keyasint"` // each an encoded Outcome: the bytes that are chained
-	// Before is the space's chain hash at EvaluatedAt: entries planned on one that never came about can meet the same number. Zero: not checked.
+	// Before is the space's chain hash at EvaluatedAt. It detects an entry that was planned on top of one that was never committed and
+	// so has the same commit number. Zero disables the check.
 	Before Hash `cbor:"8,keyasint"`
 }
 
-// Frontier says how far a replica is in one space.
+// Frontier is a replica's position in one space.
 type Frontier struct {
 	Space      Space       `cbor:"1,keyasint"`
 	Generation uint64      `cbor:"2,keyasint"`
 	Commit     uint64      `cbor:"3,keyasint"`
 	Chain      Hash        `cbor:"4,keyasint"` // hash over every outcome so far
-	Digest     Hash        `cbor:"5,keyasint"` // hash over the committed state, independent of how it came about
+	Digest     Hash        `cbor:"5,keyasint"` // hash of the committed state, independent of the order of edits
 	Time       clock.Stamp `cbor:"6,keyasint"` // the newest entry's
 }
 

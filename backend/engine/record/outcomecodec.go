@@ -7,9 +7,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 )
 
-// outcomeVersion is the first byte of a packed outcome.
-//
-//	1: the first.
+// outcomeVersion is the first byte of a packed outcome. Version 1 is the first.
 const outcomeVersion = 1
 
 // Flags of a packed outcome.
@@ -29,19 +27,20 @@ const (
 	writeCreated
 )
 
-// results are the numbers of the results in packed outcomes. Append only. Number 0 is followed by the result's name.
-var results = [...]Result{1: Applied, 2: Merged, 3: Conflict, 4: Parked, 5: Poison}
+// resultCodes maps the codes in packed outcomes to results. Only append to it. Code 0 is followed by the result's name.
+var resultCodes = [...]Result{1: Applied, 2: Merged, 3: Conflict, 4: Parked, 5: Poison}
 
-// MarshalCBOR gives the outcome as a CBOR byte string of its packed form, so that Encode gives the bytes that are chained.
+// MarshalCBOR returns the outcome as a CBOR byte string of its packed form, so that Encode gives the bytes that are chained.
 func (o Outcome) MarshalCBOR() ([]byte, error) { return EncodeOutcome(&o), nil }
 
-// EncodeOutcome gives what Encode gives of an outcome, without the general encoder: a leader encodes each.
+// EncodeOutcome returns the same bytes as Encode but avoids the general encoder, because the leader encodes every outcome.
 func EncodeOutcome(o *Outcome) []byte {
 	packed := o.pack()
 	return append(appendHead(make([]byte, 0, len(packed)+5), majorBytes, uint64(len(packed))), packed...)
 }
 
-// DecodeOutcome reads what EncodeOutcome wrote; fault.Invalid when it cannot be read. The outcome's values are parts of raw: nobody changes either.
+// DecodeOutcome decodes the output of EncodeOutcome, or fails with fault.Invalid. The outcome's values alias raw, so neither may be
+// modified.
 func DecodeOutcome(raw []byte, into *Outcome) error {
 	packed, err := packedOutcome(raw)
 	if err == nil {
@@ -59,13 +58,13 @@ func (o *Outcome) UnmarshalCBOR(raw []byte) error {
 	if err != nil {
 		return err
 	}
-	return o.unpack(bytes.Clone(packed)) // raw is the decoder's
+	return o.unpack(bytes.Clone(packed)) // the decoder owns raw
 }
 
 func packedOutcome(raw []byte) ([]byte, error) {
-	w := wire{rest: raw}
+	w := cborReader{rest: raw}
 	packed := w.span(majorBytes)
-	if w.bad || len(w.rest) != 0 {
+	if w.failed || len(w.rest) != 0 {
 		return nil, errDamaged("record.DecodeOutcome")
 	}
 	return packed, nil
@@ -109,7 +108,7 @@ func (o *Outcome) pack() []byte {
 }
 
 func (p *packer) result(result Result) {
-	n := slices.Index(results[1:], result) + 1
+	n := slices.Index(resultCodes[1:], result) + 1
 	p.byte(byte(n))
 	if n == 0 {
 		p.text(string(result))
@@ -133,8 +132,8 @@ func (p *packer) reason(r *Reason) {
 
 func (p *packer) write(w *Write) {
 	var flags byte
-	mark := func(there bool, flag byte) {
-		if there {
+	mark := func(present bool, flag byte) {
+		if present {
 			flags |= flag
 		}
 	}
@@ -145,7 +144,7 @@ func (p *packer) write(w *Write) {
 	mark(w.Changed != nil, writeChanged)
 	mark(w.Created != nil, writeCreated)
 	p.byte(flags)
-	p.person(w.Record)
+	p.internedID(w.Record)
 	p.text(w.Field)
 	if w.Kind != "" {
 		p.text(w.Kind)
@@ -164,7 +163,7 @@ func (p *packer) write(w *Write) {
 
 func (o *Outcome) unpack(raw []byte) error {
 	u := newUnpacker(raw, outcomeVersion)
-	at := u.place()
+	at := u.outcomeHeader()
 	*o = Outcome{Edit: at.Edit, Hash: at.Hash, Commit: at.Commit, Result: u.result()}
 	flags := u.byte()
 	o.Skewed = flags&outcomeSkewed != 0
@@ -188,29 +187,29 @@ func (o *Outcome) unpack(raw []byte) error {
 	return nil
 }
 
-// OutcomePlace is where an outcome belongs: its edit, that edit's hash, and its commit number.
+// OutcomeHeader identifies an outcome by its edit, that edit's hash and its commit number.
 type OutcomePlace struct {
 	Edit   EditID
 	Hash   Hash
 	Commit uint64
 }
 
-// DecodeOutcomePlace reads an encoded outcome's place alone, which costs a fraction of reading all of it; fault.Invalid when that cannot be read. The rest
-// is not looked at.
+// DecodeOutcomeHeader decodes only the header of an outcome, which is much cheaper than DecodeOutcome, and does not validate the rest.
+// It fails with fault.Invalid.
 func DecodeOutcomePlace(raw []byte) (OutcomePlace, error) {
 	packed, err := packedOutcome(raw)
 	if err != nil {
 		return OutcomePlace{}, errUnreadable(err)
 	}
 	u := newUnpacker(packed, outcomeVersion)
-	place := u.place()
+	place := u.outcomeHeader()
 	if u.broken {
 		return OutcomePlace{}, errUnreadable(errDamaged("record.DecodeOutcomePlace"))
 	}
 	return place, nil
 }
 
-func (u *unpacker) place() OutcomePlace {
+func (u *unpacker) outcomeHeader() OutcomePlace {
 	place := OutcomePlace{Edit: u.edit()}
 	copy(place.Hash[:16], u.take(16))
 	copy(place.Hash[16:], u.take(16))
@@ -223,8 +222,8 @@ func (u *unpacker) result() Result {
 	switch {
 	case n == 0:
 		return Result(u.text())
-	case int(n) < len(results):
-		return results[n]
+	case int(n) < len(resultCodes):
+		return resultCodes[n]
 	}
 	u.broken = true
 	return ""
@@ -244,7 +243,7 @@ func (u *unpacker) reason() *Reason {
 
 func (u *unpacker) write() Write {
 	flags := u.byte()
-	w := Write{Record: u.person(), Field: u.text()}
+	w := Write{Record: u.internedID(), Field: u.text()}
 	if flags&writeKind != 0 {
 		w.Kind, w.Space = u.text(), Space(u.text())
 	}

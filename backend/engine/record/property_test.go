@@ -11,14 +11,14 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// story is what a few laptops wrote about one boat, in the order of writing, on top of its creation.
-type story struct {
+// editHistory is the creation of one boat and the edits that several laptops made to it, in the order written.
+type editHistory struct {
 	boat  record.ID
 	first *record.Edit // the creation
 	edits []*record.Edit
 }
 
-// drawSeen picks edits that a mutation claims to have seen: any of those written so far, and of those still to come.
+// drawSeen picks the edits that a mutation claims to have seen, from both earlier and later ones.
 func drawSeen(t *rapid.T, known []record.EditID, at int) []record.EditID {
 	var seen []record.EditID
 	for i, pick := range rapid.SliceOfN(rapid.IntRange(0, 3), len(known), len(known)).Draw(t, "seen") {
@@ -29,10 +29,11 @@ func drawSeen(t *rapid.T, known []record.EditID, at int) []record.EditID {
 	return seen
 }
 
-// draw makes a story with mutations by make; seen may name any edit of another laptop, so that circles occur, and times are arbitrary.
-func draw(t *rapid.T, tb testing.TB, make func(t *rapid.T, boat record.ID, n int, seen []record.EditID) record.Mutation) story {
+// drawHistory generates a history with mutations from make. Times are arbitrary, and seen may list any edit of another laptop, so
+// cycles occur.
+func drawHistory(t *rapid.T, tb testing.TB, make func(t *rapid.T, boat record.ID, n int, seen []record.EditID) record.Mutation) editHistory {
 	laptops := []*laptop{newLaptop("a"), newLaptop("b"), newLaptop("c"), newLaptop("d")}
-	s := story{boat: id("boat")}
+	s := editHistory{boat: id("boat")}
 	s.first = newLaptop("founder").write(tb, at(0), "create", create(s.boat, "Ida")...)
 	writers := rapid.SliceOfN(rapid.IntRange(0, 3), 1, 7).Draw(t, "writers")
 	ids := editIDs(laptops, writers)
@@ -47,7 +48,7 @@ func draw(t *rapid.T, tb testing.TB, make func(t *rapid.T, boat record.ID, n int
 	return s
 }
 
-// editIDs foretells the ids of the edits that the writers are going to make.
+// editIDs predicts the ids of the edits that the writers will make.
 func editIDs(laptops []*laptop, writers []int) []record.EditID {
 	var ids []record.EditID
 	counts := map[int]uint64{}
@@ -60,8 +61,8 @@ func editIDs(laptops []*laptop, writers []int) []record.EditID {
 	return ids
 }
 
-// shuffled gives the edits in another order in which each laptop's own stay in theirs.
-func (s *story) shuffled(t *rapid.T) []*record.Edit {
+// shuffled returns the edits in a random order that preserves each laptop's own order.
+func (s *editHistory) shuffled(t *rapid.T) []*record.Edit {
 	queues := map[record.Incarnation][]*record.Edit{}
 	var order []record.Incarnation
 	for _, e := range s.edits {
@@ -82,12 +83,12 @@ func (s *story) shuffled(t *rapid.T) []*record.Edit {
 	return out
 }
 
-func (s *story) fold(edits []*record.Edit) *record.State {
+func (s *editHistory) fold(edits []*record.Edit) *record.State {
 	return record.Fold(s.boat, nil, append([]*record.Edit{s.first}, edits...))
 }
 
-// essence gives the state without the adds that a set waits for in vain, because somebody claims to have removed what was never added.
-func essence(s *record.State) string {
+// comparableState formats the state without its withdrawn adds, which linger if someone removes an element that was never added.
+func comparableState(s *record.State) string {
 	c := *s
 	c.Fields = map[string]record.Field{}
 	for name, f := range s.Fields {
@@ -97,12 +98,12 @@ func essence(s *record.State) string {
 	return string(record.EncodeState(&c))
 }
 
-// sameInAnyOrder holds that two orders of arrival give the same state to the last byte.
+// sameInAnyOrder checks that two orders of arrival produce byte-identical states.
 func sameInAnyOrder(tb testing.TB, make func(t *rapid.T, boat record.ID, n int, seen []record.EditID) record.Mutation) func(*rapid.T) {
 	return func(t *rapid.T) {
-		s := draw(t, tb, make)
+		s := drawHistory(t, tb, make)
 		want, got := s.fold(s.edits), s.fold(s.shuffled(t))
-		if essence(want) != essence(got) {
+		if comparableState(want) != comparableState(got) {
 			t.Fatalf("as written:\n%+v\nshuffled:\n%+v", want, got)
 		}
 	}
@@ -137,11 +138,11 @@ func TestOrderOfArrivalChangesNoCounter(t *testing.T) {
 	}))
 }
 
-// TestSurvivorsAreWhatNobodyReplaced holds the register against its definition: what no other edit has seen and replaced is there, and
-// the latest of it is shown.
+// TestSurvivorsAreWhatNobodyReplaced checks a register against its definition: it holds the values that no other edit saw and replaced,
+// and shows the newest.
 func TestSurvivorsAreWhatNobodyReplaced(t *testing.T) {
 	rapid.Check(t, func(r *rapid.T) {
-		s := draw(r, t, drawSet)
+		s := drawHistory(r, t, drawSet)
 		state := s.fold(s.shuffled(r))
 		var want []*record.Edit
 		for _, e := range s.edits {
@@ -178,7 +179,7 @@ func compareStamps(a, b clock.Stamp) int {
 	return 0
 }
 
-// drawAny makes a mutation of any plain field; texts are on top of nothing that anybody else could have changed.
+// drawAny generates a mutation of any unguarded field. Texts have no base that anyone else could have changed.
 func drawAny(t *rapid.T, boat record.ID, n int, seen []record.EditID) record.Mutation {
 	switch rapid.IntRange(0, 6).Draw(t, "kind of change") {
 	case 0:
@@ -198,8 +199,8 @@ func drawAny(t *rapid.T, boat record.ID, n int, seen []record.EditID) record.Mut
 	return record.Mutation{Op: op, Record: boat, Seen: seen}
 }
 
-// unmarked gives the state without what only a tentative one has, and without the moments at which people first saw it.
-func unmarked(s *record.State) string {
+// withoutTentativeMarks formats the state without the parts that differ between a tentative and a committed state, including times.
+func withoutTentativeMarks(s *record.State) string {
 	c := *s
 	c.Pending = 0
 	c.Fields = map[string]record.Field{}
@@ -215,7 +216,7 @@ func unmarked(s *record.State) string {
 
 func TestIncrementalFoldEqualsRebuilt(t *testing.T) {
 	rapid.Check(t, func(r *rapid.T) {
-		s := draw(r, t, drawAny)
+		s := drawHistory(r, t, drawAny)
 		all := append([]*record.Edit{s.first}, s.shuffled(r)...)
 		step := record.Fold(s.boat, nil, all[:1])
 		for i := range all[1:] {
@@ -230,9 +231,9 @@ func TestIncrementalFoldEqualsRebuilt(t *testing.T) {
 
 func TestFoldEqualsDecision(t *testing.T) {
 	rapid.Check(t, func(r *rapid.T) {
-		s := draw(r, t, drawAny)
+		s := drawHistory(r, t, drawAny)
 		all := append([]*record.Edit{s.first}, s.shuffled(r)...)
-		g := newGroup(t)
+		g := newFakeLeader(t)
 		cut := rapid.IntRange(1, len(all)).Draw(r, "committed")
 		for _, e := range all[:cut] {
 			if o := g.decide(e); o.Result == record.Parked || o.Result == record.Poison {
@@ -243,17 +244,17 @@ func TestFoldEqualsDecision(t *testing.T) {
 		for _, e := range all[cut:] {
 			g.decide(e)
 		}
-		if unmarked(view) != unmarked(g.states[s.boat]) {
+		if withoutTentativeMarks(view) != withoutTentativeMarks(g.states[s.boat]) {
 			r.Fatalf("seen before the decision:\n%+v\nafter:\n%+v", view, g.states[s.boat])
 		}
 	})
 }
 
-// TestNothingIsLost holds that every value that was written is shown, stands as a conflict, or is in the history.
+// TestNothingIsLost checks that every written value is shown, is a conflict, or is in the history.
 func TestNothingIsLost(t *testing.T) {
 	rapid.Check(t, func(r *rapid.T) {
-		s := draw(r, t, drawAny)
-		g := newGroup(t)
+		s := drawHistory(r, t, drawAny)
+		g := newFakeLeader(t)
 		for _, e := range append([]*record.Edit{s.first}, s.shuffled(r)...) {
 			g.decide(e)
 		}
@@ -271,7 +272,7 @@ func TestNothingIsLost(t *testing.T) {
 
 func TestStatesAreNeverChangedInPlace(t *testing.T) {
 	rapid.Check(t, func(r *rapid.T) {
-		s := draw(r, t, drawAny)
+		s := drawHistory(r, t, drawAny)
 		base := s.fold(s.edits[:len(s.edits)/2])
 		before := string(record.EncodeState(base))
 		one := record.Fold(s.boat, base, s.edits[len(s.edits)/2:])

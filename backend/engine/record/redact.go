@@ -2,39 +2,40 @@ package record
 
 import "slices"
 
-// EntryBlob is under which name an entry of a list holds the SHA-256 of a file, and EntryText its text.
+// Keys in a list entry: EntryBlob holds the SHA-256 of its file and EntryText its text.
 const (
 	EntryBlob = "blob"
 	EntryText = "text"
 )
 
-// Removed is what stands in the place of a text that was removed for good. It is the same in every language: who removed it, when and why is in the history.
+// Removed is the placeholder for erased text. It is the same in every language; the history says who erased it, when and why.
 const Removed = "[removed]"
 
-// ReasonNothing: there is nothing in the place that should be removed for good, or what stands there cannot be.
+// ReasonNothing means that the target of a redaction is empty or cannot be erased.
 const ReasonNothing = "nothing_to_remove"
 
-// Redaction names what an outcome removes for good: all that a field ever held, or one entry of a list. Replicas drop it from their records, histories and
-// logs.
+// Redaction describes what an outcome permanently erases: every value that a field has had, or one list entry. Replicas remove it from
+// their records, histories and logs.
 type Redaction struct {
 	Record ID
 	Field  string
 	Item   ID     // of a list: this entry only
-	Edit   EditID // with Item: the edit that brought the entry
-	Blobs  []Hash // files that go with it
-	// Commits are the steps of the space that held it, ascending. The leader fills them in when it plans the entry: they tie the chain together where a step's
-	// content is gone.
+	Edit   EditID // with Item: the edit that added the entry
+	Blobs  []Hash // files that are erased too
+	// Commits lists, in ascending order, the commits that contained the data. The leader fills it in when planning the entry, so that
+	// the chain can be verified across erased commits.
 	Commits []RedactedCommit
 }
 
-// RedactedCommit is a step of a space whose content was removed: the chain before and after it. Both are zero where the leader no longer keeps the steps before
-// it.
+// RedactedCommit is an erased commit with the chain hashes before and after it. Both are zero if the leader no longer has the earlier
+// commits.
 type RedactedCommit struct {
 	Number        uint64
 	Before, After Hash
 }
 
-// redact removes what a field holds or held, or one entry of a list. It stands alone in its edit: replicas look for it at one place.
+// redact erases a field's values or one list entry. It must be the edit's only mutation, because replicas look for a redaction in one
+// place.
 func (v *evaluation) redact(s *State, m *Mutation) *Reason {
 	f := s.Fields[m.Field]
 	if len(v.edit.Mutations) != 1 || v.edit.Action != ActionRedact || m.Field == FieldArchived || !f.Redactable(m) {
@@ -51,18 +52,18 @@ func (v *evaluation) redact(s *State, m *Mutation) *Reason {
 		if m.Op == OpRedact {
 			v.redaction.Blobs = blobsOf(entry.Value)
 		}
-		f.Items = withoutContent(f.Items, m.Item)
-		v.put(s, m.Field, &f)
+		f.Items = withItemErased(f.Items, m.Item)
+		v.storeField(s, m.Field, &f)
 	case m.Op == OpRedact:
-		f.empty(v.origin(m))
-		v.put(s, m.Field, &f)
-		v.note(s.ID, m.Field)
-	default: // what is spared of a field is not written again: no later removal would look for it in this outcome
+		f.eraseValues(v.origin(m))
+		v.storeField(s, m.Field, &f)
+		v.markModified(s.ID, m.Field)
+	default: // do not rewrite a spared value, because a later redaction would not look for it in this outcome
 	}
 	return nil
 }
 
-// Redactable reports whether the field has what a mutation wants removed for good.
+// Redactable reports whether the field contains what a mutation asks to erase.
 func (f *Field) Redactable(m *Mutation) bool {
 	if f.Rule == RuleList {
 		return m.Item != ID{} && slices.ContainsFunc(f.Items, func(i Item) bool { return i.ID == m.Item })
@@ -71,47 +72,48 @@ func (f *Field) Redactable(m *Mutation) bool {
 	return hasPast && m.Item == ID{} && (m.Op == OpRedactSparing || len(f.Values)+len(f.Elements) > 0)
 }
 
-// empty takes all values and members away, and remembers that their edits have arrived.
-func (f *Field) empty(by Origin) {
+// eraseValues removes all values and elements and marks their edits as replaced. Except in a set, a placeholder value remains.
+func (f *Field) eraseValues(by Origin) {
 	if f.Rule == RuleSet {
 		members := f.Elements
 		f.Elements, f.Withdrawn = nil, nil
 		for _, member := range members {
 			for _, add := range member.Adds {
-				f.replaced(add)
+				f.markReplaced(add)
 			}
 		}
 		return
 	}
-	stays := Held{Origin: by}
-	if f.Rule != RuleUnique { // or all that were removed would be each other's duplicates
-		stays.Value = blank(f.Values[0].Value)
+	placeholder := Held{Origin: by}
+	if f.Rule != RuleUnique { // placeholders in a unique field would be duplicates of each other
+		placeholder.Value = placeholderFor(f.Values[0].Value)
 	}
-	f.drop(func(*Held) bool { return true })
-	f.Values = []Held{stays}
+	f.dropValues(func(*Held) bool { return true })
+	f.Values = []Held{placeholder}
 }
 
-// blank gives what stands in the place of a value: a text says so, anything else is empty.
-func blank(value Value) Value {
+// placeholderFor returns Removed for a text value and no value otherwise.
+func placeholderFor(value Value) Value {
 	if value.AsText() != "" {
 		return Text(Removed)
 	}
 	return nil
 }
 
-// withoutContent gives items with one of them emptied.
-func withoutContent(items []Item, id ID) []Item {
+// withItemErased returns a copy of items in which the content of item id is erased.
+func withItemErased(items []Item, id ID) []Item {
 	items = slices.Clone(items)
 	for i := range items {
 		if items[i].ID == id {
-			items[i].Value = emptied(items[i].Value)
+			items[i].Value = erasedEntry(items[i].Value)
 		}
 	}
 	return items
 }
 
-// emptied gives an entry without its text, or without anything when it has none; what else it says of a text, as to whom it is open, stays.
-func emptied(value Value) Value {
+// erasedEntry returns a list entry with its text replaced by Removed. An entry with text keeps its other attributes, such as
+// visibility; one without loses them all.
+func erasedEntry(value Value) Value {
 	named := value.AsNamed()
 	if named[EntryText].AsText() == "" {
 		return Named(map[string]Value{EntryText: Text(Removed)})
@@ -132,15 +134,15 @@ func blobsOf(value Value) []Hash {
 	return []Hash{Hash(raw)}
 }
 
-// within gives a record's state without the entry that a redaction removes; fields are written the way every outcome writes them.
-func (r *Redaction) within(s *State) {
+// eraseItemIn erases the redacted list entry in s. Other fields need nothing here, because ordinary writes replace them.
+func (r *Redaction) eraseItemIn(s *State) {
 	if f := s.Fields[r.Field]; r.Item != (ID{}) {
-		f.Items = withoutContent(f.Items, r.Item)
+		f.Items = withItemErased(f.Items, r.Item)
 		s.Fields[r.Field] = f
 	}
 }
 
-// Names reports whether an edit says something of what is removed, so that its content goes too.
+// Affects reports whether an edit contains data that is being erased, so that its payload must be erased too.
 func (r *Redaction) Names(e *Edit) bool {
 	if r.Item != (ID{}) && e.ID == r.Edit {
 		return true
@@ -156,36 +158,37 @@ func (r *Redaction) Names(e *Edit) bool {
 	})
 }
 
-// Clean gives rows of the record's history without what is removed, and whether any of them held it; named tells the edits that Names found. The row of a
-// redaction itself stays.
-func (r *Redaction) Clean(rows []Change, named func(EditID) bool) ([]Change, bool) {
+// EraseFromHistory returns a copy of the record's history rows without the erased data, and reports whether any row held it. affected
+// identifies the edits that Affects matched. The redaction's own row is kept.
+func (r *Redaction) Clean(rows []Change, affected func(EditID) bool) ([]Change, bool) {
 	touched := false
 	rows = slices.Clone(rows)
 	for i := range rows {
 		c := &rows[i]
-		if c.Field != r.Field || c.Action == ActionRedact || r.Item != (ID{}) && !named(c.Edit) {
+		if c.Field != r.Field || c.Action == ActionRedact || r.Item != (ID{}) && !affected(c.Edit) {
 			continue
 		}
 		touched = true
-		c.From, c.To = wiped(c.From), wiped(c.To)
+		c.From, c.To = erasedHistoryValue(c.From), erasedHistoryValue(c.To)
 	}
 	return rows, touched
 }
 
-func wiped(value Value) Value {
+// erasedHistoryValue returns the placeholder for a value in a history row.
+func erasedHistoryValue(value Value) Value {
 	switch {
 	case len(value) == 0:
 		return nil
 	case value.AsNamed() != nil:
-		return emptied(value)
+		return erasedEntry(value)
 	}
 	return Text(Removed)
 }
 
-// ActionRedact is the name of the action that removes something for good; histories know it by that.
+// ActionRedact is the action of an edit that erases data. It identifies such edits in the history.
 const ActionRedact = "redact"
 
-// Stub gives an outcome without its content: what was decided stays, what was written goes.
+// Stub returns a copy of the outcome that keeps the decision but has no writes.
 func (o *Outcome) Stub() *Outcome {
 	stub := *o
 	stub.Writes = nil

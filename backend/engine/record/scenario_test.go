@@ -8,10 +8,10 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// boatAndTwo gives a group with a committed boat, and two laptops that saw it.
-func boatAndTwo(t *testing.T) (g *group, boat record.ID, first *record.Edit, a, b *laptop) {
+// setUpBoatAndTwoLaptops returns a leader with a committed boat, and two laptops that have seen it.
+func setUpBoatAndTwoLaptops(t *testing.T) (g *fakeLeader, boat record.ID, first *record.Edit, a, b *laptop) {
 	t.Helper()
-	g, boat, a, b = newGroup(t), id("boat"), newLaptop("a"), newLaptop("b")
+	g, boat, a, b = newFakeLeader(t), id("boat"), newLaptop("a"), newLaptop("b")
 	first = newLaptop("founder").write(t, at(0), "create", append(create(boat, "Ida"), set(boat, "colour", "white"))...)
 	if o := g.decide(first); o.Result != record.Applied {
 		t.Fatalf("the creation was %s: %+v %s", o.Result, o.Reason, o.Trouble)
@@ -32,7 +32,7 @@ func conflicts(s *record.State, field string) []string {
 
 func TestSameFieldBothOrders(t *testing.T) {
 	for _, swapped := range []bool{false, true} {
-		g, boat, first, a, b := boatAndTwo(t)
+		g, boat, first, a, b := setUpBoatAndTwoLaptops(t)
 		edits := []*record.Edit{
 			a.write(t, at(5), "paint", set(boat, "colour", "red", first.ID)),
 			b.write(t, at(7), "paint", set(boat, "colour", "blue", first.ID)),
@@ -58,7 +58,7 @@ func TestSameFieldBothOrders(t *testing.T) {
 func TestEqualTimesAreToldApartByDevice(t *testing.T) {
 	var winners []string
 	for _, swapped := range []bool{false, true} {
-		g, boat, first, a, b := boatAndTwo(t)
+		g, boat, first, a, b := setUpBoatAndTwoLaptops(t)
 		edits := []*record.Edit{
 			a.write(t, at(5), "paint", set(boat, "colour", "red", first.ID)),
 			b.write(t, at(5), "paint", set(boat, "colour", "blue", first.ID)),
@@ -76,7 +76,7 @@ func TestEqualTimesAreToldApartByDevice(t *testing.T) {
 }
 
 func TestDifferentFieldsAndEqualValuesDoNotConflict(t *testing.T) {
-	g, boat, first, a, b := boatAndTwo(t)
+	g, boat, first, a, b := setUpBoatAndTwoLaptops(t)
 	for _, e := range []*record.Edit{
 		a.write(t, at(5), "rename", set(boat, "name", "Eva", first.ID), set(boat, "colour", "red", first.ID)),
 		b.write(t, at(6), "paint", set(boat, "colour", "red", first.ID), set(boat, "reason", "rust")),
@@ -92,7 +92,7 @@ func TestDifferentFieldsAndEqualValuesDoNotConflict(t *testing.T) {
 }
 
 func TestWhoSawWinsWhateverTheClocks(t *testing.T) {
-	g, boat, first, a, b := boatAndTwo(t)
+	g, boat, first, a, b := setUpBoatAndTwoLaptops(t)
 	seen := a.write(t, at(120), "paint", set(boat, "colour", "red", first.ID))
 	g.decide(seen)
 	if o := g.decide(b.write(t, at(1), "paint", set(boat, "colour", "blue", seen.ID))); o.Result != record.Applied {
@@ -104,7 +104,7 @@ func TestWhoSawWinsWhateverTheClocks(t *testing.T) {
 }
 
 func TestClockFarAheadIsCutBackAndFlagged(t *testing.T) {
-	g, boat, first, a, b := boatAndTwo(t)
+	g, boat, first, a, b := setUpBoatAndTwoLaptops(t)
 	far := clock.Stamp(uint64(at(0)) + uint64(1)<<58)
 	wrong := a.write(t, far, "paint", set(boat, "colour", "red", first.ID))
 	o := g.decide(wrong)
@@ -121,11 +121,12 @@ func TestClockFarAheadIsCutBackAndFlagged(t *testing.T) {
 	}
 }
 
-// TestCircleOfSawAndLater: y saw x, x is later than z, z is later than y. In every order y and z stay, and z is shown.
+// TestCycleOfCausalAndTimeOrder covers a cycle: y saw x, x is later than z, and z is later than y. In every order y and z survive, and
+// z is shown.
 func TestCircleOfSawAndLater(t *testing.T) {
 	orders := [][3]int{{0, 1, 2}, {0, 2, 1}, {1, 0, 2}, {1, 2, 0}, {2, 0, 1}, {2, 1, 0}}
 	for _, order := range orders {
-		g, boat, first, a, b := boatAndTwo(t)
+		g, boat, first, a, b := setUpBoatAndTwoLaptops(t)
 		c := newLaptop("c")
 		x := a.write(t, at(9), "paint", set(boat, "colour", "x", first.ID))
 		edits := []*record.Edit{
@@ -148,7 +149,7 @@ func TestCircleOfSawAndLater(t *testing.T) {
 }
 
 func TestSettlingNamesTheLosers(t *testing.T) {
-	g, boat, first, a, b := boatAndTwo(t)
+	g, boat, first, a, b := setUpBoatAndTwoLaptops(t)
 	red := a.write(t, at(5), "paint", set(boat, "colour", "red", first.ID))
 	blue := b.write(t, at(7), "paint", set(boat, "colour", "blue", first.ID))
 	g.decide(red)
@@ -173,7 +174,7 @@ func TestSettlingNamesTheLosers(t *testing.T) {
 }
 
 func TestLaterSetInOneEditReplacesTheEarlier(t *testing.T) {
-	g, boat, first, a, b := boatAndTwo(t)
+	g, boat, first, a, b := setUpBoatAndTwoLaptops(t)
 	twice := a.write(t, at(5), "paint", set(boat, "colour", "red", first.ID), set(boat, "colour", "pink", first.ID))
 	if o := g.decide(twice); o.Result != record.Applied || shown(g.states[boat], "colour") != "pink" {
 		t.Errorf("%s shows %q", o.Result, shown(g.states[boat], "colour"))
@@ -188,7 +189,7 @@ func TestLaterSetInOneEditReplacesTheEarlier(t *testing.T) {
 }
 
 func TestClearedValueStandsAgainstAConcurrentOne(t *testing.T) {
-	g, boat, first, a, b := boatAndTwo(t)
+	g, boat, first, a, b := setUpBoatAndTwoLaptops(t)
 	g.decide(a.write(t, at(5), "paint", set(boat, "colour", "red", first.ID)))
 	if o := g.decide(b.write(t, at(7), "clear", set(boat, "colour", "", first.ID))); o.Result != record.Conflict {
 		t.Errorf("clearing was %s", o.Result)

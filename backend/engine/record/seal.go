@@ -9,8 +9,8 @@ import (
 	"holdfast/backend/core/limit"
 )
 
-// Seal gives an edit its bytes: it fills in the payload's hash, encodes both parts, and refuses what is beyond the bounds of core/limit.
-// The signature is for the caller to add, over Sealed.Hash of the batch's last edit.
+// Seal encodes an edit and fills in the payload's hash. It rejects edits that exceed the bounds in core/limit. The caller adds the
+// signature, over Sealed.Hash of the batch's last edit.
 func Seal(h Header, p Payload) (Sealed, error) {
 	const op = "record.Seal"
 	if err := checkHeader(op, &h); err != nil {
@@ -19,7 +19,7 @@ func Seal(h Header, p Payload) (Sealed, error) {
 	if why := checkPayload(&p); why != "" {
 		return Sealed{}, fault.New(fault.Invalid, op, why)
 	}
-	if !checkValues(&p) {
+	if !hasWellFormedValues(&p) {
 		return Sealed{}, fault.New(fault.Invalid, op, "The change holds a value that cannot be stored.")
 	}
 	payload := appendPayload(make([]byte, 0, 64+64*len(p.Mutations)), &p)
@@ -30,10 +30,10 @@ func Seal(h Header, p Payload) (Sealed, error) {
 	return Sealed{Header: appendHeader(make([]byte, 0, 192), &h), Payload: payload}, nil
 }
 
-// Open reads an edit from its bytes. It fails (fault.Invalid) when the header cannot be read, a bound is broken, or the payload is not
-// the one that was signed. A payload that is the signed one but cannot be read gives an edit with Unreadable set, so that it can be
-// decided on and the edits behind it go on. A redacted payload gives an edit without mutations. The edit's values are parts of the
-// payload's bytes: nobody changes either.
+// Open decodes an edit. It fails with fault.Invalid if the header is unreadable or a size limit is exceeded, and with fault.Corrupt if
+// the payload does not match its hash. A matching payload that cannot be decoded yields an edit with Unreadable set, so that it can be
+// decided and does not block its successors. A redacted payload yields an edit without mutations. The edit's values alias the payload,
+// so neither may be modified.
 func Open(s Sealed) (*Edit, error) {
 	const op = "record.Open"
 	if len(s.Header) > headerBytesMax || len(s.Payload) > limit.EditBytesMax || len(s.Signature) > ed25519.SignatureSize {
@@ -62,12 +62,12 @@ func Open(s Sealed) (*Edit, error) {
 	return e, nil
 }
 
-// Redacted reports whether the edit's content is not there.
+// Redacted reports whether the edit's payload is missing.
 func (e *Edit) Redacted() bool { return len(e.Sealed.Payload) == 0 }
 
-// VerifyBatch checks that run is an unbroken stretch of one incarnation of the device with the key, each edit chained to the one
-// before, and the last one signed. Signatures before the last are not looked at: drop them before passing the run on. That the
-// first follows what is already held is for the caller to check.
+// VerifyBatch checks that run is a contiguous, hash-chained sequence of one incarnation of the device with the key, and that its last
+// edit is signed. Earlier signatures are not verified, so drop them before forwarding the run. The caller must check that the first
+// edit follows those already stored.
 func VerifyBatch(key ed25519.PublicKey, run []Sealed) error {
 	const op = "record.VerifyBatch"
 	refuse := func(why string) error { return fault.New(fault.Invalid, op, why) }
@@ -97,7 +97,7 @@ func VerifyBatch(key ed25519.PublicKey, run []Sealed) error {
 	return nil
 }
 
-// headerBytesMax bounds an encoded header: its names and its numbers.
+// headerBytesMax is the maximum size of an encoded header.
 const headerBytesMax = 1024
 
 func errTooLarge(op string) error {
@@ -118,7 +118,7 @@ func checkHeader(op string, h *Header) error {
 	return nil
 }
 
-// checkPayload gives the broken bound as a sentence, or "".
+// checkPayload returns a message about the first violated limit, or "".
 func checkPayload(p *Payload) string {
 	if len(p.Mutations) > limit.MutationsMax {
 		return "The change has too many steps."

@@ -16,7 +16,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// specimen is one edit with every part in use; its bytes are the format.
+// specimen returns an edit that uses every part of the format. Its bytes pin the format.
 func specimen(t testing.TB) record.Sealed {
 	t.Helper()
 	a := newLaptop("specimen")
@@ -57,7 +57,7 @@ func TestSealedBytesAreTheFormat(t *testing.T) {
 	}
 }
 
-// TestSealIsPlainCBOR holds the bytes against the general encoder of the same structures.
+// TestSealIsPlainCBOR compares the hand-written encoding with the general encoder's.
 func TestSealIsPlainCBOR(t *testing.T) {
 	sealed := specimen(t)
 	e, err := record.Open(sealed)
@@ -109,8 +109,8 @@ func TestOpenRefuses(t *testing.T) {
 	}
 }
 
-// resealed gives the edit another payload, signed for by its header.
-func resealed(t *testing.T, a *laptop, payload []byte) record.Sealed {
+// sealWithPayload returns an edit with the given raw payload and a matching hash in its header.
+func sealWithPayload(t *testing.T, a *laptop, payload []byte) record.Sealed {
 	t.Helper()
 	h := record.Header{
 		Format: 1, ID: a.next(), Previous: a.previous, Time: at(1), Author: a.person, Space: lyon, Action: "x", Payload: sha256.Sum256(payload),
@@ -134,9 +134,9 @@ func TestPoisonIsDecidedAndHoldsUpNothing(t *testing.T) {
 		"not CBOR": {0xff, 0xff}, "nested 10^6 deep": nested, "a name that is not UTF-8": badText, "a value that is not UTF-8": badValue,
 		"10^6 steps": many, "something else": {0x01},
 	} {
-		g, boat, first, _, _ := boatAndTwo(t)
+		g, boat, first, _, _ := setUpBoatAndTwoLaptops(t)
 		a := newLaptop("hostile")
-		e, err := record.Open(resealed(t, a, payload))
+		e, err := record.Open(sealWithPayload(t, a, payload))
 		if err != nil {
 			t.Errorf("%s: %v", name, err)
 			continue
@@ -154,7 +154,7 @@ func TestPoisonIsDecidedAndHoldsUpNothing(t *testing.T) {
 }
 
 func TestPanicGivesTheSamePoisonEachTime(t *testing.T) {
-	g, boat, _, a, _ := boatAndTwo(t)
+	g, boat, _, a, _ := setUpBoatAndTwoLaptops(t)
 	calls := 0
 	g.rules.consequences = func(*record.Edit, map[record.ID]*record.State) []record.Mutation {
 		calls++
@@ -237,7 +237,7 @@ func TestVerifyBatch(t *testing.T) {
 }
 
 func TestRedactedEditWaitsAndFoldsToNothing(t *testing.T) {
-	g, boat, first, a, _ := boatAndTwo(t)
+	g, boat, first, a, _ := setUpBoatAndTwoLaptops(t)
 	sealed, err := a.seal(at(1), "paint", set(boat, "colour", "red", first.ID))
 	if err != nil {
 		t.Fatal(err)

@@ -7,7 +7,7 @@ import (
 	"holdfast/backend/core/clock"
 )
 
-// Rule names how a field merges (design section 3).
+// Rule is the way in which concurrent edits of a field merge. DESIGN.md describes the rules.
 type Rule string
 
 // The merge rules.
@@ -22,8 +22,8 @@ const (
 	RuleUnique   Rule = "unique"
 )
 
-// State is a record as committed, or as seen with tentative edits folded on top. States are values: the functions of this
-// package return new ones and never change those handed in.
+// State is a record, either as committed or with tentative edits folded in. States are immutable: this package returns new ones and
+// never modifies its arguments.
 type State struct {
 	ID       ID
 	Kind     string
@@ -36,7 +36,7 @@ type State struct {
 	Pending int
 }
 
-// Origin says which edit brought something about, who did it and when.
+// Origin identifies the edit that produced a value, with its author and time.
 type Origin struct {
 	Edit   EditID      `cbor:"1,keyasint"`
 	Author ID          `cbor:"2,keyasint"`
@@ -44,11 +44,11 @@ type Origin struct {
 	On     clock.Stamp `cbor:"4,keyasint,omitempty"`
 }
 
-// Field is the merged state of one field. Which parts are in use follows from Rule.
+// Field is the merged state of one field. Rule determines which parts are used.
 type Field struct {
 	Rule Rule
-	// Values are the values that no other edit has seen and replaced, the shown one first, then by effective time, newest first. Register, text,
-	// state, number and unique. More than one distinct value is a conflict.
+	// Values holds the values that no other edit has seen and replaced: the shown one first, then by effective time, newest first. It
+	// is used by the register, text, state, number and unique rules. More than one distinct value is a conflict.
 	Values []Held
 	// Elements are the members of a set, ordered by value.
 	Elements []Element
@@ -56,10 +56,10 @@ type Field struct {
 	Items []Item
 	// Sum is a counter's value.
 	Sum int64
-	// Awaited are edits that were seen and replaced before they arrived themselves; when one comes it has no effect here.
+	// Awaited lists edits that were seen and replaced before they arrived. They have no effect on this field when they do.
 	Awaited []EditID
-	// Replaced names, for each incarnation, the newest edit that arrived and left nothing above. Edits of one incarnation arrive in
-	// order, so whatever is at or below one of these, or below an edit named above, has arrived.
+	// Replaced lists, per incarnation, the newest edit that arrived and has no surviving value. Edits of an incarnation arrive in
+	// order, so every edit up to one listed here or in a surviving value has arrived.
 	Replaced []EditID
 	// Withdrawn are the adds of a set that were removed before they arrived.
 	Withdrawn []Element
@@ -67,7 +67,7 @@ type Field struct {
 	Pending bool
 }
 
-// When gives the instant at which it happened: the source's own where it was imported, or the effective time.
+// When returns the source's time for imported data, and otherwise the effective time.
 func (o Origin) When() clock.Stamp {
 	if o.On != 0 {
 		return o.On
@@ -79,9 +79,9 @@ func (o Origin) When() clock.Stamp {
 type Held struct {
 	Origin
 	Value Value
-	// Merged are the edits besides Origin.Edit whose text went into Value.
+	// Merged lists the edits other than Origin.Edit whose text was merged into Value.
 	Merged []EditID
-	// Duplicate names the record that has held this unique value for longer.
+	// Duplicate is the record that already holds this unique value, or zero.
 	Duplicate ID
 }
 
@@ -98,7 +98,7 @@ type Item struct {
 	Value Value
 }
 
-// Shown gives the value to show for a register-like field, or nil when the field is empty.
+// Shown returns the value to show for a register-like field, or nil when the field is empty.
 func (s *State) Shown(field string) Value {
 	f := s.Fields[field]
 	if len(f.Values) == 0 {
@@ -107,16 +107,16 @@ func (s *State) Shown(field string) Value {
 	return f.Values[0].Value
 }
 
-// Text gives the text that a field shows, without space around it.
+// Text returns a field's text without leading and trailing white space.
 func (s *State) Text(field string) string { return strings.TrimSpace(s.Shown(field).AsText()) }
 
-// Ref gives the record that a field names; zero where it is empty.
+// Ref returns the record that a field refers to, or zero if it is empty.
 func (s *State) Ref(field string) ID { return s.Shown(field).AsRef() }
 
-// Integer gives the number or amount that a field shows; 0 where it is empty.
+// Integer returns a field's number or amount, or 0 if it is empty.
 func (s *State) Integer(field string) int64 { return s.Shown(field).AsInteger() }
 
-// Texts gives the members of a set of texts or choices.
+// Texts returns the members of a set of texts or choices.
 func (s *State) Texts(field string) []string {
 	var texts []string
 	for _, element := range s.Fields[field].Elements {
@@ -125,7 +125,7 @@ func (s *State) Texts(field string) []string {
 	return texts
 }
 
-// Origin gives who wrote what a field shows, and when; zero where nobody has.
+// Origin returns who wrote a field's shown value and when, or zero if it has none.
 func (s *State) Origin(field string) Origin {
 	if values := s.Fields[field].Values; len(values) > 0 {
 		return values[0].Origin
@@ -133,7 +133,7 @@ func (s *State) Origin(field string) Origin {
 	return Origin{}
 }
 
-// Refs gives the records that some sets name.
+// Refs returns the records referenced by the given set fields.
 func (s *State) Refs(fields ...string) []ID {
 	var ids []ID
 	for _, field := range fields {
@@ -144,7 +144,7 @@ func (s *State) Refs(fields ...string) []ID {
 	return ids
 }
 
-// Time gives the instant that a field shows; the zero time where it is empty.
+// Time returns a field's time, or the zero time if it is empty.
 func (s *State) Time(field string) time.Time {
 	if at := s.Shown(field).AsInstant(); at != 0 {
 		return at.Time()
@@ -152,7 +152,7 @@ func (s *State) Time(field string) time.Time {
 	return time.Time{}
 }
 
-// Seen gives the edits that a person who looks at the field has seen: what a mutation on top of it must name.
+// Seen returns the edits behind all of the field's values. A mutation that replaces them lists these as seen.
 func (f *Field) Seen() []EditID {
 	var seen []EditID
 	for i := range f.Values {
@@ -161,10 +161,10 @@ func (f *Field) Seen() []EditID {
 	return seen
 }
 
-// Seen gives the edits that went into this one value: what a mutation names that goes on from it and leaves a conflict as it is.
+// Seen returns the edits behind this one value. A mutation that lists only these replaces the value and leaves a conflict open.
 func (h *Held) Seen() []EditID { return append([]EditID{h.Edit}, h.Merged...) }
 
-// Conflicts gives the surviving values that are not shown and differ from the shown one.
+// Conflicts returns the surviving values that are not shown and differ from the shown one.
 func (f *Field) Conflicts() []Held {
 	var others []Held
 	for i, held := range f.Values {

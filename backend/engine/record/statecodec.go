@@ -7,9 +7,7 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// stateVersion is the first byte of an encoded state.
-//
-//	1: the first.
+// stateVersion is the first byte of an encoded state. Version 1 is the first.
 const stateVersion = 1
 
 // Flags of an encoded field: which parts follow.
@@ -30,10 +28,10 @@ const (
 	heldDuplicate
 )
 
-// rules are the numbers of the merge rules in encoded fields. Append only. Number 0 is followed by the rule's name.
-var rules = [...]Rule{1: RuleRegister, 2: RuleText, 3: RuleSet, 4: RuleList, 5: RuleCounter, 6: RuleState, 7: RuleNumber, 8: RuleUnique}
+// ruleCodes maps the codes in encoded fields to merge rules. Only append to it. Code 0 is followed by the rule's name.
+var ruleCodes = [...]Rule{1: RuleRegister, 2: RuleText, 3: RuleSet, 4: RuleList, 5: RuleCounter, 6: RuleState, 7: RuleNumber, 8: RuleUnique}
 
-// EncodeState gives a state's packed form: the same bytes for equal states, whatever way they came about.
+// EncodeState returns a state's packed form. Equal states always have equal bytes.
 func EncodeState(s *State) []byte {
 	p := packer{body: make([]byte, 0, 768)}
 	p.raw(s.ID[:])
@@ -61,7 +59,8 @@ func EncodeState(s *State) []byte {
 	return p.bytes(stateVersion)
 }
 
-// DecodeState reads what EncodeState wrote (fault.Corrupt otherwise). The state's values are parts of raw: the caller changes neither.
+// DecodeState decodes the output of EncodeState, or fails with fault.Corrupt. The state's values alias raw, so the caller must modify
+// neither.
 func DecodeState(raw []byte) (*State, error) {
 	u := newUnpacker(raw, stateVersion)
 	s := &State{ID: u.id(), Kind: u.text(), Space: Space(u.text()), Created: u.origin(), Changed: u.origin()}
@@ -88,7 +87,7 @@ func errDamaged(op string) error {
 
 func (p *packer) field(f *Field) {
 	p.rule(f.Rule)
-	p.byte(f.parts())
+	p.byte(f.partFlags())
 	if len(f.Values) > 0 {
 		p.uint(uint64(len(f.Values)))
 		for i := range f.Values {
@@ -116,10 +115,10 @@ func (p *packer) field(f *Field) {
 	p.elements(f.Withdrawn)
 }
 
-func (f *Field) parts() byte {
+func (f *Field) partFlags() byte {
 	var parts byte
-	mark := func(there bool, part byte) {
-		if there {
+	mark := func(present bool, part byte) {
+		if present {
 			parts |= part
 		}
 	}
@@ -135,7 +134,7 @@ func (f *Field) parts() byte {
 }
 
 func (p *packer) rule(rule Rule) {
-	n := slices.Index(rules[1:], rule) + 1
+	n := slices.Index(ruleCodes[1:], rule) + 1
 	p.byte(byte(n))
 	if n == 0 {
 		p.text(string(rule))
@@ -212,8 +211,8 @@ func (u *unpacker) rule() Rule {
 	switch {
 	case n == 0:
 		return Rule(u.text())
-	case int(n) < len(rules):
-		return rules[n]
+	case int(n) < len(ruleCodes):
+		return ruleCodes[n]
 	}
 	u.broken = true
 	return ""

@@ -16,10 +16,10 @@ func text(boat record.ID, value, base string, seen ...record.EditID) record.Muta
 	return record.Mutation{Op: record.OpText, Record: boat, Field: "log", Value: record.Text(value), Base: record.Text(base), Seen: seen}
 }
 
-// withManual gives a group whose boat has the manual as its log.
-func withManual(t *testing.T) (g *group, boat record.ID, written *record.Edit, a, b *laptop) {
+// withManual returns a leader whose boat has the manual in its log field.
+func withManual(t *testing.T) (g *fakeLeader, boat record.ID, written *record.Edit, a, b *laptop) {
 	t.Helper()
-	g, boat, _, a, b = boatAndTwo(t)
+	g, boat, _, a, b = setUpBoatAndTwoLaptops(t)
 	written = newLaptop("author").write(t, at(1), "write", text(boat, manual, ""))
 	g.decide(written)
 	return g, boat, written, a, b
@@ -65,7 +65,7 @@ func TestTextsThatOverlapAreBothKept(t *testing.T) {
 }
 
 func TestLineEndsAndAccentsAreNoConflict(t *testing.T) {
-	g, boat, _, a, b := boatAndTwo(t)
+	g, boat, _, a, b := setUpBoatAndTwoLaptops(t)
 	composed, decomposed := "caf\u00e9\nth\u00e9\n", "cafe\u0301\r\nthe\u0301\r\n"
 	g.decide(a.write(t, at(5), "write", text(boat, composed, "")))
 	o := g.decide(b.write(t, at(6), "write", text(boat, decomposed, "")))
@@ -74,7 +74,8 @@ func TestLineEndsAndAccentsAreNoConflict(t *testing.T) {
 	}
 }
 
-// TestTextOnTopOfOneThatIsNotThere: whoever wrote on top of a text that has not arrived is not merged as if it had: that would undo it.
+// TestTextBasedOnAMissingEditIsNotMerged checks that a text whose base has not arrived is not merged, which would undo the base's
+// changes.
 func TestTextOnTopOfOneThatIsNotThere(t *testing.T) {
 	g, boat, written, a, b := withManual(t)
 	c := newLaptop("c")
@@ -89,8 +90,8 @@ func TestTextOnTopOfOneThatIsNotThere(t *testing.T) {
 	}
 }
 
-// TestTextOnOneSideOfAConflictLeavesTheOther: two texts conflict, and two people go on from the same one of them. The second is not
-// merged with the text that neither saw: against their base that would undo what the two conflict in.
+// TestTextOnOneSideOfAConflictLeavesTheOther has two people edit the same side of a text conflict. The second edit must not be merged
+// with the side that neither saw, which would undo the conflicting change.
 func TestTextOnOneSideOfAConflictLeavesTheOther(t *testing.T) {
 	g, boat, written, a, b := withManual(t)
 	c := newLaptop("c")
@@ -109,20 +110,20 @@ func TestTextOnOneSideOfAConflictLeavesTheOther(t *testing.T) {
 	}
 }
 
-// TestNoLineOfATextIsLost: each writer adds a line of its own to a text that it saw in its own replica; the lines are all in what is
-// shown or stands against it, whatever the order of arrival.
+// TestNoLineOfATextIsLost has each writer add a line to the text in its own replica. In any order of arrival, every line is in the
+// shown value or in a conflict.
 func TestNoLineOfATextIsLost(t *testing.T) {
 	rapid.Check(t, func(r *rapid.T) {
 		g, boat, _, _, _ := withManual(t)
 		base := g.states[boat]
 		laptops := []*laptop{newLaptop("a"), newLaptop("b"), newLaptop("c")}
 		known := make([][]*record.Edit, len(laptops))
-		s := story{boat: boat}
+		s := editHistory{boat: boat}
 		count := rapid.IntRange(1, 8).Draw(r, "edits")
 		for n := range count {
 			who := rapid.IntRange(0, 2).Draw(r, "who")
 			if from := rapid.IntRange(0, 2).Draw(r, "from"); from != who {
-				known[who] = exchanged(known[who], known[from])
+				known[who] = unionOfEdits(known[who], known[from])
 			}
 			view := record.Fold(boat, base, known[who])
 			f := view.Fields["log"]
@@ -150,8 +151,8 @@ func TestNoLineOfATextIsLost(t *testing.T) {
 	})
 }
 
-// exchanged gives mine with what theirs has more, in the order in which theirs has it.
-func exchanged(mine, theirs []*record.Edit) []*record.Edit {
+// unionOfEdits returns mine followed by the edits that only theirs has, in their order.
+func unionOfEdits(mine, theirs []*record.Edit) []*record.Edit {
 	out := append([]*record.Edit(nil), mine...)
 	for _, e := range theirs {
 		known := false

@@ -4,15 +4,16 @@ import (
 	"slices"
 )
 
-// reserve keeps unique values unique: whoever held one first keeps it, and a later one is marked as its duplicate.
-func (v *evaluation) reserve() error {
+// enforceUniqueness updates the holders of the modified unique fields. The first record to have a value keeps it; later ones are marked
+// as duplicates.
+func (v *evaluation) enforceUniqueness() error {
 	for _, id := range slices.Clone(v.order) {
 		s := v.states[id]
-		for _, name := range slices.Clone(v.fields[id]) {
+		for _, name := range slices.Clone(v.modifiedFields[id]) {
 			if s.Fields[name].Rule != RuleUnique {
 				continue
 			}
-			if err := v.reserveField(s, name); err != nil {
+			if err := v.updateUniqueField(s, name); err != nil {
 				return err
 			}
 		}
@@ -20,17 +21,18 @@ func (v *evaluation) reserve() error {
 	return nil
 }
 
-func (v *evaluation) reserveField(s *State, name string) error {
+// updateUniqueField releases the values that a unique field no longer has and acquires its current ones.
+func (v *evaluation) updateUniqueField(s *State, name string) error {
 	var before []Held
 	if old := v.before[s.ID]; old != nil {
 		before = old.Fields[name].Values
 	}
 	for i := range before {
 		value := before[i].Value
-		if len(value) == 0 || holds(s.Fields[name].Values, value) || holds(before[:i], value) {
+		if len(value) == 0 || containsValue(s.Fields[name].Values, value) || containsValue(before[:i], value) {
 			continue
 		}
-		if err := v.release(s, name, value); err != nil {
+		if err := v.releaseUniqueValue(s, name, value); err != nil {
 			return err
 		}
 	}
@@ -40,7 +42,7 @@ func (v *evaluation) reserveField(s *State, name string) error {
 		if len(f.Values[i].Value) == 0 {
 			continue
 		}
-		holder, err := v.hold(s, name, f.Values[i].Value)
+		holder, err := v.acquireUniqueValue(s, name, f.Values[i].Value)
 		if err != nil {
 			return err
 		}
@@ -50,17 +52,19 @@ func (v *evaluation) reserveField(s *State, name string) error {
 	return nil
 }
 
-func holds(values []Held, value Value) bool {
+func containsValue(values []Held, value Value) bool {
 	return slices.ContainsFunc(values, func(h Held) bool { return h.Value.Equal(value) })
 }
 
-func (v *evaluation) holder(s *State, field string, value Value) (*State, error) {
-	return v.internal(kindHolder, internalID(kindHolder, string(s.Space), s.Kind, field, string(value)))
+// holderRecord returns the internal record that tracks who holds a unique value.
+func (v *evaluation) holderRecord(s *State, field string, value Value) (*State, error) {
+	return v.internalRecord(kindHolder, internalID(kindHolder, string(s.Space), s.Kind, field, string(value)))
 }
 
-// hold makes the record the holder of a value that nobody has, or else puts it in the queue and names the one that has it.
-func (v *evaluation) hold(s *State, field string, value Value) (ID, error) {
-	holder, err := v.holder(s, field, value)
+// acquireUniqueValue makes the record the holder of a free value and returns zero. If another record holds it, the record is queued and
+// that holder is returned.
+func (v *evaluation) acquireUniqueValue(s *State, field string, value Value) (ID, error) {
+	holder, err := v.holderRecord(s, field, value)
 	if err != nil {
 		return ID{}, err
 	}
@@ -68,32 +72,32 @@ func (v *evaluation) hold(s *State, field string, value Value) (ID, error) {
 	case s.ID:
 		return ID{}, nil
 	case ID{}:
-		v.award(holder, s.ID)
+		v.setHolder(holder, s.ID)
 		return ID{}, nil
 	default:
 		f := holder.Fields[fieldWaiting]
 		f.Rule = RuleSet
-		f.Elements = putAdd(f.Elements, Ref(s.ID), v.edit.ID)
+		f.Elements = withAdd(f.Elements, Ref(s.ID), v.edit.ID)
 		holder.Fields[fieldWaiting] = f
-		v.note(holder.ID, fieldWaiting)
+		v.markModified(holder.ID, fieldWaiting)
 		return current, nil
 	}
 }
 
-func (v *evaluation) award(holder *State, id ID) {
+func (v *evaluation) setHolder(holder *State, id ID) {
 	held := Held{Origin: Origin{Edit: v.edit.ID, At: v.at}, Value: Ref(id)}
 	holder.Fields[fieldRecord] = Field{Rule: RuleRegister, Values: []Held{held}}
-	v.note(holder.ID, fieldRecord)
+	v.markModified(holder.ID, fieldRecord)
 }
 
-// release gives up a value. Whoever waits for it has it from now on, and is a duplicate no more.
-func (v *evaluation) release(s *State, field string, value Value) error {
-	holder, err := v.holder(s, field, value)
+// releaseUniqueValue releases a value. If other records are queued for it, one becomes the holder and stops being a duplicate.
+func (v *evaluation) releaseUniqueValue(s *State, field string, value Value) error {
+	holder, err := v.holderRecord(s, field, value)
 	if err != nil {
 		return err
 	}
 	waiting := holder.Fields[fieldWaiting]
-	if i, found := find(waiting.Elements, Ref(s.ID)); found {
+	if i, found := findElement(waiting.Elements, Ref(s.ID)); found {
 		v.leaveQueue(holder, i)
 		return nil
 	}
@@ -101,25 +105,25 @@ func (v *evaluation) release(s *State, field string, value Value) error {
 		return nil
 	}
 	if len(waiting.Elements) == 0 {
-		v.award(holder, ID{})
+		v.setHolder(holder, ID{})
 		return nil
 	}
-	next := oldest(waiting.Elements)
-	heir := waiting.Elements[next].Value.AsRef()
+	next := firstInQueue(waiting.Elements)
+	newHolder := waiting.Elements[next].Value.AsRef()
 	v.leaveQueue(holder, next)
-	v.award(holder, heir)
-	return v.renameHolder(holder, field, value, heir)
+	v.setHolder(holder, newHolder)
+	return v.repointDuplicates(holder, field, value, newHolder)
 }
 
 func (v *evaluation) leaveQueue(holder *State, i int) {
 	f := holder.Fields[fieldWaiting]
 	f.Elements = slices.Delete(slices.Clone(f.Elements), i, i+1)
 	holder.Fields[fieldWaiting] = f
-	v.note(holder.ID, fieldWaiting)
+	v.markModified(holder.ID, fieldWaiting)
 }
 
-// oldest gives the element whose add is the smallest edit, so that the choice is the same everywhere.
-func oldest(elements []Element) int {
+// firstInQueue returns the index of the element with the smallest add, so that the choice is deterministic.
+func firstInQueue(elements []Element) int {
 	first := 0
 	for i := range elements {
 		if elements[i].Adds[0].Compare(elements[first].Adds[0]) < 0 {
@@ -129,14 +133,14 @@ func oldest(elements []Element) int {
 	return first
 }
 
-// renameHolder points the duplicates of a value to its new holder.
-func (v *evaluation) renameHolder(holder *State, field string, value Value, heir ID) error {
-	ids := []ID{heir}
+// repointDuplicates makes the duplicates of a value refer to its new holder, and clears the holder's own mark.
+func (v *evaluation) repointDuplicates(holder *State, field string, value Value, newHolder ID) error {
+	ids := []ID{newHolder}
 	for _, element := range holder.Fields[fieldWaiting].Elements {
 		ids = append(ids, element.Value.AsRef())
 	}
 	for _, id := range ids {
-		s, err := v.state(id)
+		s, err := v.workingCopy(id)
 		if err != nil {
 			return err
 		}
@@ -147,19 +151,19 @@ func (v *evaluation) renameHolder(holder *State, field string, value Value, heir
 		f.Values = slices.Clone(f.Values)
 		for i := range f.Values {
 			if f.Values[i].Value.Equal(value) {
-				f.Values[i].Duplicate = heir
-				if id == heir {
+				f.Values[i].Duplicate = newHolder
+				if id == newHolder {
 					f.Values[i].Duplicate = ID{}
 				}
 			}
 		}
 		s.Fields[field] = f
-		v.note(id, field)
+		v.markModified(id, field)
 	}
 	return nil
 }
 
-// HolderOf gives the record that holds a value which is unique among a kind's records of a space; the zero id when none does.
+// HolderOf returns the record that holds a unique value among a kind's records in a space, or zero if none does.
 func HolderOf(r Reader, space Space, kind, field string, value Value) (ID, error) {
 	holder, err := r.Committed(internalID(kindHolder, string(space), kind, field, string(value)))
 	if err != nil || holder == nil {

@@ -14,7 +14,7 @@ type Value []byte
 // Equal reports whether both hold the same value.
 func (v Value) Equal(other Value) bool { return bytes.Equal(v, other) }
 
-// MarshalCBOR puts the value's own encoding in place.
+// MarshalCBOR returns the value's bytes unchanged, or null for no value.
 func (v Value) MarshalCBOR() ([]byte, error) {
 	if len(v) == 0 {
 		return []byte{0xf6}, nil // null
@@ -36,15 +36,16 @@ func Text(text string) Value {
 	if text == "" {
 		return nil
 	}
-	return sized(majorText, text)
+	return encodeString(majorText, text)
 }
 
-// sized gives one string of a major type as the general encoder does, without its detours: an import makes a dozen values of each record.
-func sized[S string | []byte](major byte, content S) Value {
+// encodeString encodes a CBOR text or byte string like the general encoder but faster, because an import creates a dozen values per
+// record.
+func encodeString[S string | []byte](major byte, content S) Value {
 	return append(appendHead(make([]byte, 0, headBytesMax+len(content)), major, uint64(len(content))), content...)
 }
 
-// headBytesMax is the length of the longest head of an item of CBOR.
+// headBytesMax is the maximum length of a CBOR item's header.
 const headBytesMax = 9
 
 // Integer makes a whole number.
@@ -58,7 +59,7 @@ func Ref(id ID) Value {
 	if id == (ID{}) {
 		return nil
 	}
-	return sized(majorBytes, id[:])
+	return encodeString(majorBytes, id[:])
 }
 
 // Bytes makes a value of raw bytes; none is no value.
@@ -66,7 +67,7 @@ func Bytes(raw []byte) Value {
 	if len(raw) == 0 {
 		return nil
 	}
-	return sized(majorBytes, raw)
+	return encodeString(majorBytes, raw)
 }
 
 // Instant makes an instant.
@@ -75,34 +76,35 @@ func Instant(at clock.Stamp) Value { return encodeValue(uint64(at)) }
 // Named makes a list item's map of named values.
 func Named(fields map[string]Value) Value { return encodeValue(fields) }
 
-// plain gives the content of a value that is one string of a major type; false where the decoder has to look. Lists ask for some twenty values of each record.
-func (v Value) plain(major byte) ([]byte, bool) {
-	w := wire{rest: v}
+// stringContent is the fast path for a value that is a single string of the major type; lists read about twenty values per record. It
+// returns false if the general decoder is needed.
+func (v Value) stringContent(major byte) ([]byte, bool) {
+	w := cborReader{rest: v}
 	got, size := w.head()
-	return w.rest, !w.bad && got == major && size == uint64(len(w.rest))
+	return w.rest, !w.failed && got == major && size == uint64(len(w.rest))
 }
 
-// AsText gives the text, or "" when the value is none.
+// AsText returns the text, or "" when the value is none.
 func (v Value) AsText() string {
-	if text, is := v.plain(majorText); is && utf8.Valid(text) {
+	if text, ok := v.stringContent(majorText); ok && utf8.Valid(text) {
 		return string(text)
 	}
-	if _, is := v.plain(majorBytes); is {
+	if _, ok := v.stringContent(majorBytes); ok {
 		return ""
 	}
 	return decodeValue[string](v)
 }
 
-// AsInteger gives the whole number, or zero.
+// AsInteger returns the whole number, or zero.
 func (v Value) AsInteger() int64 { return decodeValue[int64](v) }
 
-// AsFlag gives the truth value, or false.
+// AsFlag returns the truth value, or false.
 func (v Value) AsFlag() bool { return decodeValue[bool](v) }
 
-// AsRef gives the record's id, or the zero id.
+// AsRef returns the record's id, or the zero id.
 func (v Value) AsRef() ID {
-	raw, is := v.plain(majorBytes)
-	if !is {
+	raw, ok := v.stringContent(majorBytes)
+	if !ok {
 		raw = decodeValue[[]byte](v)
 	}
 	if len(raw) != len(ID{}) {
@@ -111,31 +113,31 @@ func (v Value) AsRef() ID {
 	return ID(raw)
 }
 
-// AsBytes gives the raw bytes, or nil.
+// AsBytes returns the raw bytes, or nil.
 func (v Value) AsBytes() []byte { return decodeValue[[]byte](v) }
 
-// AsInstant gives the instant, or zero.
+// AsInstant returns the instant, or zero.
 func (v Value) AsInstant() clock.Stamp { return clock.Stamp(decodeValue[uint64](v)) }
 
-// AsNamed gives a list item's named values, or nil.
+// AsNamed returns a list item's named values, or nil.
 func (v Value) AsNamed() map[string]Value {
-	w := wire{rest: v}
-	if major, size := w.head(); !w.bad && major == majorMap && size <= namedFew {
+	w := cborReader{rest: v}
+	if major, size := w.head(); !w.failed && major == majorMap && size <= namedFastPathMax {
 		named := make(map[string]Value, size)
 		for range size {
 			if len(w.rest) == 0 || w.rest[0]>>5 != majorText {
-				w.bad = true
+				w.failed = true
 				break
 			}
 			name := w.text()
 			named[name] = w.value(1)
 		}
-		if !w.bad && len(w.rest) == 0 && len(named) == int(size) {
+		if !w.failed && len(w.rest) == 0 && len(named) == int(size) {
 			return named
 		}
 	}
 	return decodeValue[map[string]Value](v)
 }
 
-// namedFew is up to how many named values are read in the short way.
-const namedFew = 16
+// namedFastPathMax is the largest map that AsNamed decodes without the general decoder.
+const namedFastPathMax = 16

@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 )
 
-// FuzzValueIsWhatTheDecoderSays holds the short ways of reading a value to the decoder.
+// FuzzValueFastPathsMatchTheDecoder compares the fast paths for reading a value with the general decoder.
 func FuzzValueIsWhatTheDecoderSays(f *testing.F) {
 	for _, v := range []Value{
 		nil, Text("a"), Text(strings.Repeat("b", 23)), Text(strings.Repeat("c", 24)), Text(strings.Repeat("d", 255)), Text(strings.Repeat("e", 256)),

@@ -60,7 +60,7 @@ func TestEntriesThatBreakARuleChangeNothing(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newStoreOf(t, newSigner("A"))
-			fill(t, s, 1)
+			commitRecords(t, s, 1)
 			_, err := s.Append(ctx, draftOf(newID(), true, "One"), draftOf(newID(), true, "Two"))
 			must(t, err)
 			entry := decide(t, s, s.Pending(lyon))
@@ -81,7 +81,7 @@ func TestEntriesThatBreakARuleChangeNothing(t *testing.T) {
 func TestAGenerationIsRaisedByAnEntryWithoutEdits(t *testing.T) {
 	ctx := context.Background()
 	s := newStoreOf(t, newSigner("A"))
-	fill(t, s, 2)
+	commitRecords(t, s, 2)
 	before := s.Frontier(lyon)
 	raise := record.Entry{Format: 1, Space: lyon, Generation: before.Generation + 1, EvaluatedAt: before.Commit}
 	applied, err := s.Apply(ctx, raise, RaftPosition{})
@@ -137,7 +137,7 @@ func TestParkedEditsAndConflictsAreListedUntilSettled(t *testing.T) {
 		w.State = &record.Field{Rule: record.RuleRegister, Values: append([]record.Held{{Value: record.Text("Other")}}, w.State.Values...)}
 		o.Writes[0], o.Result = w, record.Conflict
 	}
-	applyChanged(t, s, park, clash)
+	commitWithModifiedOutcomes(t, s, park, clash)
 	parked, next, err := s.Parked(ctx, "")
 	must(t, err)
 	conflicted, err := s.Conflicted(ctx)
@@ -150,7 +150,7 @@ func TestParkedEditsAndConflictsAreListedUntilSettled(t *testing.T) {
 	}
 	_, err = s.Append(ctx, draftOf(id, false, "Settled"))
 	must(t, err)
-	applyChanged(t, s, func(o *record.Outcome) { o.Settles = []record.EditID{ids[0]} })
+	commitWithModifiedOutcomes(t, s, func(o *record.Outcome) { o.Settles = []record.EditID{ids[0]} })
 	parked, _, err = s.Parked(ctx, "")
 	must(t, err)
 	conflicted, err = s.Conflicted(ctx)
@@ -179,12 +179,12 @@ func TestARecordIsRefusedOnceItsCreationWasParked(t *testing.T) {
 	park := func(o *record.Outcome) {
 		o.Result, o.Reason, o.Writes = record.Parked, &record.Reason{Code: "closed", Sentence: "It is closed."}, nil
 	}
-	applyChanged(t, s, keep, park)
+	commitWithModifiedOutcomes(t, s, keep, park)
 	wantRefused("once all is decided", map[record.ID]bool{made: false, turnedDown: true, newID(): false})
 }
 
-// applyChanged commits what is tentative after each outcome was changed.
-func applyChanged(t *testing.T, s *Store, changes ...func(*record.Outcome)) {
+// commitWithModifiedOutcomes commits the tentative edits after passing each outcome through a modifier.
+func commitWithModifiedOutcomes(t *testing.T, s *Store, changes ...func(*record.Outcome)) {
 	t.Helper()
 	entry := decide(t, s, s.Pending(lyon))
 	for i, change := range changes {
@@ -215,7 +215,7 @@ func TestParkedEditsComeInPages(t *testing.T) {
 	for range drafts {
 		parks = append(parks, func(o *record.Outcome) { o.Result, o.Writes = record.Poison, nil })
 	}
-	applyChanged(t, s, parks...)
+	commitWithModifiedOutcomes(t, s, parks...)
 	first, next, err := s.Parked(ctx, "")
 	must(t, err)
 	second, end, err := s.Parked(ctx, next)
@@ -225,7 +225,7 @@ func TestParkedEditsComeInPages(t *testing.T) {
 	}
 }
 
-// TestAChangeLargerThanATransactionIsWholeToo touches records so large that their states go beyond what Badger takes in one transaction.
+// TestAWriteLargerThanATransactionIsAtomic commits records whose states together exceed one Badger transaction.
 func TestAChangeLargerThanATransactionIsWholeToo(t *testing.T) {
 	ctx := context.Background()
 	dir, device := t.TempDir(), newSigner("A")
@@ -253,7 +253,7 @@ func TestAChangeLargerThanATransactionIsWholeToo(t *testing.T) {
 	wantNoFindings(t, s)
 }
 
-// TestALargeChangeIsFinishedAtOpening stops between the marker of a large change and its rows.
+// TestAnInterruptedLargeWriteIsFinishedAtOpen simulates a crash after the redo marker was written but before the rows.
 func TestALargeChangeIsFinishedAtOpening(t *testing.T) {
 	dir, device := t.TempDir(), newSigner("A")
 	s, err := Open(context.Background(), configIn(dir, device))

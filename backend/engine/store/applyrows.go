@@ -175,7 +175,7 @@ func (s *Store) NotePosition(ctx context.Context, at RaftPosition) error {
 	return s.commit(&c)
 }
 
-// RaftPosition gives the position of the newest applied log entry.
+// RaftPosition returns the position of the newest applied log entry.
 func (s *Store) RaftPosition() RaftPosition {
 	s.mu.RLock()
 	defer s.mu.RUnlock()

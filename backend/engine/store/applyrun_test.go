@@ -8,8 +8,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// entriesOf gives entries one after the other about one record: made, and given another title by each further one.
-func entriesOf(t *testing.T, s *Store, id record.ID, n int) (entries []record.Entry) {
+// consecutiveEntries returns n entries for one record: the first creates it and each later one changes its title.
+func consecutiveEntries(t *testing.T, s *Store, id record.ID, n int) (entries []record.Entry) {
 	t.Helper()
 	for i := range n {
 		_, err := s.Append(context.Background(), draftOf(id, i == 0, "Title "+string(rune('A'+i))), draftOf(newID(), true, "Another"))
@@ -32,7 +32,7 @@ func TestARunOfEntriesIsWhatItsEntriesAreOneByOne(t *testing.T) {
 	ctx := context.Background()
 	a, b := newStoreOf(t, newSigner("A")), newStoreOf(t, newSigner("B"))
 	id := newID()
-	entries := entriesOf(t, a, id, 4)
+	entries := consecutiveEntries(t, a, id, 4)
 	at := RaftPosition{Index: 9, Term: 2}
 	applied, err := b.ApplyRun(ctx, entries, at)
 	must(t, err)
@@ -72,7 +72,7 @@ func TestARunOfWhichOneEntryDoesNotFitChangesNothing(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			b := newStoreOf(t, newSigner("B"))
 			from := newStoreOf(t, newSigner(name))
-			entries := entriesOf(t, from, newID(), 3)
+			entries := consecutiveEntries(t, from, newID(), 3)
 			whole := make([]record.Entry, len(entries))
 			for i, e := range entries {
 				whole[i] = e

@@ -34,7 +34,8 @@ func tickets(n int) []record.Draft {
 	return drafts
 }
 
-// BenchmarkAppend measures one save, durable, against this disk's own synced append of 4 KiB: in turns, so that both meet the same weather.
+// BenchmarkAppend compares one durable save with a plain synced 4 KiB append on the same disk. They alternate so that both see the same
+// load.
 func BenchmarkAppend(b *testing.B) {
 	s := newStoreOf(b, newSigner("A"))
 	f, err := os.Create(filepath.Join(b.TempDir(), "raw"))
@@ -149,7 +150,7 @@ func BenchmarkLarge(b *testing.B) {
 	start := time.Now()
 	fillLarge(b, s, largeStore)
 	b.Logf("filled at %.0f tickets/s", largeStore/time.Since(start).Seconds())
-	b.Logf("%.2f KiB a ticket on disk, heap %d MiB", float64(diskUse(b, dir))/largeStore/1024, heap()>>20)
+	b.Logf("%.2f KiB a ticket on disk, heap %d MiB", float64(diskUse(b, dir))/largeStore/1024, heapBytes()>>20)
 	b.Run("EachView", func(b *testing.B) {
 		for b.Loop() {
 			n := 0
@@ -165,20 +166,20 @@ func BenchmarkLarge(b *testing.B) {
 			b.StopTimer()
 			to := newStoreOf(b, newSigner("B"))
 			b.StartTimer()
-			takeOver(b, s, to, 1<<20)
+			transferSpace(b, s, to, 1<<20)
 		}
 		b.ReportMetric(float64(largeStore*b.N)/b.Elapsed().Seconds(), "tickets/s")
 	})
 }
 
-func heap() uint64 {
+func heapBytes() uint64 {
 	runtime.GC()
 	var m runtime.MemStats
 	runtime.ReadMemStats(&m)
 	return m.HeapInuse
 }
 
-// diskUse counts the blocks that files take, not the lengths of files with holes.
+// diskUse sums the blocks allocated to files, because sparse files are longer than the space they use.
 func diskUse(b *testing.B, dir string) (sum int64) {
 	b.Helper()
 	must(b, filepath.Walk(dir, func(_ string, info os.FileInfo, err error) error {

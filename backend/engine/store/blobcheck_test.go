@@ -13,8 +13,8 @@ import (
 )
 
 func TestADamagedBlobIsRefusedAndRequestedAgain(t *testing.T) {
-	bothWays(t, func(t *testing.T, key []byte) {
-		s := openStore(t, keyed(key).in(t.TempDir()))
+	plainAndEncrypted(t, func(t *testing.T, key []byte) {
+		s := openStore(t, configWithKey(key).withDir(t.TempDir()))
 		b, content := s.Blobs(), bytes.Repeat([]byte("holdfast "), 20_000)
 		hash, size, err := b.Put(t.Context(), bytes.NewReader(content))
 		must(t, err)

@@ -188,7 +188,7 @@ func (b *Blobs) Has(h record.Hash) bool {
 	return err == nil
 }
 
-// Size gives a blob's size in bytes, or a not_found fault.
+// Size returns a blob's size in bytes, or a not_found fault.
 func (b *Blobs) Size(h record.Hash) (int64, error) {
 	info, err := os.Stat(b.path(h))
 	if err != nil {

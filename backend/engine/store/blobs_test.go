@@ -17,25 +17,25 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// bothWays runs a test on a plain folder and on an encrypted one.
-func bothWays(t *testing.T, run func(t *testing.T, key []byte)) {
+// plainAndEncrypted runs a test on an unencrypted and on an encrypted store.
+func plainAndEncrypted(t *testing.T, run func(t *testing.T, key []byte)) {
 	for name, key := range map[string][]byte{"plain": nil, "encrypted": bytes.Repeat([]byte{5}, 32)} {
 		t.Run(name, func(t *testing.T) { run(t, key) })
 	}
 }
 
-func keyed(key []byte) Config { return Config{Device: newSigner("A"), Key: key} }
+func configWithKey(key []byte) Config { return Config{Device: newSigner("A"), Key: key} }
 
-// in gives the config for a folder.
-func (c Config) in(dir string) Config {
+// withDir returns a copy of the configuration for another folder.
+func (c Config) withDir(dir string) Config {
 	c.Dir = dir
 	return c
 }
 
-func TestABlobIsStoredOnceUnderItsHash(t *testing.T) { bothWays(t, blobIsStoredOnce) }
+func TestABlobIsStoredOnceUnderItsHash(t *testing.T) { plainAndEncrypted(t, blobIsStoredOnce) }
 
 func blobIsStoredOnce(t *testing.T, key []byte) {
-	b := openStore(t, keyed(key).in(t.TempDir())).Blobs()
+	b := openStore(t, configWithKey(key).withDir(t.TempDir())).Blobs()
 	content := bytes.Repeat([]byte("holdfast "), 100_000)
 	for range 2 {
 		hash, size, err := b.Put(context.Background(), bytes.NewReader(content))
@@ -57,7 +57,7 @@ func blobIsStoredOnce(t *testing.T, key []byte) {
 	if _, err := b.Open(record.Hash{1}); !fault.Is(err, fault.NotFound) {
 		t.Errorf("a blob that is not here: %v", err)
 	}
-	if all := stored(t, b); len(all) != 1 {
+	if all := storedBlobFiles(t, b); len(all) != 1 {
 		t.Errorf("stored are %q", all)
 	}
 	var each []record.Hash
@@ -68,11 +68,11 @@ func blobIsStoredOnce(t *testing.T, key []byte) {
 	}
 }
 
-func TestADownloadGoesOnWhereItStopped(t *testing.T) { bothWays(t, downloadGoesOn) }
+func TestADownloadGoesOnWhereItStopped(t *testing.T) { plainAndEncrypted(t, downloadResumes) }
 
-func downloadGoesOn(t *testing.T, key []byte) {
+func downloadResumes(t *testing.T, key []byte) {
 	ctx := context.Background()
-	cfg := keyed(key).in(t.TempDir())
+	cfg := configWithKey(key).withDir(t.TempDir())
 	content := bytes.Repeat([]byte{1, 2, 3, 4, 5}, 1000)
 	hash, total := record.Hash(sha256.Sum256(content)), int64(len(content))
 	s, err := Open(ctx, cfg)
@@ -100,11 +100,11 @@ func downloadGoesOn(t *testing.T, key []byte) {
 	}
 }
 
-func TestWrongContentIsNeverABlob(t *testing.T) { bothWays(t, wrongContentIsNoBlob) }
+func TestWrongContentIsNeverABlob(t *testing.T) { plainAndEncrypted(t, wrongContentIsNoBlob) }
 
 func wrongContentIsNoBlob(t *testing.T, key []byte) {
 	ctx := context.Background()
-	s := openStore(t, keyed(key).in(t.TempDir()))
+	s := openStore(t, configWithKey(key).withDir(t.TempDir()))
 	b := s.Blobs()
 	hash := record.Hash(sha256.Sum256([]byte("right")))
 	_, err := b.WriteChunk(ctx, hash, 0, 5, []byte("wrong"))
@@ -127,15 +127,16 @@ func wrongContentIsNoBlob(t *testing.T, key []byte) {
 	}
 }
 
-// TestAttachedFilesOfAnEncryptedFolderAreEncrypted: neither content nor hash stands anywhere on the disk, whole, on its way in or noted as held elsewhere.
+// TestAttachedFilesOfAnEncryptedFolderAreEncrypted checks that neither content nor hash appears on disk for complete blobs, partial
+// ones or holder records.
 func TestAttachedFilesOfAnEncryptedFolderAreEncrypted(t *testing.T) {
 	ctx := context.Background()
-	cfg := keyed(bytes.Repeat([]byte{5}, 32)).in(t.TempDir())
+	cfg := configWithKey(bytes.Repeat([]byte{5}, 32)).withDir(t.TempDir())
 	s, err := Open(ctx, cfg)
 	must(t, err)
 	b := s.Blobs()
 	content := bytes.Repeat([]byte("the password of the safe "), 40_000)
-	hash := handIn(t, b, content, limit.BlobChunkBytes)
+	hash := uploadInChunks(t, b, content, limit.BlobChunkBytes)
 	must(t, b.NoteHeld(hash, record.DeviceID{1}))
 	_, err = b.Extend(ctx, newID(), 0, content[:100_000])
 	must(t, err)
@@ -161,13 +162,13 @@ func TestAttachedFilesOfAnEncryptedFolderAreEncrypted(t *testing.T) {
 	}
 }
 
-// TestPlainFilesOfAnEncryptedFolderAreSealed has an encrypted folder as older programs kept it, with a stop in between.
+// TestPlainFilesOfAnEncryptedFolderAreSealed migrates the unencrypted blobs of an older release, with an interruption.
 func TestPlainFilesOfAnEncryptedFolderAreSealed(t *testing.T) {
 	ctx := context.Background()
-	cfg := keyed(bytes.Repeat([]byte{5}, 32)).in(t.TempDir())
+	cfg := configWithKey(bytes.Repeat([]byte{5}, 32)).withDir(t.TempDir())
 	s, err := Open(ctx, cfg)
 	must(t, err)
-	done := handIn(t, s.Blobs(), []byte("sealed before the stop"), 100)
+	done := uploadInChunks(t, s.Blobs(), []byte("sealed before the stop"), 100)
 	must(t, s.Close())
 	older := &Blobs{folder: filepath.Join(cfg.Dir, blobsName), storage: plainStorage{}}
 	content := map[record.Hash][]byte{done: []byte("sealed before the stop")}

@@ -8,7 +8,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// TestChainsOfTheNewestCommits: whoever holds other commits in the place of these is told by the chain, however far both have come since.
+// TestChainsOfTheNewestCommits checks the hashes that reveal a replica with different commits, however far both have advanced since.
 func TestChainsOfTheNewestCommits(t *testing.T) {
 	ctx := context.Background()
 	s := newStoreOf(t, newSigner("A"))

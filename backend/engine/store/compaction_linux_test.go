@@ -17,35 +17,36 @@ import (
 )
 
 const (
-	// fullFolder and fullStep name the environment variables that make this test binary a part of the test: the folder on which a disk of its own is put, and
-	// what to do there.
+	// fullFolder and fullStep are the environment variables that make this binary run one step of the test: the folder on which a small
+	// disk is mounted, and the step's name.
 	fullFolder = "HOLDFAST_STORE_TEST_FULL"
 	fullStep   = fullFolder + "_STEP"
 
 	smallDiskBytes = 256 << 20
 	longTitle      = 60_000
-	// notAllowed is the part's exit code where this computer lets nobody mount a disk.
+	// notAllowed is the subprocess's exit code if this machine does not allow mounting a disk.
 	notAllowed = 4
 )
 
-// Scenario 17: while the database joins its tables, other programs take all the room there is. It writes through memory maps, so that ends the program, as a
-// kill would. The next start says that the disk is full; with room again all is there, and the tables are joined.
+// Scenario 17: other programs fill the disk during a compaction. Badger writes through memory maps, so the process dies as if killed.
+// The next start reports a full disk; once there is space, all data is present and the compaction completes.
 func TestACompactionOnAFullDiskLosesNothing(t *testing.T) {
 	onSmallDisk(t, map[string]func(*testing.T, string){"all": compactOnAFullDisk, "compact": compactUntilFull})
 }
 
-// Scenario 17: the program is closed when other programs have taken all the room there is. It says so and ends in order, and with room again all is there.
+// Scenario 17: the store is closed after other programs have filled the disk. It reports that and exits in an orderly way, and all data
+// is present once there is space.
 func TestClosingOnAFullDiskLosesNothing(t *testing.T) {
 	onSmallDisk(t, map[string]func(*testing.T, string){"all": closeOnAFullDisk, "close": closeWhenFull})
 }
 
-// onSmallDisk runs a test's part "all" in a process of its own, where a small disk is put on a folder. The parts of a test may run one another.
+// onSmallDisk runs the step "all" in a subprocess with a small disk mounted on a folder. Steps may run other steps.
 func onSmallDisk(t *testing.T, parts map[string]func(*testing.T, string)) {
 	t.Helper()
 	dir := os.Getenv(fullFolder)
 	switch step := os.Getenv(fullStep); step {
 	case "":
-		part := partOf(t, t.TempDir(), "all")
+		part := stepCommand(t, t.TempDir(), "all")
 		part.SysProcAttr = &syscall.SysProcAttr{Unshareflags: syscall.CLONE_NEWNS}
 		if os.Geteuid() != 0 {
 			part.SysProcAttr.Cloneflags = syscall.CLONE_NEWUSER
@@ -55,7 +56,7 @@ func onSmallDisk(t *testing.T, parts map[string]func(*testing.T, string)) {
 		var exit *exec.ExitError
 		switch {
 		case err != nil && !errors.As(err, &exit), exit != nil && exit.ExitCode() == notAllowed:
-			notChecked(t, fmt.Sprintf("a compaction on a full disk: this computer does not allow disks of one's own: %v", err))
+			reportNotChecked(t, fmt.Sprintf("a compaction on a full disk: this computer does not allow disks of one's own: %v", err))
 		case err != nil:
 			t.Fatalf("%v: %s", err, said)
 		}
@@ -70,8 +71,8 @@ func onSmallDisk(t *testing.T, parts map[string]func(*testing.T, string)) {
 	}
 }
 
-// partOf is this test in another process.
-func partOf(t *testing.T, dir, step string) *exec.Cmd {
+// stepCommand returns the command that runs one step of this test in a subprocess.
+func stepCommand(t *testing.T, dir, step string) *exec.Cmd {
 	t.Helper()
 	self, err := os.Executable()
 	must(t, err)
@@ -82,7 +83,7 @@ func partOf(t *testing.T, dir, step string) *exec.Cmd {
 
 func compactOnAFullDisk(t *testing.T, dir string) {
 	data := filepath.Join(dir, "data")
-	// Two levels of tables, so that there is something to join.
+	// Create two levels of tables, so that there is something to compact.
 	titles := fillTables(t, configIn(data, newSigner("A")), true)
 	byHand := configIn(data, newSigner("A"))
 	byHand.ByHand = true
@@ -90,7 +91,7 @@ func compactOnAFullDisk(t *testing.T, dir string) {
 		titles[id] = title
 	}
 
-	said, err := partOf(t, dir, "compact").CombinedOutput()
+	said, err := stepCommand(t, dir, "compact").CombinedOutput()
 	var exit *exec.ExitError
 	if !errors.As(err, &exit) || !strings.Contains(string(said), "badger/v4.(*levelsController)") {
 		t.Fatalf("the program does not meet a full disk while it joins its tables: %v, %s", err, said)
@@ -107,7 +108,7 @@ func compactOnAFullDisk(t *testing.T, dir string) {
 		}
 	}
 	must(t, s.db.Flatten(2))
-	fill(t, s, 3)
+	commitRecords(t, s, 3)
 	wantNoFindings(t, s)
 	if s.Health().Rebuilt != "" || s.Health().DiskFull {
 		t.Errorf("it says %+v", s.Health())
@@ -140,18 +141,18 @@ func fillTables(t *testing.T, cfg Config, join bool) map[record.ID]string {
 	return titles
 }
 
-// compactUntilFull has the database join its tables when other programs have just taken all the room.
+// compactUntilFull starts a compaction just after the disk has been filled.
 func compactUntilFull(t *testing.T, dir string) {
 	cfg := configIn(filepath.Join(dir, "data"), newSigner("A"))
 	cfg.ByHand = true
 	s, err := Open(context.Background(), cfg)
 	must(t, err)
-	takeAllRoom(t, dir)
+	fillDisk(t, dir)
 	t.Fatal("it joined its tables without room: ", s.db.Flatten(2))
 }
 
-// takeAllRoom fills the small disk to its last byte, with a file called ballast.
-func takeAllRoom(t *testing.T, dir string) {
+// fillDisk fills the small disk completely with a file called ballast.
+func fillDisk(t *testing.T, dir string) {
 	t.Helper()
 	var now syscall.Statfs_t
 	must(t, syscall.Statfs(dir, &now))
@@ -162,7 +163,7 @@ func takeAllRoom(t *testing.T, dir string) {
 }
 
 func closeOnAFullDisk(t *testing.T, dir string) {
-	if said, err := partOf(t, dir, "close").CombinedOutput(); err != nil {
+	if said, err := stepCommand(t, dir, "close").CombinedOutput(); err != nil {
 		t.Fatalf("the program that is closed on a full disk: %v, %s", err, said)
 	}
 	must(t, os.Remove(filepath.Join(dir, "ballast")))
@@ -170,33 +171,33 @@ func closeOnAFullDisk(t *testing.T, dir string) {
 	if s.Frontier(lyon).Commit != 300 || s.PendingCount() != 1 || s.Health().Rebuilt != "" {
 		t.Errorf("%d commits, %d edits wait, and it says %+v", s.Frontier(lyon).Commit, s.PendingCount(), s.Health())
 	}
-	fill(t, s, 3)
+	commitRecords(t, s, 3)
 	wantNoFindings(t, s)
 }
 
-// closeWhenFull closes a store that holds much in memory when other programs have just taken all the room.
+// closeWhenFull closes a store with large memtables just after the disk has been filled.
 func closeWhenFull(t *testing.T, dir string) {
 	cfg := configIn(filepath.Join(dir, "data"), newSigner("A"))
 	s, err := Open(context.Background(), cfg)
 	must(t, err)
-	fill(t, s, 300)
+	commitRecords(t, s, 300)
 	_, err = s.Append(t.Context(), draftOf(newID(), true, "Waits"))
 	must(t, err)
-	takeAllRoom(t, dir)
+	fillDisk(t, dir)
 	err = s.Close()
 	if !fault.Is(err, fault.DiskFull) || !strings.Contains(fault.SentenceOf(err), "Free some space") {
 		t.Errorf("closing says %v", err)
 	}
-	// What is open still must not be opened once more.
+	// A store that is still open must not be opened again.
 	must(t, os.Remove(filepath.Join(dir, "ballast")))
 	if _, err := Open(context.Background(), cfg); !fault.Is(err, fault.InUse) {
 		t.Errorf("opening it again says %v", err)
 	}
-	takeAllRoom(t, dir)
+	fillDisk(t, dir)
 }
 
-// notChecked says, in the test's own output and in the file that build/test.sh shows, what this computer does not allow to be checked.
-func notChecked(t *testing.T, what string) {
+// reportNotChecked reports what this machine cannot check, in the test's output and in the file that build/test.sh prints.
+func reportNotChecked(t *testing.T, what string) {
 	t.Helper()
 	t.Log("NOT CHECKED: " + what)
 	name := os.Getenv("HOLDFAST_TEST_NOTES")

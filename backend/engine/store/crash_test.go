@@ -15,8 +15,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// story is what a person did before the computer stopped: saves with the titles that they hold, those answered and those not.
-type story struct {
+// saveLog records the saves attempted before a crash, with their titles and whether they were acknowledged.
+type saveLog struct {
 	mu      sync.Mutex
 	saved   []attempt
 	refused []attempt
@@ -28,7 +28,7 @@ type attempt struct {
 }
 
 // save tries to save n new records in one step.
-func (y *story) save(s *Store, name string, n int) {
+func (y *saveLog) save(s *Store, name string, n int) {
 	var a attempt
 	var drafts []record.Draft
 	for i := range n {
@@ -46,8 +46,8 @@ func (y *story) save(s *Store, name string, n int) {
 	}
 }
 
-// tell saves alone and together, small and larger than a frame.
-func (y *story) tell(s *Store) {
+// runSaves saves sequentially and concurrently, with saves both smaller and larger than a frame.
+func (y *saveLog) runSaves(s *Store) {
 	for i := range 3 {
 		y.save(s, fmt.Sprintf("alone %d", i), 1+i)
 	}
@@ -59,8 +59,8 @@ func (y *story) tell(s *Store) {
 	y.save(s, "last", 40)
 }
 
-// check looks for every save: the answered ones are there, the others whole or not at all.
-func (y *story) check(t *testing.T, s *Store) {
+// check verifies that acknowledged saves are present and that the others are complete or absent.
+func (y *saveLog) check(t *testing.T, s *Store) {
 	t.Helper()
 	for _, a := range y.saved {
 		for i, id := range a.ids {
@@ -82,27 +82,27 @@ func (y *story) check(t *testing.T, s *Store) {
 	}
 }
 
-// TestAStopAtAnyWriteLosesNoAnsweredSave is scenario 16 for the journal: with what the database had got, and with nothing of it.
+// TestACrashAtAnyWriteLosesNoAcknowledgedSave is scenario 16 for the journal, both with and without the database.
 func TestAStopAtAnyWriteLosesNoAnsweredSave(t *testing.T) {
 	for stopAt := 1; ; stopAt++ {
 		dir := t.TempDir()
 		disk := newFaultyDisk(uint64(stopAt), stopAt)
 		cfg := configIn(dir, newSigner("A"))
 		cfg.Files = disk
-		var told story
+		var saves saveLog
 		s, err := Open(context.Background(), cfg)
 		if err == nil {
-			told.tell(s)
+			saves.runSaves(s)
 		}
 		for _, withDatabase := range []bool{true, false} {
-			after := openStore(t, configIn(disk.afterStop(t, dir, withDatabase), newSigner("A")))
-			told.check(t, after)
+			after := openStore(t, configIn(disk.copyAfterCrash(t, dir, withDatabase), newSigner("A")))
+			saves.check(t, after)
 			before := after.PendingCount()
-			told.save(after, "afterwards", 1)
+			saves.save(after, "afterwards", 1)
 			if after.PendingCount() != before+1 {
 				t.Error("saving does not work after the restart")
 			}
-			told.saved = told.saved[:len(told.saved)-1]
+			saves.saved = saves.saved[:len(saves.saved)-1]
 		}
 		if s != nil {
 			s.Close()
@@ -110,7 +110,7 @@ func TestAStopAtAnyWriteLosesNoAnsweredSave(t *testing.T) {
 		select {
 		case <-disk.stopped:
 		default:
-			return // the story ended before the stop: every point was tried
+			return // the saves finished before the crash, so every crash point has been tried
 		}
 	}
 }
@@ -124,8 +124,8 @@ func TestAFullDiskRefusesAndRecovers(t *testing.T) {
 			cfg.Files = disk
 			s, err := Open(context.Background(), cfg)
 			must(t, err)
-			var told story
-			told.save(s, "before", 3)
+			var saves saveLog
+			saves.save(s, "before", 3)
 			disk.setRefuse(errno)
 			_, err = s.Append(context.Background(), draftOf(newID(), true, "no room"))
 			want := map[syscall.Errno]fault.Code{syscall.ENOSPC: fault.DiskFull, syscall.EROFS: fault.ReadOnly, syscall.EIO: fault.Unavailable}[errno]
@@ -133,14 +133,14 @@ func TestAFullDiskRefusesAndRecovers(t *testing.T) {
 				t.Errorf("got %v", err)
 			}
 			disk.setRefuse(nil)
-			told.save(s, "after", 3)
-			if len(told.saved) != 2 {
+			saves.save(s, "after", 3)
+			if len(saves.saved) != 2 {
 				t.Fatal("saving does not work after space was freed")
 			}
-			told.check(t, s)
+			saves.check(t, s)
 			must(t, s.Close())
 			again := openStore(t, configIn(dir, newSigner("A")))
-			told.check(t, again)
+			saves.check(t, again)
 			if again.PendingCount() != 6 {
 				t.Errorf("%d edits", again.PendingCount())
 			}
@@ -183,11 +183,11 @@ func TestAStoreOpensOnANearlyFullDisk(t *testing.T) {
 	disk.free = databaseReserveBytes - 1
 	s, err := Open(context.Background(), cfg)
 	must(t, err)
-	var told story
-	told.save(s, "in the journal only", 2)
+	var saves saveLog
+	saves.save(s, "in the journal only", 2)
 	must(t, s.Close())
 	s = openStore(t, cfg)
-	told.check(t, s)
+	saves.check(t, s)
 	disk.setFree(journalReserveBytes - 1)
 	_, err = s.Append(context.Background(), draftOf(newID(), true, "no room"))
 	if !fault.Is(err, fault.DiskFull) || !s.Health().DiskFull {
@@ -197,9 +197,9 @@ func TestAStoreOpensOnANearlyFullDisk(t *testing.T) {
 		t.Errorf("a file: %v", err)
 	}
 	disk.setFree(0)
-	told.save(s, "again", 1)
-	told.check(t, s)
-	if len(told.saved) != 2 {
+	saves.save(s, "again", 1)
+	saves.check(t, s)
+	if len(saves.saved) != 2 {
 		t.Error("saving does not work after space was freed")
 	}
 }
@@ -208,8 +208,8 @@ func TestATornEndIsCutOff(t *testing.T) {
 	dir, device := t.TempDir(), newSigner("A")
 	s, err := Open(context.Background(), configIn(dir, device))
 	must(t, err)
-	var told story
-	told.save(s, "whole", 2)
+	var saves saveLog
+	saves.save(s, "whole", 2)
 	must(t, s.Close())
 	must(t, os.Remove(filepath.Join(dir, cleanName)))
 	for _, torn := range [][]byte{{1}, make([]byte, 4096), []byte("garbage that is longer than a frame's head"), {200, 0, 0, 0, 1, 2, 3, 4, 5}} {
@@ -220,11 +220,11 @@ func TestATornEndIsCutOff(t *testing.T) {
 		must(t, os.RemoveAll(filepath.Join(dir, databasesName)))
 		s, err := Open(context.Background(), configIn(dir, device))
 		must(t, err)
-		told.check(t, s)
+		saves.check(t, s)
 		if len(s.Health().Damage) != 0 {
 			t.Errorf("a torn end is taken for damage: %v", s.Health().Damage)
 		}
-		told.save(s, "more", 1)
+		saves.save(s, "more", 1)
 		must(t, s.Close())
 		must(t, os.Remove(filepath.Join(dir, cleanName)))
 	}
@@ -234,9 +234,9 @@ func TestADamagedJournalIsSetAsideAndTold(t *testing.T) {
 	dir, device := t.TempDir(), newSigner("A")
 	s, err := Open(context.Background(), configIn(dir, device))
 	must(t, err)
-	var told story
+	var saves saveLog
 	for i := range 5 {
-		told.save(s, fmt.Sprint(i), 1)
+		saves.save(s, fmt.Sprint(i), 1)
 	}
 	must(t, s.Close())
 	name := filepath.Join(dir, journalName, "00000001.log")
@@ -246,7 +246,7 @@ func TestADamagedJournalIsSetAsideAndTold(t *testing.T) {
 	must(t, os.WriteFile(name, raw, fileMode))
 	s, err = Open(context.Background(), configIn(dir, device))
 	must(t, err)
-	told.check(t, s) // the database has its copy
+	saves.check(t, s) // the database has its copy
 	if len(s.Health().Damage) != 1 || !isSentence(s.Health().Damage[0]) {
 		t.Errorf("damage %q", s.Health().Damage)
 	}
@@ -255,7 +255,7 @@ func TestADamagedJournalIsSetAsideAndTold(t *testing.T) {
 	}
 	must(t, s.Close())
 	s = openStore(t, configIn(dir, device))
-	told.check(t, s)
+	saves.check(t, s)
 	if len(s.Health().Damage) != 0 {
 		t.Errorf("told twice: %q", s.Health().Damage)
 	}

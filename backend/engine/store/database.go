@@ -193,7 +193,7 @@ func (db *database) view(op string, f func(*badger.Txn) error) error {
 	return db.readFault(db.View(f), op)
 }
 
-// get gives a copy of a row's value, or nil when there is none; an empty value is not nil.
+// get returns a copy of a row's value, or nil when there is none; an empty value is not nil.
 func get(txn *badger.Txn, key []byte) (value []byte, err error) {
 	defer func() {
 		if p := recover(); p != nil { // Badger panics on some kinds of damage

@@ -13,44 +13,44 @@ import (
 	"github.com/dgraph-io/badger/v4"
 )
 
-// notingDisk is the real disk. It notes which files were synced, and how often.
-type notingDisk struct {
+// syncCountingDisk is the real disk, but counts how often each file is synced.
+type syncCountingDisk struct {
 	Disk
 	mu     sync.Mutex
 	synced map[string]int
 }
 
-type notingFile struct {
+type syncCountingFile struct {
 	File
 	done func()
 }
 
-func (d *notingDisk) OpenFile(name string, flag int, perm fs.FileMode) (File, error) {
+func (d *syncCountingDisk) OpenFile(name string, flag int, perm fs.FileMode) (File, error) {
 	f, err := d.Disk.OpenFile(name, flag, perm)
 	if err != nil {
 		return nil, err
 	}
-	return notingFile{f, func() {
+	return syncCountingFile{f, func() {
 		d.mu.Lock()
 		defer d.mu.Unlock()
 		d.synced[filepath.Base(name)]++
 	}}, nil
 }
 
-func (f notingFile) Sync() error {
+func (f syncCountingFile) Sync() error {
 	err := f.File.Sync()
 	f.done()
 	return err
 }
 
-func (d *notingDisk) count(name string) int {
+func (d *syncCountingDisk) count(name string) int {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return d.synced[name]
 }
 
-// named gives a folder's files with a suffix, in order.
-func named(t *testing.T, folder, suffix string) (names []string) {
+// filesWithSuffix returns the sorted names of a folder's files with a suffix.
+func filesWithSuffix(t *testing.T, folder, suffix string) (names []string) {
 	t.Helper()
 	paths, err := filepath.Glob(filepath.Join(folder, "*"+suffix))
 	if err != nil {
@@ -62,12 +62,13 @@ func named(t *testing.T, folder, suffix string) (names []string) {
 	return names
 }
 
-// TestSyncCoversWhatIsInNoTableYet: journal and Raft log are trimmed once Sync has returned. A log of Badger that is full, while the table with its rows waits
-// to be written, is not among what Badger's own Sync covers.
+// TestSyncCoversWhatIsInNoTableYet matters because the journal and the Raft log are trimmed once Sync returns. Badger's own Sync does
+// not cover a full write-ahead log whose table has not been written yet.
 func TestSyncCoversWhatIsInNoTableYet(t *testing.T) {
-	folder, disk := t.TempDir(), &notingDisk{synced: map[string]int{}}
+	folder, disk := t.TempDir(), &syncCountingDisk{synced: map[string]int{}}
 	cfg := configIn(t.TempDir(), newSigner("A"))
-	// Two tables are taken in, the next one has to wait until these are joined, which is done by hand. So the rows of the full log behind it are in no table.
+	// Level 0 accepts two tables and stalls the third until a compaction, which is manual here. The rows of the full log are therefore
+	// in no table.
 	options := databaseOptions(&cfg, folder).WithNumCompactors(0).WithNumLevelZeroTables(1).WithNumLevelZeroTablesStall(2)
 	db, err := openBadger(options)
 	if err != nil {
@@ -81,9 +82,9 @@ func TestSyncCoversWhatIsInNoTableYet(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if logs := named(t, folder, logSuffix); len(m.tables) == 3 && len(logs) >= 3 {
+		if logs := filesWithSuffix(t, folder, logSuffix); len(m.tables) == 3 && len(logs) >= 3 {
 			break
-		} else if len(logs) > 3 { // the tables are on their way
+		} else if len(logs) > 3 { // the tables are being written
 			time.Sleep(time.Millisecond)
 			continue
 		}
@@ -97,9 +98,9 @@ func TestSyncCoversWhatIsInNoTableYet(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	after := powerCut(t, folder, disk)
-	for waiting := true; waiting; { // closing needs room for the last table
-		waiting = len(named(t, folder, logSuffix)) > 1
+	after := copyAfterPowerFailure(t, folder, disk)
+	for waiting := true; waiting; { // closing needs room in level 0 for the last table
+		waiting = len(filesWithSuffix(t, folder, logSuffix)) > 1
 		if err := db.Flatten(1); err != nil {
 			t.Fatal(err)
 		}
@@ -130,11 +131,12 @@ func TestSyncCoversWhatIsInNoTableYet(t *testing.T) {
 	}
 }
 
-// powerCut copies a database as a disk holds it when the power goes. Of the logs it has what was synced: the newest by Badger, the others if disk says so.
-func powerCut(t *testing.T, folder string, disk *notingDisk) string {
+// copyAfterPowerFailure copies a database as a power failure would leave it. It includes only the synced logs: the newest, which Badger
+// syncs, and those that disk saw synced.
+func copyAfterPowerFailure(t *testing.T, folder string, disk *syncCountingDisk) string {
 	t.Helper()
 	after := t.TempDir()
-	for _, name := range named(t, folder, "") {
+	for _, name := range filesWithSuffix(t, folder, "") {
 		if name == "LOCK" { // Windows lets nobody else read it
 			continue
 		}
@@ -146,7 +148,7 @@ func powerCut(t *testing.T, folder string, disk *notingDisk) string {
 			t.Fatal(err)
 		}
 	}
-	logs := named(t, folder, logSuffix)
+	logs := filesWithSuffix(t, folder, logSuffix)
 	for _, name := range logs[:len(logs)-1] {
 		switch disk.count(name) {
 		case 0:

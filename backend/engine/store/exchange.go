@@ -38,7 +38,7 @@ func (s *Store) Frontier(space record.Space) record.Frontier {
 	return f
 }
 
-// Frontiers gives the frontiers of all spaces with commits, ordered by name.
+// Frontiers returns the frontiers of all spaces with commits, ordered by name.
 func (s *Store) Frontiers() []record.Frontier {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
@@ -164,7 +164,7 @@ func (s *Store) commitOf(space record.Space, id record.EditID) (*Commit, error) 
 	return r.commitOf(space, id)
 }
 
-// Tails gives the incarnations of a space that have tentative edits, ordered.
+// Tails returns the incarnations of a space that have tentative edits, ordered.
 func (s *Store) Tails(space record.Space) []Tail {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
@@ -184,7 +184,7 @@ func (s *Store) Tails(space record.Space) []Tail {
 	return all
 }
 
-// CommittedSequence gives the highest committed sequence of an incarnation; zero for an unknown one.
+// CommittedSequence returns the highest committed sequence of an incarnation; zero for an unknown one.
 func (s *Store) CommittedSequence(space record.Space, i record.Incarnation) uint64 {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
@@ -194,7 +194,7 @@ func (s *Store) CommittedSequence(space record.Space, i record.Incarnation) uint
 	return s.committedSequence(space, i).Sequence
 }
 
-// HeldSequence gives the highest sequence of an incarnation that is held or committed.
+// HeldSequence returns the highest sequence of an incarnation that is held or committed.
 func (s *Store) HeldSequence(space record.Space, i record.Incarnation) uint64 {
 	s.mu.RLock()
 	defer s.mu.RUnlock()

@@ -12,16 +12,16 @@ import (
 	"testing"
 )
 
-// faultyDisk is the real disk, except that it fails or stops where a test says. What was not synced when it stops is partly lost.
+// faultyDisk is the real disk, but fails or crashes where a test tells it to. A crash loses part of the unsynced data.
 type faultyDisk struct {
 	Disk
 	mu      sync.Mutex
 	random  *rand.Rand
-	steps   int // changes so far
-	stopAt  int // the change that is cut short, and after which nothing works; zero: never
+	steps   int // write operations so far
+	stopAt  int // the operation that is interrupted and after which everything fails; zero means never
 	stopped chan struct{}
-	refuse  error  // what every change fails with while it is set
-	free    uint64 // what FreeBytes says; zero: the truth
+	refuse  error  // while set, every write operation fails with this error
+	free    uint64 // the result of FreeBytes; zero means the real value
 	files   map[string]*faultyFile
 }
 
@@ -31,7 +31,7 @@ func newFaultyDisk(seed uint64, stopAt int) *faultyDisk {
 	return &faultyDisk{random: rand.New(rand.NewPCG(seed, 1)), stopAt: stopAt, stopped: make(chan struct{}), files: map[string]*faultyFile{}}
 }
 
-// step counts a change: cut says that it is the last one and only part of it happens.
+// step counts a write operation. cut means that it is the last one and happens only in part.
 func (d *faultyDisk) step() (cut bool, err error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -114,9 +114,9 @@ func (d *faultyDisk) FreeBytes(name string) (uint64, error) {
 	return d.Disk.FreeBytes(name)
 }
 
-// afterStop copies a folder as it is found when the computer starts again: of what was not synced some, none or all is there. With db false the database is
-// gone.
-func (d *faultyDisk) afterStop(t testing.TB, dir string, db bool) string {
+// copyAfterCrash copies a folder as a restart would find it, with none, some or all of the unsynced data. If db is false, the database
+// is omitted.
+func (d *faultyDisk) copyAfterCrash(t testing.TB, dir string, db bool) string {
 	t.Helper()
 	to := t.TempDir()
 	must(t, filepath.WalkDir(dir, func(path string, entry fs.DirEntry, err error) error {
@@ -133,12 +133,12 @@ func (d *faultyDisk) afterStop(t testing.TB, dir string, db bool) string {
 		}
 		raw, err := os.ReadFile(path)
 		must(t, err)
-		return os.WriteFile(filepath.Join(to, name), d.survives(path, raw), fileMode)
+		return os.WriteFile(filepath.Join(to, name), d.survivingBytes(path, raw), fileMode)
 	}))
 	return to
 }
 
-func (d *faultyDisk) survives(path string, raw []byte) []byte {
+func (d *faultyDisk) survivingBytes(path string, raw []byte) []byte {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	f := d.files[path]
@@ -186,7 +186,7 @@ func (f *faultyFile) Truncate(size int64) error {
 	refused := f.disk.refuse
 	f.disk.mu.Unlock()
 	if errors.Is(refused, syscall.ENOSPC) {
-		return f.File.Truncate(size) // giving space back works on a full disk
+		return f.File.Truncate(size) // truncating works on a full disk
 	}
 	return f.disk.change(func() error { return f.File.Truncate(size) })
 }

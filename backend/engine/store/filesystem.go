@@ -20,7 +20,7 @@ type FileSystem interface {
 	ReadDir(name string) ([]fs.DirEntry, error)
 	MkdirAll(name string, perm fs.FileMode) error
 	SyncFolder(name string) error
-	// FreeBytes gives the space left on the disk that holds name.
+	// FreeBytes returns the space left on the disk that holds name.
 	FreeBytes(name string) (uint64, error)
 }
 

@@ -24,7 +24,7 @@ func (s signer) ID() record.DeviceID          { return record.DeviceOf(s.PublicK
 func (s signer) Sign(message []byte) []byte   { return ed25519.Sign(s.key, message) }
 func (s signer) PublicKey() ed25519.PublicKey { return s.key.Public().(ed25519.PublicKey) }
 
-// keysOf knows the keys of some devices.
+// keysOf returns a lookup function for the devices' public keys.
 func keysOf(devices ...signer) func(record.DeviceID) ed25519.PublicKey {
 	return func(id record.DeviceID) ed25519.PublicKey {
 		for _, d := range devices {
@@ -38,7 +38,7 @@ func keysOf(devices ...signer) func(record.DeviceID) ed25519.PublicKey {
 
 const lyon = record.Space("site/LYO")
 
-// configIn joins tables early, so that small stores have several levels.
+// configIn returns a configuration that compacts early, so that small stores have several levels.
 func configIn(dir string, device signer) Config {
 	return Config{Dir: dir, Device: device, compactionTables: 5}
 }
@@ -69,7 +69,7 @@ func must(t testing.TB, err error) {
 	}
 }
 
-// draftOf makes a record with a title, or sets the title of one.
+// draftOf returns a draft that creates a record with a title or sets an existing record's title.
 func draftOf(id record.ID, create bool, title string) record.Draft {
 	d := record.Draft{Space: lyon, Action: "edit"}
 	if create {
@@ -91,7 +91,7 @@ func titleOf(t testing.TB, s *Store, id record.ID) string {
 	return state.Shown("title").AsText()
 }
 
-// decide makes the entry in which a leader that takes every edit as it is would commit them.
+// decide returns the entry in which a leader that accepts every edit would commit them.
 func decide(t testing.TB, s *Store, edits []*record.Edit) record.Entry {
 	t.Helper()
 	entry, err := entryOf(s.Frontier(lyon), edits)
@@ -129,8 +129,8 @@ func writeOf(e *record.Edit, m *record.Mutation) []record.Write {
 	return nil
 }
 
-// ready leaves out edits on records that are not created yet, and what follows them in their incarnations, as a leader does.
-func ready(t testing.TB, s *Store, edits []*record.Edit) (out []*record.Edit) {
+// readyEdits filters out edits of records that do not exist yet, and their successors, as a leader does.
+func readyEdits(t testing.TB, s *Store, edits []*record.Edit) (out []*record.Edit) {
 	t.Helper()
 	created, blocked := map[record.ID]bool{}, map[record.Incarnation]bool{}
 	for _, e := range edits {
@@ -148,10 +148,10 @@ func ready(t testing.TB, s *Store, edits []*record.Edit) (out []*record.Edit) {
 	return out
 }
 
-// commitAll has everything that is tentative and ready committed.
+// commitAll commits all tentative edits that are ready.
 func commitAll(t testing.TB, s *Store) {
 	t.Helper()
-	for edits := ready(t, s, s.Pending(lyon)); len(edits) > 0; edits = ready(t, s, s.Pending(lyon)) {
+	for edits := readyEdits(t, s, s.Pending(lyon)); len(edits) > 0; edits = readyEdits(t, s, s.Pending(lyon)) {
 		applied, err := s.Apply(context.Background(), decide(t, s, edits), RaftPosition{})
 		must(t, err)
 		if !applied {
@@ -160,7 +160,7 @@ func commitAll(t testing.TB, s *Store) {
 	}
 }
 
-// copyCommits brings the commits of one store to another, as a session does.
+// copyCommits copies one store's commits to another, as a sync session does.
 func copyCommits(t testing.TB, from, to *Store) {
 	t.Helper()
 	for {

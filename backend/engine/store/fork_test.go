@@ -11,7 +11,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// sendAll brings all tentative edits of one store to another, as a session does, and gives what was quarantined.
+// sendAll sends one store's tentative edits to another, as a sync session does, and returns how many were quarantined.
 func sendAll(t testing.TB, from, to *Store, devices ...signer) (quarantined int) {
 	t.Helper()
 	for _, tail := range from.Tails(lyon) {
@@ -23,7 +23,7 @@ func sendAll(t testing.TB, from, to *Store, devices ...signer) (quarantined int)
 		}
 		got, err := to.Receive(context.Background(), keysOf(devices...), lyon, run)
 		if fault.Is(err, Gap) {
-			continue // what comes before is committed: it travels with the commits
+			continue // the earlier edits are committed and are sent as commits
 		}
 		must(t, err)
 		quarantined += len(got.Quarantined)
@@ -31,8 +31,8 @@ func sendAll(t testing.TB, from, to *Store, devices ...signer) (quarantined int)
 	return quarantined
 }
 
-// cloned gives two stores of one device that go on from one disk, as after a virtual machine was copied while it was shut down.
-func cloned(t testing.TB, device signer) (a, a2 *Store) {
+// clonedStores returns two stores of one device that continue from the same disk, as after copying a stopped virtual machine.
+func clonedStores(t testing.TB, device signer) (a, a2 *Store) {
 	t.Helper()
 	dir, ctx := t.TempDir(), context.Background()
 	s, err := Open(ctx, configIn(dir, device))
@@ -42,12 +42,12 @@ func cloned(t testing.TB, device signer) (a, a2 *Store) {
 	must(t, s.Close())
 	copied := t.TempDir()
 	must(t, os.CopyFS(copied, os.DirFS(dir)))
-	sameFolder(t, copied)
+	retargetCleanMarker(t, copied)
 	return openStore(t, configIn(dir, device)), openStore(t, configIn(copied, device))
 }
 
-// sameFolder makes the clean marker of a copied folder say that the folder is the one it was written for: a copied disk keeps the folder's number.
-func sameFolder(t testing.TB, dir string) {
+// retargetCleanMarker makes a copied folder's clean marker match that folder, as it would on a cloned disk.
+func retargetCleanMarker(t testing.TB, dir string) {
 	t.Helper()
 	m := readMarker(t, dir)
 	must(t, writeCleanMarker(dir, m.Own, m.JournalBytes))
@@ -65,7 +65,7 @@ func readMarker(t testing.TB, dir string) (m cleanMarker) {
 func TestAClonedDiskLosesNothing(t *testing.T) {
 	ctx := context.Background()
 	device, other := newSigner("A"), newSigner("N")
-	a, a2 := cloned(t, device)
+	a, a2 := clonedStores(t, device)
 	node := newStoreOf(t, other)
 	mine, theirs, later := newID(), newID(), newID()
 	_, err := a.Append(ctx, draftOf(mine, true, "Written on A"))
@@ -106,10 +106,10 @@ func TestAClonedDiskLosesNothing(t *testing.T) {
 	}
 }
 
-// A peer that holds what this device wrote before it lost its id sends it back. What became of it must stay known.
+// A peer sends back an edit of this device that has since lost its id. The record of its reissue must be kept.
 func TestALostEditThatComesBackIsKnown(t *testing.T) {
 	ctx, device := context.Background(), newSigner("A")
-	a, a2 := cloned(t, device)
+	a, a2 := clonedStores(t, device)
 	node, peer := newStoreOf(t, newSigner("N")), newStoreOf(t, newSigner("B"))
 	_, err := a.Append(ctx, draftOf(newID(), true, "Written on A"))
 	must(t, err)
@@ -132,10 +132,10 @@ func TestALostEditThatComesBackIsKnown(t *testing.T) {
 	}
 }
 
-// A disk that is full when edits lose their ids must not keep them from being offered again once there is room.
+// Edits that lose their ids while the disk is full must be reissued once there is space.
 func TestLostEditsAreOfferedAgainOnceTheDiskHasRoom(t *testing.T) {
 	ctx, device := context.Background(), newSigner("A")
-	a, a2 := cloned(t, device)
+	a, a2 := clonedStores(t, device)
 	node := newStoreOf(t, newSigner("N"))
 	_, err := a.Append(ctx, draftOf(newID(), true, "Written on A"))
 	must(t, err)
@@ -167,7 +167,8 @@ func TestLostEditsAreOfferedAgainOnceTheDiskHasRoom(t *testing.T) {
 	wantNoFindings(t, a2)
 }
 
-// A damaged database can give back a later tentative edit and not the ones before it. It is kept, and not told of until these have come again.
+// A damaged database can yield a tentative edit without its predecessors. It is kept but not offered to peers until they have arrived
+// again.
 func TestWhatStandsBehindAGapIsKeptAndJoined(t *testing.T) {
 	ctx, device := context.Background(), newSigner("A")
 	author := newStoreOf(t, device)
@@ -209,10 +210,10 @@ func TestWhatStandsBehindAGapIsKeptAndJoined(t *testing.T) {
 	wantNoFindings(t, node)
 }
 
-// What stands behind a gap may hang on a copied device's edits, of which another continuation is committed. It is set aside when the commits reach it.
+// Edits after a gap may descend from a clone's edits that lost to another fork. They are quarantined when the commits reach them.
 func TestWhatStandsBehindAGapMayHaveLost(t *testing.T) {
 	device := newSigner("A")
-	a, a2 := cloned(t, device)
+	a, a2 := clonedStores(t, device)
 	dir := t.TempDir()
 	peer, err := Open(t.Context(), configIn(dir, newSigner("B")))
 	must(t, err)
@@ -241,7 +242,7 @@ func TestWhatStandsBehindAGapMayHaveLost(t *testing.T) {
 	wantNoFindings(t, peer)
 }
 
-// waitFor waits for a change that the appender makes by itself.
+// waitFor waits for the appender's background work to make done true.
 func waitFor(t testing.TB, s *Store, done func() bool) {
 	t.Helper()
 	sub := s.Subscribe(1)
@@ -256,7 +257,7 @@ func waitFor(t testing.TB, s *Store, done func() bool) {
 func TestSameIDWithOtherContentIsKeptApart(t *testing.T) {
 	ctx := context.Background()
 	device := newSigner("A")
-	a, a2 := cloned(t, device)
+	a, a2 := clonedStores(t, device)
 	_, err := a.Append(ctx, draftOf(newID(), true, "A"))
 	must(t, err)
 	_, err = a2.Append(ctx, draftOf(newID(), true, "A2"))
@@ -326,7 +327,7 @@ func TestANewIncarnationBeginsWhereTheOldMustNotGoOn(t *testing.T) {
 		s := openStore(t, configIn(dir, device))
 		_, err := s.Append(ctx, draftOf(newID(), true, "Later than the backup"))
 		must(t, err)
-		sameFolder(t, copied)
+		retargetCleanMarker(t, copied)
 		restored := openStore(t, configIn(copied, device))
 		sendAll(t, s, restored, device)
 		ids, err := restored.Append(ctx, draftOf(newID(), true, "After the restore"))

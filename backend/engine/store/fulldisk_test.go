@@ -8,12 +8,12 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// Scenario 17: the disk is full while a node's state is taken over: it says so and changes nothing, and works once there is room. The log is trimmed all the
-// same.
+// Scenario 17: restoring a node's snapshot on a full disk reports that and changes nothing, and succeeds once there is space. The log
+// can still be trimmed.
 func TestAFullDiskStopsASnapshotAndNoTrimming(t *testing.T) {
 	ctx := context.Background()
 	source := newStoreOf(t, newSigner("N"))
-	fill(t, source, 300)
+	commitRecords(t, source, 300)
 	snapshot, err := source.Snapshot(ctx)
 	must(t, err)
 	defer snapshot.Close()
@@ -44,7 +44,7 @@ func TestAFullDiskStopsASnapshotAndNoTrimming(t *testing.T) {
 	if s.Frontier(lyon) != source.Frontier(lyon) || titleOf(t, s, mine) != "Mine" {
 		t.Fatal("the node's state was not taken over once there was room")
 	}
-	// Trimming gives space back, so it goes on within what is kept free for the database.
+	// Trimming frees space, so it still works within the reserve that is kept for the database.
 	disk.setFree(databaseReserveBytes - 1)
 	must(t, s.TrimLog(ctx, lyon, s.Frontier(lyon).Commit))
 	if start, err := s.LogStart(lyon); err != nil || start != s.Frontier(lyon).Commit {

@@ -27,7 +27,7 @@ func (s *Store) WholeSnapshot(ctx context.Context) (*Snapshot, error) {
 	return s.Snapshot(ctx)
 }
 
-// Frontiers gives the frontiers of all spaces in the snapshot, ordered by name.
+// Frontiers returns the frontiers of all spaces in the snapshot, ordered by name.
 func (n *Snapshot) Frontiers() ([]record.Frontier, error) {
 	var all []record.Frontier
 	err := scan(n.reader.txn, []byte{famFrontier}, func(_, value []byte) error {

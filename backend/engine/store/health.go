@@ -133,7 +133,7 @@ func clockWarning(now time.Time, newest clock.Stamp) string {
 	return ""
 }
 
-// networkWarning gives a sentence when the folder is on a network drive.
+// networkWarning returns a sentence when the folder is on a network drive.
 func networkWarning(dir string) string {
 	if !onNetwork(dir) && !strings.HasPrefix(dir, `\\`) {
 		return ""

@@ -11,11 +11,11 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// TestAnInterruptedFirstSyncGoesOn closes the receiving store in the middle.
+// TestAnInterruptedFirstSyncResumes closes the receiving store halfway through.
 func TestAnInterruptedFirstSyncGoesOn(t *testing.T) {
 	ctx := context.Background()
 	from := newStoreOf(t, newSigner("A"))
-	fill(t, from, 200)
+	commitRecords(t, from, 200)
 	dir, device := t.TempDir(), newSigner("B")
 	to, err := Open(ctx, configIn(dir, device))
 	must(t, err)
@@ -42,7 +42,7 @@ func TestAnInterruptedFirstSyncGoesOn(t *testing.T) {
 	if !bytes.Equal(in.After(), stood) {
 		t.Fatalf("it stands at %x and stood at %x", in.After(), stood)
 	}
-	finish(t, snapshot, in)
+	finishImport(t, snapshot, in)
 	if to.Frontier(lyon) != from.Frontier(lyon) {
 		t.Errorf("%v against %v", to.Frontier(lyon), from.Frontier(lyon))
 	}
@@ -52,11 +52,12 @@ func TestAnInterruptedFirstSyncGoesOn(t *testing.T) {
 	}
 }
 
-// A device on which a cluster begins anew amid its first copy has nobody to send it the rest. It must take what the new group agrees.
+// If a cluster is recovered on a device during its first sync, no peer can send the rest. The device must still accept the new
+// cluster's commits.
 func TestAFirstSyncThatNobodyCanFinishIsGivenUp(t *testing.T) {
 	ctx, other := context.Background(), newSigner("A")
 	from, to := newStoreOf(t, other), newStoreOf(t, newSigner("B"))
-	fill(t, from, 20)
+	commitRecords(t, from, 20)
 	snapshot, err := from.SnapshotSpace(ctx, lyon, 10)
 	must(t, err)
 	defer snapshot.Close()
@@ -73,7 +74,7 @@ func TestAFirstSyncThatNobodyCanFinishIsGivenUp(t *testing.T) {
 	wantNoFindings(t, to)
 }
 
-func finish(t *testing.T, snapshot *SpaceSnapshot, in *SpaceImport) {
+func finishImport(t *testing.T, snapshot *SpaceSnapshot, in *SpaceImport) {
 	t.Helper()
 	for {
 		chunk, err := snapshot.Next(in.After(), 5<<10)
@@ -89,7 +90,7 @@ func finish(t *testing.T, snapshot *SpaceSnapshot, in *SpaceImport) {
 func TestAFirstSyncThatArrivesDamagedIsDropped(t *testing.T) {
 	ctx := context.Background()
 	from, to := newStoreOf(t, newSigner("A")), newStoreOf(t, newSigner("B"))
-	fill(t, from, 20)
+	commitRecords(t, from, 20)
 	snapshot, err := from.SnapshotSpace(ctx, lyon, 10)
 	must(t, err)
 	defer snapshot.Close()
@@ -121,11 +122,11 @@ func TestAFirstSyncThatArrivesDamagedIsDropped(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	takeOver(t, from, to, 1<<20)
+	transferSpace(t, from, to, 1<<20)
 	wantNoFindings(t, to)
 }
 
-// TestTentativeEditsAreRebasedOnAFirstSync is scenario 14 in small: the device's edits outlive a log that was trimmed.
+// TestTentativeEditsAreRebasedOnAFirstSync is a small version of scenario 14: the device's edits survive a trimmed log.
 func TestTentativeEditsAreRebasedOnAFirstSync(t *testing.T) {
 	ctx := context.Background()
 	device, other := newSigner("A"), newSigner("N")
@@ -135,10 +136,10 @@ func TestTentativeEditsAreRebasedOnAFirstSync(t *testing.T) {
 	must(t, err)
 	sendAll(t, a, node, device)
 	commitAll(t, node)
-	fill(t, node, 30)
+	commitRecords(t, node, 30)
 	_, err = a.Append(ctx, draftOf(unknown, true, "Did not"))
 	must(t, err)
-	takeOver(t, node, a, 1<<20)
+	transferSpace(t, node, a, 1<<20)
 	if a.PendingCount() != 1 || titleOf(t, a, unknown) != "Did not" || titleOf(t, a, known) != "Reached the node" {
 		t.Fatalf("%d pending", a.PendingCount())
 	}
@@ -154,8 +155,8 @@ func TestTentativeEditsAreRebasedOnAFirstSync(t *testing.T) {
 func TestADamagedSnapshotChangesNothing(t *testing.T) {
 	ctx := context.Background()
 	from, to := newStoreOf(t, newSigner("A")), newStoreOf(t, newSigner("B"))
-	fill(t, from, 30)
-	own := fill(t, to, 3)
+	commitRecords(t, from, 30)
+	own := commitRecords(t, to, 3)
 	before := to.Frontier(lyon)
 	snapshot, err := from.Snapshot(ctx)
 	must(t, err)
@@ -168,9 +169,9 @@ func TestADamagedSnapshotChangesNothing(t *testing.T) {
 		"empty":   nil,
 		"cut":     raw[:len(raw)-1],
 		"cut off": raw[:len(raw)/2],
-		"altered": flipped(raw, len(raw)/2),
-		"head":    flipped(raw, 0),
-		"length":  flipped(raw, 7),
+		"altered": withCorruptByte(raw, len(raw)/2),
+		"head":    withCorruptByte(raw, 0),
+		"length":  withCorruptByte(raw, 7),
 	} {
 		if err := to.Restore(ctx, bytes.NewReader(damaged)); !fault.Is(err, fault.Corrupt) {
 			t.Errorf("%s: %v", name, err)
@@ -191,16 +192,16 @@ func TestADamagedSnapshotChangesNothing(t *testing.T) {
 	wantNoFindings(t, to)
 }
 
-func flipped(raw []byte, at int) []byte {
+func withCorruptByte(raw []byte, at int) []byte {
 	out := bytes.Clone(raw)
 	out[at] ^= 0x40
 	return out
 }
 
-// until adds chunks of a snapshot until so, and gives whether it came to its end.
-func until(t *testing.T, snapshot *SpaceSnapshot, in *SpaceImport, so func() bool) bool {
+// importUntil imports chunks until the condition holds, and reports whether the snapshot ended.
+func importUntil(t *testing.T, snapshot *SpaceSnapshot, in *SpaceImport, condition func() bool) bool {
 	t.Helper()
-	for !so() {
+	for !condition() {
 		chunk, err := snapshot.Next(in.After(), 2<<10)
 		must(t, err)
 		must(t, in.Add(t.Context(), chunk))
@@ -211,8 +212,8 @@ func until(t *testing.T, snapshot *SpaceSnapshot, in *SpaceImport, so func() boo
 	return false
 }
 
-// recordsOf opens a snapshot that gives the records first, and the import of it.
-func recordsOf(t *testing.T, from, to *Store) (*SpaceSnapshot, *SpaceImport) {
+// beginRecordsFirstTransfer opens a records-first snapshot and its import.
+func beginRecordsFirstTransfer(t *testing.T, from, to *Store) (*SpaceSnapshot, *SpaceImport) {
 	t.Helper()
 	snapshot, err := from.SnapshotSpace(t.Context(), lyon, 10)
 	must(t, err)
@@ -225,15 +226,15 @@ func recordsOf(t *testing.T, from, to *Store) (*SpaceSnapshot, *SpaceImport) {
 
 func TestRecordsAreSeenBeforeTheirHistory(t *testing.T) {
 	from, to := newStoreOf(t, newSigner("A")), newStoreOf(t, newSigner("B"))
-	ids := fill(t, from, 200)
-	snapshot, in := recordsOf(t, from, to)
+	ids := commitRecords(t, from, 200)
+	snapshot, in := beginRecordsFirstTransfer(t, from, to)
 	if count, err := snapshot.Records(); err != nil || count != 200 {
 		t.Errorf("%d records travel: %v", count, err)
 	}
 	news := to.Subscribe(1)
 	defer news.Close()
 	seen := func() bool { return titleOf(t, to, ids[0]) != "" }
-	if until(t, snapshot, in, seen) {
+	if importUntil(t, snapshot, in, seen) {
 		t.Fatal("the records were seen at the very end only")
 	}
 	viewed := 0
@@ -246,7 +247,7 @@ func TestRecordsAreSeenBeforeTheirHistory(t *testing.T) {
 	}
 	_, err := to.Append(t.Context(), draftOf(ids[3], false, "Changed before the rest was here"))
 	must(t, err)
-	until(t, snapshot, in, func() bool { return false })
+	importUntil(t, snapshot, in, func() bool { return false })
 	must(t, in.Finish(t.Context()))
 	for range 2 {
 		if set := <-news.C(); set.Everything {
@@ -261,26 +262,27 @@ func TestRecordsAreSeenBeforeTheirHistory(t *testing.T) {
 	wantNoFindings(t, to)
 }
 
-// TestRecordsStaySeenWhenTheRestIsCut cuts the transfer behind the records, lets the giving side go on or not, and the taking side start anew or not.
+// TestRecordsStayVisibleAfterAnInterruption interrupts the transfer after the records, with and without new commits on the sender and a
+// restart of the receiver.
 func TestRecordsStaySeenWhenTheRestIsCut(t *testing.T) {
 	for _, moved := range []bool{false, true} {
 		for _, restarted := range []bool{false, true} {
 			from, dir, device := newStoreOf(t, newSigner("A")), t.TempDir(), newSigner("B")
-			ids := fill(t, from, 100)
+			ids := commitRecords(t, from, 100)
 			to, err := Open(t.Context(), configIn(dir, device))
 			must(t, err)
 			seen := func() bool { return titleOf(t, to, ids[0]) != "" }
-			snapshot, in := recordsOf(t, from, to)
-			until(t, snapshot, in, seen)
+			snapshot, in := beginRecordsFirstTransfer(t, from, to)
+			importUntil(t, snapshot, in, seen)
 			if moved {
-				ids = append(ids, fill(t, from, 3)...)
+				ids = append(ids, commitRecords(t, from, 3)...)
 			}
 			if restarted {
 				must(t, to.Close())
 				to, err = Open(t.Context(), configIn(dir, device))
 				must(t, err)
 			}
-			snapshot, in = recordsOf(t, from, to)
+			snapshot, in = beginRecordsFirstTransfer(t, from, to)
 			for done := false; !done; {
 				chunk, err := snapshot.Next(in.After(), 2<<10)
 				must(t, err)
@@ -301,8 +303,8 @@ func TestRecordsStaySeenWhenTheRestIsCut(t *testing.T) {
 
 func TestRecordsThatArriveDamagedAreNeverSeen(t *testing.T) {
 	from, to := newStoreOf(t, newSigner("A")), newStoreOf(t, newSigner("B"))
-	ids := fill(t, from, 20)
-	snapshot, in := recordsOf(t, from, to)
+	ids := commitRecords(t, from, 20)
+	snapshot, in := beginRecordsFirstTransfer(t, from, to)
 	chunk, err := snapshot.Next(nil, 1<<20)
 	must(t, err)
 	chunk.Rows[0].Value = append(bytes.Clone(chunk.Rows[0].Value), 0)
@@ -312,14 +314,14 @@ func TestRecordsThatArriveDamagedAreNeverSeen(t *testing.T) {
 	if titleOf(t, to, ids[1]) != "" {
 		t.Error("damaged records are seen")
 	}
-	takeOver(t, from, to, 1<<20)
+	transferSpace(t, from, to, 1<<20)
 	wantNoFindings(t, to)
 }
 
 func TestSomeRecordsAreSeenBeforeTheOthers(t *testing.T) {
 	from, to := newStoreOf(t, newSigner("A")), newStoreOf(t, newSigner("B"))
-	ids := fill(t, from, 60)
-	snapshot, in := recordsOf(t, from, to)
+	ids := commitRecords(t, from, 60)
+	snapshot, in := beginRecordsFirstTransfer(t, from, to)
 	ahead, err := snapshot.Preview([]record.ID{ids[7], newID(), ids[3], ids[5]}, 1<<20)
 	must(t, err)
 	if few, err := snapshot.Preview(ids, len(ahead[0])+1); err != nil || len(few) != 1 {
@@ -341,7 +343,7 @@ func TestSomeRecordsAreSeenBeforeTheOthers(t *testing.T) {
 	if titleOf(t, to, ids[3]) != "Changed ahead" {
 		t.Errorf("a change of it is seen as %q", titleOf(t, to, ids[3]))
 	}
-	finish(t, snapshot, in)
+	finishImport(t, snapshot, in)
 	viewed = 0
 	must(t, to.EachView(t.Context(), func(*record.State) error { viewed++; return nil }))
 	if viewed != 60 || titleOf(t, to, ids[3]) != "Changed ahead" || in.Records() != 60 {
@@ -350,24 +352,24 @@ func TestSomeRecordsAreSeenBeforeTheOthers(t *testing.T) {
 	wantNoFindings(t, to)
 }
 
-// TestWhatOnlyAPreviewHeldIsGone gives records ahead that the snapshot does not bring.
+// TestPreviewedRecordsMissingFromTheSnapshotDisappear previews records that the snapshot does not contain.
 func TestWhatOnlyAPreviewHeldIsGone(t *testing.T) {
 	from, liar, to := newStoreOf(t, newSigner("A")), newStoreOf(t, newSigner("L")), newStoreOf(t, newSigner("B"))
-	fill(t, from, 5)
-	invented := fill(t, liar, 1)
+	commitRecords(t, from, 5)
+	invented := commitRecords(t, liar, 1)
 	forged, err := liar.SnapshotSpace(t.Context(), lyon, 10)
 	must(t, err)
 	defer forged.Close()
 	ahead, err := forged.Preview(invented, 1<<20)
 	must(t, err)
-	snapshot, in := recordsOf(t, from, to)
+	snapshot, in := beginRecordsFirstTransfer(t, from, to)
 	must(t, in.Preview(ahead))
-	finish(t, snapshot, in)
+	finishImport(t, snapshot, in)
 	if titleOf(t, to, invented[0]) != "" {
 		t.Error("a record is seen that the site does not have")
 	}
 	for name, states := range map[string][][]byte{"nonsense": {{1, 2, 3}}, "nothing": {nil}} {
-		_, in := recordsOf(t, from, newStoreOf(t, newSigner("C")))
+		_, in := beginRecordsFirstTransfer(t, from, newStoreOf(t, newSigner("C")))
 		if err := in.Preview(states); !fault.Is(err, fault.Invalid) {
 			t.Errorf("%s: %v", name, err)
 		}
@@ -376,9 +378,9 @@ func TestWhatOnlyAPreviewHeldIsGone(t *testing.T) {
 
 func TestHistoryWaitsForThoseWhoReadAllRecords(t *testing.T) {
 	from, to := newStoreOf(t, newSigner("A")), newStoreOf(t, newSigner("B"))
-	ids := fill(t, from, 200)
-	snapshot, in := recordsOf(t, from, to)
-	until(t, snapshot, in, func() bool { return titleOf(t, to, ids[0]) != "" })
+	ids := commitRecords(t, from, 200)
+	snapshot, in := beginRecordsFirstTransfer(t, from, to)
+	importUntil(t, snapshot, in, func() bool { return titleOf(t, to, ids[0]) != "" })
 	chunk, err := snapshot.Next(in.After(), 2<<10)
 	must(t, err)
 	added := make(chan error, 1)
@@ -390,7 +392,7 @@ func TestHistoryWaitsForThoseWhoReadAllRecords(t *testing.T) {
 		return nil
 	}))
 	must(t, <-added)
-	until(t, snapshot, in, func() bool { return false })
+	importUntil(t, snapshot, in, func() bool { return false })
 	must(t, in.Finish(t.Context()))
 	if viewed != 200 || to.Frontier(lyon) != from.Frontier(lyon) {
 		t.Errorf("%d records were read, and it stands at %v", viewed, to.Frontier(lyon))

@@ -205,7 +205,7 @@ func (j *journal) ensureSegment() error {
 	return nil
 }
 
-// encode gives the frames of one save.
+// encode returns the frames of one save.
 func (j *journal) encode(edits []journalEdit) ([]byte, error) {
 	var out []byte
 	for len(edits) > 0 {
@@ -274,7 +274,7 @@ func (g *segment) isObsolete(done func(spaceIncarnation, uint64) bool) bool {
 	return true
 }
 
-// lastSegmentBytes gives the size of the last segment, zero without one.
+// lastSegmentBytes returns the size of the last segment, zero without one.
 func (j *journal) lastSegmentBytes() int64 {
 	if len(j.segments) == 0 {
 		return 0

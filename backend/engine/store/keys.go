@@ -6,29 +6,30 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// All keys of the database. A key starts with its family; numbers are big-endian so that keys sort by them; a space is its length in one byte, then its name.
+// The key families of the database. A key starts with its family. Numbers are big-endian so that keys sort by them. A space is encoded
+// as its length in one byte followed by its name, and an edit id as device, incarnation and sequence.
 //
-//	family   rest of the key                       value
-//	B        space, hash                           the record that the edit naming this blob changes first; empty: not known   committed, per space
-//	C        space, commit                         Commit                                committed, per space
-//	D        space, commit                         redacted                              committed, per space
-//	E        space, device, incarnation, sequence  commit                                committed, per space
-//	H        space, record, commit                 record.EncodeChanges of that commit   committed, per space
-//	P        space, device, incarnation, sequence  Commit of an open parked edit         committed, per space
-//	Q        space, device, incarnation            committed sequence, hash of that edit committed, per space
-//	S        space, record                         record.EncodeState                    committed, per space
-//	X        space, record                         empty: open conflict or duplicate     committed, per space
-//	F        space                                 record.Frontier                       committed, per space
-//	R                                              RaftPosition                          of a node
-//	T        space, device, incarnation, sequence  record.Sealed                         tentative
-//	Z        space, device, incarnation, sequence, hash  Quarantined                     local
-//	I        space                                 importing                             local
-//	N        key of a space's committed row        the row's value                       local: waits to take the place of the row that stands
-//	O        space, device, incarnation, sequence  Commit of an own edit, trimmed        local
-//	L        space, device, incarnation            committed sequence, hash: when it was left    local
-//	M        name                                  value                                 local: the program's
-//	J                                              redo marker: number of redo rows      local
-//	K        number                                redo rows                             local
+//	family  rest of the key             value                                                  scope
+//	B       space, blob hash            first record of the referencing edit, or empty         committed
+//	C       space, commit               Commit                                                 committed
+//	D       space, commit               redactionRow                                           committed
+//	E       space, edit id              commit number                                          committed
+//	H       space, record, commit       record.EncodeChanges of that commit                    committed
+//	P       space, edit id              Commit of an unresolved parked edit                    committed
+//	Q       space, device, incarnation  committedSequence                                      committed
+//	S       space, record               record.EncodeState                                     committed
+//	X       space, record               empty; marks an open conflict or duplicate             committed
+//	F       space                       record.Frontier                                        committed
+//	R                                   RaftPosition                                           nodes only
+//	T       space, edit id              record.Sealed                                          tentative
+//	Z       space, edit id, hash        Quarantined                                            local
+//	I       space                       importMarker                                           local
+//	N       key of a committed row      staged value that will replace that row                local
+//	O       space, edit id              Commit of this device's edit, kept after log trimming  local
+//	L       space, device, incarnation  committedSequence when the space was left              local
+//	M       name                        metadata value                                         local
+//	J                                   redo marker: the number of redo rows                   local
+//	K       number                      redo rows                                              local
 const (
 	famBlob       = 'B'
 	famCommit     = 'C'

@@ -23,8 +23,8 @@ const childFolder = "HOLDFAST_STORE_TEST_FOLDER"
 // childFailed is the child's exit code when it ends by itself.
 const childFailed = 3
 
-// storiesTold is how many random stories one run of the tests tells; -rapid.checks asks for more.
-const storiesTold = "30"
+// defaultPropertyChecks is the number of random cases per property test; -rapid.checks overrides it.
+const defaultPropertyChecks = "30"
 
 func TestMain(m *testing.M) {
 	if dir := os.Getenv(childFolder); dir != "" {
@@ -32,26 +32,26 @@ func TestMain(m *testing.M) {
 		os.Exit(childFailed)
 	}
 	if dir := os.Getenv(rotFolder); dir != "" {
-		if err := openDecayed(dir); err != nil {
+		if err := openCorruptedCopies(dir); err != nil {
 			fmt.Fprintln(os.Stderr, err)
 			os.Exit(childFailed)
 		}
 		return
 	}
-	if err := flag.Set("rapid.checks", storiesTold); err != nil {
+	if err := flag.Set("rapid.checks", defaultPropertyChecks); err != nil {
 		panic(err)
 	}
 	os.Exit(m.Run())
 }
 
-// killedRecord gives the id of the n-th record of a save, so that parent and child mean the same.
-func killedRecord(save, n int) record.ID {
+// deterministicRecordID returns the id of the n-th record of a save, so that parent and child agree on it.
+func deterministicRecordID(save, n int) record.ID {
 	return uuid.NewSHA1(uuid.NameSpaceOID, fmt.Appendf(nil, "%d.%d", save, n))
 }
 
 const recordsPerSave = 3
 
-// saveUntilKilled saves and commits, and says after each save that it was answered.
+// saveUntilKilled saves and commits in a loop, and writes an acknowledgement to answers after each save.
 func saveUntilKilled(dir string, answers io.Writer) error {
 	ctx := context.Background()
 	s, err := Open(ctx, configIn(dir, newSigner("A")))
@@ -65,7 +65,7 @@ func saveUntilKilled(dir string, answers io.Writer) error {
 	for save := first; ; save++ {
 		var drafts []record.Draft
 		for n := range recordsPerSave {
-			drafts = append(drafts, draftOf(killedRecord(save, n), true, fmt.Sprint(save)))
+			drafts = append(drafts, draftOf(deterministicRecordID(save, n), true, fmt.Sprint(save)))
 		}
 		if _, err := s.Append(ctx, drafts...); err != nil {
 			return err
@@ -84,7 +84,7 @@ func saveUntilKilled(dir string, answers io.Writer) error {
 	}
 }
 
-// TestAKilledProgramLosesNoAnsweredSave is scenario 16 with a real process and the database in it.
+// TestAKilledProcessLosesNoAcknowledgedSave is scenario 16 with a real process and its database.
 func TestAKilledProgramLosesNoAnsweredSave(t *testing.T) {
 	dir := t.TempDir()
 	answered := map[int]bool{}
@@ -93,10 +93,10 @@ func TestAKilledProgramLosesNoAnsweredSave(t *testing.T) {
 		last := killAfter(t, dir, next, 20+round*37, answered)
 		s, err := Open(context.Background(), configIn(dir, newSigner("A")))
 		must(t, err)
-		for save := 0; save <= last+1; save++ { // the one after the last answer may have been saved too
+		for save := 0; save <= last+1; save++ { // the save after the last acknowledged one may be present too
 			there := 0
 			for n := range recordsPerSave {
-				if titleOf(t, s, killedRecord(save, n)) == fmt.Sprint(save) {
+				if titleOf(t, s, deterministicRecordID(save, n)) == fmt.Sprint(save) {
 					there++
 				}
 			}
@@ -110,7 +110,7 @@ func TestAKilledProgramLosesNoAnsweredSave(t *testing.T) {
 	}
 }
 
-// killAfter runs the program until it has answered some saves, kills it, and gives the last save that it answered.
+// killAfter runs the child until it has acknowledged some saves, kills it, and returns the last acknowledged save.
 func killAfter(t *testing.T, dir string, first, saves int, answered map[int]bool) (last int) {
 	t.Helper()
 	self, err := os.Executable()

@@ -10,13 +10,13 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// TestLeavingASpaceLeavesNothingOfItBehind: rows, history, files and the journal; another space stays as it is.
+// TestLeavingASpaceLeavesNothingOfItBehind checks rows, history, blobs and the journal, and that another space is unaffected.
 func TestLeavingASpaceLeavesNothingOfItBehind(t *testing.T) {
 	ctx := context.Background()
 	const secret = "Zanzibar-payroll-leak"
 	device, dir := newSigner("A"), t.TempDir()
 	s := openStore(t, configIn(dir, device))
-	kept := fill(t, s, 5)
+	kept := commitRecords(t, s, 5)
 	own, _, err := s.Blobs().Put(ctx, strings.NewReader("a file about "+secret))
 	must(t, err)
 	shared, _, err := s.Blobs().Put(ctx, strings.NewReader("a file of both"))
@@ -57,11 +57,11 @@ func TestLeavingASpaceLeavesNothingOfItBehind(t *testing.T) {
 	if s.PendingCount() != 0 || s.Frontier(lyon) != before {
 		t.Errorf("after a restart it stands at %v with %d pending", s.Frontier(lyon), s.PendingCount())
 	}
-	fill(t, s, 2)
+	commitRecords(t, s, 2)
 	wantNoFindings(t, s)
 }
 
-// commitIn commits what is tentative in a space by hand.
+// commitIn commits the tentative edits of one space.
 func commitIn(t *testing.T, s *Store, space record.Space) {
 	t.Helper()
 	at := s.Frontier(space)

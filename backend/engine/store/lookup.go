@@ -18,7 +18,7 @@ type ParkedEdit struct {
 	Outcome *record.Outcome
 }
 
-// PendingEdit gives a tentative edit by id.
+// PendingEdit returns a tentative edit by id.
 func (s *Store) PendingEdit(id record.EditID) (*record.Edit, bool) {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
@@ -146,7 +146,7 @@ func (s *Store) Refused(space record.Space, id record.ID) (bool, error) {
 	return hasHistory, r.db.readFault(err, "store.Refused")
 }
 
-// Conflicted gives the ids of all records whose committed state holds an open conflict or a duplicate, by space and id.
+// Conflicted returns the ids of all records whose committed state holds an open conflict or a duplicate, by space and id.
 func (s *Store) Conflicted(ctx context.Context) ([]record.ID, error) {
 	s.mu.RLock()
 	spaces := s.spacesLocked(record.ID{})
@@ -169,7 +169,7 @@ func (s *Store) Conflicted(ctx context.Context) ([]record.ID, error) {
 	return ids, nil
 }
 
-// History gives a record's changes, committed ones in commit order, then tentative ones.
+// History returns a record's changes, committed ones in commit order, then tentative ones.
 func (s *Store) History(ctx context.Context, id record.ID) ([]record.Change, error) {
 	s.mu.RLock()
 	spaces, tentative := s.spacesLocked(id), s.pending.records[id]

@@ -13,8 +13,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// bordersOf gives where the sets of changes of a manifest end, its head first.
-func bordersOf(raw []byte) []int {
+// changeSetOffsets returns the end offsets of a manifest's header and of each change set.
+func changeSetOffsets(raw []byte) []int {
 	const entryHead = 8
 	borders := []int{len(manifestHead)}
 	for at := len(manifestHead); at < len(raw); {
@@ -24,8 +24,8 @@ func bordersOf(raw []byte) []int {
 	return borders
 }
 
-// A manifest that lost its end, anywhere, names tables that are gone and not those that came later, and Badger would remove these. Nothing that was agreed is
-// lost, and what is shown is whole.
+// A manifest truncated at any point lists tables that are gone and omits newer ones, which Badger would delete. No commit may be lost,
+// and the visible data must be consistent.
 func TestAManifestWithoutItsEndLosesNothing(t *testing.T) {
 	for name, key := range map[string]string{"plain": "", "encrypted": "0123456789abcdef0123456789abcdef"} {
 		t.Run(name, func(t *testing.T) {
@@ -37,15 +37,15 @@ func TestAManifestWithoutItsEndLosesNothing(t *testing.T) {
 			for round := range rounds {
 				s, err := Open(t.Context(), cfg)
 				must(t, err)
-				fill(t, s, each)
-				if round == 6 || round == 9 { // there are more tables than are let be, and two levels
+				commitRecords(t, s, each)
+				if round == 6 || round == 9 { // this exceeds the level-0 limit and yields two levels
 					must(t, s.db.Flatten(2))
 				}
 				must(t, s.Close())
 			}
 			raw, err := os.ReadFile(filepath.Join(cfg.Dir, databasesName, "1", badger.ManifestFilename))
 			must(t, err)
-			borders := bordersOf(raw)
+			borders := changeSetOffsets(raw)
 			if len(borders) < rounds+3 || borders[len(borders)-1] != len(raw) {
 				t.Fatalf("the manifest of %d bytes has sets of changes up to %d", len(raw), borders)
 			}
@@ -94,7 +94,7 @@ func openWithManifest(t *testing.T, cfg Config, what string, manifest []byte, co
 		if shown != commits {
 			t.Errorf("a manifest %s: %d of %d records are shown", what, shown, commits)
 		}
-		fill(t, s, 1)
+		commitRecords(t, s, 1)
 		commits++
 		must(t, s.db.Flatten(2))
 		must(t, s.Close())
@@ -102,13 +102,13 @@ func openWithManifest(t *testing.T, cfg Config, what string, manifest []byte, co
 	must(t, os.RemoveAll(copied))
 }
 
-// A stop may leave tables that were already joined to others, before they were removed: what was deleted since does not come back with them.
+// A crash may leave tables that were compacted but not yet deleted. Rows deleted since must not come back with them.
 func TestATableThatWasJoinedStaysAway(t *testing.T) {
 	cfg := configIn(t.TempDir(), newSigner("A"))
 	for range 7 {
 		s, err := Open(t.Context(), cfg)
 		must(t, err)
-		fill(t, s, 30)
+		commitRecords(t, s, 30)
 		must(t, s.Close())
 	}
 	old := map[string][]byte{}
@@ -119,7 +119,7 @@ func TestATableThatWasJoinedStaysAway(t *testing.T) {
 	}
 	s, err := Open(t.Context(), cfg)
 	must(t, err)
-	fill(t, s, 30)
+	commitRecords(t, s, 30)
 	must(t, s.db.Flatten(2))
 	must(t, s.Close())
 	for name, raw := range old {

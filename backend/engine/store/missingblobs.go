@@ -43,7 +43,7 @@ func (b *Blobs) Missing() ([]Missing, uint64) {
 	return all, b.index.revision
 }
 
-// MissingRevision gives the revision of Missing without the list.
+// MissingRevision returns the revision of Missing without the list.
 func (b *Blobs) MissingRevision() uint64 {
 	b.store.buildMissingIndex()
 	b.mu.Lock()

@@ -84,15 +84,15 @@ func TestADamagedDatabaseIsSetAsideAndFilledAgain(t *testing.T) {
 	dir, device := t.TempDir(), newSigner("A")
 	s, err := Open(ctx, configIn(dir, device))
 	must(t, err)
-	fill(t, s, 2000)
+	commitRecords(t, s, 2000)
 	peer := newStoreOf(t, newSigner("B"))
-	takeOver(t, s, peer, 1<<20)
+	transferSpace(t, s, peer, 1<<20)
 	mine := newID()
 	_, err = s.Append(ctx, draftOf(mine, true, "Only in the journal"))
 	must(t, err)
 	want := s.Frontier(lyon)
 	must(t, s.Close())
-	spoilTables(t, dir)
+	corruptTables(t, dir)
 
 	s = openStore(t, configIn(dir, device))
 	h := s.Health()
@@ -106,11 +106,11 @@ func TestADamagedDatabaseIsSetAsideAndFilledAgain(t *testing.T) {
 		t.Error("an edit that only this device had is lost")
 	}
 	must(t, s.Close())
-	s = openStore(t, configIn(dir, device)) // as somebody does who starts the program before they read its log
+	s = openStore(t, configIn(dir, device)) // like a user who restarts the program before reading its log
 	if aside, err := s.Incomplete(); err != nil || aside != h.Rebuilt {
 		t.Errorf("at the next start, nothing tells that the database was rebuilt: %q, %v", aside, err)
 	}
-	takeOver(t, peer, s, 1<<20)
+	transferSpace(t, peer, s, 1<<20)
 	must(t, s.Completed(ctx))
 	if aside, err := s.Incomplete(); err != nil || aside != "" {
 		t.Errorf("it is whole and said to be incomplete: %q, %v", aside, err)
@@ -122,11 +122,11 @@ func TestADamagedDatabaseIsSetAsideAndFilledAgain(t *testing.T) {
 	wantNoFindings(t, s)
 }
 
-// TestADamagedDatabaseGivesWhatProvesItself has a device on its own, whose only copy of the database loses a bit or a file.
+// TestADamagedDatabaseIsSalvaged uses a device without peers, whose only database loses a bit or a file.
 func TestADamagedDatabaseGivesWhatProvesItself(t *testing.T) {
 	ctx := context.Background()
 	for name, spoil := range map[string]func(t testing.TB, dir string){
-		"one block": spoilFirstTable,
+		"one block": corruptFirstTable,
 		"the end of a table": func(t testing.TB, dir string) {
 			name := tablesOf(t, dir)[0]
 			info, err := os.Stat(name)
@@ -150,7 +150,7 @@ func TestADamagedDatabaseGivesWhatProvesItself(t *testing.T) {
 			s, err := Open(ctx, configIn(dir, device))
 			must(t, err)
 			must(t, s.SetMeta(ctx, "cluster", []byte("x")))
-			fill(t, s, 3000)
+			commitRecords(t, s, 3000)
 			mine := newID()
 			_, err = s.Append(ctx, draftOf(mine, true, "Only in the journal"))
 			must(t, err)
@@ -179,7 +179,7 @@ func TestADamagedDatabaseGivesWhatProvesItself(t *testing.T) {
 	}
 }
 
-func spoilFirstTable(t testing.TB, dir string) {
+func corruptFirstTable(t testing.TB, dir string) {
 	t.Helper()
 	name := tablesOf(t, dir)[0]
 	raw, err := os.ReadFile(name)
@@ -198,8 +198,8 @@ func tablesOf(t testing.TB, dir string) []string {
 	return tables
 }
 
-// spoilTables flips a bit in the middle of every table of the database.
-func spoilTables(t testing.TB, dir string) {
+// corruptTables flips a bit in the middle of every table of the database.
+func corruptTables(t testing.TB, dir string) {
 	t.Helper()
 	for _, name := range tablesOf(t, dir) {
 		raw, err := os.ReadFile(name)
@@ -246,7 +246,7 @@ func TestAnEncryptedStoreOpensWithItsKeyOnly(t *testing.T) {
 	}
 }
 
-// TestADamagedKeyRegistryIsNoWrongKey: people who are told of a wrong key look for another one, and none would help.
+// TestADamagedKeyRegistryIsNoWrongKey matters because users who are told that the key is wrong look for another, which would not help.
 func TestADamagedKeyRegistryIsNoWrongKey(t *testing.T) {
 	ctx := context.Background()
 	key := []byte("0123456789abcdef0123456789abcdef")
@@ -268,10 +268,10 @@ func TestADamagedKeyRegistryIsNoWrongKey(t *testing.T) {
 			cfg.Key = key
 			s, err := Open(ctx, cfg)
 			must(t, err)
-			fill(t, s, 100)
+			commitRecords(t, s, 100)
 			want := s.Frontier(lyon)
 			must(t, s.Close())
-			spoilRegistry(t, cfg.Dir, spoil)
+			corruptRegistry(t, cfg.Dir, spoil)
 			s = openStore(t, cfg)
 			if h := s.Health(); s.Frontier(lyon) != want || h.Rebuilt != "" || len(h.Damage) != 1 || !strings.Contains(h.Damage[0], "KEYREGISTRY") {
 				t.Errorf("at %v, want %v; %+v", s.Frontier(lyon), want, h)
@@ -283,7 +283,7 @@ func TestADamagedKeyRegistryIsNoWrongKey(t *testing.T) {
 	}
 }
 
-func spoilRegistry(t testing.TB, dir string, spoil func(raw []byte) []byte) {
+func corruptRegistry(t testing.TB, dir string, spoil func(raw []byte) []byte) {
 	t.Helper()
 	file := filepath.Join(dir, databasesName, "1", badger.KeyRegistryFileName)
 	if spoil == nil {
@@ -295,8 +295,8 @@ func spoilRegistry(t testing.TB, dir string, spoil func(raw []byte) []byte) {
 	must(t, os.WriteFile(file, spoil(raw), fileMode))
 }
 
-// TestADamagedKeyRegistryWithoutACopy: with a key that is proven it is damage like any other; with one that is not, both possibilities are told and nothing is
-// changed.
+// TestADamagedKeyRegistryWithoutACopy checks that this is ordinary damage if the key is verified. Otherwise both possible causes are
+// reported and nothing is changed.
 func TestADamagedKeyRegistryWithoutACopy(t *testing.T) {
 	ctx := context.Background()
 	for name, proven := range map[string]bool{"proven": true, "of an older program": false} {
@@ -314,7 +314,7 @@ func TestADamagedKeyRegistryWithoutACopy(t *testing.T) {
 			if !proven {
 				must(t, os.Remove(filepath.Join(cfg.Dir, keyCheckName)))
 			}
-			spoilRegistry(t, cfg.Dir, func(raw []byte) []byte { raw[20] ^= 1; return raw })
+			corruptRegistry(t, cfg.Dir, func(raw []byte) []byte { raw[20] ^= 1; return raw })
 			if !proven {
 				_, err := Open(ctx, cfg)
 				if sentence := fault.SentenceOf(err); !fault.Is(err, KeyUncertain) || !strings.Contains(sentence, "vault.json") ||
@@ -331,16 +331,16 @@ func TestADamagedKeyRegistryWithoutACopy(t *testing.T) {
 	}
 }
 
-// TestADamagedKeyRegistryOfAPlainFolder: it holds nothing that is needed.
+// TestADamagedKeyRegistryOfAPlainFolder checks that an unencrypted store needs nothing from its registry.
 func TestADamagedKeyRegistryOfAPlainFolder(t *testing.T) {
 	ctx := context.Background()
 	cfg := configIn(t.TempDir(), newSigner("A"))
 	s, err := Open(ctx, cfg)
 	must(t, err)
-	fill(t, s, 100)
+	commitRecords(t, s, 100)
 	want := s.Frontier(lyon)
 	must(t, s.Close())
-	spoilRegistry(t, cfg.Dir, func(raw []byte) []byte { raw[20] ^= 1; return raw })
+	corruptRegistry(t, cfg.Dir, func(raw []byte) []byte { raw[20] ^= 1; return raw })
 	s = openStore(t, cfg)
 	if s.Frontier(lyon) != want || s.Health().Rebuilt != "" {
 		t.Errorf("at %v, want %v; %+v", s.Frontier(lyon), want, s.Health())
@@ -358,7 +358,7 @@ func TestAWrongClockIsToldAndRefusesNothing(t *testing.T) {
 	cfg := configIn(t.TempDir(), newSigner("A"))
 	cfg.Wall = func() time.Time { return now }
 	s := openStore(t, cfg)
-	fill(t, s, 1)
+	commitRecords(t, s, 1)
 	if got := s.Health().ClockSuspicion; got != "" {
 		t.Errorf("a good clock: %q", got)
 	}
@@ -401,7 +401,7 @@ func TestAClosedStoreSaysSo(t *testing.T) {
 	}
 }
 
-// A node goes on from its group's log. Where it stood within an entry of it, no later entry would ever apply there.
+// A node resumes from the Raft log. If salvage stopped inside an entry, no later entry would ever apply.
 func TestADamagedLogIsTakenUpToTheEndOfAnEntry(t *testing.T) {
 	ctx := context.Background()
 	from := newStoreOf(t, newSigner("A"))

@@ -8,8 +8,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// since gives what changed since a position, ordered; nil where that cannot be told.
-func since(t *testing.T, s *Store, then Position) []record.ID {
+// changedSince returns the sorted records changed since a position, or nil if that cannot be determined.
+func changedSince(t *testing.T, s *Store, then Position) []record.ID {
 	t.Helper()
 	ids, told, err := s.Since(context.Background(), then, 100)
 	must(t, err)
@@ -32,27 +32,27 @@ func TestSinceNamesWhatMayLookDifferent(t *testing.T) {
 	if revision != s.Revision() {
 		t.Errorf("the position is of revision %d, want %d", revision, s.Revision())
 	}
-	if got := since(t, s, then); !slices.Equal(got, []record.ID{waiting}) {
+	if got := changedSince(t, s, then); !slices.Equal(got, []record.ID{waiting}) {
 		t.Errorf("at once %v differ, want what waits", got)
 	}
 	commitAll(t, s)
 	_, err = s.Append(ctx, draftOf(later, true, "Later"))
 	must(t, err)
-	if got, want := since(t, s, then), sortedUniqueIDs([]record.ID{waiting, later}); !slices.Equal(got, want) {
+	if got, want := changedSince(t, s, then), sortedUniqueIDs([]record.ID{waiting, later}); !slices.Equal(got, want) {
 		t.Errorf("%v differ, want %v", got, want)
 	}
 	commitAll(t, s)
 	_, err = s.Append(ctx, draftOf(agreed, false, "Changed"))
 	must(t, err)
 	commitAll(t, s)
-	if got, want := since(t, s, then), sortedUniqueIDs([]record.ID{agreed, waiting, later}); !slices.Equal(got, want) {
+	if got, want := changedSince(t, s, then), sortedUniqueIDs([]record.ID{agreed, waiting, later}); !slices.Equal(got, want) {
 		t.Errorf("%v differ, want %v", got, want)
 	}
 	if _, told, err := s.Since(ctx, then, 2); told || err != nil {
 		t.Errorf("three changes were told where two are the most: %v", err)
 	}
 	must(t, s.TrimLog(ctx, lyon, 3))
-	if got := since(t, s, then); got != nil {
+	if got := changedSince(t, s, then); got != nil {
 		t.Errorf("%v differ, but the log does not reach back that far", got)
 	}
 }
@@ -68,20 +68,20 @@ func TestSinceDoesNotTellOfAnotherHistory(t *testing.T) {
 		}
 	}
 	elsewhere, _ := other.Position()
-	if got := since(t, s, elsewhere); got != nil {
+	if got := changedSince(t, s, elsewhere); got != nil {
 		t.Errorf("%v differ, but the position is of another history", got)
 	}
 	_, err := s.Append(ctx, draftOf(newID(), true, "Two"))
 	must(t, err)
 	commitAll(t, s)
-	if got := since(t, s, elsewhere); got != nil {
+	if got := changedSince(t, s, elsewhere); got != nil {
 		t.Errorf("%v differ, but the position is of another history", got)
 	}
 	ahead, _ := s.Position()
-	if got := since(t, other, ahead); got != nil {
+	if got := changedSince(t, other, ahead); got != nil {
 		t.Errorf("%v differ, but the position is ahead", got)
 	}
-	if got := since(t, s, Position{Frontiers: []record.Frontier{{Space: "site/BER", Commit: 1}}}); got != nil {
+	if got := changedSince(t, s, Position{Frontiers: []record.Frontier{{Space: "site/BER", Commit: 1}}}); got != nil {
 		t.Errorf("%v differ, but a space is gone", got)
 	}
 }
@@ -90,9 +90,9 @@ func TestSinceDoesNotTellOfARemoval(t *testing.T) {
 	ctx := context.Background()
 	s := newStoreOf(t, newSigner("a"))
 	id := newID()
-	_, err := s.Append(ctx, draftOf(id, true, pasted))
+	_, err := s.Append(ctx, draftOf(id, true, pastedPassword))
 	must(t, err)
-	evaluated(t, s)
+	evaluateAndApply(t, s)
 	then, _ := s.Position()
 	_, err = s.Append(
 		ctx,
@@ -103,8 +103,8 @@ func TestSinceDoesNotTellOfARemoval(t *testing.T) {
 		},
 	)
 	must(t, err)
-	evaluated(t, s)
-	if got := since(t, s, then); got != nil {
+	evaluateAndApply(t, s)
+	if got := changedSince(t, s, then); got != nil {
 		t.Errorf("%v differ, but something was removed for good", got)
 	}
 }

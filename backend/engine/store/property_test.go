@@ -14,7 +14,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// world is two desktops and a node that decides; what each saved must come out once, whatever happens in between.
+// world consists of two desktops and a node that commits. Every save must appear exactly once, whatever happens in between.
 type world struct {
 	t       *testing.T
 	devices []signer
@@ -66,7 +66,7 @@ func (w *world) send(r *rapid.T) {
 
 // decideSome commits some of what the node holds.
 func (w *world) decideSome(r *rapid.T) {
-	pending := ready(w.t, w.node(), w.node().Pending(lyon))
+	pending := readyEdits(w.t, w.node(), w.node().Pending(lyon))
 	n := rapid.IntRange(0, min(len(pending), limit.EntryEdits)).Draw(r, "decided")
 	if n == 0 {
 		return
@@ -78,7 +78,7 @@ func (w *world) decideSome(r *rapid.T) {
 	}
 }
 
-func (w *world) learn(r *rapid.T) {
+func (w *world) receiveCommits(r *rapid.T) {
 	copyCommits(w.t, w.node(), w.stores[rapid.IntRange(0, 1).Draw(r, "desktop")])
 }
 
@@ -98,15 +98,15 @@ func (w *world) reopen(r *rapid.T) {
 	}
 }
 
-// replaceAll has a desktop take the node's state whole.
-func (w *world) replaceAll(r *rapid.T) {
+// restoreFromNode restores a desktop from the node's snapshot.
+func (w *world) restoreFromNode(r *rapid.T) {
 	i := rapid.IntRange(0, 1).Draw(r, "replaced")
 	if w.node().Frontier(lyon).Commit >= w.stores[i].Frontier(lyon).Commit {
 		restoreFrom(w.t, w.node(), w.stores[i])
 	}
 }
 
-// check compares what each store shows with a view built anew from its parts.
+// check compares each store's views with views rebuilt from committed states and tentative edits.
 func (w *world) check() {
 	for _, s := range w.stores {
 		for _, id := range w.records {
@@ -148,8 +148,8 @@ func equalViews(a, b map[record.ID][]byte) bool {
 	return len(a) == len(b)
 }
 
-// heal lets everything reach everybody.
-func (w *world) heal() {
+// syncAll exchanges edits and commits until every store has everything.
+func (w *world) syncAll() {
 	for range 3 {
 		for _, s := range w.stores[:2] {
 			sendAll(w.t, s, w.node(), w.devices...)
@@ -161,7 +161,7 @@ func (w *world) heal() {
 	}
 }
 
-func (w *world) checkHealed() {
+func (w *world) checkConverged() {
 	titles := map[string]int{}
 	commits, err := w.node().Commits(lyon, 1, 1<<30)
 	must(w.t, err)
@@ -193,10 +193,10 @@ func TestWhateverHappensEverySaveComesOutOnce(t *testing.T) {
 			}
 		}()
 		r.Repeat(map[string]func(*rapid.T){
-			"save": w.save, "send": w.send, "decide": w.decideSome, "learn": w.learn, "reopen": w.reopen, "replace": w.replaceAll,
+			"save": w.save, "send": w.send, "decide": w.decideSome, "learn": w.receiveCommits, "reopen": w.reopen, "replace": w.restoreFromNode,
 			"": func(*rapid.T) { w.check() },
 		})
-		w.heal()
-		w.checkHealed()
+		w.syncAll()
+		w.checkConverged()
 	})
 }

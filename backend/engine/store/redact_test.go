@@ -10,7 +10,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-const pasted = "hunter2 of the router"
+const pastedPassword = "hunter2 of the router"
 
 // permissive lets everybody do everything.
 type permissive struct{}
@@ -28,8 +28,8 @@ var incidents = record.Catalogue{{Name: "incident", Label: "Incident", Title: "t
 	{Name: "comments", Label: "Comments", Rule: record.RuleList, Type: record.TypeEntry},
 }}}
 
-// evaluated has every tentative edit of s decided by the rules of records, each in an entry of its own, and applied to all replicas.
-func evaluated(t *testing.T, s *Store, others ...*Store) {
+// evaluateAndApply evaluates each tentative edit of s in its own entry and applies it to all replicas.
+func evaluateAndApply(t *testing.T, s *Store, others ...*Store) {
 	t.Helper()
 	ctx := context.Background()
 	for len(s.Pending(lyon)) > 0 {
@@ -59,8 +59,8 @@ func evaluated(t *testing.T, s *Store, others ...*Store) {
 	}
 }
 
-// says lists the files below the stores' folders in which the password stands.
-func says(t *testing.T, stores ...*Store) (found []string) {
+// filesWithPassword lists the files in the stores' folders that contain the password.
+func filesWithPassword(t *testing.T, stores ...*Store) (found []string) {
 	t.Helper()
 	for _, s := range stores {
 		found = append(found, diskfiletest.Holding(t, s.cfg.Dir, "hunter2")...)
@@ -68,8 +68,8 @@ func says(t *testing.T, stores ...*Store) (found []string) {
 	return found
 }
 
-// purgedNow waits until the disks have followed; what a database that was just replaced leaves is removed behind its last reader.
-func purgedNow(t *testing.T, stores ...*Store) {
+// waitForPurge waits until the stores are purged. A replaced database is deleted only after its last reader finishes.
+func waitForPurge(t *testing.T, stores ...*Store) {
 	t.Helper()
 	for _, s := range stores {
 		must(t, s.Purge(context.Background()))
@@ -80,7 +80,8 @@ func purgedNow(t *testing.T, stores ...*Store) {
 	}
 }
 
-// TestWhatIsRemovedForGoodLeavesEveryDisk removes a title with its history, and a comment with its file, from two replicas; a third takes their state later.
+// TestErasedDataLeavesEveryDisk erases a title with its history, and a comment with its file, from two replicas. A third imports their
+// state later.
 func TestWhatIsRemovedForGoodLeavesEveryDisk(t *testing.T) {
 	ctx := context.Background()
 	cfgA, cfgB := configIn(t.TempDir(), newSigner("A")), configIn(t.TempDir(), newSigner("B"))
@@ -89,26 +90,26 @@ func TestWhatIsRemovedForGoodLeavesEveryDisk(t *testing.T) {
 	b, err := Open(ctx, cfgB)
 	must(t, err)
 	id, item, other := newID(), newID(), newID()
-	blob := handIn(t, a.Blobs(), []byte("a picture of "+pasted), 1000)
-	handIn(t, b.Blobs(), []byte("a picture of "+pasted), 1000)
+	blob := uploadInChunks(t, a.Blobs(), []byte("a picture of "+pastedPassword), 1000)
+	uploadInChunks(t, b.Blobs(), []byte("a picture of "+pastedPassword), 1000)
 	save := func(drafts ...record.Draft) {
 		t.Helper()
 		_, err := a.Append(ctx, drafts...)
 		must(t, err)
-		evaluated(t, a, b)
+		evaluateAndApply(t, a, b)
 	}
 	comment := record.Draft{Space: lyon, Action: "comment", Blobs: []record.Hash{blob}, Mutations: []record.Mutation{{
 		Op: record.OpAppend, Record: id, Field: "comments", Item: item,
-		Value: record.Named(map[string]record.Value{"text": record.Text("It is " + pasted), "blob": record.Bytes(blob[:])}),
+		Value: record.Named(map[string]record.Value{"text": record.Text("It is " + pastedPassword), "blob": record.Bytes(blob[:])}),
 	}}}
 	save(
 		draftOf(other, true, "Another ticket"),
-		draftOf(id, true, "The password is "+pasted),
-		draftOf(id, false, "Still "+pasted),
+		draftOf(id, true, "The password is "+pastedPassword),
+		draftOf(id, false, "Still "+pastedPassword),
 		comment,
 		draftOf(other, false, "Another title"),
 	)
-	if len(says(t, a, b)) < 4 {
+	if len(filesWithPassword(t, a, b)) < 4 {
 		t.Fatal("the password does not stand on the disks: this test would notice nothing")
 	}
 	digest := a.Frontier(lyon)
@@ -133,22 +134,22 @@ func TestWhatIsRemovedForGoodLeavesEveryDisk(t *testing.T) {
 	if start, err := a.LogStart(lyon); start != 5 || err != nil {
 		t.Errorf("the log starts at %d, %v", start, err)
 	}
-	takeOver(t, a, c, 1<<20)
-	purgedNow(t, a, b, c)
-	if found := says(t, a, b, c); len(found) > 0 {
+	transferSpace(t, a, c, 1<<20)
+	waitForPurge(t, a, b, c)
+	if found := filesWithPassword(t, a, b, c); len(found) > 0 {
 		t.Errorf("the password stands in %v", found)
 	}
 	a, b, c = openStore(t, cfgA), openStore(t, cfgB), openStore(t, cfgC)
 	for _, s := range []*Store{a, b, c} {
-		removed(t, s, id, blob)
+		assertErased(t, s, id, blob)
 	}
 	if titleOf(t, a, other) != "Another title" {
 		t.Error("another record is gone")
 	}
 }
 
-// removed checks what a replica shows after both redactions, and that its chain and digest hold.
-func removed(t *testing.T, s *Store, id record.ID, blob record.Hash) {
+// assertErased checks what a replica shows after both redactions, and that its chain and digest are valid.
+func assertErased(t *testing.T, s *Store, id record.ID, blob record.Hash) {
 	t.Helper()
 	ctx := context.Background()
 	state, err := s.View(id)
@@ -177,31 +178,31 @@ func removed(t *testing.T, s *Store, id record.ID, blob record.Hash) {
 		t.Error("the file is here, or wanted")
 	}
 	upload := newID()
-	_, err = s.Blobs().Extend(ctx, upload, 0, []byte("a picture of "+pasted))
+	_, err = s.Blobs().Extend(ctx, upload, 0, []byte("a picture of "+pastedPassword))
 	must(t, err)
-	if _, err := s.Blobs().Adopt(ctx, upload, int64(len("a picture of "+pasted)), blob); !fault.Is(err, fault.Forbidden) {
+	if _, err := s.Blobs().Adopt(ctx, upload, int64(len("a picture of "+pastedPassword)), blob); !fault.Is(err, fault.Forbidden) {
 		t.Errorf("the file is attached again: %v", err)
 	}
-	picture := "a picture of " + pasted
+	picture := "a picture of " + pastedPassword
 	if _, err := s.Blobs().WriteChunk(ctx, blob, 0, int64(len(picture)), []byte(picture[:5])); !fault.Is(err, fault.Forbidden) {
 		t.Errorf("the file is taken from a peer that had begun to send it: %v", err)
 	}
 	if _, _, err := s.Blobs().Put(ctx, strings.NewReader(picture)); !fault.Is(err, fault.Forbidden) {
 		t.Errorf("the file is taken out of another folder: %v", err)
 	}
-	if found := says(t, s); len(found) > 0 {
+	if found := filesWithPassword(t, s); len(found) > 0 {
 		t.Errorf("the file is on the disk again: %v", found)
 	}
 }
 
-// TestARedactionComesInOneRunWithWhatItRemoves: a node that was away applies both from the log of its group.
+// TestARedactionInOneRunWithItsTarget covers a node that was offline and applies both from the Raft log at once.
 func TestARedactionComesInOneRunWithWhatItRemoves(t *testing.T) {
 	ctx := context.Background()
 	a, b := newStoreOf(t, newSigner("A")), newStoreOf(t, newSigner("B"))
 	id := newID()
 	var run []record.Entry
 	for _, d := range []record.Draft{
-		draftOf(id, true, pasted),
+		draftOf(id, true, pastedPassword),
 		{Space: lyon, Action: record.ActionRedact, Mutations: []record.Mutation{{Op: record.OpRedact, Record: id, Field: "title", Value: record.Text("why")}}},
 		draftOf(id, false, "A new title"),
 	} {
@@ -209,7 +210,7 @@ func TestARedactionComesInOneRunWithWhatItRemoves(t *testing.T) {
 		must(t, err)
 		at := a.Frontier(lyon)
 		edit := a.Pending(lyon)[0]
-		evaluated(t, a)
+		evaluateAndApply(t, a)
 		steps, err := a.Steps(lyon, at.Commit+1, 1<<20)
 		must(t, err)
 		run = append(

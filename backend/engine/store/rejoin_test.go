@@ -7,24 +7,25 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// rejoining is a device that wrote in a site, left it, and takes part in it again. An undecided edit elsewhere keeps what it wrote there in its journal.
-type rejoining struct {
+// rejoinFixture is a device that wrote in a site, left it and joins it again. An uncommitted edit in another space keeps its old edits
+// in the journal.
+type rejoinFixture struct {
 	device      signer
 	node, store *Store
 	written     []record.EditID
 	left        int // how many of them were when it left last
 }
 
-func newRejoining(t *testing.T) *rejoining {
+func newRejoinFixture(t *testing.T) *rejoinFixture {
 	t.Helper()
-	r := &rejoining{device: newSigner("A"), node: newStoreOf(t, newSigner("N"))}
+	r := &rejoinFixture{device: newSigner("A"), node: newStoreOf(t, newSigner("N"))}
 	r.store = newStoreOf(t, r.device)
 	elsewhere := draftOf(newID(), true, "Waits elsewhere")
 	elsewhere.Space = "site/BER"
 	_, err := r.store.Append(t.Context(), elsewhere)
 	must(t, err)
 	for _, title := range []string{"One", "Two", "Three"} {
-		fill(t, r.node, 1)
+		commitRecords(t, r.node, 1)
 		ids, err := r.store.Append(t.Context(), draftOf(newID(), true, title))
 		must(t, err)
 		r.written = append(r.written, ids...)
@@ -36,31 +37,31 @@ func newRejoining(t *testing.T) *rejoining {
 	return r
 }
 
-func (r *rejoining) leave(t *testing.T) {
+func (r *rejoinFixture) leave(t *testing.T) {
 	t.Helper()
 	r.store.Retire(lyon)
 	must(t, r.store.Leave(t.Context(), lyon))
-	r.onlyElsewhereWaits(t)
+	r.assertOnlyOtherSpacePending(t)
 	r.store.Retire()
 	r.left = len(r.written)
 }
 
-func (r *rejoining) restart(t *testing.T) {
+func (r *rejoinFixture) restart(t *testing.T) {
 	t.Helper()
 	must(t, r.store.Close())
 	r.store = openStore(t, configIn(r.store.cfg.Dir, r.device))
-	r.onlyElsewhereWaits(t)
+	r.assertOnlyOtherSpacePending(t)
 }
 
-func (r *rejoining) onlyElsewhereWaits(t *testing.T) {
+func (r *rejoinFixture) assertOnlyOtherSpacePending(t *testing.T) {
 	t.Helper()
 	if here, all := r.store.PendingIn(lyon), r.store.PendingCount(); here != 0 || all != 1 {
 		t.Fatalf("%d edits wait there and %d in all", here, all)
 	}
 }
 
-// some applies the first n commits that are due.
-func (r *rejoining) some(t *testing.T, n int) {
+// applyNextCommits applies the next n commits.
+func (r *rejoinFixture) applyNextCommits(t *testing.T, n int) {
 	t.Helper()
 	at := r.store.Frontier(lyon)
 	commits, err := r.node.Commits(lyon, at.Commit+1, 1<<20)
@@ -77,10 +78,10 @@ func (r *rejoining) some(t *testing.T, n int) {
 	}
 }
 
-// works checks that the device stands where the node stands, and that what it writes there now is agreed under an id that was never used.
-func (r *rejoining) works(t *testing.T) {
+// assertWorks checks that the device has caught up with the node, and that a new edit is committed under an unused id.
+func (r *rejoinFixture) assertWorks(t *testing.T) {
 	t.Helper()
-	r.onlyElsewhereWaits(t)
+	r.assertOnlyOtherSpacePending(t)
 	id := newID()
 	ids, err := r.store.Append(t.Context(), draftOf(id, true, "Back again"))
 	must(t, err)
@@ -96,45 +97,45 @@ func (r *rejoining) works(t *testing.T) {
 	if titleOf(t, r.node, id) == "" || r.store.Frontier(lyon) != r.node.Frontier(lyon) {
 		t.Errorf("%v against %v", r.store.Frontier(lyon), r.node.Frontier(lyon))
 	}
-	r.onlyElsewhereWaits(t)
+	r.assertOnlyOtherSpacePending(t)
 	wantNoFindings(t, r.store)
 }
 
-// A site's commits come again from the first one, this device's own among them.
+// The site's commits are applied again from the first one, including this device's own.
 func TestASiteThatWasLeftIsFollowedAgain(t *testing.T) {
-	for name, between := range map[string]func(*testing.T, *rejoining){
-		"at once":                      func(*testing.T, *rejoining) {},
-		"after a restart":              func(t *testing.T, r *rejoining) { r.restart(t) },
-		"with a restart on the way":    func(t *testing.T, r *rejoining) { r.some(t, 3); r.restart(t) },
-		"after it was left on the way": func(t *testing.T, r *rejoining) { r.some(t, 3); r.leave(t); r.restart(t) },
-		"after it was left twice": func(t *testing.T, r *rejoining) {
+	for name, between := range map[string]func(*testing.T, *rejoinFixture){
+		"at once":                      func(*testing.T, *rejoinFixture) {},
+		"after a restart":              func(t *testing.T, r *rejoinFixture) { r.restart(t) },
+		"with a restart on the way":    func(t *testing.T, r *rejoinFixture) { r.applyNextCommits(t, 3); r.restart(t) },
+		"after it was left on the way": func(t *testing.T, r *rejoinFixture) { r.applyNextCommits(t, 3); r.leave(t); r.restart(t) },
+		"after it was left twice": func(t *testing.T, r *rejoinFixture) {
 			copyCommits(t, r.node, r.store)
-			r.works(t)
+			r.assertWorks(t)
 			r.leave(t)
 			r.restart(t)
 		},
-		"with a restart of a whole space": func(t *testing.T, r *rejoining) { copyCommits(t, r.node, r.store); r.restart(t) },
+		"with a restart of a whole space": func(t *testing.T, r *rejoinFixture) { copyCommits(t, r.node, r.store); r.restart(t) },
 	} {
 		t.Run(name, func(t *testing.T) {
-			r := newRejoining(t)
+			r := newRejoinFixture(t)
 			between(t, r)
 			copyCommits(t, r.node, r.store)
-			r.works(t)
+			r.assertWorks(t)
 			r.restart(t)
-			r.works(t)
+			r.assertWorks(t)
 		})
 	}
 }
 
-// The site's state comes as a whole, in one go or with a restart amid it.
+// The site's state is imported as a snapshot, with and without a restart halfway.
 func TestASiteThatWasLeftIsTakenOverAgain(t *testing.T) {
 	t.Run("in one go", func(t *testing.T) {
-		r := newRejoining(t)
-		takeOver(t, r.node, r.store, 1<<10)
-		r.works(t)
+		r := newRejoinFixture(t)
+		transferSpace(t, r.node, r.store, 1<<10)
+		r.assertWorks(t)
 	})
 	t.Run("with a restart on the way", func(t *testing.T) {
-		r := newRejoining(t)
+		r := newRejoinFixture(t)
 		snapshot, err := r.node.SnapshotSpace(context.Background(), lyon, 100)
 		must(t, err)
 		defer snapshot.Close()
@@ -144,13 +145,13 @@ func TestASiteThatWasLeftIsTakenOverAgain(t *testing.T) {
 		must(t, err)
 		must(t, in.Add(t.Context(), chunk))
 		r.restart(t)
-		takeOver(t, r.node, r.store, 1<<10)
-		r.works(t)
+		transferSpace(t, r.node, r.store, 1<<10)
+		r.assertWorks(t)
 	})
 	t.Run("where some of it is here", func(t *testing.T) {
-		r := newRejoining(t)
-		r.some(t, 1)
-		takeOver(t, r.node, r.store, 1<<10)
-		r.works(t)
+		r := newRejoinFixture(t)
+		r.applyNextCommits(t, 1)
+		transferSpace(t, r.node, r.store, 1<<10)
+		r.assertWorks(t)
 	})
 }

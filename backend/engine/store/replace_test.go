@@ -11,9 +11,9 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// longAway makes a device that took part once, and a node whose log was trimmed behind everything that the device lacks. The device has saved pending edits;
-// the node holds the first.
-func longAway(t *testing.T, dir string, device, other signer, pending int) (away, node *Store, first record.ID, saved []record.EditID) {
+// setUpLongAbsence creates a device that synced once and a node whose log no longer has the commits that the device lacks. The device
+// has saved pending edits, and the node holds the first.
+func setUpLongAbsence(t *testing.T, dir string, device, other signer, pending int) (away, node *Store, first record.ID, saved []record.EditID) {
 	t.Helper()
 	ctx := context.Background()
 	away, err := Open(ctx, configIn(dir, device))
@@ -34,7 +34,7 @@ func longAway(t *testing.T, dir string, device, other signer, pending int) (away
 		}
 	}
 	commitAll(t, node)
-	fill(t, node, 60)
+	commitRecords(t, node, 60)
 	must(t, node.TrimLog(ctx, lyon, node.Frontier(lyon).Commit))
 	return away, node, first, saved
 }
@@ -43,7 +43,7 @@ func longAway(t *testing.T, dir string, device, other signer, pending int) (away
 func TestALongAbsenceEndsWithASnapshot(t *testing.T) {
 	ctx := context.Background()
 	device, other, dir := newSigner("A"), newSigner("N"), t.TempDir()
-	away, node, first, saved := longAway(t, dir, device, other, 300)
+	away, node, first, saved := setUpLongAbsence(t, dir, device, other, 300)
 	before := away.Frontier(lyon)
 	snapshot, err := node.SnapshotSpace(ctx, lyon, 10)
 	must(t, err)
@@ -69,7 +69,7 @@ func TestALongAbsenceEndsWithASnapshot(t *testing.T) {
 	}
 	news := away.Subscribe(1)
 	defer news.Close()
-	finish(t, snapshot, in)
+	finishImport(t, snapshot, in)
 	if set := <-news.C(); !set.Everything {
 		t.Errorf("the new state was announced as %+v", set)
 	}
@@ -104,16 +104,16 @@ func wantNoStagedRows(t *testing.T, s *Store) {
 	}))
 }
 
-// TestOwnCommitsOutliveTheLog: what this device wrote stays with it, whether its log is trimmed or replaced.
+// TestOwnCommitsOutliveTheLog checks that a device keeps its own commits when its log is trimmed or replaced.
 func TestOwnCommitsOutliveTheLog(t *testing.T) {
 	ctx := context.Background()
 	device, dir := newSigner("A"), t.TempDir()
-	away, node, _, _ := longAway(t, dir, device, newSigner("N"), 1)
+	away, node, _, _ := setUpLongAbsence(t, dir, device, newSigner("N"), 1)
 	own, err := away.Commits(lyon, 1, 1)
 	must(t, err)
 	edit, err := record.Open(own[0].Sealed)
 	must(t, err)
-	takeOver(t, node, away, 1<<20)
+	transferSpace(t, node, away, 1<<20)
 	wantOwn := func(s *Store, when string) {
 		t.Helper()
 		kept, err := s.Edit(edit.ID)
@@ -123,7 +123,7 @@ func TestOwnCommitsOutliveTheLog(t *testing.T) {
 		}
 	}
 	wantOwn(away, "After the replacement")
-	ids := fill(t, away, 3)
+	ids := commitRecords(t, away, 3)
 	must(t, away.TrimLog(ctx, lyon, away.Frontier(lyon).Commit+1))
 	wantOwn(away, "After trimming")
 	must(t, away.Close())
@@ -136,10 +136,10 @@ func TestOwnCommitsOutliveTheLog(t *testing.T) {
 	}
 }
 
-// TestAReplacementIsAllOrNothing: what stops it leaves the old state whole, and it can be gone on with.
+// TestAReplacementIsAllOrNothing checks that an interruption leaves the old state intact and that the import can resume.
 func TestAReplacementIsAllOrNothing(t *testing.T) {
 	device, dir := newSigner("A"), t.TempDir()
-	away, node, first, _ := longAway(t, dir, device, newSigner("N"), 5)
+	away, node, first, _ := setUpLongAbsence(t, dir, device, newSigner("N"), 5)
 	before := away.Frontier(lyon)
 	snapshot, err := node.SnapshotSpace(context.Background(), lyon, 10)
 	must(t, err)
@@ -168,12 +168,12 @@ func TestAReplacementIsAllOrNothing(t *testing.T) {
 	wantNoFindings(t, away)
 }
 
-// TestOnlyTheSameHistoryReplacesState: another history, an older state or another generation takes no place.
+// TestOnlyTheSameHistoryReplacesState checks that another history, an older state and another generation are all rejected.
 func TestOnlyTheSameHistoryReplacesState(t *testing.T) {
 	ctx := context.Background()
 	stranger := newStoreOf(t, newSigner("X"))
-	fill(t, stranger, 80)
-	away, node, first, _ := longAway(t, t.TempDir(), newSigner("A"), newSigner("N"), 2)
+	commitRecords(t, stranger, 80)
+	away, node, first, _ := setUpLongAbsence(t, t.TempDir(), newSigner("A"), newSigner("N"), 2)
 	defer func() { must(t, away.Close()) }()
 	before := away.Frontier(lyon)
 	snapshot, err := stranger.SnapshotSpace(ctx, lyon, 10)
@@ -208,7 +208,7 @@ func TestOnlyTheSameHistoryReplacesState(t *testing.T) {
 	chunk, err = overtaken.Next(nil, 1<<30)
 	must(t, err)
 	must(t, in.Add(ctx, chunk))
-	takeOver(t, node, away, 1<<20)
+	transferSpace(t, node, away, 1<<20)
 	if err := in.Finish(ctx); err == nil {
 		t.Error("a snapshot took the place of what is newer")
 	}

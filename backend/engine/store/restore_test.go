@@ -21,8 +21,9 @@ func restoreFrom(t testing.TB, from, to *Store) {
 	must(t, to.Restore(context.Background(), &stream))
 }
 
-// halfRestored begins to restore from into to, and stops in the middle of the stream. The rest is read from the writer that it gives.
-func halfRestored(t *testing.T, from, to *Store) (rest []byte, more *io.PipeWriter, ended <-chan error) {
+// startPausedRestore starts restoring from into to and pauses halfway through the stream. The remainder is read from the returned
+// writer.
+func startPausedRestore(t *testing.T, from, to *Store) (rest []byte, more *io.PipeWriter, ended <-chan error) {
 	t.Helper()
 	snapshot, err := from.Snapshot(t.Context())
 	must(t, err)
@@ -44,8 +45,8 @@ func halfRestored(t *testing.T, from, to *Store) (rest []byte, more *io.PipeWrit
 
 func TestPeopleWorkWhileASnapshotIsRestored(t *testing.T) {
 	from, to := newStoreOf(t, newSigner("A")), newStoreOf(t, newSigner("B"))
-	ids := fill(t, from, 50)
-	rest, more, ended := halfRestored(t, from, to)
+	ids := commitRecords(t, from, 50)
+	rest, more, ended := startPausedRestore(t, from, to)
 	mine := newID()
 	_, err := to.Append(t.Context(), draftOf(mine, true, "Saved meanwhile"))
 	must(t, err)
@@ -63,11 +64,11 @@ func TestPeopleWorkWhileASnapshotIsRestored(t *testing.T) {
 
 func TestAStoreThatClosesEndsARestore(t *testing.T) {
 	from, dir, device := newStoreOf(t, newSigner("A")), t.TempDir(), newSigner("B")
-	fill(t, from, 50)
+	commitRecords(t, from, 50)
 	to, err := Open(t.Context(), configIn(dir, device))
 	must(t, err)
-	own := fill(t, to, 1)
-	rest, more, ended := halfRestored(t, from, to)
+	own := commitRecords(t, to, 1)
+	rest, more, ended := startPausedRestore(t, from, to)
 	closed := make(chan error, 1)
 	go func() { closed <- to.Close() }()
 	for !to.isClosed() {

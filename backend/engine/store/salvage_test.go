@@ -10,24 +10,24 @@ import (
 	"testing"
 )
 
-// committedIn makes a closed store of a device with agreed edits, and gives what it must still tell.
-func committedIn(t *testing.T, dir string, device signer) *story {
+// createCommittedStore creates a closed store with committed edits and returns the saves that it must contain.
+func createCommittedStore(t *testing.T, dir string, device signer) *saveLog {
 	t.Helper()
 	s, err := Open(context.Background(), configIn(dir, device))
 	must(t, err)
-	told := &story{}
+	told := &saveLog{}
 	told.save(s, "agreed", 3)
 	commitAll(t, s)
 	must(t, s.Close())
 	return told
 }
 
-// A kill between the making of a log file and its first write leaves one without a byte.
+// A kill between creating a log file and first writing to it leaves an empty file.
 func TestLogFilesWithoutAByteAreNoDamage(t *testing.T) {
 	for _, name := range []string{"00099.mem", "000099.vlog"} {
 		t.Run(name, func(t *testing.T) {
 			dir, device := t.TempDir(), newSigner("A")
-			told := committedIn(t, dir, device)
+			told := createCommittedStore(t, dir, device)
 			must(t, os.WriteFile(filepath.Join(dir, databasesName, "1", name), nil, fileMode))
 			for range 2 {
 				s, err := Open(context.Background(), configIn(dir, device))
@@ -42,7 +42,7 @@ func TestLogFilesWithoutAByteAreNoDamage(t *testing.T) {
 	}
 }
 
-// A kill while a damaged database is replaced must not leave the new one, which holds only a part, as if it were all.
+// A kill during salvage must not leave the partly filled new database looking complete.
 func TestASalvageThatWasInterruptedBeginsAnew(t *testing.T) {
 	const aside = "1" + damagedMark + "20261121T160000"
 	for name, killed := range map[string]func(t *testing.T, dir string){
@@ -60,7 +60,7 @@ func TestASalvageThatWasInterruptedBeginsAnew(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir, device := t.TempDir(), newSigner("A")
-			told := committedIn(t, dir, device)
+			told := createCommittedStore(t, dir, device)
 			must(t, beginSalvage(dir, aside))
 			killed(t, filepath.Join(dir, databasesName))
 			s, err := Open(context.Background(), configIn(dir, device))

@@ -5,11 +5,11 @@ import (
 	"testing"
 )
 
-// By hand, an edit that lost its id waits for Settle, and Settle returns only once it is offered again.
+// In manual mode, an edit that lost its id waits for Settle, which returns only after reissuing it.
 func TestSettleOffersLostEditsAgain(t *testing.T) {
 	ctx := context.Background()
 	device, other := newSigner("A"), newSigner("N")
-	a, a2 := cloned(t, device)
+	a, a2 := clonedStores(t, device)
 	node := newStoreOf(t, other)
 	_, err := a.Append(ctx, draftOf(newID(), true, "Written on A"))
 	must(t, err)

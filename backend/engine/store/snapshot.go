@@ -50,7 +50,7 @@ func (s *Store) Snapshot(ctx context.Context) (*Snapshot, error) {
 	return &Snapshot{reader: r, position: s.raft}, nil
 }
 
-// Position gives the Raft position of the snapshot.
+// Position returns the Raft position of the snapshot.
 func (n *Snapshot) Position() RaftPosition { return n.position }
 
 // Close releases the snapshot.

@@ -132,7 +132,7 @@ func (s *Store) newDiskGuard(reserve uint64) *diskGuard {
 	return &diskGuard{files: s.cfg.Files, dir: s.cfg.Dir, reserve: reserve}
 }
 
-// Blobs gives the store of attached files.
+// Blobs returns the store of attached files.
 func (s *Store) Blobs() *Blobs { return s.blobs }
 
 // start opens the database, blobs and journal and starts the background goroutines. On error the caller must call closeAfterFailedOpen.

@@ -92,10 +92,10 @@ func TestEditsTravelBetweenTwoStores(t *testing.T) {
 func TestASpaceIsTakenOverWhole(t *testing.T) {
 	ctx := context.Background()
 	from, to := newStoreOf(t, newSigner("A")), newStoreOf(t, newSigner("B"))
-	ids := fill(t, from, 300)
+	ids := commitRecords(t, from, 300)
 	sub := to.Subscribe(1)
 	defer sub.Close()
-	takeOver(t, from, to, 4<<10)
+	transferSpace(t, from, to, 4<<10)
 	if to.Frontier(lyon) != from.Frontier(lyon) {
 		t.Fatalf("%v against %v", to.Frontier(lyon), from.Frontier(lyon))
 	}
@@ -120,8 +120,8 @@ func TestASpaceIsTakenOverWhole(t *testing.T) {
 	_ = ctx
 }
 
-// fill commits n records.
-func fill(t testing.TB, s *Store, n int) []record.ID {
+// commitRecords creates and commits n records.
+func commitRecords(t testing.TB, s *Store, n int) []record.ID {
 	t.Helper()
 	var ids []record.ID
 	var drafts []record.Draft
@@ -136,7 +136,7 @@ func fill(t testing.TB, s *Store, n int) []record.ID {
 	return ids
 }
 
-func takeOver(t testing.TB, from, to *Store, chunkBytes int) {
+func transferSpace(t testing.TB, from, to *Store, chunkBytes int) {
 	t.Helper()
 	ctx := context.Background()
 	snapshot, err := from.SnapshotSpace(ctx, lyon, 100)
@@ -158,7 +158,7 @@ func takeOver(t testing.TB, from, to *Store, chunkBytes int) {
 func TestASnapshotReplacesWhatANodeHas(t *testing.T) {
 	ctx := context.Background()
 	from, to := newStoreOf(t, newSigner("A")), newStoreOf(t, newSigner("B"))
-	fill(t, from, 50)
+	commitRecords(t, from, 50)
 	must(t, from.NotePosition(ctx, RaftPosition{Index: 7, Term: 2}))
 	own := newID()
 	_, err := to.Append(ctx, draftOf(own, true, "Mine"))

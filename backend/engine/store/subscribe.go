@@ -77,7 +77,7 @@ func (m *changeAccumulator) take() (ChangeSet, bool) {
 	return set, true
 }
 
-// C gives the channel of change sets.
+// C returns the channel of change sets.
 func (s *Subscription) C() <-chan ChangeSet { return s.out }
 
 // Close ends the subscription and waits for its goroutine.

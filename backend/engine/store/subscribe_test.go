@@ -48,7 +48,7 @@ func TestASlowSubscriberMissesNoRecord(t *testing.T) {
 func TestReadersSeeEveryRecordOnceWhileEditsAreCommitted(t *testing.T) {
 	ctx := context.Background()
 	s := newStoreOf(t, newSigner("A"))
-	ids := fill(t, s, 500)
+	ids := commitRecords(t, s, 500)
 	var writing sync.WaitGroup
 	done := make(chan struct{})
 	writing.Go(func() {
@@ -83,7 +83,7 @@ func TestReadersSeeEveryRecordOnceWhileEditsAreCommitted(t *testing.T) {
 
 func TestAWalkEndsWithItsReader(t *testing.T) {
 	s := newStoreOf(t, newSigner("A"))
-	fill(t, s, 2000)
+	commitRecords(t, s, 2000)
 	_, err := s.Append(context.Background(), draftOf(newID(), true, "tentative"))
 	must(t, err)
 	enough := fmt.Errorf("enough")

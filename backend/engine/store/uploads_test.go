@@ -14,8 +14,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// handIn gives a file to the store in pieces and makes a blob of it.
-func handIn(t *testing.T, b *Blobs, content []byte, piece int) record.Hash {
+// uploadInChunks uploads a file in chunks and turns it into a blob.
+func uploadInChunks(t *testing.T, b *Blobs, content []byte, piece int) record.Hash {
 	t.Helper()
 	id := newID()
 	for at := 0; at < len(content); at += piece {
@@ -27,41 +27,41 @@ func handIn(t *testing.T, b *Blobs, content []byte, piece int) record.Hash {
 	return hash
 }
 
-// stored lists the whole blobs on the disk.
-func stored(t *testing.T, b *Blobs) []string {
+// storedBlobFiles lists the complete blobs on disk.
+func storedBlobFiles(t *testing.T, b *Blobs) []string {
 	t.Helper()
 	all, err := filepath.Glob(filepath.Join(b.folder, "??", "*"))
 	must(t, err)
 	return all
 }
 
-func TestAFileHandedInThreeTimesIsStoredOnce(t *testing.T) { bothWays(t, handedInThreeTimes) }
+func TestAFileHandedInThreeTimesIsStoredOnce(t *testing.T) { plainAndEncrypted(t, uploadedThreeTimes) }
 
-func handedInThreeTimes(t *testing.T, key []byte) {
-	b := openStore(t, keyed(key).in(t.TempDir())).Blobs()
+func uploadedThreeTimes(t *testing.T, key []byte) {
+	b := openStore(t, configWithKey(key).withDir(t.TempDir())).Blobs()
 	content := bytes.Repeat([]byte("holdfast "), 100_000)
 	for _, piece := range []int{limit.BlobChunkBytes, 1000 * 9, 100_000} {
-		if hash := handIn(t, b, content, piece); hash != sha256.Sum256(content) {
+		if hash := uploadInChunks(t, b, content, piece); hash != sha256.Sum256(content) {
 			t.Errorf("in pieces of %d its hash is %s", piece, hash)
 		}
 	}
-	if all := stored(t, b); len(all) != 1 {
+	if all := storedBlobFiles(t, b); len(all) != 1 {
 		t.Errorf("stored are %q", all)
 	}
 	if left, err := b.uploadPaths(); err != nil || len(left) != 0 {
 		t.Errorf("left behind are %q, %v", left, err)
 	}
-	if hash := handIn(t, b, nil, 1); !b.Has(hash) {
+	if hash := uploadInChunks(t, b, nil, 1); !b.Has(hash) {
 		t.Error("an empty file is a file too")
 	}
 }
 
-// The program is killed while it writes: the piece that it never answered for is torn.
-func TestAnUploadGoesOnAfterACrash(t *testing.T) { bothWays(t, uploadGoesOnAfterACrash) }
+// The process is killed during a write, so the unacknowledged chunk is torn.
+func TestAnUploadGoesOnAfterACrash(t *testing.T) { plainAndEncrypted(t, uploadResumesAfterACrash) }
 
-func uploadGoesOnAfterACrash(t *testing.T, key []byte) {
+func uploadResumesAfterACrash(t *testing.T, key []byte) {
 	ctx := context.Background()
-	cfg, id := keyed(key).in(t.TempDir()), newID()
+	cfg, id := configWithKey(key).withDir(t.TempDir()), newID()
 	content := make([]byte, 3*limit.BlobChunkBytes+1000)
 	for i := range content {
 		content[i] = byte(i >> 7)
@@ -99,11 +99,11 @@ func uploadGoesOnAfterACrash(t *testing.T, key []byte) {
 	}
 }
 
-func TestAnUploadOfOtherContentIsRefused(t *testing.T) { bothWays(t, uploadOfOtherContent) }
+func TestAnUploadOfOtherContentIsRefused(t *testing.T) { plainAndEncrypted(t, uploadOfOtherContent) }
 
 func uploadOfOtherContent(t *testing.T, key []byte) {
 	ctx := context.Background()
-	b := openStore(t, keyed(key).in(t.TempDir())).Blobs()
+	b := openStore(t, configWithKey(key).withDir(t.TempDir())).Blobs()
 	id := newID()
 	_, err := b.Extend(ctx, id, 0, []byte("wrong"))
 	must(t, err)
@@ -115,7 +115,7 @@ func uploadOfOtherContent(t *testing.T, key []byte) {
 	if _, err := b.Adopt(ctx, id, 5, record.Hash{}); !fault.Is(err, fault.Corrupt) {
 		t.Errorf("more than was announced: %v", err)
 	}
-	if len(stored(t, b)) != 0 || b.Upload(id) != 0 {
+	if len(storedBlobFiles(t, b)) != 0 || b.Upload(id) != 0 {
 		t.Error("something of it is left")
 	}
 	if _, err := b.Extend(ctx, id, limit.BlobBytesMax, []byte("x")); !fault.Is(err, fault.Invalid) {
@@ -158,12 +158,12 @@ func TestUploadsAreBoundedAndForgotten(t *testing.T) {
 	}
 }
 
-func TestAFullDiskTakesNoFile(t *testing.T) { bothWays(t, fullDiskTakesNoFile) }
+func TestAFullDiskTakesNoFile(t *testing.T) { plainAndEncrypted(t, fullDiskTakesNoFile) }
 
 func fullDiskTakesNoFile(t *testing.T, key []byte) {
 	ctx := context.Background()
 	disk := newFaultyDisk(1, 0)
-	config := keyed(key).in(t.TempDir())
+	config := configWithKey(key).withDir(t.TempDir())
 	config.Files = disk
 	b := openStore(t, config).Blobs()
 	id, content := newID(), bytes.Repeat([]byte("x"), limit.BlobChunkBytes)

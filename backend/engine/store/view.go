@@ -48,7 +48,7 @@ func (s *Store) CommittedIn(space record.Space, id record.ID) (*record.State, er
 // viewsMax limits the cached views of records with tentative edits. The cache is cleared when it is full.
 const viewsMax = 10_000
 
-// View gives a record with the tentative edits folded in; nil, nil for an unknown record. The state is shared: never change it.
+// View returns a record with the tentative edits folded in; nil, nil for an unknown record. The state is shared: never change it.
 func (s *Store) View(id record.ID) (*record.State, error) {
 	s.mu.RLock()
 	if cached := s.views[id]; cached != nil && !s.closed {
@@ -276,7 +276,7 @@ func (w *viewScan) yieldUncommitted(yield func(*record.State) error) error {
 	return nil
 }
 
-// Pending gives at most limit.EntryEdits tentative edits of a space in order of hybrid time, oldest first.
+// Pending returns at most limit.EntryEdits tentative edits of a space in order of hybrid time, oldest first.
 func (s *Store) Pending(space record.Space) []*record.Edit {
 	return s.PendingAfter(space, PendingCursor{}, limit.EntryEdits)
 }
@@ -302,7 +302,7 @@ func (s *Store) PendingIn(space record.Space) int {
 	return len(s.pending.ordered[space])
 }
 
-// PendingOf gives the tentative edits that touch a record, by hybrid time.
+// PendingOf returns the tentative edits that touch a record, by hybrid time.
 func (s *Store) PendingOf(id record.ID) []*record.Edit {
 	s.mu.RLock()
 	defer s.mu.RUnlock()

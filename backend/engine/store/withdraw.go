@@ -58,7 +58,7 @@ type WithdrawnNumber struct {
 	name   string
 }
 
-// WithdrawnNumbers gives the numbers that were withdrawn and not forgotten yet, ordered by record.
+// WithdrawnNumbers returns the numbers that were withdrawn and not forgotten yet, ordered by record.
 func (s *Store) WithdrawnNumbers() ([]WithdrawnNumber, error) {
 	names, err := s.MetaNames(withdrawnName)
 	var all []WithdrawnNumber

@@ -9,8 +9,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// raise begins a generation where a store stands.
-func raise(t testing.TB, s *Store, generation uint64) {
+// raiseGeneration starts a new generation at the store's current commit.
+func raiseGeneration(t testing.TB, s *Store, generation uint64) {
 	t.Helper()
 	at := s.Frontier(lyon)
 	applied, err := s.Apply(context.Background(), record.Entry{
@@ -22,18 +22,18 @@ func raise(t testing.TB, s *Store, generation uint64) {
 	}
 }
 
-func takeLater(t *testing.T, from, to *Store, common uint64) {
+func importLaterGeneration(t *testing.T, from, to *Store, common uint64) {
 	t.Helper()
 	snapshot, err := from.SnapshotSpace(t.Context(), lyon, 100)
 	must(t, err)
 	defer snapshot.Close()
 	in, err := to.ReplaceSpace(t.Context(), snapshot.Frontier(), common)
 	must(t, err)
-	finish(t, snapshot, in)
+	finishImport(t, snapshot, in)
 }
 
-// numbered is an entry that commits a store's pending edits and gives the records that they make a number.
-func numbered(t testing.TB, s *Store, number string) {
+// commitWithNumber commits a store's tentative edits and assigns a number to the records that they create.
+func commitWithNumber(t testing.TB, s *Store, number string) {
 	t.Helper()
 	entry := decide(t, s, s.Pending(lyon))
 	for i := range entry.Outcomes {
@@ -53,14 +53,14 @@ func numbered(t testing.TB, s *Store, number string) {
 	}
 }
 
-// twoHistories gives two stores with 20 commits in common: ahead has seen three more of the old group, of its own and of a third device's, and survivor is the
-// first of a new generation, in which another edit was committed.
+// twoHistories returns two stores with 20 commits in common. ahead has three more from the old cluster, its own and a third device's.
+// survivor started a new generation and committed another edit there.
 func twoHistories(t *testing.T) (ahead, survivor *Store, ids []record.ID, keys []signer) {
 	t.Helper()
 	keys = []signer{newSigner("A"), newSigner("B"), newSigner("C")}
 	ahead, survivor = newStoreOf(t, keys[0]), newStoreOf(t, keys[1])
 	third := newStoreOf(t, keys[2])
-	fill(t, ahead, 20)
+	commitRecords(t, ahead, 20)
 	copyCommits(t, ahead, survivor)
 	copyCommits(t, ahead, third)
 	for i, s := range []*Store{ahead, third, ahead} {
@@ -70,11 +70,11 @@ func twoHistories(t *testing.T) (ahead, survivor *Store, ids []record.ID, keys [
 		if s == third {
 			sendAll(t, third, ahead, keys...)
 		}
-		numbered(t, ahead, "INC-LYO-0002"+string(rune('1'+i)))
+		commitWithNumber(t, ahead, "INC-LYO-0002"+string(rune('1'+i)))
 	}
 	_, err := ahead.Append(t.Context(), draftOf(ids[0], false, "Still pending"))
 	must(t, err)
-	raise(t, survivor, 2<<32)
+	raiseGeneration(t, survivor, 2<<32)
 	_, err = survivor.Append(t.Context(), draftOf(newID(), true, "Agreed by the new group"))
 	must(t, err)
 	commitAll(t, survivor)
@@ -92,7 +92,7 @@ func TestWhatOnlyOthersSawComesBackUnderItsIDs(t *testing.T) {
 		must(t, record.Decode(c.Outcome, &o))
 		committed = append(committed, o.Edit)
 	}
-	takeLater(t, survivor, ahead, 20)
+	importLaterGeneration(t, survivor, ahead, 20)
 	if at := ahead.Frontier(lyon); at != survivor.Frontier(lyon) || at == before {
 		t.Fatalf("it stands at %+v, the new group at %+v", at, survivor.Frontier(lyon))
 	}
@@ -131,7 +131,7 @@ func TestWhatOnlyOthersSawComesBackUnderItsIDs(t *testing.T) {
 
 func TestWithdrawnEditsOutliveARestart(t *testing.T) {
 	ahead, survivor, ids, keys := twoHistories(t)
-	takeLater(t, survivor, ahead, 20)
+	importLaterGeneration(t, survivor, ahead, 20)
 	must(t, ahead.Close())
 	again, err := Open(t.Context(), Config{Dir: ahead.cfg.Dir, Device: keys[0]})
 	must(t, err)
@@ -159,7 +159,7 @@ func TestOnlyALaterGenerationWithdraws(t *testing.T) {
 
 func TestASpaceThatNobodyKeptIsWithdrawnWhole(t *testing.T) {
 	s := newStoreOf(t, newSigner("A"))
-	ids := fill(t, s, 30)
+	ids := commitRecords(t, s, 30)
 	digest := s.Frontier(lyon).Digest
 	must(t, s.WithdrawSpace(t.Context(), lyon))
 	if s.Frontier(lyon).Commit != 0 || s.PendingIn(lyon) != 30 || titleOf(t, s, ids[7]) == "" {
@@ -176,7 +176,7 @@ func TestASpaceThatNobodyKeptIsWithdrawnWhole(t *testing.T) {
 	wantNoFindings(t, s)
 }
 
-// The new group may have made a record already that it numbered otherwise: who saw the old number must find the record by it.
+// The new cluster may already have the record under another number. Users who saw the old number must still find it.
 func TestANumberIsRememberedThoughItsRecordWasMadeAnew(t *testing.T) {
 	ahead, survivor, ids, keys := twoHistories(t)
 	sendAll(t, ahead, survivor, keys...)
@@ -187,11 +187,11 @@ func TestANumberIsRememberedThoughItsRecordWasMadeAnew(t *testing.T) {
 		_, err := survivor.Receive(t.Context(), keysOf(keys...), lyon, []record.Sealed{c.Sealed})
 		must(t, err)
 	}
-	numbered(t, survivor, "INC-LYO-00030")
+	commitWithNumber(t, survivor, "INC-LYO-00030")
 	if survivor.Frontier(lyon).Commit == old {
 		t.Fatal("the new group has decided nothing anew")
 	}
-	takeLater(t, survivor, ahead, 20)
+	importLaterGeneration(t, survivor, ahead, 20)
 	numbers, err := ahead.WithdrawnNumbers()
 	must(t, err)
 	for i, id := range ids {
@@ -202,11 +202,11 @@ func TestANumberIsRememberedThoughItsRecordWasMadeAnew(t *testing.T) {
 	}
 }
 
-// A copied device's two continuations were agreed by two groups. What hangs on the one that is withdrawn is set aside with it, agreed or not, and does not wait
-// for ever.
+// Two clusters committed different forks of a cloned device. Edits that descend from the withdrawn fork are quarantined with it,
+// committed or not, instead of waiting forever.
 func TestWhatHangsOnAWithdrawnForkIsSetAside(t *testing.T) {
 	keys := []signer{newSigner("A"), newSigner("N"), newSigner("M")}
-	a, a2 := cloned(t, keys[0])
+	a, a2 := clonedStores(t, keys[0])
 	ahead, survivor := newStoreOf(t, keys[1]), newStoreOf(t, keys[2])
 	sendAll(t, a, ahead, keys...)
 	commitAll(t, ahead)
@@ -223,12 +223,12 @@ func TestWhatHangsOnAWithdrawnForkIsSetAside(t *testing.T) {
 	if ahead.PendingCount() != 1 {
 		t.Fatalf("%d edits are pending", ahead.PendingCount())
 	}
-	raise(t, survivor, 2<<32)
+	raiseGeneration(t, survivor, 2<<32)
 	_, err = a.Append(t.Context(), draftOf(newID(), true, "The other continuation"))
 	must(t, err)
 	sendAll(t, a, survivor, keys...)
 	commitAll(t, survivor)
-	takeLater(t, survivor, ahead, 1)
+	importLaterGeneration(t, survivor, ahead, 1)
 	aside, err := ahead.Quarantine(t.Context())
 	must(t, err)
 	if ahead.PendingCount() != 0 || len(aside) != 3 {
@@ -237,10 +237,10 @@ func TestWhatHangsOnAWithdrawnForkIsSetAside(t *testing.T) {
 	wantNoFindings(t, ahead)
 }
 
-// A node that was put back to an old copy agrees on other edits under old commit numbers, and its recovery then calls these common.
+// A node restored from an old copy commits other edits under old commit numbers, and its recovery then wrongly reports those as common.
 func TestWhatARecoveryWronglyCallsCommonComesBackToo(t *testing.T) {
 	ahead, survivor, ids, keys := twoHistories(t)
-	takeLater(t, survivor, ahead, 22)
+	importLaterGeneration(t, survivor, ahead, 22)
 	numbers, err := ahead.WithdrawnNumbers()
 	must(t, err)
 	if ahead.PendingCount() != 4 || len(numbers) != 3 {

@@ -1,4 +1,4 @@
-// Package diskfiletest lets tests look at what lies on the disk.
+// Package diskfiletest lets tests search the files on disk.
 package diskfiletest
 
 import (
@@ -10,8 +10,8 @@ import (
 	"testing"
 )
 
-// Holding gives the paths of the files below a folder in which an ASCII text stands, in whatever case. Files that go while it looks count as gone. Anything
-// else that cannot be read fails the test.
+// FilesContaining returns the paths of the files below folder that contain an ASCII text, ignoring case. Files deleted during the
+// search are skipped; any other read error fails the test.
 func Holding(t testing.TB, folder, text string) (found []string) {
 	t.Helper()
 	wanted := bytes.ToLower([]byte(text))

@@ -2,12 +2,12 @@ package textmerge
 
 import "sort"
 
-// Bounds on the work of one alignment. When they are used up, the lines left over count as replaced as a whole: the result is
-// coarser (more of it may conflict), never wrong, and hostile text costs no more than ordinary text.
+// Limits on the work for one alignment. When they are reached, the remaining lines count as replaced as a whole. The result is coarser
+// and may conflict more, but it is never wrong, and hostile text costs no more than ordinary text.
 const (
 	stepsPerLine = 64
 	stepsFloor   = 1 << 20
-	editsMax     = 1000 // the most insertions and deletions that the exact search looks through; its memory is the square
+	editsMax     = 1000 // the maximum edit distance for the exact search, whose memory use is quadratic in it
 )
 
 // unmatched marks a line without a partner on the other side.
@@ -25,14 +25,14 @@ type span struct {
 	newFrom, newTo int
 }
 
-// aligner pairs the lines of two texts, each line given as a number that stands for its content.
+// aligner matches the lines of two texts. Each line is represented by a number that is equal for equal content.
 type aligner struct {
 	old, new []int
 	partner  []int // for each old line, the new line it equals, or unmatched
 	steps    int   // work left
 }
 
-// align gives the changes that lead from old to new, in order, with at least one equal line between any two.
+// align returns the hunks that turn old into new, in order and separated by at least one equal line.
 func align(old, new []int) []hunk {
 	a := &aligner{old: old, new: new, partner: make([]int, len(old)), steps: stepsFloor + stepsPerLine*(len(old)+len(new))}
 	for i := range a.partner {
@@ -48,7 +48,7 @@ func (a *aligner) run() {
 	for len(waiting) > 0 {
 		s := waiting[len(waiting)-1]
 		waiting = waiting[:len(waiting)-1]
-		s = a.trim(s)
+		s = a.trimCommonEnds(s)
 		if s.oldFrom == s.oldTo || s.newFrom == s.newTo {
 			continue
 		}
@@ -56,17 +56,17 @@ func (a *aligner) run() {
 		if a.steps <= 0 {
 			return
 		}
-		anchors := a.anchors(s)
+		anchors := a.uniqueAnchors(s)
 		if len(anchors) == 0 {
-			a.search(s)
+			a.matchMyers(s)
 			continue
 		}
-		waiting = append(waiting, a.between(s, anchors)...)
+		waiting = append(waiting, a.splitAtAnchors(s, anchors)...)
 	}
 }
 
-// trim pairs the equal lines at both ends of s and gives what is left.
-func (a *aligner) trim(s span) span {
+// trimCommonEnds matches the equal lines at both ends of s and returns the rest.
+func (a *aligner) trimCommonEnds(s span) span {
 	for s.oldFrom < s.oldTo && s.newFrom < s.newTo && a.old[s.oldFrom] == a.new[s.newFrom] {
 		a.partner[s.oldFrom] = s.newFrom
 		s.oldFrom++
@@ -83,8 +83,8 @@ func (a *aligner) trim(s span) span {
 // pair is one old line and the new line it equals.
 type pair struct{ old, new int }
 
-// anchors gives the longest run of lines that occur exactly once on each side of s and in the same order.
-func (a *aligner) anchors(s span) []pair {
+// uniqueAnchors returns the longest sequence of lines that occur exactly once on each side of s and in the same order.
+func (a *aligner) uniqueAnchors(s span) []pair {
 	type seen struct{ oldCount, newCount, newAt int }
 	lines := make(map[int]seen, s.oldTo-s.oldFrom)
 	for _, line := range a.old[s.oldFrom:s.oldTo] {
@@ -107,11 +107,11 @@ func (a *aligner) anchors(s span) []pair {
 			once = append(once, pair{i, entry.newAt})
 		}
 	}
-	return increasing(once)
+	return longestIncreasing(once)
 }
 
-// increasing gives the longest subsequence of pairs, ordered by old line, whose new lines increase too.
-func increasing(pairs []pair) []pair {
+// longestIncreasing returns the longest subsequence of pairs, which are ordered by old line, whose new lines also increase.
+func longestIncreasing(pairs []pair) []pair {
 	var tops []int // tops[n] is the pair that ends the best run of n+1 pairs
 	before := make([]int, len(pairs))
 	for i, p := range pairs {
@@ -138,8 +138,8 @@ func increasing(pairs []pair) []pair {
 	return run
 }
 
-// between pairs the anchors and gives the spans between them.
-func (a *aligner) between(s span, anchors []pair) []span {
+// splitAtAnchors matches the anchors and returns the spans between them.
+func (a *aligner) splitAtAnchors(s span, anchors []pair) []span {
 	spans := make([]span, 0, len(anchors)+1)
 	oldFrom, newFrom := s.oldFrom, s.newFrom
 	for _, p := range anchors {
@@ -150,7 +150,7 @@ func (a *aligner) between(s span, anchors []pair) []span {
 	return append(spans, span{oldFrom, s.oldTo, newFrom, s.newTo})
 }
 
-// hunks reads the changes out of the pairing.
+// hunks converts the matched lines into hunks.
 func (a *aligner) hunks() []hunk {
 	var hunks []hunk
 	i, j := 0, 0

@@ -18,12 +18,12 @@ type Line struct {
 	Text   string     `json:"text"`
 }
 
-// Diff compares two texts by lines, after normalising them, and gives every line of both in reading order, removed ones before added
-// ones. The empty text has no lines; a line end at the very end of both is not shown as an empty last line.
+// Diff normalises two texts and compares them line by line. It returns every line of both in reading order, with removed lines before
+// added ones. An empty text has no lines, and a trailing newline does not count as an empty last line.
 func Diff(old, new string) []Line {
-	oldLines, newLines := shown(Normalise(old)), shown(Normalise(new))
+	oldLines, newLines := displayLines(Normalise(old)), displayLines(Normalise(new))
 	numbers := make(map[string]int, len(oldLines))
-	hunks := align(number(oldLines, numbers), number(newLines, numbers))
+	hunks := align(internLines(oldLines, numbers), internLines(newLines, numbers))
 	out := make([]Line, 0, len(newLines)+len(hunks))
 	i, j := 0, 0
 	for _, h := range append(hunks, hunk{len(oldLines), len(oldLines), len(newLines), len(newLines)}) {
@@ -40,12 +40,12 @@ func Diff(old, new string) []Line {
 	return out
 }
 
-// shown cuts a text into the lines that a reader counts.
-func shown(text string) []string {
+// displayLines splits a text into lines, ignoring a trailing newline.
+func displayLines(text string) []string {
 	if text == "" {
 		return nil
 	}
-	lines := split(text)
+	lines := splitLines(text)
 	if lines[len(lines)-1] == "" {
 		return lines[:len(lines)-1]
 	}

@@ -7,10 +7,10 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// Result is what a three-way merge gives.
+// Result is the result of a three-way merge.
 type Result struct {
-	// Text is the merged text, in LF and NFC, never with conflict markers. Where both sides changed the same lines differently it
-	// has ours, so that nothing shown is a mixture that nobody wrote.
+	// Text is the merged text, with LF line endings, in NFC and without conflict markers. In a conflicting region it has our lines, so
+	// that it never shows a mixture that nobody wrote.
 	Text string
 	// Clean says that no region conflicts: Text then holds every change of both sides.
 	Clean bool
@@ -18,15 +18,15 @@ type Result struct {
 	Regions []Region
 }
 
-// Region is one place where both sides changed the same or touching lines, differently.
+// Region is a place where the two sides changed the same or adjacent lines differently.
 type Region struct {
-	Line   int // where ours stands in Result.Text, counted from 1
+	Line   int // the 1-based line in Result.Text at which Ours starts
 	Base   []string
 	Ours   []string
 	Theirs []string
 }
 
-// Normalise gives text with LF line ends and in Unicode normal form NFC, which is what is hashed, stored and merged.
+// Normalise returns text with LF line ends and in Unicode normal form NFC, which is what is hashed, stored and merged.
 func Normalise(text string) string {
 	if strings.ContainsRune(text, '\r') {
 		text = strings.ReplaceAll(text, "\r\n", "\n")
@@ -35,9 +35,9 @@ func Normalise(text string) string {
 	return norm.NFC.String(text)
 }
 
-// Merge brings the changes from base to ours and from base to theirs together. All three are normalised first. A change that both
-// sides made alike is taken once. Changes of touching lines count as overlapping, because each was made without seeing the other.
-// Swapping ours and theirs changes neither Clean nor, when clean, Text. The cost is about linear in the number of lines, whatever they say.
+// Merge normalises the three texts and combines the changes from base to ours and from base to theirs. Identical changes are applied
+// once. Changes to adjacent lines count as overlapping, because each was made without seeing the other. Swapping ours and theirs
+// affects neither Clean nor a clean Text. The cost is roughly linear in the number of lines for any input.
 func Merge(base, ours, theirs string) Result {
 	base, ours, theirs = Normalise(base), Normalise(ours), Normalise(theirs)
 	switch {
@@ -46,26 +46,26 @@ func Merge(base, ours, theirs string) Result {
 	case ours == base:
 		return Result{Text: theirs, Clean: true}
 	}
-	m := newMerger(split(base), split(ours), split(theirs))
+	m := newMerger(splitLines(base), splitLines(ours), splitLines(theirs))
 	for {
-		r, more := m.next()
+		r, more := m.nextBlock()
 		if !more {
 			break
 		}
-		m.take(r)
+		m.writeBlock(r)
 	}
-	m.keep(len(m.base))
+	m.copyUnchanged(len(m.base))
 	return Result{Text: strings.Join(m.out, "\n"), Clean: len(m.regions) == 0, Regions: m.regions}
 }
 
-// split cuts a text at its line ends. A text that ends with one has an empty last element, so that joining is exact.
-func split(text string) []string { return strings.Split(text, "\n") }
+// splitLines splits a text at newlines. A trailing newline yields an empty last element, so that joining restores the text.
+func splitLines(text string) []string { return strings.Split(text, "\n") }
 
-// side is one of the two changed texts with its changes that are not merged yet.
+// side is one of the two modified texts, with the hunks that are not merged yet.
 type side struct {
 	lines []string
 	hunks []hunk
-	shift int // what to add to a line of base to find it in lines, after the hunks already taken
+	shift int // offset from a line number in base to the same line in lines, given the hunks merged so far
 }
 
 // merger walks down base and writes the merged text.
@@ -79,16 +79,16 @@ type merger struct {
 
 func newMerger(base, ours, theirs []string) *merger {
 	numbers := make(map[string]int, len(base))
-	baseNumbers := number(base, numbers)
+	baseNumbers := internLines(base, numbers)
 	return &merger{
 		base:   base,
-		ours:   side{lines: ours, hunks: align(baseNumbers, number(ours, numbers))},
-		theirs: side{lines: theirs, hunks: align(baseNumbers, number(theirs, numbers))},
+		ours:   side{lines: ours, hunks: align(baseNumbers, internLines(ours, numbers))},
+		theirs: side{lines: theirs, hunks: align(baseNumbers, internLines(theirs, numbers))},
 	}
 }
 
-// number gives equal lines equal numbers, entering new ones in numbers.
-func number(lines []string, numbers map[string]int) []int {
+// internLines maps each line to a number that is equal for equal lines, adding new lines to numbers.
+func internLines(lines []string, numbers map[string]int) []int {
 	out := make([]int, len(lines))
 	for i, line := range lines {
 		n, known := numbers[line]
@@ -101,25 +101,25 @@ func number(lines []string, numbers map[string]int) []int {
 	return out
 }
 
-// reach is a run of changed lines of base, [from, to), with what stands there on each side.
-type reach struct {
+// changedBlock is a range [from, to) of changed lines in base, with each side's version of it.
+type changedBlock struct {
 	from, to     int
 	ours, theirs []string
 	byOurs       bool
 	byTheirs     bool
 }
 
-// next takes the topmost changes of both sides that touch each other, and reports false when none is left.
-func (m *merger) next() (reach, bool) {
-	first, found := topmost(m.ours.hunks, m.theirs.hunks)
+// nextBlock combines the first overlapping or adjacent hunks of both sides into a block. It returns false if none is left.
+func (m *merger) nextBlock() (changedBlock, bool) {
+	first, found := firstChangedLine(m.ours.hunks, m.theirs.hunks)
 	if !found {
-		return reach{}, false
+		return changedBlock{}, false
 	}
-	r := reach{from: first, to: first}
+	r := changedBlock{from: first, to: first}
 	oursFrom, theirsFrom := r.from+m.ours.shift, r.from+m.theirs.shift
 	for grown := true; grown; {
-		ours := m.ours.absorb(&r.to)
-		theirs := m.theirs.absorb(&r.to)
+		ours := m.ours.absorbHunks(&r.to)
+		theirs := m.theirs.absorbHunks(&r.to)
 		r.byOurs = r.byOurs || ours
 		r.byTheirs = r.byTheirs || theirs
 		grown = ours || theirs
@@ -129,8 +129,8 @@ func (m *merger) next() (reach, bool) {
 	return r, true
 }
 
-// topmost gives the first line of base that either list changes.
-func topmost(ours, theirs []hunk) (int, bool) {
+// firstChangedLine returns the first line of base that either list of hunks changes.
+func firstChangedLine(ours, theirs []hunk) (int, bool) {
 	switch {
 	case len(ours) == 0 && len(theirs) == 0:
 		return 0, false
@@ -142,8 +142,8 @@ func topmost(ours, theirs []hunk) (int, bool) {
 	return min(ours[0].oldFrom, theirs[0].oldFrom), true
 }
 
-// absorb takes the side's hunks that begin at or before *to, moving *to down to their ends, and reports whether there was one.
-func (s *side) absorb(to *int) bool {
+// absorbHunks consumes the hunks that start at or before *to, extends *to to cover them, and reports whether there were any.
+func (s *side) absorbHunks(to *int) bool {
 	taken := false
 	for len(s.hunks) > 0 && s.hunks[0].oldFrom <= *to {
 		h := s.hunks[0]
@@ -155,14 +155,14 @@ func (s *side) absorb(to *int) bool {
 	return taken
 }
 
-// take writes one run of changed lines, and notes it when the sides disagree.
-func (m *merger) take(r reach) {
-	m.keep(r.from)
+// writeBlock writes a changed block and records a conflict region if the sides disagree.
+func (m *merger) writeBlock(r changedBlock) {
+	m.copyUnchanged(r.from)
 	line := len(m.out) + 1
 	switch {
 	case !r.byOurs:
 		m.out = append(m.out, r.theirs...)
-	case !r.byTheirs || same(r.ours, r.theirs):
+	case !r.byTheirs || equalLines(r.ours, r.theirs):
 		m.out = append(m.out, r.ours...)
 	default:
 		m.out = append(m.out, r.ours...)
@@ -171,13 +171,13 @@ func (m *merger) take(r reach) {
 	m.at = r.to
 }
 
-// keep writes the unchanged lines of base up to line to.
-func (m *merger) keep(to int) {
+// copyUnchanged writes the unchanged lines of base up to line to.
+func (m *merger) copyUnchanged(to int) {
 	m.out = append(m.out, m.base[m.at:to]...)
 	m.at = to
 }
 
-func same(a, b []string) bool {
+func equalLines(a, b []string) bool {
 	if len(a) != len(b) {
 		return false
 	}

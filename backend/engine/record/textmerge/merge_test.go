@@ -87,11 +87,11 @@ func TestMergeProperties(t *testing.T) {
 		if one.Text != textmerge.Normalise(one.Text) {
 			t.Fatalf("not normalised: %q", one.Text)
 		}
-		everyLineCameFromSomewhere(t, one.Text, base, ours, theirs)
+		assertNoInventedLines(t, one.Text, base, ours, theirs)
 	})
 }
 
-func everyLineCameFromSomewhere(t *rapid.T, merged string, sources ...string) {
+func assertNoInventedLines(t *rapid.T, merged string, sources ...string) {
 	known := map[string]bool{}
 	for _, source := range sources {
 		for _, line := range strings.Split(textmerge.Normalise(source), "\n") {
@@ -168,7 +168,7 @@ func TestDiffShowsAReplacedLine(t *testing.T) {
 	}
 }
 
-// Long and hostile texts must not cost more than a moment: the leader merges while others wait.
+// Long or hostile texts must merge quickly, because the leader merges while others wait.
 func TestCostIsBounded(t *testing.T) {
 	const lines = 20_000
 	build := func(line func(i int) string) string {

@@ -1,11 +1,11 @@
-// Package sealedfile keeps files encrypted on the disk, so that they can be appended to and read at any place.
+// Package sealedfile implements encrypted files that support appending and random-access reads. The store uses it for blobs.
 //
-// A file is a head and pieces of PieceBytes, the last one shorter. Each file has a key of its own, derived from the box's key and the salt in its head. Each
-// piece is sealed with XChaCha20-Poly1305 under a random nonce and bound to its place, so a piece that is written anew, once it has grown, never uses a nonce
-// twice, and none can stand elsewhere.
+// A file consists of a header and pieces of PieceBytes, of which the last may be shorter. Each file has its own key, derived from the
+// Box's key and the salt in the header. Each piece is encrypted with XChaCha20-Poly1305 under a random nonce and bound to its position,
+// so rewriting a piece that has grown never reuses a nonce, and pieces cannot be moved.
 //
-//	head   magic, salt, label: nonce, LabelBytes sealed, tag; zeros until the file is finished
-//	piece  nonce, content sealed, tag
+//	header  magic, salt, label (nonce, LabelBytes encrypted, tag; zeros until the file is finished)
+//	piece   nonce, encrypted content, tag
 package sealedfile
 
 import (
@@ -131,7 +131,7 @@ func write(f *os.File, raw []byte, at int64) error {
 	return err
 }
 
-// Size gives how many bytes of content the file holds.
+// Size returns how many bytes of content the file holds.
 func (f *File) Size() int64 { return f.size }
 
 // Close closes the file.

@@ -14,20 +14,20 @@ import (
 
 var box = New(bytes.Repeat([]byte{7}, 32), rand.Reader)
 
-// fatal is what tests and properties have in common.
-type fatal interface {
+// fataler is the subset of methods that testing.T and rapid.T share.
+type fataler interface {
 	Helper()
 	Fatal(args ...any)
 }
 
-func must(t fatal, err error) {
+func must(t fataler, err error) {
 	t.Helper()
 	if err != nil {
 		t.Fatal(err)
 	}
 }
 
-func contentOf(t fatal, path string) []byte {
+func contentOf(t fataler, path string) []byte {
 	t.Helper()
 	f, err := box.Open(path)
 	must(t, err)
@@ -41,7 +41,7 @@ func contentOf(t fatal, path string) []byte {
 	return raw
 }
 
-// TestAFileIsWhatWasAppendedToIt appends, cuts, closes and reads at any place, and compares with bytes in memory.
+// TestAFileIsWhatWasAppendedToIt appends, truncates, closes and reads at random offsets, and compares with an in-memory model.
 func TestAFileIsWhatWasAppendedToIt(t *testing.T) {
 	folder := t.TempDir()
 	source := make([]byte, 3*PieceBytes)
@@ -90,7 +90,7 @@ func TestAFileIsWhatWasAppendedToIt(t *testing.T) {
 	})
 }
 
-func written(t *testing.T, content []byte) string {
+func writeSealedFile(t *testing.T, content []byte) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "file")
 	f, err := box.Extend(path)
@@ -102,7 +102,7 @@ func written(t *testing.T, content []byte) string {
 }
 
 func TestEveryByteOnTheDiskIsChecked(t *testing.T) {
-	path := written(t, bytes.Repeat([]byte("secret "), 20_000))
+	path := writeSealedFile(t, bytes.Repeat([]byte("secret "), 20_000))
 	whole, err := os.ReadFile(path)
 	must(t, err)
 	if bytes.Contains(whole, []byte("secret")) {
@@ -125,7 +125,7 @@ func TestEveryByteOnTheDiskIsChecked(t *testing.T) {
 }
 
 func TestPiecesStayInTheirPlaceAndTheirFile(t *testing.T) {
-	path, other := written(t, make([]byte, 2*PieceBytes)), written(t, make([]byte, 2*PieceBytes))
+	path, other := writeSealedFile(t, make([]byte, 2*PieceBytes)), writeSealedFile(t, make([]byte, 2*PieceBytes))
 	raw, err := os.ReadFile(path)
 	must(t, err)
 	foreign, err := os.ReadFile(other)
@@ -149,17 +149,17 @@ func TestPiecesStayInTheirPlaceAndTheirFile(t *testing.T) {
 	}
 }
 
-// TestATornEndIsCutOff: what was appended before the last step is there, byte for byte, however much of the last step reached the disk.
+// TestATornEndIsCutOff checks that everything before the last append is intact, however much of that append reached the disk.
 func TestATornEndIsCutOff(t *testing.T) {
 	content := bytes.Repeat([]byte("0123456789"), 10_000)
-	path := written(t, content)
+	path := writeSealedFile(t, content)
 	whole, err := os.ReadFile(path)
 	must(t, err)
 	for _, lost := range []int{1, 10, overheadBytes, overheadBytes + 1, 30_000, 60_000, len(whole) - int(headBytes) - 5, len(whole) - 3} {
 		for _, torn := range [][]byte{whole[:len(whole)-lost], append(bytes.Clone(whole[:len(whole)-lost]), make([]byte, lost)...)} {
 			must(t, os.WriteFile(path, torn, fileMode))
 			if int64(len(torn)) == int64(len(whole)) && int64(lost) > int64(len(whole))-headBytes {
-				continue // a head of zeros is another file
+				continue // a zeroed header would be a different file
 			}
 			f, err := box.Extend(path)
 			must(t, err)

@@ -15,7 +15,7 @@ func claim(boat record.ID, expected, person record.ID) record.Mutation {
 	return record.Mutation{Op: record.OpClaim, Record: boat, Field: "skipper", Base: record.Ref(expected), Value: record.Ref(person)}
 }
 
-func texts(items []record.Item) string {
+func itemTexts(items []record.Item) string {
 	var all []string
 	for _, item := range items {
 		all = append(all, item.Value.AsNamed()["text"].AsText())
@@ -24,7 +24,7 @@ func texts(items []record.Item) string {
 }
 
 func TestFirstClaimWins(t *testing.T) {
-	g, boat, _, a, b := boatAndTwo(t)
+	g, boat, _, a, b := setUpBoatAndTwoLaptops(t)
 	g.decide(newLaptop("clerk").writeIn(t, lyon, at(1), "enrol",
 		record.Mutation{Op: record.OpCreate, Record: a.person, Kind: "person"}, set(a.person, "name", "Ana Ruiz")))
 	won := a.write(t, at(5), "take", claim(boat, record.ID{}, a.person))
@@ -44,13 +44,13 @@ func TestFirstClaimWins(t *testing.T) {
 		t.Errorf("sentence %q, want %q", o.Reason.Sentence, want)
 	}
 	s := g.states[boat]
-	if s.Shown("skipper").AsRef() != a.person || shown(s, "reason") != "" || texts(s.Fields["notes"].Items) != "I am on my way" {
+	if s.Shown("skipper").AsRef() != a.person || shown(s, "reason") != "" || itemTexts(s.Fields["notes"].Items) != "I am on my way" {
 		t.Errorf("after both claims: %+v", s.Fields)
 	}
 }
 
 func TestClaimTakesOverWhatItExpected(t *testing.T) {
-	g, boat, _, a, b := boatAndTwo(t)
+	g, boat, _, a, b := setUpBoatAndTwoLaptops(t)
 	g.decide(a.write(t, at(50), "take", claim(boat, record.ID{}, a.person)))
 	if o := g.decide(b.write(t, at(5), "take", claim(boat, a.person, b.person))); o.Result != record.Applied {
 		t.Fatalf("taking over was %s", o.Result)
@@ -61,14 +61,14 @@ func TestClaimTakesOverWhatItExpected(t *testing.T) {
 }
 
 func TestTransitionThatNoLongerFitsIsParkedWithItsText(t *testing.T) {
-	g, boat, _, a, b := boatAndTwo(t)
+	g, boat, _, a, b := setUpBoatAndTwoLaptops(t)
 	g.decide(a.write(t, at(5), "sink", transition(boat, "moored", "sunk", record.Pair{Field: "reason", Value: record.Text("a storm")})))
 	late := b.write(t, at(6), "sail",
 		transition(boat, "moored", "sailing", record.Pair{Field: "reason", Value: record.Text("to the island")}),
 		note(boat, "n1", "back by six"), set(boat, "colour", "green"))
 	view := record.Fold(boat, g.states[boat], []*record.Edit{late})
-	if shown(view, "state") != "sunk" || !view.Fields["state"].Pending || view.Pending != 1 || texts(view.Fields["notes"].Items) != "back by six" {
-		t.Errorf("the view shows %q with %q", shown(view, "state"), texts(view.Fields["notes"].Items))
+	if shown(view, "state") != "sunk" || !view.Fields["state"].Pending || view.Pending != 1 || itemTexts(view.Fields["notes"].Items) != "back by six" {
+		t.Errorf("the view shows %q with %q", shown(view, "state"), itemTexts(view.Fields["notes"].Items))
 	}
 	o := g.decide(late)
 	if o.Result != record.Parked || o.Reason.Code != "transition" {
@@ -78,7 +78,7 @@ func TestTransitionThatNoLongerFitsIsParkedWithItsText(t *testing.T) {
 	if shown(s, "state") != "sunk" || shown(s, "reason") != "a storm" || shown(s, "colour") != "white" {
 		t.Errorf("the parked edit left something: %+v", s.Fields)
 	}
-	if got := texts(s.Fields["notes"].Items); !strings.Contains(got, "back by six") || !strings.Contains(got, "Reason: to the island") {
+	if got := itemTexts(s.Fields["notes"].Items); !strings.Contains(got, "back by six") || !strings.Contains(got, "Reason: to the island") {
 		t.Errorf("notes %q", got)
 	}
 	settle := record.Mutation{Op: record.OpSettle, Record: boat, Seen: []record.EditID{late.ID}}
@@ -88,7 +88,7 @@ func TestTransitionThatNoLongerFitsIsParkedWithItsText(t *testing.T) {
 }
 
 func TestFieldsOfATransitionKeepWhatTheAuthorDidNotSee(t *testing.T) {
-	g, boat, _, a, b := boatAndTwo(t)
+	g, boat, _, a, b := setUpBoatAndTwoLaptops(t)
 	unseen := a.write(t, at(5), "explain", set(boat, "reason", "for repairs"))
 	g.decide(unseen)
 	o := g.decide(b.write(t, at(6), "sail", transition(boat, "moored", "sailing", record.Pair{Field: "reason", Value: record.Text("for fun")})))
@@ -104,7 +104,7 @@ func TestFieldsOfATransitionKeepWhatTheAuthorDidNotSee(t *testing.T) {
 }
 
 func TestImportedStepsAreApplied(t *testing.T) {
-	g, boat, _, a, _ := boatAndTwo(t)
+	g, boat, _, a, _ := setUpBoatAndTwoLaptops(t)
 	sunk, risen := transition(boat, "", "sunk"), transition(boat, "sunk", "moored")
 	sunk.On, sunk.By = at(-500), id("old hand")
 	risen.On, risen.By = at(-400), id("other hand")
@@ -121,7 +121,7 @@ func TestImportedStepsAreApplied(t *testing.T) {
 	if held := s.Fields["state"].Values[0]; held.Value.AsText() != "moored" || held.Author != id("other hand") || held.When() != at(-400) {
 		t.Errorf("%+v", held)
 	}
-	if got := texts(s.Fields["notes"].Items); got != "first; second" {
+	if got := itemTexts(s.Fields["notes"].Items); got != "first; second" {
 		t.Errorf("notes in the order %q", got)
 	}
 	var steps []string
@@ -137,7 +137,7 @@ func TestImportedStepsAreApplied(t *testing.T) {
 }
 
 func TestForbiddenEditLeavesNothing(t *testing.T) {
-	g, boat, _, a, _ := boatAndTwo(t)
+	g, boat, _, a, _ := setUpBoatAndTwoLaptops(t)
 	g.rules.forbidden = "paint"
 	before := string(record.EncodeState(g.states[boat]))
 	o := g.decide(a.write(t, at(5), "paint", set(boat, "colour", "red"), note(boat, "n1", "ha")))
@@ -150,7 +150,7 @@ func TestForbiddenEditLeavesNothing(t *testing.T) {
 }
 
 func TestConsequencesBelongToTheEdit(t *testing.T) {
-	g, boat, _, a, b := boatAndTwo(t)
+	g, boat, _, a, b := setUpBoatAndTwoLaptops(t)
 	g.rules.consequences = func(e *record.Edit, touched map[record.ID]*record.State) []record.Mutation {
 		s := touched[boat]
 		if s == nil || s.Shown("colour").AsText() != "red" {
@@ -183,7 +183,7 @@ func TestConsequencesBelongToTheEdit(t *testing.T) {
 	}
 	overruled := a.write(t, at(6), "paint", set(boat, "colour", "green", e.ID))
 	g.decide(overruled)
-	if got := rows(g.history[boat], overruled.ID); shown(g.states[boat], "colour") != "pink" || !strings.HasSuffix(got, "colour green>pink applied") {
+	if got := formatRows(g.history[boat], overruled.ID); shown(g.states[boat], "colour") != "pink" || !strings.HasSuffix(got, "colour green>pink applied") {
 		t.Errorf("a consequence that overrules: %q", got)
 	}
 	g.rules.consequences = func(*record.Edit, map[record.ID]*record.State) []record.Mutation {

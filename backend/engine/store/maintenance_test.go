@@ -11,7 +11,7 @@ import (
 func TestATrimmedLogKeepsTheRecords(t *testing.T) {
 	ctx := context.Background()
 	from, s := newStoreOf(t, newSigner("A")), newStoreOf(t, newSigner("B"))
-	ids := fill(t, from, 20)
+	ids := commitRecords(t, from, 20)
 	copyCommits(t, from, s)
 	first, err := s.Commits(lyon, 1, 1)
 	must(t, err)
@@ -38,7 +38,7 @@ func TestATrimmedLogKeepsTheRecords(t *testing.T) {
 	must(t, s.TrimLog(ctx, lyon, 1000))
 	must(t, s.Tend(ctx))
 	wantNoFindings(t, s)
-	fill(t, s, 2)
+	commitRecords(t, s, 2)
 	wantNoFindings(t, s)
 	if start, err := s.LogStart(lyon); start != 21 || err != nil {
 		t.Errorf("the log starts at %d, %v", start, err)
@@ -50,7 +50,7 @@ func TestAParkedEditOutlivesTheLog(t *testing.T) {
 	s := newStoreOf(t, newSigner("A"))
 	ids, err := s.Append(ctx, draftOf(newID(), true, "One"))
 	must(t, err)
-	applyChanged(t, s, func(o *record.Outcome) { o.Result, o.Writes = record.Parked, nil })
+	commitWithModifiedOutcomes(t, s, func(o *record.Outcome) { o.Result, o.Writes = record.Parked, nil })
 	must(t, s.TrimLog(ctx, lyon, 2))
 	parked, _, err := s.Parked(ctx, "")
 	must(t, err)

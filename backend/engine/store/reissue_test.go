@@ -9,11 +9,11 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// The journal still holds an edit that lost its id. Opening the store again must not bring it back beside the one that it is offered again as.
+// The journal still holds an edit that lost its id. Reopening the store must not restore it next to its reissued copy.
 func TestALostEditDoesNotComeBackFromTheJournal(t *testing.T) {
 	ctx := context.Background()
 	device, other := newSigner("A"), newSigner("N")
-	a, a2 := cloned(t, device)
+	a, a2 := clonedStores(t, device)
 	node := newStoreOf(t, other)
 	mine, theirs := newID(), newID()
 	_, err := a.Append(ctx, draftOf(mine, true, "Written on A"))
@@ -50,11 +50,11 @@ func TestALostEditDoesNotComeBackFromTheJournal(t *testing.T) {
 	}
 }
 
-// What another copy of the device wrote may be committed before this one hears of it: from then on this one must not go on with that incarnation.
+// A clone's edit may be committed before this store has heard of it. The store must then stop using that incarnation.
 func TestACommitOfAnotherCopyEndsTheIncarnation(t *testing.T) {
 	ctx := context.Background()
 	device, other := newSigner("A"), newSigner("N")
-	a, a2 := cloned(t, device)
+	a, a2 := clonedStores(t, device)
 	node := newStoreOf(t, other)
 	_, err := a.Append(ctx, draftOf(newID(), true, "Written on A"))
 	must(t, err)
@@ -74,7 +74,7 @@ func TestACommitOfAnotherCopyEndsTheIncarnation(t *testing.T) {
 	}
 }
 
-// An entry planned on one that never came about can meet the commit number that it was planned for. Its history tells.
+// An entry planned on top of one that was never committed can have the right commit number. Its chain hash gives it away.
 func TestAnEntryOfAnotherHistoryIsRefused(t *testing.T) {
 	ctx := context.Background()
 	s := newStoreOf(t, newSigner("N"))

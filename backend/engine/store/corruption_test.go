@@ -24,7 +24,8 @@ import (
 
 var rotTrials = flag.Int("rot", 96, "how many times a file of a database is damaged and the store opened")
 
-// rotFolder names the environment variable that makes this test binary the program that opens damaged stores: some damage would end it.
+// rotFolder is the environment variable that makes this binary the subprocess that opens damaged stores, since some damage could kill
+// the process.
 const rotFolder = "HOLDFAST_STORE_TEST_ROT"
 
 // region is a part of a table's file, as offsets from its start.
@@ -33,8 +34,8 @@ type region struct {
 	from, to int
 }
 
-// regionsOf gives the parts of a table: blocks with their checksums, the index, and the end that says how long that is and what its checksum is. A table that
-// was being written when its program was killed has none.
+// regionsOf returns the parts of a table file: blocks with their checksums, the index, and the footer with the index's length and
+// checksum. A table that was being written during a kill has none.
 func regionsOf(raw []byte) []region {
 	const length, blocksMin = 4, 40
 	if len(raw) < length {
@@ -55,8 +56,8 @@ func regionsOf(raw []byte) []region {
 	}
 }
 
-// decay damages one file of a store's database as the trial's number says, and tells how.
-func decay(dir string, trial int) (what string, err error) {
+// corruptOneFile damages one database file as selected by the trial number, and describes the damage.
+func corruptOneFile(dir string, trial int) (what string, err error) {
 	random := rand.New(rand.NewPCG(uint64(trial), 1))
 	files, err := filepath.Glob(filepath.Join(dir, databasesName, "1", "*"))
 	if err != nil {
@@ -95,8 +96,8 @@ func decay(dir string, trial int) (what string, err error) {
 	return fmt.Sprintf("trial %d: %s of %s at %d of %d", trial, in.name, filepath.Base(name), at, len(raw)), os.WriteFile(name, raw, fileMode)
 }
 
-// openDecayed opens copies of a store's folder, each damaged in another way, and works with them.
-func openDecayed(dir string) error {
+// openCorruptedCopies opens and uses copies of a store, each damaged in a different way.
+func openCorruptedCopies(dir string) error {
 	var first, count int
 	if _, err := fmt.Sscanf(os.Getenv(rotFolder+"_TRIALS"), "%d %d", &first, &count); err != nil {
 		return err
@@ -106,12 +107,12 @@ func openDecayed(dir string) error {
 		if err := os.CopyFS(copied, os.DirFS(dir)); err != nil {
 			return err
 		}
-		what, err := decay(copied, trial)
+		what, err := corruptOneFile(copied, trial)
 		if err != nil {
 			return err
 		}
 		fmt.Println(what)
-		if err := useDecayed(copied, !strings.Contains(what, ".sst")); err != nil {
+		if err := useCorruptedStore(copied, !strings.Contains(what, ".sst")); err != nil {
 			return fmt.Errorf("%s: %w", what, err)
 		}
 		if err := os.RemoveAll(copied); err != nil {
@@ -121,8 +122,9 @@ func openDecayed(dir string) error {
 	return nil
 }
 
-// useDecayed opens a damaged store: it works, and does not say that all is well while something is missing, unless that is as after a power cut.
-func useDecayed(dir string, cut bool) error {
+// useCorruptedStore checks that a damaged store works and does not report good health while data is missing, unless the loss looks like
+// a power failure.
+func useCorruptedStore(dir string, cut bool) error {
 	ctx := context.Background()
 	cfg := configIn(dir, newSigner("A"))
 	cfg.Key = []byte(os.Getenv(rotFolder + "_KEY"))
@@ -142,7 +144,7 @@ func useDecayed(dir string, cut bool) error {
 	mine := newID()
 	_, err = s.Append(ctx, draftOf(mine, true, strings.Repeat("new ", 1000)))
 	if err == nil {
-		err = s.db.Flatten(2) // what the database does in its own time: it reads all of its tables and writes others
+		err = s.db.Flatten(2) // force a compaction, which reads and rewrites all tables
 	}
 	if err != nil {
 		return err
@@ -162,8 +164,8 @@ func useDecayed(dir string, cut bool) error {
 // rotCommits is how many records the damaged stores had.
 const rotCommits = 6 * 60
 
-// TestDamageAnywhereInADatabaseIsSurvived opens stores with damaged files in a program of its own, which damage must not end: plain, encrypted, and as a kill
-// left them.
+// TestDamageAnywhereInADatabaseIsSurvived opens damaged stores in a subprocess, which must not crash. It covers unencrypted, encrypted
+// and killed stores.
 func TestDamageAnywhereInADatabaseIsSurvived(t *testing.T) {
 	self, err := os.Executable()
 	must(t, err)
@@ -185,7 +187,7 @@ func TestDamageAnywhereInADatabaseIsSurvived(t *testing.T) {
 				if s.Health().Rebuilt != "" {
 					t.Fatal("a sound database is taken for a damaged one")
 				}
-				fill(t, s, rotCommits/6)
+				commitRecords(t, s, rotCommits/6)
 				if c.killed && round == 5 {
 					must(t, os.CopyFS(filepath.Join(base, "killed"), os.DirFS(dir)))
 				}
@@ -207,10 +209,11 @@ func TestDamageAnywhereInADatabaseIsSurvived(t *testing.T) {
 	}
 }
 
-// TestADamagedTableIsUnmappedOnce: the second time would take what another goroutine has mapped at the same address, and end the program when it reads that.
+// TestADamagedTableIsUnmappedOnce matters because a second unmap could remove another goroutine's mapping at the same address and crash
+// the process.
 func TestADamagedTableIsUnmappedOnce(t *testing.T) {
 	dir := t.TempDir()
-	committedIn(t, dir, newSigner("A"))
+	createCommittedStore(t, dir, newSigner("A"))
 	name := tablesOf(t, dir)[0]
 	raw, err := os.ReadFile(name)
 	must(t, err)
@@ -237,10 +240,11 @@ func TestADamagedTableIsUnmappedOnce(t *testing.T) {
 	}
 }
 
-// TestABlockThatClaimsToBeHugeIsNotUnfolded: Badger reserves what a damaged length says, up to 4 GiB, which a laptop may not have.
+// TestABlockWithAHugeLengthIsNotDecompressed matters because Badger allocates whatever a damaged length says, up to 4 GiB, which a
+// laptop may not have.
 func TestABlockThatClaimsToBeHugeIsNotUnfolded(t *testing.T) {
 	dir := t.TempDir()
-	committedIn(t, dir, newSigner("A"))
+	createCommittedStore(t, dir, newSigner("A"))
 	name := tablesOf(t, dir)[0]
 	raw, err := os.ReadFile(name)
 	must(t, err)

@@ -8,8 +8,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// gathered takes change sets until so many different records were told, and gives how often each was.
-func gathered(t *testing.T, from *Subscription, count int) map[record.ID]int {
+// countNotifications reads change sets until count distinct records were published, and returns how often each was.
+func countNotifications(t *testing.T, from *Subscription, count int) map[record.ID]int {
 	t.Helper()
 	told, patience := map[record.ID]int{}, time.After(time.Minute)
 	for len(told) < count {
@@ -25,7 +25,7 @@ func gathered(t *testing.T, from *Subscription, count int) map[record.ID]int {
 	return told
 }
 
-func manyNew(count int) (drafts []record.Draft, ids []record.ID) {
+func newRecordDrafts(count int) (drafts []record.Draft, ids []record.ID) {
 	for range count {
 		ids = append(ids, newID())
 		drafts = append(drafts, draftOf(ids[len(ids)-1], true, "Imported"))
@@ -33,12 +33,12 @@ func manyNew(count int) (drafts []record.Draft, ids []record.ID) {
 	return drafts, ids
 }
 
-// What an import saves is told once, when it is decided; what a person saves meanwhile at once.
+// An import's records are published once, when they are committed. An interactive save in between is published immediately.
 func TestALargeSaveIsToldOnceItIsDecided(t *testing.T) {
 	s := openStore(t, configIn(t.TempDir(), newSigner("A")))
 	changes := s.Subscribe(16)
 	defer changes.Close()
-	drafts, ids := manyNew(3 * bulkSaveEdits)
+	drafts, ids := newRecordDrafts(3 * bulkSaveEdits)
 	_, err := s.Append(t.Context(), drafts...)
 	must(t, err)
 	if set := <-changes.C(); len(set.Records) > 0 || set.Pending != len(ids) {
@@ -51,7 +51,7 @@ func TestALargeSaveIsToldOnceItIsDecided(t *testing.T) {
 		t.Errorf("told are %v, want what was made by hand", set.Records)
 	}
 	commitAll(t, s)
-	told := gathered(t, changes, len(ids)+1)
+	told := countNotifications(t, changes, len(ids)+1)
 	for _, id := range ids {
 		if told[id] != 1 {
 			t.Fatalf("a record is told %d times", told[id])
@@ -63,10 +63,10 @@ func TestALargeSaveThatNobodyDecidesIsToldAllTheSame(t *testing.T) {
 	s := openStore(t, configIn(t.TempDir(), newSigner("A")))
 	changes := s.Subscribe(16)
 	defer changes.Close()
-	drafts, ids := manyNew(2 * bulkSaveEdits)
+	drafts, ids := newRecordDrafts(2 * bulkSaveEdits)
 	_, err := s.Append(t.Context(), drafts...)
 	must(t, err)
-	told := gathered(t, changes, len(ids))
+	told := countNotifications(t, changes, len(ids))
 	for _, id := range ids {
 		if told[id] != 1 {
 			t.Fatalf("a record is told %d times", told[id])

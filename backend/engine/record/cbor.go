@@ -7,8 +7,8 @@ import (
 	"holdfast/backend/core/limit"
 )
 
-// Edits are written and read by hand, because they are what an import or a first sync handles by the ten thousand; the general encoder of the
-// same structures gives the same bytes, and a test holds them to that. These are the parts of CBOR (RFC 8949) that edits use.
+// The CBOR (RFC 8949) major types. Edits have a hand-written codec because an import or first sync handles tens of thousands of them. A
+// test checks that it produces the same bytes as the general encoder.
 const (
 	majorUint = iota
 	majorNegative
@@ -68,16 +68,16 @@ func appendEditID(out []byte, id EditID) []byte {
 	return appendUint(out, 3, id.Sequence)
 }
 
-// wire reads CBOR. After the first fault it gives zeros; bad says whether there was one.
-type wire struct {
-	rest []byte
-	bad  bool
+// cborReader reads CBOR. After the first error it sets failed and returns zero values.
+type cborReader struct {
+	rest   []byte
+	failed bool
 }
 
-// head reads the head of the next item. Tags, indefinite lengths and reserved forms are faults.
-func (w *wire) head() (major byte, n uint64) {
-	if w.bad || len(w.rest) == 0 {
-		w.bad = true
+// head reads the header of the next item. Tags, indefinite lengths and reserved forms are errors.
+func (w *cborReader) head() (major byte, n uint64) {
+	if w.failed || len(w.rest) == 0 {
+		w.failed = true
 		return 0, 0
 	}
 	first := w.rest[0]
@@ -88,7 +88,7 @@ func (w *wire) head() (major byte, n uint64) {
 	}
 	size := 1 << (info - 24)
 	if info > 27 || len(w.rest) < size || major == majorTag {
-		w.bad = true
+		w.failed = true
 		return 0, 0
 	}
 	for _, b := range w.rest[:size] {
@@ -98,27 +98,27 @@ func (w *wire) head() (major byte, n uint64) {
 	return major, n
 }
 
-// expect reads the head of an item of the major type, or a null as nothing.
-func (w *wire) expect(major byte) (n uint64) {
+// expect reads the header of an item of the major type and returns its argument. A null counts as 0.
+func (w *cborReader) expect(major byte) (n uint64) {
 	if len(w.rest) > 0 && w.rest[0] == simpleNull {
 		w.rest = w.rest[1:]
 		return 0
 	}
 	got, n := w.head()
 	if got != major {
-		w.bad = true
+		w.failed = true
 		return 0
 	}
 	return n
 }
 
-// span reads the content of a byte string or a text: a part of what is read.
-func (w *wire) span(major byte) []byte {
+// span reads a byte or text string. The result aliases the input.
+func (w *cborReader) span(major byte) []byte {
 	n := w.expect(major)
 	if n > uint64(len(w.rest)) {
-		w.bad = true
+		w.failed = true
 	}
-	if w.bad {
+	if w.failed {
 		return nil
 	}
 	out := w.rest[:n:n]
@@ -126,21 +126,21 @@ func (w *wire) span(major byte) []byte {
 	return out
 }
 
-func (w *wire) text() string {
+func (w *cborReader) text() string {
 	raw := w.span(majorText)
 	if !utf8.Valid(raw) {
-		w.bad = true
+		w.failed = true
 		return ""
 	}
 	return string(raw)
 }
 
-func (w *wire) uint() uint64 { return w.expect(majorUint) }
+func (w *cborReader) uint() uint64 { return w.expect(majorUint) }
 
-func (w *wire) int() int64 {
+func (w *cborReader) int() int64 {
 	major, n := w.head()
 	if n > 1<<63-1 || major > majorNegative {
-		w.bad = true
+		w.failed = true
 		return 0
 	}
 	if major == majorNegative {
@@ -149,56 +149,56 @@ func (w *wire) int() int64 {
 	return int64(n)
 }
 
-func (w *wire) flag() bool {
+func (w *cborReader) flag() bool {
 	if major, n := w.head(); major != majorSimple || n != 20 && n != 21 {
-		w.bad = true
+		w.failed = true
 		return false
 	} else {
 		return n == 21
 	}
 }
 
-// exactly copies a byte string of that length.
-func (w *wire) exactly(into []byte) {
+// readFixed reads a byte string of exactly len(into) bytes.
+func (w *cborReader) readFixed(into []byte) {
 	raw := w.span(majorBytes)
 	if len(raw) != len(into) {
-		w.bad = true
+		w.failed = true
 		return
 	}
 	copy(into, raw)
 }
 
-// count reads the head of an array or map whose elements take at least a byte each.
-func (w *wire) count(major byte) int {
+// count reads the header of an array or map and checks that the input can hold that many elements.
+func (w *cborReader) count(major byte) int {
 	n := w.expect(major)
 	if n > arrayMax || n > uint64(len(w.rest)) {
-		w.bad = true
+		w.failed = true
 	}
-	if w.bad {
+	if w.failed {
 		return 0
 	}
 	return int(n)
 }
 
-// keyed reads a map with whole numbers as keys, each at most once. read takes the value of a key that it knows and reports whether it does; values
-// of other keys are checked and passed over.
-func (w *wire) keyed(depth int, read func(key uint64) bool) {
+// readIntKeyMap reads a map with distinct integer keys. read consumes the value of a known key and returns true; the values of other
+// keys are validated and skipped.
+func (w *cborReader) readIntKeyMap(depth int, read func(key uint64) bool) {
 	var known uint64
-	var beyond map[uint64]bool // keys of newer programs, if ever there are so many
+	var beyond map[uint64]bool // keys of 64 and above, which only a newer release could write
 	for range w.count(majorMap) {
 		key := w.uint()
 		switch {
 		case key < 64:
-			w.bad = w.bad || known&(1<<key) != 0
+			w.failed = w.failed || known&(1<<key) != 0
 			known |= 1 << key
 		case beyond[key]:
-			w.bad = true
+			w.failed = true
 		case beyond == nil:
 			beyond = map[uint64]bool{key: true}
 		default:
 			beyond[key] = true
 		}
-		if w.bad {
+		if w.failed {
 			return
 		}
 		if !read(key) {
@@ -207,11 +207,11 @@ func (w *wire) keyed(depth int, read func(key uint64) bool) {
 	}
 }
 
-// value reads any one item as it is, null as none.
-func (w *wire) value(depth int) Value {
+// value returns the raw bytes of the next item, or nil for null.
+func (w *cborReader) value(depth int) Value {
 	before := w.rest
 	w.skip(depth)
-	if w.bad {
+	if w.failed {
 		return nil
 	}
 	n := len(before) - len(w.rest)
@@ -221,10 +221,10 @@ func (w *wire) value(depth int) Value {
 	return Value(before[:n:n])
 }
 
-// skip passes over one item and checks all that is in it.
-func (w *wire) skip(depth int) {
+// skip validates and skips one item.
+func (w *cborReader) skip(depth int) {
 	if depth > limit.NestingMax {
-		w.bad = true
+		w.failed = true
 		return
 	}
 	simple := len(w.rest) > 0 && w.rest[0]>>5 == majorSimple
@@ -236,32 +236,32 @@ func (w *wire) skip(depth int) {
 	switch major {
 	case majorBytes, majorText:
 		if n > uint64(len(w.rest)) {
-			w.bad = true
+			w.failed = true
 			return
 		}
 		if major == majorText && !utf8.Valid(w.rest[:n]) {
-			w.bad = true
+			w.failed = true
 		}
 		w.rest = w.rest[n:]
 	case majorArray, majorMap:
 		if n > arrayMax || n > uint64(len(w.rest)) {
-			w.bad = true
+			w.failed = true
 			return
 		}
 		if major == majorMap {
 			n *= 2
 		}
-		for ; n > 0 && !w.bad; n-- {
+		for ; n > 0 && !w.failed; n-- {
 			w.skip(depth + 1)
 		}
 	}
 }
 
-// skipSimple passes over a flag, a null or a floating-point number.
-func (w *wire) skipSimple() {
+// skipSimple skips a boolean, null or floating-point number.
+func (w *cborReader) skipSimple() {
 	first := w.rest[0]
 	if info := first & 31; info == 24 || info > 27 {
-		w.bad = true
+		w.failed = true
 		return
 	}
 	w.head()

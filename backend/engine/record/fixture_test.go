@@ -36,12 +36,12 @@ func kinds() record.Catalogue {
 	}
 }
 
-// at gives the stamp of a minute of a day in 2026.
+// at returns the stamp of a minute of a day in 2026.
 func at(minute int) clock.Stamp {
 	return clock.At(time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC).Add(time.Duration(minute) * time.Minute))
 }
 
-// id gives a record id by name, the same each time.
+// id returns a deterministic record id for a name.
 func id(name string) record.ID { return uuid.NewSHA1(uuid.NameSpaceOID, []byte(name)) }
 
 // laptop writes one incarnation's edits.
@@ -53,7 +53,7 @@ type laptop struct {
 	previous record.Hash
 }
 
-// newLaptop makes a device from a seed; seeds of two laptops order their device ids arbitrarily but always alike.
+// newLaptop creates a device from a seed. The order of two laptops' device ids is arbitrary but stable.
 func newLaptop(seed string) *laptop {
 	sum := sha256.Sum256([]byte(seed))
 	return &laptop{key: ed25519.NewKeyFromSeed(sum[:]), person: id("person " + seed), space: lyon}
@@ -79,7 +79,7 @@ func (l *laptop) seal(when clock.Stamp, action string, mutations ...record.Mutat
 	return sealed, nil
 }
 
-// write makes an edit and reads it back, so that what is tested went through the format.
+// write seals an edit and opens it again, so that tests exercise the encoding.
 func (l *laptop) write(t testing.TB, when clock.Stamp, action string, mutations ...record.Mutation) *record.Edit {
 	t.Helper()
 	sealed, err := l.seal(when, action, mutations...)
@@ -93,7 +93,7 @@ func (l *laptop) write(t testing.TB, when clock.Stamp, action string, mutations 
 	return e
 }
 
-// rules permit all, and know the states moored, sailing and sunk.
+// rules is a permissive record.Rules whose workflow has the states moored, sailing and sunk.
 type rules struct {
 	consequences func(e *record.Edit, touched map[record.ID]*record.State) []record.Mutation
 	forbidden    string // an action
@@ -126,8 +126,8 @@ func (r rules) Consequences(_ record.Reader, e *record.Edit, touched map[record.
 	return r.consequences(e, touched)
 }
 
-// group is a leader with the committed state: it decides edits and applies the outcomes as every replica does.
-type group struct {
+// fakeLeader holds the committed state. It evaluates edits and applies the outcomes as a replica would.
+type fakeLeader struct {
 	t       testing.TB
 	rules   rules
 	states  map[record.ID]*record.State
@@ -136,14 +136,14 @@ type group struct {
 	now     clock.Stamp
 }
 
-func newGroup(t testing.TB) *group {
-	return &group{t: t, states: map[record.ID]*record.State{}, history: map[record.ID][]record.Change{}, now: at(10_000)}
+func newFakeLeader(t testing.TB) *fakeLeader {
+	return &fakeLeader{t: t, states: map[record.ID]*record.State{}, history: map[record.ID][]record.Change{}, now: at(10_000)}
 }
 
-func (g *group) Committed(id record.ID) (*record.State, error) { return g.states[id], nil }
+func (g *fakeLeader) Committed(id record.ID) (*record.State, error) { return g.states[id], nil }
 
-// decide evaluates the edit and applies its outcome from its bytes, checking that mechanical application gives what the leader has.
-func (g *group) decide(e *record.Edit) *record.Outcome {
+// decide evaluates the edit, applies the decoded outcome and checks that the result equals the leader's own state.
+func (g *fakeLeader) decide(e *record.Edit) *record.Outcome {
 	g.t.Helper()
 	outcome, touched, err := record.Evaluate(g, g.rules, kinds(), e, g.now)
 	if err != nil {
@@ -202,7 +202,7 @@ func (l *laptop) lastID() record.EditID {
 	return last
 }
 
-// writeIn is write in another space; the laptop needs one that wrote in no other.
+// writeIn is write for another space. The laptop must not have written in any other.
 func (l *laptop) writeIn(t testing.TB, space record.Space, when clock.Stamp, action string, mutations ...record.Mutation) *record.Edit {
 	t.Helper()
 	l.space = space

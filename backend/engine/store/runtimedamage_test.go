@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// A disk may damage a table while the program runs. Whoever has it checked is told, whatever the damage is.
+// A disk may damage a table while the store is open. A check must report it, whatever the damage is.
 func TestDamageOfARunningDatabaseIsNamed(t *testing.T) {
 	device := newSigner("a")
 	dir := t.TempDir()

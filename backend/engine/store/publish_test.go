@@ -13,7 +13,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// slowDisk asks a test before it syncs a segment of the journal that has its head.
+// slowDisk calls a test's hook before it syncs frames in a journal segment.
 type slowDisk struct {
 	Disk
 	sync func() error
@@ -44,7 +44,8 @@ func (f *slowFile) Sync() error {
 	return f.File.Sync()
 }
 
-// whileSyncing opens a store, has it save, and calls what is to happen after the save was written and before it is safe; its error is the disk's.
+// whileSyncing opens a store, saves the drafts and calls happens between the write and the sync. The error of happens becomes the
+// sync's error.
 func whileSyncing(t *testing.T, drafts []record.Draft, happens func(s *Store) error) (s *Store, cfg Config, saved error) {
 	t.Helper()
 	disk := &slowDisk{sync: func() error { return nil }}
@@ -80,7 +81,7 @@ func TestASaveIsDecidedWhileTheJournalSyncsIt(t *testing.T) {
 	wantNoFindings(t, s)
 }
 
-// A part of a larger save must not get through when the power goes.
+// No part of a multi-edit save may reach peers before a power failure.
 func TestALargerSaveIsShownOnceItIsSafe(t *testing.T) {
 	id := newID()
 	s, _, err := whileSyncing(t, []record.Draft{draftOf(id, true, "First"), draftOf(id, false, "Second")}, func(s *Store) error {
@@ -140,7 +141,7 @@ func TestASaveThatTheDiskRefusesAtLastIsHidden(t *testing.T) {
 	}
 }
 
-// The group decides an edit whose own device loses it with the power, before its journal had it.
+// The leader commits an edit that its own device loses in a power failure, before the journal was synced.
 func TestThePowerGoesWhileTheGroupHasASaveAlready(t *testing.T) {
 	ctx, device := context.Background(), newSigner("A")
 	node, id, after := newStoreOf(t, newSigner("N")), newID(), t.TempDir()

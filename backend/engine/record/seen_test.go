@@ -7,7 +7,7 @@ import (
 )
 
 func TestCompleteNamesWhatTheAuthorSaw(t *testing.T) {
-	g, boat, _, a, b := boatAndTwo(t)
+	g, boat, _, a, b := setUpBoatAndTwoLaptops(t)
 	act := func(l *laptop, minute int, m record.Mutation) record.Result {
 		t.Helper()
 		m.Record = boat

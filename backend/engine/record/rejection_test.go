@@ -29,7 +29,7 @@ func TestEditsThatDoNotFitAreParked(t *testing.T) {
 		"a number in a step":   {lyon, []record.Mutation{transition(boat, "moored", "sailing", record.Pair{Field: "number", Value: record.Text("x")})}, record.ReasonMisfit},
 		"a newer op":           {lyon, []record.Mutation{{Op: "teleport", Record: boat, Field: "name"}}, record.ReasonNewer},
 	} {
-		g, _, _, _, _ := boatAndTwo(t)
+		g, _, _, _, _ := setUpBoatAndTwoLaptops(t)
 		before := string(record.EncodeState(g.states[boat]))
 		e := newLaptop("odd").writeIn(t, c.space, at(5), "odd", append(c.mutations, set(boat, "colour", "red"))...)
 		o := g.decide(e)
@@ -43,7 +43,7 @@ func TestEditsThatDoNotFitAreParked(t *testing.T) {
 }
 
 func TestStepWithAFieldOfAnotherRuleStaysOutOfTheView(t *testing.T) {
-	g, boat, _, a, _ := boatAndTwo(t)
+	g, boat, _, a, _ := setUpBoatAndTwoLaptops(t)
 	e := a.write(t, at(5), "odd", transition(boat, "moored", "sailing", record.Pair{Field: "number", Value: record.Text("x")}))
 	if view := record.Fold(boat, g.states[boat], []*record.Edit{e}); shown(view, "state") != "moored" || view.Pending != 1 {
 		t.Errorf("the view shows %q, %d pending", shown(view, "state"), view.Pending)
@@ -51,7 +51,7 @@ func TestStepWithAFieldOfAnotherRuleStaysOutOfTheView(t *testing.T) {
 }
 
 func TestInternalRecordsCannotBeTouched(t *testing.T) {
-	g, boat, _, a, _ := boatAndTwo(t)
+	g, boat, _, a, _ := setUpBoatAndTwoLaptops(t)
 	for recordID, s := range g.states {
 		if !record.Internal(s.Kind) {
 			continue
@@ -68,7 +68,7 @@ func TestInternalRecordsCannotBeTouched(t *testing.T) {
 }
 
 func TestFieldOfANewerVersionIsKept(t *testing.T) {
-	g, boat, first, a, b := boatAndTwo(t)
+	g, boat, first, a, b := setUpBoatAndTwoLaptops(t)
 	for _, e := range []*record.Edit{
 		a.write(t, at(5), "x", set(boat, "hull", "oak"), record.Mutation{Op: record.OpAdd, Record: boat, Field: "crew", Value: record.Text("Ida")}),
 		b.write(t, at(6), "paint", set(boat, "colour", "red", first.ID)),
@@ -82,13 +82,13 @@ func TestFieldOfANewerVersionIsKept(t *testing.T) {
 	}
 }
 
-// closed is a reader whose disk fails.
-type closed struct{}
+// failingReader is a Reader whose disk has failed.
+type failingReader struct{}
 
-func (closed) Committed(record.ID) (*record.State, error) { return nil, errors.New("disk gone") }
+func (failingReader) Committed(record.ID) (*record.State, error) { return nil, errors.New("disk gone") }
 
 func TestReady(t *testing.T) {
-	g, boat, _, _, _ := boatAndTwo(t)
+	g, boat, _, _, _ := setUpBoatAndTwoLaptops(t)
 	ghost := id("ghost")
 	unknown := record.Mutation{Op: "teleport", Record: boat}
 	for name, c := range map[string]struct {
@@ -107,7 +107,7 @@ func TestReady(t *testing.T) {
 		"an unknown op that may wait":   {g, []record.Mutation{unknown}, func(e *record.Edit) { e.MaySkip = true }, true},
 		"a newer format":                {g, nil, func(e *record.Edit) { e.Format = 99 }, false},
 		"a newer format, may skip":      {g, nil, func(e *record.Edit) { e.Format, e.MaySkip = 99, true }, true},
-		"a reader that fails":           {closed{}, []record.Mutation{set(boat, "name", "x")}, nil, false},
+		"a reader that fails":           {failingReader{}, []record.Mutation{set(boat, "name", "x")}, nil, false},
 		"an edit that cannot be read":   {g, nil, func(e *record.Edit) { e.Unreadable = "x" }, true},
 		"an edit without any mutations": {g, nil, nil, true},
 	} {
@@ -122,7 +122,7 @@ func TestReady(t *testing.T) {
 }
 
 func TestSkippedStepsLeaveTheRest(t *testing.T) {
-	g, boat, first, a, _ := boatAndTwo(t)
+	g, boat, first, a, _ := setUpBoatAndTwoLaptops(t)
 	e := a.write(t, at(5), "x", record.Mutation{Op: "teleport", Record: id("ghost")}, set(boat, "colour", "red", first.ID))
 	e.MaySkip = true
 	if o := g.decide(e); o.Result != record.Applied || shown(g.states[boat], "colour") != "red" {
@@ -132,7 +132,7 @@ func TestSkippedStepsLeaveTheRest(t *testing.T) {
 
 func TestFaultOfTheReaderIsNoOutcome(t *testing.T) {
 	e := newLaptop("a").write(t, at(5), "x", set(id("boat"), "name", "x"))
-	if o, touched, err := record.Evaluate(closed{}, rules{}, kinds(), e, at(9)); err == nil || o != nil || touched != nil {
+	if o, touched, err := record.Evaluate(failingReader{}, rules{}, kinds(), e, at(9)); err == nil || o != nil || touched != nil {
 		t.Errorf("%+v %+v %v", o, touched, err)
 	}
 }
@@ -153,9 +153,9 @@ func TestFoldOfNothing(t *testing.T) {
 	}
 }
 
-// TestEditFullOfSightsIsCheap: an edit of the largest size that claims to have seen edits that do not exist costs one pass over them.
+// TestEditWithHugeSeenListIsCheap checks that a maximum-size edit that lists nonexistent edits as seen takes only one pass over them.
 func TestEditFullOfSightsIsCheap(t *testing.T) {
-	g, boat, _, a, b := boatAndTwo(t)
+	g, boat, _, a, b := setUpBoatAndTwoLaptops(t)
 	seen := make([]record.EditID, 20_000)
 	for i := range seen {
 		seen[i] = record.EditID{Incarnation: record.Incarnation{Device: record.DeviceID{1}, Number: uint64(20_000 - i)}, Sequence: 1}

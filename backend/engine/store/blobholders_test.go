@@ -52,7 +52,7 @@ func TestWhatNobodyElseKeepsIsNotDropped(t *testing.T) {
 	}
 }
 
-// The record that an edit is about is known of committed and of tentative edits, and after a restart.
+// A missing blob's record is known for both committed and tentative edits, and after a restart.
 func TestMissingFilesNameTheirRecord(t *testing.T) {
 	ctx := context.Background()
 	dir, device := t.TempDir(), newSigner("A")
@@ -106,7 +106,7 @@ func TestAWishOutlastsARestartAndWrongBytes(t *testing.T) {
 			t.Errorf("%s: %v, wished %v", wrong, err, b.Begun(hash))
 		}
 	}
-	// A liar sends the beginning of something longer and goes; whoever is honest must not be stuck behind it.
+	// A dishonest peer sends the start of a longer file and disconnects. That must not block an honest peer.
 	_, err = b.WriteChunk(ctx, hash, 0, 100, []byte("a long lie"))
 	must(t, err)
 	if _, err := b.WriteChunk(ctx, hash, 5, 5, nil); !fault.Is(err, fault.Corrupt) || b.Partial(hash) != 0 {

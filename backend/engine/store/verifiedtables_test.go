@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// A table that was found whole is not unfolded again, as long as every byte of it is the same.
+// A verified table is not decompressed again while its bytes are unchanged.
 func TestATableIsReadAnewOnceItChanged(t *testing.T) {
 	folder := t.TempDir()
 	path := filepath.Join(folder, "1.sst")
@@ -47,11 +47,11 @@ func TestADamagedTableIsNeverNoted(t *testing.T) {
 	}
 }
 
-// What was written since the start is proven while the store is open, so that the next start need not unfold it.
+// New tables are verified while the store is open, so that the next start can skip them.
 func TestTablesAreProvenWhileTheStoreIsOpen(t *testing.T) {
 	s := newStoreOf(t, newSigner("ana"))
 	large := make([]byte, memTableBytes/16)
-	for n := range byte(20) { // more than the table in memory holds
+	for n := range byte(20) { // more than a memtable holds
 		must(t, s.db.transact([]Row{{[]byte{famRedoRows, n}, large}}))
 	}
 	for len(s.db.Tables()) == 0 {
@@ -66,7 +66,7 @@ func TestTablesAreProvenWhileTheStoreIsOpen(t *testing.T) {
 	}
 }
 
-// FuzzProven reads any list of whole tables: at worst all are read anew.
+// FuzzVerifiedTables reads arbitrary lists of verified tables. At worst, all tables are verified again.
 func FuzzProven(f *testing.F) {
 	f.Add([]byte{})
 	f.Fuzz(func(t *testing.T, raw []byte) {

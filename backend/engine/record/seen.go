@@ -2,9 +2,9 @@ package record
 
 import "slices"
 
-// Complete fills in what the author of m saw in s, the record as shown to the author, where the intent leaves it out: the values that a transition
-// replaces, the adds that a removal takes away, the whole record for archiving and restoring, and, on an archived record, the archiving.
-// What a set or text has seen is for the form to say, because the record may have moved on since it was opened; it is left as it is.
+// FillSeen fills in m.Seen from s, the record as shown to the author, where the caller left it out: the values that a transition
+// replaces, the adds that a removal undoes, the whole record for archiving and restoring, and the archiving edits of an archived
+// record. For OpSet and OpText the form must supply the seen values, because the record may have changed since the form was opened.
 func (s *State) Complete(m *Mutation) {
 	switch m.Op {
 	case OpArchive, OpRestore:
@@ -14,17 +14,17 @@ func (s *State) Complete(m *Mutation) {
 		return
 	case OpTransition:
 		if len(m.Seen) == 0 {
-			m.Seen = s.seenInStep(m)
+			m.Seen = s.seenForTransition(m)
 		}
 	case OpRemove:
 		f := s.Fields[m.Field]
-		if i, found := find(f.Elements, m.Value); found && len(m.Seen) == 0 {
+		if i, found := findElement(f.Elements, m.Value); found && len(m.Seen) == 0 {
 			m.Seen = slices.Clone(f.Elements[i].Adds)
 		}
 	case OpCreate:
 		return
 	}
-	if archived, ok := s.Fields[FieldArchived]; ok && !isParkedSettling(m) {
+	if archived, ok := s.Fields[FieldArchived]; ok && !resolvesParkedEdit(m) {
 		for _, id := range archived.Seen() {
 			if !slices.Contains(m.Seen, id) {
 				m.Seen = append(slices.Clip(m.Seen), id)
@@ -33,8 +33,8 @@ func (s *State) Complete(m *Mutation) {
 	}
 }
 
-// seenInStep names what a transition goes on from: its own field and those of With.
-func (s *State) seenInStep(m *Mutation) []EditID {
+// seenForTransition returns the edits behind the current values of a transition's field and of the fields in With.
+func (s *State) seenForTransition(m *Mutation) []EditID {
 	f := s.Fields[m.Field]
 	seen := f.Seen()
 	for _, pair := range m.With {
@@ -48,7 +48,7 @@ func (s *State) seenInStep(m *Mutation) []EditID {
 	return seen
 }
 
-// Setting gives the mutation that replaces whatever a register of s holds.
+// SetMutation returns the mutation that replaces all current values of a register with value.
 func (s *State) Setting(field string, value Value) Mutation {
 	return Mutation{Op: OpSet, Record: s.ID, Field: field, Value: value, Seen: s.SeenIn(field)}
 }

@@ -8,8 +8,8 @@ import (
 	"github.com/google/uuid"
 )
 
-// outcome puts the evaluation's result into the form that every replica applies.
-func (v *evaluation) outcome(result Result, reason *Reason) *Outcome {
+// buildOutcome converts the evaluation into the outcome that every replica applies.
+func (v *evaluation) buildOutcome(result Result, reason *Reason) *Outcome {
 	o := &Outcome{
 		Edit: v.edit.ID, Hash: v.edit.Sealed.Hash(), Result: result, Reason: reason, Effective: v.at,
 		Skewed: v.at != v.edit.Time,
@@ -17,28 +17,28 @@ func (v *evaluation) outcome(result Result, reason *Reason) *Outcome {
 	if result == Parked || result == Poison {
 		return o
 	}
-	v.conclude(o)
+	v.addEffects(o)
 	return o
 }
 
-// conclude adds the writes and what was settled.
-func (v *evaluation) conclude(o *Outcome) {
-	o.Writes, o.Redacts = v.writes(), v.redaction
-	for _, id := range append(v.settles, v.settled...) {
+// addEffects adds the writes, the redaction and the resolved edits to o.
+func (v *evaluation) addEffects(o *Outcome) {
+	o.Writes, o.Redacts = v.buildWrites(), v.redaction
+	for _, id := range append(v.resolvedParked, v.resolvedConflicts...) {
 		if !slices.Contains(o.Settles, id) {
 			o.Settles = append(o.Settles, id)
 		}
 	}
 }
 
-func (v *evaluation) poison() *Outcome {
-	return v.outcome(Poison, &Reason{Code: ReasonPoison, Sentence: "This change cannot be read or applied. It is kept, and nothing else is held up by it."})
+func (v *evaluation) poisonOutcome() *Outcome {
+	return v.buildOutcome(Poison, &Reason{Code: ReasonPoison, Sentence: "This change cannot be read or applied. It is kept, and nothing else is held up by it."})
 }
 
-// writes gives the new state of every field that was touched, and stamps the records.
-func (v *evaluation) writes() []Write {
+// buildWrites returns a write for every modified field and stamps the modified records.
+func (v *evaluation) buildWrites() []Write {
 	count := 0
-	for _, fields := range v.fields {
+	for _, fields := range v.modifiedFields {
 		count += len(fields)
 	}
 	writes := make([]Write, 0, count+1)
@@ -46,13 +46,13 @@ func (v *evaluation) writes() []Write {
 	for _, id := range v.order {
 		s := v.states[id]
 		first := len(writes)
-		for _, name := range v.fields[id] {
+		for _, name := range v.modifiedFields[id] {
 			f := s.Fields[name]
 			w := Write{Record: id, Field: name, State: &states[0]}
 			states = states[1:]
 			*w.State = f
 			if f.Rule == RuleList {
-				w.State.Items = v.fresh(f.Items)
+				w.State.Items = v.newItems(f.Items)
 			}
 			if name == FieldArchived {
 				archived := s.Archived
@@ -64,15 +64,15 @@ func (v *evaluation) writes() []Write {
 			writes = append(writes, Write{Record: id})
 		}
 		if len(writes) > first {
-			v.sign(s, &writes[first])
+			v.stampFirstWrite(s, &writes[first])
 		}
 	}
 	return writes
 }
 
-// sign notes in a record's first write which edit it was.
-func (v *evaluation) sign(s *State, w *Write) {
-	v.stamp(s)
+// stampFirstWrite stamps the record with this edit and copies that origin, and the details of a new record, into its first write.
+func (v *evaluation) stampFirstWrite(s *State, w *Write) {
+	v.updateChanged(s)
 	w.Changed = &Origin{Edit: v.edit.ID, Author: v.edit.Author, At: v.at}
 	if v.before[s.ID] == nil {
 		created := s.Created
@@ -80,8 +80,8 @@ func (v *evaluation) sign(s *State, w *Write) {
 	}
 }
 
-// fresh gives the items that this edit brought.
-func (v *evaluation) fresh(items []Item) []Item {
+// newItems returns the list items that this edit added.
+func (v *evaluation) newItems(items []Item) []Item {
 	var fresh []Item
 	for i := range items {
 		if items[i].Edit == v.edit.ID {
@@ -91,11 +91,11 @@ func (v *evaluation) fresh(items []Item) []Item {
 	return fresh
 }
 
-// result says what became of an edit that was applied.
-func (v *evaluation) result() Result {
-	for id, fields := range v.fields {
+// appliedResult returns the result of an edit that was applied: Conflict, Merged or Applied.
+func (v *evaluation) appliedResult() Result {
+	for id, fields := range v.modifiedFields {
 		for _, name := range fields {
-			if f := v.states[id].Fields[name]; f.conflicted() {
+			if f := v.states[id].Fields[name]; f.hasConflict() {
 				return Conflict
 			}
 		}
@@ -106,8 +106,8 @@ func (v *evaluation) result() Result {
 	return Applied
 }
 
-// conflicted reports whether the field holds more than one distinct value.
-func (f *Field) conflicted() bool {
+// hasConflict reports whether the field holds more than one distinct value.
+func (f *Field) hasConflict() bool {
 	for i := 1; i < len(f.Values); i++ {
 		if !f.Values[i].Value.Equal(f.Values[0].Value) {
 			return true
@@ -116,8 +116,8 @@ func (f *Field) conflicted() bool {
 	return false
 }
 
-// park decides an edit that a guard refused: nothing of it applies, except that comments are always there, and text typed into the
-// refused step is kept as a note.
+// park returns the outcome for an edit that a guard rejected. Nothing is applied except comments, and text entered in a rejected
+// transition is kept as a note.
 func (v *evaluation) park(reason *Reason) (*Outcome, map[ID]*State, error) {
 	p := newEvaluation(v.reader, v.rules, v.kinds, v.edit, v.received)
 	for i := range v.edit.Mutations {
@@ -125,27 +125,27 @@ func (v *evaluation) park(reason *Reason) (*Outcome, map[ID]*State, error) {
 		if m.Op != OpAppend && len(m.With) == 0 {
 			continue
 		}
-		s, err := p.state(m.Record)
+		s, err := p.workingCopy(m.Record)
 		if err != nil {
 			return nil, nil, err
 		}
-		if p.reachable(s) != nil {
+		if p.checkAccessible(s) != nil {
 			continue
 		}
 		if m.Op == OpAppend {
-			p.alter(s, m)
+			p.applyFieldMutation(s, m)
 		} else {
-			p.keepTyped(s, m, i)
+			p.saveTextAsNotes(s, m, i)
 		}
 	}
-	p.touchArchived(OpAppend)
-	o := p.outcome(Parked, reason)
-	p.conclude(o)
+	p.reactivateArchived(OpAppend)
+	o := p.buildOutcome(Parked, reason)
+	p.addEffects(o)
 	return o, p.states, nil
 }
 
-// keepTyped puts the text of a refused step into the record's notes.
-func (v *evaluation) keepTyped(s *State, m *Mutation, index int) {
+// saveTextAsNotes appends the text fields of a rejected transition to the record's notes.
+func (v *evaluation) saveTextAsNotes(s *State, m *Mutation, index int) {
 	kind, ok := v.kinds.Kind(s.Kind)
 	if !ok {
 		return
@@ -157,22 +157,22 @@ func (v *evaluation) keepTyped(s *State, m *Mutation, index int) {
 		definition, _ := kind.Field(pair.Field)
 		text := pair.Value.AsText()
 		typed := definition.Type == TypeText || definition.Type == TypeMarkdown
-		if text == "" || !typed || !fits(OpSet, definition.Rule) {
+		if text == "" || !typed || !opSuitsRule(OpSet, definition.Rule) {
 			continue
 		}
 		name := v.edit.ID.String() + "/" + strconv.Itoa(index) + "/" + strconv.Itoa(i)
-		v.alter(s, &Mutation{
+		v.applyFieldMutation(s, &Mutation{
 			Op: OpAppend, Record: s.ID, Field: FieldNotes, Item: uuid.NewSHA1(s.ID, []byte(name)), By: m.By, On: m.On,
 			Value: Named(map[string]Value{"text": Text(definition.Label + ": " + text)}),
 		})
 	}
 }
 
-// FieldNotes is the list that keeps what was typed into a step that could not be applied.
+// FieldNotes is the list of a record's notes. It also receives the text of transitions that could not be applied.
 const FieldNotes = "notes"
 
-// claimed says who was first.
-func (v *evaluation) claimed(s *State, m *Mutation) *Reason {
+// claimConflictReason returns the reason for rejecting a claim, naming whoever claimed the field first.
+func (v *evaluation) claimConflictReason(s *State, m *Mutation) *Reason {
 	f := s.Fields[m.Field]
 	reason := &Reason{
 		Code:     ReasonClaimed,
@@ -192,12 +192,12 @@ func (v *evaluation) claimed(s *State, m *Mutation) *Reason {
 		holder = held.Author
 	}
 	reason.Args["holder"] = holder.String()
-	reason.Sentence = "Claimed by " + v.nameOf(holder) + " on " + at.Format("2 January 2006 at 15:04") + " UTC."
+	reason.Sentence = "Claimed by " + v.displayName(holder) + " on " + at.Format("2 January 2006 at 15:04") + " UTC."
 	return reason
 }
 
-// nameOf gives the title of a record for a sentence.
-func (v *evaluation) nameOf(id ID) string {
+// displayName returns a record's title for use in a message.
+func (v *evaluation) displayName(id ID) string {
 	if s, err := v.reader.Committed(id); err == nil && s != nil {
 		if kind, ok := v.kinds.Kind(s.Kind); ok && s.Shown(kind.Title).AsText() != "" {
 			return s.Shown(kind.Title).AsText()

@@ -7,19 +7,18 @@ import (
 	"time"
 )
 
-// TestAnEarlierCopyThatTakesOverAWholeStateIsNoticed: the log between the copy and the others is no longer kept, so that no single change says what the copy
-// lacks.
+// TestARollbackIsDetectedFromASnapshot covers a trimmed log, where no individual commit reveals what the restored copy lacks.
 func TestAnEarlierCopyThatTakesOverAWholeStateIsNoticed(t *testing.T) {
 	for _, c := range []struct {
 		name    string
-		between []time.Duration // when work was shared that the copy lacks
+		between []time.Duration // the times of the synced edits that the copy lacks
 		taken   func(from, to *Store)
 		want    bool
 	}{
-		{"of one space", []time.Duration{time.Hour, 2 * time.Hour}, func(from, to *Store) { takeOver(t, from, to, 1<<20) }, true},
+		{"of one space", []time.Duration{time.Hour, 2 * time.Hour}, func(from, to *Store) { transferSpace(t, from, to, 1<<20) }, true},
 		{"of a node", []time.Duration{time.Hour, 2 * time.Hour}, func(from, to *Store) { restoreFrom(t, from, to) }, true},
-		{"after a power cut took the last save", []time.Duration{time.Hour}, func(from, to *Store) { takeOver(t, from, to, 1<<20) }, false},
-		{"without work of its own", nil, func(from, to *Store) { takeOver(t, from, to, 1<<20) }, false},
+		{"after a power cut took the last save", []time.Duration{time.Hour}, func(from, to *Store) { transferSpace(t, from, to, 1<<20) }, false},
+		{"without work of its own", nil, func(from, to *Store) { transferSpace(t, from, to, 1<<20) }, false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			ctx := context.Background()
@@ -47,7 +46,7 @@ func TestAnEarlierCopyThatTakesOverAWholeStateIsNoticed(t *testing.T) {
 				work(s, "Today")
 			}
 			must(t, s.Close())
-			fill(t, others, 60)
+			commitRecords(t, others, 60)
 			must(t, others.TrimLog(ctx, lyon, others.Frontier(lyon).Commit))
 
 			cfg.Dir = yesterday

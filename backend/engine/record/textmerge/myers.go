@@ -1,8 +1,8 @@
 package textmerge
 
-// search pairs the lines of s by the shortest edit script (E. W. Myers, "An O(ND) Difference Algorithm and Its Variations", 1986).
-// It leaves s unpaired when the script is longer than editsMax or the work is used up.
-func (a *aligner) search(s span) {
+// matchMyers matches the lines of s using the shortest edit script (E. W. Myers, "An O(ND) Difference Algorithm and Its Variations",
+// 1986). It leaves s unmatched if the script is longer than editsMax or the work limit is reached.
+func (a *aligner) matchMyers(s span) {
 	old, new := a.old[s.oldFrom:s.oldTo], a.new[s.newFrom:s.newTo]
 	limit := min(len(old)+len(new), editsMax)
 	// reach[k+limit+1] is how far into old the furthest path on diagonal k has come, diagonal k being old minus new.
@@ -11,7 +11,7 @@ func (a *aligner) search(s span) {
 	for d := 0; d <= limit; d++ {
 		trail = append(trail, append([]int(nil), reach[limit+1-d:limit+2+d]...))
 		for k := -d; k <= d; k += 2 {
-			x := furthest(reach, limit+1+k, k, d)
+			x := diagonalStart(reach, limit+1+k, k, d)
 			from := x
 			for x < len(old) && x-k < len(new) && old[x] == new[x-k] {
 				x++
@@ -19,7 +19,7 @@ func (a *aligner) search(s span) {
 			reach[limit+1+k] = x
 			a.steps -= x - from + 1
 			if x >= len(old) && x-k >= len(new) {
-				a.walk(s, trail, d)
+				a.backtrack(s, trail, d)
 				return
 			}
 		}
@@ -29,9 +29,9 @@ func (a *aligner) search(s span) {
 	}
 }
 
-// furthest gives where step d enters diagonal k: from the diagonal above by an insertion or from the one below by a deletion.
-// at is the index of k in reach. Beyond either text the value is harmless: it never ends a path.
-func furthest(reach []int, at, k, d int) int {
+// diagonalStart returns the position at which step d enters diagonal k, by an insertion from the diagonal above or a deletion from the
+// one below. at is the index of k in reach. A position beyond either text is harmless, because it never ends a path.
+func diagonalStart(reach []int, at, k, d int) int {
 	if d == 0 {
 		return 0
 	}
@@ -41,12 +41,12 @@ func furthest(reach []int, at, k, d int) int {
 	return reach[at-1] + 1
 }
 
-// walk goes the found path backwards and pairs the equal lines on it.
-func (a *aligner) walk(s span, trail [][]int, last int) {
+// backtrack follows the path backwards and matches the equal lines on it.
+func (a *aligner) backtrack(s span, trail [][]int, last int) {
 	x, y := s.oldTo-s.oldFrom, s.newTo-s.newFrom
 	for d := last; d >= 0; d-- {
 		k := x - y
-		startX := furthest(trail[d], k+d, k, d)
+		startX := diagonalStart(trail[d], k+d, k, d)
 		for x > startX {
 			x--
 			y--

@@ -8,18 +8,18 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// rows writes the history that an edit left on a record, a line for each row.
-func rows(changes []record.Change, of record.EditID) string {
+// formatRows formats the history rows of one edit, one per line.
+func formatRows(changes []record.Change, of record.EditID) string {
 	var lines []string
 	for _, c := range changes {
 		if c.Edit == of {
-			lines = append(lines, strings.TrimSpace(fmt.Sprintf("%s %s>%s %s", c.Field, brief(c.From), brief(c.To), c.Result)))
+			lines = append(lines, strings.TrimSpace(fmt.Sprintf("%s %s>%s %s", c.Field, formatValue(c.From), formatValue(c.To), c.Result)))
 		}
 	}
 	return strings.Join(lines, "\n")
 }
 
-func brief(v record.Value) string {
+func formatValue(v record.Value) string {
 	switch {
 	case len(v) == 0:
 		return "-"
@@ -61,10 +61,10 @@ func TestHistoryRows(t *testing.T) {
 			create(id("new"), "Ada"), "->boat applied\nname ->Ada applied\nstate ->moored applied\nnumber ->BOT-LYO-00002 applied",
 		},
 	} {
-		g, _, _, a, _ := boatAndTwo(t)
+		g, _, _, a, _ := setUpBoatAndTwoLaptops(t)
 		e := a.write(t, at(5), "x", c.mutations...)
 		g.decide(e)
-		got := rows(g.history[e.Mutations[0].Record], e.ID)
+		got := formatRows(g.history[e.Mutations[0].Record], e.ID)
 		if got != c.want {
 			t.Errorf("%s:\n%s\nwant\n%s", name, got, c.want)
 		}
@@ -72,10 +72,10 @@ func TestHistoryRows(t *testing.T) {
 }
 
 func TestTentativeRowsHaveNoResult(t *testing.T) {
-	g, boat, first, a, _ := boatAndTwo(t)
+	g, boat, first, a, _ := setUpBoatAndTwoLaptops(t)
 	e := a.write(t, at(5), "paint", set(boat, "colour", "red", first.ID), note(boat, "n", "hi"))
 	changes := record.Changes(e, nil, func(id record.ID) *record.State { return g.states[id] })
-	if got, want := rows(changes[boat], e.ID), "colour white>red\nnotes ->hi"; got != want {
+	if got, want := formatRows(changes[boat], e.ID), "colour white>red\nnotes ->hi"; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
 	c := changes[boat][0]
@@ -85,13 +85,13 @@ func TestTentativeRowsHaveNoResult(t *testing.T) {
 }
 
 func TestOvertakenValueIsInTheHistory(t *testing.T) {
-	g, boat, first, a, b := boatAndTwo(t)
+	g, boat, first, a, b := setUpBoatAndTwoLaptops(t)
 	early := a.write(t, at(5), "paint", set(boat, "colour", "red", first.ID))
 	g.decide(b.write(t, at(6), "paint", set(boat, "colour", "blue", early.ID, first.ID)))
 	if o := g.decide(early); o.Result != record.Applied {
 		t.Errorf("%s", o.Result)
 	}
-	if got := rows(g.history[boat], early.ID); !strings.Contains(got, "red") {
+	if got := formatRows(g.history[boat], early.ID); !strings.Contains(got, "red") {
 		t.Errorf("history %q", got)
 	}
 	if s := g.states[boat]; shown(s, "colour") != "blue" || conflicts(s, "colour") != nil {
@@ -99,9 +99,9 @@ func TestOvertakenValueIsInTheHistory(t *testing.T) {
 	}
 }
 
-// Two leaders in turn may both note what the system has to note. The history tells of it once.
+// Two successive leaders may both save the same system edit. The history shows it only once.
 func TestWhatIsPassedOverIsNotInTheHistory(t *testing.T) {
-	g, boat, first, a, _ := boatAndTwo(t)
+	g, boat, first, a, _ := setUpBoatAndTwoLaptops(t)
 	a.person = record.ID{}
 	e := a.write(t, at(5), "tidy", set(boat, "colour", "red", first.ID))
 	before := func(id record.ID) *record.State { return g.states[id] }

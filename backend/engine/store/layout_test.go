@@ -10,22 +10,23 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// inTens moves the only database of a folder to the name 10, which says something else when it is cut.
-func inTens(t *testing.T, dir string) {
+// renameDatabaseToTen renames a folder's only database to 10, a name that changes meaning when truncated.
+func renameDatabaseToTen(t *testing.T, dir string) {
 	t.Helper()
 	must(t, os.Rename(filepath.Join(dir, databasesName, "1"), filepath.Join(dir, databasesName, "10")))
 	must(t, switchDatabase(dir, "10"))
 }
 
-// TestADamagedNameOfTheDatabaseIsFoundAgain: the wrong one would be opened as if it were all, and the right one removed as a leftover.
+// TestADamagedCurrentFileIsRecovered matters because otherwise the wrong database would be opened as complete and the right one deleted
+// as stale.
 func TestADamagedNameOfTheDatabaseIsFoundAgain(t *testing.T) {
 	for how, said := range map[string]string{"emptied": "", "cut": "1", "zeros": "\x00\x00\x00", "missing": "-"} {
 		for _, spared := range []bool{true, false} {
 			dir, device := t.TempDir(), newSigner("A")
-			told := committedIn(t, dir, device)
-			inTens(t, dir)
+			told := createCommittedStore(t, dir, device)
+			renameDatabaseToTen(t, dir)
 			path := filepath.Join(dir, currentName)
-			if !spared { // a released program left it, while a database was about to take the place of this one
+			if !spared { // left by an older release while a replacement database was being filled
 				must(t, os.Remove(path+diskfile.SpareEnding))
 				must(t, os.Mkdir(filepath.Join(dir, databasesName, "11"), folderMode))
 			}
@@ -45,7 +46,7 @@ func TestADamagedNameOfTheDatabaseIsFoundAgain(t *testing.T) {
 
 func TestADamagedFormatIsNeverAnotherOne(t *testing.T) {
 	dir, device := t.TempDir(), newSigner("A")
-	told := committedIn(t, dir, device)
+	told := createCommittedStore(t, dir, device)
 	path := filepath.Join(dir, formatName)
 	opens := func(when string) {
 		t.Helper()
@@ -59,11 +60,11 @@ func TestADamagedFormatIsNeverAnotherOne(t *testing.T) {
 	for _, damaged := range []string{"", "\x00\x00"} {
 		must(t, os.WriteFile(path, []byte(damaged), fileMode))
 		opens("damaged")
-		must(t, os.Remove(path+diskfile.SpareEnding)) // as a released program leaves it
+		must(t, os.Remove(path+diskfile.SpareEnding)) // as older releases leave it
 		must(t, os.WriteFile(path, []byte(damaged), fileMode))
 		opens("damaged, without a spare")
 	}
-	// What a newer program wrote stays newer, also where it was cut to a number that this one knows.
+	// A newer release's format stays newer, even if it was truncated to a number that this release knows.
 	must(t, os.WriteFile(path+diskfile.SpareEnding, []byte("12\n"), fileMode))
 	for _, damaged := range []string{"", "1"} {
 		must(t, os.WriteFile(path, []byte(damaged), fileMode))

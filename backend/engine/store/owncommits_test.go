@@ -7,8 +7,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// ownRows counts the commits of its own that a store keeps apart from the log.
-func ownRows(t *testing.T, s *Store) (n int) {
+// countOwnCommitRows counts the device's own commits that a store keeps outside the log.
+func countOwnCommitRows(t *testing.T, s *Store) (n int) {
 	t.Helper()
 	r, err := s.reader()
 	must(t, err)
@@ -17,13 +17,13 @@ func ownRows(t *testing.T, s *Store) (n int) {
 	return n
 }
 
-// What a device wrote is kept when its log is trimmed, until a proven backup holds it: then only the records say it, and what the backup does not cover stays.
+// A device's own commits survive log trimming until a verified backup contains them. Commits that the backup does not cover are kept.
 func TestOwnCommitsStayUntilABackupCoversThem(t *testing.T) {
 	ctx := context.Background()
 	dir, device := t.TempDir(), newSigner("A")
 	s, err := Open(ctx, configIn(dir, device))
 	must(t, err)
-	ids := fill(t, s, 30)
+	ids := commitRecords(t, s, 30)
 	must(t, s.TrimLog(ctx, lyon, 21))
 	generation := s.Frontier(lyon).Generation
 	for _, step := range []struct {
@@ -31,7 +31,7 @@ func TestOwnCommitsStayUntilABackupCoversThem(t *testing.T) {
 		left                int
 	}{{generation, 0, 20}, {generation + 1, 30, 20}, {generation, 12, 8}, {generation, 1 << 40, 0}} {
 		must(t, s.DropOwn(ctx, lyon, step.generation, step.through))
-		if got := ownRows(t, s); got != step.left {
+		if got := countOwnCommitRows(t, s); got != step.left {
 			t.Errorf("a backup up to %d of generation %d leaves %d, want %d", step.through, step.generation, got, step.left)
 		}
 	}

@@ -6,28 +6,27 @@ import (
 	"holdfast/backend/core/clock"
 )
 
-// The packed form of states, outcomes and history rows begins with a version byte and tables of the incarnations, people and origins that the
-// rest refers to by position, in the order of their first mention. Numbers are uvarints unless said otherwise; bytes and texts have
-// their length before them. The same content always gives the same bytes.
-
-// packer writes one packed form.
+// packer writes the packed form of a state, an outcome or history rows. It starts with a version byte and tables of incarnations, ids
+// and origins, in order of first use, to which the body refers by index. Numbers are uvarints unless stated otherwise, and bytes and
+// strings are length-prefixed. The encoding is deterministic.
 type packer struct {
 	body         []byte
-	incarnations table[Incarnation]
-	people       table[ID]
-	origins      table[Origin]
+	incarnations internTable[Incarnation]
+	ids          internTable[ID]
+	origins      internTable[Origin]
 }
 
-// table gives each value a number, counted from 0.
-type table[T comparable] struct {
+// internTable assigns each distinct value an index, starting at 0.
+type internTable[T comparable] struct {
 	list  []T
 	index map[T]int // nil while the list is short
 }
 
-// tableScan is how long a table is searched from end to end.
-const tableScan = 12
+// internLinearMax is the table size up to which a linear search is used.
+const internLinearMax = 12
 
-func (t *table[T]) number(value T) uint64 {
+// intern returns the index of value, adding it if it is new.
+func (t *internTable[T]) intern(value T) uint64 {
 	if t.index == nil {
 		for i := len(t.list) - 1; i >= 0; i-- {
 			if t.list[i] == value {
@@ -41,7 +40,7 @@ func (t *table[T]) number(value T) uint64 {
 	switch {
 	case t.index != nil:
 		t.index[value] = len(t.list) - 1
-	case len(t.list) > tableScan:
+	case len(t.list) > internLinearMax:
 		t.index = make(map[T]int, 2*len(t.list))
 		for i, known := range t.list {
 			t.index[known] = i
@@ -54,8 +53,8 @@ func (p *packer) uint(n uint64)       { p.body = binary.AppendUvarint(p.body, n)
 func (p *packer) int(n int64)         { p.body = binary.AppendVarint(p.body, n) }
 func (p *packer) byte(b byte)         { p.body = append(p.body, b) }
 func (p *packer) raw(b []byte)        { p.body = append(p.body, b...) }
-func (p *packer) person(id ID)        { p.uint(p.people.number(id)) }
-func (p *packer) origin(o Origin)     { p.uint(p.origins.number(o)) }
+func (p *packer) internedID(id ID)    { p.uint(p.ids.intern(id)) }
+func (p *packer) origin(o Origin)     { p.uint(p.origins.intern(o)) }
 func (p *packer) stamp(s clock.Stamp) { p.body = appendStamp(p.body, s) }
 
 func (p *packer) text(s string) {
@@ -69,7 +68,7 @@ func (p *packer) value(v Value) {
 }
 
 func (p *packer) edit(id EditID) {
-	p.uint(p.incarnations.number(id.Incarnation))
+	p.uint(p.incarnations.intern(id.Incarnation))
 	p.uint(id.Sequence)
 }
 
@@ -80,25 +79,25 @@ func (p *packer) edits(ids []EditID) {
 	}
 }
 
-// bytes gives the whole: the version, the tables, then the body.
+// bytes returns the complete encoding: version, tables and body.
 func (p *packer) bytes(version byte) []byte {
 	var origins []byte
 	for _, o := range p.origins.list {
-		origins = binary.AppendUvarint(origins, p.incarnations.number(o.Edit.Incarnation))
+		origins = binary.AppendUvarint(origins, p.incarnations.intern(o.Edit.Incarnation))
 		origins = binary.AppendUvarint(origins, o.Edit.Sequence)
-		origins = binary.AppendUvarint(origins, p.people.number(o.Author))
+		origins = binary.AppendUvarint(origins, p.ids.intern(o.Author))
 		origins = appendStamp(origins, o.At)
 		origins = appendStamp(origins, o.On)
 	}
-	out := make([]byte, 0, 8+24*len(p.incarnations.list)+16*len(p.people.list)+len(origins)+len(p.body))
+	out := make([]byte, 0, 8+24*len(p.incarnations.list)+16*len(p.ids.list)+len(origins)+len(p.body))
 	out = append(out, version)
 	out = binary.AppendUvarint(out, uint64(len(p.incarnations.list)))
 	for _, i := range p.incarnations.list {
 		out = append(out, i.Device[:]...)
 		out = binary.BigEndian.AppendUint64(out, i.Number)
 	}
-	out = binary.AppendUvarint(out, uint64(len(p.people.list)))
-	for _, id := range p.people.list {
+	out = binary.AppendUvarint(out, uint64(len(p.ids.list)))
+	for _, id := range p.ids.list {
 		out = append(out, id[:]...)
 	}
 	out = binary.AppendUvarint(out, uint64(len(p.origins.list)))
@@ -112,16 +111,16 @@ func appendStamp(out []byte, s clock.Stamp) []byte {
 	return binary.AppendUvarint(out, uint64(s)&0xffff)
 }
 
-// unpacker reads one packed form. After the first fault it gives zeros; err says whether there was one.
+// unpacker reads a packed form. After the first error it sets broken and returns zero values.
 type unpacker struct {
 	rest         []byte
 	incarnations []Incarnation
-	people       []ID
+	ids          []ID
 	origins      []Origin
 	broken       bool
 }
 
-// newUnpacker reads the version and the tables. It keeps no reference to raw beyond what value gives out copies of.
+// newUnpacker reads the version and the tables. Values read afterwards alias raw.
 func newUnpacker(raw []byte, version byte) *unpacker {
 	u := &unpacker{rest: raw}
 	if u.byte() != version {
@@ -132,20 +131,20 @@ func newUnpacker(raw []byte, version byte) *unpacker {
 	for i := range u.incarnations {
 		u.incarnations[i] = Incarnation{Device: DeviceID(u.id()), Number: binary.BigEndian.Uint64(u.take(8))}
 	}
-	u.people = make([]ID, u.count(16))
-	for i := range u.people {
-		u.people[i] = u.id()
+	u.ids = make([]ID, u.count(16))
+	for i := range u.ids {
+		u.ids[i] = u.id()
 	}
 	u.origins = make([]Origin, u.count(7))
 	for i := range u.origins {
-		u.origins[i] = Origin{Edit: u.edit(), Author: u.person(), At: u.stamp(), On: u.stamp()}
+		u.origins[i] = Origin{Edit: u.edit(), Author: u.internedID(), At: u.stamp(), On: u.stamp()}
 	}
 	return u
 }
 
 var zeros [16]byte
 
-// take gives the next n bytes, zeros when they are not there. n is at most 16.
+// take returns the next n bytes, or zeros if the input is too short. n is at most 16.
 func (u *unpacker) take(n int) []byte {
 	if u.broken || len(u.rest) < n {
 		u.broken = true
@@ -179,7 +178,7 @@ func (u *unpacker) int() int64 {
 	return n
 }
 
-// count reads how many things follow that take at least least bytes each.
+// count reads an element count and checks that the input can hold that many elements of at least least bytes.
 func (u *unpacker) count(least int) int {
 	n := u.uint()
 	if n > uint64(len(u.rest)/least) {
@@ -198,7 +197,7 @@ func (u *unpacker) span() []byte {
 
 func (u *unpacker) text() string { return string(u.span()) }
 
-// value gives a part of the bytes being read, or nil.
+// value reads a value that aliases the input, or nil.
 func (u *unpacker) value() Value {
 	span := u.span()
 	if len(span) == 0 {
@@ -211,7 +210,8 @@ func (u *unpacker) stamp() clock.Stamp {
 	return clock.Stamp(u.uint())<<16 | clock.Stamp(u.uint()&0xffff)
 }
 
-func pick[T any](u *unpacker, from []T) T {
+// readTableEntry reads an index and returns that element of from.
+func readTableEntry[T any](u *unpacker, from []T) T {
 	var zero T
 	n := u.uint()
 	if n >= uint64(len(from)) {
@@ -221,11 +221,11 @@ func pick[T any](u *unpacker, from []T) T {
 	return from[n]
 }
 
-func (u *unpacker) person() ID     { return pick(u, u.people) }
-func (u *unpacker) origin() Origin { return pick(u, u.origins) }
+func (u *unpacker) internedID() ID { return readTableEntry(u, u.ids) }
+func (u *unpacker) origin() Origin { return readTableEntry(u, u.origins) }
 
 func (u *unpacker) edit() EditID {
-	return EditID{Incarnation: pick(u, u.incarnations), Sequence: u.uint()}
+	return EditID{Incarnation: readTableEntry(u, u.incarnations), Sequence: u.uint()}
 }
 
 func (u *unpacker) edits() []EditID {

@@ -1,0 +1,83 @@
+package diskfile
+
+import (
+	"bytes"
+	"errors"
+	"io/fs"
+	"os"
+
+	"holdfast/backend/core/fault"
+)
+
+// Some small files hold facts that cannot be reconstructed, such as a device's identity or the active database. Each has a backup copy
+// that replaces it after damage from a disk or power failure. The damaged file is kept under another name.
+const (
+	SpareEnding   = ".copy"
+	DamagedEnding = ".damaged"
+)
+
+// ReplaceWithBackup is Replace for a file that has a backup copy.
+func ReplaceBoth(path string, data []byte, mode fs.FileMode) error {
+	if err := Replace(path, data, mode); err != nil {
+		return err
+	}
+	KeepSpare(path, mode)
+	return nil
+}
+
+// Load reads a file that has a backup copy. read parses a file; it must return fault.Corrupt for a damaged one and an error that
+// matches fs.ErrNotExist for a missing one. In those cases an intact backup replaces the file.
+func Load[T any](path string, mode fs.FileMode, read func(path string) (T, error)) (T, error) {
+	value, err := read(path)
+	if err == nil {
+		KeepSpare(path, mode)
+		return value, nil
+	}
+	if !isCorruptOrMissing(err) {
+		return value, err
+	}
+	backup, backupErr := read(path + SpareEnding)
+	if backupErr != nil && !isCorruptOrMissing(backupErr) { // for example, a newer release wrote it
+		return backup, backupErr
+	}
+	if backupErr != nil || restoreFromBackup(path, mode) != nil {
+		return value, err
+	}
+	return backup, nil
+}
+
+func isCorruptOrMissing(err error) bool {
+	return fault.Is(err, fault.Corrupt) || errors.Is(err, fs.ErrNotExist)
+}
+
+// UpdateBackup makes the backup copy of an intact file identical to it. If that fails, the backup is deleted until the next attempt,
+// because a stale one would be worse than none.
+func KeepSpare(path string, mode fs.FileMode) {
+	content, err := os.ReadFile(path)
+	if err != nil {
+		return
+	}
+	backup, err := os.ReadFile(path + SpareEnding)
+	if err == nil && bytes.Equal(backup, content) {
+		return
+	}
+	if Replace(path+SpareEnding, content, mode) != nil {
+		_ = os.Remove(path + SpareEnding)
+	}
+}
+
+func restoreFromBackup(path string, mode fs.FileMode) error {
+	backup, err := os.ReadFile(path + SpareEnding)
+	if err != nil {
+		return err
+	}
+	return Renew(path, backup, mode)
+}
+
+// ReplaceDamaged moves a damaged file aside and writes it and its backup copy again.
+func Renew(path string, data []byte, mode fs.FileMode) error {
+	if err := Rename(path, path+DamagedEnding); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	return ReplaceBoth(path, data, mode)
+}

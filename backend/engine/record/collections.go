@@ -1,0 +1,123 @@
+package record
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+)
+
+// addElement adds a value to a set, unless its removal has already arrived.
+func (a *editMerger) addElement(f *Field, at fieldKey, value Value) {
+	id := a.edit.ID
+	at.element = string(value)
+	if slices.Contains(a.superseded, at) {
+		return
+	}
+	if i, found := findElement(f.Withdrawn, value); found && slices.Contains(f.Withdrawn[i].Adds, id) {
+		f.Withdrawn = withoutAdds(f.Withdrawn, i, func(other EditID) bool { return other == id })
+		f.markReplaced(id)
+		a.superseded = append(a.superseded, at)
+		return
+	}
+	f.Elements = withAdd(f.Elements, value, id)
+}
+
+// removeElement undoes the adds of value that the author saw, and remembers those that have not arrived yet.
+func (a *editMerger) removeElement(f *Field, value Value, seen []EditID) {
+	self := a.edit.ID
+	var missing []EditID
+	for _, id := range seen {
+		if !id.covers(self) && !f.hasArrived(id) {
+			missing = append(missing, id)
+		}
+	}
+	f.Withdrawn = withAdds(f.Withdrawn, value, missing)
+	i, found := findElement(f.Elements, value)
+	if !found {
+		return
+	}
+	saw := newSeenSet(seen)
+	gone := func(id EditID) bool { return id == self || saw.has(id) }
+	dropped := filterOut(f.Elements[i].Adds, func(id EditID) bool { return !gone(id) })
+	f.Elements = withoutAdds(f.Elements, i, gone)
+	for _, id := range dropped {
+		f.markReplaced(id)
+	}
+}
+
+// findElement returns the index at which value is, or belongs, in the sorted elements.
+func findElement(elements []Element, value Value) (int, bool) {
+	return slices.BinarySearchFunc(elements, value, func(e Element, v Value) int { return bytes.Compare(e.Value, v) })
+}
+
+// withAdd returns elements with id recorded as an add of value, sorted by value and edit. It does not modify elements.
+func withAdd(elements []Element, value Value, id EditID) []Element {
+	i, found := findElement(elements, value)
+	if !found {
+		return slices.Insert(slices.Clip(elements), i, Element{Value: value, Adds: []EditID{id}})
+	}
+	at, known := slices.BinarySearchFunc(elements[i].Adds, id, EditID.Compare)
+	if known {
+		return elements
+	}
+	elements = slices.Clone(elements)
+	elements[i].Adds = slices.Insert(slices.Clip(elements[i].Adds), at, id)
+	return elements
+}
+
+// withAdds is withAdd for many edits.
+func withAdds(elements []Element, value Value, ids []EditID) []Element {
+	if len(ids) == 0 {
+		return elements
+	}
+	elements = withAdd(elements, value, ids[0])
+	i, _ := findElement(elements, value)
+	all := slices.Concat(elements[i].Adds, ids)
+	slices.SortFunc(all, EditID.Compare)
+	elements = slices.Clone(elements)
+	elements[i].Adds = slices.Compact(all)
+	return elements
+}
+
+// withoutAdds returns elements without the adds of element i for which drop is true. The element is removed if it has no adds left.
+func withoutAdds(elements []Element, i int, drop func(EditID) bool) []Element {
+	adds := filterOut(elements[i].Adds, drop)
+	elements = slices.Clone(elements)
+	if len(adds) == 0 {
+		return slices.Delete(elements, i, i+1)
+	}
+	elements[i].Adds = adds
+	return elements
+}
+
+// insertItem returns items with item inserted in order. Of two items with the same id, the earlier one is kept.
+func insertItem(items []Item, item Item) []Item {
+	for i := range items {
+		if items[i].ID != item.ID {
+			continue
+		}
+		if compareItems(&items[i], &item) <= 0 {
+			return items
+		}
+		items = slices.Delete(slices.Clone(items), i, i+1)
+		break
+	}
+	at := len(items)
+	for at > 0 && compareItems(&items[at-1], &item) > 0 {
+		at--
+	}
+	return slices.Insert(slices.Clip(items), at, item)
+}
+
+func compareItems(a, b *Item) int {
+	if c := cmp.Compare(a.When(), b.When()); c != 0 {
+		return c
+	}
+	if c := a.Edit.Compare(b.Edit); c != 0 {
+		return c
+	}
+	if c := bytes.Compare(a.ID[:], b.ID[:]); c != 0 {
+		return c
+	}
+	return bytes.Compare(a.Value, b.Value)
+}
