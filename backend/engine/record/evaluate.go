@@ -25,7 +25,7 @@ type Rules interface {
 	Consequences(r Reader, e *Edit, touched map[ID]*State) []Mutation
 }
 
-// Codes of the reasons that this package gives.
+// Codes of the reasons that this package returns.
 const (
 	ReasonClaimed     = "claimed"
 	ReasonExists      = "exists"

@@ -55,7 +55,7 @@ func findMissingRecords(r Reader, e *Edit, most int) ([]ID, error) {
 	return missing, nil
 }
 
-// Creates reports whether an edit makes a record.
+// Creates reports whether the edit creates the record id.
 func (e *Edit) Creates(id ID) bool {
 	return slices.ContainsFunc(e.Mutations, func(m Mutation) bool { return m.Op == OpCreate && m.Record == id })
 }

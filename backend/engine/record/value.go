@@ -31,7 +31,7 @@ func (v *Value) UnmarshalCBOR(raw []byte) error {
 	return nil
 }
 
-// Text makes a text value; an empty text is no value.
+// Text returns a text value, or nil for an empty text.
 func Text(text string) Value {
 	if text == "" {
 		return nil
@@ -48,13 +48,13 @@ func encodeString[S string | []byte](major byte, content S) Value {
 // headBytesMax is the maximum length of a CBOR item's header.
 const headBytesMax = 9
 
-// Integer makes a whole number.
+// Integer returns an integer value.
 func Integer(n int64) Value { return encodeValue(n) }
 
-// Flag makes a truth value.
+// Flag returns a boolean value.
 func Flag(on bool) Value { return encodeValue(on) }
 
-// Ref makes a reference to a record; the zero id is no value.
+// Ref returns a reference to a record, or nil for the zero id.
 func Ref(id ID) Value {
 	if id == (ID{}) {
 		return nil
@@ -62,7 +62,7 @@ func Ref(id ID) Value {
 	return encodeString(majorBytes, id[:])
 }
 
-// Bytes makes a value of raw bytes; none is no value.
+// Bytes returns a byte string value, or nil if raw is empty.
 func Bytes(raw []byte) Value {
 	if len(raw) == 0 {
 		return nil
@@ -70,10 +70,10 @@ func Bytes(raw []byte) Value {
 	return encodeString(majorBytes, raw)
 }
 
-// Instant makes an instant.
+// Instant returns a timestamp value.
 func Instant(at clock.Stamp) Value { return encodeValue(uint64(at)) }
 
-// Named makes a list item's map of named values.
+// Named returns a map of named values, as used for list items and links.
 func Named(fields map[string]Value) Value { return encodeValue(fields) }
 
 // stringContent is the fast path for a value that is a single string of the major type; lists read about twenty values per record. It
@@ -95,7 +95,7 @@ func (v Value) AsText() string {
 	return decodeValue[string](v)
 }
 
-// AsInteger returns the whole number, or zero.
+// AsInteger returns the integer, or zero.
 func (v Value) AsInteger() int64 { return decodeValue[int64](v) }
 
 // AsFlag returns the truth value, or false.

@@ -136,8 +136,8 @@ func (b *Blobs) ListDamaged() ([]DamagedBlob, error) {
 	}
 	missing, _ := b.Missing()
 	byPath := make(map[string]Missing, len(missing)) // the name of an encrypted file does not reveal its hash
-	for _, one := range missing {
-		byPath[b.damagedPath(one.Hash)] = one
+	for _, blob := range missing {
+		byPath[b.damagedPath(blob.Hash)] = blob
 	}
 	damaged := make([]DamagedBlob, 0, len(paths))
 	for _, path := range paths {

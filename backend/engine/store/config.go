@@ -18,16 +18,16 @@ const (
 	Gap fault.Code = "gap"
 )
 
-// Config says where a store lives and what it needs from outside.
+// Config holds a store's location and dependencies.
 type Config struct {
 	Dir    string           // the data folder; made when it is missing
 	Device Signer           // signs this device's edits; its key lies outside Dir
-	Kinds  record.Catalogue // used for nothing but health reports; records of unknown kinds are kept all the same
+	Kinds  record.Catalogue // used only for health reports; records of unknown kinds are still stored
 	Wall   clock.Wall       // nil: time.Now
 	Random io.Reader        // incarnation numbers and salts; nil: crypto/rand
 	Log    *slog.Logger     // nil: nothing is logged
 	Files  FileSystem       // where the journal lives; nil: the operating system's
-	Key    []byte           // 16, 24 or 32 random bytes: encrypts database and journal (not blobs); nil: plain
+	Key    []byte           // 16, 24 or 32 random bytes: encrypts database, journal and blobs; nil: unencrypted
 	ByHand bool             // background work runs only in Settle, which makes simulations deterministic
 	// Rebuild moves the database aside and starts a new one from this replica's local rows and journal. All committed state then comes
 	// from peers.
@@ -53,6 +53,6 @@ type RaftPosition struct {
 type Received struct {
 	Accepted    int             // edits that were new and are held now
 	Known       int             // edits that were held or committed already
-	Quarantined []record.EditID // edits whose id already names other content, and what follows them
+	Quarantined []record.EditID // edits whose id already belongs to other content, and their successors
 	Held        uint64          // highest sequence of the incarnation that is held or committed without a gap
 }

@@ -50,7 +50,7 @@ func (s *Store) Frontiers() []record.Frontier {
 	return all
 }
 
-// Spaces names all spaces with commits or tentative edits, ordered.
+// Spaces returns the sorted spaces that have commits or tentative edits.
 func (s *Store) Spaces() []record.Space {
 	s.mu.RLock()
 	defer s.mu.RUnlock()

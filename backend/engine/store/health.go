@@ -14,7 +14,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Health is what a person or a monitor should know about the store.
+// Health describes the store's condition for users and monitoring.
 type Health struct {
 	ClockSuspicion string   // a warning if the device's clock looks wrong, or ""
 	FolderWarning  string   // a sentence when the folder looks unsuitable (network drive), or ""

@@ -143,10 +143,10 @@ func adoptOrphanTables(o badger.Options) error {
 func newestListedVersion(o badger.Options) (newest uint64, err error) {
 	var mu sync.Mutex
 	o.ChecksumVerificationMode = options.NoVerification
-	err = eachTable(o, func(_, version uint64, wrong error) error {
+	err = eachTable(o, func(_, version uint64, tableErr error) error {
 		mu.Lock()
 		defer mu.Unlock()
-		if wrong == nil {
+		if tableErr == nil {
 			newest = max(newest, version)
 		}
 		return nil
@@ -198,10 +198,10 @@ func prepareForSalvage(o badger.Options) error {
 func unreadableTables(o badger.Options) ([]uint64, error) {
 	var mu sync.Mutex
 	bad := map[uint64]bool{}
-	err := eachTable(o, func(id, _ uint64, wrong error) error {
+	err := eachTable(o, func(id, _ uint64, tableErr error) error {
 		mu.Lock()
 		defer mu.Unlock()
-		if wrong != nil {
+		if tableErr != nil {
 			bad[id] = true
 		}
 		return nil

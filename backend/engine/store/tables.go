@@ -90,7 +90,7 @@ func newIndexCache(o badger.Options) (*tableIndexCache, error) {
 	return ristretto.NewCache(&ristretto.Config[uint64, *fb.TableIndex]{NumCounters: 1 << 10, MaxCost: o.IndexCacheSize, BufferItems: 64})
 }
 
-// checkTable opens one table and gives the version of its newest row.
+// checkTable opens one table and returns the version of its newest row.
 func checkTable(path string, o badger.Options, compression options.CompressionType, key *pb.DataKey, indexes *tableIndexCache) (newest uint64, err error) {
 	if info, err := os.Stat(path); err == nil && info.Size() == 0 {
 		return 0, fmt.Errorf("%s is empty", path) // mapping it would fail with what looks like a disk error

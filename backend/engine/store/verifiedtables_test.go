@@ -67,7 +67,7 @@ func TestTablesAreProvenWhileTheStoreIsOpen(t *testing.T) {
 }
 
 // FuzzVerifiedTables reads arbitrary lists of verified tables. At worst, all tables are verified again.
-func FuzzProven(f *testing.F) {
+func FuzzVerifiedTables(f *testing.F) {
 	f.Add([]byte{})
 	f.Fuzz(func(t *testing.T, raw []byte) {
 		folder := t.TempDir()

@@ -72,7 +72,7 @@ func (s *Store) WithdrawnNumbers() ([]WithdrawnNumber, error) {
 	return all, err
 }
 
-// ForgetWithdrawn forgets a withdrawn number once it is kept elsewhere.
+// ForgetWithdrawn deletes a withdrawn number once it has been stored elsewhere.
 func (s *Store) ForgetWithdrawn(ctx context.Context, w WithdrawnNumber) error {
 	return s.SetMeta(ctx, w.name, nil)
 }

@@ -1,6 +1,6 @@
 package textmerge
 
-// LineChange says what became of a line.
+// LineChange is the status of a line in a diff.
 type LineChange string
 
 // The kinds of change of one line. A replaced line is a removed one followed by an added one.
