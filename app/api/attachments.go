@@ -149,7 +149,7 @@ func (s attachmentRoutes) listAttachments(ctx context.Context, in *ByID) (*Body[
 		return nil, err
 	}
 	view := attachmentList(v, state)
-	merged, err := v.Desk.Merged(state)
+	merged, err := v.Desk.MergedFrom(state)
 	if err != nil {
 		return nil, err
 	}

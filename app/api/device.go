@@ -9,7 +9,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/app/prefs"
-	"holdfast/backend/area"
+	"holdfast/backend/desk"
 	"holdfast/backend/engine/policy"
 )
 
@@ -65,7 +65,7 @@ func (s deviceRoutes) me(_ context.Context, _ *None) (*Body[Me], error) {
 		return nil, err
 	}
 	var actions []string
-	for _, action := range append(policy.Actions(), area.Actions()...) {
+	for _, action := range append(policy.Actions(), desk.Actions(v.Kinds)...) {
 		actions = append(actions, action.Name)
 	}
 	may, err := v.Desk.May(v.Actor.Person, actions)

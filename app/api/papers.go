@@ -119,7 +119,7 @@ func (s *Server) recordPaper(ctx context.Context, in *PDFInput) (*huma.StreamRes
 	if err := v.PrintTasks(p, state, reader); err != nil {
 		return nil, ProblemFrom(err)
 	}
-	merged, err := v.Desk.Merged(state)
+	merged, err := v.Desk.MergedFrom(state)
 	if err != nil {
 		return nil, ProblemFrom(err)
 	}

@@ -10,7 +10,7 @@ import (
 )
 
 func TestAProposalNamesFilesAndShowsWhatAnEmptyValueMeans(t *testing.T) {
-	kind, _ := desk.Kinds().Kind("person")
+	kind, _ := record.Catalogue(desk.BuiltIn().Kinds).Kind("person")
 	files := attachment.Definition()
 	kind = &record.Kind{Name: kind.Name, Fields: append([]record.Definition{files}, kind.Fields...)}
 	inactive := &record.State{Fields: map[string]record.Field{"active": {Values: []record.Held{{Value: record.Flag(false)}}}}}

@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
 // ReportedTitle is the title of the incidents that [App.ReportIncident] creates.
@@ -61,7 +62,7 @@ func (a *App) NextDue(t testing.TB, id record.ID) clock.Stamp {
 	if err != nil || state == nil {
 		t.Fatalf("the ticket %s is not committed: %v", id, err)
 	}
-	return a.Desk().Due(state)
+	return ticketservice.NextDue(a.Desk(), state)
 }
 
 // CreateLiveService creates a critical service with the standard SLA and a team of the same name, takes it live and returns its id.

@@ -323,7 +323,7 @@ func withAsked(err error, kind *api.KindDetail, given map[string]any) error {
 	for _, field := range kind.Fields {
 		shown := len(field.ShownWhen) == 0 || slices.ContainsFunc(field.ShownWhen, holds)
 		asked := field.Required && shown || slices.Contains(kind.Asked, field.Name)
-		if asked && given[field.Name] == nil && given[ticket.StandIn(field.Name)] == nil {
+		if asked && given[field.Name] == nil && given[trait.StandIn(field.Name)] == nil {
 			typed = append(typed, field.Name+"="+examplesOf(field.Choices))
 		}
 	}

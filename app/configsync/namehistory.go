@@ -7,7 +7,6 @@ import (
 	"sync"
 
 	"holdfast/backend/core/clock"
-	"holdfast/backend/desk"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
@@ -17,8 +16,7 @@ import (
 // nameHistory derives former names from the records' histories, so it covers renames made offline, by an import or by an older release.
 // It stores nothing, and reads a kind only once the configuration names one of its records.
 type NameHistory struct {
-	service   *Service
-	catalogue record.Catalogue
+	service *Service
 
 	kinds     sync.Map // kind -> *kindNames
 	renamed   sync.Map // record.ID -> renamedRecord
@@ -50,7 +48,7 @@ type publishedName struct {
 
 // OfRecord lists the names of one record.
 func (h *NameHistory) OfRecord(state *record.State) []reference.Tenure {
-	fields := desk.NameFields(h.catalogue, state.Kind)
+	fields := h.service.env.Desk().NameFields(state.Kind)
 	if !reference.Renamed(state, fields) {
 		return reference.Tenures(state, fields, nil)
 	}
@@ -161,6 +159,6 @@ func cached[T any](cache *sync.Map, key any) (T, bool) {
 }
 
 // NameHistory returns the source of former names, with which the desk resolves the names of records in the configuration.
-func (c *Service) NameHistory(kinds record.Catalogue) *NameHistory {
-	return &NameHistory{service: c, catalogue: kinds}
+func (c *Service) NameHistory() *NameHistory {
+	return &NameHistory{service: c}
 }

@@ -26,6 +26,7 @@ import (
 	"holdfast/backend/itsm/catalog"
 	"holdfast/backend/itsm/governance"
 	"holdfast/backend/itsm/integration/connection"
+	peopleservice "holdfast/backend/itsm/people/service"
 )
 
 // Config is what a Connector is made of.
@@ -106,7 +107,7 @@ func (c *Connector) repeat(ctx context.Context, round func(context.Context) erro
 }
 
 func (c *Connector) recordSchedules(ctx context.Context) error {
-	drafts, err := c.desk.RotaUpdates(c.Services.Now())
+	drafts, err := peopleservice.RotaUpdates(c.desk, c.Services.Now())
 	if err != nil {
 		return err
 	}
@@ -114,7 +115,7 @@ func (c *Connector) recordSchedules(ctx context.Context) error {
 }
 
 func (c *Connector) callOut(ctx context.Context) error {
-	drafts, err := c.desk.CallOuts(c.Services.Now())
+	drafts, err := peopleservice.PagingEdits(c.desk, c.Services.Now())
 	if err != nil {
 		return err
 	}

@@ -17,7 +17,9 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/integration/connection"
 	"holdfast/backend/itsm/people/notification"
+	peopleservice "holdfast/backend/itsm/people/service"
 	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
 // dispatcher reads the agreed log and notes a delivery for each mail and call that follows from it. Their ids follow from the edit, so reading twice does no harm.
@@ -120,8 +122,8 @@ func (n *news) read(commit *store.Commit) {
 // ticket, so that they see only their own number, title and thread.
 func (n *news) mailNotices(state *record.State, edit record.EditID, outlets []*record.State) {
 	told := map[string]bool{}
-	for _, about := range append([]*record.State{state}, n.shelf.MergedTickets(state)...) {
-		for _, one := range n.shelf.Notices(about) {
+	for _, about := range append([]*record.State{state}, ticketservice.MergedTickets(n.shelf, state)...) {
+		for _, one := range peopleservice.Notices(n.shelf, about) {
 			if one.Edit == edit && one.Source == state.ID && !told[one.Topic()] && n.mails(&one, about) {
 				told[one.Topic()] = true
 				n.deliver(n.mailboxFor(about, outlets), about, uuid.NewSHA1(state.ID, []byte(one.Person.String()+one.Key())), one.Person, one.Key())

@@ -19,6 +19,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/mail"
 	"holdfast/backend/itsm/integration/connection"
+	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/itsm/ticket"
 )
@@ -67,10 +68,10 @@ func (p *postman) awaitFiles(ctx context.Context, shelf *desk.Shelf, one *tellin
 		return p.keep(ctx, desk.Creation{ID: one.delivery.ID, Fields: map[string]record.Value{connection.FieldAnswer: record.Text(missingFile)}})
 	}
 	source, warning := shelf.One(one.Source), uuid.NewSHA1(one.Item, []byte("missing file"))
-	if waited < missingFileWarning || desk.HasNote(p.desk.Shelf().One(source.ID), warning) {
+	if waited < missingFileWarning || integrationservice.HasNote(p.desk.Shelf().One(source.ID), warning) {
 		return nil
 	}
-	return p.agree(ctx, desk.Warning(source, warning, desk.FileDelay(p.of, missing[0].Name)))
+	return p.agree(ctx, integrationservice.Warning(source, warning, integrationservice.FileDelay(p.of, missing[0].Name)))
 }
 
 // split divides an envelope so that the files of replies that were written in one go do not exceed the limit together. It also

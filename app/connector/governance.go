@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	governanceapi "holdfast/backend/itsm/governance/httpapi"
+	governanceservice "holdfast/backend/itsm/governance/service"
 )
 
 // governedEvery is how soon what hangs on the day or on figures is noticed. In every zone a day begins on such a quarter of an hour.
@@ -36,7 +37,7 @@ func (c *Connector) whenChanged(round func(context.Context) error, kinds ...stri
 }
 
 func (c *Connector) followAccess(ctx context.Context) error {
-	drafts, err := c.desk.Access(c.SiteFor(c.desk.AgreedShelf(), &record.State{}), c.Services.Now())
+	drafts, err := governanceservice.AccessEdits(c.desk, c.SiteFor(c.desk.AgreedShelf(), &record.State{}), c.Services.Now())
 	if err != nil {
 		return err
 	}

@@ -14,9 +14,9 @@ import (
 
 	"holdfast/app/remote"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/integration/connection"
+	integrationservice "holdfast/backend/itsm/integration/service"
 )
 
 const (
@@ -105,7 +105,7 @@ func (r *mailReader) unreadableList() string {
 // takeMails moves the bookmark and marks messages as read only once what they became is committed.
 func (r *mailReader) takeMails(ctx context.Context, inbox *remote.Inbox, mails []imap.UID) (err error) {
 	shelf := r.desk.AgreedShelf()
-	arrival := desk.Arrival{Mailbox: r.of, Site: r.SiteFor(shelf, r.of), Own: ownAddresses(shelf), Numbered: r.Services.Numbered}
+	arrival := integrationservice.Arrival{Mailbox: r.of, Site: r.SiteFor(shelf, r.of), Own: ownAddresses(shelf), Numbered: r.Services.Numbered}
 	if arrival.Book, err = r.Book(); err != nil {
 		return err
 	}
@@ -133,7 +133,7 @@ func (r *mailReader) takeMails(ctx context.Context, inbox *remote.Inbox, mails [
 	return cmp.Or(r.note(ctx, map[string]record.Value{connection.FieldPosition: connection.Position(r.mark)}), interrupted)
 }
 
-func (r *mailReader) takeOne(ctx context.Context, inbox *remote.Inbox, arrival desk.Arrival, uid imap.UID) ([]record.EditID, error) {
+func (r *mailReader) takeOne(ctx context.Context, inbox *remote.Inbox, arrival integrationservice.Arrival, uid imap.UID) ([]record.EditID, error) {
 	if r.unmarked[uid] {
 		return nil, nil
 	}

@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/integration/connection"
+	integrationservice "holdfast/backend/itsm/integration/service"
 )
 
 // crew runs the jobs of all connections, and begins one anew when its connection or its secret changes.
@@ -38,7 +39,7 @@ const retryMax = time.Minute
 
 func (c *crew) muster(ctx context.Context) error {
 	shelf, wanted := c.desk.AgreedShelf(), map[record.ID]*job{}
-	for _, state := range slices.DeleteFunc(shelf.Connections(), func(one *record.State) bool { return !connection.Runs(one) }) {
+	for _, state := range slices.DeleteFunc(integrationservice.Connections(shelf), func(one *record.State) bool { return !connection.Runs(one) }) {
 		changed := state.Changed.At
 		if secret := shelf.One(connection.SecretOf(state.ID)); secret != nil {
 			changed = max(changed, secret.Changed.At)

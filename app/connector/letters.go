@@ -19,6 +19,7 @@ import (
 	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/itsm/people/peopleconfig"
 	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
 const referencesMax = 10
@@ -114,7 +115,7 @@ func (p *postman) footer(shelf *desk.Shelf, e envelope) string {
 	if ticket.Is(first.about.Kind) && slices.Contains(connection.Jobs(p.of), connection.In) && !slices.Contains(unanswered, first.Occasion) {
 		lines = append(lines, p.say(first, notification.Footer, ""))
 	}
-	shown := first.Occasion == notification.Approval || ticket.Is(first.about.Kind) && desk.TakesPart(first.about, first.to.ID)
+	shown := first.Occasion == notification.Approval || ticket.Is(first.about.Kind) && ticketservice.TakesPart(first.about, first.to.ID)
 	if portal := Portal(shelf); shown && portal != nil && connection.PortalAddress(portal) != "" {
 		lines = append(lines, p.say(first, notification.Link, "<"+connection.PortalAddress(portal)+"records/"+first.about.ID.String()+">"))
 	}
@@ -131,7 +132,7 @@ func Portal(shelf *desk.Shelf) *record.State {
 func threadOf(shelf *desk.Shelf, about *record.State, from string) (ids []string) {
 	private := map[record.EditID]bool{}
 	for _, reply := range about.Fields[trait.FieldReplies].Items {
-		private[reply.Edit] = shelf.JoinedByMerge(about, reply.Author) || !ticket.Admits(ticket.AudienceOf(about.ID, reply), about.ID)
+		private[reply.Edit] = ticketservice.JoinedByMerge(shelf, about, reply.Author) || !ticket.Admits(ticket.AudienceOf(about.ID, reply), about.ID)
 	}
 	for _, one := range shelf.Naming(connection.KindMail, connection.FieldAbout, about.ID) {
 		if one.Text(connection.FieldOutcome) != connection.Noted && !private[one.Created.Edit] && one.Text(connection.FieldMessageID) != "" {

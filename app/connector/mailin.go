@@ -11,14 +11,15 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/mail"
 	"holdfast/backend/itsm/integration/connection"
+	integrationservice "holdfast/backend/itsm/integration/service"
 )
 
-func (j *job) takeMail(ctx context.Context, a desk.Arrival, raw []byte) (written []record.EditID, err error) {
+func (j *job) takeMail(ctx context.Context, a integrationservice.Arrival, raw []byte) (written []record.EditID, err error) {
 	a.Mail = mail.Read(raw)
 	// Each mailbox has a job of its own, and what a mail becomes depends on the copies that the others have stored.
 	j.receiving.Lock()
 	defer j.receiving.Unlock()
-	known, err := j.desk.Received(&a)
+	known, err := integrationservice.ReceivedMail(j.desk, &a)
 	if err != nil || len(raw) == 0 {
 		return nil, err
 	}
@@ -41,7 +42,7 @@ func (j *job) takeMail(ctx context.Context, a desk.Arrival, raw []byte) (written
 		}
 		a.Stored = append(a.Stored, stored)
 	}
-	drafts, err := j.desk.Receive(&a)
+	drafts, err := integrationservice.ReceiveMail(j.desk, &a)
 	if err != nil {
 		return nil, err
 	}

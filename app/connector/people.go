@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/integration/connection"
 	"holdfast/backend/itsm/people"
+	peopleservice "holdfast/backend/itsm/people/service"
 	"holdfast/backend/itsm/ticket"
 )
 
@@ -121,7 +122,7 @@ func (l *leavers) look(ctx context.Context) error {
 		return err
 	}
 	checklist.Site = l.SiteFor(l.desk.AgreedShelf(), &record.State{})
-	drafts, err := l.desk.Leavers(checklist, l.Services.Now())
+	drafts, err := peopleservice.LeaverChecklists(l.desk, checklist, l.Services.Now())
 	if err != nil {
 		return err
 	}

@@ -17,7 +17,9 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/mail"
 	"holdfast/backend/itsm/integration/connection"
+	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/itsm/people/notification"
+	peopleservice "holdfast/backend/itsm/people/service"
 	"holdfast/backend/itsm/reporting"
 )
 
@@ -97,7 +99,7 @@ func (p *postman) sortOut(shelf *desk.Shelf) (tellings []telling, needless []*re
 			continue // not agreed yet
 		}
 		if notices[about] == nil {
-			notices[about] = shelf.Notices(about)
+			notices[about] = peopleservice.Notices(shelf, about)
 		}
 		at := slices.IndexFunc(notices[about], func(n notification.Notice) bool {
 			return n.Person == to.ID && n.Key() == delivery.Text(connection.FieldTells)
@@ -204,5 +206,5 @@ func (p *postman) refused(ctx context.Context, shelf *desk.Shelf, e envelope, re
 	if !notification.ForCaller(first.Occasion) { // a warning that cannot be mailed would warn again
 		return nil
 	}
-	return p.agree(ctx, desk.Warning(shelf.One(first.Source), first.delivery.ID, desk.Undelivered(p.of, bounce)))
+	return p.agree(ctx, integrationservice.Warning(shelf.One(first.Source), first.delivery.ID, integrationservice.Undelivered(p.of, bounce)))
 }

@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/reporting"
 	reportingapi "holdfast/backend/itsm/reporting/httpapi"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/service/metrics"
 )
 
@@ -23,7 +24,7 @@ func (c *Connector) issueReports(ctx context.Context) error {
 	shelf := c.desk.AgreedShelf()
 	for _, report := range shelf.All(reporting.KindReport, nil) {
 		ended, unscheduled := metrics.PeriodCalled(report.Text(reporting.FieldSchedule), c.Services.Now().In(c.Services.ZoneOfSite(report.Space.Site())))
-		m := &desk.Message{ID: uuid.NewSHA1(report.ID, []byte(ended.To.Format(time.DateOnly))), Action: desk.ActionIssue}
+		m := &ticketservice.Message{ID: uuid.NewSHA1(report.ID, []byte(ended.To.Format(time.DateOnly))), Action: desk.ActionIssue}
 		issued := slices.ContainsFunc(report.Fields[trait.FieldReplies].Items, func(item record.Item) bool { return item.ID == m.ID })
 		refused := slices.ContainsFunc(report.Fields[trait.FieldNotes].Items, func(item record.Item) bool { return item.Edit == report.Changed.Edit })
 		if unscheduled != nil || issued || refused && report.Changed.Author == (record.ID{}) {
@@ -41,7 +42,7 @@ func (c *Connector) issueReports(ctx context.Context) error {
 			}
 			m.Text, m.Files = file.Name, []attachment.File{stored}
 		}
-		if err := c.agree(ctx, c.desk.Adding(report, m)...); err != nil {
+		if err := c.agree(ctx, ticketservice.MessageEdits(c.desk, report, m)...); err != nil {
 			return err
 		}
 	}

@@ -16,6 +16,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/integration/connection"
+	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/sync/enrol"
 )
 
@@ -73,7 +74,7 @@ func (c *Connector) Secret(of *record.State) (string, error) {
 // reseal hands the secrets on to nodes that have come, so that any of them can lead.
 func (c *Connector) reseal(ctx context.Context) error {
 	shelf := c.desk.AgreedShelf()
-	for _, state := range shelf.Connections() {
+	for _, state := range integrationservice.Connections(shelf) {
 		kept := shelf.One(connection.SecretOf(state.ID))
 		if _, ids := c.nodes(); kept == nil || kept.Shown(connection.FieldSealed).AsNamed()[sealedFor].AsText() == ids {
 			continue

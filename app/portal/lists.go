@@ -19,6 +19,7 @@ import (
 	"holdfast/backend/engine/workflow"
 	continuityapi "holdfast/backend/itsm/continuity/httpapi"
 	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
 // line is a record in a list.
@@ -31,7 +32,7 @@ type line struct {
 func (v *visit) lineOf(state *record.State) line {
 	one := line{
 		ID: state.ID, Number: cmp.Or(state.Text(trait.FieldNumber), v.services.Provisional(state)), Title: state.Text(trait.FieldTitle),
-		Status: v.Say(v.services.StatusOf(v.shelf.Current(state))), Created: state.Created.When(),
+		Status: v.Say(v.services.StatusOf(ticketservice.CurrentTicket(v.shelf, state))), Created: state.Created.When(),
 	}
 	if caller := state.Ref(trait.FieldCaller); caller != v.me.ID && (v.followsDirectly(state) || !v.follows(state)) {
 		one.Caller = v.services.Desk.NameOf(caller)

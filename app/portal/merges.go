@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
 // survivorsMax bounds how many of a visitor's merged tickets are followed for the home page, newest first.
@@ -26,13 +27,13 @@ func (v *visit) threadsOf(page *record.State) (threads []thread) {
 	if !ticket.Is(page.Kind) {
 		return nil
 	}
-	family, since := v.shelf.WithMerged(page), map[record.ID]clock.Stamp{}
+	family, since := ticketservice.WithMerged(v.shelf, page), map[record.ID]clock.Stamp{}
 	for _, one := range family {
 		if !v.followsDirectly(one) {
 			continue
 		}
 		since[one.ID] = 0
-		for _, target := range v.shelf.MergeTargets(one) {
+		for _, target := range ticketservice.MergeTargets(v.shelf, one) {
 			if earlier, known := since[target.Ticket.ID]; !known || target.Since < earlier {
 				since[target.Ticket.ID] = target.Since
 			}
@@ -58,11 +59,11 @@ func (v *visit) forOtherRequester(t thread, reply record.Item) bool {
 			return one != nil && v.followsDirectly(one)
 		})
 	}
-	return reply.Value.AsNamed()[trait.ItemOutside].AsFlag() && (t.since != 0 || v.shelf.JoinedByMerge(t.state, reply.Author))
+	return reply.Value.AsNamed()[trait.ItemOutside].AsFlag() && (t.since != 0 || ticketservice.JoinedByMerge(v.shelf, t.state, reply.Author))
 }
 
 func (v *visit) followsDirectly(state *record.State) bool {
-	return desk.TakesPart(state, v.me.ID) || slices.Contains(v.colleagues(), state.Ref(trait.FieldCaller))
+	return ticketservice.TakesPart(state, v.me.ID) || slices.Contains(v.colleagues(), state.Ref(trait.FieldCaller))
 }
 
 func (v *visit) follows(state *record.State) bool { return len(v.threadsOf(state)) > 0 }
@@ -77,7 +78,7 @@ func (v *visit) survivorsOf(table *query.Table, tickets []record.ID) (survivors 
 		return nil, err
 	}
 	for _, row := range merged.Rows {
-		if current := v.shelf.Current(v.shelf.One(row.ID)); current != nil {
+		if current := ticketservice.CurrentTicket(v.shelf, v.shelf.One(row.ID)); current != nil {
 			survivors = append(survivors, current.ID)
 		}
 	}

@@ -21,6 +21,7 @@ import (
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/itsm/knowledge"
 	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/service/approval"
 )
 
@@ -56,7 +57,7 @@ func (v *visit) shownOf(state *record.State) (*shown, error) {
 	if err != nil {
 		return nil, err
 	}
-	current := v.shelf.Current(state)
+	current := ticketservice.CurrentTicket(v.shelf, state)
 	s := &shown{line: v.lineOf(state), Provisional: state.Text(trait.FieldNumber) == "", state: state}
 	if at := slices.IndexFunc(all.Records, func(one api.AskedOf) bool { return one.Record.ID == state.ID.String() }); at >= 0 {
 		s.Asked = &all.Records[at]
@@ -87,7 +88,7 @@ func (v *visit) shownOf(state *record.State) (*shown, error) {
 		s.Deciders = append(s.Deciders, v.services.Desk.NameOf(person))
 	}
 	s.Outcome = cmp.Or(state.Text(trait.FieldResolutionText), markdown.Escape(state.Text(trait.FieldRejectReason)))
-	s.Survey = v.services.Desk.Rateable(state) && state.Ref(trait.FieldCaller) == v.me.ID && len(state.Fields[ticket.FieldRatings].Items) == 0
+	s.Survey = ticketservice.IsRateable(v.services.Desk, state) && state.Ref(trait.FieldCaller) == v.me.ID && len(state.Fields[ticket.FieldRatings].Items) == 0
 	s.Takes = v.services.Desk.PhaseOf(current) != string(workflow.Closed)
 	return s, nil
 }
@@ -115,7 +116,7 @@ func (v *visit) conversationOf(t thread) (all []said) {
 		text, quoted := trait.Said(item.Value)
 		one := v.saidIn(t.state, item.Origin, text, files.Files(item.ID))
 		// The history below the mail of an agent or a supplier may quote internal mail.
-		if item.Author == v.me.ID || item.Value.AsNamed()[trait.ItemOutside].AsFlag() && desk.TakesPart(t.state, item.Author) {
+		if item.Author == v.me.ID || item.Value.AsNamed()[trait.ItemOutside].AsFlag() && ticketservice.TakesPart(t.state, item.Author) {
 			one.Quoted = quoted
 		}
 		all = append(all, one)
@@ -132,7 +133,7 @@ func (v *visit) recordPage() error {
 	if err != nil {
 		return err
 	}
-	if current := v.shelf.Current(page.state); current.ID != page.ID && v.follows(current) {
+	if current := ticketservice.CurrentTicket(v.shelf, page.state); current.ID != page.ID && v.follows(current) {
 		return v.goTo("records/" + current.ID.String())
 	}
 	return v.show("record", page.Title, page)

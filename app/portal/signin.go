@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/format/mail"
 	"holdfast/backend/itsm/integration/connection"
 	"holdfast/backend/itsm/people"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
 const unknownVisitor = "The service desk does not know you, or no longer. Ask there."
@@ -120,7 +121,7 @@ func (v *visit) admit(who mail.Address, field, account string) error {
 	}
 	person := book[account]
 	if person == nil {
-		id, drafts, err := v.services.Desk.Introducing(book, who, desk.ActionPortal)
+		id, drafts, err := ticketservice.PersonByAddress(v.services.Desk, book, who, desk.ActionPortal)
 		if err := v.save(drafts, err); err != nil {
 			return err
 		}

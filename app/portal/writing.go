@@ -18,6 +18,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
 const (
@@ -40,8 +41,8 @@ func (v *visit) save(drafts []record.Draft, err error) error {
 }
 
 // message has an id that follows from all that was typed: a double click sends once, and going back to write something else sends that too.
-func (v *visit) message() (*desk.Message, error) {
-	m := &desk.Message{ID: uuid.NewSHA1(v.me.ID, []byte(v.Once()+v.r.URL.Path+v.r.Form.Encode())), Action: desk.ActionPortal, From: v.me.ID, Text: v.Typed("text")}
+func (v *visit) message() (*ticketservice.Message, error) {
+	m := &ticketservice.Message{ID: uuid.NewSHA1(v.me.ID, []byte(v.Once()+v.r.URL.Path+v.r.Form.Encode())), Action: desk.ActionPortal, From: v.me.ID, Text: v.Typed("text")}
 	files := cmp.Or(v.r.MultipartForm, &multipart.Form{}).File["files"]
 	if len(files) > filesMax {
 		return nil, fault.New(fault.Invalid, "portal", "Go back and send at most 20 files at once.")
@@ -83,7 +84,7 @@ func (v *visit) open(c desk.Creation) error {
 		return err
 	}
 	if c.Site = v.site(); v.shelf.One(m.ID) == nil {
-		draft, err := v.services.Desk.Opening(c, m)
+		draft, err := ticketservice.OpeningEdit(v.services.Desk, c, m)
 		if err := v.save([]record.Draft{draft}, err); err != nil {
 			return err
 		}
@@ -97,7 +98,7 @@ func (v *visit) answer() error {
 	if state == nil || !v.follows(state) {
 		return errNotHere
 	}
-	if current := v.shelf.Current(state); v.follows(current) { // it may have been merged while the page was open
+	if current := ticketservice.CurrentTicket(v.shelf, state); v.follows(current) { // it may have been merged while the page was open
 		state = current
 	}
 	if v.Typed("text") == "" {
@@ -108,8 +109,8 @@ func (v *visit) answer() error {
 	if err != nil {
 		return err
 	}
-	m.Text, m.Audience = markdown.Escape(m.Text), v.shelf.Audience(state, v.followsDirectly)
-	if err := v.save(v.services.Desk.Adding(state, m), nil); err != nil {
+	m.Text, m.Audience = markdown.Escape(m.Text), ticketservice.MergeAudience(v.shelf, state, v.followsDirectly)
+	if err := v.save(ticketservice.MessageEdits(v.services.Desk, state, m), nil); err != nil {
 		return err
 	}
 	return v.goTo("records/" + state.ID.String() + "?sent=1")
@@ -129,7 +130,7 @@ func (v *visit) rate() error {
 	if recommend, err := strconv.ParseInt(v.Typed("recommend"), 10, 64); err == nil {
 		rating.Recommend = &recommend
 	}
-	draft, err := v.services.Desk.Rating(state, rating, m)
+	draft, err := ticketservice.RatingEdit(v.services.Desk, state, rating, m)
 	if err := v.save([]record.Draft{draft}, err); err != nil {
 		return err
 	}

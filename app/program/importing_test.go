@@ -8,9 +8,9 @@ import (
 	"holdfast/app/scheduler"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
+	"holdfast/backend/itsm"
 	"holdfast/backend/itsm/ticket/tickettest"
 )
 
@@ -44,7 +44,7 @@ func exported(b testing.TB, count int) []byte {
 		tickets = append(tickets, record.Fold(id, nil, []*record.Edit{edit}))
 	}
 	var file bytes.Buffer
-	if err := exchange.Write(b.Context(), tickets, desk.Kinds(), &file); err != nil {
+	if err := exchange.Write(b.Context(), tickets, itsm.Kinds(), &file); err != nil {
 		b.Fatal(err)
 	}
 	return file.Bytes()

@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/service/metrics"
 )
 
@@ -97,7 +98,7 @@ func (s *site) effects(ctx context.Context, would *desk.Desk, all bool) (api.Lev
 		if state == nil {
 			continue
 		}
-		before, after := s.desk.Due(state), would.Due(state)
+		before, after := ticketservice.NextDue(s.desk, state), ticketservice.NextDue(would, state)
 		if before == after {
 			continue
 		}

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"holdfast/app/api"
-	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/sample"
 )
 
 // pastAhead is how many batches of the sample's past may wait to be agreed.
@@ -25,8 +25,8 @@ func (s *site) addPast(ctx context.Context, f api.FirstSite) error {
 		}
 		return nil
 	}
-	past := desk.Past{Tickets: f.Tickets, Seed: uint64(f.Seed), Language: f.Language, Now: s.program.config.Wall().In(s.zone())}
-	err := s.desk.TellPast(s.actor(), past, func(drafts []record.Draft) error {
+	past := sample.Past{Tickets: f.Tickets, Seed: uint64(f.Seed), Language: f.Language, Now: s.program.config.Wall().In(s.zone())}
+	err := sample.GeneratePast(s.desk, s.actor(), past, func(drafts []record.Draft) error {
 		edits, err := s.store.Append(ctx, drafts...)
 		if err != nil {
 			return err

@@ -15,6 +15,7 @@ import (
 	"holdfast/app/drafts"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
+	"holdfast/backend/itsm/sample"
 	"holdfast/backend/service/sla"
 	"holdfast/sync/enrol"
 )
@@ -160,7 +161,7 @@ func (p *Program) begin(ctx context.Context, founding desk.Founding, f api.First
 	if f.Tickets > 0 || !f.Starter && !f.Sample { // the sample organisation runs the services of the starter pack; its past brings both
 		return nil
 	}
-	edits, err := s.desk.AddStarterPack(ctx, s.actor(), f.Language, f.Sample, s.program.config.Wall().In(s.zone()))
+	edits, err := sample.AddStarterPack(ctx, s.desk, s.actor(), f.Language, f.Sample, s.program.config.Wall().In(s.zone()))
 	if err != nil {
 		return err
 	}

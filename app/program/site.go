@@ -66,7 +66,7 @@ type site struct {
 
 // enter starts the services of the site that the membership names; founding says that this device founds it now. Nothing is left running when it fails.
 func (p *Program) enter(ctx context.Context, membership *enrol.Membership, founding bool) (*site, error) {
-	s := &site{program: p, kinds: desk.Kinds(), founding: founding}
+	s := &site{program: p, kinds: itsm.Kinds(), founding: founding}
 	err := s.start(ctx, membership)
 	if err != nil {
 		return nil, errors.Join(err, s.close())
@@ -141,7 +141,7 @@ func (s *site) startDesk(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	s.names = s.config.NameHistory(s.kinds)
+	s.names = s.config.NameHistory()
 	s.desk, err = s.newDesk(kept, s.config.Rulebook)
 	s.replica.Desk = s.desk
 	return err
@@ -174,17 +174,16 @@ func (s *site) newDesk(kept desk.Store, rulebook func() *desk.Rulebook) (*desk.D
 			}
 			return s.tables.For(kind).Having(wanted)
 		},
-		Names:   s.names,
-		Objects: s.objects, Windows: s.changeWindows, History: s.store.History, Tentative: s.store.PendingOf,
+		Names:  s.names,
+		Tables: func() *query.Tables { return s.tables }, Now: s.program.config.Wall, Modules: itsm.DeskModules(),
+		History: s.store.History, Tentative: s.store.PendingOf,
 	})
 }
 
 // startReading fills tables and index and keeps them current.
 func (s *site) startReading(ctx context.Context) error {
 	s.tally = s.newTally()
-	s.pending = scheduler.NewQueue(func(state *record.State) bool {
-		return desk.Owes(state) || desk.BelongsTo(state) != (record.ID{}) || s.desk.MayOweBreaches(state) || s.desk.MayOweWork(state)
-	}, s.program.config.Wall())
+	s.pending = scheduler.NewQueue(s.desk, s.program.config.Wall())
 	for _, module := range itsm.Areas() {
 		s.lists = append(s.lists, module.Lists)
 	}

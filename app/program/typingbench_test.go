@@ -16,6 +16,7 @@ import (
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/knowledge"
 	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/itsm/ticket/tickettest"
 )
 
@@ -71,7 +72,7 @@ func BenchmarkWhileTyping(b *testing.B) {
 		}
 		for b.Loop() {
 			for _, state := range states {
-				p.site.desk.Due(state)
+				ticketservice.NextDue(p.site.desk, state)
 			}
 		}
 		b.ReportMetric(float64(len(states)), "open-tickets")

@@ -143,7 +143,7 @@ func (w words) Agreements(isTeam func(file, name string) bool) []api.AgreedTarge
 func rulebookOf(c *config.Configuration, version string) *desk.Rulebook {
 	return &desk.Rulebook{
 		Fields: c.Fields, Workflows: c.Workflows, Priorities: c.Priorities, Policy: c.Policy, Reminds: c.SLA.Remind(),
-		Automation: c.Automation, Recurring: c.Recurring, Approvals: c.Approvals,
+		Automation: c.Automation, Recurring: c.Recurring, Approvals: c.Approvals, Configuration: c,
 		Follows: map[string]func(desk.Said) map[string]record.Value{change.Change: func(said desk.Said) map[string]record.Value {
 			return changeconfig.Rules(c).Follows(said.Value, change.FactsOf(said.Value, said.Elements, said.Of, said.Written))
 		}},

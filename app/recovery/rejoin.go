@@ -17,9 +17,9 @@ import (
 	"holdfast/app/vault"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
+	"holdfast/backend/itsm"
 	"holdfast/sync/enrol"
 	"holdfast/sync/generation"
 )
@@ -309,7 +309,7 @@ func (r *rejoining) listened() string {
 
 // takeFiles copies the attached files out of this data folder, which was set aside and is unlocked: they need not travel again.
 func takeFiles(ctx context.Context, p *datafolder.Folder, into *store.Store, done *Rejoined) (err error) {
-	from, err := store.Open(ctx, p.StoreConfig(desk.Kinds()))
+	from, err := store.Open(ctx, p.StoreConfig(itsm.Kinds()))
 	if err != nil {
 		return datafolder.ExplainWrongKey(err)
 	}

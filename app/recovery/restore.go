@@ -16,6 +16,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/store"
+	"holdfast/backend/itsm"
 	"holdfast/sync/backup"
 	"holdfast/sync/enrol"
 )
@@ -137,7 +138,7 @@ func (r *recovery) fill(ctx context.Context, how Restoring, key enrol.RecoveryKe
 	if err := p.LoadDevice(); err != nil {
 		return err
 	}
-	r.store, err = store.Open(ctx, p.StoreConfig(desk.Kinds()))
+	r.store, err = store.Open(ctx, p.StoreConfig(itsm.Kinds()))
 	if err != nil {
 		return err
 	}

@@ -18,7 +18,7 @@ import (
 // tender knows which records the desk may have something to do about: every replica collects them, whoever leads does it. So what a leader left undone is not
 // searched for in all records by the next one.
 type Queue struct {
-	owes   func(*record.State) bool
+	desk   *desk.Desk
 	recent clock.Stamp   // what changed before this, before the program began, was looked at by whoever led then
 	news   chan struct{} // holds a value after a record was added
 
@@ -32,23 +32,23 @@ type Queue struct {
 // away.
 const recentDays = 7
 
-func NewQueue(owes func(*record.State) bool, now time.Time) *Queue {
-	return &Queue{owes: owes, recent: clock.At(now.AddDate(0, 0, -recentDays)), news: make(chan struct{}, 1), ids: map[record.ID]bool{}}
+func NewQueue(d *desk.Desk, now time.Time) *Queue {
+	return &Queue{desk: d, recent: clock.At(now.AddDate(0, 0, -recentDays)), news: make(chan struct{}, 1), ids: map[record.ID]bool{}}
 }
 
 // recall is note for a record that was there at the start.
 func (t *Queue) recall(state *record.State) {
-	if desk.Owes(state) || state.Changed.At >= t.recent {
+	if t.desk.HasPersistentWork(state) || state.Changed.At >= t.recent {
 		t.Add(state)
 	}
 }
 
 // Add looks at a record that was read anyway.
 func (t *Queue) Add(state *record.State) {
-	if !t.owes(state) {
+	if !t.desk.MayHaveWork(state) {
 		return
 	}
-	lasting := desk.Owes(state)
+	lasting := t.desk.HasPersistentWork(state)
 	t.mu.Lock()
 	t.ids[state.ID] = lasting
 	t.mu.Unlock()
@@ -187,24 +187,7 @@ func (s *Scheduler) owed(id record.ID) ([]record.Draft, error) {
 	if err != nil || state == nil {
 		return nil, err
 	}
-	var drafts []record.Draft
-	if desk.Owes(state) || desk.BelongsTo(state) != (record.ID{}) {
-		if drafts, err = s.env.Desk.Onward(s.env.Store, id, s.settledDown()); err != nil {
-			return nil, err
-		}
-	}
-	work, err := s.env.Desk.Fulfil(s.env.Store, state)
-	if err != nil {
-		return nil, err
-	}
-	if work != nil {
-		drafts = append(drafts, *work)
-	}
-	if draft := s.env.Desk.CarryOut(s.env.Store, state); draft != nil {
-		drafts = append(drafts, *draft)
-	}
-	noted, _ := s.env.Desk.Breaches(s.env.Store, state, s.env.Now())
-	return append(drafts, noted...), nil
+	return s.env.Desk.PendingWork(desk.JobContext{Reader: s.env.Store, State: state, Now: s.env.Now(), RecoverySettled: s.settledDown()})
 }
 
 // keep has records looked at again at the next tick.

@@ -12,7 +12,6 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
-	"holdfast/backend/itsm/change"
 )
 
 // closeInterval is how often a leader looks for what goes on by itself: it waits for hours or days, so a minute is soon enough.
@@ -67,9 +66,10 @@ func (r *resolved) moveOn(ctx context.Context, env *Env, table *query.Table, now
 		phases = append(phases, string(workflow.Open))
 	}
 	ids := table.Having(map[string][]string{query.FacetPhase: phases})
-	// A blackout may have been published over a scheduled change.
-	if slices.Contains(table.Kinds(), change.Change) && !slices.Contains(phases, string(workflow.Open)) {
-		ids = append(ids, table.Having(map[string][]string{trait.FieldStatus: {change.Scheduled}})...)
+	for _, kind := range table.Kinds() {
+		if timer := env.Desk.RulesOf(kind).Timer; timer != nil && !slices.Contains(phases, string(workflow.Open)) {
+			ids = append(ids, table.Having(map[string][]string{trait.FieldStatus: timer.States})...)
+		}
 	}
 	for _, id := range ids {
 		row, listed := table.Row(id)

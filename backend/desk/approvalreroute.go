@@ -25,14 +25,14 @@ const (
 func (d *Desk) Reroutes() ([]record.Draft, error) {
 	var drafts []record.Draft
 	shelf := d.AgreedShelf()
-	for _, kind := range d.catalogue().Having(trait.Approved) {
+	for _, kind := range d.Kinds().Having(trait.Approved) {
 		states := d.decisionStates(kind)
 		if len(states) == 0 {
 			continue
 		}
 		for _, state := range shelf.All(kind, map[string][]string{trait.FieldStatus: states}) {
 			if m, needed := d.Decider().reroute(d.store, state); needed {
-				drafts = append(drafts, draftAt(state.Space, ActionReroute, []record.Mutation{m}))
+				drafts = append(drafts, SystemDraft(state.Space, ActionReroute, []record.Mutation{m}))
 			}
 		}
 	}
@@ -41,7 +41,7 @@ func (d *Desk) Reroutes() ([]record.Draft, error) {
 
 // decisionStates gives the states in which records of a kind may wait for approval.
 func (d *Desk) decisionStates(kind string) (keys []string) {
-	machine, alive := d.machine(kind)
+	machine, alive := d.Machine(kind)
 	if !alive {
 		return nil
 	}
@@ -55,7 +55,7 @@ func (d *Desk) decisionStates(kind string) (keys []string) {
 
 // pendingRound gives the round that a record waits for, or nil.
 func (d *Desk) pendingRound(r record.Reader, state *record.State) *approval.Round {
-	if state == nil || state.Archived || !d.deciding(state) || d.workedOnElsewhere(r, state) {
+	if state == nil || state.Archived || !d.deciding(state) || d.IsWorkedOnElsewhere(r, state) {
 		return nil
 	}
 	return approval.RoundOn(state)
@@ -80,7 +80,7 @@ func (d *Decider) reroute(r record.Reader, state *record.State) (record.Mutation
 	if round == nil {
 		return record.Mutation{}, false
 	}
-	machine, _ := d.desk.machineOf(state)
+	machine, _ := d.desk.MachineOf(state)
 	yes, _, _ := machine.Decision(state.Text(trait.FieldStatus))
 	result := approval.Tally(round, approval.VotesOn(state))
 	groups, changed := approval.Reroute(round, &result, d.substitutes(r, state, yes))
@@ -117,7 +117,7 @@ func (d *Decider) substitutes(r record.Reader, state *record.State, yes workflow
 					}
 				}
 			}
-			return withoutInactive(r, candidates)
+			return WithoutInactive(r, candidates)
 		},
 		Fallback: func() []record.ID { return d.entitled(r, yes) },
 	}
@@ -131,7 +131,7 @@ func (d *Decider) entitled(r record.Reader, step workflow.Transition) (found []r
 	return found
 }
 
-func withoutInactive(r record.Reader, ids []record.ID) []record.ID {
+func WithoutInactive(r record.Reader, ids []record.ID) []record.ID {
 	return slices.DeleteFunc(ids, func(id record.ID) bool { return isInactive(r, id) })
 }
 
@@ -139,15 +139,15 @@ func withoutInactive(r record.Reader, ids []record.ID) []record.ID {
 // With a zero from, it assigns an approver to an approval that has none.
 func (d *Desk) Reassign(ctx context.Context, actor Actor, id, from, to record.ID) (*record.State, error) {
 	const op = "desk.Reassign"
-	state, err := d.find(op, id)
+	state, err := d.Find(op, id)
 	if err != nil {
 		return nil, err
 	}
-	item, err := d.newID()
+	item, err := d.NewID()
 	if err != nil {
 		return nil, err
 	}
-	m, reason := d.reassignment(views{d.store}, state, item, from, to)
+	m, reason := d.reassignment(d.Views(), state, item, from, to)
 	if reason != nil {
 		return nil, fault.New(fault.Code(reason.Code), op, reason.Sentence)
 	}

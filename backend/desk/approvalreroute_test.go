@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/service/approval"
 	"holdfast/backend/service/form"
 )
@@ -128,14 +129,14 @@ func TestAFormWithoutApprovalGoesStraightToFulfilment(t *testing.T) {
 	b.rules.Form = func(string) *form.Form { return free }
 	id := b.wanted()
 	b.says(id, "approved", 0)
-	tasks, err := b.Fulfil(b, b.committed[id])
+	tasks, err := ticketservice.Fulfil(b.Desk, b, b.committed[id])
 	if err != nil || tasks == nil {
 		t.Fatalf("no tasks are made: %v", err)
 	}
 	_, err = b.Append(t.Context(), *tasks)
 	must(t, err)
 	b.reprice(id, "The blue one, please")
-	if again, err := b.Fulfil(b, b.committed[id]); err != nil || again != nil {
+	if again, err := ticketservice.Fulfil(b.Desk, b, b.committed[id]); err != nil || again != nil {
 		t.Errorf("an edit of the description repeats the tasks: %v, %v", again, err)
 	}
 

@@ -7,26 +7,24 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/catalog"
-	"holdfast/backend/itsm/change"
-	"holdfast/backend/itsm/governance"
 	"holdfast/backend/service/approval"
+	"holdfast/backend/service/form"
 )
 
 // approvers gives who decides on what a record asks for with its form, or on any record of its kind; nil: whoever may take the step.
 func (d *Desk) approvers(state *record.State) *approval.Policy {
-	if filled := d.formOf(state); filled != nil {
+	if filled := d.FormOf(state); filled != nil {
 		policy := filled.Approvers(state.Shown(trait.FieldDescription).AsText())
 		if policy == nil && !neededApproval(state) {
 			return &approval.Policy{} // a form without an approval block asks nobody
 		}
 		return policy
 	}
-	policy := d.rulebook().Approvals[state.Kind]
+	policy := d.Rulebook().Approvals[state.Kind]
 	if policy == nil {
 		return nil
 	}
-	cost := state.Shown(d.rules[state.Kind].Cost).AsInteger()
+	cost := state.Shown(d.RulesOf(state.Kind).Approval.CostField).AsInteger()
 	asked := *policy
 	asked.Groups = slices.DeleteFunc(slices.Clone(policy.Groups), func(group approval.Asked) bool {
 		return group.Over > 0 && cost <= group.Over || !group.Fits(func(field string) string { return state.Shown(field).AsText() })
@@ -51,12 +49,12 @@ func (d *Desk) needsNoApproval(state *record.State) bool {
 func (d *Decider) called(r record.Reader, state *record.State, asked *approval.Asked) []record.ID {
 	var found []record.ID
 	if asked.Owner {
-		for _, service := range namedOn(r, state, trait.FieldService, change.FieldServices, governance.FieldRight) {
-			found = append(found, service.Shown(catalog.FieldOwner).AsRef())
+		for _, service := range namedOn(r, state, trait.FieldService, trait.FieldServices, d.desk.RulesOf(state.Kind).Approval.SubjectField) {
+			found = append(found, service.Shown(trait.FieldOwner).AsRef())
 		}
 	}
 	if asked.AssetOwner {
-		for _, owned := range namedOn(r, state, change.FieldAssets) {
+		for _, owned := range namedOn(r, state, trait.FieldAssets) {
 			found = append(found, owned.Shown(trait.FieldOwner).AsRef())
 		}
 	}
@@ -96,14 +94,14 @@ func namedOn(r record.Reader, state *record.State, fields ...string) []*record.S
 
 func (d *Decider) holders(r record.Reader, role string) []record.ID {
 	return d.persons(r, map[string][]string{identity.FieldRoles: {role}}, func(person *record.State) bool {
-		held, err := roles(r, person.ID)
+		held, err := RolesOf(r, person.ID)
 		return err == nil && slices.Contains(held, role)
 	})
 }
 
 func (d *Decider) members(r record.Reader, file, name string) []record.ID {
 	var found []record.ID
-	for _, id := range d.desk.having(identity.Team, nil) {
+	for _, id := range d.desk.Having(identity.Team, nil) {
 		team, err := r.Committed(id)
 		if err != nil || team == nil || team.Archived || !d.desk.Refers(team, file, name) {
 			continue
@@ -123,7 +121,7 @@ func (d *Decider) team(r record.Reader, id record.ID) []record.ID {
 	for _, member := range team.Fields[identity.FieldMembers].Elements {
 		found = append(found, member.Value.AsRef())
 	}
-	found = withoutInactive(r, found)
+	found = WithoutInactive(r, found)
 	return append(found, d.persons(r, map[string][]string{identity.FieldTeam: {id.String()}}, func(person *record.State) bool {
 		return person.Shown(identity.FieldTeam).AsRef() == id
 	})...)
@@ -132,7 +130,7 @@ func (d *Decider) team(r record.Reader, id record.ID) []record.ID {
 // persons gives those who are here and of whom something holds, in the order of their ids. wanted narrows the search.
 func (d *Decider) persons(r record.Reader, wanted map[string][]string, holds func(*record.State) bool) []record.ID {
 	var found []record.ID
-	for _, id := range d.desk.having(identity.Person, wanted) {
+	for _, id := range d.desk.Having(identity.Person, wanted) {
 		person, err := r.Committed(id)
 		active := err == nil && person != nil && identity.Works(person)
 		if active && holds(person) {
@@ -141,4 +139,23 @@ func (d *Decider) persons(r record.Reader, wanted map[string][]string, holds fun
 	}
 	slices.SortFunc(found, func(a, b record.ID) int { return cmp.Compare(a.String(), b.String()) })
 	return found
+}
+
+// FormOf gives the form that a record was asked for with, filled in as it was; nil: none, or one that is gone.
+func (d *Desk) FormOf(state *record.State) *form.Filled {
+	key := state.Shown(trait.FieldForm).AsText()
+	rules := d.Rulebook()
+	if key == "" || rules.Form == nil {
+		return nil
+	}
+	asked := rules.Form(key)
+	if asked == nil {
+		return nil
+	}
+	answers := map[string]string{}
+	for question, answer := range state.Shown(trait.FieldAnswers).AsNamed() {
+		answers[question] = answer.AsText()
+	}
+	filled := asked.Fill(answers)
+	return &filled
 }

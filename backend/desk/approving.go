@@ -13,7 +13,6 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
-	"holdfast/backend/itsm/governance"
 	"holdfast/backend/service/approval"
 )
 
@@ -23,14 +22,14 @@ const ApprovalOpen fault.Code = "approval_open"
 // approving asks those who decide on what a record says, counts their votes, and takes the step that these come to. What is judged and changes is asked for
 // anew.
 func (d *Decider) approving(r record.Reader, e *record.Edit, state *record.State, derived []record.Mutation) []record.Mutation {
-	kind, known := d.catalogue().Kind(state.Kind)
-	machine, alive := d.desk.machineOf(state)
+	kind, known := d.desk.Kinds().Kind(state.Kind)
+	machine, alive := d.desk.MachineOf(state)
 	if !known || !alive || !kind.Has(trait.Approved) || e.Action == ActionImport {
 		return nil
 	}
 	round := approval.RoundOn(state)
 	formless := len(state.Shown(trait.FieldForm)) == 0
-	if round == nil && formless && d.desk.rulebook().Approvals[state.Kind] == nil {
+	if round == nil && formless && d.desk.Rulebook().Approvals[state.Kind] == nil {
 		return nil
 	}
 	before, err := r.Committed(state.ID)
@@ -89,7 +88,7 @@ func askingState(machine *workflow.Machine) string {
 // send puts a new record before those who decide on it, so that whoever fills in a form has no step left to take. One that lacks something stays where it is.
 func (d *Decider) send(r record.Reader, e *record.Edit, machine *workflow.Machine, state *record.State, field, to string) []record.Mutation {
 	from := machine.Initial()
-	if len(machine.Missing(from, to, func(name string) bool { return filledIn(state, name) })) > 0 {
+	if len(machine.Missing(from, to, func(name string) bool { return IsFilled(state, name) })) > 0 {
 		return nil
 	}
 	asked := d.ask(r, e, machine, state, nil, to)
@@ -119,8 +118,9 @@ func (d *Decider) ask(
 
 // roundAfter gives who is asked for a step because of an edit. Its id follows from that edit, so that every device knows it beforehand.
 func (d *Decider) roundAfter(r record.Reader, e *record.Edit, state *record.State, former *approval.Round, yes workflow.Transition) approval.Round {
-	round := approval.Round{ID: roundID(state.ID, e.ID), Turn: 1, Requester: cmp.Or(state.Ref(trait.FieldCaller), state.Ref(governance.FieldHolder))}
-	if d.desk.rules[state.Kind].Proposed {
+	requester := cmp.Or(d.desk.RulesOf(state.Kind).Approval.RequesterField, trait.FieldCaller)
+	round := approval.Round{ID: roundID(state.ID, e.ID), Turn: 1, Requester: state.Ref(requester)}
+	if d.desk.RulesOf(state.Kind).Approval.OwnerRequests {
 		round.Requester = state.Shown(trait.FieldOwner).AsRef()
 	}
 	if round.Requester == (record.ID{}) {
@@ -220,7 +220,7 @@ func (d *Decider) conclude(
 			}
 		}
 	}
-	missing := machine.Missing(from, to, func(name string) bool { return filledIn(state, name) })
+	missing := machine.Missing(from, to, func(name string) bool { return IsFilled(state, name) })
 	if to == "" || len(reasons) == 0 && len(missing) > 0 {
 		return nil
 	}
@@ -232,7 +232,7 @@ func (d *Decider) conclude(
 			Op: record.OpSet, Record: state.ID, Field: name, Value: record.Text(strings.Join(reasons, "; ")), Seen: state.SeenIn(name),
 		})
 	}
-	return append(derived, d.marks(r, e, state, &step)...)
+	return append(derived, d.desk.PhaseMarks(r, e, state, &step)...)
 }
 
 // tookAlone notes the vote of somebody who decided by the step itself, as programs from before the votes do.
@@ -260,7 +260,7 @@ func (d receiving) Transition(r record.Reader, s *record.State, e *record.Edit, 
 
 // undecided gives the reason why a step is not one person's to take at an instant.
 func (d *Desk) undecided(state *record.State, m *record.Mutation, person record.ID, at clock.Stamp) *record.Reason {
-	machine, alive := d.machineOf(state)
+	machine, alive := d.MachineOf(state)
 	round := approval.RoundOn(state)
 	if alive && d.onHold(state) && !withdraws(machine, m.Value.AsText()) {
 		return &record.Reason{Code: string(OnHold), Sentence: "It is on hold. Take the hold off first, or cancel it."}
@@ -292,7 +292,7 @@ const OnHold fault.Code = "on_hold"
 
 // onHold reports whether a record rests in its state: nobody is asked about it, and it can only be withdrawn.
 func (d *Desk) onHold(state *record.State) bool {
-	return state.Shown(d.rules[state.Kind].Hold).AsFlag()
+	return state.Shown(d.RulesOf(state.Kind).Approval.HoldField).AsFlag()
 }
 
 // withdraws tells a state that ends a record without its work being done.

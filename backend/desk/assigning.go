@@ -21,8 +21,8 @@ func assignedState(machine *workflow.Machine) string {
 // assigned takes the step that assigning is: what is new and gets somebody to work on it, with all that the life cycle asks for, is new no more. Where nobody is
 // left to work on it, it goes back.
 func (d *Decider) assigned(r record.Reader, e *record.Edit, state *record.State) []record.Mutation {
-	kind, known := d.catalogue().Kind(state.Kind)
-	machine, alive := d.desk.machineOf(state)
+	kind, known := d.desk.Kinds().Kind(state.Kind)
+	machine, alive := d.desk.MachineOf(state)
 	if !known || !alive || e.Action == ActionImport {
 		return nil
 	}
@@ -37,7 +37,7 @@ func (d *Decider) assigned(r record.Reader, e *record.Edit, state *record.State)
 	status := lifeCycleField(kind)
 	now, was := state.Shown(status).AsText(), before.Shown(status).AsText()
 	agent, former := state.Shown(trait.FieldAssignee), before.Shown(trait.FieldAssignee)
-	filled := func(field string) bool { return filledIn(state, field) }
+	filled := func(field string) bool { return IsFilled(state, field) }
 	switch {
 	case was != "" && now != was: // its author takes a step anyway
 		return nil

@@ -35,11 +35,11 @@ func (d *Desk) Attach(ctx context.Context, actor Actor, id record.ID, f attachme
 // attaching gives the checked intent; nil when the file hangs there already.
 func (d *Desk) attaching(actor Actor, id record.ID, f attachment.File) (*Intent, error) {
 	const op = "desk.Attach"
-	state, err := d.find(op, id)
+	state, err := d.Find(op, id)
 	if err != nil {
 		return nil, err
 	}
-	kind, known := d.catalogue().Kind(state.Kind)
+	kind, known := d.Kinds().Kind(state.Kind)
 	if !known {
 		return nil, fault.New(fault.NewerFormat, op, "This record was made by a newer Holdfast. Update this device to change it.")
 	}
@@ -58,5 +58,5 @@ func (d *Desk) attaching(actor Actor, id record.ID, f attachment.File) (*Intent,
 	intent := &Intent{Record: id, Action: actionAttach, Mutations: []record.Mutation{{
 		Op: record.OpAppend, Record: id, Field: attachment.Field, Item: f.ID, Value: f.Value(),
 	}}}
-	return intent, d.permitLocally(op, record.Draft{Space: state.Space, Author: actor.Person, Action: actionAttach, Mutations: intent.Mutations})
+	return intent, d.PermitLocally(op, record.Draft{Space: state.Space, Author: actor.Person, Action: actionAttach, Mutations: intent.Mutations})
 }

@@ -6,7 +6,6 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/ticket"
 )
 
 // ActionAutoClose is the action of the system's edits that close what was resolved long enough ago.
@@ -18,7 +17,7 @@ func (d *Desk) AutoClose(state *record.State, now time.Time) (draft record.Draft
 	if at, closes := d.ClosesAt(state); !closes || at > clock.At(now) {
 		return record.Draft{}, false
 	}
-	machine, _ := d.machineOf(state)
+	machine, _ := d.MachineOf(state)
 	from := state.Shown(trait.FieldStatus).AsText()
 	to, _, _ := machine.Closing(from)
 	m := record.Mutation{Op: record.OpTransition, Record: state.ID, Field: trait.FieldStatus, From: from, Value: record.Text(to)}
@@ -30,9 +29,9 @@ func (d *Desk) AutoClose(state *record.State, now time.Time) (draft record.Draft
 // whose status two people disagree on.
 func (d *Desk) ClosesAt(state *record.State) (at clock.Stamp, closes bool) {
 	status := state.Fields[trait.FieldStatus]
-	machine, ok := d.machineOf(state)
-	if !ok || !d.catalogue().Has(state.Kind, trait.Staged) || state.Archived || d.workedOnElsewhere(views{d.store}, state) || len(status.Values) != 1 ||
-		state.Shown(ticket.FieldMajor).AsFlag() {
+	machine, ok := d.MachineOf(state)
+	if !ok || !d.Kinds().Has(state.Kind, trait.Staged) || state.Archived || d.IsWorkedOnElsewhere(d.Views(), state) || len(status.Values) != 1 ||
+		state.Shown(d.RulesOf(state.Kind).KeepOpenField).AsFlag() {
 		return 0, false
 	}
 	_, after, ok := machine.Closing(status.Values[0].Value.AsText())

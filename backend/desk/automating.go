@@ -21,7 +21,7 @@ const ActionAutomate = "automate"
 // fired notes which rules have something to do because of an edit. What they do follows as an edit of its own, so that the history tells both apart. derived is
 // what else follows from the edit.
 func (d *Decider) fired(r record.Reader, e *record.Edit, touched map[record.ID]*record.State, derived []record.Mutation) []record.Mutation {
-	rules := d.desk.rulebook().Automation
+	rules := d.desk.Rulebook().Automation
 	if len(rules) == 0 || e.Action == ActionImport || e.Action == ActionFollow {
 		return nil
 	}
@@ -33,7 +33,7 @@ func (d *Decider) fired(r record.Reader, e *record.Edit, touched map[record.ID]*
 			continue
 		}
 		seen[state.ID] = true
-		kind, known := d.catalogue().Kind(state.Kind)
+		kind, known := d.desk.Kinds().Kind(state.Kind)
 		before, err := r.Committed(state.ID)
 		if !known || !kind.Has(trait.Staged) || err != nil {
 			continue
@@ -126,14 +126,14 @@ func chainOf(e *record.Edit) []string {
 	return nil
 }
 
-// called gives what people call a record.
-func (d *Desk) called(r record.Reader) func(record.ID) string {
+// TitleLookup gives what people call a record.
+func (d *Desk) TitleLookup(r record.Reader) func(record.ID) string {
 	return func(id record.ID) string {
 		state, err := r.Committed(id)
 		if err != nil || state == nil {
 			return ""
 		}
-		kind, known := d.catalogue().Kind(state.Kind)
+		kind, known := d.Kinds().Kind(state.Kind)
 		if !known {
 			return ""
 		}
@@ -149,7 +149,7 @@ func (d *Desk) CarryOut(r record.Reader, state *record.State) *record.Draft {
 		return nil
 	}
 	run := owed[0]
-	rules := d.rulebook().Automation
+	rules := d.Rulebook().Automation
 	at := slices.IndexFunc(rules, func(rule automation.Rule) bool { return rule.Key == run.Rule })
 	trouble := "The rule was taken out of the configuration before it was carried out."
 	var mutations []record.Mutation
@@ -161,13 +161,13 @@ func (d *Desk) CarryOut(r record.Reader, state *record.State) *record.Draft {
 		}
 	}
 	end := run.End(state.ID, trouble)
-	draft := draftAt(state.Space, ActionAutomate, append(mutations, end.Entry(state.ID)))
+	draft := SystemDraft(state.Space, ActionAutomate, append(mutations, end.Entry(state.ID)))
 	return &draft
 }
 
 // doing gives what an action changes and says on a record; nothing where all is so already.
 func (d *Desk) doing(r record.Reader, state *record.State, rule *automation.Rule, run *automation.Run) ([]record.Mutation, error) {
-	kind, known := d.catalogue().Kind(state.Kind)
+	kind, known := d.Kinds().Kind(state.Kind)
 	if !known {
 		return nil, fault.New(fault.NewerFormat, "desk.automate", "This record was made by a newer Holdfast.")
 	}
@@ -186,7 +186,7 @@ func (d *Desk) doing(r record.Reader, state *record.State, rule *automation.Rule
 	if len(mutations) == 0 {
 		return nil, nil
 	}
-	return d.fitted(state, record.ID{}, ActionAutomate, mutations)
+	return d.PrepareMutations(state, record.ID{}, ActionAutomate, mutations)
 }
 
 // saidBy gives what an action writes on a record, with the words of the record filled in.
@@ -268,7 +268,7 @@ func (d *Desk) valueCalled(field record.Definition, file, word string) (record.V
 
 // Words gives what a text can say of a record as people see it, by the placeholder.
 func (d *Desk) Words(state *record.State) func(placeholder string) string {
-	return d.wordsOf(views{d.store}, state)
+	return d.wordsOf(d.Views(), state)
 }
 
 // wordsOf gives what a text can say of its record, by the placeholder.
@@ -276,9 +276,9 @@ func (d *Desk) wordsOf(r record.Reader, state *record.State) func(placeholder st
 	return func(placeholder string) string {
 		switch placeholder {
 		case "caller":
-			return cmp.Or(d.called(r)(state.Shown(trait.FieldCaller).AsRef()), state.Shown(trait.FieldCallerName).AsText())
+			return cmp.Or(d.TitleLookup(r)(state.Shown(trait.FieldCaller).AsRef()), state.Shown(trait.FieldCallerName).AsText())
 		case "service":
-			return d.called(r)(state.Shown(trait.FieldService).AsRef())
+			return d.TitleLookup(r)(state.Shown(trait.FieldService).AsRef())
 		case "number":
 			return state.Shown(trait.FieldNumber).AsText()
 		case "title":
@@ -288,8 +288,8 @@ func (d *Desk) wordsOf(r record.Reader, state *record.State) func(placeholder st
 	}
 }
 
-// settled reports whether an edit would end a run that is over, or that is not there any more.
-func settled(state *record.State, e *record.Edit) bool {
+// isRunFinished reports whether an edit would end a run that is over, or that is not there any more.
+func isRunFinished(state *record.State, e *record.Edit) bool {
 	for i := range e.Mutations {
 		if m := &e.Mutations[i]; m.Field == automation.Field {
 			ends := automation.ReadRun(m.Item, m.Value).Done

@@ -10,6 +10,7 @@ import (
 
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/service/sla"
 )
 
@@ -33,7 +34,7 @@ func promising(t *testing.T) *bench {
 
 // owed gives what a leader would note at this moment.
 func (b *bench) owed(id record.ID) []record.Draft {
-	drafts, _ := b.Breaches(b, b.committed[id], b.now)
+	drafts, _ := ticketservice.BreachEdits(b.Desk, b, b.committed[id], b.now)
 	return drafts
 }
 
@@ -70,7 +71,7 @@ func TestABrokenPromiseIsNotedOnceByWhicheverLeader(t *testing.T) {
 	b := promising(t)
 	id := b.incident().ID
 	made := b.now
-	if drafts, next := b.Breaches(b, b.committed[id], b.now); len(drafts) > 0 || !next.Equal(made.Add(time.Hour)) {
+	if drafts, next := ticketservice.BreachEdits(b.Desk, b, b.committed[id], b.now); len(drafts) > 0 || !next.Equal(made.Add(time.Hour)) {
 		t.Fatalf("before anything is due: %v, next at %v", drafts, next)
 	}
 	b.now = made.Add(time.Hour)

@@ -11,7 +11,6 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
-	"holdfast/backend/itsm/governance"
 )
 
 // EndsBeforeItBegins is said of times that are the wrong way round.
@@ -20,7 +19,7 @@ const EndsBeforeItBegins = "The end lies before the start. Correct one of the tw
 // complete fills what the intent leaves open: the id, and the initial state of a kind with a life cycle.
 func (d *Desk) complete(actor Actor, kind *record.Kind, c *Creation) error {
 	if c.ID == (record.ID{}) {
-		id, err := d.newID()
+		id, err := d.NewID()
 		if err != nil {
 			return fault.Wrap(err, fault.Internal, "desk.Create", "This computer could not make a new id. Restart Holdfast and try again; your text is kept.")
 		}
@@ -36,16 +35,14 @@ func (d *Desk) complete(actor Actor, kind *record.Kind, c *Creation) error {
 	if actor.Person == (record.ID{}) && c.Action != ActionImport && d.IsInactive(fields[trait.FieldAssignee].AsRef()) {
 		delete(fields, trait.FieldAssignee) // it then shows among the unassigned records, where somebody sees it
 	}
-	withMemberOrder(c)
-	if kind.Name == governance.KindGrant && len(fields[trait.FieldTitle]) == 0 {
-		right, holder := fields[governance.FieldRight].AsRef(), fields[governance.FieldHolder].AsRef()
-		fields[trait.FieldTitle] = record.Text(governance.GrantTitle(d.NameOf(right), d.NameOf(holder)))
+	if prepare := d.RulesOf(kind.Name).PrepareCreation; prepare != nil {
+		prepare(d, c)
 	}
 	if c.Action != ActionImport && actor.Person != (record.ID{}) {
 		if end := fields[trait.FieldEnd]; len(end) > 0 && end.AsInstant() < fields[trait.FieldStart].AsInstant() {
 			return fault.New(fault.Invalid, "desk.Create", EndsBeforeItBegins)
 		}
-		if d.rules[kind.Name].Proposed && len(fields[trait.FieldOwner]) == 0 {
+		if d.RulesOf(kind.Name).Approval.OwnerRequests && len(fields[trait.FieldOwner]) == 0 {
 			fields[trait.FieldOwner] = record.Ref(actor.Person)
 		}
 	}
@@ -62,7 +59,7 @@ func (d *Desk) complete(actor Actor, kind *record.Kind, c *Creation) error {
 	}
 	for field, value := range d.impliedBy(kind.Name, Said{
 		Value: func(field string) record.Value { return fields[field] }, Elements: func(field string) []record.Value { return c.Elements[field] },
-		Of: saidOf(views{d.store}), Space: record.SiteSpace(cmp.Or(c.Site, actor.Site)),
+		Of: saidOf(d.Views()), Space: record.SiteSpace(cmp.Or(c.Site, actor.Site)),
 	}) {
 		if len(value) > 0 || len(fields[field]) > 0 {
 			fields[field] = value
@@ -70,7 +67,7 @@ func (d *Desk) complete(actor Actor, kind *record.Kind, c *Creation) error {
 	}
 	for _, field := range kind.Fields {
 		if field.Rule == record.RuleState && len(fields[field.Name]) == 0 {
-			if machine, ok := d.machine(kind.Name); ok {
+			if machine, ok := d.Machine(kind.Name); ok {
 				fields[field.Name] = record.Text(machine.Initial())
 			}
 		}
@@ -98,7 +95,7 @@ func (d *Desk) creationMutations(kind *record.Kind, c Creation) ([]record.Mutati
 			mutations = append(mutations, record.Mutation{Op: record.OpAdd, Record: c.ID, Field: field.Name, Value: element})
 		}
 		for _, item := range c.Items[field.Name] {
-			id, err := d.newID()
+			id, err := d.NewID()
 			if err != nil {
 				return nil, err
 			}
@@ -152,7 +149,7 @@ func (d *Desk) checkMutations(state *record.State, mutations []record.Mutation) 
 	if len(mutations) == 0 || len(mutations) > limit.MutationsMax {
 		return fault.Newf(fault.Invalid, op, "A change needs between 1 and %d steps.", limit.MutationsMax)
 	}
-	kind, known := d.catalogue().Kind(state.Kind)
+	kind, known := d.Kinds().Kind(state.Kind)
 	if !known {
 		return fault.New(fault.NewerFormat, op, "This record was made by a newer Holdfast. Update this device to change it.")
 	}
@@ -184,7 +181,7 @@ func (d *Desk) checkMutation(kind *record.Kind, m *record.Mutation) error {
 		return fault.Newf(fault.Invalid, op, "%s cannot be empty.", field.Label)
 	}
 	if m.Op == record.OpAppend && m.Item == (record.ID{}) {
-		id, err := d.newID()
+		id, err := d.NewID()
 		if err != nil {
 			return err
 		}

@@ -28,7 +28,7 @@ func (d *Desk) unchoosable(r record.Reader, mutations []record.Mutation) (*recor
 		if state != nil {
 			kinds[m.Record] = state.Kind
 		}
-		kind, known := d.catalogue().Kind(kinds[m.Record])
+		kind, known := d.Kinds().Kind(kinds[m.Record])
 		if !known {
 			continue
 		}
@@ -47,13 +47,13 @@ func (d *Desk) unchoosable(r record.Reader, mutations []record.Mutation) (*recor
 
 func (d *Desk) wrongChoice(kind *record.Kind, state *record.State, written record.Pair) *record.Reason {
 	field, known := kind.Field(written.Field)
-	choose := d.rulebook().Choices
+	choose := d.Rulebook().Choices
 	if !known || field.Type != record.TypeChoice || field.Rule == record.RuleState || field.Open || len(written.Value) == 0 || choose == nil {
 		return nil
 	}
 	choices := choose(kind.Name, field.Name)
 	key := written.Value.AsText()
-	if len(choices) == 0 || slices.ContainsFunc(choices, func(c record.Choice) bool { return c.Key == key }) || state != nil && has(state, written) {
+	if len(choices) == 0 || slices.ContainsFunc(choices, func(c record.Choice) bool { return c.Key == key }) || state != nil && holdsValue(state, written) {
 		return nil
 	}
 	allowed := make([]string, len(choices))
@@ -69,8 +69,8 @@ func (d *Desk) wrongChoice(kind *record.Kind, state *record.State, written recor
 	}
 }
 
-// has reports whether a field holds a value, among others perhaps.
-func has(state *record.State, written record.Pair) bool {
+// holdsValue reports whether a field holds a value, among others perhaps.
+func holdsValue(state *record.State, written record.Pair) bool {
 	field := state.Fields[written.Field]
 	return slices.ContainsFunc(field.Values, func(held record.Held) bool { return held.Value.Equal(written.Value) }) ||
 		slices.ContainsFunc(field.Elements, func(element record.Element) bool { return element.Value.Equal(written.Value) })

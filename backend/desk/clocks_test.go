@@ -7,6 +7,7 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/service/sla"
 )
 
@@ -15,7 +16,7 @@ func TestClocksOfTicketsThatCameFinishedStand(t *testing.T) {
 	for _, status := range []string{"resolved", "closed"} {
 		reported := b.now.Add(-400 * 24 * time.Hour)
 		id := b.imported(status, reported)
-		clocks := b.Clocks(b.committed[id], b.now)
+		clocks := ticketservice.Clocks(b.Desk, b.committed[id], b.now)
 		if len(clocks) != 2 {
 			t.Fatalf("%s: there are %d clocks", status, len(clocks))
 		}
@@ -26,7 +27,7 @@ func TestClocksOfTicketsThatCameFinishedStand(t *testing.T) {
 		}
 	}
 	open := b.imported("in_progress", b.now.Add(-time.Minute))
-	for _, clock := range b.Clocks(b.committed[open], b.now) {
+	for _, clock := range ticketservice.Clocks(b.Desk, b.committed[open], b.now) {
 		if clock.Condition != sla.Running {
 			t.Errorf("of an open ticket %s is %s", clock.Metric, clock.Condition)
 		}
@@ -47,7 +48,7 @@ func TestClocksOfATicketThatALaterImportFinishesStand(t *testing.T) {
 		}
 	})
 	b.expect(record.Applied, "")
-	for _, clock := range b.Clocks(b.committed[id], b.now) {
+	for _, clock := range ticketservice.Clocks(b.Desk, b.committed[id], b.now) {
 		if clock.Condition != sla.Met || !clock.MetAt.Equal(done) {
 			t.Errorf("%s is %s since %v, want met at %v", clock.Metric, clock.Condition, clock.MetAt, done)
 		}

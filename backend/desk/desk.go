@@ -11,13 +11,13 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/area"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/priority"
+	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/workflow"
-	"holdfast/backend/itsm/change"
 	"holdfast/backend/service/approval"
 	"holdfast/backend/service/automation"
 	"holdfast/backend/service/form"
@@ -63,12 +63,15 @@ type Rulebook struct {
 	Automation []automation.Rule
 	// Recurring are the records that are made again and again.
 	Recurring []automation.Recurring
+	// Configuration is the version that this rulebook was made from. Areas read their own sections from it. It may be nil.
+	Configuration *config.Configuration
 }
 
 // Config is what a Desk is made of.
 type Config struct {
 	Store    Store
 	Kinds    record.Catalogue
+	Modules  []Module                  // of the areas, in the order of the registry
 	Rulebook func() *Rulebook          // the one in force; never nil
 	NewID    func() (uuid.UUID, error) // uuid.NewV7; tests hand in their own
 	// System tells of a device that may write in the system's name although it is enrolled as a desktop: the one that recovered the cluster. Nil: there is
@@ -82,14 +85,14 @@ type Config struct {
 	Names NameHistory
 	// Tentative gives the edits of a record that are not decided yet, oldest first; nil: there are none.
 	Tentative func(record.ID) []*record.Edit
-	// Objects tells whoever takes a step what other records have to say to it: fields that it needs because of them, or why it cannot be taken. It is asked on
-	// their device alone: what others plan meanwhile is told to both afterwards. Nil: nothing.
-	Objects func(state *record.State, to string, value func(field string) record.Value) (lacking []string, why string)
+
 	// History returns the edits of a record, field by field. Nil: none are kept.
 	History func(ctx context.Context, id record.ID) ([]record.Change, error)
-	// Windows returns the maintenance windows and blackouts in force. Nil: there are none.
-	Windows func() []change.Window
-	Log     *slog.Logger
+	// Tables returns the lists, or nil while they are not loaded. It may be nil itself.
+	Tables func() *query.Tables
+	// Now is this device's clock, for checks on the author's device. The leader's decisions never read it. It is required with Tables.
+	Now func() time.Time
+	Log *slog.Logger
 }
 
 // Desk is the service desk of one replica. It is safe for concurrent use.
@@ -100,7 +103,7 @@ type Desk struct {
 	rulebook   func() *Rulebook
 	newID      func() (uuid.UUID, error)
 	lifecycles map[string]*workflow.Machine
-	rules      map[string]area.Rules // by kind
+	hooks      hooks
 	log        *slog.Logger
 	system     func(record.DeviceID) bool
 	pointing   func(record.ID) []record.ID
@@ -108,9 +111,10 @@ type Desk struct {
 	names      NameHistory
 	tentative  func(record.ID) []*record.Edit
 	history    func(ctx context.Context, id record.ID) ([]record.Change, error)
-	windows    func() []change.Window
+	tables     func() *query.Tables
+	now        func() time.Time
 	making     turns // a double click asks for the same record twice at once
-	objects    func(state *record.State, to string, value func(field string) record.Value) (lacking []string, why string)
+
 }
 
 // New makes a desk.
@@ -124,28 +128,64 @@ func New(c Config) (*Desk, error) {
 	if c.Having == nil {
 		c.Having = func(string, map[string][]string) []record.ID { return nil }
 	}
-	if c.Names == nil {
-		c.Names = currentNames{c.Kinds}
-	}
+
 	if c.Tentative == nil {
 		c.Tentative = func(record.ID) []*record.Edit { return nil }
 	}
-	if c.Windows == nil {
-		c.Windows = func() []change.Window { return nil }
+	if c.Tables == nil {
+		c.Tables = func() *query.Tables { return nil }
 	}
-	machines, err := lifecycles()
+	modules := append([]Module{BuiltIn()}, c.Modules...)
+	machines, err := machinesOf(modules)
 	if err != nil {
 		return nil, err
 	}
-	return &Desk{
-		store: c.Store, kinds: c.Kinds, rulebook: c.Rulebook, newID: c.NewID, lifecycles: machines, rules: area.RulesOf(), log: c.Log, system: c.System, pointing: c.Pointing,
-		having: c.Having, names: c.Names, objects: c.Objects, tentative: c.Tentative, windows: c.Windows, history: c.History,
-	}, nil
+	d := &Desk{
+		store: c.Store, kinds: c.Kinds, rulebook: c.Rulebook, newID: c.NewID, lifecycles: machines, hooks: hooksOf(modules), log: c.Log,
+		system: c.System, pointing: c.Pointing, having: c.Having, names: c.Names, tentative: c.Tentative, history: c.History,
+		tables: c.Tables, now: c.Now,
+	}
+	if d.names == nil {
+		d.names = currentNames{d}
+	}
+	return d, nil
 }
 
-// catalogue gives the kinds with the organisation's own fields.
-func (d *Desk) catalogue() record.Catalogue {
-	rules := d.rulebook()
+// Store returns the replica's store.
+func (d *Desk) Store() Store { return d.store }
+
+// Views returns a reader of records as people see them, tentative edits included.
+func (d *Desk) Views() record.Reader { return views{d.store} }
+
+// Rulebook returns the rules of the configuration in force.
+func (d *Desk) Rulebook() *Rulebook { return d.rulebook() }
+
+// Tables returns the lists, or nil while they are not loaded.
+func (d *Desk) Tables() *query.Tables { return d.tables() }
+
+// Now returns this device's time. Rules that the leader evaluates must use the edit's time instead.
+func (d *Desk) Now() time.Time { return d.now() }
+
+// NewID returns a new id for a record or a list entry.
+func (d *Desk) NewID() (record.ID, error) { return d.newID() }
+
+// Having returns the records of a kind that have, in each field named, one of the given keys. The lists may lag behind the store.
+func (d *Desk) Having(kind string, wanted map[string][]string) []record.ID {
+	return d.having(kind, wanted)
+}
+
+// History returns the edits of a record, field by field. It reports false if no history is kept or it cannot be read.
+func (d *Desk) History(id record.ID) ([]record.Change, bool) {
+	if d.history == nil {
+		return nil, false
+	}
+	rows, err := d.history(context.Background(), id)
+	return rows, err == nil
+}
+
+// Kinds returns the kinds of records, with the custom fields of the configuration in force.
+func (d *Desk) Kinds() record.Catalogue {
+	rules := d.Rulebook()
 	if len(rules.Fields) == 0 {
 		return d.kinds
 	}
@@ -156,9 +196,6 @@ func (d *Desk) catalogue() record.Catalogue {
 	d.extended.Store(extended)
 	return extended.kinds
 }
-
-// Kinds gives the kinds of records with the organisation's own fields, as the configuration in force has them.
-func (d *Desk) Kinds() record.Catalogue { return d.catalogue() }
 
 // extended are the kinds with the fields of one rulebook.
 type extended struct {
@@ -212,12 +249,12 @@ func (d *Desk) Create(ctx context.Context, actor Actor, c Creation) (*record.Sta
 	if err := d.checkAssignee(&record.State{ID: id}, draft.Mutations); err != nil && c.Action != ActionImport {
 		return nil, err
 	}
-	tasks, err := d.plannedTasks(actor, id, c)
+	tasks, err := d.PlannedTasks(actor, id, c)
 	if err != nil {
 		return nil, err
 	}
 	draft.Mutations = append(draft.Mutations, tasks...)
-	if err := d.permitLocally(op, draft); err != nil {
+	if err := d.PermitLocally(op, draft); err != nil {
 		return nil, err
 	}
 	if _, err := d.store.Append(ctx, draft); err != nil {
@@ -229,7 +266,7 @@ func (d *Desk) Create(ctx context.Context, actor Actor, c Creation) (*record.Sta
 // DraftOf gives the edit that would carry out a creation, without permission checks.
 func (d *Desk) DraftOf(actor Actor, c Creation) (record.Draft, record.ID, error) {
 	const op = "desk.Create"
-	kind, known := d.catalogue().Kind(c.Kind)
+	kind, known := d.Kinds().Kind(c.Kind)
 	if !known {
 		return record.Draft{}, record.ID{}, fault.Newf(fault.Invalid, op, "There is no kind of record called %q.", c.Kind)
 	}
@@ -249,7 +286,7 @@ func (d *Desk) DraftOf(actor Actor, c Creation) (record.Draft, record.ID, error)
 
 // Change checks the intent, makes the edit and gives the record as people see it then.
 func (d *Desk) Change(ctx context.Context, actor Actor, intent Intent) (*record.State, error) {
-	drafts, err := d.draftsOf(actor, intent)
+	drafts, err := d.DraftsOf(actor, intent)
 	if err != nil {
 		return nil, err
 	}
@@ -259,35 +296,39 @@ func (d *Desk) Change(ctx context.Context, actor Actor, intent Intent) (*record.
 	return d.store.View(intent.Record)
 }
 
-// draftsOf checks an intent and gives the edit that it is, followed by those that come with it.
-func (d *Desk) draftsOf(actor Actor, intent Intent) ([]record.Draft, error) {
+// DraftsOf checks an intent and gives the edit that it is, followed by those that come with it.
+func (d *Desk) DraftsOf(actor Actor, intent Intent) ([]record.Draft, error) {
 	const op = "desk.Change"
-	state, err := d.find(op, intent.Record)
+	state, err := d.Find(op, intent.Record)
 	if err != nil {
 		return nil, err
 	}
-	if intent.Mutations, err = d.fitted(state, actor.Person, intent.Action, intent.Mutations); err != nil {
+	if intent.Mutations, err = d.PrepareMutations(state, actor.Person, intent.Action, intent.Mutations); err != nil {
 		return nil, err
 	}
-	if err := d.mergesIntoOneHere(intent.Mutations); err != nil {
+	if _, err := d.guard(BeforeSave, GuardContext{Reader: d.Views(), Author: actor.Person, Mutations: intent.Mutations}); err != nil {
 		return nil, err
 	}
 	draft := record.Draft{
 		Space: state.Space, Author: actor.Person, Action: cmp.Or(intent.Action, "edit"),
 		Mutations: intent.Mutations, Blobs: intent.Blobs,
 	}
-	if err := d.permitLocally(op, draft); err != nil {
+	if err := d.PermitLocally(op, draft); err != nil {
 		return nil, err
 	}
-	wake, err := d.wake(actor, state, intent.Mutations)
+	cascade := d.RulesOf(state.Kind).Cascade
+	if cascade == nil {
+		return []record.Draft{draft}, nil
+	}
+	following, err := cascade(d, actor, state, intent.Mutations)
 	if err != nil {
 		return nil, err
 	}
-	return append([]record.Draft{draft}, wake...), nil
+	return append([]record.Draft{draft}, following...), nil
 }
 
-// fitted makes the parts of a change fit a record: with the steps between, what follows from it, and bound to what it shows. Its error says what it lacks.
-func (d *Desk) fitted(state *record.State, author record.ID, action string, mutations []record.Mutation) ([]record.Mutation, error) {
+// PrepareMutations makes the parts of a change fit a record: with the steps between, what follows from it, and bound to what it shows. Its error says what it lacks.
+func (d *Desk) PrepareMutations(state *record.State, author record.ID, action string, mutations []record.Mutation) ([]record.Mutation, error) {
 	if action == ActionUndo {
 		mutations = d.withReasons(state, mutations)
 	} else {
@@ -313,7 +354,7 @@ func (d *Desk) fitted(state *record.State, author record.ID, action string, muta
 	if err := d.leadsOn(state, mutations); err != nil && action != ActionUndo {
 		return nil, err
 	}
-	if missing := d.missingFor(state, mutations, action == ActionUndo); missing != "" {
+	if missing := d.MissingFor(state, mutations, action == ActionUndo); missing != "" {
 		return nil, fault.New(workflow.FieldMissing, "desk.Change", missing)
 	}
 	mutations, err := d.withPriority(state, mutations)
@@ -323,7 +364,7 @@ func (d *Desk) fitted(state *record.State, author record.ID, action string, muta
 	return d.withImplied(state, mutations), nil
 }
 
-func (d *Desk) find(op string, id record.ID) (*record.State, error) {
+func (d *Desk) Find(op string, id record.ID) (*record.State, error) {
 	state, err := d.store.View(id)
 	if err != nil {
 		return nil, err

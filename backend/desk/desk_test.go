@@ -153,7 +153,7 @@ func newBench(t *testing.T) *bench {
 	}
 	b.rules = &desk.Rulebook{Workflows: loaded.Workflows, Priorities: loaded.Priorities, Policy: loaded.Policy, Choices: choicesOf(loaded)}
 	b.Desk, err = desk.New(desk.Config{
-		Store: b, Kinds: desk.Kinds(), Rulebook: func() *desk.Rulebook { return b.rules }, NewID: uuid.NewV7, Log: slog.New(slog.DiscardHandler),
+		Store: b, Kinds: itsm.Kinds(), Modules: itsm.DeskModules(), Rulebook: func() *desk.Rulebook { return b.rules }, NewID: uuid.NewV7, Log: slog.New(slog.DiscardHandler),
 		Pointing: b.pointing, Having: b.having,
 	})
 	if err != nil {

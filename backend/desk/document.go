@@ -17,7 +17,7 @@ import (
 func (d *Desk) Document(state *record.State) search.Document {
 	changed := state.LastChange(trait.SLALogFields...) // as lists show it: of what was imported, in the tool that it comes from
 	document := search.Document{ID: state.ID, Kind: state.Kind, Changed: changed.Time(), Done: d.isOver(state), Gone: state.Archived}
-	kind, known := d.catalogue().Kind(state.Kind)
+	kind, known := d.Kinds().Kind(state.Kind)
 	if !known || kind.Has(trait.Clerical) {
 		return document
 	}
@@ -25,7 +25,7 @@ func (d *Desk) Document(state *record.State) search.Document {
 	if number := state.Shown(trait.FieldNumber).AsText(); number != "" {
 		document.Names = append(document.Names, number)
 	}
-	if provisional := Provisional(d.catalogue(), state); provisional != "" {
+	if provisional := Provisional(d.Kinds(), state); provisional != "" {
 		document.Names = append(document.Names, provisional)
 	}
 	if number := state.Shown(trait.FieldSourceNumber).AsText(); number != "" {
@@ -34,7 +34,7 @@ func (d *Desk) Document(state *record.State) search.Document {
 	for _, former := range state.Fields[record.FieldFormerNumbers].Elements {
 		document.Names = append(document.Names, former.Value.AsText())
 	}
-	gone := d.catalogue().Has(state.Kind, trait.Movable) && sitemove.MovedTo(state) != "" // what it says is found where it is now
+	gone := d.Kinds().Has(state.Kind, trait.Movable) && sitemove.MovedTo(state) != "" // what it says is found where it is now
 	if gone {
 		document.Names = append(document.Names, state.Shown(sitemove.FieldMovedAs).AsText())
 	}
@@ -48,17 +48,17 @@ func (d *Desk) Document(state *record.State) search.Document {
 	return document
 }
 
-// isOver reports whether nobody has anything left to do with a record: it came to its end, or goes on as another one.
+// IsFinalPhase reports whether nobody has anything left to do with a record: it came to its end, or goes on as another one.
 func (d *Desk) isOver(state *record.State) bool {
 	phase := d.PhaseOf(state)
-	return finished(phase) || phase == PhaseMoved || phase == PhaseMerged
+	return IsFinalPhaseName(phase) || phase == PhaseMoved || phase == PhaseMerged
 }
 
 // Sought gives what to search for where somebody types a number as people say it: "INC-896" and "inc896" mean the incidents 00896, of whichever site.
 func (d *Desk) Sought(text string) string {
 	typed := strings.ToUpper(strings.TrimSpace(text))
-	for i := range d.catalogue() {
-		prefix := d.catalogue()[i].Prefix
+	for i := range d.Kinds() {
+		prefix := d.Kinds()[i].Prefix
 		rest, begins := strings.CutPrefix(typed, prefix)
 		digits := strings.TrimLeft(rest, "- #")
 		if prefix != "" && begins && digits != "" && digits[0] != '0' && strings.Trim(digits, "0123456789") == "" {

@@ -6,14 +6,13 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
-	"holdfast/backend/itsm/ticket"
 )
 
 // Refusal tells why the group would refuse what a device is about to write, as far as this replica can know: the leader's own rules say so, and nothing is
 // written. "" is no refusal. A new ticket with nothing but fields of its own takes the permission alone: files have a million of them.
 func (d *Desk) Refusal(device record.DeviceID, draft record.Draft, at clock.Stamp) (string, error) {
 	if here, err := d.store.View(draft.Mutations[0].Record); err == nil && here == nil && d.isPlain(draft.Mutations) {
-		reason, err := d.refusal(views{d.store}, draft.Author, draft.Action, draft.Mutations[:1])
+		reason, err := d.refusal(d.Views(), draft.Author, draft.Action, draft.Mutations[:1])
 		if reason == nil || err != nil {
 			return "", err
 		}
@@ -29,7 +28,7 @@ func (d *Desk) Refusal(device record.DeviceID, draft record.Draft, at clock.Stam
 		},
 		Payload: record.Payload{Mutations: draft.Mutations, Blobs: draft.Blobs},
 	}
-	outcome, _, err := record.Evaluate(views{d.store}, receiving{d.Decider(), at}, d.catalogue(), edit, at)
+	outcome, _, err := record.Evaluate(d.Views(), receiving{d.Decider(), at}, d.Kinds(), edit, at)
 	if err != nil || outcome.Reason == nil {
 		return "", err
 	}
@@ -38,10 +37,10 @@ func (d *Desk) Refusal(device record.DeviceID, draft record.Draft, at clock.Stam
 
 // isPlain reports whether mutations, at least one, make one ticket and nothing else, each of a field that takes it.
 func (d *Desk) isPlain(mutations []record.Mutation) bool {
-	if mutations[0].Op != record.OpCreate || !ticket.Is(mutations[0].Kind) {
+	if mutations[0].Op != record.OpCreate || !d.RulesOf(mutations[0].Kind).IsTicket {
 		return false
 	}
-	kind, known := d.catalogue().Kind(mutations[0].Kind)
+	kind, known := d.Kinds().Kind(mutations[0].Kind)
 	return known && !slices.ContainsFunc(mutations[1:], func(m record.Mutation) bool {
 		field, known := kind.Field(m.Field)
 		return m.Record != mutations[0].Record || !known || sitemove.IsMoving(m.Field) || !slices.Contains(opsOf[field.Rule], m.Op) || len(m.With) > 0

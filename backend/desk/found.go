@@ -56,7 +56,7 @@ func (d *Desk) Found(ctx context.Context, f Founding) (record.EditID, error) {
 	if err := f.Check(); err != nil {
 		return record.EditID{}, err
 	}
-	site, err := d.newID()
+	site, err := d.NewID()
 	if err != nil {
 		return record.EditID{}, err
 	}
@@ -218,7 +218,7 @@ func (d *Desk) Revoke(ctx context.Context, actor Actor, device record.DeviceID, 
 // anybody's.
 func (d *Desk) LetIn(ctx context.Context, actor Actor, device record.DeviceID) error {
 	const op = "desk.LetIn"
-	state, err := d.find(op, identity.DeviceRecord(device))
+	state, err := d.Find(op, identity.DeviceRecord(device))
 	switch {
 	case err != nil:
 		return err
@@ -236,7 +236,7 @@ func (d *Desk) LetIn(ctx context.Context, actor Actor, device record.DeviceID) e
 
 func (d *Desk) setStanding(ctx context.Context, actor Actor, device record.DeviceID, action string, r Revocation) error {
 	id := identity.DeviceRecord(device)
-	state, err := d.find("desk."+action, id)
+	state, err := d.Find("desk."+action, id)
 	if err != nil {
 		return err
 	}

@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/service/approval"
 	"holdfast/backend/service/form"
 	"holdfast/backend/service/task"
@@ -60,7 +61,7 @@ func (b *bench) crew() record.ID {
 func (b *bench) led(id record.ID) {
 	b.t.Helper()
 	for range 9 {
-		draft, err := b.Fulfil(b, b.committed[id])
+		draft, err := ticketservice.Fulfil(b.Desk, b, b.committed[id])
 		must(b.t, err)
 		if draft == nil {
 			return

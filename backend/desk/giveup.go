@@ -30,7 +30,7 @@ func (d *Desk) GiveUp(ctx context.Context, actor Actor, edits []*record.Edit) er
 		drafts[at].Mutations = append(drafts[at].Mutations, record.Mutation{Op: record.OpSettle, Record: about, Seen: []record.EditID{edit.ID}})
 	}
 	for _, draft := range drafts {
-		if err := d.permitLocally(op, draft); err != nil {
+		if err := d.PermitLocally(op, draft); err != nil {
 			return err
 		}
 	}

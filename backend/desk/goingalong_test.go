@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/itsm/ticket/visit"
 	"holdfast/backend/service/task"
 )
@@ -62,7 +63,7 @@ func TestWorkThatWasNotedWithoutKnowingOfAMoveFollows(t *testing.T) {
 	} {
 		made, err := b.Create(t.Context(), admin, desk.Creation{Kind: kind, Fields: fields})
 		must(t, err)
-		if _, err := b.Move(t.Context(), admin, made.ID, "BER"); !fault.Is(err, fault.Invalid) {
+		if _, err := ticketservice.MoveTicket(t.Context(), b.Desk, admin, made.ID, "BER"); !fault.Is(err, fault.Invalid) {
 			t.Errorf("a %s is moved by itself: %v", kind, err)
 		}
 		b.onward(made.ID)

@@ -7,8 +7,6 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
-	"holdfast/backend/itsm/finance"
-	"holdfast/backend/itsm/ticket"
 )
 
 // ReasonMissing is the code of a priority that a person sets without saying why.
@@ -16,12 +14,6 @@ const ReasonMissing fault.Code = "reason_missing"
 
 // reasonWanted tells how a priority of one's own choice is set.
 const reasonWanted = "The priority follows from impact and urgency. To set another one, say why in the same step."
-
-// dueReasonWanted tells how a due time is set by hand.
-const dueReasonWanted = "When the ticket is due follows from its service level. To set another time, say why in the same step."
-
-// rateWanted tells how an exchange rate is written.
-const rateWanted = "Write the exchange rate as a number without thousands separators, such as 0.92."
 
 // shortcoming gives the reason why an edit is not taken although the roles allow it: a new record lacks what its life cycle asks of it, a field does not take
 // the value, or a priority comes without a reason. Imports and the system are free of both: what another system let happen, happened.
@@ -37,20 +29,17 @@ func (d *Desk) shortcoming(r record.Reader, author record.ID, action string, mut
 			return reason, err
 		}
 	}
-	if reason, err := d.unmergeable(r, mutations); reason != nil || err != nil {
+	edit := GuardContext{Reader: r, Author: author, Action: action, Mutations: mutations}
+	if reason, err := d.guard(WholeEdit, edit); reason != nil || err != nil {
 		return reason, err
 	}
-	if reason, err := d.blackoutRefusal(r, mutations); reason != nil || err != nil {
-		return reason, err
-	}
-	given, shelf := givenIn(mutations), d.shelfOn(r)
+	given := ValuesSetBy(mutations)
+	edit.Shelf = d.ShelfOn(r)
 	for i := range mutations {
 		m := &mutations[i]
-		if why := shelf.againstGovernance(author, m, given[m.Record]); why != "" || shelf.Err() != nil {
-			return &record.Reason{Code: string(fault.Invalid), Sentence: why}, shelf.Err()
-		}
-		if rate := given[m.Record][finance.FieldRate].AsText(); rate != "" && !finance.IsRate(rate) {
-			return &record.Reason{Code: string(fault.Invalid), Sentence: rateWanted}, nil
+		edit.Mutation, edit.Given = m, given[m.Record]
+		if reason, err := d.guard(EachMutation, edit); reason != nil || err != nil {
+			return reason, err
 		}
 		if m.Op.Redacts() {
 			if reason, err := d.unremovable(r, m); reason != nil || err != nil {
@@ -62,7 +51,7 @@ func (d *Desk) shortcoming(r record.Reader, author record.ID, action string, mut
 				return reason, nil
 			}
 		}
-		if reason, err := dueWithoutReason(r, m.Record, given[m.Record]); reason != nil || err != nil {
+		if reason, err := d.guard(Overrides, edit); reason != nil || err != nil {
 			return reason, err
 		}
 		if !unfounded(given[m.Record]) {
@@ -72,24 +61,12 @@ func (d *Desk) shortcoming(r record.Reader, author record.ID, action string, mut
 		if err != nil {
 			return nil, err
 		}
-		held := state != nil && d.catalogue().Has(state.Kind, trait.Prioritised) && !settlesPriority(state, given[m.Record])
-		if held || m.Op == record.OpCreate && d.catalogue().Has(m.Kind, trait.Prioritised) {
+		held := state != nil && d.Kinds().Has(state.Kind, trait.Prioritised) && !settlesPriority(state, given[m.Record])
+		if held || m.Op == record.OpCreate && d.Kinds().Has(m.Kind, trait.Prioritised) {
 			return &record.Reason{Code: string(ReasonMissing), Sentence: reasonWanted}, nil
 		}
 	}
 	return nil, nil
-}
-
-// dueWithoutReason refuses a due time that somebody sets by hand and gives no reason for, unless they decide between two that have theirs.
-func dueWithoutReason(r record.Reader, id record.ID, given map[string]record.Value) (*record.Reason, error) {
-	if due, sets := given[ticket.FieldDueSet]; !sets || len(due) == 0 || said(given[ticket.FieldDueReason]) {
-		return nil, nil
-	}
-	state, err := r.Committed(id)
-	if err != nil || state != nil && settles(state, given, ticket.FieldDueSet, ticket.FieldDueReason) {
-		return nil, err
-	}
-	return &record.Reason{Code: string(ReasonMissing), Sentence: dueReasonWanted}, nil
 }
 
 // unfounded reports whether a priority is set without a reason. One that comes along with impact, urgency or a reason that is given up is derived, and the
@@ -99,17 +76,17 @@ func unfounded(given map[string]record.Value) bool {
 	_, impact := given[trait.FieldImpact]
 	_, urgency := given[trait.FieldUrgency]
 	reason, reasoned := given[trait.FieldPriorityReason]
-	givenUp := reasoned && !said(reason)
-	return sets && !impact && !urgency && !givenUp && !said(reason)
+	givenUp := reasoned && !HasText(reason)
+	return sets && !impact && !urgency && !givenUp && !HasText(reason)
 }
 
-// said reports whether a reason says anything.
-func said(reason record.Value) bool { return strings.TrimSpace(reason.AsText()) != "" }
+// HasText reports whether a reason says anything.
+func HasText(reason record.Value) bool { return strings.TrimSpace(reason.AsText()) != "" }
 
 // incomplete names what a new record lacks.
 func (d *Desk) incomplete(kindName string, given map[string]record.Value) *record.Reason {
-	kind, known := d.catalogue().Kind(kindName)
-	machine, alive := d.machine(kindName)
+	kind, known := d.Kinds().Kind(kindName)
+	machine, alive := d.Machine(kindName)
 	if !known || !alive {
 		return nil
 	}
@@ -130,8 +107,8 @@ func notInitial(machine *workflow.Machine) *record.Reason {
 // configuration asks for in the first state.
 func (d *Desk) lacking(kind *record.Kind, given map[string]record.Value) []string {
 	var needed, lacking []string
-	if machine, ok := d.machine(kind.Name); ok {
-		needed = machine.Missing("", machine.Initial(), func(field string) bool { return len(given[field]) > 0 || len(given[ticket.StandIn(field)]) > 0 })
+	if machine, ok := d.Machine(kind.Name); ok {
+		needed = machine.Missing("", machine.Initial(), func(field string) bool { return len(given[field]) > 0 || len(given[trait.StandIn(field)]) > 0 })
 	}
 	asked := map[string]bool{}
 	for _, name := range needed {
@@ -149,8 +126,8 @@ func needs(kind *record.Kind, lacking []string) string {
 	return "A new " + lower(kind.Label) + " needs: " + strings.Join(lacking, ", ") + ". Fill them in and save again."
 }
 
-// givenIn collects, record by record, the values that an edit sets, the fields of its steps included.
-func givenIn(mutations []record.Mutation) map[record.ID]map[string]record.Value {
+// ValuesSetBy collects, record by record, the values that an edit sets, the fields of its steps included.
+func ValuesSetBy(mutations []record.Mutation) map[record.ID]map[string]record.Value {
 	all := map[record.ID]map[string]record.Value{}
 	for i := range mutations {
 		m := &mutations[i]

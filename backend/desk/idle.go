@@ -35,42 +35,19 @@ func (d *Decider) idle(r record.Reader, e *record.Edit, received clock.Stamp) (b
 		return !resumes || at > e.Time || state.Shown(trait.FieldStatus).AsText() != e.Mutations[0].From, nil
 	case ActionOnDay:
 		return state == nil || d.notToday(state, e, received), nil
-	case ActionProlong:
-		return state == nil || d.notProlonged(r, state, e, received), nil
-	case ActionUnschedule:
-		if state == nil {
-			return true, nil
-		}
-		_, due := d.desk.Unschedule(state, min(e.Time, received).Time())
-		return !due, nil
-	case ActionArrive:
-		return needless(r, e)
-	case ActionGoAlong:
-		return state == nil || sitemove.MovedTo(state) != "", nil
-	case ActionFollow:
-		return state == nil || known(state, e.Mutations), nil // nothing is said to a ticket whose arrival was refused
-	case ActionBreach, ActionRetract:
-		return state != nil && d.turned(r, state, e, received), nil
-	case ActionFulfil:
-		return d.fulfilled(r, state, e)
 	case ActionReroute:
 		return d.obsoleteReroute(r, state, e), nil
-	case ActionRemind:
-		return state == nil || d.untimely(r, state, e, received), nil
 	case ActionAutomate:
-		return state == nil || settled(state, e), nil
+		return state == nil || isRunFinished(state, e), nil
 	case ActionQuiet:
 		return state == nil || d.stirred(r, state, e, received), nil
 	case ActionRecur:
 		return state != nil, nil
-	case ActionAlert:
-		return heardBefore(state, e), nil
-	case ActionCorrelate:
-		return correlatedBefore(r, e)
 	case ActionMail, ActionPortal, ActionKeep, ActionDirectory, ActionLeaver, ActionCallOut, ActionSchedule, ActionIssue, ActionAccess:
-		return overtaken(state, e), nil
-	case ActionForward:
-		return pointless(r, state)
+		return IsOvertaken(state, e), nil
+	}
+	if isObsolete := d.desk.hooks.actions[e.Action].IsObsolete; isObsolete != nil {
+		return isObsolete(&ProposalContext{Desk: d.desk, Reader: r, State: state, Edit: e, Received: received})
 	}
 	return false, nil
 }
@@ -86,22 +63,8 @@ func spent(r record.Reader, e *record.Edit) (bool, error) {
 	return false, nil
 }
 
-// needless reports whether a ticket that arrives is here already.
-func needless(r record.Reader, e *record.Edit) (bool, error) {
-	from, id := origin(e)
-	if here, err := r.Committed(id); err != nil || here != nil || from == (record.ID{}) {
-		return true, err
-	}
-	old, err := r.Committed(from)
-	if err != nil || !sentTo(old, e.Space) {
-		return false, err
-	}
-	next, here, err := sitemove.Landing(r, old)
-	return id != next || here != nil, err
-}
-
-// origin gives the ticket that an arriving one was, and the one that it becomes; nothing where the edit names none.
-func origin(e *record.Edit) (from, id record.ID) {
+// ArrivalOrigin gives the ticket that an arriving one was, and the one that it becomes; nothing where the edit names none.
+func ArrivalOrigin(e *record.Edit) (from, id record.ID) {
 	for i := range e.Mutations {
 		if m := &e.Mutations[i]; m.Field == sitemove.FieldMovedFrom {
 			from, _ = sitemove.MovedFrom(&record.State{Fields: map[string]record.Field{sitemove.FieldMovedFrom: {Values: []record.Held{{Value: m.Value}}}}})
@@ -111,31 +74,31 @@ func origin(e *record.Edit) (from, id record.ID) {
 	return record.ID{}, record.ID{}
 }
 
-// sentTo reports whether a ticket was moved to the site of a space.
-func sentTo(old *record.State, space record.Space) bool {
+// WasSentTo reports whether a ticket was moved to the site of a space.
+func WasSentTo(old *record.State, space record.Space) bool {
 	return old != nil && space == record.SiteSpace(sitemove.MovedTo(old))
 }
 
 // early reports whether a ticket arrives before the edit is decided that sent it. That happens after a recovery, which has the group decide both anew.
 func (d *Decider) early(r record.Reader, e *record.Edit) (bool, error) {
-	from, _ := origin(e)
+	from, _ := ArrivalOrigin(e)
 	old, err := r.Committed(from)
-	if err != nil || sentTo(old, e.Space) {
+	if err != nil || WasSentTo(old, e.Space) {
 		return false, err
 	}
 	view, err := d.desk.store.View(from)
-	return sentTo(view, e.Space), err
+	return WasSentTo(view, e.Space), err
 }
 
 // unsent refuses a ticket that arrives although it was not sent: a recovery lost the move, or it lost to another one. Whoever works on it there is not to wait
 // for it.
 func unsent(r record.Reader, e *record.Edit) (*record.Reason, error) {
-	if !arrives(e) {
+	if !isArrival(e) {
 		return nil, nil
 	}
-	from, _ := origin(e)
+	from, _ := ArrivalOrigin(e)
 	old, err := r.Committed(from)
-	if err != nil || sentTo(old, e.Space) {
+	if err != nil || WasSentTo(old, e.Space) {
 		return nil, err
 	}
 	return &record.Reason{
@@ -144,18 +107,8 @@ func unsent(r record.Reader, e *record.Edit) (*record.Reason, error) {
 	}, nil
 }
 
-// pointless reports whether a ticket that was moved points to where it went already, was refused itself, or has not arrived: a recovery may have left its
-// arrival behind, and who pointed there now would keep it from arriving again.
-func pointless(r record.Reader, old *record.State) (bool, error) {
-	if old == nil || len(old.Shown(sitemove.FieldMovedAs)) > 0 {
-		return true, nil
-	}
-	_, here, err := sitemove.Landing(r, old)
-	return here == nil, err
-}
-
-// known reports whether a record has all entries that an edit would append.
-func known(state *record.State, mutations []record.Mutation) bool {
+// HasAllEntries reports whether a record has all entries that an edit would append.
+func HasAllEntries(state *record.State, mutations []record.Mutation) bool {
 	held := map[record.ID]bool{}
 	for name := range state.Fields {
 		for _, item := range state.Fields[name].Items {

@@ -8,8 +8,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// after gives what a record says once further fields are set.
-func after(state *record.State, with []record.Pair) func(field string) record.Value {
+// ValuesAfter gives what a record says once further fields are set.
+func ValuesAfter(state *record.State, with []record.Pair) func(field string) record.Value {
 	return func(field string) record.Value {
 		for i := len(with) - 1; i >= 0; i-- {
 			if with[i].Field == field {
@@ -23,16 +23,16 @@ func after(state *record.State, with []record.Pair) func(field string) record.Va
 // withImplied adds to a change the fields that follow from it by the rules of the record's area, so that people see them before the change is agreed.
 func (d *Desk) withImplied(state *record.State, mutations []record.Mutation) []record.Mutation {
 	mutations = d.withEmptied(state, mutations)
-	if rules := d.rules[state.Kind]; rules.Implied == nil && rules.Reckoned == nil && d.rulebook().Follows[state.Kind] == nil {
+	if rules := d.RulesOf(state.Kind); rules.Derived == nil && rules.DerivedDates == nil && d.Rulebook().Follows[state.Kind] == nil {
 		return mutations
 	}
-	mutations = append(slices.Clip(mutations), d.endAfterNotice(views{d.store}, state, givenIn(mutations)[state.ID], true)...)
-	given := givenIn(mutations)[state.ID]
+	mutations = append(slices.Clip(mutations), d.corrections(d.Views(), state, ValuesSetBy(mutations)[state.ID], true)...)
+	given := ValuesSetBy(mutations)[state.ID]
 	with := make([]record.Pair, 0, len(given))
 	for field, value := range given {
 		with = append(with, record.Pair{Field: field, Value: value})
 	}
-	return append(slices.Clip(mutations), d.follows(views{d.store}, state, after(state, with))...)
+	return append(slices.Clip(mutations), d.follows(d.Views(), state, ValuesAfter(state, with))...)
 }
 
 // implied gives the fields that follow from what a record says now. given are the fields that the edit sets.
@@ -40,12 +40,12 @@ func (d *Decider) implied(r record.Reader, state *record.State, given map[string
 	var derived []record.Mutation
 	var with []record.Pair
 	if before, err := r.Committed(state.ID); err == nil && before != nil {
-		derived = d.desk.endAfterNotice(r, before, given, false)
+		derived = d.desk.corrections(r, before, given, false)
 	}
 	for _, m := range derived {
 		with = append(with, record.Pair{Field: m.Field, Value: m.Value})
 	}
-	return append(derived, d.desk.follows(r, state, after(state, with))...)
+	return append(derived, d.desk.follows(r, state, ValuesAfter(state, with))...)
 }
 
 // Said is what a record says, for the rules by which fields follow from others.
@@ -61,29 +61,29 @@ type Said struct {
 // impliedBy gives the fields that follow from what a record of a kind says: by the rules of its area, and by those of the configuration.
 func (d *Desk) impliedBy(kind string, said Said) map[string]record.Value {
 	implied := map[string]record.Value{}
-	if rules := d.rules[kind]; rules.Implied != nil {
-		maps.Copy(implied, rules.Implied(said.Value))
+	if rules := d.RulesOf(kind); rules.Derived != nil {
+		maps.Copy(implied, rules.Derived(said.Value))
 	}
-	if rules := d.rules[kind]; rules.Reckoned != nil {
-		maps.Copy(implied, rules.Reckoned(said.Value, d.ZoneOf(said.Space)))
+	if rules := d.RulesOf(kind); rules.DerivedDates != nil {
+		maps.Copy(implied, rules.DerivedDates(said.Value, d.ZoneOf(said.Space)))
 	}
-	if follows := d.rulebook().Follows[kind]; follows != nil {
+	if follows := d.Rulebook().Follows[kind]; follows != nil {
 		maps.Copy(implied, follows(said))
 	}
 	return implied
 }
 
 func whatItSays(r record.Reader, state *record.State, value func(field string) record.Value) Said {
-	return Said{Value: value, Elements: elementsOf(state), Of: saidOf(r), Written: state.Created.When().Time(), Space: state.Space}
+	return Said{Value: value, Elements: ElementsOf(state), Of: saidOf(r), Written: state.Created.When().Time(), Space: state.Space}
 }
 
 // SaidOn gives what a record says now.
 func (d *Desk) SaidOn(state *record.State) Said {
-	return whatItSays(views{d.store}, state, state.Shown)
+	return whatItSays(d.Views(), state, state.Shown)
 }
 
-// elementsOf gives what a record holds in its sets.
-func elementsOf(state *record.State) func(field string) []record.Value {
+// ElementsOf gives what a record holds in its sets.
+func ElementsOf(state *record.State) func(field string) []record.Value {
 	return func(field string) []record.Value {
 		elements := state.Fields[field].Elements
 		values := make([]record.Value, len(elements))
@@ -114,4 +114,12 @@ func (d *Desk) follows(r record.Reader, state *record.State, value func(field st
 		}
 	}
 	return derived
+}
+
+// corrections returns the further fields that the rules of a record's kind set because of the fields in an edit.
+func (d *Desk) corrections(r record.Reader, before *record.State, given map[string]record.Value, tentative bool) []record.Mutation {
+	if correct := d.RulesOf(before.Kind).Corrections; correct != nil {
+		return correct(d, r, before, given, tentative)
+	}
+	return nil
 }

@@ -1,8 +1,6 @@
 package desk
 
 import (
-	"maps"
-
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/clock"
@@ -20,8 +18,8 @@ type receiving struct {
 // Consequences settles, beside what follows from any edit, what time has done already to the tickets that an import brings: promises that are broken, and
 // resolved ones whose days are over. Thousands may come at once, and none of them needs an edit of its own for that.
 func (d receiving) Consequences(r record.Reader, e *record.Edit, touched map[record.ID]*record.State) []record.Mutation {
-	derived := append(d.Decider.Consequences(r, e, touched), d.rescheduled(r, e, touched)...)
-	derived = append(derived, d.reactivations(r, e, touched, derived)...)
+	effect := EffectContext{Reader: r, Edit: e, Received: d.at, Touched: touched}
+	derived := d.desk.applyEffects(AfterEdit, effect, d.Decider.Consequences(r, e, touched))
 	if e.Action != ActionImport {
 		return derived
 	}
@@ -33,8 +31,8 @@ func (d receiving) Consequences(r record.Reader, e *record.Edit, touched map[rec
 			continue
 		}
 		if d.desk.PhaseOf(state) == string(workflow.Open) {
-			broken, _, _ := d.desk.turns(r, following(state, derived), now.Time())
-			derived = append(derived, broken...)
+			effect.State = state
+			derived = d.desk.applyEffects(AfterImport, effect, derived)
 			continue
 		}
 		derived = append(derived, d.desk.closedLongAgo(state, now)...)
@@ -66,17 +64,4 @@ func entering(state *record.State, phase workflow.Phase, at clock.Stamp) record.
 		Op: record.OpAppend, Record: state.ID, Field: trait.FieldPhases, Item: uuid.NewSHA1(state.ID, []byte(phase)), On: at,
 		Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(string(phase))}),
 	}
-}
-
-// following gives a ticket as it is with the priority that is derived for it: that decides what is promised.
-func following(state *record.State, derived []record.Mutation) *record.State {
-	for i := range derived {
-		if m := &derived[i]; m.Record == state.ID && m.Field == trait.FieldPriority {
-			next := *state
-			next.Fields = maps.Clone(state.Fields)
-			next.Fields[m.Field] = record.Field{Rule: record.RuleRegister, Values: []record.Held{{Value: m.Value}}}
-			return &next
-		}
-	}
-	return state
 }

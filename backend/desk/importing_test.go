@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
 // imported makes a ticket as an import does, with the time at which it was reported elsewhere.
@@ -56,7 +57,7 @@ func TestWhatAnImportBringsLateIsNotedAsItComes(t *testing.T) {
 		if got := b.committed[id].LastChange(trait.SLALogFields...).Time(); !got.Equal(b.committed[id].Created.When().Time()) {
 			t.Errorf("%s, reported %v ago: it was changed at %v, when nobody did anything", c.status, c.ago, got)
 		}
-		if b.MayOweBreaches(b.committed[id]) {
+		if ticketservice.MayNeedBreachEntries(b.Desk, b.committed[id]) {
 			t.Errorf("%s, reported %v ago: it is looked at again although nothing happened", c.status, c.ago)
 		}
 	}

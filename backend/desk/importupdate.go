@@ -16,11 +16,11 @@ const approvalWanted = "This status needs an approval, which an import cannot gi
 // An import that updates such a record is an ordinary edit, not history.
 func managedHere(state *record.State) bool {
 	status := state.Origin(trait.FieldStatus)
-	return !wasImported(state) || filledIn(state, trait.FieldStatus) && status.On == 0 && status.Edit != state.Created.Edit
+	return !wasImported(state) || IsFilled(state, trait.FieldStatus) && status.On == 0 && status.Edit != state.Created.Edit
 }
 
 func wasImported(state *record.State) bool {
-	return state.Created.On != 0 || filledIn(state, trait.FieldSource) || filledIn(state, trait.FieldSourceNumber)
+	return state.Created.On != 0 || IsFilled(state, trait.FieldSource) || IsFilled(state, trait.FieldSourceNumber)
 }
 
 // importRefusal holds an import's updates of existing records to the rules for blackouts, approvals and attestations.
@@ -28,11 +28,9 @@ func (d *Desk) importRefusal(r record.Reader, author record.ID, mutations []reco
 	if len(mutations) == 0 || mutations[0].Op == record.OpCreate {
 		return nil, nil
 	}
-	var plan, values []record.Mutation
+	var values []record.Mutation
 	for _, m := range mutations {
-		if reschedules(m) || m.Op == record.OpTransition {
-			plan = append(plan, m)
-		}
+
 		state, err := r.Committed(m.Record)
 		if err != nil {
 			return nil, err
@@ -47,7 +45,7 @@ func (d *Desk) importRefusal(r record.Reader, author record.ID, mutations []reco
 			return &record.Reason{Code: string(fault.Forbidden), Sentence: approvalWanted}, nil
 		}
 	}
-	if reason, err := d.blackoutRefusal(r, plan); reason != nil || err != nil {
+	if reason, err := d.guard(ImportUpdate, GuardContext{Reader: r, Author: author, Action: ActionImport, Mutations: mutations}); reason != nil || err != nil {
 		return reason, err
 	}
 	return d.altersAttestation(r, author, "edit", values)
@@ -55,8 +53,8 @@ func (d *Desk) importRefusal(r record.Reader, author record.ID, mutations []reco
 
 // skipsApproval reports whether a record that is not approved would reach an open state that only an approval leads to.
 func (d *Desk) skipsApproval(state *record.State, to string) bool {
-	machine, alive := d.machineOf(state)
-	if !alive || !d.catalogue().Has(state.Kind, trait.Approved) {
+	machine, alive := d.MachineOf(state)
+	if !alive || !d.Kinds().Has(state.Kind, trait.Approved) {
 		return false
 	}
 	from := state.Text(trait.FieldStatus)
@@ -68,7 +66,7 @@ func (d *Desk) skipsApproval(state *record.State, to string) bool {
 func (d receiving) reapprovals(r record.Reader, e *record.Edit, touched map[record.ID]*record.State) (derived []record.Mutation) {
 	ordinary := *e
 	ordinary.Action = "edit"
-	for _, id := range updatedBy(e) {
+	for _, id := range RecordsUpdatedBy(e) {
 		before, err := r.Committed(id)
 		state := touched[id]
 		if err != nil || before == nil || state == nil || !d.revisesDecision(before, state) {
@@ -83,7 +81,7 @@ func (d receiving) reapprovals(r record.Reader, e *record.Edit, touched map[reco
 // revisesDecision reports whether an import changes the subject of a decision that Holdfast keeps. An import that also brings the
 // status or the votes tells of another tool's decision.
 func (d receiving) revisesDecision(before, state *record.State) bool {
-	kind, known := d.catalogue().Kind(state.Kind)
+	kind, known := d.desk.Kinds().Kind(state.Kind)
 	if !known || !managedHere(before) && approval.RoundOn(before) == nil ||
 		differs(before, state, trait.FieldStatus) || differs(before, state, trait.FieldVotes) {
 		return false
@@ -91,8 +89,8 @@ func (d receiving) revisesDecision(before, state *record.State) bool {
 	return slices.ContainsFunc(kind.Fields, func(f record.Definition) bool { return f.Judged && differs(before, state, f.Name) })
 }
 
-// updatedBy returns the records that an edit changes without creating them, in the order of its mutations.
-func updatedBy(e *record.Edit) (ids []record.ID) {
+// RecordsUpdatedBy returns the records that an edit changes without creating them, in the order of its mutations.
+func RecordsUpdatedBy(e *record.Edit) (ids []record.ID) {
 	seen := map[record.ID]bool{}
 	for i := range e.Mutations {
 		m := &e.Mutations[i]

@@ -23,7 +23,7 @@ func isInactive(r record.Reader, id record.ID) bool {
 }
 
 // IsInactive reports whether a person is inactive or archived, as far as this device knows.
-func (d *Desk) IsInactive(person record.ID) bool { return isInactive(views{d.store}, person) }
+func (d *Desk) IsInactive(person record.ID) bool { return isInactive(d.Views(), person) }
 
 // inactiveAuthor refuses every edit of an inactive person, including those that need no role, such as votes.
 func inactiveAuthor(r record.Reader, author record.ID) *record.Reason {
@@ -62,7 +62,7 @@ func reactivates(m *record.Mutation) bool {
 
 // administers reports whether roles make an administrator: somebody who can grant roles, and so restore every other right.
 func (d *Desk) administers(roles []string) bool {
-	return d.rulebook().Policy.May(roles, policy.RoleGrant).Allowed
+	return d.Rulebook().Policy.May(roles, policy.RoleGrant).Allowed
 }
 
 // remainsAdministrator reports whether a person is an active administrator both before and after the mutations.
@@ -71,7 +71,7 @@ func (d *Desk) remainsAdministrator(person *record.State, mutations []record.Mut
 	if !identity.Works(person) || !d.administers(held) {
 		return false
 	}
-	if active := givenIn(mutations)[person.ID][identity.FieldActive]; len(active) > 0 && !active.AsFlag() {
+	if active := ValuesSetBy(mutations)[person.ID][identity.FieldActive]; len(active) > 0 && !active.AsFlag() {
 		return false
 	}
 	for i := range mutations {
@@ -90,7 +90,7 @@ func (d *Desk) remainsAdministrator(person *record.State, mutations []record.Mut
 
 // hasOtherAdministrator reads every person, because the index of roles may lag behind a role that was just granted.
 func (d *Desk) hasOtherAdministrator(r record.Reader, except record.ID, mutations []record.Mutation) (bool, error) {
-	for _, id := range d.having(identity.Person, nil) {
+	for _, id := range d.Having(identity.Person, nil) {
 		person, err := r.Committed(id)
 		if err != nil {
 			return false, err
@@ -108,7 +108,7 @@ func (d *Desk) IsLastAdministrator(id record.ID) (bool, error) {
 	if err != nil || person == nil || !d.remainsAdministrator(person, nil) {
 		return false, err
 	}
-	other, err := d.hasOtherAdministrator(views{d.store}, id, nil)
+	other, err := d.hasOtherAdministrator(d.Views(), id, nil)
 	return !other, err
 }
 
@@ -144,7 +144,7 @@ func setsField(m *record.Mutation, field string) bool {
 
 // checkAssignee refuses to assign a record to an inactive person, in whose queue nobody would see it. An existing assignment may stay.
 func (d *Desk) checkAssignee(state *record.State, mutations []record.Mutation) error {
-	assignee := givenIn(mutations)[state.ID][trait.FieldAssignee].AsRef()
+	assignee := ValuesSetBy(mutations)[state.ID][trait.FieldAssignee].AsRef()
 	if assignee == (record.ID{}) || assignee == state.Ref(trait.FieldAssignee) || !d.IsInactive(assignee) {
 		return nil
 	}

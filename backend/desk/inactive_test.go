@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	peopleservice "holdfast/backend/itsm/people/service"
 )
 
 func (b *bench) setActive(person record.ID, active bool) record.Mutation {
@@ -138,7 +139,7 @@ func TestTheLeaverChecklistNamesDevicesAndTokens(t *testing.T) {
 	}
 	b.deactivate(ben)
 	checklist := desk.Creation{Kind: "request", Site: "LYO", Fields: map[string]record.Value{"title": record.Text("Leaver:")}}
-	drafts, err := b.Leavers(checklist, b.now)
+	drafts, err := peopleservice.LeaverChecklists(b.Desk, checklist, b.now)
 	if err != nil || len(drafts) != 1 {
 		t.Fatalf("%d checklists: %v", len(drafts), err)
 	}

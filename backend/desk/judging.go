@@ -50,7 +50,7 @@ func wentInto(state *record.State, name string) []record.EditID {
 // Sight gives what a page that shows a record hands back with a step, so that a decision is bound to what was shown, not to what came in meanwhile. Nil where
 // nothing is judged.
 func (d *Desk) Sight(state *record.State) record.Value {
-	kind, known := d.catalogue().Kind(state.Kind)
+	kind, known := d.Kinds().Kind(state.Kind)
 	if !known {
 		return nil
 	}
@@ -63,8 +63,8 @@ func (d *Desk) bind(state *record.State, m *record.Mutation) error {
 	if m.Op != record.OpTransition {
 		return nil
 	}
-	kind, known := d.catalogue().Kind(state.Kind)
-	machine, alive := d.machineOf(state)
+	kind, known := d.Kinds().Kind(state.Kind)
+	machine, alive := d.MachineOf(state)
 	if !known || !alive || !machine.Judges(state.Shown(m.Field).AsText(), m.Value.AsText()) {
 		m.Base = nil
 		return nil
@@ -98,7 +98,7 @@ func unseen(kind *record.Kind, state *record.State, own record.EditID, m *record
 
 // judgedUnseen refuses a decision on something else than what is there now.
 func (d *Decider) judgedUnseen(machine *workflow.Machine, state *record.State, own record.EditID, m *record.Mutation) *record.Reason {
-	kind, known := d.catalogue().Kind(state.Kind)
+	kind, known := d.desk.Kinds().Kind(state.Kind)
 	if !known {
 		return nil
 	}
@@ -116,12 +116,12 @@ func judgedUnseen(kind *record.Kind, machine *workflow.Machine, state *record.St
 
 // askedAgain gives the step back to where a decision is asked for, where an edit changes what somebody else has approved and nobody has begun to carry out.
 func (d *Decider) askedAgain(r record.Reader, e *record.Edit, state *record.State) []record.Mutation {
-	kind, known := d.catalogue().Kind(state.Kind)
+	kind, known := d.desk.Kinds().Kind(state.Kind)
 	before, err := r.Committed(state.ID)
 	if !known || err != nil || before == nil || e.Author == (record.ID{}) || e.Action == ActionImport {
 		return nil
 	}
-	machine, alive := d.desk.machineOf(before) // the way by which it came here
+	machine, alive := d.desk.MachineOf(before) // the way by which it came here
 	if !alive {
 		return nil
 	}
@@ -159,7 +159,7 @@ func differs(before, after *record.State, field string) bool {
 
 // Judged reports whether records of a kind have fields that decisions are bound to.
 func (d *Desk) Judged(kindName string) bool {
-	kind, known := d.catalogue().Kind(kindName)
+	kind, known := d.Kinds().Kind(kindName)
 	return known && slices.ContainsFunc(kind.Fields, func(f record.Definition) bool { return f.Judged })
 }
 
@@ -173,8 +173,8 @@ type Difference struct {
 // Differences gives what a decision did not see, from the history of its record: where the edit is given, after what its author saw; otherwise after the last
 // decision that was applied. It gives nothing where nobody has decided.
 func (d *Desk) Differences(kindName string, changes []record.Change, decision *record.Edit) []Difference {
-	kind, known := d.catalogue().Kind(kindName)
-	machine, alive := d.machine(kindName)
+	kind, known := d.Kinds().Kind(kindName)
+	machine, alive := d.Machine(kindName)
 	if !known || !alive {
 		return nil
 	}

@@ -1,11 +1,42 @@
 package desk
 
 import (
-	"holdfast/backend/area"
+	"slices"
+	"strings"
+
+	"holdfast/backend/engine/clusterrecovery"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/savedview"
+	"holdfast/backend/service/task"
 )
 
-// Kinds is the list of all kinds of records: those of the areas, and the desk's own.
-func Kinds() record.Catalogue {
-	return append(area.Kinds(), repositoryKinds()...)
+// BuiltIn returns the kinds and workflows that exist without any area: identity, saved views, tasks, and the records that the cluster
+// keeps about itself and its configuration.
+func BuiltIn() Module {
+	return Module{
+		Kinds:     slices.Concat(identity.Kinds(), clusterrecovery.Kinds(), savedview.Kinds(), task.Kinds(), repositoryKinds()),
+		Workflows: task.Lifecycles(),
+		Rules: map[string]KindRules{
+			task.Task: {Cascade: openSuccessors},
+		},
+	}
+}
+
+// Actions returns the permissions that roles may grant for the kinds that follow another kind's permissions until a role names them.
+func Actions(kinds record.Catalogue) []policy.Action {
+	var actions []policy.Action
+	for _, kind := range kinds {
+		if kind.Like == "" {
+			continue
+		}
+		for _, action := range policy.ActionsOf(kind.Name, kind.Like, strings.ToLower(kind.Several())) {
+			if kind.Curated && action.Name == kind.Name+"."+policy.Create {
+				action.Like = kind.Like + "." + policy.Edit
+			}
+			actions = append(actions, action)
+		}
+	}
+	return actions
 }

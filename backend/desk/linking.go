@@ -8,7 +8,6 @@ import (
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/asset"
 )
 
 // Linked is another record and what it is to the one that was asked about.
@@ -59,22 +58,23 @@ func (d *Desk) allows(state *record.State, meaning link.Meaning) bool {
 	if !meaning.Relation {
 		return true
 	}
-	relations := d.rulebook().Relations
-	if state.Kind != asset.Asset || relations == nil {
-		return d.catalogue().Has(state.Kind, trait.Related)
+	relations := d.Rulebook().Relations
+	classField := d.RulesOf(state.Kind).ClassField
+	if classField == "" || relations == nil {
+		return d.Kinds().Has(state.Kind, trait.Related)
 	}
-	allowed := relations(state.Shown(asset.FieldClass).AsText())
+	allowed := relations(state.Shown(classField).AsText())
 	return allowed == nil || slices.Contains(allowed, meaning.Key)
 }
 
 // Link says what another record is to one. Saying what is said already changes nothing.
 func (d *Desk) Link(ctx context.Context, actor Actor, id record.ID, as string, to record.ID) (*record.State, error) {
 	const op = "desk.Link"
-	state, err := d.find(op, id)
+	state, err := d.Find(op, id)
 	if err != nil {
 		return nil, err
 	}
-	other, err := d.find(op, to)
+	other, err := d.Find(op, to)
 	if err != nil {
 		return nil, err
 	}
@@ -85,7 +85,7 @@ func (d *Desk) Link(ctx context.Context, actor Actor, id record.ID, as string, t
 	if id == to {
 		return nil, fault.New(fault.Invalid, op, "A record is not linked with itself. Choose another one.")
 	}
-	if !d.catalogue().Has(other.Kind, trait.Linked) || !d.catalogue().Has(state.Kind, trait.Linked) {
+	if !d.Kinds().Has(other.Kind, trait.Linked) || !d.Kinds().Has(state.Kind, trait.Linked) {
 		return nil, fault.New(fault.Invalid, op, "Records of this kind are not linked.")
 	}
 	inverse, _ := link.Of(meaning.Inverse)
@@ -101,7 +101,7 @@ func (d *Desk) Link(ctx context.Context, actor Actor, id record.ID, as string, t
 			return state, nil
 		}
 	}
-	if billsService(state, other) {
+	if d.isHeldByTarget(state, other) {
 		if _, err := d.Link(ctx, actor, to, meaning.Inverse, id); err != nil {
 			return nil, err
 		}
@@ -115,7 +115,7 @@ func (d *Desk) Link(ctx context.Context, actor Actor, id record.ID, as string, t
 // Unlink takes a link back, from whichever side it was said.
 func (d *Desk) Unlink(ctx context.Context, actor Actor, id record.ID, as string, to record.ID) (*record.State, error) {
 	const op = "desk.Unlink"
-	state, err := d.find(op, id)
+	state, err := d.Find(op, id)
 	if err != nil {
 		return nil, err
 	}
@@ -150,4 +150,24 @@ func holds(state *record.State, wanted record.Link) bool {
 		}
 	}
 	return false
+}
+
+// isHeldByTarget reports whether a link between two records is stored on the second one, whichever side asks for it.
+func (d *Desk) isHeldByTarget(from, to *record.State) bool {
+	return from != nil && to != nil && slices.ContainsFunc(d.hooks.linkHolders, func(holds func(from, to *record.State) bool) bool {
+		return holds(from, to)
+	})
+}
+
+// noteUnlinking dates the removal of a link that a service holds to a contract or licence, as older releases stored them.
+func (d *Desk) noteUnlinking(ctx context.Context, actor Actor, service *record.State, held record.Link) error {
+	paying, err := d.Store().View(held.To)
+	if err != nil || !d.isHeldByTarget(service, paying) {
+		return err
+	}
+	meaning, _ := link.Of(held.As)
+	_, err = d.Change(ctx, actor, Intent{Record: paying.ID, Action: "unlink", Mutations: []record.Mutation{{
+		Op: record.OpRemove, Field: record.FieldLinks, Value: record.Link{As: meaning.Inverse, To: service.ID}.Value(),
+	}}})
+	return err
 }

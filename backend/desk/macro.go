@@ -13,7 +13,7 @@ func (d *Desk) MacroChanges(
 	actor Actor, state *record.State, macro *automation.Macro, words func(placeholder string) string,
 ) ([]record.Mutation, error) {
 	const op = "desk.MacroChanges"
-	kind, known := d.catalogue().Kind(state.Kind)
+	kind, known := d.Kinds().Kind(state.Kind)
 	if !known {
 		return nil, fault.New(fault.NewerFormat, op, "This record was made by a newer Holdfast. Update this device to change it.")
 	}

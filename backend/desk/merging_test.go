@@ -7,6 +7,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
 func into(id record.ID) record.Mutation {
@@ -35,7 +36,7 @@ func (b *bench) merge(remaining record.ID, others ...record.ID) *desk.Together {
 func (b *bench) merged(in record.ID, want ...record.ID) {
 	b.t.Helper()
 	state, _ := b.View(in)
-	got, err := b.Merged(state)
+	got, err := ticketservice.MergedFrom(b.Desk, state)
 	if err != nil || len(got) != len(want) {
 		b.t.Fatalf("%d tickets stand in it, want %d: %v", len(got), len(want), err)
 	}
@@ -130,7 +131,7 @@ func TestWhatCannotBeOneMatterStaysApart(t *testing.T) {
 		"nothing": {other, newID(t)},
 	} {
 		result := b.merge(m.into, m.id)
-		if len(result.Refused) != 1 || (fault.CodeOf(result.Refused[0].Why) != desk.NotMergeable && name != "nothing") {
+		if len(result.Refused) != 1 || (fault.CodeOf(result.Refused[0].Why) != ticketservice.NotMergeable && name != "nothing") {
 			t.Errorf("%s: %+v", name, result)
 		}
 	}
@@ -148,12 +149,12 @@ func TestAnOpenTicketIsNotMergedIntoAFinishedOne(t *testing.T) {
 		b.step(id, "new", "cancelled", record.Pair{Field: "cancel_reason", Value: record.Text("Not needed")})
 	}
 	for _, target := range []record.ID{closed, inClosed} {
-		if result := b.merge(target, open); len(result.Refused) != 1 || fault.CodeOf(result.Refused[0].Why) != desk.NotMergeable {
+		if result := b.merge(target, open); len(result.Refused) != 1 || fault.CodeOf(result.Refused[0].Why) != ticketservice.NotMergeable {
 			t.Errorf("the device accepts it: %+v", result)
 		}
 		// Ben was offline, and did not know that the target had been closed.
 		b.force("b", ben, open, "merge", into(target))
-		b.expect(record.Parked, string(desk.NotMergeable))
+		b.expect(record.Parked, string(ticketservice.NotMergeable))
 	}
 	if phase := b.PhaseOf(b.committed[open]); phase != "open" {
 		t.Errorf("the open ticket is %s", phase)

@@ -1,4 +1,244 @@
 package desk
 
-// Module is what an ITSM area adds to the desk.
-type Module struct{}
+import (
+	"time"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/service/approval"
+	"holdfast/backend/service/metrics"
+)
+
+// Module is what an ITSM area adds to the desk. Every part is optional.
+//
+// The leader evaluates guards and effects, and all replicas must reach the same result. They may read only the context that they are given
+// and the rulebook: no clock, no randomness and no tentative edits. Within a stage they run in the order of the registry.
+type Module struct {
+	Kinds []record.Kind
+	// Workflows are the defaults for the kinds. A workflow file in the configuration replaces the default of its kind.
+	Workflows []workflow.Definition
+	// Rules adjust the desk's generic behaviour for the area's own kinds, by kind.
+	Rules  map[string]KindRules
+	Fields FieldRules
+
+	Guards  []Guard
+	Effects []Effect
+	// Jobs propose system edits after a record has changed. Work that time brings about is a KindRules.Timer.
+	Jobs []Job
+	// Actions describe the area's system edits, by action name.
+	Actions map[string]SystemAction
+	// Facts add what reports need to know about a record, by kind. They are also called for archived records.
+	Facts map[string]func(*FactContext, *metrics.Fact) error
+
+	// IsRedundant reports whether a person's edit asks for something that has been achieved otherwise. The leader then commits it without
+	// effect instead of parking it.
+	IsRedundant func(r record.Reader, e *record.Edit) (bool, error)
+	// IsLinkHeldByTarget reports whether a link between two records must be stored on the second one.
+	IsLinkHeldByTarget func(from, to *record.State) bool
+}
+
+// FieldValues returns the value of a record's field, including what the edit at hand sets.
+type FieldValues = func(field string) record.Value
+
+// KindRules adjust the desk's generic behaviour for one kind. Every field is optional.
+type KindRules struct {
+	// Derived computes the fields that follow from other fields.
+	Derived func(value FieldValues) map[string]record.Value
+	// DerivedDates computes date-dependent fields in the time zone of the record's site.
+	DerivedDates func(value FieldValues, zone *time.Location) map[string]record.Value
+	// Corrections returns further mutations that the given fields call for, before fields are derived. tentative is true on the author's
+	// device, where edits that are not committed yet count too.
+	Corrections func(d *Desk, r record.Reader, before *record.State, given map[string]record.Value, tentative bool) []record.Mutation
+	// PrepareCreation fills in fields of a new record that its author left out.
+	PrepareCreation func(d *Desk, c *Creation)
+
+	// Required returns the missing fields that a transition needs in addition to those of the workflow.
+	Required func(to string, value FieldValues) []string
+	// Cleared returns the fields that a transition empties.
+	Cleared func(from, to string) []string
+	// Defaults returns the values with which the form of a transition is prefilled.
+	Defaults func(to string, value FieldValues) map[string]record.Value
+	// Objection checks a transition against other records and the clock, on the author's device only. It returns the further fields that
+	// the transition needs, or the reason why it cannot be taken.
+	Objection func(d *Desk, state *record.State, to string, value FieldValues) (required []string, why string)
+	// TransitionForm returns the further fields of a transition's form. Objections are then raised on submission, not in advance.
+	TransitionForm func(to string, state *record.State) (required, offered []record.Definition)
+	// PreviewStep adds to an offered transition what it would do to other records.
+	PreviewStep func(d *Desk, state *record.State, step *Step, person record.ID) error
+	// Cascade returns the author's edits of other records that follow from an edit. They are saved in the same batch.
+	Cascade func(d *Desk, actor Actor, state *record.State, mutations []record.Mutation) ([]record.Draft, error)
+	// Due returns the deadline that lists show and sort by, or zero.
+	Due func(d *Desk, state *record.State) clock.Stamp
+	// Timer proposes the system edits that time brings about.
+	Timer *Timer
+	// KeepOpenField names a flag that exempts a resolved record from closing automatically.
+	KeepOpenField string
+
+	Approval ApprovalRules
+
+	// IsTicket makes the ticket permissions govern the kind.
+	IsTicket bool
+	// ImportedWithTickets lets whoever may import tickets import records of the kind too.
+	ImportedWithTickets bool
+	// Permission returns the permission that a mutation needs, or "" for the usual one.
+	Permission func(m *record.Mutation) string
+	// IsUnrestricted reports whether every active person may make a mutation.
+	IsUnrestricted func(m *record.Mutation) bool
+
+	// MergedInto returns the record that one was merged into, or the zero id.
+	MergedInto func(r record.Reader, state *record.State) record.ID
+	// MergedFrom returns the records that were merged into one, directly or through others, oldest first.
+	MergedFrom func(d *Desk, state *record.State) ([]*record.State, error)
+	// Family returns the records whose tasks count as those of one record. The default is that record followed by MergedFrom.
+	Family func(d *Desk, state *record.State) ([]*record.State, error)
+	// NameFields lists the fields besides the title by which the configuration may name a record.
+	NameFields []string
+	// ClassField names the field whose value selects the relations that Rulebook.Relations allows.
+	ClassField string
+}
+
+// ApprovalRules say how records of a kind are approved. Every field is optional.
+type ApprovalRules struct {
+	// Default returns who approves if the configuration does not say.
+	Default func() *approval.Policy
+	// CostField holds the first year's cost, which the thresholds of approver groups are compared with.
+	CostField string
+	// OwnerRequests makes the owner the requester, who has no vote. The creator becomes the owner unless they name somebody else.
+	OwnerRequests bool
+	// RequesterField names the requester where the field is not trait.FieldCaller.
+	RequesterField string
+	// SubjectField refers to a record whose owner is asked when a policy asks for the service owner.
+	SubjectField string
+	// HoldField names a flag that suspends the approval.
+	HoldField string
+	// RefusalList is the list that takes the reason for a refusal if the workflow has no field for it. The default is the notes.
+	RefusalList string
+	// IsUrgent reports whether the approval cannot wait until a node is reachable.
+	IsUrgent func(value FieldValues) bool
+	// Represented returns the people for whom a person may record votes in a meeting.
+	Represented func(meeting *record.State, person record.ID) []record.ID
+}
+
+// FieldRules name fields that the desk treats specially, in whichever kind they occur.
+type FieldRules struct {
+	// SystemOnly are lists that only the system adds to.
+	SystemOnly []string
+	// Personal are lists whose entries are statements of their author, so that nobody adds one under another name or date.
+	Personal []string
+	// SelfReported are lists that people add to without any permission, but only in their own name. The value is the refusal's message.
+	SelfReported map[string]string
+	// StateReasons are cleared when the record leaves the state that required them.
+	StateReasons []string
+}
+
+// GuardStage is the point in the validation of an edit at which a guard runs. The first refusal is the one that its author sees.
+type GuardStage int
+
+// The stages, in the order in which they run. Edits of the system pass only the first and the third.
+const (
+	// BeforeSave runs on the author's device for an edit of an existing record, before permissions are checked. It refuses with an error.
+	BeforeSave GuardStage = iota
+	// Ownership runs for each mutation of an existing record, after the roles have allowed it. It protects what others have attested.
+	Ownership
+	// AuthorsDevice runs once, on the author's device only. Conflicts that arise between devices are shown to people afterwards.
+	AuthorsDevice
+	// WholeEdit runs once for an edit that is not an import.
+	WholeEdit
+	// EachMutation runs for each mutation of an edit that is not an import.
+	EachMutation
+	// Overrides is like EachMutation, but runs after required fields are checked. It is for manual values that need a reason.
+	Overrides
+	// ImportUpdate runs once for an import that updates an existing record.
+	ImportUpdate
+	guardStages
+)
+
+// Guard may refuse an edit. Unless its stage says otherwise, it runs on the author's device and again on the leader.
+type Guard struct {
+	Stage GuardStage
+	// Check returns the reason for a refusal, or nil.
+	Check func(*GuardContext) (*record.Reason, error)
+}
+
+// GuardContext is the edit that a guard checks.
+type GuardContext struct {
+	Desk *Desk
+	// Reader returns records as they are before the edit: committed state on the leader, and the views on the author's device.
+	Reader    record.Reader
+	Author    record.ID
+	Action    string
+	Mutations []record.Mutation
+
+	// Mutation and Shelf, which caches Reader, are set in the stages that run for each mutation.
+	Mutation *record.Mutation
+	Shelf    *Shelf
+	// Given holds all values that the edit sets on the record of Mutation. It is nil in the stage Ownership.
+	Given map[string]record.Value
+}
+
+// Invalid returns the refusal of an invalid edit with this message, or nil if the message is empty.
+func Invalid(message string) *record.Reason { return refusalFor(fault.Invalid, message) }
+
+// Forbidden returns the refusal of a forbidden edit with this message, or nil if the message is empty.
+func Forbidden(message string) *record.Reason { return refusalFor(fault.Forbidden, message) }
+
+func refusalFor(code fault.Code, message string) *record.Reason {
+	if message == "" {
+		return nil
+	}
+	return &record.Reason{Code: string(code), Sentence: message}
+}
+
+// EffectStage is the point in the leader's decision at which an effect runs.
+type EffectStage int
+
+// The stages, in the order in which they run. The first three run once for each record that the edit touches.
+const (
+	// BeforeDerivedFields runs after the priority is derived.
+	BeforeDerivedFields EffectStage = iota
+	// BeforeApproval runs after KindRules.Derived.
+	BeforeApproval
+	// AfterApproval runs after approvers are asked and votes are counted.
+	AfterApproval
+	// AfterEdit runs once for the whole edit, after automation rules are triggered.
+	AfterEdit
+	// AfterImport runs for each open record that an import creates.
+	AfterImport
+	effectStages
+)
+
+// Effect derives further mutations from an accepted edit. They are committed together with it.
+type Effect struct {
+	Stage  EffectStage
+	Derive func(*EffectContext) []record.Mutation
+}
+
+// EffectContext is the edit that an effect derives mutations from.
+type EffectContext struct {
+	Desk *Desk
+	// Reader returns committed records as they were before the edit.
+	Reader record.Reader
+	Edit   *record.Edit
+	// Received is when the leader received the edit. It is set in the stages AfterEdit and AfterImport.
+	Received clock.Stamp
+	// Touched holds the edit's records as they are after it.
+	Touched map[record.ID]*record.State
+	// State is the record at hand after the edit. It is nil in the stage AfterEdit.
+	State *record.State
+	// Given holds the values that the edit sets on State, in the first three stages.
+	Given map[string]record.Value
+	// Derived holds the mutations that have been derived so far.
+	Derived []record.Mutation
+}
+
+// FactContext is the record that reports need facts about.
+type FactContext struct {
+	Desk   *Desk
+	Reader record.Reader
+	State  *record.State
+	// History reads the record's history. That is slow, so call it only if the record alone is not enough.
+	History func() ([]record.Change, error)
+	Now     time.Time
+}

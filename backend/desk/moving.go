@@ -1,7 +1,6 @@
 package desk
 
 import (
-	"context"
 	"regexp"
 	"slices"
 
@@ -11,8 +10,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/ticket"
-	"holdfast/backend/service/automation"
+	"holdfast/backend/service/task"
 )
 
 // Actions of the edits that bring a ticket to another site. An edit never crosses spaces, so there is one of a person at the old site, and what follows from it
@@ -28,31 +26,8 @@ const (
 // ReasonMoved is the code of edits, and of refusals, of a ticket that was moved to another site.
 const ReasonMoved fault.Code = "moved"
 
-// anySite is what a site's code looks like where nobody asked for more than that it is one.
-var anySite = regexp.MustCompile(`^[A-Za-z0-9_-]{1,32}$`)
-
-// Move sends a ticket to another site. What the mover may do there is for the leader to decide: it knows which sites the device is for.
-func (d *Desk) Move(ctx context.Context, actor Actor, id record.ID, site string) (*record.State, error) {
-	const op = "desk.Move"
-	state, err := d.find(op, id)
-	if err != nil {
-		return nil, err
-	}
-	switch {
-	case !d.movesByItself(state.Kind):
-		return nil, fault.New(fault.Invalid, op, "Only tickets can be moved to another site.")
-	case state.Archived:
-		return nil, fault.New(fault.Conflict, op, "This ticket is archived. Bring it back first, then move it.")
-	case state.Space.Site() == site || !anySite.MatchString(site):
-		return nil, fault.New(fault.Invalid, op, "Name another site to move the ticket to.")
-	}
-	if sitemove.MovedTo(state) == site {
-		return state, nil // asked for again
-	}
-	return d.Change(ctx, actor, Intent{Record: id, Action: ActionMove, Mutations: []record.Mutation{{
-		Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.Toward(site),
-	}}})
-}
+// SiteCodePattern is what a site's code looks like where nobody asked for more than that it is one.
+var SiteCodePattern = regexp.MustCompile(`^[A-Za-z0-9_-]{1,32}$`)
 
 // moved refuses what would change a ticket that has gone to another site; nil for what may be said there still. Whatever is said goes after it.
 func (d *Desk) moved(r record.Reader, author record.ID, mutations []record.Mutation) (*record.Reason, error) {
@@ -73,7 +48,7 @@ func (d *Desk) moved(r record.Reader, author record.ID, mutations []record.Mutat
 		if err != nil {
 			return nil, err
 		}
-		if state == nil || !d.catalogue().Has(state.Kind, trait.Movable) {
+		if state == nil || !d.Kinds().Has(state.Kind, trait.Movable) {
 			continue
 		}
 		if site := sitemove.MovedTo(state); site != "" {
@@ -109,9 +84,6 @@ func follows(m *record.Mutation) bool {
 // sayings are the lists that people append to.
 var sayings = []string{trait.FieldReplies, trait.FieldNotes, trait.FieldWork, attachment.Field}
 
-// notedBySystem are the lists of a record that only the system adds to.
-var notedBySystem = []string{ticket.FieldBreaches, ticket.FieldReminders, ticket.FieldTerms, trait.FieldApprovals, automation.Field}
-
 // permitOwn refuses edits that set what is the system's to set: which promises were broken, and what belongs to a move, other than a person's that sends a
 // ticket to a site that the device is for, and those of an import that brings tickets back as they were.
 func (d *Decider) permitOwn(r record.Reader, e *record.Edit) (*record.Reason, error) {
@@ -127,7 +99,7 @@ func (d *Decider) permitOwn(r record.Reader, e *record.Edit) (*record.Reason, er
 		case slices.ContainsFunc(m.With, func(p record.Pair) bool { return sitemove.IsMoving(p.Field) }):
 			return notAMove(), nil
 		case reassigns(e.Action, m): // see invalidReassignment
-		case slices.Contains(notedBySystem, m.Field) && !(e.Action == ActionImport && created[m.Record]):
+		case slices.Contains(d.desk.hooks.fields.SystemOnly, m.Field) && !(e.Action == ActionImport && created[m.Record]):
 			return &record.Reason{Code: "not_system", Sentence: "Which promises were broken is noted by the sync nodes, not by people."}, nil
 		case !sitemove.IsMoving(m.Field):
 		case e.Action == ActionImport && created[m.Record]:
@@ -158,10 +130,10 @@ func (d *Decider) permitSending(r record.Reader, e *record.Edit, m *record.Mutat
 	}
 	site := sitemove.SiteIn(m.Value)
 	if e.Action != ActionMove || len(e.Mutations) != 1 || m.Op != record.OpSet || m.Field != sitemove.FieldMovedTo || !m.Value.Equal(sitemove.Toward(site)) ||
-		!d.desk.movesByItself(state.Kind) {
+		!d.desk.IsMovable(state.Kind) {
 		return notAMove(), nil
 	}
-	if site == state.Space.Site() || !anySite.MatchString(site) {
+	if site == state.Space.Site() || !SiteCodePattern.MatchString(site) {
 		return &record.Reason{Code: "not_a_site", Sentence: "The ticket can only be moved to another site."}, nil
 	}
 	there, err := d.worksAt(r, e.ID.Device, site)
@@ -189,4 +161,9 @@ func (d *Decider) worksAt(r record.Reader, id record.DeviceID, site string) (boo
 	}
 	known, err := record.HolderOf(r, record.Organisation, identity.Site, identity.FieldCode, record.Text(site))
 	return known != record.ID{}, err
+}
+
+// IsMovable reports whether people send records of a kind to another site. A task goes where its record goes.
+func (d *Desk) IsMovable(kind string) bool {
+	return kind != task.Task && d.Kinds().Has(kind, trait.Movable)
 }

@@ -17,6 +17,8 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
 var lyon, berlin = record.SiteSpace("LYO"), record.SiteSpace("BER")
@@ -52,7 +54,7 @@ func (b *bench) as(device string, do func()) {
 func (b *bench) onward(id record.ID) {
 	b.t.Helper()
 	for range 20 {
-		drafts, err := b.Onward(b, id, false)
+		drafts, err := ticketservice.MoveEdits(b.Desk, b, id, false)
 		if err != nil {
 			b.t.Fatal(err)
 		}
@@ -134,7 +136,7 @@ func TestAMovedTicketArrivesWhole(t *testing.T) {
 	for _, element := range here.Fields[record.FieldFormerNumbers].Elements {
 		former = append(former, element.Value.AsText())
 	}
-	if !slices.Contains(former, old.Shown("number").AsText()) || !slices.Contains(former, desk.Provisional(desk.Kinds(), old)) {
+	if !slices.Contains(former, old.Shown("number").AsText()) || !slices.Contains(former, desk.Provisional(itsm.Kinds(), old)) {
 		t.Errorf("its former numbers are %v", former)
 	}
 	if document := b.Document(old); strings.Contains(document.Text, "drops") || !slices.Contains(document.Names, number) {
@@ -295,7 +297,7 @@ func TestMovesHappenOnceInEveryOrder(t *testing.T) {
 			},
 			"move": func(*rapid.T) { b.move("c", cem, id) },
 			"lead": func(r *rapid.T) {
-				drafts, err := b.Onward(b, id, false)
+				drafts, err := ticketservice.MoveEdits(b.Desk, b, id, false)
 				if err != nil {
 					r.Fatal(err)
 				}
@@ -365,7 +367,7 @@ func TestARecoveryTakesAMoveBack(t *testing.T) {
 	sent.Fields[sitemove.FieldMovedTo] = record.Field{Rule: record.RuleRegister, Values: []record.Held{{Value: sitemove.Toward("BER")}}}
 	before := b.committed[id]
 	b.committed[id] = &sent // as the older group had it
-	drafts, err := b.Onward(b, id, false)
+	drafts, err := ticketservice.MoveEdits(b.Desk, b, id, false)
 	if err != nil || len(drafts) != 1 || drafts[0].Action != desk.ActionArrive {
 		t.Fatalf("it owes %+v, %v", drafts, err)
 	}
@@ -417,10 +419,10 @@ func TestAnArrivalThatNobodyHoldsAnyMore(t *testing.T) {
 	lost := b.landed(id)
 	number := lost.Shown(trait.FieldNumber).AsText()
 	delete(b.committed, lost.ID)
-	if drafts, err := b.Onward(b, id, false); err != nil || len(drafts) > 0 {
+	if drafts, err := ticketservice.MoveEdits(b.Desk, b, id, false); err != nil || len(drafts) > 0 {
 		t.Fatalf("nobody had time to bring it back, and it owes %+v, %v", drafts, err)
 	}
-	drafts, err := b.Onward(b, id, true)
+	drafts, err := ticketservice.MoveEdits(b.Desk, b, id, true)
 	if err != nil || len(drafts) != 1 || drafts[0].Action != desk.ActionArrive {
 		t.Fatalf("it owes %+v, %v", drafts, err)
 	}

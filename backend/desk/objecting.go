@@ -1,7 +1,6 @@
 package desk
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,28 +9,20 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
-	"holdfast/backend/itsm/continuity/plan"
-	"holdfast/backend/itsm/governance"
-	"holdfast/backend/itsm/reporting"
 	"holdfast/backend/service/task"
 )
 
 // objection tells what other records have to say to a step: the fields that it lacks because of them, and why it cannot be taken; "": it can.
 func (d *Desk) objection(state *record.State, to string, value func(field string) record.Value) (lacking []record.Definition, why string) {
-	if why := cmp.Or(d.unfinished(state, to), d.ungoverned(state, to)); why != "" {
+	if why := d.unfinished(state, to); why != "" {
 		return nil, why
 	}
-	if state.Kind == plan.KindPlan && to == plan.InForce {
-		return nil, d.unfit(state)
-	}
-	if state.Kind == reporting.KindImprovement && to == reporting.Done && reporting.Unmeasured(value) {
-		return nil, "The result is a value of the figure, such as 95 %, 4 h or 20. Measure it, or write it so."
-	}
-	if d.objects == nil {
+	object := d.RulesOf(state.Kind).Objection
+	if object == nil {
 		return nil, ""
 	}
-	names, why := d.objects(state, to, value)
-	kind, known := d.catalogue().Kind(state.Kind)
+	names, why := object(d, state, to, value)
+	kind, known := d.Kinds().Kind(state.Kind)
 	if !known {
 		return nil, why
 	}
@@ -48,7 +39,7 @@ const tasksNamed = 3
 
 // unfinished names the tasks that have to be done before a record comes to a state; "": there are none.
 func (d *Desk) unfinished(state *record.State, to string) string {
-	machine, alive := d.machine(state.Kind)
+	machine, alive := d.Machine(state.Kind)
 	if !alive {
 		return ""
 	}
@@ -64,7 +55,7 @@ func (d *Desk) unfinished(state *record.State, to string) string {
 	var titles []string
 	for _, one := range tasks {
 		waited := states[at].TasksDone == workflow.AllTasks || one.Shown(task.FieldCompulsory).AsFlag()
-		if waited && !d.finished(one) {
+		if waited && !d.IsFinished(one) {
 			titles = append(titles, one.Shown(trait.FieldTitle).AsText())
 		}
 	}
@@ -81,8 +72,8 @@ func (d *Desk) unfinished(state *record.State, to string) string {
 
 // objected adds to a step what other records have to say to it.
 func (d *Desk) objected(state *record.State, step *Step) {
-	if state.Kind == governance.KindBreach {
-		required, offered := governance.BreachStepAsks(step.To, state)
+	if form := d.RulesOf(state.Kind).TransitionForm; form != nil {
+		required, offered := form(step.To, state)
 		step.Required, step.Offered = append(step.Required, required...), append(step.Offered, offered...)
 		return // what is against it is mended in the step's own form
 	}

@@ -21,15 +21,15 @@ const (
 	ActionCallOut   = "call_out"
 )
 
-// overtaken reports whether what an edit makes or appends is there, or what it replaces has changed since.
-func overtaken(state *record.State, e *record.Edit) bool {
+// IsOvertaken reports whether what an edit makes or appends is there, or what it replaces has changed since.
+func IsOvertaken(state *record.State, e *record.Edit) bool {
 	switch first := &e.Mutations[0]; {
 	case state == nil:
 		return false
 	case first.Op == record.OpCreate:
 		return true
 	case first.Op == record.OpAppend:
-		return known(state, e.Mutations[:1])
+		return HasAllEntries(state, e.Mutations[:1])
 	case first.Op == record.OpTransition:
 		return state.Text(first.Field) != first.From
 	}
@@ -58,7 +58,7 @@ func (d *Desk) Keeping(c Creation) ([]record.Draft, error) {
 	}
 	for _, field := range slices.Sorted(maps.Keys(c.Elements)) {
 		for _, value := range c.Elements[field] {
-			if !slices.ContainsFunc(elementsOf(state)(field), value.Equal) {
+			if !slices.ContainsFunc(ElementsOf(state)(field), value.Equal) {
 				draft.Mutations = append(draft.Mutations, record.Mutation{Op: record.OpAdd, Record: c.ID, Field: field, Value: value})
 			}
 		}

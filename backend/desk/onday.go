@@ -1,13 +1,11 @@
 package desk
 
 import (
-	"maps"
 	"slices"
 	"time"
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/identity"
-	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
@@ -22,8 +20,9 @@ const (
 
 // GoesByDays reports whether records of a kind change by themselves once some day has come.
 func (d *Desk) GoesByDays(kind string) bool {
-	machine, alive := d.machine(kind)
-	return d.rules[kind].Prolonged != nil || alive && slices.ContainsFunc(machine.States(), func(s workflow.State) bool {
+	timer := d.RulesOf(kind).Timer
+	machine, alive := d.Machine(kind)
+	return timer != nil && len(timer.States) == 0 || alive && slices.ContainsFunc(machine.States(), func(s workflow.State) bool {
 		return slices.ContainsFunc(machine.Next(s.Key), ofDay)
 	})
 }
@@ -32,9 +31,9 @@ func ofDay(step workflow.Transition) bool { return step.TakenOn != "" || step.Ta
 
 // OnDay gives the system's edit that takes the step whose day has come; next is when the next one is due if nothing changes, zero: never.
 func (d *Desk) OnDay(state *record.State, now time.Time) (draft record.Draft, due bool, next clock.Stamp) {
-	machine, alive := d.machine(state.Kind)
+	machine, alive := d.Machine(state.Kind)
 	status := state.Fields[trait.FieldStatus]
-	if !alive || state.Archived || len(status.Values) != 1 || !d.catalogue().Has(state.Kind, trait.Staged) {
+	if !alive || state.Archived || len(status.Values) != 1 || !d.Kinds().Has(state.Kind, trait.Staged) {
 		return record.Draft{}, false, 0
 	}
 	from := status.Values[0].Value.AsText()
@@ -68,56 +67,17 @@ func (d *Desk) dayOf(state *record.State, step workflow.Transition) time.Time {
 	return sla.DateMeant(value.AsInstant().Time(), zone).Add(later).Midnight(zone)
 }
 
-// Prolong gives the system's edit with which a record goes on that nobody has ended in time; next is when that is due, zero: never.
-func (d *Desk) Prolong(r record.Reader, state *record.State, now time.Time) (draft record.Draft, due bool, next clock.Stamp) {
-	rule := d.rules[state.Kind].Prolonged
-	if rule == nil || state.Archived {
-		return record.Draft{}, false, 0
-	}
-	at, changes := rule(state.Shown, d.ZoneOf(state.Space), d.renewed(r, state), now)
-	if at.IsZero() || at.After(now) {
-		return record.Draft{}, false, stampOf(at)
-	}
-	var mutations []record.Mutation
-	for _, field := range slices.Sorted(maps.Keys(changes)) {
-		mutations = append(mutations, record.Mutation{Op: record.OpSet, Record: state.ID, Field: field, Value: changes[field], Seen: state.SeenIn(field)})
-	}
-	return record.Draft{Space: state.Space, Action: ActionProlong, Mutations: mutations}, true, 0
-}
-
-func stampOf(at time.Time) clock.Stamp {
+func StampOf(at time.Time) clock.Stamp {
 	if at.IsZero() {
 		return 0
 	}
 	return clock.At(at)
 }
 
-// renewed reports whether another record that people have agreed to takes the place of one.
-func (d *Desk) renewed(r record.Reader, state *record.State) bool {
-	links, err := d.Links(state)
-	return err == nil && slices.ContainsFunc(links, func(l Linked) bool {
-		if l.As != link.RenewedBy {
-			return false
-		}
-		next, err := r.Committed(l.To)
-		if err != nil || next == nil || next.Archived || d.PhaseOf(next) != string(workflow.Open) {
-			return false
-		}
-		machine, alive := d.machine(next.Kind)
-		return alive && machine.Granted(next.Shown(trait.FieldStatus).AsText())
-	})
-}
-
 // notToday reports whether a step that was proposed for its day is not due any more, because it was taken or the day was changed.
 func (d *Decider) notToday(state *record.State, e *record.Edit, received clock.Stamp) bool {
 	owed, due, _ := d.desk.OnDay(state, min(e.Time, received).Time())
 	return !due || !owed.Mutations[0].Value.Equal(e.Mutations[0].Value)
-}
-
-// notProlonged reports whether a record goes on no longer, or has done so already.
-func (d *Decider) notProlonged(r record.Reader, state *record.State, e *record.Edit, received clock.Stamp) bool {
-	owed, due, _ := d.desk.Prolong(r, state, min(e.Time, received).Time())
-	return !due || !slices.EqualFunc(owed.Mutations, e.Mutations, func(a, b record.Mutation) bool { return a.Field == b.Field && a.Value.Equal(b.Value) })
 }
 
 // ZoneOf returns the time zone in which the leader decides about a space: that of its site, or UTC if the site has none.
@@ -131,7 +91,7 @@ func (d *Desk) SiteZone(code string) (zone *time.Location, set bool) {
 	if code == "" {
 		return time.UTC, false
 	}
-	for _, id := range d.having(identity.Site, nil) {
+	for _, id := range d.Having(identity.Site, nil) {
 		site, err := d.store.View(id)
 		if err != nil || site == nil || site.Shown(identity.FieldCode).AsText() != code {
 			continue

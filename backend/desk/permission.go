@@ -13,10 +13,6 @@ import (
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
-	"holdfast/backend/itsm/continuity/plan"
-	"holdfast/backend/itsm/governance"
-	"holdfast/backend/itsm/knowledge"
-	"holdfast/backend/itsm/ticket"
 )
 
 // Actions that the roles of the configuration grant beside "<area>.create" and "<area>.edit".
@@ -45,10 +41,10 @@ func (d *Desk) permissionsFor(r record.Reader, action string, mutations []record
 				kind = state.Kind
 			}
 		}
-		if m.Field == record.FieldFormerNumbers && m.Op == record.OpAdd || notesCopy(kind, m) || votes(m) && action != ActionImport || hasSeen(m) {
+		if m.Field == record.FieldFormerNumbers && m.Op == record.OpAdd || notesCopy(kind, m) || (votes(m) || d.selfReportRefusal(m) != "") && action != ActionImport || hasSeen(m) {
 			continue // whoever saw it may say so
 		}
-		if kind == knowledge.Article && knowledge.IsRating(m) {
+		if isUnrestricted := d.RulesOf(kind).IsUnrestricted; isUnrestricted != nil && isUnrestricted(m) {
 			continue // so may whoever read it
 		}
 		for _, permission := range d.permissionsOf(kind, action, m, created[m.Record] != "") {
@@ -69,7 +65,7 @@ func notesCopy(kind string, m *record.Mutation) bool {
 // permissionsOf gives what one mutation needs: the permission of its own field, and those of fields set along with it that ask for more than editing.
 func (d *Desk) permissionsOf(kind, action string, m *record.Mutation, creating bool) []string {
 	needed := []string{d.permissionFor(kind, action, m, creating)}
-	if ticket.Is(kind) && sitemove.IsMoving(m.Field) && action != ActionImport {
+	if d.RulesOf(kind).IsTicket && sitemove.IsMoving(m.Field) && action != ActionImport {
 		needed = append(needed, policy.TicketCreate) // it becomes a new one elsewhere
 	}
 	ordinary := d.permissionFor(kind, action, &record.Mutation{Op: record.OpSet}, creating)
@@ -96,16 +92,21 @@ func (d *Desk) permissionFor(kind, action string, m *record.Mutation, creating b
 		return policy.ApprovalReassign
 	case kind == clusterrecovery.Cluster:
 		return policy.ClusterManage
-	case plan.TakesPart(kind, m), governance.TakesPart(kind, m):
-		return policy.TicketCreate
-	case kind == Repository, d.catalogue().Has(kind, trait.Operating):
+	}
+	rules := d.RulesOf(kind)
+	if rules.Permission != nil {
+		if permission := rules.Permission(m); permission != "" {
+			return permission
+		}
+	}
+	switch {
+	case kind == Repository, d.Kinds().Has(kind, trait.Operating):
 		return policy.ConfigPublish
-	case ticket.Is(kind):
+	case rules.IsTicket:
 		return ticketPermission(m, creating)
-	case kind == ticket.Category, kind == identity.Location, kind == savedview.View:
+	case kind == identity.Location, kind == savedview.View:
 		return policy.TicketEdit
-	case kind == knowledge.Article && m.Field == knowledge.FieldStatus && m.Value.AsText() == knowledge.Published:
-		return policy.ArticlePublish
+
 	case kind == identity.Person && m.Field == identity.FieldRoles:
 		return policy.RoleGrant
 	case kind == identity.Device && (m.Field == identity.FieldRevoked || m.Field == identity.FieldShutOut || m.Field == identity.FieldWipe || m.Field == identity.FieldCopied ||
@@ -116,7 +117,7 @@ func (d *Desk) permissionFor(kind, action string, m *record.Mutation, creating b
 	case kind == identity.Device, kind == identity.Invite:
 		return policy.DeviceInvite
 	}
-	definition, known := d.catalogue().Kind(kind)
+	definition, known := d.Kinds().Kind(kind)
 	if known && definition.Like != "" {
 		return kind + "." + d.verbOf(definition, m, creating)
 	}
@@ -141,13 +142,16 @@ func (d *Desk) verbOf(kind *record.Kind, m *record.Mutation, creating bool) stri
 // importable tells what who may import tickets may bring along: what tickets are made of, and people and teams that are new, but no roles. All
 // else an import needs the permission for as any change does.
 func (d *Desk) importable(kind string, m *record.Mutation, creating bool) bool {
+	if d.RulesOf(kind).ImportedWithTickets {
+		return true
+	}
 	switch kind {
-	case ticket.Incident, ticket.Request, ticket.Category, identity.Location:
+	case identity.Location:
 		return true
 	case identity.Person, identity.Team:
 		return creating && m.Field != identity.FieldRoles
 	}
-	definition, known := d.catalogue().Kind(kind)
+	definition, known := d.Kinds().Kind(kind)
 	return known && definition.Like == ticketArea
 }
 
@@ -169,8 +173,8 @@ func ticketPermission(m *record.Mutation, creating bool) string {
 // ticketArea is the area of the actions for tickets.
 const ticketArea = "ticket"
 
-// roles gives the keys of a person's roles. A person who is unknown or inactive has none.
-func roles(r record.Reader, person record.ID) ([]string, error) {
+// RolesOf gives the keys of a person's roles. A person who is unknown or inactive has none.
+func RolesOf(r record.Reader, person record.ID) ([]string, error) {
 	state, err := r.Committed(person)
 	if err != nil || state == nil || !identity.Works(state) {
 		return nil, err
@@ -188,9 +192,9 @@ type views struct{ store Store }
 
 func (v views) Committed(id record.ID) (*record.State, error) { return v.store.View(id) }
 
-// permitLocally refuses at once what the leader would refuse later, as far as this device can know.
-func (d *Desk) permitLocally(op string, draft record.Draft) error {
-	reason, err := d.refusal(views{d.store}, draft.Author, draft.Action, draft.Mutations)
+// PermitLocally refuses at once what the leader would refuse later, as far as this device can know.
+func (d *Desk) PermitLocally(op string, draft record.Draft) error {
+	reason, err := d.refusal(d.Views(), draft.Author, draft.Action, draft.Mutations)
 	if err != nil {
 		return err
 	}
@@ -200,17 +204,18 @@ func (d *Desk) permitLocally(op string, draft record.Draft) error {
 		}
 		return fault.New(fault.Forbidden, op, reason.Sentence)
 	}
-	if reason, err = d.moved(views{d.store}, draft.Author, draft.Mutations); err != nil {
+	if reason, err = d.moved(d.Views(), draft.Author, draft.Mutations); err != nil {
 		return err
 	}
 	if reason != nil {
 		site, number := reason.Args["site"], reason.Args["number"]
 		return fault.Newf(ReasonMoved, op, "This ticket was moved to %s. Go on with %s there; here you can still add a note.", site, cmp.Or(number, "it"))
 	}
-	if err := d.unplannable(op, draft.Mutations); err != nil {
-		return err
+	local := GuardContext{Reader: d.Views(), Author: draft.Author, Action: draft.Action, Mutations: draft.Mutations}
+	if reason, err = d.guard(AuthorsDevice, local); err == nil && reason == nil {
+		reason, err = d.shortcoming(d.Views(), draft.Author, draft.Action, draft.Mutations)
 	}
-	if reason, err = d.shortcoming(views{d.store}, draft.Author, draft.Action, draft.Mutations); err != nil || reason == nil {
+	if err != nil || reason == nil {
 		return err
 	}
 	return fault.New(fault.Code(reason.Code), op, reason.Sentence)
@@ -233,7 +238,7 @@ func (d *Desk) refusal(r record.Reader, author record.ID, action string, mutatio
 	if own, err := savedview.Own(r, author, mutations); own || err != nil {
 		return nil, err
 	}
-	held, err := roles(r, author)
+	held, err := RolesOf(r, author)
 	if err != nil {
 		return nil, err
 	}
@@ -242,7 +247,7 @@ func (d *Desk) refusal(r record.Reader, author record.ID, action string, mutatio
 		return nil, err
 	}
 	for _, permission := range needed {
-		if decision := d.rulebook().Policy.May(held, permission); !decision.Allowed {
+		if decision := d.Rulebook().Policy.May(held, permission); !decision.Allowed {
 			return &record.Reason{Code: "forbidden", Sentence: decision.Reason}, nil
 		}
 	}
@@ -268,13 +273,13 @@ func (d *Desk) refusal(r record.Reader, author record.ID, action string, mutatio
 
 // May tells for each permission whether the person has it, for a UI that shows only what can be done.
 func (d *Desk) May(person record.ID, permissions []string) (map[string]bool, error) {
-	held, err := roles(views{d.store}, person)
+	held, err := RolesOf(d.Views(), person)
 	if err != nil {
 		return nil, err
 	}
 	may := make(map[string]bool, len(permissions))
 	for _, permission := range permissions {
-		may[permission] = d.rulebook().Policy.May(held, permission).Allowed
+		may[permission] = d.Rulebook().Policy.May(held, permission).Allowed
 	}
 	return may, nil
 }
@@ -299,4 +304,10 @@ func (d *Desk) RightsIn(person record.ID, kind string) (Rights, error) {
 	create, edit := d.permissionFor(kind, "", plain, true), d.permissionFor(kind, "", plain, false)
 	may, err := d.May(person, []string{create, edit})
 	return Rights{Create: may[create], Edit: may[edit]}, err
+}
+
+// IsAgent reports whether a person works on tickets, as far as that is agreed.
+func (d *Desk) IsAgent(person record.ID) bool {
+	held, err := RolesOf(d.Store(), person)
+	return err == nil && d.Rulebook().Policy.May(held, policy.TicketEdit).Allowed
 }

@@ -12,7 +12,7 @@ import (
 // derive gives a new ticket the priority that impact and urgency stand for. One that comes with a reason stays.
 func (d *Desk) derive(fields map[string]record.Value) error {
 	if len(fields[trait.FieldPriority]) > 0 {
-		if said(fields[trait.FieldPriorityReason]) {
+		if HasText(fields[trait.FieldPriorityReason]) {
 			return nil
 		}
 		return fault.New(ReasonMissing, "desk.Create", reasonWanted)
@@ -23,12 +23,12 @@ func (d *Desk) derive(fields map[string]record.Value) error {
 	return nil
 }
 
-// usualFields are the fields of a ticket that the configuration fills where nobody says otherwise.
-var usualFields = []string{trait.FieldImpact, trait.FieldUrgency}
+// PriorityInputs are the fields of a ticket that the configuration fills where nobody says otherwise.
+var PriorityInputs = []string{trait.FieldImpact, trait.FieldUrgency}
 
 // Usual gives what a new ticket has in a field where nobody says otherwise, or "".
 func (d *Desk) Usual(field string) string {
-	usual := d.rulebook().Priorities.Usual()
+	usual := d.Rulebook().Priorities.Usual()
 	switch field {
 	case trait.FieldImpact:
 		return usual.Impact
@@ -40,7 +40,7 @@ func (d *Desk) Usual(field string) string {
 
 // fill gives a new ticket the usual impact and urgency where they are left open.
 func (d *Desk) fill(fields map[string]record.Value) {
-	for _, field := range usualFields {
+	for _, field := range PriorityInputs {
 		if len(fields[field]) == 0 {
 			fields[field] = record.Text(d.Usual(field))
 		}
@@ -48,21 +48,21 @@ func (d *Desk) fill(fields map[string]record.Value) {
 }
 
 func (d *Desk) matrix(impact, urgency record.Value) (key string, known bool) {
-	return d.rulebook().Priorities.Priority(impact.AsText(), urgency.AsText())
+	return d.Rulebook().Priorities.Priority(impact.AsText(), urgency.AsText())
 }
 
 // withPriority adds to a change of a ticket's impact, urgency or reason the priority that follows, so that people see it before it is agreed. A
 // priority of the intent's own needs a reason beside it.
 func (d *Desk) withPriority(state *record.State, mutations []record.Mutation) ([]record.Mutation, error) {
-	if !d.catalogue().Has(state.Kind, trait.Prioritised) {
+	if !d.Kinds().Has(state.Kind, trait.Prioritised) {
 		return mutations, nil
 	}
-	given := givenIn(mutations)[state.ID]
+	given := ValuesSetBy(mutations)[state.ID]
 	reason, reasoned := given[trait.FieldPriorityReason]
 	if settlesPriority(state, given) {
 		return mutations, nil
 	}
-	if _, sets := given[trait.FieldPriority]; sets && !said(reason) {
+	if _, sets := given[trait.FieldPriority]; sets && !HasText(reason) {
 		if !reasoned {
 			return nil, fault.New(ReasonMissing, "desk.Change", reasonWanted)
 		}
@@ -73,7 +73,7 @@ func (d *Desk) withPriority(state *record.State, mutations []record.Mutation) ([
 	if !reasoned {
 		reason = state.Shown(trait.FieldPriorityReason)
 	}
-	if !impact && !urgency && !reasoned || said(reason) {
+	if !impact && !urgency && !reasoned || HasText(reason) {
 		return mutations, nil
 	}
 	now := func(field string) record.Value {
@@ -100,17 +100,17 @@ func (d *Decider) filled(e *record.Edit, state *record.State, first *record.Muta
 		return record.Mutation{Op: record.OpSet, Record: state.ID, Field: field, Value: value, Seen: state.SeenIn(field)}
 	}
 	fields := map[string]record.Value{}
-	for _, field := range usualFields {
+	for _, field := range PriorityInputs {
 		fields[field] = state.Shown(field)
 	}
 	d.desk.fill(fields)
 	var derived []record.Mutation
-	for _, field := range usualFields {
+	for _, field := range PriorityInputs {
 		if len(state.Shown(field)) == 0 {
 			derived = append(derived, set(field, fields[field]))
 		}
 	}
-	if len(derived) == 0 || said(state.Shown(trait.FieldPriorityReason)) && len(state.Shown(trait.FieldPriority)) > 0 {
+	if len(derived) == 0 || HasText(state.Shown(trait.FieldPriorityReason)) && len(state.Shown(trait.FieldPriority)) > 0 {
 		return derived
 	}
 	key, _ := d.desk.matrix(fields[trait.FieldImpact], fields[trait.FieldUrgency])
@@ -120,7 +120,7 @@ func (d *Decider) filled(e *record.Edit, state *record.State, first *record.Muta
 // leftOpen reports whether a ticket that an import brings is still to be worked on and says nothing of how much it matters. Without a priority it would never be
 // due. Work that is over stays as the source has it.
 func (d *Decider) leftOpen(state *record.State) bool {
-	for _, field := range append([]string{trait.FieldPriority}, usualFields...) {
+	for _, field := range append([]string{trait.FieldPriority}, PriorityInputs...) {
 		if len(state.Shown(field)) > 0 {
 			return false
 		}
@@ -146,7 +146,7 @@ func (d *Decider) priority(r record.Reader, e *record.Edit, state *record.State,
 	_, sets := given[trait.FieldPriority]
 	_, impact := given[trait.FieldImpact]
 	_, urgency := given[trait.FieldUrgency]
-	if !sets && !impact && !urgency && !reasoned || sets && said(reason) {
+	if !sets && !impact && !urgency && !reasoned || sets && HasText(reason) {
 		return nil
 	}
 	before, err := r.Committed(state.ID)
@@ -154,7 +154,7 @@ func (d *Decider) priority(r record.Reader, e *record.Edit, state *record.State,
 		return nil
 	}
 	want, ok := d.desk.matrix(state.Shown(trait.FieldImpact), state.Shown(trait.FieldUrgency))
-	if !ok || said(state.Shown(trait.FieldPriorityReason)) {
+	if !ok || HasText(state.Shown(trait.FieldPriorityReason)) {
 		want = ""
 		if before != nil {
 			want = before.Shown(trait.FieldPriority).AsText()
@@ -172,7 +172,7 @@ func (d *Decider) priority(r record.Reader, e *record.Edit, state *record.State,
 // prioritised gives what follows for a record's impact, urgency and priority from the first mutation of an edit that touches it, and all that the edit gives
 // it.
 func (d *Decider) prioritised(r record.Reader, e *record.Edit, state *record.State, first *record.Mutation, given map[string]record.Value) []record.Mutation {
-	if !d.catalogue().Has(state.Kind, trait.Prioritised) {
+	if !d.desk.Kinds().Has(state.Kind, trait.Prioritised) {
 		return nil
 	}
 	if follows := d.filled(e, state, first); len(follows) > 0 {
@@ -181,14 +181,14 @@ func (d *Decider) prioritised(r record.Reader, e *record.Edit, state *record.Sta
 	return d.priority(r, e, state, given)
 }
 
-// settles reports whether an edit only decides between the values of a field that two people gave their reasons for without seeing each other.
-func settles(state *record.State, given map[string]record.Value, name, reason string) bool {
+// ResolvesConflict reports whether an edit only decides between the values of a field that two people gave their reasons for without seeing each other.
+func ResolvesConflict(state *record.State, given map[string]record.Value, name, reason string) bool {
 	value, sets := given[name]
 	field := state.Fields[name]
-	return sets && len(field.Values) > 1 && said(state.Shown(reason)) &&
+	return sets && len(field.Values) > 1 && HasText(state.Shown(reason)) &&
 		slices.ContainsFunc(field.Values, func(held record.Held) bool { return held.Value.Equal(value) })
 }
 
 func settlesPriority(state *record.State, given map[string]record.Value) bool {
-	return settles(state, given, trait.FieldPriority, trait.FieldPriorityReason)
+	return ResolvesConflict(state, given, trait.FieldPriority, trait.FieldPriorityReason)
 }

@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/workflow"
+	problemservice "holdfast/backend/itsm/problem/service"
 )
 
 func (b *bench) problem() *record.State {
@@ -282,7 +283,7 @@ func TestAnAcceptedRiskIsOnlyNoted(t *testing.T) {
 func TestAWorkaroundGoesToAllIncidentsInOneStep(t *testing.T) {
 	b := newBench(t)
 	id, held, busy := b.caused()
-	if _, err := b.SendWorkaround(t.Context(), tech, id, ""); !fault.Is(err, workflow.FieldMissing) {
+	if _, err := problemservice.SendWorkaround(t.Context(), b.Desk, tech, id, ""); !fault.Is(err, workflow.FieldMissing) {
 		t.Errorf("none is written down: %v", err)
 	}
 	if _, err := b.Change(t.Context(), tech, desk.Intent{Record: id, Mutations: []record.Mutation{
@@ -290,7 +291,7 @@ func TestAWorkaroundGoesToAllIncidentsInOneStep(t *testing.T) {
 	}}); err != nil {
 		t.Fatal(err)
 	}
-	told, err := b.SendWorkaround(t.Context(), tech, id, "")
+	told, err := problemservice.SendWorkaround(t.Context(), b.Desk, tech, id, "")
 	if err != nil || told != 2 {
 		t.Errorf("%d were told: %v", told, err)
 	}
@@ -304,7 +305,7 @@ func TestAWorkaroundGoesToAllIncidentsInOneStep(t *testing.T) {
 func TestAWorkaroundGoesInOtherWordsToThoseChosen(t *testing.T) {
 	b := newBench(t)
 	id, held, busy := b.caused()
-	told, err := b.SendWorkaround(t.Context(), tech, id, "Dial in again, Carla.", busy)
+	told, err := problemservice.SendWorkaround(t.Context(), b.Desk, tech, id, "Dial in again, Carla.", busy)
 	if err != nil || told != 1 {
 		t.Errorf("%d were told: %v", told, err)
 	}
@@ -312,7 +313,7 @@ func TestAWorkaroundGoesInOtherWordsToThoseChosen(t *testing.T) {
 	if len(said) != 1 || said[0].Value.AsNamed()["text"].AsText() != "Dial in again, Carla." || len(b.committed[held].Fields["replies"].Items) != 0 {
 		t.Errorf("said %v, and to the other %v", said, b.committed[held].Fields["replies"].Items)
 	}
-	if _, err := b.SendWorkaround(t.Context(), tech, id, "x", id); !fault.Is(err, fault.Invalid) {
+	if _, err := problemservice.SendWorkaround(t.Context(), b.Desk, tech, id, "x", id); !fault.Is(err, fault.Invalid) {
 		t.Errorf("nobody is told, and the answer is %v", err)
 	}
 }
@@ -346,12 +347,12 @@ func TestAProblemIsMadeOfIncidents(t *testing.T) {
 	}}); err != nil {
 		t.Fatal(err)
 	}
-	made, err := b.Behind(t.Context(), admin, []record.ID{first.ID, second.ID}, nil)
+	made, err := problemservice.CreateFromIncidents(t.Context(), b.Desk, admin, []record.ID{first.ID, second.ID}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	b.expect(record.Applied, "")
-	incidents, err := b.Incidents(b.committed[made.ID])
+	incidents, err := problemservice.OpenIncidents(b.Desk, b.committed[made.ID])
 	if err != nil || len(incidents) != 2 || made.Shown("title").AsText() != "VPN drops" || !made.Shown("priority").Equal(first.Shown("priority")) {
 		t.Errorf("%d incidents, %v, %v", len(incidents), err, made.Fields)
 	}

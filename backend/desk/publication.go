@@ -91,7 +91,7 @@ func (d *Desk) Publish(ctx context.Context, actor Actor, from, to string, pack [
 			limit.EditBytesMax>>11,
 		)
 	}
-	item, err := d.newID()
+	item, err := d.NewID()
 	if err != nil {
 		return record.EditID{}, err
 	}
@@ -112,7 +112,7 @@ func (d *Desk) Publish(ctx context.Context, actor Actor, from, to string, pack [
 			ItemCommit: record.Text(to), ItemPack: record.Bytes(pack),
 		})},
 	)
-	if err := d.permitLocally(op, draft); err != nil {
+	if err := d.PermitLocally(op, draft); err != nil {
 		return record.EditID{}, err
 	}
 	ids, err := d.store.Append(ctx, draft)

@@ -24,13 +24,13 @@ func (r *Rulebook) WaitsForQuiet() bool {
 // Quiet gives the system's edit that notes the rules whose time has come on a record that no person has touched since, each once until somebody does; nil: there
 // are none. next is when that of the next one comes; zero: none does.
 func (d *Desk) Quiet(r record.Reader, state *record.State, now time.Time) (draft *record.Draft, next clock.Stamp) {
-	kind, defined := d.catalogue().Kind(state.Kind)
+	kind, defined := d.Kinds().Kind(state.Kind)
 	if !defined || !kind.Has(trait.Staged) || state.Archived || sitemove.MovedTo(state) != "" || d.PhaseOf(state) == string(workflow.Closed) {
 		return nil, 0
 	}
 	moment := &automation.Moment{Quiet: true, Value: func(field string) []record.Value { return valuesIn(state, field) }}
 	touched := touchedLast(state)
-	rules := d.rulebook().Automation
+	rules := d.Rulebook().Automation
 	var notes []record.Mutation
 	for i := range rules {
 		rule := &rules[i]
@@ -39,7 +39,7 @@ func (d *Desk) Quiet(r record.Reader, state *record.State, now time.Time) (draft
 		}
 		run := automation.RunOf(rule, state.ID, "quiet "+touched.Edit.String(), nil)
 		entry := run.Entry(state.ID)
-		if known(state, []record.Mutation{entry}) {
+		if HasAllEntries(state, []record.Mutation{entry}) {
 			continue
 		}
 		deadline, err := sla.Due(rule.Calendar, touched.When().Time(), rule.After, nil)
@@ -55,7 +55,7 @@ func (d *Desk) Quiet(r record.Reader, state *record.State, now time.Time) (draft
 	if len(notes) == 0 {
 		return nil, next
 	}
-	made := draftAt(state.Space, ActionQuiet, notes)
+	made := SystemDraft(state.Space, ActionQuiet, notes)
 	return &made, next
 }
 

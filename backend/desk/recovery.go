@@ -41,7 +41,7 @@ func (d *Desk) KeepAuthority(ctx context.Context, actor Actor, sealed, recipient
 		}
 		draft.Mutations = append(draft.Mutations, m)
 	}
-	if err := d.permitLocally(op, draft); err != nil {
+	if err := d.PermitLocally(op, draft); err != nil {
 		return record.EditID{}, err
 	}
 	return d.appendOne(ctx, draft)

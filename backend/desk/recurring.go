@@ -17,13 +17,13 @@ const ActionRecur = "recur"
 // The errors say what cannot be made, by what it is called.
 func (d *Desk) ComingBack(r record.Reader, now time.Time) (drafts []record.Draft, errs map[string]error) {
 	errs = map[string]error{}
-	for i := range d.rulebook().Recurring {
-		one := &d.rulebook().Recurring[i]
+	for i := range d.Rulebook().Recurring {
+		one := &d.Rulebook().Recurring[i]
 		at := one.Plan.Last(now)
 		if at.IsZero() || !d.planned(one.Key, at) {
 			continue
 		}
-		for _, site := range d.sitesOf(r, one.Sites) {
+		for _, site := range d.SiteCodes(r, one.Sites) {
 			id := one.Record(site, at)
 			if there, err := r.Committed(id); err != nil || there != nil {
 				continue
@@ -41,20 +41,20 @@ func (d *Desk) ComingBack(r record.Reader, now time.Time) (drafts []record.Draft
 
 // planned reports whether a recurring record was in the configuration when it came back: one that is written today does not bring yesterday's.
 func (d *Desk) planned(key string, at time.Time) bool {
-	rules := d.rulebook()
+	rules := d.Rulebook()
 	if rules.At != nil {
 		rules = rules.At(at)
 	}
 	return rules != nil && slices.ContainsFunc(rules.Recurring, func(one automation.Recurring) bool { return one.Key == key })
 }
 
-// sitesOf gives the codes of the sites named, or of all.
-func (d *Desk) sitesOf(r record.Reader, named []string) []string {
+// SiteCodes gives the codes of the sites named, or of all.
+func (d *Desk) SiteCodes(r record.Reader, named []string) []string {
 	if len(named) > 0 {
 		return named
 	}
 	var codes []string
-	for _, id := range d.having(identity.Site, nil) {
+	for _, id := range d.Having(identity.Site, nil) {
 		if site, err := r.Committed(id); err == nil && site != nil && !site.Archived {
 			codes = append(codes, site.Shown(identity.FieldCode).AsText())
 		}
@@ -64,7 +64,7 @@ func (d *Desk) sitesOf(r record.Reader, named []string) []string {
 }
 
 func (d *Desk) comingBack(one *automation.Recurring, site string, id record.ID) (record.Draft, error) {
-	kind, known := d.catalogue().Kind(one.Kind)
+	kind, known := d.Kinds().Kind(one.Kind)
 	fields := map[string]record.Value{}
 	if known {
 		for _, field := range kind.Fields {

@@ -29,7 +29,7 @@ type Removal struct {
 // reach. Faults: fault.Forbidden, fault.Invalid, fault.Conflict (it is not agreed yet).
 func (d *Desk) Redact(ctx context.Context, actor Actor, id record.ID, r Removal) (*record.State, error) {
 	const op = "desk.Redact"
-	state, err := d.find(op, id)
+	state, err := d.Find(op, id)
 	if err != nil {
 		return nil, err
 	}
@@ -48,7 +48,7 @@ func (d *Desk) Redact(ctx context.Context, actor Actor, id record.ID, r Removal)
 		m.Value = record.Named(map[string]record.Value{record.EntryText: m.Value})
 	}
 	draft := record.Draft{Space: state.Space, Author: actor.Person, Action: record.ActionRedact, Mutations: []record.Mutation{m}}
-	if err := d.permitLocally(op, draft); err != nil {
+	if err := d.PermitLocally(op, draft); err != nil {
 		return nil, err
 	}
 	if _, err := d.store.Append(ctx, draft); err != nil {
@@ -63,7 +63,7 @@ func (d *Desk) unremovable(r record.Reader, m *record.Mutation) (*record.Reason,
 	if err != nil || state == nil {
 		return nil, err
 	}
-	if kind, known := d.catalogue().Kind(state.Kind); known {
+	if kind, known := d.Kinds().Kind(state.Kind); known {
 		if field, known := kind.Field(m.Field); known && Removable(state.Kind, &field) {
 			return nil, nil
 		}

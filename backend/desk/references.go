@@ -9,8 +9,6 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/reference"
-	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/asset"
 )
 
 // NameHistory knows what records are and were called. It is safe for concurrent use.
@@ -24,24 +22,22 @@ type NameHistory interface {
 }
 
 // NameFields lists the fields by which the configuration may name a record of a kind.
-func NameFields(kinds record.Catalogue, kind string) []string {
-	definition, known := kinds.Kind(kind)
+func (d *Desk) NameFields(kind string) []string {
+	definition, known := d.kinds.Kind(kind)
 	switch {
 	case !known:
 		return nil
 	case kind == identity.Person:
 		return []string{definition.Title, identity.FieldLogin, identity.FieldEmail}
-	case kind == asset.Asset:
-		return []string{definition.Title, asset.FieldTag, trait.FieldNumber}
 	}
-	return []string{definition.Title}
+	return append([]string{definition.Title}, d.RulesOf(kind).NameFields...)
 }
 
 // currentNames is the NameHistory of a desk that was given none: it knows only what a record at hand is called now.
-type currentNames struct{ kinds record.Catalogue }
+type currentNames struct{ desk *Desk }
 
 func (c currentNames) OfRecord(state *record.State) []reference.Tenure {
-	return reference.Tenures(state, NameFields(c.kinds, state.Kind), nil)
+	return reference.Tenures(state, c.desk.NameFields(state.Kind), nil)
 }
 
 func (currentNames) OfName(string, string) []reference.Tenure { return nil }

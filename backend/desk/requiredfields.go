@@ -22,7 +22,7 @@ func (d *Desk) KeepExisting(state *record.State, mutations []record.Mutation) (a
 // status.
 func (d *Desk) KeepExistingInPreset(state *record.State, mutations []record.Mutation) (adapted []record.Mutation, kept []record.Pair) {
 	mutations, kept = d.keepExisting(state, mutations, assignmentFields)
-	kind, known := d.catalogue().Kind(state.Kind)
+	kind, known := d.Kinds().Kind(state.Kind)
 	for _, m := range mutations {
 		if !known || m.Op != record.OpTransition || !state.Shown(m.Field).Equal(m.Value) {
 			adapted = append(adapted, m)
@@ -44,13 +44,13 @@ func (d *Desk) keepExisting(
 		if m.Op != record.OpTransition || len(m.With) == 0 {
 			continue
 		}
-		machine, ok := d.machineOf(state)
+		machine, ok := d.MachineOf(state)
 		if !ok {
 			continue
 		}
 		required, expired := requiredToReach(machine, state.Text(m.Field), m.Value.AsText()), d.expiredReasons(machine, state, &m)
 		adapted[i].With = slices.DeleteFunc(slices.Clone(m.With), func(pair record.Pair) bool {
-			keep := slices.Contains(required, pair.Field) && filledIn(state, pair.Field) &&
+			keep := slices.Contains(required, pair.Field) && IsFilled(state, pair.Field) &&
 				!slices.Contains(expired, pair.Field) && !slices.Contains(replaced, pair.Field)
 			if keep && !state.Shown(pair.Field).Equal(pair.Value) {
 				kept = append(kept, pair)
@@ -92,7 +92,7 @@ func (d *Desk) expiredReasons(machine *workflow.Machine, state *record.State, m 
 	}
 	for _, status := range left {
 		for _, field := range machine.Required("", status) {
-			if slices.Contains(passing, field) || slices.Contains(endings, field) {
+			if slices.Contains(d.hooks.fields.StateReasons, field) || slices.Contains(closingReasons, field) {
 				expired = append(expired, field)
 			}
 		}

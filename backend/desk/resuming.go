@@ -20,7 +20,7 @@ func (d *Desk) Resume(state *record.State, now time.Time) (draft record.Draft, d
 	if !resumes || at > clock.At(now) {
 		return record.Draft{}, false
 	}
-	return record.Draft{Space: state.Space, Action: ActionResume, Mutations: []record.Mutation{d.goingOn(state)}}, true
+	return record.Draft{Space: state.Space, Action: ActionResume, Mutations: []record.Mutation{d.ResumeTransition(state)}}, true
 }
 
 // ResumesAt gives when a record on hold is taken up again by itself; false: somebody has to do so.
@@ -30,12 +30,12 @@ func (d *Desk) ResumesAt(state *record.State) (at clock.Stamp, resumes bool) {
 		d.PhaseOf(state) != string(workflow.Paused) {
 		return 0, false
 	}
-	return until.AsInstant(), d.goingOn(state).Op != ""
+	return until.AsInstant(), d.ResumeTransition(state).Op != ""
 }
 
-// goingOn gives the step from a hold back to work, the zero mutation where the life cycle has none that everybody may take.
-func (d *Desk) goingOn(state *record.State) record.Mutation {
-	machine, ok := d.machineOf(state)
+// ResumeTransition gives the step from a hold back to work, the zero mutation where the life cycle has none that everybody may take.
+func (d *Desk) ResumeTransition(state *record.State) record.Mutation {
+	machine, ok := d.MachineOf(state)
 	if !ok {
 		return record.Mutation{}
 	}
@@ -68,7 +68,7 @@ func (d *Desk) withAnswer(state *record.State, author record.ID, mutations []rec
 		}
 		answers = answers || m.Op == record.OpAppend && m.Field == trait.FieldReplies && said == caller && said != (record.ID{})
 	}
-	if step := d.goingOn(state); answers && step.Op != "" {
+	if step := d.ResumeTransition(state); answers && step.Op != "" {
 		return append(slices.Clip(mutations), step)
 	}
 	return mutations
@@ -82,10 +82,10 @@ func (d *Desk) Timed(r record.Reader, state *record.State, now time.Time) (draft
 	if draft, due = d.Resume(state, now); due {
 		return draft, true, 0
 	}
-	if draft, due = d.Unschedule(state, now); due {
-		return draft, true, 0
+	var comes clock.Stamp
+	if timer := d.RulesOf(state.Kind).Timer; timer != nil {
+		draft, due, comes = timer.Due(d, r, state, now)
 	}
-	draft, due, comes := d.Prolong(r, state, now)
 	if !due {
 		var next clock.Stamp
 		draft, due, next = d.OnDay(state, now)

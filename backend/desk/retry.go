@@ -29,19 +29,19 @@ func (d *Desk) Retry(ctx context.Context, actor Actor, parked *record.Edit) (rec
 			Mutations: append(slices.Clone(parked.Mutations), settle),
 			Blobs:     parked.Blobs,
 		}
-		if err := d.permitLocally(op, draft); err != nil {
+		if err := d.PermitLocally(op, draft); err != nil {
 			return id, err
 		}
 		_, err := d.store.Append(ctx, draft)
 		return id, err
 	}
-	state, err := d.find(op, id)
+	state, err := d.Find(op, id)
 	if err != nil {
 		return id, err
 	}
 	again := []record.Mutation{}
 	for _, m := range parked.Mutations {
-		if m.Op == record.OpSettle || known(state, []record.Mutation{m}) {
+		if m.Op == record.OpSettle || HasAllEntries(state, []record.Mutation{m}) {
 			continue
 		}
 		if err := d.renew(actor, parked, state, &m); err != nil {
@@ -60,7 +60,7 @@ func (d *Desk) renew(actor Actor, parked *record.Edit, state *record.State, m *r
 	case record.OpTransition:
 		m.From, m.Seen, m.Base = state.Shown(m.Field).AsText(), nil, nil
 		probe := &record.Edit{Header: record.Header{Author: actor.Person, Action: parked.Action, Space: parked.Space, Time: parked.Time}}
-		if reason := d.Decider().Transition(views{d.store}, state, probe, m); reason != nil {
+		if reason := d.Decider().Transition(d.Views(), state, probe, m); reason != nil {
 			return fault.New(fault.Code(reason.Code), op, reason.Sentence)
 		}
 	case record.OpClaim:

@@ -8,7 +8,6 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/area"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/engine/identity"
@@ -17,8 +16,6 @@ import (
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
-	"holdfast/backend/itsm/asset"
-	"holdfast/backend/itsm/ticket"
 )
 
 // Decider is the service desk's part in a leader's decision: who may do what, which steps a life cycle allows, and what follows. It reads
@@ -35,7 +32,7 @@ func (d *Decider) Decide(
 	edit *record.Edit,
 	received clock.Stamp,
 ) (*record.Outcome, map[record.ID]*record.State, error) {
-	if backwards, err := mergedBackwards(committed, edit); err != nil || backwards && d.permitDevice(committed, edit) == nil {
+	if redundant, err := d.desk.hooks.isRedundant(committed, edit); err != nil || redundant && d.permitDevice(committed, edit) == nil {
 		return record.PassOver(edit, received), nil, err
 	}
 	if edit.Author == (record.ID{}) && d.permitDevice(committed, edit) == nil {
@@ -43,13 +40,11 @@ func (d *Decider) Decide(
 			return record.PassOver(edit, received), nil, err
 		}
 	}
-	return record.Evaluate(committed, receiving{d, received}, d.catalogue(), edit, received)
+	return record.Evaluate(committed, receiving{d, received}, d.desk.Kinds(), edit, received)
 }
 
-func (d *Decider) catalogue() record.Catalogue { return d.desk.catalogue() }
-
 // Understands reports whether this program knows what kinds of records an edit makes.
-func (d *Decider) Understands(e *record.Edit) bool { return d.catalogue().Understands(e) }
+func (d *Decider) Understands(e *record.Edit) bool { return d.desk.Kinds().Understands(e) }
 
 // MayGiveUp reports whether by, which gives up an edit that waits for a record, may do so: it is of the same person, or of somebody who may shut devices out.
 func (d *Decider) MayGiveUp(r record.Reader, by, waiting *record.Edit) bool {
@@ -59,8 +54,8 @@ func (d *Decider) MayGiveUp(r record.Reader, by, waiting *record.Edit) bool {
 	if by.Author == waiting.Author {
 		return true
 	}
-	held, err := roles(r, by.Author)
-	return err == nil && d.desk.rulebook().Policy.May(held, policy.DeviceRevoke).Allowed
+	held, err := RolesOf(r, by.Author)
+	return err == nil && d.desk.Rulebook().Policy.May(held, policy.DeviceRevoke).Allowed
 }
 
 // Ready reports whether an edit can be decided: everything that it builds on is here, and the cluster knows its device.
@@ -68,7 +63,7 @@ func (d *Decider) Ready(committed record.Reader, e *record.Edit) bool {
 	if !record.Ready(committed, e) {
 		return false
 	}
-	if arrives(e) {
+	if isArrival(e) {
 		if early, err := d.early(committed, e); err != nil || early {
 			return false
 		}
@@ -165,10 +160,10 @@ func founding(r record.Reader, e *record.Edit) bool {
 
 // Transition asks the life cycle of the record's kind.
 func (d *Decider) Transition(r record.Reader, s *record.State, e *record.Edit, m *record.Mutation) *record.Reason {
-	if e.Action == ActionImport || arrives(e) || correlates(e) {
+	if e.Action == ActionImport || isArrival(e) || e.Author == (record.ID{}) && d.desk.hooks.actions[e.Action].SkipsWorkflow {
 		return nil
 	}
-	machine, ok := d.desk.machineOf(s)
+	machine, ok := d.desk.MachineOf(s)
 	if !ok {
 		return nil
 	}
@@ -192,7 +187,7 @@ func (d *Decider) Transition(r record.Reader, s *record.State, e *record.Edit, m
 	if err := machine.Allowed(current, to); err != nil && !back {
 		return tooLate(machine.Label(current), machine.Label(to))
 	}
-	if missing := d.missingFields(machine, s, m, current, back); missing != "" {
+	if missing := d.desk.MissingFields(machine, s, m, current, back); missing != "" {
 		return &record.Reason{Code: "field_missing", Sentence: machine.Label(to) + " needs " + missing + "."}
 	}
 	if reason := d.mayTake(r, machine, e, current, to); reason != nil {
@@ -214,12 +209,12 @@ func takesBack(machine *workflow.Machine, s *record.State, e *record.Edit, m *re
 
 // mayHaveLacked reports whether a record may have been in a state without what that asks for: imports and the system are not asked. Going back there asks for
 // nothing either. Calling a step an undo is still no way to end work without saying how.
-func mayHaveLacked(machine *workflow.Machine, s *record.State, state string) bool {
+func (d *Desk) mayHaveLacked(machine *workflow.Machine, s *record.State, state string) bool {
 	imported := wasImported(s)
 	if phase := machine.Phase(state); phase == workflow.Open || phase == workflow.Paused {
-		return imported || ticket.Is(s.Kind) || state == machine.Initial()
+		return imported || d.RulesOf(s.Kind).IsTicket || state == machine.Initial()
 	}
-	return imported && (s.Fields[trait.FieldReopenCount].Sum > 0 || filledIn(s, trait.FieldResolvedAt))
+	return imported && (s.Fields[trait.FieldReopenCount].Sum > 0 || IsFilled(s, trait.FieldResolvedAt))
 }
 
 // tooLate says that others have moved a record on meanwhile.
@@ -231,15 +226,15 @@ func tooLate(now, wanted string) *record.Reason {
 	return &record.Reason{Code: "transition_refused", Sentence: sentence}
 }
 
-// arrives tells the edit that makes a ticket at the site that it was moved to.
-func arrives(e *record.Edit) bool { return e.Action == ActionArrive && e.Author == (record.ID{}) }
+// isArrival tells the edit that makes a ticket at the site that it was moved to.
+func isArrival(e *record.Edit) bool { return e.Action == ActionArrive && e.Author == (record.ID{}) }
 
 // mayTake holds the author's roles against those that a step is for. The system may take every step.
 func (d *Decider) mayTake(r record.Reader, machine *workflow.Machine, e *record.Edit, from, to string) *record.Reason {
 	if e.Author == (record.ID{}) {
 		return nil
 	}
-	held, err := roles(r, e.Author)
+	held, err := RolesOf(r, e.Author)
 	if err != nil {
 		return &record.Reason{Code: "unreadable", Sentence: "The permissions could not be read. Try the change again."}
 	}
@@ -249,30 +244,30 @@ func (d *Decider) mayTake(r record.Reader, machine *workflow.Machine, e *record.
 	return nil
 }
 
-// missingFields names, as people know them, the fields that a step still needs. One that is taken back leads to a state that may have had no reason: a hold that
+// MissingFields names, as people know them, the fields that a step still needs. One that is taken back leads to a state that may have had no reason: a hold that
 // came with an import.
-func (d *Decider) missingFields(machine *workflow.Machine, s *record.State, m *record.Mutation, current string, back bool) string {
-	if back && mayHaveLacked(machine, s, m.Value.AsText()) {
+func (d *Desk) MissingFields(machine *workflow.Machine, s *record.State, m *record.Mutation, current string, back bool) string {
+	if back && d.mayHaveLacked(machine, s, m.Value.AsText()) {
 		return ""
 	}
 	given := map[string]bool{}
-	for _, reason := range passing {
+	for _, reason := range d.hooks.fields.StateReasons {
 		given[reason] = back
 	}
 	for _, pair := range m.With {
 		given[pair.Field] = len(pair.Value) > 0
 	}
 	missing := machine.Missing(current, m.Value.AsText(), func(field string) bool {
-		return given[field] || filledIn(s, field)
+		return given[field] || IsFilled(s, field)
 	})
-	if rules := d.desk.rules[s.Kind]; rules.Lacking != nil {
-		for _, field := range rules.Lacking(m.Value.AsText(), after(s, m.With)) {
+	if rules := d.RulesOf(s.Kind); rules.Required != nil {
+		for _, field := range rules.Required(m.Value.AsText(), ValuesAfter(s, m.With)) {
 			if !slices.Contains(missing, field) {
 				missing = append(missing, field)
 			}
 		}
 	}
-	if kind, ok := d.catalogue().Kind(s.Kind); ok {
+	if kind, ok := d.Kinds().Kind(s.Kind); ok {
 		for i, name := range missing {
 			if definition, ok := kind.Field(name); ok {
 				missing[i] = lower(definition.Label)
@@ -282,10 +277,10 @@ func (d *Decider) missingFields(machine *workflow.Machine, s *record.State, m *r
 	return strings.Join(missing, ", ")
 }
 
-// missingFor says what a step lacks that is to be taken now, so that its author hears of it at once. A step that does not fit the present state is the leader's
+// MissingFor says what a step lacks that is to be taken now, so that its author hears of it at once. A step that does not fit the present state is the leader's
 // to judge: others may have moved the record on.
-func (d *Desk) missingFor(state *record.State, mutations []record.Mutation, back bool) string {
-	machine, ok := d.machineOf(state)
+func (d *Desk) MissingFor(state *record.State, mutations []record.Mutation, back bool) string {
+	machine, ok := d.MachineOf(state)
 	if !ok {
 		return ""
 	}
@@ -304,13 +299,13 @@ func (d *Desk) missingFor(state *record.State, mutations []record.Mutation, back
 		now[m.Field] = to
 		m.With = slices.Concat(before, m.With)
 		before = m.With
-		if missing := d.Decider().missingFields(machine, state, &m, current, back); missing != "" {
+		if missing := d.MissingFields(machine, state, &m, current, back); missing != "" {
 			return machine.Label(to) + " needs " + missing + ". Fill that in and try again."
 		}
 		if back {
 			continue
 		}
-		lacking, why := d.objection(state, to, after(state, m.With))
+		lacking, why := d.objection(state, to, ValuesAfter(state, m.With))
 		if why != "" {
 			return why
 		}
@@ -323,11 +318,11 @@ func (d *Desk) missingFor(state *record.State, mutations []record.Mutation, back
 
 // Consequences derives what follows from an edit: the priority from impact and urgency, and the marks that a life cycle leaves.
 func (d *Decider) Consequences(r record.Reader, e *record.Edit, touched map[record.ID]*record.State) []record.Mutation {
-	if arrives(e) {
+	if isArrival(e) {
 		return nil // it is what it was
 	}
 	var derived []record.Mutation
-	given := givenIn(e.Mutations)
+	given := ValuesSetBy(e.Mutations)
 	for i := range e.Mutations {
 		m := &e.Mutations[i]
 		state := touched[m.Record]
@@ -337,28 +332,29 @@ func (d *Decider) Consequences(r record.Reader, e *record.Edit, touched map[reco
 		if fields, first := given[m.Record]; first {
 			delete(given, m.Record)
 			derived = append(derived, d.prioritised(r, e, state, m, fields)...)
-			derived = append(derived, d.agreedLevel(r, e, state, fields)...)
+			effect := EffectContext{Reader: r, Edit: e, Touched: touched, State: state, Given: fields}
+			derived = d.desk.applyEffects(BeforeDerivedFields, effect, derived)
 			derived = append(derived, d.implied(r, state, fields)...)
-			derived = append(derived, d.datedInputs(r, e, state, fields)...)
+			derived = d.desk.applyEffects(BeforeApproval, effect, derived)
 			derived = append(derived, d.askedAgain(r, e, state)...)
 			derived = append(derived, d.approving(r, e, state, derived)...)
-			derived = append(derived, d.formerTerms(r, e, state, derived)...)
+			derived = d.desk.applyEffects(AfterApproval, effect, derived)
 			derived = append(derived, d.assigned(r, e, state)...)
 		}
 		if m.Op != record.OpTransition || e.Action == ActionImport || passesOn(e, m) {
 			continue
 		}
-		if d.catalogue().Has(state.Kind, trait.Staged) {
-			derived = append(derived, d.marks(r, e, state, m)...)
+		if d.desk.Kinds().Has(state.Kind, trait.Staged) {
+			derived = append(derived, d.desk.PhaseMarks(r, e, state, m)...)
 		}
 		derived = append(derived, d.outlived(r, state, m)...)
 	}
 	return append(derived, d.fired(r, e, touched, derived)...)
 }
 
-// marks notes which phase a ticket entered, when it was resolved and closed, and counts how often it was reopened.
-func (d *Decider) marks(r record.Reader, e *record.Edit, state *record.State, m *record.Mutation) []record.Mutation {
-	machine, ok := d.desk.machineOf(state)
+// PhaseMarks notes which phase a ticket entered, when it was resolved and closed, and counts how often it was reopened.
+func (d *Desk) PhaseMarks(r record.Reader, e *record.Edit, state *record.State, m *record.Mutation) []record.Mutation {
+	machine, ok := d.MachineOf(state)
 	if !ok {
 		return nil
 	}
@@ -391,18 +387,17 @@ func (d *Decider) marks(r record.Reader, e *record.Edit, state *record.State, m 
 	return derived
 }
 
-// passing are the reasons that hold for as long as a record stays in the state that asked for them. The history keeps them.
-var passing = []string{trait.FieldHoldReason, trait.FieldRejectReason, asset.FieldReason}
+// closingReasons say how the work on a record ended. They hold until it is taken up again, which comes to an end of its own.
+var closingReasons = []string{trait.FieldResolutionCode, trait.FieldResolutionText, trait.FieldCancelReason}
 
-// endings say how the work on a record ended. They hold until it is taken up again, which comes to an end of its own.
-var endings = []string{trait.FieldResolutionCode, trait.FieldResolutionText, trait.FieldCancelReason}
-
-// isOver tells the phases in which the work on a record has ended.
-func isOver(phase workflow.Phase) bool { return phase == workflow.Resolved || phase == workflow.Closed }
+// IsFinalPhase tells the phases in which the work on a record has ended.
+func IsFinalPhase(phase workflow.Phase) bool {
+	return phase == workflow.Resolved || phase == workflow.Closed
+}
 
 // outlived empties the reasons of the state that a record leaves, so that the next hold or rejection asks for its own, and of work that goes on, how it ended.
 func (d *Decider) outlived(r record.Reader, state *record.State, m *record.Mutation) []record.Mutation {
-	machine, ok := d.desk.machineOf(state)
+	machine, ok := d.desk.MachineOf(state)
 	before, err := r.Committed(state.ID)
 	if !ok || err != nil || before == nil {
 		return nil
@@ -414,18 +409,18 @@ func (d *Decider) outlived(r record.Reader, state *record.State, m *record.Mutat
 			Op: record.OpSet, Record: state.ID, Field: trait.FieldHeldUntil, Seen: state.SeenIn(trait.FieldHeldUntil),
 		})
 	}
-	goesOn := isOver(machine.Phase(before.Shown(m.Field).AsText())) && !isOver(machine.Phase(m.Value.AsText()))
+	goesOn := IsFinalPhase(machine.Phase(before.Shown(m.Field).AsText())) && !IsFinalPhase(machine.Phase(m.Value.AsText()))
 	empty := func(field string) {
 		if !slices.Contains(entered, field) && len(state.Shown(field)) > 0 {
 			derived = append(derived, record.Mutation{Op: record.OpSet, Record: state.ID, Field: field, Seen: state.SeenIn(field)})
 		}
 	}
-	for _, field := range passing {
+	for _, field := range d.desk.hooks.fields.StateReasons {
 		if slices.Contains(left, field) {
 			empty(field)
 		}
 	}
-	for _, field := range endings {
+	for _, field := range closingReasons {
 		if goesOn {
 			empty(field)
 		}
@@ -436,7 +431,7 @@ func (d *Decider) outlived(r record.Reader, state *record.State, m *record.Mutat
 // withReasons has a step that is taken back bring the reasons that the state asks for and the record still shows. The step that left the state may not be decided
 // yet, and empties them once it is.
 func (d *Desk) withReasons(state *record.State, mutations []record.Mutation) []record.Mutation {
-	machine, ok := d.machineOf(state)
+	machine, ok := d.MachineOf(state)
 	if !ok {
 		return mutations
 	}
@@ -447,7 +442,7 @@ func (d *Desk) withReasons(state *record.State, mutations []record.Mutation) []r
 		}
 		for _, field := range machine.Required("", m.Value.AsText()) {
 			given := slices.ContainsFunc(m.With, func(pair record.Pair) bool { return pair.Field == field })
-			emptied := slices.Contains(passing, field) || slices.Contains(endings, field)
+			emptied := slices.Contains(d.hooks.fields.StateReasons, field) || slices.Contains(closingReasons, field)
 			if shown := state.Shown(field); emptied && !given && len(shown) > 0 {
 				back[i].With = append(slices.Clip(back[i].With), record.Pair{Field: field, Value: shown})
 			}
@@ -456,39 +451,27 @@ func (d *Desk) withReasons(state *record.State, mutations []record.Mutation) []r
 	return d.withRefilled(state, back)
 }
 
-// machine gives the life cycle of a kind: the configuration's, or the built-in one of services and articles.
-func (d *Desk) machine(kind string) (*workflow.Machine, bool) {
-	if machine, ok := d.rulebook().Workflows[kind]; ok {
+// Machine gives the life cycle of a kind: the configuration's, or the built-in one of services and articles.
+func (d *Desk) Machine(kind string) (*workflow.Machine, bool) {
+	if machine, ok := d.Rulebook().Workflows[kind]; ok {
 		return machine, true
 	}
 	machine, ok := d.lifecycles[kind]
 	return machine, ok
 }
 
-// machineOf gives the life cycle of a record, without the steps that are for others of its kind.
-func (d *Desk) machineOf(state *record.State) (*workflow.Machine, bool) {
-	machine, ok := d.machine(state.Kind)
+// MachineOf gives the life cycle of a record, without the steps that are for others of its kind.
+func (d *Desk) MachineOf(state *record.State) (*workflow.Machine, bool) {
+	machine, ok := d.Machine(state.Kind)
 	if !ok {
 		return nil, false
 	}
 	return machine.For(func(field string) string { return state.Shown(field).AsText() }), true
 }
 
-func lifecycles() (map[string]*workflow.Machine, error) {
-	machines := map[string]*workflow.Machine{}
-	for _, definition := range area.Lifecycles() {
-		machine, err := workflow.New(definition)
-		if err != nil {
-			return nil, err
-		}
-		machines[definition.Kind] = machine
-	}
-	return machines, nil
-}
-
 // Phase tells the phase of a state in a kind's life cycle, or "".
 func (d *Desk) Phase(kind, state string) string {
-	machine, ok := d.machine(kind)
+	machine, ok := d.Machine(kind)
 	if !ok {
 		return ""
 	}
@@ -500,13 +483,13 @@ const PhaseMoved = "moved"
 
 // PhaseOf tells the phase of a record in its kind's life cycle, PhaseMoved or PhaseMerged of a ticket that goes on elsewhere, or "".
 func (d *Desk) PhaseOf(state *record.State) string {
-	if d.catalogue().Has(state.Kind, trait.Movable) && sitemove.MovedTo(state) != "" {
+	if d.Kinds().Has(state.Kind, trait.Movable) && sitemove.MovedTo(state) != "" {
 		return PhaseMoved
 	}
 	if d.MergedInto(state) != (record.ID{}) {
 		return PhaseMerged
 	}
-	kind, known := d.catalogue().Kind(state.Kind)
+	kind, known := d.Kinds().Kind(state.Kind)
 	if !known {
 		return ""
 	}
@@ -515,7 +498,7 @@ func (d *Desk) PhaseOf(state *record.State) string {
 
 // Initial gives the state that a new record of a kind starts in, or "".
 func (d *Desk) Initial(kind string) string {
-	machine, ok := d.machine(kind)
+	machine, ok := d.Machine(kind)
 	if !ok {
 		return ""
 	}
@@ -524,12 +507,9 @@ func (d *Desk) Initial(kind string) string {
 
 // Asked names the fields that a person who makes a record of a kind is asked for.
 func (d *Desk) Asked(kind string) []string {
-	machine, ok := d.machine(kind)
+	machine, ok := d.Machine(kind)
 	if !ok {
 		return nil
 	}
 	return machine.Required("", machine.Initial())
 }
-
-// Machine gives the life cycle of a kind.
-func (d *Desk) Machine(kind string) (*workflow.Machine, bool) { return d.machine(kind) }

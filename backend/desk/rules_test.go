@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/contract/licence"
 	"holdfast/backend/itsm/contract/supplier"
+	"holdfast/backend/itsm/sample"
 )
 
 func TestNumbersAndPriorityAreAgreed(t *testing.T) {
@@ -253,7 +254,7 @@ func TestStarterPackApplies(t *testing.T) {
 	for _, language := range []string{"", "de"} {
 		b := newBench(t)
 		before := len(b.outcomes)
-		edits, err := b.AddStarterPack(t.Context(), admin, language, true, time.Date(2026, 5, 11, 10, 0, 0, 0, time.UTC))
+		edits, err := sample.AddStarterPack(t.Context(), b.Desk, admin, language, true, time.Date(2026, 5, 11, 10, 0, 0, 0, time.UTC))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -12,14 +12,13 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
-	"holdfast/backend/itsm/continuity/plan"
 	"holdfast/backend/service/task"
 )
 
 // Tasks gives what has to be done for a record, in the order that people gave it.
 func (d *Desk) Tasks(of record.ID) ([]*record.State, error) {
 	var tasks []*record.State
-	for _, id := range d.having(task.Task, map[string][]string{task.FieldFor: {of.String()}}) {
+	for _, id := range d.Having(task.Task, map[string][]string{task.FieldFor: {of.String()}}) {
 		state, err := d.store.View(id)
 		if err != nil {
 			return nil, err
@@ -38,13 +37,15 @@ func (d *Desk) TasksWithMerged(of record.ID) ([]*record.State, error) {
 	if err != nil || state == nil {
 		return nil, err
 	}
-	merged, err := d.Merged(state)
+	var merged []*record.State
+	if family := d.RulesOf(state.Kind).Family; family != nil {
+		merged, err = family(d, state)
+	} else {
+		merged, err = d.MergedFrom(state)
+		merged = slices.Insert(merged, 0, state)
+	}
 	if err != nil {
 		return nil, err
-	}
-	merged = slices.Insert(merged, 0, state)
-	if state.Kind == plan.KindEvent {
-		merged = plan.RecordsOf(d.Shelf(), state)
 	}
 	var all []*record.State
 	for _, one := range merged {
@@ -69,8 +70,8 @@ func (d *Desk) OpenTasks(of record.ID) (int, error) {
 	return open, err
 }
 
-// plannedTasks gives what makes the tasks of a new record, as part of the edit that makes the record.
-func (d *Desk) plannedTasks(actor Actor, of record.ID, c Creation) ([]record.Mutation, error) {
+// PlannedTasks gives what makes the tasks of a new record, as part of the edit that makes the record.
+func (d *Desk) PlannedTasks(actor Actor, of record.ID, c Creation) ([]record.Mutation, error) {
 	var made []record.Mutation
 	for place, planned := range c.Tasks {
 		// The order is that of the instants at which tasks are made; these come before all that people add.
@@ -96,7 +97,7 @@ func (d *Desk) plannedTasks(actor Actor, of record.ID, c Creation) ([]record.Mut
 // MoveTask puts a task before another one of the same record, or last where before is zero.
 func (d *Desk) MoveTask(ctx context.Context, actor Actor, id, before record.ID) error {
 	const op = "desk.MoveTask"
-	state, err := d.find(op, id)
+	state, err := d.Find(op, id)
 	if err != nil {
 		return err
 	}
@@ -137,4 +138,43 @@ func (d *Desk) allTogether(ctx context.Context, actor Actor, intents []Intent) e
 	}
 	_, err = d.ChangeTogether(ctx, actor, intents, false)
 	return err
+}
+
+// ActionFulfil is the action of the edits that make the tasks of what was approved, open each when its turn has come, and end the request with the last one.
+const ActionFulfil = "fulfil"
+
+// IsTaskReady reports whether a task waits for nothing any more.
+func (d *Desk) IsTaskReady(one *record.State, all []*record.State) bool {
+	after := one.Fields[task.FieldAfter].Elements
+	if one.Shown(trait.FieldStatus).AsText() != task.Waiting || len(after) == 0 {
+		return false
+	}
+	return !slices.ContainsFunc(all, func(other *record.State) bool {
+		return !d.IsFinished(other) && slices.ContainsFunc(after, func(e record.Element) bool { return e.Value.AsRef() == other.ID })
+	})
+}
+
+// openSuccessors opens the tasks that waited for nothing but one which its author now ends, so that work goes on without a network too.
+func openSuccessors(d *Desk, actor Actor, ended *record.State, mutations []record.Mutation) ([]record.Draft, error) {
+	to := ValuesSetBy(mutations)[ended.ID][trait.FieldStatus].AsText()
+	if to == "" || d.Phase(task.Task, to) != string(workflow.Closed) || len(ended.Shown(task.FieldFor)) == 0 {
+		return nil, nil
+	}
+	all, err := d.Tasks(ended.Shown(task.FieldFor).AsRef())
+	if err != nil {
+		return nil, err
+	}
+	others := slices.DeleteFunc(slices.Clone(all), func(one *record.State) bool { return one.ID == ended.ID })
+	var drafts []record.Draft
+	for _, one := range others {
+		waited := slices.ContainsFunc(one.Fields[task.FieldAfter].Elements, func(e record.Element) bool { return e.Value.AsRef() == ended.ID })
+		if !waited || !d.IsTaskReady(one, others) {
+			continue
+		}
+		draft := record.Draft{Space: one.Space, Author: actor.Person, Action: ActionFulfil, Mutations: []record.Mutation{TransitionTo(one, task.Open)}}
+		if d.PermitLocally("desk.openAfter", draft) == nil {
+			drafts = append(drafts, draft)
+		}
+	}
+	return drafts, nil
 }

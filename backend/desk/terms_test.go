@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/service/sla"
 )
 
@@ -16,7 +17,7 @@ import (
 func (b *bench) clockOf(id record.ID, metric sla.Metric) sla.Clock {
 	b.t.Helper()
 	var found sla.Clock
-	for _, c := range b.Clocks(b.committed[id], b.now) {
+	for _, c := range ticketservice.Clocks(b.Desk, b.committed[id], b.now) {
 		if c.Metric == metric {
 			found = c
 		}
@@ -144,7 +145,7 @@ func TestEachStepIsNotedOnce(t *testing.T) {
 	made := b.now
 	remind := func(count int) {
 		t.Helper()
-		if draft, _ := b.Reminders(b, b.committed[id], b.now); draft != nil {
+		if draft, _ := ticketservice.ReminderEdit(b.Desk, b, b.committed[id], b.now); draft != nil {
 			b.note(*draft, *draft) // two leaders, of which neither knows of the other
 		}
 		if got := len(b.committed[id].Fields[ticket.FieldReminders].Items); got != count {
@@ -156,7 +157,7 @@ func TestEachStepIsNotedOnce(t *testing.T) {
 	b.now = made.Add(95 * time.Minute)
 	remind(2)
 	remind(2)
-	late, _ := b.Reminders(b, b.committed[id], made.Add(2*time.Hour))
+	late, _ := ticketservice.ReminderEdit(b.Desk, b, b.committed[id], made.Add(2*time.Hour))
 	b.now = made.Add(100 * time.Minute)
 	b.soften(id) // half as hard: none of the next steps has come any more
 	b.note(*late)

@@ -61,12 +61,12 @@ type Step struct {
 
 // Steps lists the ways on from a record's state for a person: the steps of its life cycle, then the ends of the work that lie further.
 func (d *Desk) Steps(state *record.State, field string, person record.ID) ([]Step, error) {
-	machine, ok := d.machineOf(state)
-	kind, known := d.catalogue().Kind(state.Kind)
-	if !ok || !known || d.workedOnElsewhere(views{d.store}, state) {
+	machine, ok := d.MachineOf(state)
+	kind, known := d.Kinds().Kind(state.Kind)
+	if !ok || !known || d.IsWorkedOnElsewhere(d.Views(), state) {
 		return nil, nil
 	}
-	held, err := roles(views{d.store}, person)
+	held, err := RolesOf(d.Views(), person)
 	if err != nil {
 		return nil, err
 	}
@@ -90,10 +90,16 @@ func (d *Desk) Steps(state *record.State, field string, person record.ID) ([]Ste
 				step.Offered = append(step.Offered, definition)
 			}
 		}
-		if err := d.foresee(state, &step, person); err != nil {
-			return nil, err
+		rules := d.RulesOf(state.Kind)
+		if rules.Defaults != nil {
+			step.Usual = rules.Defaults(step.To, state.Shown)
 		}
-		reason, err := d.refusal(views{d.store}, person, "edit", []record.Mutation{{
+		if rules.PreviewStep != nil {
+			if err := rules.PreviewStep(d, state, &step, person); err != nil {
+				return nil, err
+			}
+		}
+		reason, err := d.refusal(d.Views(), person, "edit", []record.Mutation{{
 			Op: record.OpTransition, Record: state.ID, Field: field, Value: record.Text(last.To),
 		}})
 		if err != nil {
@@ -108,4 +114,41 @@ func (d *Desk) Steps(state *record.State, field string, person record.ID) ([]Ste
 		steps = append(steps, step)
 	}
 	return steps, nil
+}
+
+// Append adds an entry to a list of a record, in a person's name.
+func (d *Desk) Append(ctx context.Context, actor Actor, state *record.State, field string, entry record.Value) (*record.State, error) {
+	item, err := d.NewID()
+	if err != nil {
+		return nil, err
+	}
+	m := record.Mutation{Op: record.OpAppend, Record: state.ID, Field: field, Item: item, Value: entry}
+	return d.Change(ctx, actor, Intent{Record: state.ID, Mutations: []record.Mutation{m}})
+}
+
+func SystemNote(on, item record.ID, text string, mentioned ...record.ID) []record.Mutation {
+	said := record.Named(map[string]record.Value{trait.ItemText: record.Text(text)})
+	mutations := []record.Mutation{{Op: record.OpAppend, Record: on, Field: trait.FieldNotes, Item: item, Value: said}}
+	for _, person := range mentioned {
+		if person != (record.ID{}) {
+			mutations = append(mutations, record.Mutation{Op: record.OpAdd, Record: on, Field: trait.FieldMentioned, Value: record.Ref(person)})
+		}
+	}
+	return mutations
+}
+
+// NewEntry gives the entry that adds a text to a record's replies or notes.
+func (d *Desk) NewEntry(state *record.State, field, text string) (record.Mutation, error) {
+	item, err := d.NewID()
+	m := record.Mutation{
+		Op: record.OpAppend, Record: state.ID, Field: field, Item: item, Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(text)}),
+	}
+	state.Complete(&m)
+	return m, err
+}
+
+// Freed is what becomes of the open incidents of a problem once it is fixed.
+type Freed struct {
+	Solved []*record.State // they waited for it: they are resolved, and their callers read the resolution
+	Open   []*record.State // somebody works on them; they stay as they are
 }

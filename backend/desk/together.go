@@ -54,7 +54,7 @@ func (d *Desk) ChangeTogether(ctx context.Context, actor Actor, intents []Intent
 		if err := ctx.Err(); err != nil {
 			return nil, fault.Wrap(err, fault.Unavailable, op, "This was cancelled; nothing was changed.")
 		}
-		state, err := d.find("desk.ChangeTogether", intent.Record)
+		state, err := d.Find("desk.ChangeTogether", intent.Record)
 		var mutations []record.Mutation
 		if err == nil {
 			mutations, err = d.effective(state, intent.Action, intent.Mutations)
@@ -66,7 +66,7 @@ func (d *Desk) ChangeTogether(ctx context.Context, actor Actor, intents []Intent
 		intent.Mutations = mutations
 		var own []record.Draft
 		if err == nil {
-			own, err = d.draftsOf(actor, intent)
+			own, err = d.DraftsOf(actor, intent)
 		}
 		if err != nil {
 			result.Refused = append(result.Refused, Unfit{intent.Record, err})
@@ -112,7 +112,7 @@ func (d *Desk) effective(state *record.State, action string, mutations []record.
 		case record.OpTransition:
 			same = state.Shown(m.Field).Equal(m.Value)
 			m.From = state.Shown(m.Field).AsText()
-			if machine, ok := d.machineOf(state); ok && !same && action != ActionUndo && machine.Way(m.From, m.Value.AsText(), nil) == nil {
+			if machine, ok := d.MachineOf(state); ok && !same && action != ActionUndo && machine.Way(m.From, m.Value.AsText(), nil) == nil {
 				if !slices.ContainsFunc(machine.States(), func(s workflow.State) bool { return s.Key == m.Value.AsText() }) {
 					return nil, fault.New(workflow.NotAllowed, "desk.ChangeTogether", "This kind of record has no such status.")
 				}
@@ -140,11 +140,11 @@ func (d *Desk) TakingBack(
 	rows []record.Change,
 	derived func(kind string, field record.Definition) bool,
 ) (intent Intent, since string, err error) {
-	state, err := d.find("desk.TakingBack", id)
+	state, err := d.Find("desk.TakingBack", id)
 	if err != nil {
 		return Intent{}, "", err
 	}
-	kind, known := d.catalogue().Kind(state.Kind)
+	kind, known := d.Kinds().Kind(state.Kind)
 	if !known {
 		return Intent{}, "", fault.New(fault.NewerFormat, "desk.TakingBack", "This record was made by a newer Holdfast. Update this device to change it.")
 	}
@@ -170,7 +170,7 @@ func (d *Desk) TakingBack(
 			}
 		}
 	}
-	if priority, reason := overriddenBefore(state, edit, rows); said(reason) && len(priority) > 0 {
+	if priority, reason := overriddenBefore(state, edit, rows); HasText(reason) && len(priority) > 0 {
 		if _, told := before[trait.FieldPriorityReason]; !told {
 			back = append(back, record.Mutation{Op: record.OpSet, Field: trait.FieldPriorityReason, Value: reason})
 		}

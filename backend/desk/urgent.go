@@ -13,7 +13,7 @@ import (
 
 // urgent reports whether the approval of a record cannot wait until a node is reached.
 func (d *Desk) urgent(state *record.State) bool {
-	is := d.rules[state.Kind].Urgent
+	is := d.RulesOf(state.Kind).Approval.IsUrgent
 	return is != nil && is(state.Shown)
 }
 
@@ -27,7 +27,7 @@ func (d *Desk) withForeseenRound(state *record.State) *record.State {
 	if asking == nil {
 		return state
 	}
-	round := d.Decider().roundAfter(views{d.store}, asking, state, approval.RoundOn(state), yes)
+	round := d.Decider().roundAfter(d.Views(), asking, state, approval.RoundOn(state), yes)
 	if len(round.Groups) == 0 || approval.RoundCalled(state, round.ID) != nil {
 		return state
 	}
@@ -41,8 +41,8 @@ func (d *Desk) withForeseenRound(state *record.State) *record.State {
 
 // askingEdit gives the last tentative edit that asks for a decision on a record, or changes what is asked, with the step that is asked for; nil: there is none.
 func (d *Desk) askingEdit(state *record.State) (asking *record.Edit, yes workflow.Transition) {
-	kind, known := d.catalogue().Kind(state.Kind)
-	machine, alive := d.machineOf(state)
+	kind, known := d.Kinds().Kind(state.Kind)
+	machine, alive := d.MachineOf(state)
 	agreed, err := d.store.Committed(state.ID)
 	if !known || !alive || err != nil {
 		return nil, yes
@@ -76,10 +76,10 @@ func (d *Desk) goOnAtOnce(ctx context.Context, actor Actor, state *record.State)
 	if !d.urgent(state) || stands == nil || !stands.Open || stands.Result.Outcome != approval.Approved {
 		return state, nil
 	}
-	machine, _ := d.machineOf(state)
+	machine, _ := d.MachineOf(state)
 	yes, _, _ := machine.Decision(state.Shown(trait.FieldStatus).AsText())
-	draft := record.Draft{Space: state.Space, Author: actor.Person, Action: "transition", Mutations: []record.Mutation{stepTo(state, yes.To)}}
-	if d.permitLocally("desk.Vote", draft) != nil {
+	draft := record.Draft{Space: state.Space, Author: actor.Person, Action: "transition", Mutations: []record.Mutation{TransitionTo(state, yes.To)}}
+	if d.PermitLocally("desk.Vote", draft) != nil {
 		return state, nil // the vote stands, and the step is left to others
 	}
 	if _, err := d.store.Append(ctx, draft); err != nil {
@@ -93,7 +93,7 @@ func (d *Desk) concluded(state *record.State, m *record.Mutation) bool {
 	if !d.urgent(state) || !state.Shown(m.Field).Equal(m.Value) || len(m.With) > 0 {
 		return false
 	}
-	machine, alive := d.machineOf(state)
+	machine, alive := d.MachineOf(state)
 	round := approval.RoundOn(state)
 	if !alive || round == nil {
 		return false

@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
 func (b *bench) holds(state *record.State, impact, urgency, priority string) {
@@ -35,7 +36,7 @@ func TestANewTicketAlwaysHasAPriority(t *testing.T) {
 	}
 	said := created("", nil)
 	b.holds(said, "3", "2", "4")
-	if b.Due(said) == (clock.Stamp(0)) {
+	if ticketservice.NextDue(b.Desk, said) == (clock.Stamp(0)) {
 		t.Error("it has no due time")
 	}
 	b.holds(created("", map[string]record.Value{"impact": record.Text("1")}), "1", "2", "2")

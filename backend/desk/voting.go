@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -13,10 +14,6 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/markdown"
-	"holdfast/backend/itsm/catalog"
-	"holdfast/backend/itsm/change"
-	"holdfast/backend/itsm/change/meeting"
-	"holdfast/backend/itsm/knowledge"
 	"holdfast/backend/service/approval"
 )
 
@@ -41,7 +38,7 @@ type Ballot struct {
 // Vote says yes or no to what a record asks for. What comes of it is decided by the leader, from all votes.
 func (d *Desk) Vote(ctx context.Context, actor Actor, id record.ID, b Ballot) (*record.State, error) {
 	const op = "desk.Vote"
-	state, err := d.find(op, id)
+	state, err := d.Find(op, id)
 	if err != nil {
 		return nil, err
 	}
@@ -60,7 +57,7 @@ func (d *Desk) Vote(ctx context.Context, actor Actor, id record.ID, b Ballot) (*
 		return d.decideAlone(ctx, actor, state, b)
 	}
 	if b.Seat == (record.ID{}) {
-		b.Seat = d.seatOf(views{d.store}, state, round, actor.Person)
+		b.Seat = d.seatOf(d.Views(), state, round, actor.Person)
 	}
 	seats := d.SpeaksFor(state, b.Meeting, actor.Person)
 	if b.Seat != (record.ID{}) || len(seats) == 0 {
@@ -106,21 +103,18 @@ func (d *Desk) lastTentative(space record.Space, records ...record.ID) []record.
 
 // decideAlone takes the step that an answer means. The reason for a refusal goes where the step asks for one, or into a note.
 func (d *Desk) decideAlone(ctx context.Context, actor Actor, state *record.State, b Ballot) (*record.State, error) {
-	machine, _ := d.machineOf(state)
+	machine, _ := d.MachineOf(state)
 	step, no, _ := machine.Decision(state.Shown(trait.FieldStatus).AsText())
 	if b.Yes {
-		return d.Change(ctx, actor, Intent{Record: state.ID, Action: ActionApprove, Mutations: []record.Mutation{stepTo(state, step.To)}})
+		return d.Change(ctx, actor, Intent{Record: state.ID, Action: ActionApprove, Mutations: []record.Mutation{TransitionTo(state, step.To)}})
 	}
 	refusal := record.Mutation{Op: record.OpTransition, Field: trait.FieldStatus, From: no.From, Value: record.Text(no.To)}
-	for _, name := range machine.Missing(no.From, no.To, func(name string) bool { return filledIn(state, name) }) {
+	for _, name := range machine.Missing(no.From, no.To, func(name string) bool { return IsFilled(state, name) }) {
 		refusal.With = append(refusal.With, record.Pair{Field: name, Value: record.Text(b.Reason)})
 	}
 	mutations := []record.Mutation{refusal}
 	if len(refusal.With) == 0 {
-		said := trait.FieldNotes
-		if state.Kind == knowledge.Article {
-			said = knowledge.FieldFeedback
-		}
+		said := cmp.Or(d.RulesOf(state.Kind).Approval.RefusalList, trait.FieldNotes)
 		why := record.Named(map[string]record.Value{trait.ItemText: record.Text(markdown.Escape(b.Reason))})
 		mutations = append(mutations, record.Mutation{Op: record.OpAppend, Field: said, Value: why})
 	}
@@ -133,16 +127,17 @@ func (d *Desk) SpeaksFor(state *record.State, in, person record.ID) []record.ID 
 	if round == nil || round.Own(person) {
 		return nil
 	}
-	return slices.DeleteFunc(chaired(views{d.store}, state, in, person), func(seat record.ID) bool { return seat == person || !round.Asks(seat) })
+	return slices.DeleteFunc(d.chaired(d.Views(), state, in, person), func(seat record.ID) bool { return seat == person || !round.Asks(seat) })
 }
 
 // chaired gives those for whom a person speaks about a record in a meeting. A board decides on changes, and on nothing else that its members are asked.
-func chaired(r record.Reader, about *record.State, in, person record.ID) []record.ID {
+func (d *Desk) chaired(r record.Reader, about *record.State, in, person record.ID) []record.ID {
+	represented := d.RulesOf(about.Kind).Approval.Represented
 	held, err := r.Committed(in)
-	if err != nil || held == nil || about.Kind != change.Change {
+	if err != nil || held == nil || represented == nil {
 		return nil
 	}
-	return meeting.ChairedBy(held, person)
+	return represented(held, person)
 }
 
 // Escalated reports whether the time of those who are asked about a record is over, and a person may decide in their place.
@@ -151,16 +146,16 @@ func (d *Desk) Escalated(state *record.State, person record.ID, now time.Time) b
 	if round == nil || round.Until == 0 || clock.At(now) < round.Until || round.Own(person) || !d.deciding(state) || d.onHold(state) {
 		return false
 	}
-	machine, _ := d.machineOf(state)
+	machine, _ := d.MachineOf(state)
 	yes, _, _ := machine.Decision(state.Shown(trait.FieldStatus).AsText())
-	held, err := roles(views{d.store}, person)
+	held, err := RolesOf(d.Views(), person)
 	return err == nil && machine.MayTake(yes.From, yes.To, held) == nil
 }
 
 // deciding reports whether a record is where a decision is asked for.
 func (d *Desk) deciding(state *record.State) bool {
-	kind, known := d.catalogue().Kind(state.Kind)
-	machine, alive := d.machineOf(state)
+	kind, known := d.Kinds().Kind(state.Kind)
+	machine, alive := d.MachineOf(state)
 	if !known || !alive || !kind.Has(trait.Approved) {
 		return false
 	}
@@ -186,13 +181,13 @@ func (d *Desk) ApprovalOf(state *record.State, person record.ID) *Approval {
 		return nil
 	}
 	a := &Approval{Round: *round, Result: approval.Tally(round, approval.VotesOn(state))}
-	a.Open = d.deciding(state) && !state.Archived && !d.workedOnElsewhere(views{d.store}, state)
+	a.Open = d.deciding(state) && !state.Archived && !d.IsWorkedOnElsewhere(d.Views(), state)
 	a.NoApprover = a.Open && d.unfilledGroup(state, round) != nil
 	if len(round.Groups) == 0 && !a.NoApprover {
 		return nil
 	}
 	if a.Open && !d.onHold(state) && a.Result.Outcome == approval.Waiting {
-		a.Seat = d.seatOf(views{d.store}, state, round, person)
+		a.Seat = d.seatOf(d.Views(), state, round, person)
 	}
 	return a
 }
@@ -221,9 +216,9 @@ func standIns(r record.Reader, state *record.State, seat record.ID) []record.ID 
 	if person, err := r.Committed(seat); err == nil && person != nil {
 		deputies = append(deputies, person.Shown(identity.FieldDeputy).AsRef())
 	}
-	for _, service := range namedOn(r, state, trait.FieldService, change.FieldServices) {
-		if service.Shown(catalog.FieldOwner).AsRef() == seat {
-			deputies = append(deputies, service.Shown(catalog.FieldDeputy).AsRef())
+	for _, service := range namedOn(r, state, trait.FieldService, trait.FieldServices) {
+		if service.Shown(trait.FieldOwner).AsRef() == seat {
+			deputies = append(deputies, service.Shown(trait.FieldDeputy).AsRef())
 		}
 	}
 	return slices.DeleteFunc(deputies, func(id record.ID) bool { return id == record.ID{} || id == seat || isInactive(r, id) })
@@ -231,11 +226,7 @@ func standIns(r record.Reader, state *record.State, seat record.ID) []record.ID 
 
 // votes reports whether a mutation is part of a vote, for which nobody needs more than to be asked.
 func votes(m *record.Mutation) bool {
-	return m.Field == trait.FieldVotes && m.Op == record.OpAppend || m.Field == trait.FieldDeciders && m.Op == record.OpRemove || attends(m)
-}
-
-func attends(m *record.Mutation) bool {
-	return m.Field == meeting.FieldAttendance && m.Op == record.OpAppend
+	return m.Field == trait.FieldVotes && m.Op == record.OpAppend || m.Field == trait.FieldDeciders && m.Op == record.OpRemove
 }
 
 // hasSeen tells what a person who was mentioned does by looking at it, which takes no rights.
@@ -251,8 +242,8 @@ func (d *Desk) improper(r record.Reader, author record.ID, mutations []record.Mu
 		if hasSeen(m) && m.Value.AsRef() != author {
 			return &record.Reason{Code: "not_author", Sentence: "Who was mentioned says themselves that they have seen it."}, nil
 		}
-		if attends(m) && (m.On != 0 || m.By != (record.ID{}) && m.By != author) {
-			return &record.Reason{Code: "not_author", Sentence: "Members say themselves that they are in a meeting."}, nil
+		if refusal := d.selfReportRefusal(m); refusal != "" && (m.On != 0 || m.By != (record.ID{}) && m.By != author) {
+			return &record.Reason{Code: "not_author", Sentence: refusal}, nil
 		}
 		if m.Field == trait.FieldDeciders && !m.Op.Redacts() && !(voted && m.Op == record.OpRemove) {
 			return &record.Reason{Code: "not_system", Sentence: "Who has to decide follows from the form, and is not changed by hand."}, nil
@@ -289,7 +280,7 @@ func (d *Desk) impropriety(r record.Reader, state *record.State, author record.I
 	case round.Own(author):
 		return no("Nobody approves or refuses what they asked for themselves.")
 	case !round.Asks(vote.Seat),
-		vote.Seat != author && !slices.Contains(standIns(r, state, vote.Seat), author) && !slices.Contains(chaired(r, state, vote.Meeting, author), vote.Seat):
+		vote.Seat != author && !slices.Contains(standIns(r, state, vote.Seat), author) && !slices.Contains(d.chaired(r, state, vote.Meeting, author), vote.Seat):
 		return no("Others are asked to decide on this.")
 	case !vote.Yes && strings.TrimSpace(vote.Reason) == "":
 		return &record.Reason{Code: string(ReasonMissing), Sentence: "A refusal needs a reason."}
@@ -318,7 +309,7 @@ func (d *Desk) outrun(r record.Reader, e *record.Edit) (*record.Reason, error) {
 	if !round.Asks(vote.Seat) {
 		return &record.Reason{Code: string(RoundClosed), Sentence: "The approval was reassigned before this answer arrived."}, nil
 	}
-	machine, alive := d.machineOf(state)
+	machine, alive := d.MachineOf(state)
 	if !alive || d.deciding(state) {
 		return nil, nil
 	}
@@ -332,4 +323,12 @@ func (d *Desk) outrun(r record.Reader, e *record.Edit) (*record.Reason, error) {
 		return nil, nil
 	}
 	return &record.Reason{Code: string(RoundClosed), Sentence: "It had been decided without this answer, which therefore does not count."}, nil
+}
+
+// selfReportRefusal returns the message for an entry in another person's name if the mutation appends to a self-reported list, or "".
+func (d *Desk) selfReportRefusal(m *record.Mutation) string {
+	if m.Op != record.OpAppend {
+		return ""
+	}
+	return d.hooks.fields.SelfReported[m.Field]
 }

@@ -5,14 +5,14 @@ import (
 	"slices"
 
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
-	"holdfast/backend/itsm/ticket"
 )
 
 // onWay takes the steps between for a person who goes to a state that the life cycle has no single step to: who resolves a new ticket begins and ends it in one
 // change. Steps that are a decision of certain roles are never taken by the way. Where no way leads, the step stays as it is.
 func (d *Desk) onWay(state *record.State, mutations []record.Mutation) []record.Mutation {
-	machine, ok := d.machineOf(state)
+	machine, ok := d.MachineOf(state)
 	if !ok {
 		return mutations
 	}
@@ -29,14 +29,14 @@ func (d *Desk) onWay(state *record.State, mutations []record.Mutation) []record.
 			all = append(all, m)
 			continue
 		}
-		all = append(all, stepsOf(machine, m, way)...)
+		all = append(all, SplitTransition(machine, m, way)...)
 	}
 	return all
 }
 
 // leadsOn refuses a step that the life cycle does not have from where the record is: made all the same, it would only wait for somebody's decision.
 func (d *Desk) leadsOn(state *record.State, mutations []record.Mutation) error {
-	machine, ok := d.machineOf(state)
+	machine, ok := d.MachineOf(state)
 	if !ok {
 		return nil
 	}
@@ -57,8 +57,8 @@ func (d *Desk) leadsOn(state *record.State, mutations []record.Mutation) error {
 	return nil
 }
 
-// stepsOf makes a step into those of its way. Each field comes with the first step that asks for it, the others with the last one.
-func stepsOf(machine *workflow.Machine, m record.Mutation, way []workflow.Transition) []record.Mutation {
+// SplitTransition makes a step into those of its way. Each field comes with the first step that asks for it, the others with the last one.
+func SplitTransition(machine *workflow.Machine, m record.Mutation, way []workflow.Transition) []record.Mutation {
 	rest := slices.Clone(m.With)
 	steps := make([]record.Mutation, len(way))
 	for i, next := range way {
@@ -111,7 +111,7 @@ func requiredOn(kind *record.Kind, machine *workflow.Machine, state *record.Stat
 		for _, name := range machine.Required(step.From, step.To) {
 			definition, known := kind.Field(name)
 			named := func(one record.Definition) bool { return one.Name == name }
-			if known && !filledIn(state, name) && !slices.ContainsFunc(required, named) {
+			if known && !IsFilled(state, name) && !slices.ContainsFunc(required, named) {
 				required = append(required, definition)
 			}
 		}
@@ -132,7 +132,7 @@ func passesOn(e *record.Edit, m *record.Mutation) bool {
 	return false
 }
 
-// filledIn reports whether a record says anything in a field, or in the one that stands in for it.
-func filledIn(state *record.State, field string) bool {
-	return len(state.Shown(field)) > 0 || len(state.Fields[field].Elements) > 0 || len(state.Shown(ticket.StandIn(field))) > 0
+// IsFilled reports whether a record says anything in a field, or in the one that stands in for it.
+func IsFilled(state *record.State, field string) bool {
+	return len(state.Shown(field)) > 0 || len(state.Fields[field].Elements) > 0 || len(state.Shown(trait.StandIn(field))) > 0
 }

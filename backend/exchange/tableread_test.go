@@ -11,7 +11,6 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/backend/area"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/identity"
@@ -40,7 +39,7 @@ func newTables(t testing.TB, here population) *tables {
 	if len(problems) > 0 {
 		t.Fatal(problems)
 	}
-	for _, definition := range area.Lifecycles() {
+	for _, definition := range itsm.Workflows() {
 		if made.Workflows[definition.Kind] == nil {
 			if made.Workflows[definition.Kind], err = workflow.New(definition); err != nil {
 				t.Fatal(err)

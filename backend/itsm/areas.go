@@ -19,9 +19,10 @@ import (
 	ticketmodule "holdfast/backend/itsm/ticket/module"
 )
 
-// Areas returns the module of every area. A new area adds its line here.
+// Areas returns the module of every area. A new area adds its line here. Guards and effects of one stage run in this order.
 func Areas() []area.Module {
-	return []area.Module{
+	return append([]area.Module{
+		peoplemodule.Module(),
 		ticketmodule.Module(),
 		catalogmodule.Module(),
 		knowledgemodule.Module(),
@@ -32,9 +33,8 @@ func Areas() []area.Module {
 		continuitymodule.Module(),
 		monitoringmodule.Module(),
 		integrationmodule.Module(),
-		peoplemodule.Module(),
 		reportingmodule.Module(),
-		financemodule.Module(),
 		governancemodule.Module(),
-	}
+		financemodule.Module(),
+	}, trialAreas()...)
 }

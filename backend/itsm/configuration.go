@@ -1,10 +1,12 @@
 package itsm
 
 import (
+	"slices"
 	"sync"
 
-	"holdfast/backend/area"
+	"holdfast/backend/desk"
 	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/approval"
 )
@@ -15,20 +17,21 @@ func ConfigSchema() *config.Schema { return configSchema() }
 var configSchema = sync.OnceValue(buildConfigSchema)
 
 func buildConfigSchema() *config.Schema {
+	kinds := slices.DeleteFunc(slices.Clone(Kinds()), func(kind record.Kind) bool { return kind.Name == desk.Repository })
 	schema := &config.Schema{
-		Kinds:                area.Kinds(),
-		Workflows:            area.Lifecycles(),
-		Actions:              area.Actions(),
+		Kinds:                kinds,
+		Workflows:            Workflows(),
+		Actions:              desk.Actions(kinds),
 		DefaultApprovals:     map[string]func() *approval.Policy{},
 		DefaultTicketKind:    ticket.Incident,
 		DefaultRecurringKind: ticket.Request,
 	}
-	for kind, rules := range area.RulesOf() {
-		if rules.Approval != nil {
-			schema.DefaultApprovals[kind] = rules.Approval
-		}
-	}
 	for _, module := range Areas() {
+		for kind, rules := range module.Desk.Rules {
+			if rules.Approval.Default != nil {
+				schema.DefaultApprovals[kind] = rules.Approval.Default
+			}
+		}
 		schema.Sections = append(schema.Sections, module.Config...)
 	}
 	return schema

@@ -20,6 +20,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm"
 	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
 // tickets is the real service desk as a mover: its rules decide on the simulation's tickets, and what it owes is what its own leaders propose.
@@ -61,7 +62,7 @@ func (t *tickets) concerns(e *record.Edit) bool {
 // deskOf gives the desk of a device by its store.
 func (t *tickets) deskOf(s *store.Store) *desk.Desk {
 	d, err := desk.New(
-		desk.Config{Store: s, Kinds: desk.Kinds(), Rulebook: func() *desk.Rulebook { return t.rules }, NewID: uuid.NewV7, Log: slog.New(slog.DiscardHandler)},
+		desk.Config{Store: s, Kinds: itsm.Kinds(), Modules: itsm.DeskModules(), Rulebook: func() *desk.Rulebook { return t.rules }, NewID: uuid.NewV7, Log: slog.New(slog.DiscardHandler)},
 	)
 	if err != nil {
 		panic(err) // the life cycles of the program itself do not load
@@ -274,7 +275,7 @@ func (t *tickets) tend(w *world, n *device) (wrote bool, err error) {
 			continue
 		}
 		seen[id] = true
-		drafts, err := t.deskOf(n.store).Onward(organised{n.store, t}, id, w.late)
+		drafts, err := ticketservice.MoveEdits(t.deskOf(n.store), organised{n.store, t}, id, w.late)
 		if err != nil {
 			return wrote, err
 		}

@@ -9,6 +9,9 @@ const (
 	FieldResolutionCode = "resolution_code"
 	FieldResolutionText = "resolution_text"
 	FieldRejectReason   = "reject_reason"
+	FieldServices       = "services"
+	FieldAssets         = "assets"
+	FieldDeputy         = "deputy" // of a service: who approves in its owner's place
 )
 
 // Names of the lists in which the SLA clocks of a Promised kind log what happened.
@@ -20,3 +23,11 @@ const (
 
 // SLALogFields are written as time passes, not by people, so an edit to them does not count as the last change of a record.
 var SLALogFields = []string{FieldBreaches, FieldReminders, FieldTerms}
+
+// StandIn returns the field that satisfies a required field when that one is empty, or "".
+func StandIn(field string) string {
+	if field == FieldCaller {
+		return FieldCallerName
+	}
+	return ""
+}

@@ -15,8 +15,8 @@ const Service = "service"
 const (
 	FieldTitle           = "title"
 	FieldDescription     = "description"
-	FieldOwner           = "owner"
-	FieldDeputy          = "deputy"
+	FieldOwner           = trait.FieldOwner
+	FieldDeputy          = trait.FieldDeputy
 	FieldTeam            = "team"
 	FieldSLA             = "sla"
 	FieldContinuityClass = "continuity_class"

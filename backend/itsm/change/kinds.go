@@ -17,8 +17,8 @@ const (
 	FieldType         = "type"
 	FieldProcedure    = "procedure" // the template by which a standard change is done, approved beforehand
 	FieldReason       = "reason"
-	FieldServices     = "services"
-	FieldAssets       = "assets"
+	FieldServices     = trait.FieldServices
+	FieldAssets       = trait.FieldAssets
 	FieldImplementer  = "implementer"
 	FieldPlan         = "plan"
 	FieldTestPlan     = "test_plan"

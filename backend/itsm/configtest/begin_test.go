@@ -4,7 +4,6 @@ import (
 	"reflect"
 	"testing"
 
-	"holdfast/backend/area"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm"
@@ -13,7 +12,7 @@ import (
 
 // Whoever changes a built-in life cycle begins with it as it is.
 func TestANewFileOfALifeCycleSaysWhatIsBuiltIn(t *testing.T) {
-	for _, builtIn := range area.Lifecycles() {
+	for _, builtIn := range itsm.Workflows() {
 		file := "workflows/" + builtIn.Kind + ".yaml"
 		if ticket.Is(builtIn.Kind) {
 			continue // these have a file from the first day

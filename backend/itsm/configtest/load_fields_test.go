@@ -6,14 +6,14 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/backend/area"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm"
 )
 
 // What an organisation adds to any kind is called by its key alone in all files, whichever of them defines it.
 func TestOwnFieldsAreCalledByTheirKeys(t *testing.T) {
 	var kinds []string
-	for _, kind := range area.Kinds() {
+	for _, kind := range itsm.Kinds() {
 		kinds = append(kinds, kind.Name)
 	}
 	tree := starter(t)

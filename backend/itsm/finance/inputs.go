@@ -109,3 +109,8 @@ func (in Input) changed(before, after Version, completing bool) (changed []strin
 	}
 	return changed
 }
+
+// KindsWithInputs returns the kinds for which InputsOf returns anything.
+func KindsWithInputs() []string {
+	return []string{contract.Contract, licence.Licence, supply.Supply, KindBudget, customer.Customer}
+}

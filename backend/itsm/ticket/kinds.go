@@ -43,14 +43,6 @@ func Kinds() []record.Kind {
 	}
 }
 
-// StandIn names the field that does for another one where that is empty, or "".
-func StandIn(field string) string {
-	if field == trait.FieldCaller {
-		return trait.FieldCallerName
-	}
-	return ""
-}
-
 // Is reports whether records of the kind are tickets.
 func Is(kind string) bool { return kind == Incident || kind == Request }
 

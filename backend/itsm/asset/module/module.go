@@ -6,12 +6,13 @@ import (
 	"holdfast/backend/itsm/area"
 	"holdfast/backend/itsm/asset/assetconfig"
 	assetapi "holdfast/backend/itsm/asset/httpapi"
+	assetservice "holdfast/backend/itsm/asset/service"
 )
 
 // Module returns everything that the asset area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		// desk
+		Desk: assetservice.Module(),
 
 		API: assetapi.Module(),
 

@@ -11,7 +11,7 @@ import (
 // Module returns everything that the catalog area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		// desk
+		Desk: catalogservice.Module(),
 
 		API: catalogapi.Module(),
 

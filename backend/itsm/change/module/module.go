@@ -7,12 +7,13 @@ import (
 	"holdfast/backend/itsm/area"
 	"holdfast/backend/itsm/change/changeconfig"
 	changeapi "holdfast/backend/itsm/change/httpapi"
+	changeservice "holdfast/backend/itsm/change/service"
 )
 
 // Module returns everything that the change area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		// desk
+		Desk: changeservice.Module(),
 
 		API: changeapi.Module(),
 

@@ -9,6 +9,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/continuity/bia"
+	continuityservice "holdfast/backend/itsm/continuity/service"
 )
 
 // Analysis is what follows from an impact analysis and the impact graph.
@@ -45,7 +46,7 @@ func analysis(ctx context.Context, r *api.Reading, in *api.ByID) (Analysis, erro
 	needs := bia.Needs(state, r.Tables.Relations)
 	view := Analysis{Needs: []Need{}, Contradictions: contradictions(r, state, needs)}
 	for _, id := range needs {
-		objective := r.Shelf.Objectives()[id]
+		objective := continuityservice.Objectives(r.Shelf)[id]
 		view.Needs = append(view.Needs, Need{Record: *r.Ref(id), RTO: objective.RTO, RPO: rpoOf(objective)})
 	}
 	return view, nil
@@ -60,7 +61,7 @@ func rpoOf(objective bia.Objective) *int {
 
 func contradictions(r *api.Reading, analysis *record.State, needs []record.ID) []Contradiction {
 	views := []Contradiction{}
-	for _, found := range bia.Contradictions(analysis, needs, r.Shelf.Objectives()) {
+	for _, found := range bia.Contradictions(analysis, needs, continuityservice.Objectives(r.Shelf)) {
 		views = append(views, Contradiction{Kind: found.Kind, Analysis: *r.Ref(analysis.ID), On: r.Ref(found.On), Wanted: found.Wanted, Promised: found.Promised})
 	}
 	return views

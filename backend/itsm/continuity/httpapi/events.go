@@ -16,6 +16,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/continuity/major"
 	"holdfast/backend/itsm/continuity/plan"
+	continuityservice "holdfast/backend/itsm/continuity/service"
 )
 
 // EventView is how a continuity event stands, or how it went.
@@ -81,14 +82,14 @@ func startEvent(ctx context.Context, r *api.Reading, in *startEventInput) (api.R
 		return api.RecordView{}, err
 	}
 	if in.Body.Major == "" {
-		return r.RecordResponse(r.Desk.StartEvent(ctx, r.Actor, of, in.Body.Occasion, r.AsOf))
+		return r.RecordResponse(continuityservice.StartEvent(ctx, r.Desk, r.Actor, of, in.Body.Occasion, r.AsOf))
 	}
 	cause, err := r.Find(ctx, major.Kind, in.Body.Major)
 	if err != nil {
 		return api.RecordView{}, err
 	}
 	reported := cmp.Or(r.Shelf.One(cause.Shown(major.FieldIncident).AsRef()), cause).Created.When().Time()
-	event, err := r.Desk.StartEvent(ctx, r.Actor, of, in.Body.Occasion, reported)
+	event, err := continuityservice.StartEvent(ctx, r.Desk, r.Actor, of, in.Body.Occasion, reported)
 	if err == nil {
 		_, err = r.Desk.Link(ctx, r.Actor, cause.ID, link.Causes, event.ID)
 	}
@@ -121,7 +122,7 @@ func tick(ctx context.Context, r *api.Reading, in *tickInput) (EventView, error)
 	id, _ := api.ParseID(in.Body.ID) // without one, the desk makes it
 	by, _ := api.ParseID(in.Body.By)
 	tick := plan.Tick{ID: id, By: by, Step: in.Body.Step, What: in.Body.What, Answer: in.Body.Answer, Text: in.Body.Text, At: in.Body.At}
-	if err := r.Desk.Tick(ctx, r.Actor, event, tick, r.AsOf); err != nil {
+	if err := continuityservice.AddTick(ctx, r.Desk, r.Actor, event, tick, r.AsOf); err != nil {
 		return EventView{}, err
 	}
 	*r = *r.Services.NewReading()

@@ -9,12 +9,12 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/app/api"
-	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/change/changeconfig"
 	"holdfast/backend/itsm/continuity/continuityconfig"
 	"holdfast/backend/itsm/continuity/major"
 	"holdfast/backend/itsm/continuity/outage"
+	continuityservice "holdfast/backend/itsm/continuity/service"
 	"holdfast/backend/itsm/ticket"
 )
 
@@ -94,7 +94,7 @@ func getMajor(ctx context.Context, r *api.Reading, in *api.ByID) (MajorView, err
 		}
 	}
 	slices.SortStableFunc(view.Updates, func(a, b MajorUpdate) int { return a.At.Compare(b.At) })
-	reports, err := r.Desk.Reports(state)
+	reports, err := continuityservice.MajorTickets(r.Desk, state)
 	view.Reports = r.LinkedViews(reports)
 	return view, err
 }
@@ -104,7 +104,7 @@ func proposeMajor(ctx context.Context, r *api.Reading, in *api.ByID) (api.Record
 	if err != nil {
 		return api.RecordView{}, err
 	}
-	return r.RecordResponse(r.Desk.ProposeMajor(ctx, r.Actor, incident))
+	return r.RecordResponse(continuityservice.ProposeMajor(ctx, r.Desk, r.Actor, incident))
 }
 
 func tell(ctx context.Context, r *api.Reading, in *tellInput) (api.RecordView, error) {
@@ -112,11 +112,11 @@ func tell(ctx context.Context, r *api.Reading, in *tellInput) (api.RecordView, e
 	if err != nil {
 		return api.RecordView{}, err
 	}
-	telling := desk.Telling{
+	telling := continuityservice.MajorUpdate{
 		Update:  major.Update{Text: in.Body.Text, Public: in.Body.Public, Others: in.Body.Others},
 		Callers: in.Body.Callers, Heading: in.Body.Heading, Next: r.AsOf.Add(continuityconfig.MajorIncidentRules(r.Config.Words().Configuration()).Interval(state)),
 	}
-	if err := r.Desk.Tell(ctx, r.Actor, state, telling); err != nil {
+	if err := continuityservice.PostMajorUpdate(ctx, r.Desk, r.Actor, state, telling); err != nil {
 		return api.RecordView{}, err
 	}
 	return r.RecordResponse(r.Store.View(state.ID))

@@ -9,6 +9,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/format/markdown"
+	continuityservice "holdfast/backend/itsm/continuity/service"
 	"holdfast/build/docs"
 )
 
@@ -56,5 +57,5 @@ func planFromRunbook(ctx context.Context, r *api.Reading, in *fromRunbookInput) 
 		}
 		runbook = all.Runbooks[at]
 	}
-	return r.RecordResponse(r.Desk.PlanFromRunbook(ctx, r.Actor, runbook.Title, runbook.Text))
+	return r.RecordResponse(continuityservice.PlanFromRunbook(ctx, r.Desk, r.Actor, runbook.Title, runbook.Text))
 }

@@ -16,6 +16,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/continuity/bia"
 	"holdfast/backend/itsm/continuity/plan"
+	continuityservice "holdfast/backend/itsm/continuity/service"
 )
 
 // Course is the steps of a plan or of an event with their times, all in minutes from the start of the outage.
@@ -109,7 +110,7 @@ func planCourse(ctx context.Context, r *api.Reading, in *api.ByID) (PlanView, er
 // planned gives a plan's course as it is written.
 func planned(r *api.Reading, state *record.State) (Course, []plan.Finding) {
 	forecast, findings := plan.Check(r.Shelf, state)
-	objectives := r.Shelf.Objectives()
+	objectives := continuityservice.Objectives(r.Shelf)
 	return course(r, forecast, plan.RTO(state, slices.Collect(maps.Keys(forecast.Back)), objectives), objectives), findings
 }
 

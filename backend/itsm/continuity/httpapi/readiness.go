@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/itsm/catalog"
 	"holdfast/backend/itsm/continuity/bia"
 	"holdfast/backend/itsm/continuity/plan"
+	continuityservice "holdfast/backend/itsm/continuity/service"
 )
 
 // Readiness is how well the organisation is prepared.
@@ -75,7 +76,7 @@ func ComputeReadiness(_ context.Context, r *api.Reading, _ *api.None) (Readiness
 		}
 		one := PlanReadiness{
 			Plan: r.LinkedView(state.ID), Site: r.Ref(state.Shown(plan.FieldSite).AsRef()), Here: r.Shelf.IsFor(state, plan.FieldSite, r.Actor.Site), Steps: len(forecast.Steps),
-			Recovery: forecast.Recovery(), RTO: plan.RTO(state, services, r.Shelf.Objectives()), Findings: len(findings), Exercised: last, Due: plan.ExerciseDue(state, last),
+			Recovery: forecast.Recovery(), RTO: plan.RTO(state, services, continuityservice.Objectives(r.Shelf)), Findings: len(findings), Exercised: last, Due: plan.ExerciseDue(state, last),
 		}
 		if one.Here && one.Plan.Status == plan.InForce {
 			view.Plans = append(view.Plans, one)
@@ -85,7 +86,7 @@ func ComputeReadiness(_ context.Context, r *api.Reading, _ *api.None) (Readiness
 	}
 	view.Plans = append(view.Plans, elsewhere...)
 	for _, service := range ServicesInUse(r) {
-		if rto := r.Shelf.Objectives()[service.ID].RTO; rto > 0 && !proven[service.ID] {
+		if rto := continuityservice.Objectives(r.Shelf)[service.ID].RTO; rto > 0 && !proven[service.ID] {
 			view.Unproven = append(view.Unproven, Unproven{Service: *r.Ref(service.ID), RTO: rto, Planned: planned[service.ID]})
 		}
 	}

@@ -7,12 +7,13 @@ import (
 	"holdfast/backend/itsm/area"
 	"holdfast/backend/itsm/continuity/continuityconfig"
 	continuityapi "holdfast/backend/itsm/continuity/httpapi"
+	continuityservice "holdfast/backend/itsm/continuity/service"
 )
 
 // Module returns everything that the continuity area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		// desk
+		Desk: continuityservice.Module(),
 
 		API: continuityapi.Module(),
 

@@ -23,6 +23,7 @@ import (
 	"holdfast/backend/itsm/finance/financeconfig"
 	"holdfast/backend/itsm/ticket"
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/service/sla"
 )
 
@@ -131,7 +132,7 @@ func ScoreTickets(v *api.Services, view *ScoreView, team record.ID, since time.T
 			if v.InPhase(state, workflow.Open) || v.InPhase(state, workflow.Paused) {
 				view.OpenTickets++
 			}
-			for _, c := range v.Desk.Clocks(state, v.Now()) {
+			for _, c := range ticketservice.Clocks(v.Desk, state, v.Now()) {
 				if c.Metric != sla.Agreement || c.PartyName != name {
 					continue
 				}

@@ -4,12 +4,13 @@ package module
 import (
 	"holdfast/backend/itsm/area"
 	contractapi "holdfast/backend/itsm/contract/httpapi"
+	contractservice "holdfast/backend/itsm/contract/service"
 )
 
 // Module returns everything that the contract area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		// desk
+		Desk: contractservice.Module(),
 
 		API: contractapi.Module(),
 

@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/itsm/contract"
 	"holdfast/backend/itsm/finance"
 	"holdfast/backend/itsm/finance/financeconfig"
+	financeservice "holdfast/backend/itsm/finance/service"
 )
 
 // BillingHistory lists the effective-dated prices and shares of a record.
@@ -49,7 +50,7 @@ func billingHistory(ctx context.Context, r *api.Reading, in *api.LocalizedByID, 
 	}
 	for _, input := range finance.InputsOf(state.Kind) {
 		one := BillingInput{Field: input.Date, Versions: []BillingVersion{}}
-		for _, v := range r.Shelf.Timeline(state, input, r.AsOf) {
+		for _, v := range financeservice.Timeline(r.Shelf, state, input, r.AsOf) {
 			version := BillingVersion{From: api.FormatDate(v.From), Text: cmp.Or(versionText(r, state.Kind, input, v, reader), "–")}
 			if !v.From.IsZero() {
 				version.Value = v.From.Stored(r.Desk.ZoneOf(state.Space))

@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/itsm/contract/licence"
 	"holdfast/backend/itsm/finance"
 	"holdfast/backend/itsm/finance/financeconfig"
+	financeservice "holdfast/backend/itsm/finance/service"
 	"holdfast/backend/itsm/ticket/visit"
 	"holdfast/backend/service/metrics"
 	"holdfast/backend/service/sla"
@@ -32,7 +33,7 @@ func budgets(r *api.Reading, zone *time.Location) (all []finance.Budget) {
 func CostModels(r *api.Reading, zone *time.Location) (all []finance.Budget) {
 	for _, state := range r.AllWithArchived(finance.KindBudget) {
 		budget := finance.BudgetOf(state, zone)
-		budget.Models = r.Shelf.Timeline(state, finance.CostModel, r.AsOf)
+		budget.Models = financeservice.Timeline(r.Shelf, state, finance.CostModel, r.AsOf)
 		all = append(all, budget)
 	}
 	return all
@@ -74,7 +75,7 @@ func Ledger(r *api.Reading, from, to sla.Date, reader api.Localizer) (entries []
 func priced(r *api.Reading, state *record.State, source string, price finance.Input) finance.Priced {
 	return finance.Priced{
 		Of: state, Source: source, Price: price,
-		Prices: r.Shelf.Timeline(state, price, r.AsOf), Services: r.Shelf.Timeline(state, finance.LinkedServices, r.AsOf),
+		Prices: financeservice.Timeline(r.Shelf, state, price, r.AsOf), Services: financeservice.Timeline(r.Shelf, state, finance.LinkedServices, r.AsOf),
 	}
 }
 
@@ -90,7 +91,7 @@ func partPrice(r *api.Reading, name string, day sla.Date) int64 {
 		if state == nil {
 			continue
 		}
-		if v, applies := r.Shelf.Timeline(state, finance.SupplyPrice, r.AsOf).On(day); applies {
+		if v, applies := financeservice.Timeline(r.Shelf, state, finance.SupplyPrice, r.AsOf).On(day); applies {
 			return v.Integer(contract.FieldPrice)
 		}
 	}

@@ -6,12 +6,13 @@ import (
 	"holdfast/backend/itsm/area"
 	"holdfast/backend/itsm/finance/financeconfig"
 	financeapi "holdfast/backend/itsm/finance/httpapi"
+	financeservice "holdfast/backend/itsm/finance/service"
 )
 
 // Module returns everything that the finance area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		// desk
+		Desk: financeservice.Module(),
 
 		API: financeapi.Module(),
 

@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/governance"
+	governanceservice "holdfast/backend/itsm/governance/service"
 )
 
 // AccessReview is what a review asks about, first what it asks of you.
@@ -53,7 +54,7 @@ func accessReview(ctx context.Context, r *api.Reading, in *api.ByID) (AccessRevi
 	}
 	mine, others := []ReviewLine{}, []ReviewLine{}
 	for _, state := range r.Shelf.Naming(governance.KindGrant, governance.FieldCampaigns, campaign.ID) {
-		grant := r.Shelf.Grant(state)
+		grant := governanceservice.GrantOf(r.Shelf, state)
 		answer, reviewers := grant.Answer(campaign.ID), grant.Reviewers(campaign.ID)
 		asked := cmp.Or(reviewers...)
 		line := ReviewLine{
@@ -84,7 +85,7 @@ func answerReview(ctx context.Context, r *api.Reading, in *reviewAnswerInput) (a
 func awaitsMyAnswer(r *api.Reading, campaign *record.State) bool {
 	granted := map[string][]string{governance.FieldCampaigns: {campaign.ID.String()}, trait.FieldStatus: {governance.Granted}}
 	return slices.ContainsFunc(r.Shelf.All(governance.KindGrant, granted), func(state *record.State) bool {
-		grant := r.Shelf.Grant(state)
+		grant := governanceservice.GrantOf(r.Shelf, state)
 		return grant.Answer(campaign.ID).Word == "" && cmp.Or(grant.Reviewers(campaign.ID)...) == r.Actor.Person
 	})
 }

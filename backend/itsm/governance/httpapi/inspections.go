@@ -17,6 +17,7 @@ import (
 	"holdfast/backend/itsm/contract/supplier"
 	financeapi "holdfast/backend/itsm/finance/httpapi"
 	"holdfast/backend/itsm/governance"
+	governanceservice "holdfast/backend/itsm/governance/service"
 	"holdfast/backend/itsm/reporting"
 	reportingapi "holdfast/backend/itsm/reporting/httpapi"
 	"holdfast/backend/service/approval"
@@ -86,7 +87,7 @@ func inspector(ctx context.Context, r *api.Reading, indicator string, reader api
 			return len(right.Refs(governance.FieldExcludes)) > 0
 		})
 		return func(state *record.State) (governance.Verdict, error) {
-			return governance.VerdictOf(r.Shelf.Clashes(state.Ref(governance.FieldHolder), state.Ref(governance.FieldRight)), defined), nil
+			return governance.VerdictOf(governanceservice.HasConflictingRight(r.Shelf, state.Ref(governance.FieldHolder), state.Ref(governance.FieldRight)), defined), nil
 		}, nil
 	}
 	return func(state *record.State) (governance.Verdict, error) {
@@ -101,7 +102,7 @@ func verdict(ctx context.Context, r *api.Reading, indicator string, state *recor
 		decided := r.ApprovalView(state)
 		fails = state.Text(change.FieldType) != change.Standard && (decided == nil || decided.Outcome != string(approval.Approved))
 	case "access_reviewed":
-		fails = r.Shelf.Grant(state).Confirmed().Before(r.AsOf.AddDate(-1, 0, 0))
+		fails = governanceservice.GrantOf(r.Shelf, state).Confirmed().Before(r.AsOf.AddDate(-1, 0, 0))
 	case "access_removed":
 		since := state.Origin(trait.FieldStatus).When().Time()
 		fails = state.Text(trait.FieldStatus) == governance.Revoking && since.Before(r.AsOf.AddDate(0, 0, -2))

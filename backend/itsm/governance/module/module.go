@@ -6,12 +6,13 @@ import (
 	"holdfast/backend/itsm/area"
 	"holdfast/backend/itsm/governance/governanceconfig"
 	governanceapi "holdfast/backend/itsm/governance/httpapi"
+	governanceservice "holdfast/backend/itsm/governance/service"
 )
 
 // Module returns everything that the governance area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		// desk
+		Desk: governanceservice.Module(),
 
 		API: governanceapi.Module(),
 

@@ -20,8 +20,10 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/mail"
 	"holdfast/backend/itsm/integration/connection"
+	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/itsm/monitoring/alert"
 	"holdfast/backend/itsm/people"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
 // ConnectionBoard are all mailboxes, directories, webhooks and portals.
@@ -87,7 +89,7 @@ func (s routes) registerConnections(router huma.API) {
 
 func connections(_ context.Context, r *api.Reading, _ *api.None) (ConnectionBoard, error) {
 	board := ConnectionBoard{Connections: []ConnectionView{}}
-	for _, state := range r.Shelf.Connections() {
+	for _, state := range integrationservice.Connections(r.Shelf) {
 		view := ConnectionView{
 			Connection: r.LinkedView(state.ID), Paused: !connection.Runs(state), HasSecret: r.Shelf.One(connection.SecretOf(state.ID)) != nil,
 			Jobs: []ConnectionJob{}, Waiting: len(r.Tables.For(connection.KindDelivery).Having(connection.WaitingAt(state.ID))),
@@ -166,7 +168,7 @@ func traffic(_ context.Context, r *api.Reading, in *api.ByID) (Traffic, error) {
 	}
 	mailboxes := uuid.UUIDs(r.Tables.For(connection.KindMailbox).Having(nil)).Strings()
 	about := []string{id.String()}
-	for _, merged := range r.Shelf.MergedTickets(r.Shelf.One(id)) {
+	for _, merged := range ticketservice.MergedTickets(r.Shelf, r.Shelf.One(id)) {
 		about = append(about, merged.ID.String())
 	}
 	filters := map[string][]string{connection.FieldAbout: about, connection.FieldConnection: append(mailboxes, query.None)}

@@ -20,6 +20,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/mail"
 	"holdfast/backend/itsm/integration/integrationtest"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/service/sla"
 )
 
@@ -38,8 +39,8 @@ func TestTheSampleMails(t *testing.T) {
 	first := o.Receive(t, mails[0])[0].ID.String()
 	p.Edit(t, first, apptest.Fields{"op": "transition", "to": "on_hold", "with": apptest.Fields{"hold_reason": "Asked back"}})
 	held := o.Receive(t, mails[2:5]...)[0]
-	if held.Text("status") != "on_hold" || p.Desk().Clocks(held, p.Clock.Now())[0].Condition == sla.Met {
-		t.Errorf("a supplier, an absence and a bounce leave it %s, with %+v", held.Text("status"), p.Desk().Clocks(held, p.Clock.Now())[0])
+	if held.Text("status") != "on_hold" || ticketservice.Clocks(p.Desk(), held, p.Clock.Now())[0].Condition == sla.Met {
+		t.Errorf("a supplier, an absence and a bounce leave it %s, with %+v", held.Text("status"), ticketservice.Clocks(p.Desk(), held, p.Clock.Now())[0])
 	}
 	all := o.Receive(t, append(mails, integrationtest.Message("help@northlake.example", "Subject: Our own", "x"), "no mail at all")...)
 	if len(all) != 10 || all[0].Text("status") != "in_progress" || len(all[0].Fields["replies"].Items) != 2 || len(all[8].Refs("watchers")) != 10 {

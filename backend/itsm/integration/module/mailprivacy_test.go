@@ -12,6 +12,7 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/itsm/integration/integrationtest"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/service/sla"
 )
 
@@ -136,7 +137,7 @@ func TestAnAgentsMailToTheDeskAloneIsANote(t *testing.T) {
 	if got := fmt.Sprint(entriesOf(state, "replies"), entriesOf(state, "notes")); got != "[] [By number By thread]" {
 		t.Errorf("replies and notes: %s", got)
 	}
-	if first := o.Desk().Clocks(state, o.Clock.Now())[0]; first.Condition == sla.Met {
+	if first := ticketservice.Clocks(o.Desk(), state, o.Clock.Now())[0]; first.Condition == sla.Met {
 		t.Errorf("the first response is %+v", first)
 	}
 }

@@ -4,12 +4,13 @@ package module
 import (
 	"holdfast/backend/itsm/area"
 	integrationapi "holdfast/backend/itsm/integration/httpapi"
+	integrationservice "holdfast/backend/itsm/integration/service"
 )
 
 // Module returns everything that the integration area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		// desk
+		Desk: integrationservice.Module(),
 
 		API: integrationapi.Module(),
 

@@ -4,12 +4,13 @@ package module
 import (
 	"holdfast/backend/itsm/area"
 	knowledgeapi "holdfast/backend/itsm/knowledge/httpapi"
+	knowledgeservice "holdfast/backend/itsm/knowledge/service"
 )
 
 // Module returns everything that the knowledge area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		// desk
+		Desk: knowledgeservice.Module(),
 
 		API: knowledgeapi.Module(),
 

@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/monitoring/alert"
 	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
 // SourceToken is what a monitoring tool is given.
@@ -66,7 +67,7 @@ func incidentAlerts(ctx context.Context, r *api.Reading, in *api.ByID) (Incident
 	if err != nil {
 		return view, err
 	}
-	merged, err := r.Desk.Merged(incident)
+	merged, err := ticketservice.MergedFrom(r.Desk, incident)
 	var incidents []string
 	for _, one := range append(merged, incident) {
 		incidents = append(incidents, one.ID.String())

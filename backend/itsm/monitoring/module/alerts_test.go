@@ -24,6 +24,7 @@ import (
 	continuityapi "holdfast/backend/itsm/continuity/httpapi"
 	"holdfast/backend/itsm/monitoring/alert"
 	monitoringapi "holdfast/backend/itsm/monitoring/httpapi"
+	monitoringservice "holdfast/backend/itsm/monitoring/service"
 )
 
 func newSource(t testing.TB, p *apptest.App) monitoringapi.SourceToken {
@@ -172,7 +173,7 @@ func TestTwoNodesThatHearOneAlertMakeOneIncident(t *testing.T) {
 		signals, _ := alert.Read([]byte(sampleAlert(t, name)))
 		origin, heard := uuid.MustParse(path.Base(source.Path)), map[*apptest.App][]record.Draft{}
 		for _, node := range []*apptest.App{first, second} { // neither knows of the other's
-			heard[node], _ = node.Desk().Heard(origin, node.Actor().Site, signals, node.Clock.Now())
+			heard[node], _ = monitoringservice.AlertEdits(node.Desk(), origin, node.Actor().Site, signals, node.Clock.Now())
 		}
 		for node, drafts := range heard {
 			if _, err := node.Store().Append(t.Context(), drafts...); err != nil {

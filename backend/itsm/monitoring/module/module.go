@@ -10,7 +10,7 @@ import (
 // Module returns everything that the monitoring area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		// desk
+		Desk: monitoringservice.Module(),
 
 		API: monitoringapi.Module(),
 

@@ -56,7 +56,7 @@ func RecordSignals(ctx context.Context, env *scheduler.Env, origin *record.State
 	for i := range signals {
 		signals[i].Meaning = matcher.Meaning(&signals[i], origin)
 	}
-	drafts, err := env.Desk.Heard(origin.ID, site, signals, env.Now())
+	drafts, err := AlertEdits(env.Desk, origin.ID, site, signals, env.Now())
 	for batch := range slices.Chunk(drafts, limit.BatchEdits) {
 		if err == nil {
 			_, err = env.Paced.Append(ctx, batch...)

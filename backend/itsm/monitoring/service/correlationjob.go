@@ -67,7 +67,7 @@ func owedToAlerts(ctx context.Context, env *scheduler.Env, sweep bool) ([]record
 	}
 	now, shelf := env.Now(), env.Desk.AgreedShelf()
 	silences := sync.OnceValue(func() map[record.ID]record.ID { return silencedRecords(env, shelf, now) })
-	drafts, err := env.Desk.Correlate(desk.Correlation{Now: now, Sweep: sweep, Silence: func(id record.ID) record.ID { return silences()[id] }})
+	drafts, err := Correlate(env.Desk, Correlation{Now: now, Sweep: sweep, Silence: func(id record.ID) record.ID { return silences()[id] }})
 	return drafts, cmp.Or(err, shelf.Err())
 }
 

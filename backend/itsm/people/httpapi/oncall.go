@@ -18,6 +18,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/icalendar"
 	"holdfast/backend/itsm/people/rota"
+	peopleservice "holdfast/backend/itsm/people/service"
 	"holdfast/backend/service/sla"
 )
 
@@ -71,7 +72,7 @@ func onCallBetween(r *api.Reading, from, to time.Time) OnCall {
 	view := OnCall{Rotas: []RotaView{}}
 	var all []rota.Shift
 	for _, state := range r.Shelf.All(rota.Kind, nil) {
-		turns := r.Shelf.Rota(state, r.AsOf)
+		turns := peopleservice.RotaOf(r.Shelf, state, r.AsOf)
 		latest := turns.Latest()
 		one := RotaView{Rota: r.LinkedView(state.ID), Zone: latest.First.Location().String(), Chain: []api.Ref{}, Shifts: []ShiftView{}, Members: []api.Ref{}}
 		for _, person := range latest.Members {

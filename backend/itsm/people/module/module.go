@@ -6,12 +6,13 @@ import (
 	"holdfast/backend/itsm/area"
 	peopleapi "holdfast/backend/itsm/people/httpapi"
 	"holdfast/backend/itsm/people/peopleconfig"
+	peopleservice "holdfast/backend/itsm/people/service"
 )
 
 // Module returns everything that the people area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		// desk
+		Desk: peopleservice.Module(),
 
 		API: peopleapi.Module(),
 

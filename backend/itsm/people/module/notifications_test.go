@@ -17,6 +17,7 @@ import (
 	"holdfast/backend/itsm/integration/integrationtest"
 	peopleapi "holdfast/backend/itsm/people/httpapi"
 	"holdfast/backend/itsm/people/notification"
+	peopleservice "holdfast/backend/itsm/people/service"
 )
 
 func TestQuietHoursHoldAllButACall(t *testing.T) {
@@ -58,7 +59,7 @@ func TestQuietHoursHoldAllButACall(t *testing.T) {
 	if out := o.SMTP.Take(t); len(out) == 0 || !slices.ContainsFunc(out, func(m *mail.Mail) bool { return strings.Count(m.Text, "assigned to you") == 5 }) {
 		t.Errorf("%d mails after the quiet hours: %+v", len(out), cmp.Or(out...))
 	}
-	if drafts, _ := p.Desk().CallOuts(p.Clock.Now()); len(drafts) > 0 {
+	if drafts, _ := peopleservice.PagingEdits(p.Desk(), p.Clock.Now()); len(drafts) > 0 {
 		t.Error("somebody is called for what was taken")
 	}
 	apptest.AssertContains(t, p.Body(t, "/on-call.ics"), "SUMMARY:Nights: Ben")

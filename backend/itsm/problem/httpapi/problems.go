@@ -19,6 +19,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/problem"
+	problemservice "holdfast/backend/itsm/problem/service"
 	"holdfast/backend/itsm/ticket"
 )
 
@@ -257,7 +258,7 @@ func (s routes) makeProblem(ctx context.Context, in *behindInput) (*api.Body[api
 	for _, pair := range pairs {
 		fields[pair.Field] = pair.Value
 	}
-	state, err := v.Desk.Behind(ctx, v.Actor, incidents, fields)
+	state, err := problemservice.CreateFromIncidents(ctx, v.Desk, v.Actor, incidents, fields)
 	if err != nil {
 		return nil, err
 	}
@@ -269,7 +270,7 @@ func (s routes) seeWorkaround(ctx context.Context, in *api.ByID) (*api.Body[Work
 	if err != nil {
 		return nil, err
 	}
-	sending, err := v.Desk.Sending(state.ID, "")
+	sending, err := problemservice.RecipientsOfWorkaround(v.Desk, state.ID, "")
 	if err != nil {
 		return nil, err
 	}
@@ -318,6 +319,6 @@ func (s routes) sendWorkaround(ctx context.Context, in *workaroundInput) (*api.B
 	if err != nil {
 		return nil, err
 	}
-	told, err := v.Desk.SendWorkaround(ctx, v.Actor, state.ID, in.Body.Text, only...)
+	told, err := problemservice.SendWorkaround(ctx, v.Desk, v.Actor, state.ID, in.Body.Text, only...)
 	return api.Respond(Told{told}, err)
 }

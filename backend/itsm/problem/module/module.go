@@ -4,12 +4,13 @@ package module
 import (
 	"holdfast/backend/itsm/area"
 	problemapi "holdfast/backend/itsm/problem/httpapi"
+	problemservice "holdfast/backend/itsm/problem/service"
 )
 
 // Module returns everything that the problem area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		// desk
+		Desk: problemservice.Module(),
 
 		API: problemapi.Module(),
 

@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/itsm/catalog/customer"
 	"holdfast/backend/itsm/finance"
 	financeapi "holdfast/backend/itsm/finance/httpapi"
+	financeservice "holdfast/backend/itsm/finance/service"
 	"holdfast/backend/service/metrics"
 	"holdfast/backend/service/sla"
 )
@@ -76,7 +77,7 @@ func (k *reckoning) shares(kept *metrics.Facts) *shares {
 	s := &shares{reckoning: k, customers: k.AllWithArchived(customer.Customer), months: map[sla.Date]*billingMonth{}}
 	s.timelines = map[record.ID]finance.Timeline{}
 	for _, customer := range s.customers {
-		s.timelines[customer.ID] = k.Shelf.Timeline(customer, finance.CustomerShare, k.AsOf)
+		s.timelines[customer.ID] = financeservice.Timeline(k.Shelf, customer, finance.CustomerShare, k.AsOf)
 	}
 	s.persons = sync.OnceValue(func() []*record.State {
 		return append(k.Shelf.All(identity.Person, nil), k.ArchivedAmong(kept, metrics.PersonArchived)...)

@@ -4,12 +4,13 @@ package module
 import (
 	"holdfast/backend/itsm/area"
 	reportingapi "holdfast/backend/itsm/reporting/httpapi"
+	reportingservice "holdfast/backend/itsm/reporting/service"
 )
 
 // Module returns everything that the reporting area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		// desk
+		Desk: reportingservice.Module(),
 
 		API: reportingapi.Module(),
 

@@ -6,6 +6,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
 // MergedTicket is a ticket that stands in another one, with whoever waits for its outcome.
@@ -21,7 +22,7 @@ func merging(v *api.Services, state *record.State, view *TicketView) error {
 		linked := v.LinkedView(into)
 		view.MergedInto = &linked
 	}
-	merged, err := v.Desk.Merged(state)
+	merged, err := ticketservice.MergedFrom(v.Desk, state)
 	for _, other := range merged {
 		view.Merged = append(view.Merged, mergedTicket(v, other))
 	}

@@ -7,8 +7,8 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/app/api"
-	"holdfast/backend/desk"
 	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
 // PartView is a ticket that is part of another one, such as one of the reports of a major incident.
@@ -44,7 +44,7 @@ func (s routes) listParts(ctx context.Context, in *api.ByID) (*api.Body[PartList
 	if err != nil {
 		return nil, err
 	}
-	parts, err := v.Desk.Parts(state)
+	parts, err := ticketservice.Parts(v.Desk, state)
 	if err != nil {
 		return nil, err
 	}
@@ -64,8 +64,8 @@ func (s routes) answerParts(ctx context.Context, in *answerPartsInput) (*api.Bod
 	if err != nil {
 		return nil, err
 	}
-	said := desk.Answer{Text: in.Body.Text, Resolve: in.Body.Resolve, Itself: in.Body.Itself}
-	result, err := v.Desk.AnswerParts(ctx, v.Actor, state.ID, said, in.Body.Dry)
+	said := ticketservice.PartsAnswer{Text: in.Body.Text, Resolve: in.Body.Resolve, Itself: in.Body.Itself}
+	result, err := ticketservice.AnswerParts(ctx, v.Desk, v.Actor, state.ID, said, in.Body.Dry)
 	if err != nil {
 		return nil, err
 	}

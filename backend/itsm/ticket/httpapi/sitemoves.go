@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
 // Place is a site that a ticket can be moved to.
@@ -118,7 +119,7 @@ func (s routes) moveTicket(ctx context.Context, in *moveInput) (*api.Body[Ticket
 			in.Body.Site,
 		)
 	}
-	if state, err = v.Desk.Move(ctx, v.Actor, state.ID, in.Body.Site); err != nil {
+	if state, err = ticketservice.MoveTicket(ctx, v.Desk, v.Actor, state.ID, in.Body.Site); err != nil {
 		return nil, err
 	}
 	return api.Respond(BuildTicketView(ctx, v, state))

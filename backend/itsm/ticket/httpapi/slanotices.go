@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/service/sla"
 )
 
@@ -87,7 +88,7 @@ func noticesOf(v *api.Services, state *record.State) []ClockNotice {
 		return nil
 	}
 	var notices []ClockNotice
-	for _, c := range v.Desk.Clocks(state, v.Now()) {
+	for _, c := range ticketservice.Clocks(v.Desk, state, v.Now()) {
 		if c.Condition != sla.Running {
 			continue
 		}

@@ -8,6 +8,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
 // Survey is what a ticket's caller said of it.
@@ -33,7 +34,7 @@ func survey(ctx context.Context, r *api.Reading, in *api.ByID) (Survey, error) {
 		return Survey{}, err
 	}
 	rating, given := ticket.RatingOn(state)
-	return Survey{r.Desk.Rateable(state), rating, r.Ref(given.Author)}, nil
+	return Survey{ticketservice.IsRateable(r.Desk, state), rating, r.Ref(given.Author)}, nil
 }
 
 func answerSurvey(ctx context.Context, r *api.Reading, in *ratingInput) (Survey, error) {
@@ -41,5 +42,5 @@ func answerSurvey(ctx context.Context, r *api.Reading, in *ratingInput) (Survey,
 	if err != nil {
 		return Survey{}, err
 	}
-	return Survey{true, &in.Body, r.Ref(r.Actor.Person)}, r.Desk.Rate(ctx, r.Actor, state, &in.Body)
+	return Survey{true, &in.Body, r.Ref(r.Actor.Person)}, ticketservice.Rate(ctx, r.Desk, r.Actor, state, &in.Body)
 }

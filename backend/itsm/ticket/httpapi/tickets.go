@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/service/sla"
 )
 
@@ -216,7 +217,7 @@ func (s routes) ticketForm(_ context.Context, in *formInput) (*api.Body[TicketFo
 // clocks gives the service-level clocks of a ticket.
 func clocks(v *api.Services, state *record.State) []Clock {
 	clocks := []Clock{}
-	for _, clock := range v.Desk.Clocks(state, v.Now()) {
+	for _, clock := range ticketservice.Clocks(v.Desk, state, v.Now()) {
 		view := Clock{
 			Name: string(clock.Metric), Label: ClockLabels[string(clock.Metric)], State: string(clock.Condition), Explain: clock.Deadline.Explanation.String(),
 		}

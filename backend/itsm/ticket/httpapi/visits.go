@@ -19,6 +19,7 @@ import (
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/itsm/ticket/visit"
 	"holdfast/backend/service/task"
 )
@@ -315,7 +316,7 @@ func allReports(v *api.Services, state *record.State) ([]visit.Report, map[recor
 	if err != nil {
 		return nil, nil, err
 	}
-	merged, err := v.Desk.Merged(state)
+	merged, err := ticketservice.MergedFrom(v.Desk, state)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -12,7 +12,7 @@ import (
 // Module returns everything that the ticket area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		// desk
+		Desk: ticketservice.Module(),
 
 		API: ticketapi.Module(),
 

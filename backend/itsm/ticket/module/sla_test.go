@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/ticket"
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/service/sla"
 )
 
@@ -23,7 +24,7 @@ func clocksOf(t *testing.T, p *apptest.App, id record.ID, now time.Time) map[sla
 		t.Fatal(err)
 	}
 	clocks := map[sla.Metric]sla.Clock{}
-	for _, clock := range p.Desk().Clocks(state, now) {
+	for _, clock := range ticketservice.Clocks(p.Desk(), state, now) {
 		clocks[clock.Metric] = clock
 	}
 	return clocks

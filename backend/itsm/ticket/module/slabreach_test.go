@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/service/sla"
 )
 
@@ -35,7 +36,7 @@ func TestBrokenPromisesAreNotedOnceEach(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	clocks := p.Desk().Clocks(state, p.Clock.Now())
+	clocks := ticketservice.Clocks(p.Desk(), state, p.Clock.Now())
 	next, running := sla.Next(clocks)
 	if !running || len(clocks) < 2 {
 		t.Fatalf("the starter configuration promises %d things", len(clocks))

@@ -42,7 +42,7 @@ func proposeBreaches(ctx context.Context, env *scheduler.Env) error {
 			if state == nil {
 				continue
 			}
-			drafts, next := env.Desk.Breaches(env.Store, state, now)
+			drafts, next := BreachEdits(env.Desk, env.Store, state, now)
 			// A proposal may be refused, and the lists may be ahead of the committed state. Then the ticket is checked again.
 			if len(drafts) == 0 && state.Changed.At == row.Edited {
 				checks[id] = scheduler.NewCheck(row.Edited, row.Due, next)
@@ -89,7 +89,7 @@ func proposeReminders(ctx context.Context, env *scheduler.Env) error {
 			if state == nil {
 				continue
 			}
-			draft, next := env.Desk.Reminders(env.Store, state, now)
+			draft, next := ReminderEdit(env.Desk, env.Store, state, now)
 			if draft == nil {
 				if state.Changed.When() == row.Changed {
 					checks[id] = scheduler.NewCheck(row.Changed, row.Due, next)

@@ -1,0 +1,115 @@
+package desk
+
+import (
+	"cmp"
+	"maps"
+
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/service/automation"
+	"holdfast/backend/service/metrics"
+)
+
+// hooks are the parts of all modules, indexed for the places that call them. They do not change after New.
+type hooks struct {
+	rules       map[string]*KindRules
+	fields      FieldRules
+	guards      [guardStages][]Guard
+	effects     [effectStages][]Effect
+	jobs        []Job
+	actions     map[string]SystemAction
+	facts       map[string]func(*FactContext, *metrics.Fact) error
+	redundancy  []func(record.Reader, *record.Edit) (bool, error)
+	linkHolders []func(from, to *record.State) bool
+}
+
+func hooksOf(modules []Module) hooks {
+	h := hooks{
+		rules: map[string]*KindRules{}, actions: map[string]SystemAction{}, facts: map[string]func(*FactContext, *metrics.Fact) error{},
+		fields: FieldRules{
+			SystemOnly:   []string{trait.FieldApprovals, automation.Field},
+			StateReasons: []string{trait.FieldHoldReason, trait.FieldRejectReason},
+			SelfReported: map[string]string{},
+		},
+	}
+	for i := range modules {
+		h.add(&modules[i])
+	}
+	return h
+}
+
+func (h *hooks) add(m *Module) {
+	for kind, rules := range m.Rules {
+		h.rules[kind] = &rules
+	}
+	h.fields.SystemOnly = append(h.fields.SystemOnly, m.Fields.SystemOnly...)
+	h.fields.Personal = append(h.fields.Personal, m.Fields.Personal...)
+	h.fields.StateReasons = append(h.fields.StateReasons, m.Fields.StateReasons...)
+	maps.Copy(h.fields.SelfReported, m.Fields.SelfReported)
+	for _, guard := range m.Guards {
+		h.guards[guard.Stage] = append(h.guards[guard.Stage], guard)
+	}
+	for _, effect := range m.Effects {
+		h.effects[effect.Stage] = append(h.effects[effect.Stage], effect)
+	}
+	h.jobs = append(h.jobs, m.Jobs...)
+	maps.Copy(h.actions, m.Actions)
+	maps.Copy(h.facts, m.Facts)
+	if m.IsRedundant != nil {
+		h.redundancy = append(h.redundancy, m.IsRedundant)
+	}
+	if m.IsLinkHeldByTarget != nil {
+		h.linkHolders = append(h.linkHolders, m.IsLinkHeldByTarget)
+	}
+}
+
+// machinesOf compiles the default workflows of all modules, by kind.
+func machinesOf(modules []Module) (map[string]*workflow.Machine, error) {
+	machines := map[string]*workflow.Machine{}
+	for i := range modules {
+		for _, definition := range modules[i].Workflows {
+			machine, err := workflow.New(definition)
+			if err != nil {
+				return nil, err
+			}
+			machines[definition.Kind] = machine
+		}
+	}
+	return machines, nil
+}
+
+var noRules KindRules
+
+// RulesOf returns the rules that an area has registered for a kind. The result is never nil and must not be modified.
+func (d *Desk) RulesOf(kind string) *KindRules { return cmp.Or(d.hooks.rules[kind], &noRules) }
+
+// guard runs the guards of a stage and returns the first refusal or error.
+func (d *Desk) guard(stage GuardStage, edit GuardContext) (*record.Reason, error) {
+	edit.Desk = d
+	for _, guard := range d.hooks.guards[stage] {
+		if reason, err := guard.Check(&edit); reason != nil || err != nil {
+			return reason, err
+		}
+	}
+	return nil, nil
+}
+
+// applyEffects runs the effects of a stage and appends their mutations to those derived so far.
+func (d *Desk) applyEffects(stage EffectStage, edit EffectContext, derived []record.Mutation) []record.Mutation {
+	edit.Desk, edit.Derived = d, derived
+	for _, effect := range d.hooks.effects[stage] {
+		edit.Derived = append(edit.Derived, effect.Derive(&edit)...)
+	}
+	return edit.Derived
+}
+
+// isRedundant reports whether any module finds that an edit asks for something that has been achieved otherwise.
+func (h *hooks) isRedundant(r record.Reader, e *record.Edit) (bool, error) {
+	for _, check := range h.redundancy {
+		if redundant, err := check(r, e); redundant || err != nil {
+			return redundant, err
+		}
+	}
+	return false, nil
+}

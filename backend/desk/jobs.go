@@ -1,0 +1,93 @@
+package desk
+
+import (
+	"slices"
+	"time"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/service/automation"
+)
+
+// Job proposes system edits after a record has changed. Every replica queues the records that a job is interested in, and the leader works
+// through the queue. Two leaders may propose the same edit, so its action needs a SystemAction that recognises the second as obsolete.
+type Job struct {
+	// MayHaveWork reports whether the job should look at a record. It is called for every change and must be cheap.
+	MayHaveWork func(d *Desk, state *record.State) bool
+	// IsPersistent reports whether a record is queued at start-up however long ago it changed. It may be nil.
+	IsPersistent func(state *record.State) bool
+	// Propose returns the edits that are due. It may be called for any queued record, including those that another job queued.
+	Propose func(*JobContext) ([]record.Draft, error)
+	// AfterAutomation puts the job's edits behind those of automation rules, which may change what it has to do.
+	AfterAutomation bool
+}
+
+// JobContext is the record that a job looks at.
+type JobContext struct {
+	Desk *Desk
+	// Reader returns committed records, and State is one of them.
+	Reader record.Reader
+	State  *record.State
+	Now    time.Time
+	// RecoverySettled is true unless the cluster was recovered so recently that devices may still bring back lost edits.
+	RecoverySettled bool
+}
+
+// Timer proposes the system edits that time brings about for the records of a kind. The leader asks it about once a minute.
+type Timer struct {
+	// States limits the open records that are looked at to these states. Without any, all open records are.
+	States []string
+	// Due returns the edit that is due now, if any. Otherwise next is when one will be due if the record does not change, or zero.
+	Due func(d *Desk, r record.Reader, state *record.State, now time.Time) (draft record.Draft, due bool, next clock.Stamp)
+}
+
+// SystemAction describes the system edits that have one action name.
+type SystemAction struct {
+	// IsObsolete reports whether a proposed edit is no longer due when the leader decides it. It is then committed without effect, and not
+	// parked, because nobody has to review it.
+	IsObsolete func(*ProposalContext) (bool, error)
+	// SkipsWorkflow lets the edit move a record to any state, without the required fields.
+	SkipsWorkflow bool
+}
+
+// ProposalContext is a system edit that the leader is about to decide.
+type ProposalContext struct {
+	Desk   *Desk
+	Reader record.Reader
+	// State is the committed record of the edit's first mutation, or nil if it does not exist.
+	State    *record.State
+	Edit     *record.Edit
+	Received clock.Stamp
+}
+
+// MayHaveWork reports whether an automation rule or a job may have to do something about a record.
+func (d *Desk) MayHaveWork(state *record.State) bool {
+	return len(automation.Owed(state)) > 0 || slices.ContainsFunc(d.hooks.jobs, func(job Job) bool { return job.MayHaveWork(d, state) })
+}
+
+// HasPersistentWork reports whether a record must be queued at start-up however long ago it changed.
+func (d *Desk) HasPersistentWork(state *record.State) bool {
+	return len(automation.Owed(state)) > 0 ||
+		slices.ContainsFunc(d.hooks.jobs, func(job Job) bool { return job.IsPersistent != nil && job.IsPersistent(state) })
+}
+
+// PendingWork returns the system edits that jobs and automation rules propose for a committed record.
+func (d *Desk) PendingWork(c JobContext) ([]record.Draft, error) {
+	c.Desk = d
+	var early, late []record.Draft
+	for _, job := range d.hooks.jobs {
+		drafts, err := job.Propose(&c)
+		if err != nil {
+			return nil, err
+		}
+		if job.AfterAutomation {
+			late = append(late, drafts...)
+		} else {
+			early = append(early, drafts...)
+		}
+	}
+	if draft := d.CarryOut(c.Reader, c.State); draft != nil {
+		early = append(early, *draft)
+	}
+	return append(early, late...), nil
+}

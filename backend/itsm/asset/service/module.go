@@ -1,0 +1,24 @@
+// Package service holds the desk rules of assets, stock and stock-takes.
+package service
+
+import (
+	"slices"
+
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/asset/stocktake"
+	"holdfast/backend/itsm/asset/supply"
+)
+
+// Module returns what the asset area adds to the desk.
+func Module() desk.Module {
+	return desk.Module{
+		Kinds:     slices.Concat(asset.Kinds(), stocktake.Kinds(), supply.Kinds()),
+		Workflows: slices.Concat(asset.Lifecycles(), stocktake.Lifecycles()),
+		Rules: map[string]desk.KindRules{asset.Asset: {
+			Cleared: asset.Emptied, ClassField: asset.FieldClass, NameFields: []string{asset.FieldTag, trait.FieldNumber},
+		}},
+		Fields: desk.FieldRules{StateReasons: []string{asset.FieldReason}},
+	}
+}

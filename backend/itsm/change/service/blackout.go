@@ -1,0 +1,142 @@
+package service
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/service/approval"
+)
+
+// ActionUnschedule is the action of the system's edit that takes a change off the schedule because a blackout forbids its time.
+const ActionUnschedule = "unschedule"
+
+// refuseBlackout refuses an edit that moves a planned change into a blackout, or approves one that lies in a blackout. The author's
+// device and the leader both ask, so it also holds for edits made offline before the blackout was published.
+func refuseBlackout(d *desk.Desk, r record.Reader, mutations []record.Mutation) (*record.Reason, error) {
+	checked := map[record.ID]bool{}
+	for i := range mutations {
+		id := mutations[i].Record
+		if checked[id] || !reschedules(mutations[i]) && !approves(mutations[i]) {
+			continue
+		}
+		checked[id] = true
+		state, err := r.Committed(id)
+		if err != nil {
+			return nil, err
+		}
+		if state == nil || state.Kind != change.Change {
+			continue
+		}
+		own := slices.DeleteFunc(slices.Clone(mutations), func(m record.Mutation) bool { return m.Record != id })
+		if label, blocked := movedIntoBlackout(d, state, own); blocked {
+			return &record.Reason{Code: string(fault.Invalid), Sentence: change.BlackoutRefusal(label), Speaks: true}, nil
+		}
+	}
+	return nil, nil
+}
+
+func reschedules(m record.Mutation) bool {
+	return slices.Contains([]string{trait.FieldStart, trait.FieldEnd, change.FieldAssets, change.FieldType}, m.Field)
+}
+
+func approves(m record.Mutation) bool {
+	return m.Field == trait.FieldVotes && approval.VoteIn(m.Value, record.ID{}, 0).Yes
+}
+
+func movedIntoBlackout(d *desk.Desk, state *record.State, mutations []record.Mutation) (label string, blocked bool) {
+	given := desk.ValuesSetBy(mutations)[state.ID]
+	var with []record.Pair
+	for _, field := range slices.Sorted(maps.Keys(given)) {
+		with = append(with, record.Pair{Field: field, Value: given[field]})
+	}
+	value := desk.ValuesAfter(state, with)
+	if !change.Planning(value(trait.FieldStatus).AsText()) {
+		return "", false
+	}
+	planned := change.PlannedAs(state, value)
+	for _, m := range mutations {
+		switch {
+		case m.Field != change.FieldAssets:
+		case m.Op == record.OpAdd:
+			planned.Assets = append(planned.Assets, m.Value.AsRef())
+		case m.Op == record.OpRemove:
+			planned.Assets = slices.DeleteFunc(planned.Assets, func(id record.ID) bool { return id == m.Value.AsRef() })
+		}
+	}
+	windows := windowsInForce(d)
+	label, overlap := change.Blocked(planned, windows)
+	// Forms save start and end one at a time, so an edit that only shortens an existing overlap is on its way out.
+	_, before := change.Blocked(change.PlannedAs(state, state.Shown), windows)
+	return label, overlap > 0 && overlap >= before
+}
+
+// Unschedule returns the system's edit that sends a scheduled change back to planning because its time lies in a blackout. That happens
+// when the blackout is published later, or the change was scheduled offline or imported.
+func Unschedule(d *desk.Desk, state *record.State, now time.Time) (draft record.Draft, due bool) {
+	if state.Kind != change.Change || state.Archived || state.Text(trait.FieldStatus) != change.Scheduled {
+		return record.Draft{}, false
+	}
+	planned := change.PlannedAs(state, state.Shown)
+	label, overlap := change.Blocked(planned, windowsInForce(d))
+	machine, alive := d.MachineOf(state)
+	if overlap == 0 || !planned.End.After(now) || !alive || machine.Allowed(change.Scheduled, machine.Initial()) != nil {
+		return record.Draft{}, false
+	}
+	step := record.Mutation{
+		Op: record.OpTransition, Record: state.ID, Field: trait.FieldStatus, From: change.Scheduled, Value: record.Text(machine.Initial()),
+	}
+	state.Complete(&step)
+	if d.MissingFor(state, []record.Mutation{step}, false) != "" {
+		return record.Draft{}, false // a custom life cycle asks for something that only a person can enter
+	}
+	text := "This change was taken off the schedule because it lies in the blackout “" + label + "”. Plan it for another time."
+	note := record.Mutation{
+		Op: record.OpAppend, Record: state.ID, Field: trait.FieldNotes,
+		Item:  uuid.NewSHA1(state.ID, []byte(ActionUnschedule+state.Changed.Edit.String())),
+		Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(text)}),
+	}
+	return record.Draft{Space: state.Space, Action: ActionUnschedule, Mutations: []record.Mutation{step, note}}, true
+}
+
+// windowsInForce returns the maintenance windows and blackouts of the configuration in force.
+func windowsInForce(d *desk.Desk) []change.Window {
+	if d.Tables() == nil {
+		return nil
+	}
+	return WindowsOf(d, d.Tables(), changeRules(d))
+}
+
+func guardBlackout(c *desk.GuardContext) (*record.Reason, error) {
+	return refuseBlackout(c.Desk, c.Reader, c.Mutations)
+}
+
+// guardImportedBlackout holds an import's changes to the schedule and the status against the blackouts. Imported votes are history.
+func guardImportedBlackout(c *desk.GuardContext) (*record.Reason, error) {
+	planning := slices.DeleteFunc(slices.Clone(c.Mutations), func(m record.Mutation) bool {
+		return !reschedules(m) && m.Op != record.OpTransition
+	})
+	return refuseBlackout(c.Desk, c.Reader, planning)
+}
+
+// unscheduleWhenDue is Unschedule as a timer. It cannot know in advance when a blackout will be published.
+func unscheduleWhenDue(d *desk.Desk, _ record.Reader, state *record.State, now time.Time) (record.Draft, bool, clock.Stamp) {
+	draft, due := Unschedule(d, state, now)
+	return draft, due, 0
+}
+
+func isUnschedulingObsolete(c *desk.ProposalContext) (bool, error) {
+	if c.State == nil {
+		return true, nil
+	}
+	_, due := Unschedule(c.Desk, c.State, min(c.Edit.Time, c.Received).Time())
+	return !due, nil
+}

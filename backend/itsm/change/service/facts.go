@@ -1,0 +1,28 @@
+package service
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/service/metrics"
+)
+
+// changeFact records when a change was closed and whether it succeeded.
+func changeFact(c *desk.FactContext, f *metrics.Fact) error {
+	state := c.State
+	if state.Archived || state.Text(change.FieldCloseCode) == "" || c.Desk.PhaseOf(state) != string(workflow.Closed) {
+		return nil
+	}
+	f.Keys[metrics.Category] = state.Text(change.FieldType)
+	f.Keys[metrics.Service] = cmp.Or(uuid.UUIDs(state.Refs(change.FieldServices)).Strings()...)
+	succeeded := slices.Contains([]string{change.Successful, change.WithIssues}, state.Text(change.FieldCloseCode))
+	closed := cmp.Or(state.Time(trait.FieldClosedAt), state.Origin(trait.FieldStatus).When().Time())
+	f.Note(metrics.Changed, closed, metrics.Whether(succeeded))
+	return nil
+}

@@ -1,0 +1,36 @@
+// Package service holds the rules of change and release management that need other records: schedule conflicts and blackouts.
+package service
+
+import (
+	"slices"
+
+	"holdfast/backend/desk"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/change/meeting"
+	"holdfast/backend/itsm/change/release"
+	"holdfast/backend/service/metrics"
+)
+
+// Module returns what the change area adds to the desk.
+func Module() desk.Module {
+	return desk.Module{
+		Kinds:     slices.Concat(change.Kinds(), meeting.Kinds(), release.Kinds()),
+		Workflows: slices.Concat(change.Lifecycles(), meeting.Lifecycles(), release.Lifecycles()),
+		Rules: map[string]desk.KindRules{
+			change.Change: {
+				Required:  change.Lacking,
+				Objection: changeObjection,
+				Timer:     &desk.Timer{States: []string{change.Scheduled}, Due: unscheduleWhenDue},
+				Approval: desk.ApprovalRules{
+					Default: change.UsualApproval, OwnerRequests: true, IsUrgent: change.IsEmergency, HoldField: change.FieldOnHold,
+					Represented: meeting.ChairedBy,
+				},
+			},
+			release.Release: {Objection: releaseObjection, Approval: desk.ApprovalRules{Default: release.UsualApproval, OwnerRequests: true}},
+		},
+		Fields:  desk.FieldRules{SelfReported: map[string]string{meeting.FieldAttendance: "Members say themselves that they are in a meeting."}},
+		Guards:  []desk.Guard{{Stage: desk.WholeEdit, Check: guardBlackout}, {Stage: desk.ImportUpdate, Check: guardImportedBlackout}},
+		Actions: map[string]desk.SystemAction{ActionUnschedule: {IsObsolete: isUnschedulingObsolete}},
+		Facts:   map[string]func(*desk.FactContext, *metrics.Fact) error{change.Change: changeFact},
+	}
+}

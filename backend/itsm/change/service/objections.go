@@ -1,0 +1,74 @@
+package service
+
+import (
+	"strings"
+	"time"
+
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/change/changeconfig"
+	"holdfast/backend/itsm/change/release"
+)
+
+// changeObjection checks a transition of a change against the calendar and the other planned changes.
+func changeObjection(d *desk.Desk, state *record.State, to string, value desk.FieldValues) (required []string, why string) {
+	switch {
+	case d.Tables() == nil:
+	case change.Planning(to):
+		return scheduleObjection(d, change.PlannedAs(state, value))
+	case to == change.Implement:
+		return startObjection(d, change.PlannedAs(state, value))
+	}
+	return nil, ""
+}
+
+// scheduleObjection refuses a time within a blackout, and asks for a reason if the change has any other schedule conflict.
+func scheduleObjection(d *desk.Desk, planned *change.Planned) (required []string, why string) {
+	if !planned.End.IsZero() && planned.End.Before(planned.Start) {
+		return nil, desk.EndsBeforeItBegins
+	}
+	around := SurroundingsOf(d, d.Tables(), changeRules(d), planned.Start.Add(-time.Hour))
+	for _, clash := range around.Clashes(planned) {
+		if clash.Reason == change.InBlackout && !clash.Overrides {
+			return nil, change.BlackoutRefusal(clash.Label)
+		}
+		required = []string{change.FieldClashReason}
+	}
+	return required, ""
+}
+
+// changeRules returns the change management settings of the configuration in force.
+func changeRules(d *desk.Desk) *change.Rules { return changeconfig.Rules(d.Rulebook().Configuration) }
+
+// preparationTime is how long before its planned start a change may begin without a reason.
+const preparationTime = time.Hour
+
+// startObjection refuses to start a change within a blackout, and asks for a reason if it starts outside the approved time.
+func startObjection(d *desk.Desk, planned *change.Planned) (required []string, why string) {
+	now := d.Now()
+	if !planned.Emergency && (now.Before(planned.Start.Add(-preparationTime)) || now.After(planned.End)) {
+		required = []string{change.FieldTimingReason}
+	}
+	planned.Start, planned.End = now, now.Add(time.Minute)
+	_, why = scheduleObjection(d, planned)
+	return required, why
+}
+
+// releaseObjection refuses to deploy a release that contains unapproved changes.
+func releaseObjection(d *desk.Desk, state *record.State, to string, _ desk.FieldValues) (required []string, why string) {
+	if to != release.Deploy {
+		return nil, ""
+	}
+	var titles []string
+	for _, id := range state.Refs(release.FieldChanges) {
+		if one, err := d.Store().View(id); err == nil && one != nil && change.Unapproved(one.Shown(trait.FieldStatus).AsText()) {
+			titles = append(titles, one.Shown(trait.FieldTitle).AsText())
+		}
+	}
+	if len(titles) == 0 {
+		return nil, ""
+	}
+	return nil, "These changes have to be approved first, or taken out: " + strings.Join(titles, "; ") + "."
+}

@@ -1,0 +1,113 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/continuity/bia"
+	"holdfast/backend/itsm/continuity/plan"
+)
+
+// Objectives gives how soon each service and asset has to be back.
+func Objectives(s *desk.Shelf) map[record.ID]bia.Objective {
+	return desk.Memoise(s, objectivesKey{}, func() map[record.ID]bia.Objective {
+		return bia.Objectives(s.All(bia.Kind, nil), s.All(catalog.Service, nil))
+	})
+}
+
+type objectivesKey struct{}
+
+// StartEvent starts a plan for an outage that began at an instant, or gives the event of that occasion that runs already. Whatever is wrong with the plan,
+// it starts as long as it has a step: that is no time for putting it right. Faults: fault.Invalid, fault.Forbidden.
+func StartEvent(ctx context.Context, d *desk.Desk, actor desk.Actor, of *record.State, occasion string, start time.Time) (*record.State, error) {
+	shelf := d.Shelf()
+	for _, event := range plan.Together(shelf.Naming(plan.KindEvent, plan.FieldPlan, of.ID)) {
+		if plan.EndOf(event).IsZero() && event[0].Shown(plan.FieldOccasion).AsText() == occasion {
+			return event[slices.IndexFunc(event, func(one *record.State) bool { return plan.EndOf([]*record.State{one}).IsZero() })], nil
+		}
+	}
+	steps, _ := plan.Course(shelf, of)
+	services, objectives := plan.Services(steps), Objectives(shelf)
+	if shelf.Err() != nil {
+		return nil, shelf.Err()
+	}
+	if len(steps) == 0 {
+		return nil, fault.New(fault.Invalid, "desk.StartEvent", plan.NoSteps)
+	}
+	event := desk.Creation{
+		Kind: plan.KindEvent, Items: map[string][]record.Value{plan.FieldCourse: plan.CourseEntries(steps)},
+		Fields: map[string]record.Value{
+			trait.FieldTitle: of.Shown(trait.FieldTitle), plan.FieldPlan: record.Ref(of.ID), plan.FieldOccasion: record.Text(occasion),
+			trait.FieldStart: record.Instant(clock.At(start)), plan.FieldTakeUpMinutes: of.Shown(plan.FieldTakeUpMinutes),
+			trait.FieldDescription: of.Shown(trait.FieldDescription), bia.FieldRTO: record.Integer(int64(plan.RTO(of, services, objectives))),
+		},
+	}
+	for _, service := range services {
+		event.Items[plan.FieldObjectives] = append(event.Items[plan.FieldObjectives], plan.ObjectiveEntry(service, objectives[service]))
+	}
+	return d.Create(ctx, actor, event)
+}
+
+// AddTick adds a line to the timeline of an event, also after its end: what was done on paper is written down late. One with an id that is there changes nothing.
+// Faults: fault.Invalid, fault.Forbidden.
+func AddTick(ctx context.Context, d *desk.Desk, actor desk.Actor, event *plan.Event, tick plan.Tick, now time.Time) error {
+	if slices.ContainsFunc(event.Ticks, func(known plan.Tick) bool { return known.ID == tick.ID }) {
+		return nil
+	}
+	tick.Text = strings.TrimSpace(tick.Text)
+	if why := event.Complete(&tick, now); why != "" {
+		return fault.New(fault.Invalid, "desk.Tick", why)
+	}
+	_, err := d.Change(ctx, actor, desk.Intent{
+		Record: event.Records[0].ID, Action: "tick", Mutations: []record.Mutation{{Op: record.OpAppend, Field: plan.FieldTicks, Item: tick.ID, Value: tick.Value()}},
+	})
+	return err
+}
+
+// cascadeEventStatus gives the edits with which the other records of an event follow one into its next state.
+func cascadeEventStatus(d *desk.Desk, actor desk.Actor, state *record.State, mutations []record.Mutation) (drafts []record.Draft, err error) {
+	given := desk.ValuesSetBy(mutations)[state.ID]
+	if to := given[trait.FieldStatus].AsText(); to == "" || to == plan.Cancelled {
+		return nil, nil // cancelling a duplicate must not cancel the event that it duplicates
+	}
+	shelf := d.Shelf()
+	for _, other := range plan.RecordsOf(shelf, state) {
+		if other.ID == state.ID || !other.Shown(trait.FieldStatus).Equal(state.Shown(trait.FieldStatus)) {
+			continue
+		}
+		step := record.Mutation{Op: record.OpTransition, Field: trait.FieldStatus, Value: given[trait.FieldStatus]}
+		if step.Value.AsText() == plan.Closed && len(other.Shown(plan.FieldResult)) == 0 {
+			result := cmp.Or(given[plan.FieldResult].AsText(), state.Shown(plan.FieldResult).AsText())
+			step.With = []record.Pair{{Field: plan.FieldResult, Value: record.Text(result)}}
+		}
+		fitting, err := d.PrepareMutations(other, actor.Person, "edit", []record.Mutation{step})
+		if err != nil {
+			return nil, err
+		}
+		drafts = append(drafts, record.Draft{Space: other.Space, Author: actor.Person, Action: "edit", Mutations: fitting})
+	}
+	return drafts, shelf.Err()
+}
+
+// eventRecords returns all records of one event. There are several if people started the plan while they were disconnected.
+func eventRecords(d *desk.Desk, state *record.State) ([]*record.State, error) {
+	return plan.RecordsOf(d.Shelf(), state), nil
+}
+
+// eventPermission lets everybody who may create a ticket add to the timeline and the files of an event.
+func eventPermission(m *record.Mutation) string {
+	if plan.TakesPart(plan.KindEvent, m) {
+		return policy.TicketCreate
+	}
+	return ""
+}

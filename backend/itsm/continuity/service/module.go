@@ -1,0 +1,26 @@
+// Package service holds the operations of continuity plans, their events, and major incidents.
+package service
+
+import (
+	"slices"
+
+	"holdfast/backend/desk"
+	"holdfast/backend/itsm/continuity/bia"
+	"holdfast/backend/itsm/continuity/major"
+	"holdfast/backend/itsm/continuity/outage"
+	"holdfast/backend/itsm/continuity/plan"
+)
+
+// Module returns what the continuity area adds to the desk.
+func Module() desk.Module {
+	return desk.Module{
+		Kinds:     slices.Concat(bia.Kinds(), plan.Kinds(), major.Kinds(), outage.Kinds()),
+		Workflows: slices.Concat(plan.Lifecycles(), major.Lifecycles()),
+		Rules: map[string]desk.KindRules{
+			plan.KindPlan:  {Objection: planObjection},
+			plan.KindEvent: {Cascade: cascadeEventStatus, Family: eventRecords, Permission: eventPermission},
+			major.Kind:     {Cascade: cascadeMajorFlag},
+		},
+		Guards: []desk.Guard{{Stage: desk.AuthorsDevice, Check: refuseCycles}},
+	}
+}

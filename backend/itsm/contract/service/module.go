@@ -1,0 +1,29 @@
+// Package service holds the rules of contracts that depend on time and history: automatic renewal, notice and reactivation.
+package service
+
+import (
+	"slices"
+
+	"holdfast/backend/desk"
+	"holdfast/backend/itsm/contract"
+	"holdfast/backend/itsm/contract/licence"
+	"holdfast/backend/itsm/contract/supplier"
+)
+
+// Module returns what the contract area adds to the desk.
+func Module() desk.Module {
+	return desk.Module{
+		Kinds:     slices.Concat(supplier.Kinds(), contract.Kinds(), licence.Kinds()),
+		Workflows: contract.Lifecycles(),
+		Rules: map[string]desk.KindRules{contract.Contract: {
+			DerivedDates: contract.Implied,
+			Corrections:  endAfterNotice,
+			Timer:        &desk.Timer{Due: RenewAutomatically},
+			Approval:     desk.ApprovalRules{CostField: contract.FieldYearly},
+		}},
+		Effects: []desk.Effect{{Stage: desk.AfterEdit, Derive: reactivateContracts}},
+		Actions: map[string]desk.SystemAction{desk.ActionProlong: {IsObsolete: func(c *desk.ProposalContext) (bool, error) {
+			return c.State == nil || isRenewalObsolete(c.Desk, c.Reader, c.State, c.Edit, c.Received), nil
+		}}},
+	}
+}

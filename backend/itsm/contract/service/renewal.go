@@ -1,0 +1,53 @@
+package service
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/contract"
+)
+
+// RenewAutomatically gives the system's edit with which a record goes on that nobody has ended in time; next is when that is due, zero: never.
+func RenewAutomatically(d *desk.Desk, r record.Reader, state *record.State, now time.Time) (draft record.Draft, due bool, next clock.Stamp) {
+	if state.Archived {
+		return record.Draft{}, false, 0
+	}
+	at, changes := contract.Prolonged(state.Shown, d.ZoneOf(state.Space), hasSuccessor(d, r, state), now)
+	if at.IsZero() || at.After(now) {
+		return record.Draft{}, false, desk.StampOf(at)
+	}
+	var mutations []record.Mutation
+	for _, field := range slices.Sorted(maps.Keys(changes)) {
+		mutations = append(mutations, record.Mutation{Op: record.OpSet, Record: state.ID, Field: field, Value: changes[field], Seen: state.SeenIn(field)})
+	}
+	return record.Draft{Space: state.Space, Action: desk.ActionProlong, Mutations: mutations}, true, 0
+}
+
+// hasSuccessor reports whether another record that people have agreed to takes the place of one.
+func hasSuccessor(d *desk.Desk, r record.Reader, state *record.State) bool {
+	links, err := d.Links(state)
+	return err == nil && slices.ContainsFunc(links, func(l desk.Linked) bool {
+		if l.As != link.RenewedBy {
+			return false
+		}
+		next, err := r.Committed(l.To)
+		if err != nil || next == nil || next.Archived || d.PhaseOf(next) != string(workflow.Open) {
+			return false
+		}
+		machine, alive := d.Machine(next.Kind)
+		return alive && machine.Granted(next.Shown(trait.FieldStatus).AsText())
+	})
+}
+
+// isRenewalObsolete reports whether a record goes on no longer, or has done so already.
+func isRenewalObsolete(d *desk.Desk, r record.Reader, state *record.State, e *record.Edit, received clock.Stamp) bool {
+	owed, due, _ := RenewAutomatically(d, r, state, min(e.Time, received).Time())
+	return !due || !slices.EqualFunc(owed.Mutations, e.Mutations, func(a, b record.Mutation) bool { return a.Field == b.Field && a.Value.Equal(b.Value) })
+}

@@ -1,0 +1,156 @@
+package service
+
+import (
+	"slices"
+	"time"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/contract"
+	"holdfast/backend/itsm/finance"
+	"holdfast/backend/service/sla"
+)
+
+// dateBillingInputs gives an effective date to the prices and shares that an edit changes, and keeps the previous ones in the billing history.
+// The leader does this, so it holds for every source of edits, including imports and devices of older releases.
+func dateBillingInputs(c *desk.EffectContext) []record.Mutation {
+	d, r, e, state, given := c.Desk, c.Reader, c.Edit, c.State, c.Given
+	inputs := finance.InputsOf(state.Kind)
+	if len(inputs) == 0 {
+		return nil
+	}
+	before, err := r.Committed(state.ID)
+	if err != nil {
+		return nil
+	}
+	b := billingEdit{shelf: d.ShelfOn(r), before: before, after: state, zone: d.ZoneOf(state.Space), at: e.Time.Time()}
+	for i := range e.Mutations {
+		m := &e.Mutations[i]
+		if m.Record == state.ID && m.Field == trait.FieldBillingHistory {
+			return nil // an export brings its own history
+		}
+		if removed, is := record.LinkIn(m.Value); is && m.Record == state.ID && m.Op == record.OpRemove && m.Field == record.FieldLinks {
+			b.unlinked = append(b.unlinked, removed.To)
+		}
+	}
+	var derived []record.Mutation
+	for _, input := range inputs {
+		_, dated := given[input.Date]
+		previous, revision, revised := b.revise(input, dated)
+		if revision.Keep {
+			derived = append(derived, record.Mutation{
+				Op: record.OpAppend, Record: state.ID, Field: trait.FieldBillingHistory,
+				Item: uuid.NewSHA1(state.ID, []byte(input.Date+e.ID.String())), Value: input.Entry(state, previous),
+			})
+		}
+		if revised && !dated {
+			derived = append(derived, state.Setting(input.Date, record.Instant(clock.At(revision.From.Stored(b.zone)))))
+		}
+	}
+	return derived
+}
+
+// billingEdit is a record before and after an edit. before is nil for a new record.
+type billingEdit struct {
+	shelf         *desk.Shelf
+	before, after *record.State
+	unlinked      []record.ID // records whose links the edit removes
+	zone          *time.Location
+	at            time.Time
+}
+
+func (b billingEdit) revise(input finance.Input, dated bool) (previous finance.Version, revision finance.Revision, revised bool) {
+	today := sla.DateOf(b.at.In(b.zone))
+	if b.before == nil { // a record that an import brings with its own creation time keeps the past that it had
+		return previous, finance.Revision{From: today}, input.StartsEmpty && !dated && b.after.Created.On == 0
+	}
+	if b.before.Kind == contract.Contract && !slices.Contains(finance.SignedStates(), b.before.Text(trait.FieldStatus)) {
+		return previous, revision, false
+	}
+	if !dated && b.settlesConflict(input) {
+		return previous, revision, false
+	}
+	previous = input.Current(b.before, paidServices(b.shelf, b.before, b.unlinked), b.zone)
+	remaining := slices.DeleteFunc(paidServices(b.shelf, b.after, nil), func(id record.ID) bool {
+		return slices.Contains(b.unlinked, id) &&
+			!slices.ContainsFunc(record.LinksOf(b.after), func(l record.Link) bool { return l.To == id })
+	})
+	remaining = append(remaining, b.newLinksToUnknown()...)
+	revision, revised = input.Revise(previous, input.Current(b.after, remaining, b.zone), dated, today)
+	return previous, revision, revised
+}
+
+// newLinksToUnknown returns the records that the edit links to and that are not committed yet. A service is created in another space, so
+// its creation may be decided after the link; the link has to be dated all the same.
+func (b billingEdit) newLinksToUnknown() (ids []record.ID) {
+	before := record.LinksOf(b.before)
+	for _, added := range record.LinksOf(b.after) {
+		if !slices.Contains(before, added) && b.shelf.One(added.To) == nil {
+			ids = append(ids, added.To)
+		}
+	}
+	return ids
+}
+
+// settlesConflict reports whether the edit picks one of the conflicting values of an input. That corrects the version which the
+// conflicting edits began; it is not a new price from today.
+func (b billingEdit) settlesConflict(input finance.Input) bool {
+	return slices.ContainsFunc(append([]string{input.Start, input.End}, input.Fields...), func(name string) bool {
+		before, after := b.before.Fields[name], b.after.Fields[name]
+		picked := func(held record.Held) bool { return held.Value.Equal(b.after.Shown(name)) }
+		return len(after.Conflicts()) == 0 && slices.ContainsFunc(before.Conflicts(), picked)
+	})
+}
+
+// paidServices returns the services among a contract's or licence's links and some further records, oldest first.
+func paidServices(s *desk.Shelf, state *record.State, further []record.ID) (services []record.ID) {
+	if !finance.PaysForServices(state.Kind) {
+		return nil
+	}
+	links, err := s.Desk().Links(state)
+	s.Fail(err)
+	ids := slices.Clone(further)
+	for _, one := range links {
+		ids = append(ids, one.To)
+	}
+	for _, service := range slices.Compact(s.Among(catalog.Service, ids)) {
+		services = append(services, service.ID)
+	}
+	return services
+}
+
+// Timeline returns the versions of one input of a record. Edits that are not committed yet are dated as the leader will date them, so
+// past months do not change on a device that is offline either.
+func Timeline(s *desk.Shelf, state *record.State, input finance.Input, now time.Time) finance.Timeline {
+	zone := s.ZoneOf(state.Space)
+	versions, current := input.Earlier(state), input.Current(state, paidServices(s, state, nil), zone)
+	if state.Pending > 0 {
+		committed, err := s.Desk().Store().Committed(state.ID)
+		s.Fail(err)
+		dated := state.Fields[input.Date].Pending && (committed != nil || !current.From.IsZero())
+		previous, revision, revised := billingEdit{shelf: s, before: committed, after: state, zone: zone, at: now}.revise(input, dated)
+		if revision.Keep {
+			versions = append(versions, previous)
+		}
+		if revised {
+			current.From = revision.From
+		}
+	}
+	// A price that is archived in the month of its entry was a mistake or a duplicate, and counts nowhere.
+	if created := sla.DateOf(state.Created.When().Time().In(zone)); state.Archived && !input.StartsEmpty &&
+		input.Date != trait.FieldServicesFrom && !finance.LastOfMonth(created).Before(current.From) {
+		return nil
+	}
+	return input.Timeline(append(versions, current))
+}
+
+// billsService reports whether a link from one record to another assigns the other's cost to a service. Such a link is kept, and its
+// removal noted, on the contract or licence, because only an edit of that record can add to its billing history.
+func billsService(from, to *record.State) bool {
+	return from.Kind == catalog.Service && finance.PaysForServices(to.Kind)
+}

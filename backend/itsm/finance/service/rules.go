@@ -1,0 +1,33 @@
+package service
+
+import (
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/finance"
+	"holdfast/backend/service/metrics"
+)
+
+// invalidRateMessage tells how an exchange rate is written.
+const invalidRateMessage = "Write the exchange rate as a number without thousands separators, such as 0.92."
+
+func guardExchangeRate(c *desk.GuardContext) (*record.Reason, error) {
+	if rate := c.Given[finance.FieldRate].AsText(); rate != "" && !finance.IsRate(rate) {
+		return desk.Invalid(invalidRateMessage), nil
+	}
+	return nil, nil
+}
+
+// archivalFacts records when an input of costs was archived, because it still counts in the months before.
+func archivalFacts() map[string]func(*desk.FactContext, *metrics.Fact) error {
+	facts := map[string]func(*desk.FactContext, *metrics.Fact) error{}
+	for _, kind := range finance.KindsWithInputs() {
+		facts[kind] = func(c *desk.FactContext, f *metrics.Fact) error {
+			if c.State.Archived {
+				*f = metrics.Fact{ID: c.State.ID}
+				f.Note(metrics.InputArchived, c.State.Changed.At.Time(), 0)
+			}
+			return nil
+		}
+	}
+	return facts
+}

@@ -1,0 +1,124 @@
+package service
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/governance"
+	"holdfast/backend/service/task"
+)
+
+// GrantOf gives an access with what it names.
+func GrantOf(s *desk.Shelf, state *record.State) governance.Grant {
+	return governance.Grant{State: state, Find: s.One}
+}
+
+// HasConflictingRight reports whether a person has or awaits a right that excludes another.
+func HasConflictingRight(s *desk.Shelf, holder, right record.ID) bool {
+	return s.One(right) != nil && slices.ContainsFunc(s.Naming(governance.KindGrant, governance.FieldHolder, holder), func(other *record.State) bool {
+		return slices.Contains(governance.InForce(), other.Text(trait.FieldStatus)) && governance.Exclude(s.One(right), GrantOf(s, other).Right())
+	})
+}
+
+// AccessEdits gives the system's edits that end what has to end, put accesses before their reviewers, and make and finish the tasks. site has those of people
+// without one.
+func AccessEdits(d *desk.Desk, site string, now time.Time) (drafts []record.Draft, err error) {
+	shelf := d.AgreedShelf()
+	campaigns := shelf.All(governance.KindCampaign, map[string][]string{trait.FieldStatus: {governance.UnderWay}})
+	homes := map[record.ID]string{}
+	for _, state := range shelf.All(governance.KindGrant, map[string][]string{trait.FieldStatus: governance.InForce()}) {
+		grant, holder := GrantOf(shelf, state), state.Ref(governance.FieldHolder)
+		if homes[holder] == "" {
+			homes[holder] = shelf.SiteOf(cmp.Or(shelf.One(holder), state), site)
+		}
+		if to, ending := grant.Next(now.In(d.ZoneOf(record.SiteSpace(homes[holder])))); to != "" {
+			drafts = append(drafts, accessTransition(state, to, state.Setting(governance.FieldEnding, record.Text(ending))))
+			continue
+		}
+		for _, campaign := range campaigns {
+			if campaign.Text(trait.FieldStatus) == governance.UnderWay && grant.Joins(campaign) {
+				joins := record.Mutation{Op: record.OpAdd, Record: state.ID, Field: governance.FieldCampaigns, Value: record.Ref(campaign.ID)}
+				drafts = append(drafts, record.Draft{Space: state.Space, Action: desk.ActionAccess, Mutations: []record.Mutation{joins}})
+			}
+		}
+		for _, wanted := range accessTasks(shelf, grant) {
+			if wanted.Site = homes[holder]; shelf.One(wanted.ID) == nil {
+				draft, _, err := d.DraftOf(desk.Actor{}, wanted)
+				if err != nil {
+					return nil, err
+				}
+				drafts = append(drafts, draft)
+			}
+		}
+	}
+	return append(drafts, finishObsoleteAccessTasks(shelf)...), shelf.Err()
+}
+
+func accessTransition(state *record.State, to string, more ...record.Mutation) record.Draft {
+	step := record.Mutation{Op: record.OpTransition, Record: state.ID, Field: trait.FieldStatus, From: state.Text(trait.FieldStatus), Value: record.Text(to)}
+	state.Complete(&step)
+	return record.Draft{Space: state.Space, Action: desk.ActionAccess, Mutations: append([]record.Mutation{step}, more...)}
+}
+
+// accessTasks gives those that an access calls for now. Their ids follow from the edits that caused them.
+func accessTasks(s *desk.Shelf, grant governance.Grant) (tasks []desk.Creation) {
+	right := grant.Right()
+	owner := s.One(right.Ref(trait.FieldOwner))
+	add := func(cause record.EditID, verb, text string) {
+		fields := map[string]record.Value{
+			trait.FieldTitle: record.Text(verb + ": " + grant.Text(trait.FieldTitle)), trait.FieldDescription: record.Text(text),
+			task.FieldFor: record.Ref(grant.ID), trait.FieldTeam: right.Shown(trait.FieldTeam),
+		}
+		if len(fields[trait.FieldTeam]) == 0 {
+			fields[trait.FieldAssignee] = right.Shown(trait.FieldOwner)
+		}
+		tasks = append(tasks, desk.Creation{ID: uuid.NewSHA1(grant.ID, []byte(cause.String())), Kind: task.Task, Action: desk.ActionAccess, Fields: fields})
+	}
+	proof := desk.InLanguage(owner, "Note the proof on the access. That finishes this task.", "Vermerken Sie den Nachweis am Zugriff. Das erledigt diese Aufgabe.")
+	switch step := grant.Origin(trait.FieldStatus).Edit; grant.Text(trait.FieldStatus) {
+	case governance.Approved:
+		add(step, desk.InLanguage(owner, "Grant", "Erteilen"), proof)
+	case governance.Revoking:
+		add(step, desk.InLanguage(owner, "Take away", "Entziehen"), proof)
+	}
+	for _, campaign := range grant.Refs(governance.FieldCampaigns) {
+		if answer := grant.Answer(campaign); answer.Word == governance.Change {
+			add(answer.Edit, desk.InLanguage(owner, "Change", "Ändern"), answer.Note)
+		}
+	}
+	return tasks
+}
+
+// finishObsoleteAccessTasks ends those that are no longer called for: as done where a proof came after them.
+func finishObsoleteAccessTasks(s *desk.Shelf) (drafts []record.Draft) {
+	grants := uuid.UUIDs(s.Desk().Having(governance.KindGrant, nil)).Strings()
+	if len(grants) == 0 {
+		return nil
+	}
+	for _, one := range s.All(task.Task, map[string][]string{trait.FieldStatus: {task.Open}, task.FieldFor: grants}) {
+		grant := GrantOf(s, s.One(one.Ref(task.FieldFor)))
+		if grant.State == nil || one.Created.Author != (record.ID{}) || slices.ContainsFunc(accessTasks(s, grant), func(c desk.Creation) bool { return c.ID == one.ID }) {
+			continue
+		}
+		to, step := task.Dropped, grant.Origin(trait.FieldStatus)
+		if step.At >= one.Created.At && (step.Edit == grant.Origin(governance.FieldGrantProof).Edit || grant.Text(trait.FieldStatus) == governance.Revoked) {
+			to = task.Done
+		}
+		drafts = append(drafts, accessTransition(one, to))
+	}
+	return drafts
+}
+
+// titleGrant names a new access grant after its right and its holder, unless it has a title.
+func titleGrant(d *desk.Desk, c *desk.Creation) {
+	if len(c.Fields[trait.FieldTitle]) == 0 {
+		right, holder := c.Fields[governance.FieldRight].AsRef(), c.Fields[governance.FieldHolder].AsRef()
+		c.Fields[trait.FieldTitle] = record.Text(governance.GrantTitle(d.NameOf(right), d.NameOf(holder)))
+	}
+}

@@ -1,0 +1,48 @@
+package service
+
+import (
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/governance"
+)
+
+// attestedByOther says why the author may not apply a mutation to a record, or "" if they may.
+func attestedByOther(s *desk.Shelf, state *record.State, author record.ID, m *record.Mutation, imports bool) string {
+	switch {
+
+	case state.Kind == governance.KindEvidence && state.Created.Author != author:
+		fields := []string{governance.FieldControl, governance.FieldResult, governance.FieldTestedOn, governance.FieldValidUntil}
+		if desk.Overwrites(state, m, fields...) || s.ArchivesWithoutRight(author, m) {
+			return "Only the person who recorded this control test can change it. Record a new test instead."
+		}
+	case state.Kind == governance.KindFinding && state.Created.Author != author:
+		audit := s.One(state.Ref(governance.FieldAudit))
+		ownsAudit := audit != nil && audit.Ref(trait.FieldOwner) == author
+		if !ownsAudit && (desk.Overwrites(state, m, governance.FieldAudit, governance.FieldGrade) || s.ArchivesWithoutRight(author, m)) {
+			return "Only the author of this finding or the owner of its audit can regrade, move or archive it."
+		}
+	case state.Kind == governance.KindRisk && state.Origin(trait.FieldStatus).Author != author:
+		// Other edits of an accepted risk reopen the decision; see askedAgain.
+		status := state.Text(trait.FieldStatus)
+		decided := status == governance.Closed || status == governance.Accepted && imports
+		if decided && desk.Overwrites(state, m, governance.FieldLikelihood, governance.FieldImpact, governance.FieldLoss, governance.FieldRate) {
+			return "This risk was decided with its current score. Reopen it before you change the score."
+		}
+		if decided && status == governance.Accepted && desk.Overwrites(state, m, trait.FieldOwner, trait.FieldReviewOn, governance.FieldDecision) {
+			return "This risk was accepted with its current owner, review date and reason. Reopen it before you change them."
+		}
+	case state.Kind == governance.KindGrant:
+		for _, proof := range []string{governance.FieldGrantProof, governance.FieldRevokeProof} {
+			if state.Text(proof) != "" && state.Origin(proof).Author != author && desk.Overwrites(state, m, proof) {
+				return "Only the person who recorded this proof can change it. Add a note instead."
+			}
+		}
+	}
+	return ""
+}
+
+func guardAttestation(c *desk.GuardContext) (*record.Reason, error) {
+	why := attestedByOther(c.Shelf, c.Shelf.One(c.Mutation.Record), c.Author, c.Mutation, c.Action == desk.ActionImport)
+	return desk.Forbidden(why), nil
+}

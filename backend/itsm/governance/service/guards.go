@@ -1,0 +1,139 @@
+package service
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/governance"
+	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/ticket/visit"
+)
+
+// transitionObjection says why a risk, an audit or an access cannot come to a state; "": it can.
+func transitionObjection(d *desk.Desk, state *record.State, to string) string {
+	switch shelf := d.Shelf(); {
+	case state.Kind == governance.KindRisk && to == governance.Accepted && len(shelf.Naming(governance.KindAlternative, governance.FieldRisk, state.ID)) == 0:
+		return "A risk is accepted only beside an alternative. Add what could be done instead."
+	case state.Kind == governance.KindRisk && to == governance.Treated && shelf.One(state.Ref(governance.FieldChosen)) == nil:
+		return "Choose one of the alternatives first."
+	case state.Kind == governance.KindAudit && to == governance.Closed:
+		if slices.ContainsFunc(shelf.Naming(governance.KindFinding, governance.FieldAudit, state.ID), func(one *record.State) bool { return !d.IsFinished(one) }) {
+			return "Close its findings first."
+		}
+	case state.Kind == governance.KindGrant && to == governance.Granted:
+		if state.Text(governance.FieldEnding) != "" {
+			return "A rule ends this access. Its reviewer can answer anew, or it is requested again."
+		}
+		if HasConflictingRight(shelf, state.Ref(governance.FieldHolder), state.Ref(governance.FieldRight)) {
+			return conflictingRightsMessage
+		}
+	}
+	return ""
+}
+
+const conflictingRightsMessage = "This person has, or has asked for, a right that nobody may have together with this one. End that first."
+
+// validateMutation says why a person may not make a mutation; "": they may. given is all that the edit sets in its record.
+func validateMutation(s *desk.Shelf, author record.ID, m *record.Mutation, given map[string]record.Value) string {
+	if rate := given[governance.FieldRate].AsText(); rate != "" {
+		if _, readable := governance.Rate(rate); !readable {
+			return "Write the times a year as a number, such as 0.3."
+		}
+	}
+	if isReportedBeforeKnown(s, m.Record, given) {
+		return "Nobody can have been told before the breach was known. Correct one of the two times."
+	}
+	if list := given[governance.FieldRecords].AsText(); list != "" && !supportsRetention(s.Desk(), list) {
+		return "Write one kind whose records come to an end, such as incident, request, problem, change, person, visit or mail."
+	}
+	if m.Op == record.OpCreate && m.Kind == governance.KindGrant && HasConflictingRight(s, given[governance.FieldHolder].AsRef(), given[governance.FieldRight].AsRef()) {
+		return conflictingRightsMessage
+	}
+	guarded := []string{governance.FieldHolder, governance.FieldRight, governance.FieldValidUntil, governance.FieldAnswers, governance.FieldCampaigns,
+		governance.FieldEnding, record.FieldArchived}
+	if !slices.Contains(guarded, m.Field) || m.Op.Redacts() || s.One(m.Record) == nil || s.One(m.Record).Kind != governance.KindGrant {
+		return ""
+	}
+	switch grant := GrantOf(s, s.One(m.Record)); {
+	case m.Field == governance.FieldAnswers:
+		if !slices.Contains(grant.Reviewers(governance.CampaignOf(m.Value)), author) {
+			return "Somebody else reviews this access."
+		}
+	case m.Field == record.FieldArchived && (grant.Archived || s.Desk().IsFinished(grant.State)), len(grant.Fields[m.Field].Values) > 1:
+	case grant.Text(trait.FieldStatus) != governance.Requested || m.Field == governance.FieldHolder || m.Field == governance.FieldRight:
+		return "An access stays as it was requested until it is taken away. Request another."
+	}
+	return ""
+}
+
+// isReportedBeforeKnown reports whether an edit has a breach reported before anybody knew of it, which would count as in time.
+func isReportedBeforeKnown(s *desk.Shelf, id record.ID, given map[string]record.Value) bool {
+	if len(given[governance.FieldAwareAt])+len(given[governance.FieldAuthorityAt])+len(given[governance.FieldPeopleAt]) == 0 {
+		return false
+	}
+	at := func(field string) time.Time {
+		value, changed := given[field]
+		if !changed {
+			value = cmp.Or(s.One(id), &record.State{}).Shown(field)
+		}
+		if len(value) == 0 {
+			return time.Time{}
+		}
+		return value.AsInstant().Time().Truncate(time.Minute) // people write no seconds
+	}
+	return slices.ContainsFunc([]time.Time{at(governance.FieldAuthorityAt), at(governance.FieldPeopleAt)}, func(told time.Time) bool {
+		return !told.IsZero() && told.Before(at(governance.FieldAwareAt))
+	})
+}
+
+// supportsRetention reports whether a list as people write it is of records that a retention rule can take.
+func supportsRetention(d *desk.Desk, list string) bool {
+	word, _ := governance.ReadList(list)
+	kind, known := d.Kinds().Called(word)
+	if !known {
+		return false
+	}
+	_, hasStates := d.Machine(kind.Name)
+	return hasStates || slices.Contains([]string{identity.Person, visit.Visit, connection.KindMail}, kind.Name)
+}
+
+func guardValues(c *desk.GuardContext) (*record.Reason, error) {
+	why := validateMutation(c.Shelf, c.Author, c.Mutation, c.Given)
+	return desk.Invalid(why), c.Shelf.Err()
+}
+
+func recordObjection(d *desk.Desk, state *record.State, to string, _ desk.FieldValues) (required []string, why string) {
+	return nil, transitionObjection(d, state, to)
+}
+
+// riskObjection checks a risk's alternatives, and then its own fields against today's date.
+func riskObjection(d *desk.Desk, state *record.State, to string, value desk.FieldValues) (required []string, why string) {
+	if why := transitionObjection(d, state, to); why != "" || d.Tables() == nil {
+		return nil, why
+	}
+	return nil, governance.AgainstRiskStep(to, value, d.Now())
+}
+
+// breachObjection checks the notification times of a data breach against the present time.
+func breachObjection(d *desk.Desk, _ *record.State, to string, value desk.FieldValues) (required []string, why string) {
+	if d.Tables() == nil {
+		return nil, ""
+	}
+	return nil, governance.AgainstBreachStep(to, value, d.Now())
+}
+
+// participantPermission lets everybody who may create a ticket answer an access review or confirm that they have read a policy.
+func participantPermission(kind string) func(*record.Mutation) string {
+	return func(m *record.Mutation) string {
+		if governance.TakesPart(kind, m) {
+			return policy.TicketCreate
+		}
+		return ""
+	}
+}

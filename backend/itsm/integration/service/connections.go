@@ -1,0 +1,15 @@
+package service
+
+import (
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/integration/connection"
+)
+
+// Connections gives all that nodes work for.
+func Connections(s *desk.Shelf) (all []*record.State) {
+	for _, kind := range connection.Served() {
+		all = append(all, s.All(kind, nil)...)
+	}
+	return all
+}

@@ -1,0 +1,69 @@
+package service
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/mail"
+	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
+)
+
+// audience returns the tickets whose people may read a mail that becomes a reply on a merge target. An agent's mail is for the
+// requesters that it is addressed to. Any other mail stays with the conversation that it continues, or else with its author's tickets.
+func (s *mailRouter) audience(t thread, author record.ID) []record.ID {
+	if len(ticketservice.MergedTickets(s.shelf, t.about)) == 0 {
+		return nil
+	}
+	own := ticketservice.MergeAudience(s.shelf, t.about, func(one *record.State) bool { return ticketservice.TakesPart(one, author) })
+	continued := slices.DeleteFunc(slices.Clone(own), func(id record.ID) bool { return !slices.Contains(t.audience, id) })
+	addressed := ticketservice.MergeAudience(s.shelf, t.about, func(one *record.State) bool {
+		return slices.ContainsFunc(s.otherRecipients(), func(to mail.Address) bool {
+			person := s.Book.At(to.Email)
+			return person != nil && person.ID == one.Ref(trait.FieldCaller)
+		})
+	})
+	byAgent := s.sentByAgent() && !ticketservice.IsRequester(s.shelf, t.about, author)
+	switch {
+	case byAgent && len(addressed) > 0:
+		return addressed
+	case byAgent || len(own) == 0:
+		return t.audience
+	case len(continued) > 0:
+		return continued
+	}
+	return own
+}
+
+// audienceOfTraffic returns the tickets whose conversation a received mail or a delivery belongs to: the audience of the reply that
+// it became or announced, or else the record that it is about.
+func (s *mailRouter) audienceOfTraffic(traffic *record.State) []record.ID {
+	about := s.afterMoves(s.shelf.One(traffic.Ref(connection.FieldAbout)))
+	if about == nil {
+		return nil
+	}
+	entry, tells := entryOf(traffic.ID), traffic.Text(connection.FieldTells)
+	for _, reply := range about.Fields[trait.FieldReplies].Items {
+		if reply.ID == entry || strings.HasSuffix(tells, reply.ID.String()) {
+			if audience := ticket.AudienceOf(about.ID, reply); len(audience) > 0 && !slices.Contains(audience, about.ID) {
+				return audience
+			}
+		}
+	}
+	return []record.ID{about.ID}
+}
+
+// afterMoves follows a ticket to the site to which it was moved, but not into a merge target.
+func (s *mailRouter) afterMoves(state *record.State) *record.State {
+	if state == nil || sitemove.MovedTo(state) == "" {
+		return state
+	}
+	_, landed, err := sitemove.Landing(s.shelf.Reader(), state)
+	s.err = cmp.Or(s.err, err)
+	return cmp.Or(landed, state)
+}

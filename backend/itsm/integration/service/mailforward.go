@@ -1,0 +1,65 @@
+package service
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/mail"
+	ticketservice "holdfast/backend/itsm/ticket/service"
+)
+
+// remarkOf returns the id of the note that holds what an agent wrote around the mail that they forwarded.
+func remarkOf(received record.ID) record.ID { return uuid.NewSHA1(received, []byte("remark")) }
+
+// agentsForward returns what an agent forwards, also through the hands of other agents; nil for other mail.
+func (s *mailRouter) agentsForward() *mail.Forward {
+	const forwardsMax = 5
+	if !s.isAgent(s.From) {
+		return nil
+	}
+	forward := s.Forwarded()
+	for i := 0; forward != nil && s.isAgent(forward.From) && i < forwardsMax; i++ {
+		forward = cmp.Or(forward.Inner(), forward)
+	}
+	return forward
+}
+
+// forwardMessages returns the description and the internal note that a forward becomes.
+// The note takes every file that is not known to come from the author of the original, including an attached original itself.
+func (s *mailRouter) forwardMessages(forward *mail.Forward, from record.ID) (description, note *ticketservice.Message) {
+	description = &ticketservice.Message{ID: entryOf(s.id), Action: desk.ActionMail, From: from, Text: forward.Original}
+	note = &ticketservice.Message{ID: remarkOf(s.id), Action: desk.ActionMail, From: from, Note: true, Text: forward.Remark, Quoted: forward.Header}
+	note.Text = cmp.Or(note.Text, desk.InLanguage(s.Mailbox, "Forwarded without a comment.", "Ohne Kommentar weitergeleitet."))
+	for i, file := range s.Files {
+		same := func(one mail.File) bool { return one.Place == file.Place && bytes.Equal(one.Content, file.Content) }
+		if file.Place == "" || !slices.ContainsFunc(forward.Files, same) {
+			note.Files = append(note.Files, s.Stored[i])
+			note.ShowPicture(file.Place, attachment.Path(description.ID, s.Stored[i].ID))
+		}
+	}
+	for _, file := range forward.Files {
+		stored, err := s.Store(file)
+		s.err = cmp.Or(s.err, err)
+		description.Files = append(description.Files, stored)
+		description.ShowPicture(file.Place, attachment.Path(description.ID, stored.ID))
+		note.ShowPicture(file.Place, attachment.Path(description.ID, stored.ID))
+	}
+	s.attachIfPartial(note)
+	return description, note
+}
+
+// creditDescription records the author of a forwarded mail as the author of the description. The agent remains the ticket's creator.
+func creditDescription(draft *record.Draft, author record.ID) {
+	for i := range draft.Mutations {
+		if draft.Mutations[i].Field == trait.FieldDescription {
+			draft.Mutations[i].By = author
+		}
+	}
+}

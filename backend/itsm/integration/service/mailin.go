@@ -1,0 +1,265 @@
+package service
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/format/mail"
+	"holdfast/backend/format/markdown"
+	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/people/notification"
+	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
+)
+
+// watchersMax bounds how many of those who got a mail too follow its ticket.
+const watchersMax = 10
+
+// Arrival is a mail whose files are stored.
+type Arrival struct {
+	*mail.Mail
+	Mailbox  *record.State
+	Site     string
+	Original attachment.File
+	Stored   []attachment.File // one for each of Files
+	Own      []string          // the addresses of all mailboxes, in small letters
+	Book     identity.Book
+	Numbered func(number string) *record.State
+	Store    func(file mail.File) (attachment.File, error) // for the files inside an attached mail
+}
+
+// mailRouter finds what one mail becomes.
+type mailRouter struct {
+	*Arrival
+	desk       *desk.Desk
+	shelf      *desk.Shelf
+	id         record.ID
+	before     []record.Draft // of people
+	introduced []record.ID
+	err        error
+}
+
+// ReceiveMail gives the system's edits for a mail. One of them makes its record together with what it becomes, so that neither is ever there without the other.
+func ReceiveMail(d *desk.Desk, a *Arrival) ([]record.Draft, error) {
+	s := &mailRouter{Arrival: a, desk: d, shelf: d.Shelf(), id: connection.MailCalled(a.ID)}
+	if s.shelf.One(s.id) != nil {
+		s.id = furtherCopy(a.ID, a.Mailbox.ID)
+	}
+	outcome, drafts := s.sort()
+	if err := cmp.Or(s.err, s.shelf.Err()); err != nil {
+		return nil, err
+	}
+	kept := desk.Creation{Kind: connection.KindMail, Site: drafts[0].Space.Site(), Fields: map[string]record.Value{
+		trait.FieldTitle: record.Text(s.title()), connection.FieldConnection: record.Ref(a.Mailbox.ID), connection.FieldSender: record.Text(a.From.Email),
+		connection.FieldMessageID: record.Text(a.ID), connection.FieldOutcome: record.Text(outcome), connection.FieldNoReceipt: record.Flag(a.NoReceipt),
+	}}
+	if outcome != connection.SetAside {
+		kept.Fields[connection.FieldAbout] = record.Ref(drafts[0].Mutations[0].Record)
+	}
+	if !a.Invitation.From.IsZero() {
+		kept.Fields[trait.FieldStart], kept.Fields[trait.FieldEnd] = record.Instant(clock.At(a.Invitation.From)), record.Instant(clock.At(a.Invitation.To))
+	}
+	both, err := ticketservice.OpeningEdit(d, kept, &ticketservice.Message{ID: s.id, Action: desk.ActionMail, Files: []attachment.File{a.Original}})
+	both.Mutations = append(both.Mutations, drafts[0].Mutations...)
+	both.Blobs = attachment.Blobs(both.Mutations)
+	drafts[0] = both
+	return append(s.before, drafts...), err
+}
+
+func (s *mailRouter) sort() (outcome string, drafts []record.Draft) {
+	t := s.findThread()
+	machine := slices.ContainsFunc(s.Mailbox.Texts(connection.FieldMachines), func(one string) bool { return strings.EqualFold(one, s.From.Email) })
+	recorded := t.about != nil && slices.ContainsFunc(s.ticketsOfCopies(), func(one *record.State) bool { return one.ID == t.about.ID })
+	switch {
+	case s.looped(), recorded, t.about == nil && s.Reaction && !machine:
+		return connection.SetAside, []record.Draft{{Space: record.SiteSpace(s.Site)}}
+	case t.about == nil:
+		return connection.Opened, s.opening(t.related)
+	case s.Automatic:
+		return connection.Noted, s.automatic(t.about)
+	case s.rating(t) != nil:
+		draft, err := ticketservice.RatingEdit(s.desk, t.about, s.rating(t), s.message(t))
+		s.err = cmp.Or(s.err, err)
+		return connection.Noted, []record.Draft{draft}
+	}
+	// Anybody can write any sender. Only an agent who answers the very mail that went to them is passed on to the requester.
+	proven := t.answered != nil && s.isAgent(s.From) && t.answered.Ref(connection.FieldRecipient) == s.Book.At(s.From.Email).ID
+	internal := s.isInternal(t, proven)
+	// Internal mail stays a note on a closed ticket too, because the description of a new one would be public.
+	if (t.about.Archived || s.closed(t.about)) && (!internal || s.isRequester(t.about, s.author(t))) {
+		return connection.Opened, s.opening(t.about)
+	}
+	m := s.message(t)
+	m.Mailed, m.Note = !proven, internal
+	if !internal {
+		m.Audience = s.audience(t, m.From)
+	}
+	drafts, assignee := ticketservice.MessageEdits(s.desk, t.about, m), t.about.Ref(trait.FieldAssignee)
+	switch {
+	case !internal:
+		return connection.Replied, drafts
+	case proven && t.occasion() == notification.CallOut && assignee == (record.ID{}):
+		taking := t.about.Setting(trait.FieldAssignee, record.Ref(m.From))
+		taking.By = m.From
+		drafts = append(drafts, record.Draft{Space: t.about.Space, Action: desk.ActionMail, Mutations: []record.Mutation{taking}})
+	case !s.desk.IsAgent(m.From) && assignee != (record.ID{}): // a note notifies only whom it mentions, and somebody outside awaits an answer
+		mention := record.Mutation{Op: record.OpAdd, Record: t.about.ID, Field: trait.FieldMentioned, Value: record.Ref(assignee)}
+		drafts[0].Mutations = append(drafts[0].Mutations, mention)
+	}
+	return connection.Noted, drafts
+}
+
+func (s *mailRouter) closed(state *record.State) bool {
+	return s.desk.PhaseOf(state) == string(workflow.Closed)
+}
+
+func (s *mailRouter) first(drafts []record.Draft, err error) {
+	s.before, s.err = append(s.before, drafts...), cmp.Or(s.err, err)
+}
+
+func (s *mailRouter) person(who mail.Address) record.ID {
+	id, drafts, err := ticketservice.PersonByAddress(s.desk, s.Book, who, desk.ActionMail)
+	if !slices.Contains(s.introduced, id) {
+		s.introduced = append(s.introduced, id)
+		s.first(drafts, err)
+	}
+	s.err = cmp.Or(s.err, err)
+	return id
+}
+
+func (s *mailRouter) markBounced(person *record.State, address string) {
+	if person != nil {
+		s.first(s.desk.Keeping(desk.Creation{ID: person.ID, Action: desk.ActionMail, Fields: map[string]record.Value{identity.FieldBounced: record.Text(address)}}))
+	}
+}
+
+func (s *mailRouter) title() string {
+	return cmp.Or(s.Subject, desk.InLanguage(s.Mailbox, "Mail without a subject", "Mail ohne Betreff"))
+}
+
+// entryOf returns the id of the ticket, reply or note that a received mail becomes.
+func entryOf(received record.ID) record.ID { return uuid.NewSHA1(received, nil) }
+
+// message returns the mail as an entry of a thread, or for the zero thread as a description, with its pictures in place.
+// A file that the record has already, such as a logo, is not added again.
+func (s *mailRouter) message(t thread) *ticketservice.Message {
+	m := &ticketservice.Message{ID: entryOf(s.id), Action: desk.ActionMail, From: s.person(s.author(t))}
+	m.Text, m.Quoted = s.Said(t.about != nil)
+	on := m.ID
+	var there []attachment.File
+	if t.about != nil {
+		on, there = t.about.ID, attachment.Of(t.about)
+	}
+	for i, file := range s.Stored {
+		if at := slices.IndexFunc(there, func(f attachment.File) bool { return f.Blob == file.Blob && f.Name == file.Name }); at >= 0 {
+			file = there[at]
+		} else {
+			m.Files = append(m.Files, file)
+		}
+		m.ShowPicture(s.Files[i].Place, attachment.Path(on, file.ID))
+	}
+	s.attachIfPartial(m)
+	if sender := s.Book.At(s.From.Email); sender != nil && !s.Automatic && sender.Text(identity.FieldBounced) == s.From.Email {
+		s.markBounced(sender, "")
+	}
+	m.Text = cmp.Or(strings.TrimSpace(m.Text), markdown.Escape(s.title()))
+	return m
+}
+
+func (s *mailRouter) attachIfPartial(m *ticketservice.Message) {
+	if s.Partial {
+		m.Files = append(m.Files, s.Original)
+		m.Text += "\n\n" + desk.InLanguage(s.Mailbox,
+			"This mail could not be read whole. The original is attached.", "Diese Mail war nicht ganz lesbar. Das Original hängt an.")
+	}
+}
+
+func (s *mailRouter) opening(related *record.State) []record.Draft {
+	var m, remark *ticketservice.Message
+	requester, title := s.requester(), s.title()
+	if forward := s.agentsForward(); forward != nil {
+		m, remark = s.forwardMessages(forward, s.person(s.From))
+		if title = cmp.Or(forward.Subject, title); forward.From.Email != "" && !s.isOwn(forward.From) {
+			requester = forward.From
+		}
+	} else {
+		m = s.message(thread{})
+	}
+	c := desk.Creation{Kind: ticket.Incident, Site: s.Site, Elements: map[string][]record.Value{}, Fields: map[string]record.Value{
+		trait.FieldTitle: record.Text(title), trait.FieldDescription: record.Text(cmp.Or(m.Text, markdown.Escape(title))),
+		trait.FieldCaller: record.Ref(s.person(requester)), ticket.FieldChannel: record.Text("email"),
+		trait.FieldTeam: s.Mailbox.Shown(trait.FieldTeam),
+	}}
+	linked := map[record.ID]bool{}
+	for _, one := range append(s.ticketsOfCopies(), related) {
+		if one != nil && !linked[one.ID] {
+			linked[one.ID] = true
+			c.Elements[record.FieldLinks] = append(c.Elements[record.FieldLinks], record.Link{As: link.RelatesTo, To: one.ID}.Value())
+		}
+	}
+	others := slices.DeleteFunc(s.otherRecipients(), func(one mail.Address) bool { return s.Automatic || one.Email == requester.Email })
+	for _, one := range others[:min(len(others), watchersMax)] {
+		c.Elements[trait.FieldWatchers] = append(c.Elements[trait.FieldWatchers], record.Ref(s.person(one)))
+	}
+	draft, err := ticketservice.OpeningEdit(s.desk, c, m)
+	if s.err = cmp.Or(s.err, err); len(others) > watchersMax {
+		words := desk.InLanguage(s.Mailbox, "The mail went to %d others. Only the first %d get replies.", "Die Mail ging an %d weitere. Nur die ersten %d erhalten Antworten.")
+		draft.Mutations = append(draft.Mutations, desk.SystemNote(m.ID, s.id, fmt.Sprintf(words, len(others), watchersMax))...)
+	}
+	if remark == nil {
+		return []record.Draft{draft}
+	}
+	creditDescription(&draft, s.person(requester))
+	// The remark is an edit of its own, because the requester sees all files of the edit that creates the ticket.
+	note := record.Draft{Space: draft.Space, Action: desk.ActionMail, Mutations: []record.Mutation{ticketservice.MessageEntry(s.desk, m.ID, remark)}}
+	return []record.Draft{draft, remark.Sign(note, m.ID)}
+}
+
+// automatic notes an absence or a bounce, which moves nothing. Of a bounce the assignee is told.
+func (s *mailRouter) automatic(about *record.State) []record.Draft {
+	var lines []string
+	for _, bounce := range s.Bounces {
+		lines = append(lines, Undelivered(s.Mailbox, bounce))
+		if bounce.Lasting() {
+			s.markBounced(s.Book.At(bounce.Email), bounce.Email)
+		}
+	}
+	if len(lines) > 0 {
+		return []record.Draft{Warning(about, entryOf(s.id), strings.Join(lines, "\n"))}
+	}
+	said, below := s.Said(true)
+	text := desk.InLanguage(s.Mailbox, "Automatic mail from ", "Automatische Mail von ") + markdown.Escape(s.From.Email) + ":\n\n" + said
+	return ticketservice.MessageEdits(s.desk, about, &ticketservice.Message{ID: entryOf(s.id), Action: desk.ActionMail, Text: text, Quoted: below, Note: true, Files: s.Stored})
+}
+
+// Undelivered says in a mailbox's language that a mail did not arrive.
+func Undelivered(mailbox *record.State, bounce mail.Bounce) string {
+	words := desk.InLanguage(mailbox, "The mail to %s did not arrive: %s", "Die Mail an %s kam nicht an: %s")
+	return markdown.Escape(fmt.Sprintf(words, bounce.Email, cmp.Or(bounce.Diagnosis, bounce.Status)))
+}
+
+// Warning gives the system's note on a record, for its assignee to look at.
+func Warning(about *record.State, item record.ID, text string) record.Draft {
+	return record.Draft{Space: about.Space, Action: desk.ActionMail, Mutations: desk.SystemNote(about.ID, item, text, about.Ref(trait.FieldAssignee))}
+}
+
+// rating gives the mark with which the mail answers a survey; nil for other mail.
+func (s *mailRouter) rating(t thread) *ticket.Rating {
+	if t.occasion() != notification.Survey || !ticketservice.IsRateable(s.desk, t.about) {
+		return nil
+	}
+	said, _ := s.Said(true)
+	return ticket.RatingIn(markdown.Unescape(said))
+}

@@ -1,0 +1,153 @@
+package service
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/mail"
+	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/people/notification"
+	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
+)
+
+// thread is where a mail belongs.
+type thread struct {
+	about    *record.State // the record that it continues; nil: none
+	answered *record.State // the delivery that it answers directly; nil: none
+	earlier  *record.State // the received mail that it answers directly; nil: none
+	related  *record.State // a ticket that it refers to without belonging to it
+	audience []record.ID   // the tickets whose conversation it continues, before merges are followed
+}
+
+func (t thread) occasion() string {
+	if t.answered == nil {
+		return ""
+	}
+	return notification.OccasionIn(t.answered.Text(connection.FieldTells))
+}
+
+// findThread follows the references, nearest first, and then the number in the subject.
+func (s *mailRouter) findThread() thread {
+	var nearest thread
+	for _, reference := range s.References {
+		found := s.referenced(reference)
+		if found.about == nil || found.about.Space == record.Organisation || !s.desk.Kinds().Has(found.about.Kind, trait.Discussed) {
+			continue
+		}
+		if nearest.about == nil {
+			nearest = found
+		}
+		// An internal thread never opens a ticket for another mailbox, whose description would be public.
+		if !s.handledByOtherMailbox(found) || s.inInternalThread(nearest) {
+			return found
+		}
+	}
+	if nearest.about != nil {
+		return thread{related: nearest.about}
+	}
+	named := s.threadByNumber(s.Subject)
+	if sender := s.Book.At(s.sender().Email); named.about != nil && sender != nil && s.mayWriteOn(named.about, sender.ID) {
+		return named
+	}
+	return thread{related: named.about}
+}
+
+func (s *mailRouter) mayWriteOn(state *record.State, person record.ID) bool {
+	return s.desk.IsAgent(person) || slices.ContainsFunc(ticketservice.WithMerged(s.shelf, state), func(one *record.State) bool { return ticketservice.TakesPart(one, person) })
+}
+
+func (s *mailRouter) referenced(messageID string) (found thread) {
+	if found.answered = s.shelf.One(mail.DeliveryIn(messageID)); found.answered == nil {
+		copies := slices.DeleteFunc(s.copiesOf(messageID), func(one *record.State) bool { return one.Ref(connection.FieldAbout) == record.ID{} })
+		if len(copies) > 0 {
+			found.earlier = copies[max(slices.IndexFunc(copies, s.cameByThisQueue), 0)]
+		}
+	}
+	if known := cmp.Or(found.answered, found.earlier); known != nil {
+		// After a merge is undone, the conversation with its requester returns to their own ticket.
+		found.audience = s.audienceOfTraffic(known)
+		found.about = ticketservice.CurrentTicket(s.shelf, s.shelf.One(cmp.Or(found.audience...)))
+	} else if slices.ContainsFunc(s.Own, func(own string) bool { return mail.Domain(own) == mail.Domain(messageID) }) {
+		found = s.threadByNumber(messageID)
+		if found.about != nil && s.Automatic && s.closed(found.about) { // the number may be that of another tool
+			found.about = nil
+		}
+	}
+	return found
+}
+
+func (s *mailRouter) threadByNumber(text string) thread {
+	number := mail.NumberIn(text)
+	if number == "" {
+		return thread{}
+	}
+	for _, prefix := range []string{"", "INC-", "REQ-"} {
+		if found := s.Numbered(prefix + number); found != nil && ticket.Is(found.Kind) {
+			return thread{about: ticketservice.CurrentTicket(s.shelf, found), audience: []record.ID{s.afterMoves(found).ID}}
+		}
+	}
+	return thread{}
+}
+
+// inInternalThread reports whether the mail answers an internal notification, a mail that became a note, or an agent's forward.
+func (s *mailRouter) inInternalThread(t thread) bool {
+	if t.answered != nil {
+		return t.occasion() != notification.Reply && !notification.ForCaller(t.occasion())
+	}
+	if t.earlier == nil {
+		return false
+	}
+	return slices.ContainsFunc(s.shelf.One(t.earlier.Ref(connection.FieldAbout)).Fields[trait.FieldNotes].Items, func(note record.Item) bool {
+		byPerson := note.ID == entryOf(t.earlier.ID) && note.Author != record.ID{} // an absence note has no author
+		return byPerson || note.ID == remarkOf(t.earlier.ID) && !s.isRequester(t.about, s.sender())
+	})
+}
+
+// isInternal reports whether a mail on an existing record is an internal note. Proven says that an agent answers a mail sent to them.
+func (s *mailRouter) isInternal(t thread, proven bool) bool {
+	switch {
+	case s.inInternalThread(t):
+		return true
+	case s.isRequester(t.about, s.sender()):
+		return false
+	case s.quotesNote(t.about):
+		return true
+	case !s.sentByAgent():
+		return false
+	}
+	// An agent's mail is public only if it reaches the requester: directly, or because Holdfast passes a proven answer on.
+	informed := slices.ContainsFunc(s.otherRecipients(), func(one mail.Address) bool { return s.isRequester(t.about, one) })
+	return !informed && (s.Forwarded() != nil || !proven)
+}
+
+// quotesNote catches answers to internal mail that lack its references, such as answers to a digest.
+func (s *mailRouter) quotesNote(about *record.State) bool {
+	const lettersMin, lettersCompared = 20, 80
+	var public strings.Builder
+	public.WriteString(letters(about.Text(trait.FieldTitle) + about.Text(trait.FieldDescription) + about.Text(trait.FieldResolutionText)))
+	for _, reply := range about.Fields[trait.FieldReplies].Items {
+		public.WriteString(letters(reply.Value.AsNamed()[trait.ItemText].AsText()))
+	}
+	text := letters(s.Text)
+	return slices.ContainsFunc(about.Fields[trait.FieldNotes].Items, func(note record.Item) bool {
+		said, _ := trait.Said(note.Value)
+		start := letters(said)
+		start = start[:min(len(start), lettersCompared)]
+		return len(start) >= lettersMin && strings.Contains(text, start) && !strings.Contains(public.String(), start)
+	})
+}
+
+// letters keeps the letters and digits of a text, which survive quoting, wrapping and escaping.
+func letters(text string) string {
+	return strings.Join(strings.FieldsFunc(text, func(char rune) bool { return !unicode.IsLetter(char) && !unicode.IsDigit(char) }), "")
+}
+
+func (s *mailRouter) isRequester(state *record.State, who mail.Address) bool {
+	person := s.Book.At(who.Email)
+	return person != nil && ticketservice.IsRequester(s.shelf, state, person.ID)
+}

@@ -1,0 +1,64 @@
+package itsm
+
+import (
+	"slices"
+	"strings"
+	"sync"
+
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/workflow"
+)
+
+// DeskModules returns what the areas add to the desk, in the order of the registry. Callers must not modify the result.
+func DeskModules() []desk.Module { return deskModules() }
+
+var deskModules = sync.OnceValue(func() (modules []desk.Module) {
+	for _, module := range Areas() {
+		modules = append(modules, module.Desk)
+	}
+	return slices.Clip(modules)
+})
+
+// Kinds returns every kind of record: the desk's own and those of the areas. Callers must not modify the result.
+func Kinds() record.Catalogue { return kinds() }
+
+var kinds = sync.OnceValue(func() record.Catalogue {
+	all := record.Catalogue(desk.BuiltIn().Kinds)
+	for _, module := range DeskModules() {
+		all = append(all, module.Kinds...)
+	}
+	slices.SortStableFunc(all, func(a, b record.Kind) int { return rank(a.Name) - rank(b.Name) })
+	return slices.Clip(all)
+})
+
+// releasedOrder is the order in which released programs list kinds in the API, in exports and in messages. A new kind need not be added.
+var releasedOrder = strings.Fields(`
+	person team site location device invite incident request category service article cluster view problem change meeting release
+	asset task visit handover stocktake supplier contract licence supply receipt bia plan plan_step plan_role continuity_event
+	major_incident outage alert alert_source alert_rule check check_history mailbox directory webhook portal script_token
+	connection_secret connection_progress delivery mail rota rota_cover customer service_review service_target improvement report
+	measurement budget expense exchange_rate risk risk_alternative control evidence access_right access access_review audit finding
+	policy obligation processing data_breach retention_rule
+`)
+
+// rank returns a kind's position: the released kinds first, then newer ones, and the configuration's own record last.
+func rank(kind string) int {
+	if at := slices.Index(releasedOrder, kind); at >= 0 {
+		return at
+	}
+	if kind == desk.Repository {
+		return len(releasedOrder) + 1
+	}
+	return len(releasedOrder)
+}
+
+// Workflows returns the default workflows of all kinds that have one, in the order of Kinds.
+func Workflows() []workflow.Definition {
+	all := desk.BuiltIn().Workflows
+	for _, module := range DeskModules() {
+		all = append(all, module.Workflows...)
+	}
+	slices.SortStableFunc(all, func(a, b workflow.Definition) int { return rank(a.Kind) - rank(b.Kind) })
+	return all
+}

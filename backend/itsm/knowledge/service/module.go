@@ -1,0 +1,30 @@
+// Package service holds the permissions and approval rules of knowledge articles.
+package service
+
+import (
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/knowledge"
+)
+
+// Module returns what the knowledge area adds to the desk.
+func Module() desk.Module {
+	return desk.Module{
+		Kinds:     knowledge.Kinds(),
+		Workflows: knowledge.Lifecycles(),
+		Rules: map[string]desk.KindRules{knowledge.Article: {
+			Permission:     articlePermission,
+			IsUnrestricted: knowledge.IsRating,
+			Approval:       desk.ApprovalRules{RefusalList: knowledge.FieldFeedback},
+		}},
+	}
+}
+
+// articlePermission requires a separate permission for publishing an article.
+func articlePermission(m *record.Mutation) string {
+	if m.Field == knowledge.FieldStatus && m.Value.AsText() == knowledge.Published {
+		return policy.ArticlePublish
+	}
+	return ""
+}

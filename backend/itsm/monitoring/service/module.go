@@ -1,0 +1,26 @@
+// Package service records the alerts that monitoring tools report and correlates them into incidents.
+package service
+
+import (
+	"slices"
+
+	"holdfast/backend/desk"
+	"holdfast/backend/itsm/monitoring/alert"
+	"holdfast/backend/itsm/monitoring/check"
+)
+
+// Module returns what the monitoring area adds to the desk.
+func Module() desk.Module {
+	return desk.Module{
+		Kinds:     slices.Concat(alert.Kinds(), check.Kinds()),
+		Workflows: alert.Lifecycles(),
+		Actions: map[string]desk.SystemAction{
+			ActionAlert: {IsObsolete: func(c *desk.ProposalContext) (bool, error) { return isAlertEditObsolete(c.State, c.Edit), nil }},
+			ActionCorrelate: {
+				IsObsolete: func(c *desk.ProposalContext) (bool, error) { return isCorrelationObsolete(c.Reader, c.Edit) },
+				// An incident whose alerts have cleared is resolved at once, even without a service.
+				SkipsWorkflow: true,
+			},
+		},
+	}
+}

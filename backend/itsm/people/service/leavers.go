@@ -1,0 +1,86 @@
+package service
+
+import (
+	"cmp"
+	"maps"
+	"strings"
+	"time"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/integration/connection"
+)
+
+// leaverNews is for how long somebody's leaving is news. A checklist that is set up later is not for all who ever left.
+const leaverNews = 7 * 24 * time.Hour
+
+// LeaverChecklists gives the system's edits that begin a checklist for each person who has become inactive, however that came about. It names what they still hold.
+func LeaverChecklists(d *desk.Desk, checklist desk.Creation, now time.Time) (drafts []record.Draft, err error) {
+	shelf := d.AgreedShelf()
+	for _, person := range shelf.All(identity.Person, map[string][]string{identity.FieldActive: {query.No}}) {
+		left, c := person.Origin(identity.FieldActive), checklist
+		c.ID = uuid.NewSHA1(person.ID, []byte("left "+left.Edit.String()))
+		if identity.Works(person) || left.Edit == person.Created.Edit || now.Sub(left.At.Time()) > leaverNews || shelf.One(c.ID) != nil {
+			continue
+		}
+		c.Action, c.Site, c.Fields = desk.ActionLeaver, shelf.SiteOf(person, c.Site), maps.Clone(c.Fields)
+		c.Fields[trait.FieldTitle] = record.Text(strings.TrimSpace(c.Fields[trait.FieldTitle].AsText()) + " " + person.Text(identity.FieldTitle))
+		c.Fields[trait.FieldCallerName] = person.Shown(identity.FieldTitle)
+		facts := describeLeaver(d, person) + leaverAccess(shelf, person.ID)
+		c.Fields[trait.FieldDescription] = record.Text(facts + c.Fields[trait.FieldDescription].AsText())
+		draft, _, err := d.DraftOf(desk.Actor{}, c)
+		if err != nil {
+			return nil, err
+		}
+		tasks, err := d.PlannedTasks(desk.Actor{}, c.ID, c)
+		if err != nil {
+			return nil, err
+		}
+		for _, held := range shelf.Naming(asset.Asset, asset.FieldUser, person.ID) {
+			tasks = append(tasks, record.Mutation{Op: record.OpAdd, Record: c.ID, Field: record.FieldLinks, Value: record.Link{As: link.Affects, To: held.ID}.Value()})
+		}
+		draft.Mutations = append(draft.Mutations, tasks...)
+		drafts = append(drafts, draft)
+	}
+	return drafts, shelf.Err()
+}
+
+func describeLeaver(d *desk.Desk, person *record.State) (lines string) {
+	kind, _ := d.Kinds().Kind(identity.Person)
+	for _, name := range []string{identity.FieldTitle, identity.FieldLogin, identity.FieldEmail, identity.FieldDepartment, identity.FieldSuperior} {
+		field, _ := kind.Field(name)
+		if said := cmp.Or(d.NameOf(person.Ref(name)), person.Text(name)); said != "" {
+			lines += "- " + field.Label + ": " + said + "\n"
+		}
+	}
+	return lines + "\n"
+}
+
+// leaverAccess lists the enrolled devices and script tokens of a leaver, with what remains to be done about each.
+func leaverAccess(s *desk.Shelf, person record.ID) (lines string) {
+	for _, device := range s.All(identity.Device, nil) {
+		switch {
+		case device.Ref(identity.FieldPerson) != person || device.Text(identity.FieldRevoked) != "":
+		case device.Text(identity.FieldRole) == identity.RoleNode:
+			lines += "- Sync node: " + device.Text(identity.FieldTitle) + " (still serves the site and holds all its data; replace it)\n"
+		default:
+			lines += "- Device: " + device.Text(identity.FieldTitle) + " (no longer syncs; revoke it and erase its data)\n"
+		}
+	}
+	for _, token := range s.All(connection.KindToken, nil) {
+		if token.Ref(connection.FieldActsAs) == person {
+			lines += "- Script token: " + token.Text(trait.FieldTitle) + " (no longer works; archive it, or choose another person and renew it)\n"
+		}
+	}
+	if lines == "" {
+		return ""
+	}
+	return "Devices and tokens in Holdfast:\n\n" + lines + "\n"
+}

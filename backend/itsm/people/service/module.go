@@ -1,0 +1,16 @@
+// Package service holds the rules of on-call rotas, paging, notifications and leaver checklists.
+package service
+
+import (
+	"holdfast/backend/desk"
+	"holdfast/backend/itsm/people/rota"
+)
+
+// Module returns what the people area adds to the desk.
+func Module() desk.Module {
+	return desk.Module{
+		Kinds:   rota.Kinds(),
+		Rules:   map[string]desk.KindRules{rota.Kind: {PrepareCreation: withMemberOrder}},
+		Effects: []desk.Effect{{Stage: desk.AfterEdit, Derive: recordSchedules}},
+	}
+}

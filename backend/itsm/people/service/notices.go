@@ -1,0 +1,26 @@
+package service
+
+import (
+	"slices"
+
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/people/notification"
+	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
+)
+
+// Notices returns the notices for the people of a record, including those from the tickets that it was merged into.
+func Notices(s *desk.Shelf, state *record.State) []notification.Notice {
+	private := map[record.ID]bool{}
+	all := slices.DeleteFunc(notification.On(state, s.Desk().PhaseOf(state)), func(n notification.Notice) bool {
+		if _, known := private[n.Author]; !known {
+			private[n.Author] = ticketservice.JoinedByMerge(s, state, n.Author)
+		}
+		return (private[n.Author] || !ticket.Admits(n.Audience, state.ID)) && !s.Desk().IsAgent(n.Person)
+	})
+	for _, target := range ticketservice.MergeTargets(s, state) {
+		all = append(all, notification.Through(state, target.Ticket, s.Desk().PhaseOf(target.Ticket), target.Since)...)
+	}
+	return all
+}

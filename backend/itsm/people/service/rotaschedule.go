@@ -1,0 +1,85 @@
+package service
+
+import (
+	"bytes"
+	"maps"
+	"slices"
+	"time"
+
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/people/rota"
+)
+
+// recordSchedules records what an edit of a rota, or the deactivation or return of a member, means for the schedule. It counts from the
+// instant at which the leader received the edit, so one made offline changes no shift that has been worked since.
+func recordSchedules(c *desk.EffectContext) (entries []record.Mutation) {
+	d, r, e, touched, received := c.Desk, c.Reader, c.Edit, c.Touched, c.Received
+	ids := rotasConcerned(d, r, touched)
+	if len(ids) == 0 {
+		return nil
+	}
+	before := d.ShelfOn(r)
+	after := func(id record.ID) *record.State {
+		if state := touched[id]; state != nil {
+			return state
+		}
+		return before.One(id)
+	}
+	for _, id := range ids {
+		state := after(id)
+		if state == nil || state.Archived || state.Space != e.Space {
+			continue
+		}
+		schedule := rota.ScheduleOf(state, after)
+		if earlier := before.One(id); earlier != nil && len(rota.Versions(state)) == 0 {
+			schedule = rota.ScheduleOf(earlier, before.One)
+		}
+		entries = append(entries, schedule.Following(state, after, received.Time()).Unrecorded(state)...)
+	}
+	if before.Err() != nil {
+		return nil // a member who could not be read must not count as gone; RotaUpdates catches up
+	}
+	return entries
+}
+
+// rotasConcerned gives the rotas that an edit touches, and all of them where it deactivates or reactivates somebody.
+func rotasConcerned(d *desk.Desk, r record.Reader, touched map[record.ID]*record.State) (ids []record.ID) {
+	for state := range maps.Values(touched) {
+		switch {
+		case state == nil:
+		case state.Kind == rota.Kind:
+			ids = append(ids, state.ID)
+		case state.Kind == identity.Person:
+			if before, err := r.Committed(state.ID); err == nil && before != nil && identity.Works(before) != identity.Works(state) {
+				ids = append(ids, d.Having(rota.Kind, nil)...)
+			}
+		}
+	}
+	slices.SortFunc(ids, func(a, b record.ID) int { return bytes.Compare(a[:], b[:]) })
+	return slices.Compact(ids)
+}
+
+// RotaUpdates gives the system's edits that record the schedules of rotas that were made or edited under a leader of an older release.
+func RotaUpdates(d *desk.Desk, now time.Time) (drafts []record.Draft, err error) {
+	shelf := d.AgreedShelf()
+	for _, state := range shelf.All(rota.Kind, nil) {
+		if entries := rota.Of(state, nil, shelf.One, now).Schedule.Unrecorded(state); len(entries) > 0 {
+			drafts = append(drafts, desk.SystemDraft(state.Space, desk.ActionSchedule, entries))
+		}
+	}
+	return drafts, shelf.Err()
+}
+
+// withMemberOrder gives a new rota the order in which its members were entered.
+func withMemberOrder(_ *desk.Desk, c *desk.Creation) {
+	if len(c.Fields[rota.FieldOrder]) > 0 || len(c.Elements[identity.FieldMembers]) < 2 {
+		return
+	}
+	var members []record.ID
+	for _, member := range c.Elements[identity.FieldMembers] {
+		members = append(members, member.AsRef())
+	}
+	c.Fields[rota.FieldOrder] = rota.Order(members)
+}

@@ -1,0 +1,265 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/problem"
+	"holdfast/backend/itsm/ticket"
+)
+
+// OpenIncidents gives the incidents that a problem causes and that are not over.
+func OpenIncidents(d *desk.Desk, of *record.State) ([]*record.State, error) {
+	links, err := d.Links(of)
+	if err != nil {
+		return nil, err
+	}
+	var incidents []*record.State
+	for _, l := range links {
+		if l.As != link.Causes {
+			continue
+		}
+		state, err := d.Store().View(l.To)
+		if err != nil {
+			return nil, err
+		}
+		if state == nil || state.Kind != ticket.Incident || state.Archived {
+			continue
+		}
+		if phase := d.PhaseOf(state); phase == string(workflow.Open) || phase == string(workflow.Paused) {
+			incidents = append(incidents, state)
+		}
+	}
+	return incidents, nil
+}
+
+// WorkaroundRecipients is what the callers of a problem's open incidents are told meanwhile.
+type WorkaroundRecipients struct {
+	Text string
+	To   []*record.State // the incidents whose callers have not read it yet
+	Told []*record.State // those whose callers have
+}
+
+// RecipientsOfWorkaround says whom a workaround would reach: the problem's own when text is empty. Who was told the very same is not told again.
+func RecipientsOfWorkaround(d *desk.Desk, id record.ID, text string) (*WorkaroundRecipients, error) {
+	const op = "desk.Sending"
+	state, err := d.Find(op, id)
+	if err != nil {
+		return nil, err
+	}
+	if state.Kind != problem.Problem {
+		return nil, fault.New(fault.Invalid, op, "Only a problem has a workaround to send.")
+	}
+	sending := &WorkaroundRecipients{Text: cmp.Or(strings.TrimSpace(text), strings.TrimSpace(state.Shown(problem.FieldWorkaround).AsText()))}
+	incidents, err := OpenIncidents(d, state)
+	for _, incident := range incidents {
+		if hasReply(incident, sending.Text) {
+			sending.Told = append(sending.Told, incident)
+		} else {
+			sending.To = append(sending.To, incident)
+		}
+	}
+	return sending, err
+}
+
+func hasReply(state *record.State, text string) bool {
+	return slices.ContainsFunc(state.Fields[trait.FieldReplies].Items, func(item record.Item) bool {
+		return strings.TrimSpace(item.Value.AsNamed()[trait.ItemText].AsText()) == text
+	})
+}
+
+// SendWorkaround tells the callers of the open incidents that a problem causes what helps meanwhile, in one step: of all of them, or only of those named. It
+// gives how many were told.
+func SendWorkaround(ctx context.Context, d *desk.Desk, actor desk.Actor, id record.ID, text string, only ...record.ID) (int, error) {
+	const op = "desk.SendWorkaround"
+	sending, err := RecipientsOfWorkaround(d, id, text)
+	if err == nil && len(only) > 0 {
+		left := func(incident *record.State) bool { return !slices.Contains(only, incident.ID) }
+		sending.To, sending.Told = slices.DeleteFunc(sending.To, left), slices.DeleteFunc(sending.Told, left)
+	}
+	switch {
+	case err != nil:
+		return 0, err
+	case sending.Text == "":
+		return 0, fault.New(workflow.FieldMissing, op, "Nobody has written down a workaround yet. Fill in the field, then send it.")
+	case len(sending.To) == 0 && len(sending.Told) > 0:
+		return 0, fault.New(fault.Invalid, op, "All callers were told this already. Change the workaround to tell them more.")
+	case len(sending.To) == 0:
+		return 0, fault.New(fault.Invalid, op, "No open incident is linked with this problem. Link those that it causes first.")
+	}
+	drafts := make([]record.Draft, 0, len(sending.To))
+	for _, incident := range sending.To {
+		said, err := d.NewEntry(incident, trait.FieldReplies, sending.Text)
+		if err != nil {
+			return 0, err
+		}
+		draft := record.Draft{Space: incident.Space, Author: actor.Person, Action: "workaround", Mutations: []record.Mutation{said}}
+		if err := d.PermitLocally(op, draft); err != nil {
+			return 0, err
+		}
+		drafts = append(drafts, draft)
+	}
+	_, err = d.Store().Append(ctx, drafts...)
+	return len(drafts), err
+}
+
+// cascadeStatus gives what else an author's change of a problem does: a fix resolves the incidents that are on hold for it and tells their callers, an accepted risk is
+// noted on them, and what a duplicate causes is caused by the problem that stays. It is one batch with the change itself. An incident that the author may not
+// change, or that lacks what its life cycle asks, stays as it is.
+func cascadeStatus(d *desk.Desk, actor desk.Actor, state *record.State, mutations []record.Mutation) ([]record.Draft, error) {
+	given := desk.ValuesSetBy(mutations)[state.ID]
+	to := given[trait.FieldStatus].AsText()
+	if to == "" || to == state.Shown(trait.FieldStatus).AsText() {
+		return nil, nil
+	}
+	incidents, err := OpenIncidents(d, state)
+	if err != nil || len(incidents) == 0 {
+		return nil, err
+	}
+	said := func(field string) string {
+		if value, ok := given[field]; ok {
+			return value.AsText()
+		}
+		return state.Shown(field).AsText()
+	}
+	var drafts []record.Draft
+	for _, incident := range incidents {
+		var follow []record.Mutation
+		switch {
+		case to == problem.Resolved && said(problem.FieldResolutionCode) == problem.FixApplied && d.PhaseOf(incident) == string(workflow.Paused):
+			follow, err = resolveByFix(d, actor, incident, state, cmp.Or(said(problem.FieldResolutionText), said(problem.FieldFix)))
+		case to == problem.Resolved && said(problem.FieldResolutionCode) == problem.RiskAccepted:
+			var note record.Mutation
+			note, err = d.NewEntry(incident, trait.FieldNotes, said(problem.FieldResolutionText))
+			follow = []record.Mutation{note}
+		case to == problem.Duplicate:
+			original := given[problem.FieldDuplicateOf].AsRef()
+			if original == (record.ID{}) {
+				original = state.Shown(problem.FieldDuplicateOf).AsRef()
+			}
+			follow = []record.Mutation{
+				{Op: record.OpAdd, Record: incident.ID, Field: record.FieldLinks, Value: record.Link{As: link.CausedBy, To: original}.Value()},
+			}
+		}
+		if err != nil {
+			return nil, err
+		}
+		draft := record.Draft{Space: incident.Space, Author: actor.Person, Action: "edit", Mutations: follow}
+		if len(follow) > 0 && d.PermitLocally("desk.wake", draft) == nil {
+			drafts = append(drafts, draft)
+		}
+	}
+	return drafts, nil
+}
+
+// previewResolution completes a step with what it is mostly filled with and, where it fixes a problem, with what becomes of the incidents. Whose callers would read the
+// resolution is asked for its words.
+func previewResolution(d *desk.Desk, state *record.State, step *desk.Step, person record.ID) error {
+	if step.Usual[problem.FieldResolutionCode].AsText() != problem.FixApplied {
+		return nil
+	}
+	incidents, err := OpenIncidents(d, state)
+	if err != nil || len(incidents) == 0 {
+		return err
+	}
+	step.Frees = &desk.Freed{}
+	for _, incident := range incidents {
+		var solving []record.Mutation
+		if d.PhaseOf(incident) == string(workflow.Paused) {
+			if solving, err = resolveByFix(d, desk.Actor{Person: person}, incident, state, "x"); err != nil {
+				return err
+			}
+		}
+		if len(solving) > 0 {
+			step.Frees.Solved = append(step.Frees.Solved, incident)
+		} else {
+			step.Frees.Open = append(step.Frees.Open, incident)
+		}
+	}
+	kind, _ := d.Kinds().Kind(state.Kind)
+	words, ok := kind.Field(problem.FieldResolutionText)
+	named := func(one record.Definition) bool { return one.Name == words.Name }
+	if ok && len(step.Frees.Solved) > 0 && !slices.ContainsFunc(step.Required, named) {
+		step.Required = append(step.Required, words)
+	}
+	return nil
+}
+
+// resolveByFix gives the steps that resolve an incident because the problem behind it was fixed; none where the way is barred or the incident lacks what it needs.
+func resolveByFix(d *desk.Desk, actor desk.Actor, incident, cause *record.State, how string) ([]record.Mutation, error) {
+	machine, ok := d.MachineOf(incident)
+	if !ok {
+		return nil, nil
+	}
+	held, err := desk.RolesOf(d.Views(), actor.Person)
+	if err != nil {
+		return nil, err
+	}
+	from := incident.Shown(trait.FieldStatus).AsText()
+	var way []workflow.Transition
+	for _, state := range machine.States() {
+		if state.Phase == workflow.Resolved {
+			if way = machine.Way(from, state.Key, held); way != nil {
+				break
+			}
+		}
+	}
+	with := []record.Pair{
+		{Field: trait.FieldResolutionCode, Value: record.Text("solved")}, {Field: trait.FieldResolutionText, Value: record.Text(how)},
+	}
+	if len(incident.Shown(trait.FieldService)) == 0 {
+		with = append(with, record.Pair{Field: trait.FieldService, Value: cause.Shown(problem.FieldService)})
+	}
+	var steps []record.Mutation
+	for i, step := range way {
+		m := record.Mutation{Op: record.OpTransition, Record: incident.ID, Field: trait.FieldStatus, From: step.From, Value: record.Text(step.To)}
+		if i == len(way)-1 {
+			m.With = with
+		}
+		incident.Complete(&m)
+		if d.MissingFields(machine, incident, &m, step.From, false) != "" {
+			return nil, nil
+		}
+		steps = append(steps, m)
+	}
+	if len(steps) == 0 {
+		return nil, nil
+	}
+	reply, err := d.NewEntry(incident, trait.FieldReplies, how)
+	return append(slices.Clip(steps), reply), err
+}
+
+// CreateFromIncidents makes a problem of what lies behind incidents, and links them with it, in one step. What it is about is taken from the first unless the fields
+// say otherwise.
+func CreateFromIncidents(ctx context.Context, d *desk.Desk, actor desk.Actor, incidents []record.ID, fields map[string]record.Value) (*record.State, error) {
+	const op = "desk.Behind"
+	if len(incidents) == 0 {
+		return nil, fault.New(fault.Invalid, op, "Name the incidents that the problem is to be made of.")
+	}
+	creation := desk.Creation{Kind: problem.Problem, Fields: map[string]record.Value{}, Elements: map[string][]record.Value{}}
+	for i, id := range incidents {
+		state, err := d.Find(op, id)
+		if err != nil {
+			return nil, err
+		}
+		if i == 0 {
+			creation.Site = state.Space.Site()
+			for _, field := range []string{trait.FieldTitle, trait.FieldDescription, problem.FieldService, trait.FieldImpact, trait.FieldUrgency} {
+				creation.Fields[field] = state.Shown(field)
+			}
+		}
+		creation.Elements[record.FieldLinks] = append(creation.Elements[record.FieldLinks], record.Link{As: link.Causes, To: id}.Value())
+	}
+	for field, value := range fields {
+		creation.Fields[field] = value
+	}
+	return d.Create(ctx, actor, creation)
+}

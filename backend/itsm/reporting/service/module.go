@@ -1,0 +1,40 @@
+// Package service holds the desk rules of improvements and the facts of measurements.
+package service
+
+import (
+	"cmp"
+
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/reporting"
+	"holdfast/backend/service/metrics"
+)
+
+// Module returns what the reporting area adds to the desk.
+func Module() desk.Module {
+	return desk.Module{
+		Kinds:     reporting.Kinds(),
+		Workflows: reporting.Lifecycles(),
+		Rules:     map[string]desk.KindRules{reporting.KindImprovement: {Objection: improvementObjection}},
+		Facts:     map[string]func(*desk.FactContext, *metrics.Fact) error{reporting.KindMeasurement: measurementFact},
+	}
+}
+
+// improvementObjection refuses to finish an improvement whose result is not a value of its metric.
+func improvementObjection(_ *desk.Desk, _ *record.State, to string, value desk.FieldValues) (required []string, why string) {
+	if to == reporting.Done && reporting.Unmeasured(value) {
+		return nil, "The result is a value of the figure, such as 95 %, 4 h or 20. Measure it, or write it so."
+	}
+	return nil, ""
+}
+
+// measurementFact records a measured response time under the measurement's title.
+func measurementFact(c *desk.FactContext, f *metrics.Fact) error {
+	if state := c.State; !state.Archived {
+		f.Keys[metrics.Category] = state.Text(trait.FieldTitle)
+		at := cmp.Or(state.Time(reporting.FieldMeasuredAt), state.Created.When().Time())
+		f.Note(metrics.Measured, at, state.Integer(reporting.FieldMilliseconds))
+	}
+	return nil
+}

@@ -1,0 +1,401 @@
+// Package sample creates the starter pack of a new site and the sample organisation.
+package sample
+
+import (
+	"cmp"
+	"embed"
+	"fmt"
+	"io/fs"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/goccy/go-yaml"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/ticket"
+)
+
+// sampleFiles are a small organisation at work, told in one file an area. An area that comes adds its file; nothing else is needed.
+//
+//go:embed sample
+var sampleFiles embed.FS
+
+// sampleRecord is a record of the story: a new one, or a change of one that the starter pack brings. A value is a word, "@" and the key of another record, a
+// list, or {en: …, de: …}.
+type sampleRecord struct {
+	Key    string // what other records call it
+	Kind   string
+	Site   string // its code; that of whoever begins the site when empty
+	Change string // the key of a record of the starter pack, instead of Key and Kind
+	Ago    string // when it was made: "50m", or "3d 09:12" for that time three working days ago
+	By     string
+	Fields yaml.MapSlice
+	Links  map[string][]string // meaning -> keys of records
+	Then   []sampleStep
+}
+
+// sampleStep is what somebody did to it later.
+type sampleStep struct {
+	Ago, By        string
+	Fields         yaml.MapSlice
+	Notes, Replies any
+	Rating         *ticket.Rating
+}
+
+// sampler turns the story into edits that end today.
+type sampler struct {
+	*starter
+	language string
+	now      time.Time
+	known    map[string]record.ID
+}
+
+// addSample tells the story in a language, as of now. Everything happened when and by whom it says, so the edits are those of an import.
+func (s *starter) addSample(language string, now time.Time) error {
+	told := s.sampler(language, now)
+	story, err := readStory("sample/*.yaml")
+	if err == nil {
+		err = told.name(story)
+	}
+	if err != nil {
+		return err
+	}
+	return told.tellAll(story)
+}
+
+func (s *starter) sampler(language string, now time.Time) *sampler {
+	if language != "de" {
+		language = "en"
+	}
+	told := &sampler{starter: s, language: language, now: now, known: map[string]record.ID{"me": s.actor.Person}}
+	for _, of := range []map[string]record.ID{s.teams, s.services, s.articles} {
+		maps.Copy(told.known, of)
+	}
+	return told
+}
+
+func readStory(pattern string) (story []sampleRecord, err error) {
+	files, err := fs.Glob(sampleFiles, pattern)
+	for _, file := range files {
+		var part []sampleRecord
+		if err := readSample(file, &part); err != nil {
+			return nil, err
+		}
+		story = append(story, part...)
+	}
+	return story, err
+}
+
+func readSample(file string, into any) error {
+	raw, err := sampleFiles.ReadFile(file)
+	if err == nil {
+		err = yaml.UnmarshalWithOptions(raw, into, yaml.Strict())
+	}
+	if err != nil {
+		return fmt.Errorf("%s: %w", file, err)
+	}
+	return nil
+}
+
+// name gives records their ids before any is told, so that they may name each other.
+func (s *sampler) name(story []sampleRecord) (err error) {
+	for _, r := range story {
+		if r.Key != "" {
+			if s.known[r.Key], err = s.desk.NewID(); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (s *sampler) tellAll(story []sampleRecord) error {
+	for i := range story {
+		if err := s.tell(&story[i]); err != nil {
+			return fmt.Errorf("the sample's %s: %w", cmp.Or(story[i].Key, story[i].Change), err)
+		}
+	}
+	return nil
+}
+
+// tell makes the edit of one record.
+func (s *sampler) tell(r *sampleRecord) error {
+	id, err := s.id(cmp.Or(r.Key, r.Change))
+	if err != nil {
+		return err
+	}
+	kindName := r.Kind
+	if r.Change != "" {
+		kindName = s.kinds[id]
+	}
+	kind, known := s.desk.Kinds().Kind(kindName)
+	if !known {
+		return fault.New(fault.Internal, "desk.sample", "There is no kind of record called "+kindName+".")
+	}
+	site := cmp.Or(r.Site, s.actor.Site)
+	t := sampleTale{sampler: s, kind: kind, id: id}
+	if r.Key != "" {
+		if err := t.at(cmp.Or(r.Ago, "40d 09:00"), cmp.Or(r.By, "me")); err != nil {
+			return err
+		}
+		t.add(record.Mutation{Op: record.OpCreate, Kind: kind.Name})
+		if _, sited := kind.Field(identity.FieldSite); sited {
+			t.add(record.Mutation{Op: record.OpSet, Field: identity.FieldSite, Value: record.Text(site)})
+		}
+		if state := s.desk.Initial(kind.Name); state != "" {
+			if err := t.step(state); err != nil {
+				return err
+			}
+		}
+	} else {
+		t.state = s.desk.Initial(kind.Name)
+	}
+	if err := t.fields(r.Fields); err != nil {
+		return err
+	}
+	if err := t.links(r.Links); err != nil {
+		return err
+	}
+	for _, step := range r.Then {
+		if err := t.later(&step); err != nil {
+			return err
+		}
+	}
+	space := record.Organisation
+	if !kind.Shared {
+		space = record.SiteSpace(site)
+	}
+	s.drafts = append(s.drafts, record.Draft{Space: space, Author: s.actor.Person, Action: desk.ActionImport, Mutations: t.mutations})
+	return nil
+}
+
+// id gives the record that a key stands for, with or without "@".
+func (s *sampler) id(key string) (record.ID, error) {
+	id, known := s.known[strings.TrimPrefix(key, "@")]
+	if !known {
+		return id, fault.New(fault.Internal, "desk.sample", "The sample organisation has nothing called "+key+".")
+	}
+	return id, nil
+}
+
+// said gives a text in the story's language.
+func (s *sampler) said(value any) any {
+	if words, several := value.(map[string]any); several {
+		return words[s.language]
+	}
+	return value
+}
+
+// when gives an instant of the story: some time ago, or a time of a working day before today.
+func (s *sampler) when(ago string) (time.Time, error) {
+	if strings.HasPrefix(ago, "-") {
+		return s.day(ago)
+	}
+	days, at, aDay := strings.Cut(ago, "d ")
+	if !aDay {
+		span, err := time.ParseDuration(ago)
+		return s.now.Add(-span), err
+	}
+	count, err := strconv.Atoi(days)
+	if err != nil {
+		return time.Time{}, err
+	}
+	day := s.now
+	for count > 0 {
+		if day = day.AddDate(0, 0, -1); day.Weekday() != time.Saturday && day.Weekday() != time.Sunday {
+			count--
+		}
+	}
+	clockTime, err := time.Parse("15:04", at)
+	return time.Date(day.Year(), day.Month(), day.Day(), clockTime.Hour(), clockTime.Minute(), 0, 0, s.now.Location()), err
+}
+
+// day gives a day by how far it is from today, perhaps with a time: "-400", "3 12:30".
+func (s *sampler) day(word string) (time.Time, error) {
+	away, at, timed := strings.Cut(word, " ")
+	days, err := strconv.Atoi(away)
+	var of time.Time
+	if timed && err == nil {
+		of, err = time.Parse("15:04", at)
+	}
+	year, month, day := s.now.Date()
+	return time.Date(year, month, day+days, of.Hour(), of.Minute(), 0, 0, s.now.Location()), err
+}
+
+// sampleTale is the history of one record as it is told.
+type sampleTale struct {
+	*sampler
+	kind      *record.Kind
+	id        record.ID
+	by        record.ID
+	on        clock.Stamp
+	state     string
+	mutations []record.Mutation
+}
+
+// at has what follows be done by somebody at a time.
+func (t *sampleTale) at(ago, by string) error {
+	when, err := t.when(ago)
+	if err == nil {
+		t.by, err = t.sampler.id(by)
+	}
+	t.on = clock.At(when)
+	return err
+}
+
+func (t *sampleTale) add(m record.Mutation) {
+	m.Record, m.By, m.On = t.id, t.by, t.on
+	t.mutations = append(t.mutations, m)
+}
+
+func (t *sampleTale) fields(given yaml.MapSlice) error {
+	for _, item := range given {
+		field, known := t.kind.Field(fmt.Sprint(item.Key))
+		if !known {
+			return fault.New(fault.Internal, "desk.sample", t.kind.Label+" has no field "+fmt.Sprint(item.Key)+".")
+		}
+		value := t.said(item.Value)
+		switch field.Rule {
+		case record.RuleState:
+			if err := t.step(fmt.Sprint(value)); err != nil {
+				return err
+			}
+		case record.RuleSet:
+			members, _ := value.([]any)
+			for _, member := range members {
+				if err := t.set(record.OpAdd, field, member); err != nil {
+					return err
+				}
+			}
+		case record.RuleCounter:
+			count, err := strconv.ParseInt(fmt.Sprint(value), 10, 64)
+			if err != nil {
+				return err
+			}
+			t.add(record.Mutation{Op: record.OpCount, Field: field.Name, Delta: count})
+		case record.RuleText:
+			if err := t.set(record.OpText, field, value); err != nil {
+				return err
+			}
+		default:
+			if err := t.set(record.OpSet, field, value); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (t *sampleTale) set(op record.Op, field record.Definition, given any) error {
+	value, err := t.value(field, strings.TrimSpace(fmt.Sprint(given)))
+	if err != nil {
+		return fmt.Errorf("%s: %w", field.Name, err)
+	}
+	t.add(record.Mutation{Op: op, Field: field.Name, Value: value})
+	return nil
+}
+
+// value reads a word as a field takes it. A day is told by how far it is from today: -400 or 60, a time as "3 12:30" on the third day from now; an amount as
+// 1249.00.
+func (t *sampleTale) value(field record.Definition, word string) (record.Value, error) {
+	switch field.Type {
+	case record.TypeRef:
+		id, err := t.sampler.id(word)
+		return record.Ref(id), err
+	case record.TypeInstant:
+		at, err := t.day(word)
+		return record.Instant(clock.At(at)), err
+	case record.TypeFlag:
+		return record.Flag(word == "yes"), nil
+	case record.TypeInteger:
+		number, err := strconv.ParseInt(word, 10, 64)
+		return record.Integer(number), err
+	case record.TypeMoney:
+		cents, err := strconv.ParseInt(strings.Replace(word, ".", "", 1), 10, 64)
+		return record.Integer(cents), err
+	}
+	return record.Text(word), nil
+}
+
+func (t *sampleTale) links(given map[string][]string) error {
+	for _, as := range slices.Sorted(maps.Keys(given)) {
+		for _, key := range given[as] {
+			to, err := t.sampler.id(key)
+			if err != nil {
+				return err
+			}
+			t.add(record.Mutation{Op: record.OpAdd, Field: record.FieldLinks, Value: record.Link{As: as, To: to}.Value()})
+		}
+	}
+	return nil
+}
+
+// later tells what somebody did to the record.
+func (t *sampleTale) later(step *sampleStep) error {
+	if err := t.at(step.Ago, step.By); err != nil {
+		return err
+	}
+	if err := t.fields(step.Fields); err != nil {
+		return err
+	}
+	if step.Rating != nil {
+		if err := t.appendEntry(ticket.FieldRatings, step.Rating.Value()); err != nil {
+			return err
+		}
+	}
+	for _, entry := range []struct {
+		field string
+		text  any
+	}{{trait.FieldNotes, step.Notes}, {trait.FieldReplies, step.Replies}} {
+		if entry.text == nil {
+			continue
+		}
+		if err := t.append(entry.field, strings.TrimSpace(fmt.Sprint(t.said(entry.text)))); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// step brings the record into a state, and notes the phase that it enters, so that its clocks stand where they stood.
+func (t *sampleTale) step(state string) error {
+	field := t.kind.Fields[slices.IndexFunc(t.kind.Fields, func(f record.Definition) bool { return f.Rule == record.RuleState })].Name
+	before, phase := t.desk.Phase(t.kind.Name, t.state), t.desk.Phase(t.kind.Name, state)
+	t.add(record.Mutation{Op: record.OpTransition, Field: field, From: t.state, Value: record.Text(state)})
+	first := t.state == ""
+	if t.state = state; first || phase == before || !t.kind.Has(trait.Staged) {
+		return nil
+	}
+	if err := t.append(trait.FieldPhases, phase); err != nil {
+		return err
+	}
+	for _, end := range []struct {
+		phase workflow.Phase
+		field string
+	}{{workflow.Resolved, trait.FieldResolvedAt}, {workflow.Closed, trait.FieldClosedAt}} {
+		if phase == string(end.phase) {
+			t.add(record.Mutation{Op: record.OpSet, Field: end.field, Value: record.Instant(t.on)})
+		}
+	}
+	return nil
+}
+
+// append adds an entry with a text to a list.
+func (t *sampleTale) append(list, text string) error {
+	return t.appendEntry(list, record.Named(map[string]record.Value{trait.ItemText: record.Text(text)}))
+}
+
+func (t *sampleTale) appendEntry(list string, entry record.Value) error {
+	item, err := t.desk.NewID()
+	t.add(record.Mutation{Op: record.OpAppend, Field: list, Item: item, Value: entry})
+	return err
+}

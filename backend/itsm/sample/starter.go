@@ -1,0 +1,240 @@
+package sample
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"embed"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/goccy/go-yaml"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/knowledge"
+)
+
+// starterFiles are the services, teams and articles that a new site may begin with. The folder of a language holds their texts by key, and articles of its own.
+//
+//go:embed starter/*.yaml starter/articles/*.md starter/de/*.yaml starter/de/articles/*.md
+var starterFiles embed.FS
+
+// starterLanguages are those with a folder, besides English.
+var starterLanguages = []string{"de"}
+
+// starterTexts are what another language says in its own words.
+type starterTexts struct {
+	Title, Category, Description, Features string
+
+	Tags []string
+}
+
+type starterTeam struct{ Key, Title, Description string }
+
+type starterService struct {
+	Key, Title, Category, Team, Provider, Currency, Description, Features string
+
+	PriceModel      string `yaml:"price_model"`
+	ContinuityClass string `yaml:"continuity_class"`
+	Price           int64
+	DependsOn       []string `yaml:"depends_on"`
+}
+
+type starterArticle struct {
+	Title, Category string
+	Services, Tags  []string
+	Body            string `yaml:"-"`
+}
+
+// starter collects the creations of the pack and the ids that its keys stand for.
+type starter struct {
+	desk     *desk.Desk
+	folder   string // of the language
+	actor    desk.Actor
+	teams    map[string]record.ID
+	services map[string]record.ID
+	articles map[string]record.ID // by the names of their files
+	kinds    map[record.ID]string
+	drafts   []record.Draft
+}
+
+// AddStarterPack makes the teams, services and articles of the starter pack in a language ("de", English otherwise) and, with sample, a small
+// organisation that works with them, whose last days end now. It gives the edits.
+func AddStarterPack(ctx context.Context, d *desk.Desk, actor desk.Actor, language string, sample bool, now time.Time) ([]record.EditID, error) {
+	s, err := starterPack(d, actor, language)
+	if err == nil && sample {
+		err = s.addSample(language, now)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return d.Store().Append(ctx, s.drafts...)
+}
+
+func starterPack(d *desk.Desk, actor desk.Actor, language string) (*starter, error) {
+	s := &starter{desk: d, folder: starterFolder(language), actor: actor, teams: map[string]record.ID{}, services: map[string]record.ID{},
+		articles: map[string]record.ID{}, kinds: map[record.ID]string{}}
+	for _, step := range []func() error{s.addTeams, s.addServices, s.addArticles} {
+		if err := step(); err != nil {
+			return nil, err
+		}
+	}
+	return s, nil
+}
+
+// ActionStarter is the action's name of what a new site begins with: nobody did it on their first day.
+const ActionStarter = "starter"
+
+func (s *starter) add(c desk.Creation) (record.ID, error) {
+	c.Action = ActionStarter
+	draft, id, err := s.desk.DraftOf(s.actor, c)
+	if err != nil {
+		return record.ID{}, err
+	}
+	s.drafts = append(s.drafts, draft)
+	s.kinds[id] = c.Kind
+	return id, nil
+}
+
+func (s *starter) addTeams() error {
+	teams, err := readStarter[starterTeam]("starter/teams.yaml")
+	if err != nil {
+		return err
+	}
+	own, err := s.ownTexts("teams.yaml")
+	if err != nil {
+		return err
+	}
+	for _, team := range teams {
+		said := own[team.Key]
+		s.teams[team.Key], err = s.add(desk.Creation{Kind: identity.Team, Fields: map[string]record.Value{
+			identity.FieldTitle: record.Text(cmp.Or(said.Title, team.Title)), "description": record.Text(cmp.Or(said.Description, team.Description)),
+			identity.FieldSite: record.Text(s.actor.Site),
+		}})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *starter) addServices() error {
+	services, err := readStarter[starterService]("starter/services.yaml")
+	if err != nil {
+		return err
+	}
+	own, err := s.ownTexts("services.yaml")
+	if err != nil {
+		return err
+	}
+	for _, service := range services {
+		if s.services[service.Key], err = s.desk.NewID(); err != nil {
+			return err
+		}
+	}
+	for _, service := range services {
+		said := own[service.Key]
+		_, err := s.add(desk.Creation{ID: s.services[service.Key], Kind: catalog.Service, Fields: map[string]record.Value{
+			catalog.FieldTitle: record.Text(cmp.Or(said.Title, service.Title)), "category": record.Text(cmp.Or(said.Category, service.Category)),
+			"provider":    record.Text(service.Provider),
+			"price_model": record.Text(service.PriceModel), "price": record.Integer(service.Price), "currency": record.Text(service.Currency),
+			catalog.FieldContinuityClass: record.Text(service.ContinuityClass), catalog.FieldTeam: record.Ref(s.teams[service.Team]),
+			catalog.FieldDescription: record.Text(cmp.Or(said.Description, service.Description)),
+			"features":               record.Text(cmp.Or(said.Features, service.Features)),
+		}, Elements: map[string][]record.Value{"depends_on": s.refs(service.DependsOn)}})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *starter) addArticles() error {
+	folder := path.Join(s.folder, "articles")
+	entries, err := starterFiles.ReadDir(folder)
+	if err != nil {
+		return err
+	}
+	for _, file := range entries {
+		article, err := readArticle(path.Join(folder, file.Name()))
+		if err != nil {
+			return err
+		}
+		s.articles[strings.TrimSuffix(file.Name(), ".md")], err = s.add(desk.Creation{Kind: knowledge.Article, Fields: map[string]record.Value{
+			knowledge.FieldTitle: record.Text(article.Title), knowledge.FieldBody: record.Text(article.Body),
+			"category": record.Text(article.Category), "owner": record.Ref(s.actor.Person),
+		}, Elements: map[string][]record.Value{"services": s.refs(article.Services), "tags": texts(article.Tags)}})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *starter) refs(keys []string) []record.Value {
+	var values []record.Value
+	for _, key := range keys {
+		values = append(values, record.Ref(s.services[key]))
+	}
+	return values
+}
+
+func texts(words []string) []record.Value {
+	var values []record.Value
+	for _, word := range words {
+		values = append(values, record.Text(word))
+	}
+	return values
+}
+
+func starterFolder(language string) string {
+	if slices.Contains(starterLanguages, language) {
+		return "starter/" + language
+	}
+	return "starter"
+}
+
+// ownTexts gives what the language says in its own words, by key; nothing for English, in which the files themselves are.
+func (s *starter) ownTexts(name string) (map[string]starterTexts, error) {
+	own := map[string]starterTexts{}
+	if s.folder == "starter" {
+		return own, nil
+	}
+	raw, err := starterFiles.ReadFile(path.Join(s.folder, name))
+	if err != nil {
+		return nil, err
+	}
+	return own, yaml.UnmarshalWithOptions(raw, &own, yaml.Strict())
+}
+
+func readStarter[T any](name string) ([]T, error) {
+	raw, err := starterFiles.ReadFile(name)
+	if err != nil {
+		return nil, err
+	}
+	var list []T
+	return list, yaml.UnmarshalWithOptions(raw, &list, yaml.Strict())
+}
+
+// readArticle reads a Markdown file whose head, between two lines of dashes, is YAML.
+func readArticle(name string) (starterArticle, error) {
+	raw, err := starterFiles.ReadFile(name)
+	if err != nil {
+		return starterArticle{}, err
+	}
+	parts := bytes.SplitN(raw, []byte("---\n"), 3)
+	if len(parts) != 3 {
+		return starterArticle{}, fault.New(fault.Internal, "desk.readArticle", fmt.Sprintf("The article %s of the starter pack has no head.", name))
+	}
+	var article starterArticle
+	err = yaml.UnmarshalWithOptions(parts[1], &article, yaml.Strict())
+	article.Body = strings.TrimSpace(string(parts[2])) + "\n"
+	return article, err
+}

@@ -1,0 +1,23 @@
+package service
+
+import (
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/ticket"
+)
+
+// dueReasonRequired tells how a due time is set by hand.
+const dueReasonRequired = "When the ticket is due follows from its service level. To set another time, say why in the same step."
+
+// guardManualDueTime refuses a due time that somebody sets by hand and gives no reason for, unless they decide between two that have theirs.
+func guardManualDueTime(c *desk.GuardContext) (*record.Reason, error) {
+	r, id, given := c.Reader, c.Mutation.Record, c.Given
+	if due, sets := given[ticket.FieldDueSet]; !sets || len(due) == 0 || desk.HasText(given[ticket.FieldDueReason]) {
+		return nil, nil
+	}
+	state, err := r.Committed(id)
+	if err != nil || state != nil && desk.ResolvesConflict(state, given, ticket.FieldDueSet, ticket.FieldDueReason) {
+		return nil, err
+	}
+	return &record.Reason{Code: string(desk.ReasonMissing), Sentence: dueReasonRequired}, nil
+}

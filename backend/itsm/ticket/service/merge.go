@@ -1,0 +1,135 @@
+package service
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/ticket"
+)
+
+// NotMergeable is the code of two tickets that cannot become one.
+const NotMergeable fault.Code = "not_mergeable"
+
+// mergeTarget returns the ticket that one was merged into, or the zero id.
+func mergeTarget(r record.Reader, state *record.State) record.ID {
+	if len(state.Shown(ticket.FieldMergedInto)) == 0 {
+		return record.ID{}
+	}
+	into, err := ticket.MergedInto(r, state)
+	if err != nil {
+		return state.Shown(ticket.FieldMergedInto).AsRef() // what cannot be read now breaks no circle
+	}
+	return into
+}
+
+// MergedFrom gives the tickets that stand in one, also through others, the oldest first. So one page shows all that was said of the matter.
+func MergedFrom(d *desk.Desk, into *record.State) ([]*record.State, error) {
+	if !ticket.Is(into.Kind) {
+		return nil, nil
+	}
+	var merged []*record.State
+	known := map[record.ID]bool{into.ID: true}
+	for look := []record.ID{into.ID}; len(look) > 0; look = look[1:] {
+		for _, id := range d.Having(into.Kind, map[string][]string{ticket.FieldMergedInto: {look[0].String()}}) {
+			state, err := d.Store().View(id)
+			if err != nil {
+				return nil, err
+			}
+			if state == nil || known[id] || state.Archived || d.MergedInto(state) != look[0] {
+				continue
+			}
+			known[id] = true
+			merged, look = append(merged, state), append(look, id)
+		}
+	}
+	slices.SortFunc(merged, func(a, b *record.State) int {
+		return cmp.Or(cmp.Compare(a.Created.When(), b.Created.When()), bytes.Compare(a.ID[:], b.ID[:]))
+	})
+	return merged, nil
+}
+
+// requireMergeTarget refuses to merge a ticket into one that this device does not have.
+func requireMergeTarget(c *desk.GuardContext) (*record.Reason, error) {
+	for i := range c.Mutations {
+		if m := &c.Mutations[i]; m.Field == ticket.FieldMergedInto && len(m.Value) > 0 {
+			if _, err := c.Desk.Find("desk.Change", m.Value.AsRef()); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return nil, nil
+}
+
+// refuseMerge gives the reason why a ticket cannot stand in another one. One that is not here yet may be on its way.
+func refuseMerge(d *desk.Desk, r record.Reader, mutations []record.Mutation) (*record.Reason, error) {
+	for i := range mutations {
+		m := &mutations[i]
+		if m.Field != ticket.FieldMergedInto || len(m.Value) == 0 {
+			continue
+		}
+		state, err := r.Committed(m.Record)
+		if err != nil {
+			return nil, err
+		}
+		other, err := r.Committed(m.Value.AsRef())
+		if err != nil || state == nil || other == nil || !ticket.Is(state.Kind) {
+			return nil, err
+		}
+		refuse := func(sentence string) (*record.Reason, error) {
+			return &record.Reason{Code: string(NotMergeable), Sentence: sentence}, nil
+		}
+		switch encircles, err := ticket.Encircles(r, state.ID, other.ID); {
+		case err != nil:
+			return nil, err
+		case encircles:
+			return refuse("These two are one already. Undo that merge first to have it the other way round.")
+		case !ticket.Is(other.Kind):
+			return refuse("Only a ticket can take in another ticket. Link the two instead.")
+		case other.Archived:
+			return refuse("The ticket that would take it in is archived. Bring that one back first.")
+		case sitemove.MovedTo(other) != "":
+			return refuse("The ticket that would take it in was moved to another site. Move this one there, then merge them.")
+		case other.Space != state.Space:
+			return refuse("The two tickets belong to different sites. Move one to the other's site, then merge them.")
+		}
+		if hides, err := wouldHide(d, r, state, other); err != nil {
+			return nil, err
+		} else if hides {
+			return refuse("An open ticket cannot be merged into one that is resolved or closed. Reopen that ticket first, or link the two.")
+		}
+	}
+	return nil, nil
+}
+
+// wouldHide reports whether a merge would take an open ticket out of every queue, because the work on its target has ended.
+func wouldHide(d *desk.Desk, r record.Reader, state, target *record.State) (bool, error) {
+	shelf := d.ShelfOn(r)
+	if further := MergeTargets(shelf, target); len(further) > 0 {
+		target = further[len(further)-1].Ticket
+	}
+	ended := func(one *record.State) bool {
+		phase := workflow.Phase(d.Phase(one.Kind, one.Text(trait.FieldStatus)))
+		return one.Archived || phase == workflow.Resolved || phase == workflow.Closed
+	}
+	return ended(target) && !ended(state), shelf.Err()
+}
+
+// isReverseMerge reports whether an edit does nothing but merge two tickets that somebody else has merged the other way round meanwhile. Both wanted them to be
+// one matter, which they are, so nobody has to look at it.
+func isReverseMerge(r record.Reader, e *record.Edit) (bool, error) {
+	if len(e.Mutations) != 1 || e.Unreadable != "" {
+		return false, nil
+	}
+	m := &e.Mutations[0]
+	if m.Op != record.OpSet || m.Field != ticket.FieldMergedInto || len(m.Value) == 0 || m.Value.AsRef() == m.Record {
+		return false, nil
+	}
+	return ticket.Encircles(r, m.Record, m.Value.AsRef())
+}

@@ -1,0 +1,84 @@
+package service
+
+import (
+	"slices"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/ticket"
+)
+
+// MergeAudience selects among a merge target and the tickets merged into it. It returns none for a ticket without merges.
+func MergeAudience(s *desk.Shelf, target *record.State, selects func(*record.State) bool) (tickets []record.ID) {
+	family := WithMerged(s, target)
+	for _, one := range family {
+		if len(family) > 1 && selects(one) {
+			tickets = append(tickets, one.ID)
+		}
+	}
+	return tickets
+}
+
+// WithMerged returns a ticket followed by the tickets that were merged into it, directly or through others.
+func WithMerged(s *desk.Shelf, state *record.State) []*record.State {
+	return append([]*record.State{state}, MergedTickets(s, state)...)
+}
+
+// IsRequester reports whether a person is the requester of a ticket, or of one that was merged into it.
+func IsRequester(s *desk.Shelf, state *record.State, person record.ID) bool {
+	return person != (record.ID{}) &&
+		slices.ContainsFunc(WithMerged(s, state), func(one *record.State) bool { return one.Ref(trait.FieldCaller) == person })
+}
+
+// MergeTarget is a ticket in which the work on a merged one continues.
+type MergeTarget struct {
+	Ticket *record.State
+	Since  clock.Stamp
+}
+
+// MergeTargets returns the ticket that one was merged into, followed by those that the target was merged into or moved to in turn.
+func MergeTargets(s *desk.Shelf, merged *record.State) (targets []MergeTarget) {
+	var since clock.Stamp
+	for state := merged; len(targets) < hopsMax; {
+		next := s.One(s.Desk().MergedIntoBy(s.Reader(), state))
+		if next != nil {
+			since = max(since, state.Origin(ticket.FieldMergedInto).When())
+		} else if state != merged && sitemove.MovedTo(state) != "" {
+			var err error
+			_, next, err = sitemove.Landing(s.Reader(), state)
+			s.Fail(err)
+		}
+		if state = next; state == nil {
+			break
+		}
+		targets = append(targets, MergeTarget{state, since})
+	}
+	return targets
+}
+
+// MergedTickets returns the tickets that were merged into one, including those merged before it moved here from another site.
+func MergedTickets(s *desk.Shelf, target *record.State) (merged []*record.State) {
+	for hops := 0; target != nil && hops < hopsMax; hops++ {
+		more, err := MergedFrom(s.Desk(), target)
+		s.Fail(err)
+		for _, one := range more {
+			if one = s.One(one.ID); one != nil {
+				merged = append(merged, one)
+			}
+		}
+		earlier, _ := sitemove.MovedFrom(target)
+		target = s.One(earlier)
+	}
+	return merged
+}
+
+// JoinedByMerge reports whether a person who is no agent is involved in a ticket only through another one that was merged into it.
+// What they write there is for the agents: their name is often their address, and the ticket's own requester must not learn it.
+func JoinedByMerge(s *desk.Shelf, target *record.State, person record.ID) bool {
+	return !TakesPart(target, person) &&
+		slices.ContainsFunc(MergedTickets(s, target), func(merged *record.State) bool { return TakesPart(merged, person) }) &&
+		!s.Desk().IsAgent(person)
+}

@@ -1,0 +1,139 @@
+package service
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/format/mail"
+	"holdfast/backend/itsm/ticket"
+)
+
+// ShowPicture replaces the placeholder of a mail's picture with the path of the stored file. Other files have no placeholder.
+func (m *Message) ShowPicture(place, path string) {
+	if place != "" {
+		m.Text, m.Quoted = strings.ReplaceAll(m.Text, place, path), strings.ReplaceAll(m.Quoted, place, path)
+	}
+}
+
+// Message is what a node writes down for somebody who has no desktop.
+type Message struct {
+	ID           record.ID // so that it is written once
+	Action       string    // ActionMail or ActionPortal
+	From         record.ID // zero: nobody who is known
+	Text, Quoted string
+	Note         bool        // it is internal
+	Audience     []record.ID // on a merge target, the tickets whose people may read it; none: all
+	Mailed       bool
+	Files        []attachment.File
+}
+
+// TakesPart reports whether a person is a ticket's caller, or watches it.
+func TakesPart(state *record.State, person record.ID) bool {
+	return person != (record.ID{}) && (state.Ref(trait.FieldCaller) == person || slices.Contains(state.Refs(trait.FieldWatchers), person))
+}
+
+// hopsMax bounds the merges and moves that are followed.
+const hopsMax = 100
+
+// CurrentTicket gives the record as which one goes on after merges and moves; nil for nil.
+func CurrentTicket(s *desk.Shelf, state *record.State) *record.State {
+	for hops := 0; state != nil && hops < hopsMax; hops++ {
+		next := s.One(s.Desk().MergedInto(state))
+		if sitemove.MovedTo(state) != "" {
+			var err error
+			_, next, err = sitemove.Landing(s.Reader(), state)
+			s.Fail(err)
+		}
+		if next == nil {
+			break
+		}
+		state = next
+	}
+	return state
+}
+
+// OpeningEdit gives the system's edit that makes a record of a message, in the name of its sender.
+func OpeningEdit(d *desk.Desk, c desk.Creation, m *Message) (record.Draft, error) {
+	c.ID, c.Action = m.ID, m.Action
+	draft, _, err := d.DraftOf(desk.Actor{}, c)
+	return m.Sign(draft, m.ID), err
+}
+
+// MessageEntry returns the mutation that appends a message to a record's replies or notes.
+func MessageEntry(d *desk.Desk, on record.ID, m *Message) record.Mutation {
+	text := m.Text
+	if m.Quoted != "" {
+		text += "\n\n" + m.Quoted
+	}
+	values := map[string]record.Value{
+		trait.ItemText: record.Text(text), trait.ItemQuoted: record.Integer(int64(len(m.Quoted))),
+		trait.ItemOutside: record.Flag(!d.IsAgent(m.From)), trait.ItemMailed: record.Flag(m.Mailed),
+	}
+	if len(m.Audience) > 0 {
+		values[ticket.ItemAudience] = ticket.Audience(on, m.Audience)
+	}
+	entry := record.Mutation{Op: record.OpAppend, Record: on, Field: trait.FieldReplies, Item: m.ID, Value: record.Named(values)}
+	if m.Note {
+		entry.Field = trait.FieldNotes
+	}
+	return entry
+}
+
+// MessageEdits gives the system's edits that add a message to a record. A requester's answer resumes a ticket that was on hold or resolved,
+// also if it is kept as a note. The note of a requester who is an agent is ordinary work on the ticket.
+func MessageEdits(d *desk.Desk, state *record.State, m *Message) []record.Draft {
+	entry := MessageEntry(d, state.ID, m)
+	state.Complete(&entry)
+	drafts := []record.Draft{m.Sign(record.Draft{Space: state.Space, Action: m.Action, Mutations: []record.Mutation{entry}}, state.ID)}
+	phase := workflow.Phase(d.PhaseOf(state))
+	waits := phase == workflow.Resolved || phase == workflow.Paused && state.Text(trait.FieldHoldReason) != ""
+	answers := waits && !(m.Note && d.IsAgent(m.From)) && IsRequester(d.Shelf(), state, m.From)
+	if step := d.ResumeTransition(state); answers && step.Op != "" {
+		step.By = m.From
+		drafts = append(drafts, record.Draft{Space: state.Space, Action: m.Action, Mutations: []record.Mutation{step}})
+	}
+	return drafts
+}
+
+func (m *Message) Sign(draft record.Draft, on record.ID) record.Draft {
+	for _, file := range m.Files {
+		draft.Mutations = append(draft.Mutations, record.Mutation{Op: record.OpAppend, Record: on, Field: attachment.Field, Item: file.ID, Value: file.Value()})
+	}
+	for i := range draft.Mutations {
+		draft.Mutations[i].By = m.From
+	}
+	draft.Blobs = attachment.Blobs(draft.Mutations)
+	return draft
+}
+
+// PersonByAddress gives the id of whoever has an address, and the system's edit that makes them known where they are not. They get no role.
+func PersonByAddress(d *desk.Desk, book identity.Book, who mail.Address, action string) (record.ID, []record.Draft, error) {
+	if person := book.At(who.Email); person != nil {
+		return person.ID, nil, nil
+	}
+	if who.Email == "" {
+		return record.ID{}, nil, nil
+	}
+	for id := identity.IDByAddress(who.Email); ; id = uuid.NewSHA1(id, nil) { // whoever had the address first may have another one by now
+		person, err := d.Store().View(id)
+		if err != nil || person != nil && strings.EqualFold(person.Text(identity.FieldEmail), who.Email) {
+			return id, nil, err
+		}
+		if person == nil {
+			drafts, err := d.Keeping(desk.Creation{ID: id, Kind: identity.Person, Action: action, Fields: map[string]record.Value{
+				identity.FieldTitle: record.Text(cmp.Or(who.Name, who.Email)), identity.FieldEmail: record.Text(who.Email), identity.FieldActive: record.Flag(true),
+			}})
+			return id, drafts, err
+		}
+	}
+}

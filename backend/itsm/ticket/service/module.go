@@ -1,0 +1,53 @@
+// Package service holds the rules and operations of incidents and requests: SLA clocks, merging, fulfilment, ratings and moves between sites.
+package service
+
+import (
+	"slices"
+
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/itsm/ticket/handover"
+	"holdfast/backend/itsm/ticket/visit"
+	"holdfast/backend/service/metrics"
+)
+
+// Module returns what the ticket area adds to the desk.
+func Module() desk.Module {
+	return desk.Module{
+		Kinds:     slices.Concat(ticket.Kinds(), visit.Kinds(), handover.Kinds()),
+		Workflows: handover.Lifecycles(),
+		Rules: map[string]desk.KindRules{
+			ticket.Incident: ticketRules(),
+			ticket.Request:  ticketRules(),
+			ticket.Category: {ImportedWithTickets: true, Permission: func(*record.Mutation) string { return policy.TicketEdit }},
+			visit.Visit:     {Derived: visit.Implied},
+		},
+		Fields: desk.FieldRules{
+			SystemOnly: []string{ticket.FieldBreaches, ticket.FieldReminders, ticket.FieldTerms},
+			Personal:   []string{ticket.FieldRatings},
+		},
+		Guards: []desk.Guard{
+			{Stage: desk.BeforeSave, Check: requireMergeTarget},
+			{Stage: desk.Ownership, Check: guardRating},
+			{Stage: desk.WholeEdit, Check: func(c *desk.GuardContext) (*record.Reason, error) { return refuseMerge(c.Desk, c.Reader, c.Mutations) }},
+			{Stage: desk.Overrides, Check: guardManualDueTime},
+		},
+		Effects: []desk.Effect{
+			{Stage: desk.AfterApproval, Derive: recordFormerTerms},
+			{Stage: desk.AfterImport, Derive: recordImportedBreaches},
+		},
+		Jobs:        []desk.Job{siteMoveJob(), fulfilmentJob(), breachJob()},
+		Actions:     systemActions(),
+		Facts:       map[string]func(*desk.FactContext, *metrics.Fact) error{ticket.Incident: ticketFact, ticket.Request: ticketFact},
+		IsRedundant: isReverseMerge,
+	}
+}
+
+func ticketRules() desk.KindRules {
+	return desk.KindRules{
+		IsTicket: true, ImportedWithTickets: true, KeepOpenField: ticket.FieldMajor, MergedInto: mergeTarget,
+		MergedFrom: MergedFrom, Due: NextDue,
+	}
+}
