@@ -36,8 +36,8 @@ func openStore(t *testing.T) *store.Store {
 	return s
 }
 
-// stocked gives a store with agreed and waiting edits and an attached file.
-func stocked(t *testing.T) (s *store.Store, file record.Hash) {
+// populatedStore returns a store with committed and tentative edits and an attached file.
+func populatedStore(t *testing.T) (s *store.Store, file record.Hash) {
 	t.Helper()
 	s = openStore(t)
 	file, _, err := s.Blobs().Put(t.Context(), bytes.NewReader(bytes.Repeat([]byte("picture "), 100_000)))
@@ -84,7 +84,7 @@ func keyAndIdentity(t *testing.T) (ed25519.PublicKey, age.Identity) {
 }
 
 func TestABackupHoldsEverything(t *testing.T) {
-	from, hash := stocked(t)
+	from, hash := populatedStore(t)
 	public, identity := keyAndIdentity(t)
 	folder := t.TempDir()
 	making := backup.Making{
@@ -120,7 +120,7 @@ func TestABackupHoldsEverything(t *testing.T) {
 }
 
 func TestABackupThatIsNotWholeIsRefused(t *testing.T) {
-	from, _ := stocked(t)
+	from, _ := populatedStore(t)
 	public, identity := keyAndIdentity(t)
 	folder := t.TempDir()
 	file := filepath.Join(folder, "one.age")
@@ -136,7 +136,7 @@ func TestABackupThatIsNotWholeIsRefused(t *testing.T) {
 		t.Errorf("another key: %v", err)
 	}
 	for name, bent := range map[string][]byte{
-		"cut short": raw[:len(raw)-100], "a bit turned": turned(raw), "half": raw[:len(raw)/2], "empty": nil, "something else": []byte("a letter to a friend"),
+		"cut short": raw[:len(raw)-100], "a bit turned": corrupted(raw), "half": raw[:len(raw)/2], "empty": nil, "something else": []byte("a letter to a friend"),
 	} {
 		wrong := filepath.Join(folder, "wrong.age")
 		if err := os.WriteFile(wrong, bent, 0o600); err != nil {
@@ -148,7 +148,7 @@ func TestABackupThatIsNotWholeIsRefused(t *testing.T) {
 	}
 }
 
-func turned(raw []byte) []byte {
+func corrupted(raw []byte) []byte {
 	bent := bytes.Clone(raw)
 	bent[len(bent)*3/4] ^= 1
 	return bent

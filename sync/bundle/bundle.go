@@ -42,7 +42,7 @@ const (
 // ID names a bundle.
 type ID [16]byte
 
-// String gives the id in hexadecimal.
+// String returns the id in hexadecimal.
 func (i ID) String() string { return hex.EncodeToString(i[:]) }
 
 // Store is the replica with its named values. *store.Store implements it.

@@ -31,11 +31,11 @@ func TestWorkCrossesTwiceWithoutHarm(t *testing.T) {
 		t.Fatalf("%+v", first)
 	}
 	for _, space := range []record.Space{org, "site/LYO"} {
-		same(t, space, a, b)
+		assertSameSpace(t, space, a, b)
 	}
-	before := b.stands(org)
+	before := b.describeSpace(org)
 	second := b.read(files...)
-	if second.Changed() || b.stands(org) != before {
+	if second.Changed() || b.describeSpace(org) != before {
 		t.Fatalf("the second time it changed something: %+v", second)
 	}
 	if own := a.read(files...); own.Changed() {
@@ -64,20 +64,20 @@ func TestAgreedChangesGoBackAboveWhatTheOtherHolds(t *testing.T) {
 	if got := a.read(back...); got.Taken[0].NewCommits != 5 || got.Taken[0].LeftCommits != 0 {
 		t.Fatalf("%+v", got.Taken)
 	}
-	same(t, org, a, n)
+	assertSameSpace(t, org, a, n)
 	if again := a.read(back...); again.Changed() || again.Taken[0].KnownCommits != 5 {
 		t.Fatalf("%+v", again.Taken)
 	}
 	a.write(org, "later")
 	out, _ = a.export(bundle.Wish{})
-	n.read(out...) // it says where Ana stands
+	n.read(out...) // it reports Ana's frontier
 	n.decide(org)
 	back, written = n.export(bundle.Wish{For: a.id()})
 	if got := written.Spaces[0]; got.Commits != 1 || got.From != 6 || got.To != 6 {
 		t.Fatalf("what Ana is known to hold was written again: %+v", got)
 	}
 	a.read(back...)
-	same(t, org, a, n)
+	assertSameSpace(t, org, a, n)
 	_, all := n.export(bundle.Wish{For: a.id(), Commits: bundle.All})
 	_, none := n.export(bundle.Wish{For: a.id(), Commits: bundle.None})
 	if all.Spaces[0].Commits != 6 || none.Spaces[0].Commits != 0 {
@@ -85,7 +85,7 @@ func TestAgreedChangesGoBackAboveWhatTheOtherHolds(t *testing.T) {
 	}
 }
 
-// A device that lacks what a bundle builds on takes what it can, says why the rest was left, and loses nothing.
+// A device that lacks what a bundle builds on imports what it can, reports why the rest was skipped, and loses nothing.
 func TestWhatBuildsOnAbsentChangesIsLeftWithAReason(t *testing.T) {
 	w := newWorld(t)
 	a, n, c := w.add("Ana", enrol.Desktop, "LYO"), w.add("node", enrol.Node, "LYO"), w.add("Cem", enrol.Desktop, "LYO")
@@ -107,7 +107,7 @@ func TestWhatBuildsOnAbsentChangesIsLeftWithAReason(t *testing.T) {
 	}
 	files, _ = n.export(bundle.Wish{Commits: bundle.All})
 	c.read(files...)
-	same(t, org, c, n)
+	assertSameSpace(t, org, c, n)
 }
 
 func TestASpaceReachesOnlyWhoMayReadIt(t *testing.T) {
@@ -127,11 +127,11 @@ func TestASpaceReachesOnlyWhoMayReadIt(t *testing.T) {
 		t.Fatalf("%+v", got)
 	}
 	stranger := newWorld(t).add("Mallory", enrol.Desktop, "LYO")
-	if _, faults := stranger.take(files...); fault.CodeOf(faults[0]) != enrol.OtherCluster {
+	if _, faults := stranger.addToInbox(files...); fault.CodeOf(faults[0]) != enrol.OtherCluster {
 		t.Fatal(faults)
 	}
 	late := w.add("Late", enrol.Desktop, "LYO")
-	id, _ := late.take(files...)
+	id, _ := late.addToInbox(files...)
 	if _, err := bundle.Read(t.Context(), late.config(), late.inbox, id, nil); !fault.Is(err, bundle.NotForThisDevice) {
 		t.Fatal(err)
 	}
@@ -162,7 +162,7 @@ func TestWhoeverIsShutOutBringsChangesOnly(t *testing.T) {
 		t.Fatalf("%+v %+v", got.Author, got.Taken)
 	}
 	files, _ = n.export(bundle.Wish{})
-	id, _ := a.take(files...)
+	id, _ := a.addToInbox(files...)
 	if _, err := bundle.Read(t.Context(), a.config(), a.inbox, id, nil); !fault.Is(err, bundle.NotForThisDevice) {
 		t.Fatal("a device that is shut out can read what was written since", err)
 	}
@@ -221,8 +221,8 @@ func TestAttachedFilesTravel(t *testing.T) {
 	}
 }
 
-// crowd makes so many changes of some size that a bundle needs several parts.
-func crowd(d *device, count int) {
+// writeManyEdits writes enough large edits that a bundle needs several parts.
+func writeManyEdits(d *device, count int) {
 	for i := range count {
 		noise := make([]byte, 3000)
 		if _, err := rand.Read(noise); err != nil {
@@ -235,7 +235,7 @@ func crowd(d *device, count int) {
 func TestPartsComeInAnyOrderAndOneByOne(t *testing.T) {
 	w := newWorld(t)
 	a, b := w.add("Ana", enrol.Desktop, "LYO"), w.add("Ben", enrol.Desktop, "LYO")
-	crowd(a, 500)
+	writeManyEdits(a, 500)
 	const size = 600 << 10
 	files, written := a.export(bundle.Wish{PartBytes: size})
 	if len(files) < 3 {
@@ -259,7 +259,7 @@ func TestPartsComeInAnyOrderAndOneByOne(t *testing.T) {
 		t.Fatal(err)
 	}
 	damaged[len(damaged)/2] ^= 4
-	if _, err := b.takeBytes(damaged); !fault.Is(err, bundle.Altered) {
+	if _, err := b.addBytesToInbox(damaged); !fault.Is(err, bundle.Altered) {
 		t.Fatal(err)
 	}
 	again := b.read(files[0])
@@ -269,7 +269,7 @@ func TestPartsComeInAnyOrderAndOneByOne(t *testing.T) {
 	if got := b.read(files[1:]...); !got.IsComplete() || len(got.ReadNow) != last {
 		t.Fatalf("%+v", got.Waiting)
 	}
-	same(t, org, a, b)
+	assertSameSpace(t, org, a, b)
 	if waiting, err := b.inbox.Waiting(); err != nil || len(waiting) != 0 {
 		t.Fatal(waiting, err)
 	}
@@ -279,7 +279,7 @@ func TestPartsThatAreTooSmallAreRefused(t *testing.T) {
 	w := newWorld(t)
 	a := w.add("Ana", enrol.Desktop, "LYO")
 	w.add("Ben", enrol.Desktop, "LYO")
-	crowd(a, 200)
+	writeManyEdits(a, 200)
 	folder := t.TempDir()
 	if _, err := bundle.Export(t.Context(), a.config(), folder, bundle.Wish{PartBytes: 100 << 10}); !fault.Is(err, fault.Invalid) {
 		t.Fatal(err)
@@ -293,11 +293,12 @@ func TestPartsThatAreTooSmallAreRefused(t *testing.T) {
 	}
 }
 
-// A log that was trimmed cannot be told change by change: a fresh device takes the state as a whole, over several parts, with a crash in between.
+// A trimmed log cannot be exported commit by commit, so a fresh device imports a snapshot, here over several parts and with a crash in
+// between.
 func TestAFreshDeviceTakesTheStateAsAWhole(t *testing.T) {
 	w := newWorld(t)
 	n, b := w.add("node", enrol.Node, "LYO"), w.add("Ben", enrol.Desktop, "LYO")
-	crowd(n, 600)
+	writeManyEdits(n, 600)
 	n.decide(org)
 	if err := n.store.TrimLog(t.Context(), org, 400); err != nil {
 		t.Fatal(err)
@@ -323,7 +324,7 @@ func TestAFreshDeviceTakesTheStateAsAWhole(t *testing.T) {
 	}
 }
 
-// After something was removed for good, or the log was trimmed, the state travels as a whole. Its files do too.
+// After an erasure or a trimmed log, the state is exported as a snapshot, together with all its files.
 func TestFilesTravelWithTheStateAsAWhole(t *testing.T) {
 	w := newWorld(t)
 	n, b := w.add("node", enrol.Node, "LYO"), w.add("Ben", enrol.Desktop, "LYO")
@@ -332,7 +333,7 @@ func TestFilesTravelWithTheStateAsAWhole(t *testing.T) {
 		t.Fatal(err)
 	}
 	n.write(org, "with a picture", hash)
-	crowd(n, 40)
+	writeManyEdits(n, 40)
 	n.decide(org)
 	if err := n.store.TrimLog(t.Context(), org, 30); err != nil {
 		t.Fatal(err)
@@ -352,7 +353,7 @@ func TestInspectChangesNothing(t *testing.T) {
 	a.write(org, "one")
 	a.write("site/LYO", "two")
 	files, _ := a.export(bundle.Wish{})
-	before := b.stands(org)
+	before := b.describeSpace(org)
 	file, err := os.Open(files[0])
 	if err != nil {
 		t.Fatal(err)
@@ -363,7 +364,7 @@ func TestInspectChangesNothing(t *testing.T) {
 		inside.Spaces[0].Edits != 1 {
 		t.Fatalf("%+v %+v %v", part, inside, err)
 	}
-	if b.stands(org) != before {
+	if b.describeSpace(org) != before {
 		t.Fatal("looking changed something")
 	}
 	stranger := newWorld(t).add("Mallory", enrol.Desktop, "LYO")
@@ -376,10 +377,10 @@ func TestInspectChangesNothing(t *testing.T) {
 func TestTheInboxHasAnEnd(t *testing.T) {
 	w := newWorld(t)
 	a, b := w.add("Ana", enrol.Desktop, "LYO"), w.add("Ben", enrol.Desktop, "LYO")
-	crowd(a, 200)
+	writeManyEdits(a, 200)
 	for range bundle.BundlesKeptMax + 3 {
 		files, _ := a.export(bundle.Wish{PartBytes: 600 << 10})
-		b.take(files[1])
+		b.addToInbox(files[1])
 	}
 	waiting, err := b.inbox.Waiting()
 	if err != nil || len(waiting) != bundle.BundlesKeptMax {
@@ -404,16 +405,16 @@ func TestPartNames(t *testing.T) {
 	}
 }
 
-// A device that was away for longer than the log is kept takes a node's whole state in place of its own; a desktop's it does not.
+// A device that was offline for longer than the log is kept replaces its state with a node's snapshot, but not with a desktop's.
 func TestALongAbsenceEndsWithANodesBundle(t *testing.T) {
 	w := newWorld(t)
 	n, b, peer := w.add("node", enrol.Node, "LYO"), w.add("Ben", enrol.Desktop, "LYO"), w.add("Peer", enrol.Desktop, "LYO")
-	crowd(n, 20)
+	writeManyEdits(n, 20)
 	n.decide(org)
 	files, _ := n.export(bundle.Wish{})
 	b.read(files...)
 	b.write(org, "typed while away")
-	crowd(n, 20)
+	writeManyEdits(n, 20)
 	n.decide(org)
 	if err := n.store.TrimLog(t.Context(), org, 30); err != nil {
 		t.Fatal(err)
@@ -435,7 +436,7 @@ func TestALongAbsenceEndsWithANodesBundle(t *testing.T) {
 	if got := b.read(files...).Taken[0]; !got.Snapshot {
 		t.Fatalf("%+v", got)
 	}
-	same(t, org, b, n)
+	assertSameSpace(t, org, b, n)
 	if b.store.PendingCount() != 1 {
 		t.Fatal("what was typed is lost")
 	}

@@ -73,7 +73,7 @@ func Messages(t testing.TB, messages ...session.Message) [][]byte {
 	return all
 }
 
-// Resign signs a part anew with another device's key, as whoever finds a stick could.
+// Resign signs a part again with another device's key, as anybody who finds a USB drive could.
 func Resign(t testing.TB, cfg Config, part []byte) []byte {
 	t.Helper()
 	r, err := openPart(bytes.NewReader(part))

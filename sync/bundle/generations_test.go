@@ -14,8 +14,8 @@ import (
 	"holdfast/sync/session"
 )
 
-// reform makes a device the first node of a new generation, as holdfast recover does.
-func (d *device) reform() {
+// recoverCluster makes a device the first node of a new generation, as holdfast recover does.
+func (d *device) recoverCluster() {
 	t := d.world.t
 	t.Helper()
 	front := d.store.Frontier(org)
@@ -37,8 +37,8 @@ func (d *device) reform() {
 	}
 }
 
-// agree lets a device agree on so many more changes of its own.
-func (d *device) agree(count int) {
+// commitEdits writes and commits count more edits on a device.
+func (d *device) commitEdits(count int) {
 	d.world.t.Helper()
 	for range count {
 		d.write(org, "a note")
@@ -46,8 +46,8 @@ func (d *device) agree(count int) {
 	d.decide(org)
 }
 
-// hear lets a device hold a change of another one that waits.
-func (d *device) hear(title string) {
+// receiveTentative returns a device a tentative edit of another one.
+func (d *device) receiveTentative(title string) {
 	d.world.t.Helper()
 	other := d.world.add("other", enrol.Desktop, "LYO")
 	other.write(org, title)
@@ -55,71 +55,74 @@ func (d *device) hear(title string) {
 	d.read(files...)
 }
 
-func because(r bundle.Reading, code fault.Code) bool {
+func hasReason(r bundle.Reading, code fault.Code) bool {
 	return len(r.Taken) > 0 && slices.ContainsFunc(r.Taken[0].Why, func(f *fault.Fault) bool { return f.Code == code })
 }
 
-// recovered gives a node whose group a recovery left behind at commit 5, and the node that re-formed the group at commit 3 and stands at 4.
-func recovered(t *testing.T) (w *world, old, next *device, atThree, atFive []string) {
+// recoveredCluster returns a node that a recovery abandoned at commit 5, and the node that recovered the cluster at commit 3 and is now
+// at 4.
+func recoveredCluster(t *testing.T) (w *world, old, next *device, atThree, atFive []string) {
 	t.Helper()
 	w = newWorld(t)
 	old, next = w.add("old", enrol.Node, "LYO"), w.add("next", enrol.Node, "LYO")
-	old.agree(3)
+	old.commitEdits(3)
 	atThree, _ = old.export(bundle.Wish{Commits: bundle.All})
-	old.agree(2)
+	old.commitEdits(2)
 	old.write(org, "waits")
 	atFive, _ = old.export(bundle.Wish{Commits: bundle.All})
-	next.raft = false // it takes commits as a device that follows nobody does
+	next.raft = false // it accepts commits like a device outside the Raft cluster
 	next.read(atThree...)
-	next.reform()
-	next.agree(1)
+	next.recoverCluster()
+	next.commitEdits(1)
 	return w, old, next, atThree, atFive
 }
 
-// A bundle from before a recovery is read after it: what went on is known, what was left behind waits to be agreed anew, like what waited.
+// A bundle from before a recovery is read after it. The continued commits are already known, and the abandoned ones become tentative
+// like its other edits.
 func TestABundleFromBeforeARecovery(t *testing.T) {
-	w, _, next, atThree, atFive := recovered(t)
+	w, _, next, atThree, atFive := recoveredCluster(t)
 	reader := w.add("reader", enrol.Desktop, "LYO")
 	w.add("late", enrol.Desktop, "LYO")
 	out, _ := next.export(bundle.Wish{Commits: bundle.All})
 	reader.read(out...)
-	same(t, org, reader, next)
-	before := reader.stands(org)
-	// The readers of these bundles were the devices of that time, and of them only the one that re-formed the group is left.
+	assertSameSpace(t, org, reader, next)
+	before := reader.describeSpace(org)
+	// These bundles were encrypted for the devices of that time, of which only the one that recovered the cluster is left.
 	for _, raft := range []bool{true, false} {
 		next.raft = raft
-		if got := next.read(atThree...); got.Changed() || because(got, session.CodeGenerationBehind) {
+		if got := next.read(atThree...); got.Changed() || hasReason(got, session.CodeGenerationBehind) {
 			t.Fatalf("what both have in common: %+v", got)
 		}
 	}
 	got := next.read(atFive...)
 	if got.Taken[0].NewEdits != 3 || next.store.PendingCount() != 3 || got.Taken[0].NewCommits != 0 || got.Taken[0].LeftCommits != 5 ||
-		!because(got, session.CodeGenerationBehind) {
+		!hasReason(got, session.CodeGenerationBehind) {
 		t.Fatalf("%+v", got.Taken)
 	}
 	if front := next.store.Frontier(org); front.Commit != 4 || front.Generation != next.generation {
 		t.Fatalf("it stands at %+v", front)
 	}
-	if reader.stands(org) != before {
+	if reader.describeSpace(org) != before {
 		t.Fatal("another device moved")
 	}
 }
 
-// A bundle from after a recovery is read by devices that have not heard of it: the one that stands where the new group went on, or before, goes on with it.
+// A bundle from after a recovery is read by devices that have not heard of it. One at or before the recovery's base continues in the
+// new generation.
 func TestABundleFromAfterARecovery(t *testing.T) {
 	w := newWorld(t)
 	old, next := w.add("old", enrol.Node, "LYO"), w.add("next", enrol.Node, "LYO")
 	at, before := w.add("at", enrol.Desktop, "LYO"), w.add("before", enrol.Desktop, "LYO")
-	old.agree(1)
+	old.commitEdits(1)
 	one, _ := old.export(bundle.Wish{Commits: bundle.All})
-	old.agree(2)
+	old.commitEdits(2)
 	three, _ := old.export(bundle.Wish{Commits: bundle.All})
 	next.raft = false
 	next.read(three...)
 	at.read(three...)
 	before.read(one...)
-	next.reform()
-	next.agree(1)
+	next.recoverCluster()
+	next.commitEdits(1)
 	next.write(org, "waits")
 	out, _ := next.export(bundle.Wish{Commits: bundle.All})
 	for _, d := range []*device{at, before} {
@@ -127,37 +130,37 @@ func TestABundleFromAfterARecovery(t *testing.T) {
 		if len(got.Taken[0].Why) > 0 || d.book.Generation() != next.generation {
 			t.Fatalf("%+v", got.Taken)
 		}
-		same(t, org, d, next)
+		assertSameSpace(t, org, d, next)
 		if again := d.read(out...); again.Changed() || len(again.Taken[0].Why) > 0 {
 			t.Fatalf("again: %+v", again.Taken)
 		}
 	}
 }
 
-// A device that saw agreed changes which the new group lacks takes the new state only from a bundle that a node made for it; its own work comes back to be
-// agreed anew.
+// A device with commits that the recovered cluster lacks accepts the new state only from a bundle that a node made for it. Its own work
+// is decided again.
 func TestABundleForADeviceThatARecoveryLeftBehind(t *testing.T) {
 	w := newWorld(t)
 	old, next := w.add("old", enrol.Node, "LYO"), w.add("next", enrol.Node, "LYO")
 	ahead := w.add("ahead", enrol.Desktop, "LYO")
-	old.agree(3)
+	old.commitEdits(3)
 	three, _ := old.export(bundle.Wish{Commits: bundle.All})
-	old.agree(2)
+	old.commitEdits(2)
 	five, _ := old.export(bundle.Wish{Commits: bundle.All})
 	next.raft = false
 	next.read(three...)
 	ahead.read(five...)
-	next.reform()
-	next.agree(1)
-	next.hear("waits")
+	next.recoverCluster()
+	next.commitEdits(1)
+	next.receiveTentative("waits")
 	out, _ := next.export(bundle.Wish{Commits: bundle.All})
 	was := ahead.store.Frontier(org)
 	got := ahead.read(out...)
-	if got.Taken[0].NewEdits != 1 || got.Taken[0].NewCommits != 0 || !because(got, session.CodeGenerationBehind) || ahead.store.Frontier(org) != was {
+	if got.Taken[0].NewEdits != 1 || got.Taken[0].NewCommits != 0 || !hasReason(got, session.CodeGenerationBehind) || ahead.store.Frontier(org) != was {
 		t.Fatalf("%+v", got.Taken)
 	}
 	word, _ := ahead.export(bundle.Wish{})
-	next.read(word...) // now it knows where the other stands
+	next.read(word...) // now it knows the other's frontier
 	out, written := next.export(bundle.Wish{For: ahead.id()})
 	if !written.Spaces[0].Snapshot {
 		t.Fatalf("%+v", written.Content)
@@ -173,12 +176,13 @@ func TestABundleForADeviceThatARecoveryLeftBehind(t *testing.T) {
 	}
 }
 
-// A node of the group before hears of the recovery from a bundle. It takes nothing in as the node that it was, and all that waits once it has stood down.
+// A node of the previous Raft cluster learns of the recovery from a bundle. It imports nothing while it is still a member, and all
+// tentative edits once it has stepped down.
 func TestABundleTellsANodeThatItWasReplaced(t *testing.T) {
-	_, old, next, _, _ := recovered(t)
-	next.hear("waits")
+	_, old, next, _, _ := recoveredCluster(t)
+	next.receiveTentative("waits")
 	out, _ := next.export(bundle.Wish{Commits: bundle.All})
-	id, faults := old.take(out...)
+	id, faults := old.addToInbox(out...)
 	if faults[0] != nil {
 		t.Fatal(faults)
 	}
@@ -194,7 +198,7 @@ func TestABundleTellsANodeThatItWasReplaced(t *testing.T) {
 	}
 }
 
-// A recovery that the cluster's authority has not signed is not believed, whoever has signed the bundle.
+// A recovery that the cluster's authority has not signed is rejected, whoever signed the bundle.
 func TestABundleThatMakesARecoveryUp(t *testing.T) {
 	w := newWorld(t)
 	liar, reader := w.add("liar", enrol.Desktop, "LYO"), w.add("reader", enrol.Desktop, "LYO")
@@ -210,12 +214,12 @@ func TestABundleThatMakesARecoveryUp(t *testing.T) {
 		t.Fatal(err)
 	}
 	cfg := liar.config()
-	cfg.Generations = makesUp{liar.book, lie}
+	cfg.Generations = forgedGenerations{liar.book, lie}
 	folder := t.TempDir()
 	if _, err := bundle.Export(context.Background(), cfg, folder, bundle.Wish{}); err != nil {
 		t.Fatal(err)
 	}
-	id, faults := reader.take(partsIn(t, folder)...)
+	id, faults := reader.addToInbox(partsIn(t, folder)...)
 	if faults[0] != nil {
 		t.Fatal(faults)
 	}
@@ -225,9 +229,9 @@ func TestABundleThatMakesARecoveryUp(t *testing.T) {
 	}
 }
 
-type makesUp struct {
+type forgedGenerations struct {
 	session.Generations
 	lie []byte
 }
 
-func (m makesUp) Statements() [][]byte { return [][]byte{m.lie} }
+func (m forgedGenerations) Statements() [][]byte { return [][]byte{m.lie} }

@@ -19,8 +19,8 @@ import (
 	"holdfast/sync/session"
 )
 
-// small gives the bytes of a small bundle, its writer and a reader.
-func small(t testing.TB) (raw []byte, a, b *device) {
+// smallBundle returns the bytes of a small bundle, its writer and a reader.
+func smallBundle(t testing.TB) (raw []byte, a, b *device) {
 	w := newWorld(t)
 	a, b = w.add("Ana", enrol.Desktop, "LYO"), w.add("Ben", enrol.Desktop, "LYO")
 	a.write(org, "one")
@@ -36,7 +36,7 @@ func small(t testing.TB) (raw []byte, a, b *device) {
 var refusals = []fault.Code{bundle.Altered, bundle.Truncated, bundle.NotABundle, fault.NewerFormat}
 
 func TestFlippedBitsInEveryByteAndEveryCutAreRefused(t *testing.T) {
-	raw, _, b := small(t)
+	raw, _, b := smallBundle(t)
 	if _, err := bundle.Check(t.Context(), bytes.NewReader(raw)); err != nil {
 		t.Fatal(err)
 	}
@@ -62,15 +62,15 @@ func TestFlippedBitsInEveryByteAndEveryCutAreRefused(t *testing.T) {
 }
 
 func TestWhoFindsAStickCannotSignItAnew(t *testing.T) {
-	raw, _, b := small(t)
-	before := b.stands(org)
+	raw, _, b := smallBundle(t)
+	before := b.describeSpace(org)
 	for _, thief := range []*device{b.world.add("insider", enrol.Desktop, "LYO"), newWorld(t).add("outsider", enrol.Desktop, "LYO")} {
 		forged := bundle.Resign(t, thief.config(), raw)
-		part, err := b.takeBytes(forged)
+		part, err := b.addBytesToInbox(forged)
 		if err == nil {
 			_, err = bundle.Read(t.Context(), b.config(), b.inbox, part.Bundle, nil)
 		}
-		if !fault.Is(err, bundle.Altered) || b.stands(org) != before {
+		if !fault.Is(err, bundle.Altered) || b.describeSpace(org) != before {
 			t.Error(err)
 		}
 		if err := b.inbox.Forget(part.Bundle); err != nil {
@@ -79,7 +79,7 @@ func TestWhoFindsAStickCannotSignItAnew(t *testing.T) {
 	}
 }
 
-// genuine gives the greeting and the edits of a device as a bundle carries them.
+// genuine returns a device's Hello and edits as a bundle carries them.
 func genuine(t testing.TB, a *device) (*session.Hello, *session.Edits) {
 	t.Helper()
 	hello := &session.Hello{
@@ -95,9 +95,9 @@ func genuine(t testing.TB, a *device) (*session.Hello, *session.Edits) {
 	return hello, &session.Edits{Space: org, Incarnation: tail.Incarnation, From: 1, Run: run}
 }
 
-// What a device of the cluster signs may still be nonsense. It is refused with a reason, and what it says is never believed.
+// Content signed by a device of the cluster may still be invalid. It is rejected with a reason and never trusted.
 func TestAMemberThatLiesIsRefused(t *testing.T) {
-	_, a, b := small(t)
+	_, a, b := smallBundle(t)
 	hello, edits := genuine(t, a)
 	forgedRun := slices.Clone(edits.Run)
 	forgedRun[0].Signature = bytes.Repeat([]byte{1}, 64)
@@ -150,22 +150,22 @@ func TestAMemberThatLiesIsRefused(t *testing.T) {
 		},
 		"another cluster": {bundle.Forged{Frames: bundle.Messages(t, &otherCluster)}, session.CodeOtherCluster},
 	}
-	before := b.stands(org)
+	before := b.describeSpace(org)
 	for name, c := range cases {
 		c.forged.Space = org
-		part, err := b.takeBytes(bundle.Forge(t, a.config(), c.forged))
+		part, err := b.addBytesToInbox(bundle.Forge(t, a.config(), c.forged))
 		if err != nil {
 			t.Fatal(name, err)
 		}
 		_, err = bundle.Read(t.Context(), b.config(), b.inbox, part.Bundle, nil)
-		if !fault.Is(err, c.code) || b.stands(org) != before {
+		if !fault.Is(err, c.code) || b.describeSpace(org) != before {
 			t.Errorf("%s: %v", name, err)
 		}
 		if err := b.inbox.Forget(part.Bundle); err != nil {
 			t.Fatal(err)
 		}
 	}
-	part, err := b.takeBytes(bundle.Forge(t, a.config(), bundle.Forged{Space: org, Frames: bundle.Messages(t, hello, edits)}))
+	part, err := b.addBytesToInbox(bundle.Forge(t, a.config(), bundle.Forged{Space: org, Frames: bundle.Messages(t, hello, edits)}))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -174,16 +174,16 @@ func TestAMemberThatLiesIsRefused(t *testing.T) {
 	}
 }
 
-// A writer that encrypts to whom it should not does not get its space onto the reader's disk.
+// A space that is wrongly encrypted to a device does not reach that device's disk.
 func TestASpaceForOthersIsNotTakenEvenWhenItCanBeRead(t *testing.T) {
-	_, a, b := small(t)
+	_, a, b := smallBundle(t)
 	far := b.world.add("Far", enrol.Desktop, "BER")
 	hello, edits := genuine(t, a)
 	cfg := a.config()
 	readers := cfg.Readers
 	cfg.Readers = func(record.Space) []ed25519.PublicKey { return readers(org) }
 	hello.Positions[0].Frontier.Space, edits.Space = "site/LYO", "site/LYO"
-	part, err := far.takeBytes(bundle.Forge(t, cfg, bundle.Forged{Space: "site/LYO", Frames: bundle.Messages(t, hello, edits)}))
+	part, err := far.addBytesToInbox(bundle.Forge(t, cfg, bundle.Forged{Space: "site/LYO", Frames: bundle.Messages(t, hello, edits)}))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -195,7 +195,7 @@ func TestASpaceForOthersIsNotTakenEvenWhenItCanBeRead(t *testing.T) {
 
 // FuzzCheck feeds anything to what reads parts.
 func FuzzCheck(f *testing.F) {
-	raw, _, _ := small(f)
+	raw, _, _ := smallBundle(f)
 	f.Add(raw)
 	f.Add([]byte("holdfast bundle 1\nH"))
 	f.Add([]byte{})
@@ -209,7 +209,7 @@ func FuzzCheck(f *testing.F) {
 
 // FuzzInside feeds anything, signed and encrypted by a device of the cluster, to what reads sections.
 func FuzzInside(f *testing.F) {
-	_, a, b := small(f)
+	_, a, b := smallBundle(f)
 	hello, edits := genuine(f, a)
 	for _, frame := range bundle.Messages(f, hello, edits) {
 		f.Add(frame)
@@ -221,7 +221,7 @@ func FuzzInside(f *testing.F) {
 			return
 		}
 		b.world.t = t
-		part, err := b.takeBytes(bundle.Forge(t, a.config(), bundle.Forged{Space: org, Frames: [][]byte{greeting, frame}, Raw: frame}))
+		part, err := b.addBytesToInbox(bundle.Forge(t, a.config(), bundle.Forged{Space: org, Frames: [][]byte{greeting, frame}, Raw: frame}))
 		if err != nil {
 			t.Fatal(err)
 		}

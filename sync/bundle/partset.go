@@ -91,7 +91,7 @@ func (v *partSet) closePart() error {
 	return v.wrapError(err)
 }
 
-// finish signs every part and gives their sizes.
+// finish signs every part and returns their sizes.
 func (v *partSet) finish(sign func([]byte) []byte) ([]int64, error) {
 	if err := v.closePart(); err != nil {
 		return nil, err

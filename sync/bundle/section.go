@@ -110,7 +110,7 @@ func (f *framing) frame(payload []byte) ([]byte, error) {
 	return out.Bytes(), err
 }
 
-// errNotReadable says that a section is not encrypted for this device.
+// errNotReadable reports that a section is not encrypted for this device.
 var errNotReadable = errors.New("the section is for others")
 
 // openSection is a decrypted section.
@@ -145,7 +145,7 @@ func (f *framing) open(s *sectionReader, identity age.Identity) (*openSection, e
 	return o, nil
 }
 
-// next gives the next message; io.EOF at the section's end.
+// next returns the next message; io.EOF at the section's end.
 func (o *openSection) next() (session.Message, error) {
 	raw, err := o.frames.ReadFrame()
 	if errors.Is(err, io.EOF) {

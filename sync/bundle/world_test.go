@@ -23,7 +23,7 @@ import (
 	"holdfast/sync/session"
 )
 
-// world is a cluster whose devices have real stores and never meet.
+// world is a cluster whose devices have real stores and never connect.
 type world struct {
 	t       testing.TB
 	cluster *enroltest.Cluster
@@ -39,7 +39,7 @@ type device struct {
 	known       map[record.DeviceID]session.Device
 	raft        bool
 	book        *generation.Book
-	generation  uint64 // of the group that it is a member of
+	generation  uint64 // of the Raft cluster that it is a member of
 	now         time.Time
 }
 
@@ -65,7 +65,7 @@ func (w *world) add(name string, role enrol.Role, sites ...string) *device {
 	w.devices = append(w.devices, d)
 	for _, one := range w.devices {
 		for _, other := range w.devices {
-			one.meet(other)
+			one.addKey(other)
 		}
 	}
 	return d
@@ -93,11 +93,11 @@ func (d *device) open() {
 
 func (d *device) id() record.DeviceID { return d.credentials.Device().ID() }
 
-func (d *device) meet(other *device) {
+func (d *device) addKey(other *device) {
 	d.known[other.id()] = session.Device{Key: other.credentials.Device().PublicKey(), Certificate: other.credentials.Membership().Certificate}
 }
 
-// KeyOf, Introduce and Admit are session.Devices'.
+// KeyOf, Introduce and Admit implement session.Devices.
 func (d *device) KeyOf(id record.DeviceID) ed25519.PublicKey { return d.known[id].Key }
 
 func (d *device) Introduce(id record.DeviceID) (session.Device, bool) {
@@ -135,12 +135,12 @@ func (d *device) config() bundle.Config {
 	}
 }
 
-// export gives the files of a bundle in their order.
-func (d *device) export(wish bundle.Wish) ([]string, bundle.Written) {
+// export returns the files of a bundle in their order.
+func (d *device) export(request bundle.Wish) ([]string, bundle.Written) {
 	t := d.world.t
 	t.Helper()
 	folder := t.TempDir()
-	written, err := bundle.Export(context.Background(), d.config(), folder, wish)
+	written, err := bundle.Export(context.Background(), d.config(), folder, request)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -157,8 +157,8 @@ func partsIn(t testing.TB, folder string) []string {
 	return files
 }
 
-// take hands a copy of each file in and gives the faults.
-func (d *device) take(files ...string) (id bundle.ID, faults []error) {
+// addToInbox adds a copy of each file to the inbox and returns the errors.
+func (d *device) addToInbox(files ...string) (id bundle.ID, faults []error) {
 	t := d.world.t
 	t.Helper()
 	for _, file := range files {
@@ -166,7 +166,7 @@ func (d *device) take(files ...string) (id bundle.ID, faults []error) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		part, err := d.takeBytes(raw)
+		part, err := d.addBytesToInbox(raw)
 		if err == nil {
 			id = part.Bundle
 		}
@@ -175,7 +175,7 @@ func (d *device) take(files ...string) (id bundle.ID, faults []error) {
 	return id, faults
 }
 
-func (d *device) takeBytes(raw []byte) (bundle.Part, error) {
+func (d *device) addBytesToInbox(raw []byte) (bundle.Part, error) {
 	t := d.world.t
 	t.Helper()
 	copied := filepath.Join(t.TempDir(), "arriving")
@@ -186,11 +186,11 @@ func (d *device) takeBytes(raw []byte) (bundle.Part, error) {
 	return part, err
 }
 
-// read takes all files in and reads them; nothing may fail.
+// read adds all files to the inbox and imports them. Any error fails the test.
 func (d *device) read(files ...string) bundle.Reading {
 	t := d.world.t
 	t.Helper()
-	id, faults := d.take(files...)
+	id, faults := d.addToInbox(files...)
 	for _, err := range faults {
 		if err != nil {
 			t.Fatal(err)
@@ -215,7 +215,7 @@ func (d *device) write(space record.Space, title string, blobs ...record.Hash) {
 	}
 }
 
-// decide agrees on what waits in a space, as a leader would.
+// decide commits a space's tentative edits, as a leader would.
 func (d *device) decide(space record.Space) {
 	t := d.world.t
 	t.Helper()
@@ -238,8 +238,8 @@ func (d *device) decide(space record.Space) {
 	}
 }
 
-// stands writes a space's whole state down: where it stands, and what waits.
-func (d *device) stands(space record.Space) string {
+// describeSpace formats a space's frontier and tentative edits for comparison.
+func (d *device) describeSpace(space record.Space) string {
 	front := d.store.Frontier(space)
 	text := fmt.Sprintf("%d@%d %s %s", front.Generation, front.Commit, front.Chain, front.Digest)
 	for _, tail := range d.store.Tails(space) {
@@ -248,9 +248,9 @@ func (d *device) stands(space record.Space) string {
 	return text
 }
 
-func same(t *testing.T, space record.Space, a, b *device) {
+func assertSameSpace(t *testing.T, space record.Space, a, b *device) {
 	t.Helper()
-	if x, y := a.stands(space), b.stands(space); x != y {
+	if x, y := a.describeSpace(space), b.describeSpace(space); x != y {
 		t.Errorf("%s:\n%s\n%s", space, x, y)
 	}
 }

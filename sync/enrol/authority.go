@@ -81,13 +81,13 @@ func NewAuthority(clusterName string, wall clock.Wall, random io.Reader) (*Autho
 	return a, fault.Wrap(err, fault.Internal, op, "The authority's certificate could not be made.")
 }
 
-// Cluster gives the id of the cluster.
+// Cluster returns the id of the cluster.
 func (a *Authority) Cluster() uuid.UUID { return a.cluster }
 
-// ClusterName gives the name under which the cluster was founded.
+// ClusterName returns the name under which the cluster was founded.
 func (a *Authority) ClusterName() string { return a.name }
 
-// Certificate gives the authority's certificate (DER). The caller must not change it.
+// Certificate returns the authority's certificate (DER). The caller must not change it.
 func (a *Authority) Certificate() []byte { return a.certificate.Raw }
 
 // Fingerprint returns the fingerprint that an invite pins.

@@ -119,7 +119,7 @@ func (c *Credentials) Replace(membership *Membership) error {
 	return nil
 }
 
-// Device gives the device's own keys.
+// Device returns the device's own keys.
 func (c *Credentials) Device() *Device { return c.device }
 
 // Identity returns the identity in this device's certificate.
@@ -152,7 +152,7 @@ func (c *Credentials) RenewalDue(now time.Time) bool {
 	return c.Identity().Expires.Sub(now) < CertificateTime*2/3
 }
 
-// PublicKeyIn gives the raw Ed25519 key of a certificate that Verify accepted: the key by which the device's edits are checked.
+// PublicKeyIn returns the raw Ed25519 key of a certificate that Verify accepted: the key by which the device's edits are checked.
 func PublicKeyIn(der []byte) (ed25519.PublicKey, error) {
 	certificate, err := x509.ParseCertificate(der)
 	if err != nil {

@@ -54,13 +54,13 @@ func deviceFromSeed(seed []byte) (*Device, error) {
 // ID returns the device's ID, which is derived from its public key.
 func (d *Device) ID() record.DeviceID { return d.id }
 
-// PublicKey gives the raw Ed25519 key. The caller must not change it.
+// PublicKey returns the raw Ed25519 key. The caller must not change it.
 func (d *Device) PublicKey() ed25519.PublicKey { return d.key.Public().(ed25519.PublicKey) }
 
-// Sign gives the Ed25519 signature of message.
+// Sign returns the Ed25519 signature of message.
 func (d *Device) Sign(message []byte) []byte { return ed25519.Sign(d.key, message) }
 
-// BoxKey gives the raw X25519 key to which SealTo encrypts for this device.
+// BoxKey returns the raw X25519 key to which SealTo encrypts for this device.
 func (d *Device) BoxKey() []byte { return d.box.PublicKey().Bytes() }
 
 // SealTo encrypts plain so that only the device with that box key opens it, and only for the same purpose (HPKE base mode:

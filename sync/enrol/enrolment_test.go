@@ -22,8 +22,8 @@ import (
 	"holdfast/sync/enrol"
 )
 
-// office is a cluster with one node that admits devices at an address.
-type office struct {
+// testCluster is a cluster with one node that admits devices at an address.
+type testCluster struct {
 	issuer      *enrol.Issuer
 	credentials *enrol.Credentials
 	address     string
@@ -33,21 +33,21 @@ type office struct {
 	now         time.Time
 }
 
-func (o *office) wall() time.Time {
+func (o *testCluster) wall() time.Time {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	return o.now
 }
 
-func (o *office) pass(d time.Duration) {
+func (o *testCluster) advanceClock(d time.Duration) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	o.now = o.now.Add(d)
 }
 
-func openOffice(t testing.TB, change func(*enrol.IssuerConfig)) *office {
+func startTestCluster(t testing.TB, change func(*enrol.IssuerConfig)) *testCluster {
 	t.Helper()
-	o := &office{now: time.Date(2026, 11, 21, 8, 0, 0, 0, time.UTC)}
+	o := &testCluster{now: time.Date(2026, 11, 21, 8, 0, 0, 0, time.UTC)}
 	device := newDevice(t)
 	authority, membership, err := enrol.Found(device, founding(), o.wall, rand.Reader)
 	if err != nil {
@@ -91,7 +91,7 @@ func serve(t testing.TB, issuer *enrol.Issuer, credentials *enrol.Credentials) (
 	return listener.Addr().String()
 }
 
-func (o *office) invite(t testing.TB, role enrol.Role) enrol.Invite {
+func (o *testCluster) invite(t testing.TB, role enrol.Role) enrol.Invite {
 	t.Helper()
 	invite, err := o.issuer.Invite(t.Context(), enrol.InviteWish{Site: "LYO", Role: role, Addresses: []string{o.address}})
 	if err != nil {
@@ -104,7 +104,7 @@ func (o *office) invite(t testing.TB, role enrol.Role) enrol.Invite {
 	return parsed
 }
 
-func (o *office) applicant(t testing.TB) enrol.Applicant {
+func (o *testCluster) applicant(t testing.TB) enrol.Applicant {
 	return enrol.Applicant{
 		Device:     newDevice(t),
 		Name:       "Anna's laptop",
@@ -116,7 +116,7 @@ func (o *office) applicant(t testing.TB) enrol.Applicant {
 }
 
 func TestDesktopJoins(t *testing.T) {
-	o := openOffice(t, nil)
+	o := startTestCluster(t, nil)
 	anna := o.applicant(t)
 	joined, err := anna.Join(t.Context(), o.invite(t, enrol.Desktop))
 	if err != nil {
@@ -150,7 +150,7 @@ func TestDesktopJoins(t *testing.T) {
 
 // A node that joined can admit others itself, also when the first node is gone.
 func TestNodeJoinsAndAdmits(t *testing.T) {
-	o := openOffice(t, nil)
+	o := startTestCluster(t, nil)
 	second := o.applicant(t)
 	joined, err := second.Join(t.Context(), o.invite(t, enrol.Node))
 	if err != nil {
@@ -183,7 +183,7 @@ func TestNodeJoinsAndAdmits(t *testing.T) {
 }
 
 func TestInvitesThatAreRefused(t *testing.T) {
-	o, elsewhere := openOffice(t, nil), openOffice(t, nil)
+	o, elsewhere := startTestCluster(t, nil), startTestCluster(t, nil)
 	used, withdrawn, lapsed := o.invite(t, enrol.Desktop), o.invite(t, enrol.Desktop), o.invite(t, enrol.Desktop)
 	first := o.applicant(t)
 	if _, err := first.Join(t.Context(), used); err != nil {
@@ -221,7 +221,7 @@ func TestInvitesThatAreRefused(t *testing.T) {
 		{name: "expired, and nobody there", invite: nobody, want: enrol.InviteExpired},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			o.pass(c.after)
+			o.advanceClock(c.after)
 			a := o.applicant(t)
 			a.Wall = clock.Wall(func() time.Time { return o.wall().Add(c.skewed) })
 			joined, err := a.Join(t.Context(), c.invite)
@@ -237,7 +237,7 @@ func TestInvitesThatAreRefused(t *testing.T) {
 
 func TestWhoeverIsInvitedIsNobodyElse(t *testing.T) {
 	admin, own, invited := uuid.Must(uuid.NewV7()), uuid.Must(uuid.NewV7()), uuid.Must(uuid.NewV7())
-	o := openOffice(t, func(c *enrol.IssuerConfig) {
+	o := startTestCluster(t, func(c *enrol.IssuerConfig) {
 		c.ClaimPerson = func(_ context.Context, person record.ID, _ record.DeviceID) bool { return person != admin }
 	})
 	join := func(claimed, named record.ID) record.ID {
@@ -277,7 +277,7 @@ func TestWhoeverIsInvitedIsNobodyElse(t *testing.T) {
 }
 
 func TestAnAdmissionThatTheClusterCannotNoteIsNotLost(t *testing.T) {
-	o := openOffice(t, nil)
+	o := startTestCluster(t, nil)
 	invite, anna := o.invite(t, enrol.Desktop), o.applicant(t)
 	o.refuse = errors.New("no leader")
 	if _, err := anna.Join(t.Context(), invite); !fault.Is(err, fault.Unavailable) {
@@ -291,8 +291,8 @@ func TestAnAdmissionThatTheClusterCannotNoteIsNotLost(t *testing.T) {
 
 func TestRenewal(t *testing.T) {
 	var shutOut record.DeviceID
-	o := openOffice(t, func(c *enrol.IssuerConfig) { c.Revoked = func(d record.DeviceID) bool { return d == shutOut } })
-	anna, elsewhere := o.applicant(t), openOffice(t, nil)
+	o := startTestCluster(t, func(c *enrol.IssuerConfig) { c.Revoked = func(d record.DeviceID) bool { return d == shutOut } })
+	anna, elsewhere := o.applicant(t), startTestCluster(t, nil)
 	joined, err := anna.Join(t.Context(), o.invite(t, enrol.Desktop))
 	if err != nil {
 		t.Fatal(err)
@@ -305,7 +305,7 @@ func TestRenewal(t *testing.T) {
 	if credentials.RenewalDue(o.wall()) {
 		t.Error("due at once")
 	}
-	o.pass(2 * enrol.CertificateTime) // cut off for two years: expired, and still to be renewed
+	o.advanceClock(2 * enrol.CertificateTime) // cut off for two years: expired, and still to be renewed
 	if !credentials.RenewalDue(o.wall()) {
 		t.Error("never due")
 	}
@@ -337,9 +337,9 @@ func TestRenewal(t *testing.T) {
 	}
 }
 
-// An enrolled desktop that answers in a node's place can neither admit nor carry the proofs on.
+// An enrolled desktop that answers in a node's place can neither admit a device nor reuse its proofs.
 func TestAnEnrolledImpostor(t *testing.T) {
-	o := openOffice(t, nil)
+	o := startTestCluster(t, nil)
 	mallory := o.applicant(t)
 	joined, err := mallory.Join(t.Context(), o.invite(t, enrol.Desktop))
 	if err != nil {
@@ -354,7 +354,7 @@ func TestAnEnrolledImpostor(t *testing.T) {
 		t.Fatal(err)
 	}
 	impostor := enrol.NewIssuer(
-		enrol.IssuerConfig{Authority: own, Ledger: yes{o.issuer.Ledger}, Wall: o.wall, Random: rand.Reader, Log: slog.New(slog.DiscardHandler)},
+		enrol.IssuerConfig{Authority: own, Ledger: permissiveLedger{o.issuer.Ledger}, Wall: o.wall, Random: rand.Reader, Log: slog.New(slog.DiscardHandler)},
 	)
 	invite := o.invite(t, enrol.Desktop)
 	invite.Addresses = []string{serve(t, impostor, genuine)}
@@ -371,10 +371,12 @@ func TestAnEnrolledImpostor(t *testing.T) {
 	}
 }
 
-// yes lets anybody use an invite and marks nothing.
-type yes struct{ enrol.Ledger }
+// permissiveLedger lets anybody use an invite and records nothing.
+type permissiveLedger struct{ enrol.Ledger }
 
-func (yes) Use(context.Context, enrol.InviteID, record.DeviceID, time.Time) error { return nil }
+func (permissiveLedger) Use(context.Context, enrol.InviteID, record.DeviceID, time.Time) error {
+	return nil
+}
 
 // relayTo passes bytes on, below TLS.
 func relayTo(t testing.TB, address string) string {

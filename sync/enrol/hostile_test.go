@@ -15,8 +15,8 @@ import (
 	"holdfast/sync/enrol"
 )
 
-// enrolling is a connection of somebody who may be anybody, with the issuer's greeting read.
-func enrolling(t *testing.T, o *office) net.Conn {
+// dialIssuer returns an unauthenticated connection to the issuer, with its welcome already read.
+func dialIssuer(t *testing.T, o *testCluster) net.Conn {
 	t.Helper()
 	conn, err := tls.Dial("tcp", o.address, &tls.Config{InsecureSkipVerify: true, NextProtos: []string{enrol.Protocol}})
 	if err != nil {
@@ -33,8 +33,8 @@ func enrolling(t *testing.T, o *office) net.Conn {
 	return conn
 }
 
-// cutOff waits until the issuer has ended a connection.
-func cutOff(t *testing.T, conn net.Conn) {
+// waitClosed waits until the issuer has closed a connection.
+func waitClosed(t *testing.T, conn net.Conn) {
 	t.Helper()
 	conn.SetReadDeadline(time.Now().Add(20 * time.Second))
 	if _, err := io.Copy(io.Discard, conn); errors.Is(err, os.ErrDeadlineExceeded) {
@@ -42,10 +42,10 @@ func cutOff(t *testing.T, conn net.Conn) {
 	}
 }
 
-// Whoever begins an enrolment and never goes on, or goes on byte by byte, is cut off, and meanwhile others join.
+// A client that stalls during an enrolment, or sends byte by byte, is disconnected. Others can join meanwhile.
 func TestASlowEnrolmentIsCutOff(t *testing.T) {
-	o := openOffice(t, func(c *enrol.IssuerConfig) { c.Timeout = 300 * time.Millisecond })
-	silent, slow := enrolling(t, o), enrolling(t, o)
+	o := startTestCluster(t, func(c *enrol.IssuerConfig) { c.Timeout = 300 * time.Millisecond })
+	silent, slow := dialIssuer(t, o), dialIssuer(t, o)
 	if _, err := slow.Write(binary.BigEndian.AppendUint32(nil, limit.EnrolmentBytesMax)); err != nil {
 		t.Fatal(err)
 	}
@@ -60,20 +60,21 @@ func TestASlowEnrolmentIsCutOff(t *testing.T) {
 			}
 		}
 	}()
-	cutOff(t, silent)
-	cutOff(t, slow)
+	waitClosed(t, silent)
+	waitClosed(t, slow)
 	slow.Close()
 	<-dripping
 }
 
-// What a stranger announces beyond an enrolment's size ends the connection at once; what it announces within it and does not send costs no more than that.
+// Announcing more than an enrolment's size limit ends the connection at once. Announcing less and not sending it costs no more than
+// that size.
 func TestAnEnrolmentThatLiesAboutItsSizeCostsLittle(t *testing.T) {
-	o := openOffice(t, nil)
+	o := startTestCluster(t, nil)
 	const rounds = 50
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
 	for round := range rounds {
-		conn := enrolling(t, o)
+		conn := dialIssuer(t, o)
 		announced := uint32(limit.EnrolmentBytesMax)
 		if round%2 == 0 {
 			announced = 1<<32 - 1
@@ -84,7 +85,7 @@ func TestAnEnrolmentThatLiesAboutItsSizeCostsLittle(t *testing.T) {
 		if round%2 != 0 {
 			conn.(*tls.Conn).CloseWrite()
 		}
-		cutOff(t, conn)
+		waitClosed(t, conn)
 	}
 	runtime.ReadMemStats(&after)
 	if each := (after.TotalAlloc - before.TotalAlloc) / rounds; each > 4*limit.EnrolmentBytesMax {

@@ -78,7 +78,7 @@ func (i Identity) validate() error {
 
 const uriScheme, uriHost = "holdfast", "cluster"
 
-// uri gives holdfast://cluster/<cluster>/device/<device>?name=…&person=…&role=…&site=…
+// uri returns holdfast://cluster/<cluster>/device/<device>?name=…&person=…&role=…&site=…
 func (i Identity) uri() *url.URL {
 	query := url.Values{"role": {string(i.Role)}, "site": i.Sites}
 	if i.Name != "" {

@@ -72,7 +72,7 @@ func inviteIDOf(verifier ed25519.PublicKey) InviteID {
 	return InviteID(sum[:16])
 }
 
-// ID gives the name under which the issuer knows the invite.
+// ID returns the name under which the issuer knows the invite.
 func (i Invite) ID() InviteID { return inviteIDOf(i.Secret.verifier()) }
 
 // CheckExpiry returns an error if the invite has expired at now. The issuer's clock decides; this check is for the interface and for
@@ -88,7 +88,7 @@ func inviteExpiredError(at time.Time) error {
 	return fault.Newf(InviteExpired, "enrol.Invite", "This invite expired on %s. Ask for a new one.", formatTime(at))
 }
 
-// Text gives the invite for copying and typing: HF1- and groups of five letters and digits, with a checksum.
+// Text returns the invite for copying and typing: HF1- and groups of five letters and digits, with a checksum.
 func (i Invite) Text() (string, error) {
 	wire := inviteWire{
 		Cluster: i.Cluster, ClusterName: i.ClusterName, Site: i.Site, Role: i.Role,
@@ -111,7 +111,7 @@ func (i Invite) Text() (string, error) {
 	return text.String(), nil
 }
 
-// QR gives the text as a PNG picture.
+// QR returns the text as a PNG picture.
 func (i Invite) QR() ([]byte, error) {
 	text, err := i.Text()
 	if err != nil {

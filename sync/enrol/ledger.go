@@ -44,7 +44,7 @@ type Ledger interface {
 	Use(ctx context.Context, id InviteID, device record.DeviceID, at time.Time) error
 	// Withdraw invalidates an invite. It fails with InviteUsed if the invite was used.
 	Withdraw(ctx context.Context, id InviteID) error
-	// List gives all invites, newest first.
+	// List returns all invites, newest first.
 	List(ctx context.Context) ([]IssuedInvite, error)
 }
 

@@ -57,7 +57,7 @@ func (k RecoveryKey) checksum() []byte {
 	return sum[:recoveryCheckBytes]
 }
 
-// ParseRecoveryKey reads what a person typed: in any case, with any grouping, and with O, I and L for the digits that they look like. Fault: NotARecoveryKey.
+// ParseRecoveryKey reads what a person typed: in any case, with any grouping, and with O, I and L for the digits that they look like. Error: NotARecoveryKey.
 func ParseRecoveryKey(text string) (RecoveryKey, error) {
 	refused := fault.New(NotARecoveryKey, "enrol.ParseRecoveryKey",
 		"This is not a recovery key, or it has a typing error. A recovery key is HK1 and eight groups of five letters and digits; compare it with your note.")
@@ -86,7 +86,7 @@ func (k RecoveryKey) asDevice() (*Device, error) {
 	return deviceFromSeed(seed)
 }
 
-// BoxKey gives the raw X25519 key to which SealTo encrypts for whoever has the recovery key. It is no secret.
+// BoxKey returns the raw X25519 key to which SealTo encrypts for whoever has the recovery key. It is no secret.
 func (k RecoveryKey) BoxKey() ([]byte, error) {
 	holder, err := k.asDevice()
 	if err != nil {
@@ -95,7 +95,7 @@ func (k RecoveryKey) BoxKey() ([]byte, error) {
 	return holder.BoxKey(), nil
 }
 
-// OpenSealed decrypts what SealTo made for the key and the purpose. Fault: RecoveryKeyWrong.
+// OpenSealed decrypts what SealTo made for the key and the purpose. Error: RecoveryKeyWrong.
 func (k RecoveryKey) OpenSealed(sealed []byte, purpose string) ([]byte, error) {
 	holder, err := k.asDevice()
 	if err != nil {
@@ -114,7 +114,7 @@ func wrongRecoveryKeyError(err error) error {
 	)
 }
 
-// OpenAuthority decrypts an authority that Authority.Seal encrypted to the key. Faults: RecoveryKeyWrong, fault.Corrupt.
+// OpenAuthority decrypts an authority that Authority.Seal encrypted to the key. Errors: RecoveryKeyWrong, fault.Corrupt.
 func (k RecoveryKey) OpenAuthority(sealed []byte, random io.Reader) (*Authority, error) {
 	if _, err := k.OpenSealed(sealed, authorityPurpose); err != nil {
 		return nil, err
@@ -143,7 +143,7 @@ func (c *Credentials) VerifyStatement(statement, signature []byte) bool {
 	return c.current.Load().trust.VerifyStatement(statement, signature)
 }
 
-// PublicKey gives the Ed25519 key to which backups are encrypted, as ssh-ed25519, for whoever has the recovery key. It is no secret.
+// PublicKey returns the Ed25519 key to which backups are encrypted, as ssh-ed25519, for whoever has the recovery key. It is no secret.
 func (k RecoveryKey) PublicKey() (ed25519.PublicKey, error) {
 	holder, err := k.asDevice()
 	if err != nil {

@@ -13,7 +13,7 @@ import (
 	"holdfast/sync/enrol"
 )
 
-// TestADamagedIdentityIsMended damages the two files without which a device is nobody. Each comes back from the copy beside it.
+// The two files that make up a device's identity are damaged, and each is restored from its spare copy.
 func TestADamagedIdentityIsMended(t *testing.T) {
 	folder := t.TempDir()
 	key, membership := filepath.Join(folder, "key"), filepath.Join(folder, "membership.json")

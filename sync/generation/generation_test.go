@@ -15,7 +15,7 @@ var space = record.SiteSpace("LYO")
 
 func authority() ed25519.PrivateKey { return ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize)) }
 
-func by(key ed25519.PrivateKey) func(message, signature []byte) bool {
+func verifierFor(key ed25519.PrivateKey) func(message, signature []byte) bool {
 	return func(message, signature []byte) bool {
 		return ed25519.Verify(key.Public().(ed25519.PublicKey), message, signature)
 	}
@@ -29,7 +29,7 @@ func begin(t *testing.T, number uint64, bases ...generation.Base) *generation.St
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := generation.Open(raw, by(key), cluster)
+	s, err := generation.Open(raw, verifierFor(key), cluster)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -40,7 +40,7 @@ func base(number, commit uint64) generation.Base {
 	return generation.Base{Space: space, Generation: number, Commit: commit, Chain: record.Hash{byte(number), byte(commit)}}
 }
 
-func at(number, commit uint64) record.Frontier {
+func frontierAt(number, commit uint64) record.Frontier {
 	return record.Frontier{Space: space, Generation: number, Commit: commit, Chain: record.Hash{byte(number), byte(commit)}}
 }
 
@@ -60,14 +60,14 @@ func TestOnlyWhatTheAuthoritySignedIsBelieved(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	public, other := by(key), by(ed25519.NewKeyFromSeed(append(make([]byte, ed25519.SeedSize-1), 1)))
+	public, other := verifierFor(key), verifierFor(ed25519.NewKeyFromSeed(append(make([]byte, ed25519.SeedSize-1), 1)))
 	bent := append([]byte{}, raw...)
 	bent[len(bent)/3] ^= 1
 	for name, err := range map[string]error{
-		"another key":     second(generation.Open(raw, other, cluster)),
-		"another cluster": second(generation.Open(raw, public, "other")),
-		"changed bytes":   second(generation.Open(bent, public, cluster)),
-		"no bytes":        second(generation.Open(nil, public, cluster)),
+		"another key":     errorOf(generation.Open(raw, other, cluster)),
+		"another cluster": errorOf(generation.Open(raw, public, "other")),
+		"changed bytes":   errorOf(generation.Open(bent, public, cluster)),
+		"no bytes":        errorOf(generation.Open(nil, public, cluster)),
 	} {
 		if !fault.Is(err, generation.Unproven) {
 			t.Errorf("%s: %v", name, err)
@@ -78,7 +78,7 @@ func TestOnlyWhatTheAuthoritySignedIsBelieved(t *testing.T) {
 	}
 }
 
-func second(_ *generation.Statement, err error) error { return err }
+func errorOf(_ *generation.Statement, err error) error { return err }
 
 func TestGenerationsFollowEachOther(t *testing.T) {
 	first, other := generation.After(1, 7), generation.After(1, 8)
@@ -93,7 +93,7 @@ func TestWhatARecoveryLeavesBehind(t *testing.T) {
 	third := generation.After(rival, 1)
 	one := lineage(t, begin(t, second, base(1, 100)))
 	two := lineage(t, begin(t, second, base(1, 100)), begin(t, rival, base(1, 90)), begin(t, third, base(rival, 120)))
-	odd := at(1, 100)
+	odd := frontierAt(1, 100)
 	odd.Chain[5] = 1
 	for name, c := range map[string]struct {
 		lineage generation.Lineage
@@ -102,19 +102,19 @@ func TestWhatARecoveryLeavesBehind(t *testing.T) {
 		next    uint64
 		common  uint64
 	}{
-		"no recovery":                           {nil, at(1, 5), false, 0, 0},
-		"nothing agreed":                        {one, at(0, 0), false, 0, 0},
-		"behind":                                {one, at(1, 99), false, 0, 99},
-		"exactly there":                         {one, at(1, 100), false, second, 100},
+		"no recovery":                           {nil, frontierAt(1, 5), false, 0, 0},
+		"nothing agreed":                        {one, frontierAt(0, 0), false, 0, 0},
+		"behind":                                {one, frontierAt(1, 99), false, 0, 99},
+		"exactly there":                         {one, frontierAt(1, 100), false, second, 100},
 		"at its number with another history":    {one, odd, true, 0, 100},
-		"ahead":                                 {one, at(1, 101), true, 0, 100},
-		"in it":                                 {one, at(second, 105), false, 0, 105},
-		"in a rival that lost":                  {two, at(second, 105), true, 0, 90},
-		"in the one before":                     {two, at(rival, 119), false, 0, 119},
-		"two before, at the first's base":       {two, at(1, 90), false, rival, 90},
-		"two before, beyond":                    {two, at(1, 91), true, 0, 90},
-		"at the base of the third":              {two, at(rival, 120), false, third, 120},
-		"a generation that nobody has heard of": {two, at(third+1<<32, 5), false, 0, 0},
+		"ahead":                                 {one, frontierAt(1, 101), true, 0, 100},
+		"in it":                                 {one, frontierAt(second, 105), false, 0, 105},
+		"in a rival that lost":                  {two, frontierAt(second, 105), true, 0, 90},
+		"in the one before":                     {two, frontierAt(rival, 119), false, 0, 119},
+		"two before, at the first's base":       {two, frontierAt(1, 90), false, rival, 90},
+		"two before, beyond":                    {two, frontierAt(1, 91), true, 0, 90},
+		"at the base of the third":              {two, frontierAt(rival, 120), false, third, 120},
+		"a generation that nobody has heard of": {two, frontierAt(third+1<<32, 5), false, 0, 0},
 	} {
 		if left := c.lineage.Left(c.at); left != c.left {
 			t.Errorf("%s: left behind is %v", name, left)
@@ -130,7 +130,7 @@ func TestWhatARecoveryLeavesBehind(t *testing.T) {
 
 func TestASpaceThatNobodyHeldIsLeftWhole(t *testing.T) {
 	l := lineage(t, begin(t, generation.After(1, 5)))
-	if !l.Left(at(1, 3)) || l.Common(at(1, 3)) != 0 {
+	if !l.Left(frontierAt(1, 3)) || l.Common(frontierAt(1, 3)) != 0 {
 		t.Fatal("a space that the recovery does not name counts as taken over")
 	}
 }
@@ -144,21 +144,21 @@ func FuzzOpen(f *testing.F) {
 	}
 	f.Add(raw)
 	f.Fuzz(func(t *testing.T, raw []byte) {
-		s, err := generation.Open(raw, by(key), cluster)
+		s, err := generation.Open(raw, verifierFor(key), cluster)
 		if (s == nil) == (err == nil) {
 			t.Fatal("neither a statement nor a fault")
 		}
 	})
 }
 
-// What only the founder's log held may stand in the place of what the group agreed on without it.
+// Commits that only the founder's log held may conflict with what the rest of the cluster committed without it.
 func TestWhatTheFounderAloneHeldIsNotTakenForAgreed(t *testing.T) {
 	second := generation.After(1, 5)
 	with := base(1, 100)
 	with.Tail = []record.Hash{{1, 98}, {1, 99}, {1, 100}}
 	l := lineage(t, begin(t, second, with))
 	odd := func(commit uint64) record.Frontier {
-		f := at(1, commit)
+		f := frontierAt(1, commit)
 		f.Chain[5] = 1
 		return f
 	}
@@ -168,11 +168,11 @@ func TestWhatTheFounderAloneHeldIsNotTakenForAgreed(t *testing.T) {
 		next   uint64
 		common uint64
 	}{
-		"before the tail":           {at(1, 97), false, 0, 97},
-		"at the tail's first":       {at(1, 98), false, 0, 98},
+		"before the tail":           {frontierAt(1, 97), false, 0, 97},
+		"at the tail's first":       {frontierAt(1, 98), false, 0, 98},
 		"at another in its place":   {odd(98), true, 0, 97},
 		"within it, otherwise":      {odd(99), true, 0, 97},
-		"at its end":                {at(1, 100), false, second, 100},
+		"at its end":                {frontierAt(1, 100), false, second, 100},
 		"at its number, otherwise":  {odd(100), true, 0, 97},
 		"beyond, from who knows it": {odd(105), true, 0, 97},
 	} {

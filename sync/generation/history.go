@@ -64,7 +64,7 @@ func (b *Book) Lineage() Lineage {
 	return b.lineage
 }
 
-// Statements gives the signed statements, oldest first.
+// Statements returns the signed statements, oldest first.
 func (b *Book) Statements() [][]byte {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -111,7 +111,7 @@ func (b *Book) storeNew(ctx context.Context, opened []*Statement, raw [][]byte) 
 	return b.lineage, b.lineage.Generation() != before, nil
 }
 
-// Generation gives the newest generation that is known, or 0.
+// Generation returns the newest generation that is known, or 0.
 func (b *Book) Generation() uint64 { return b.Lineage().Generation() }
 
 // IsAbandoned calls Lineage.IsAbandoned on the current lineage.

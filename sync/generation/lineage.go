@@ -13,7 +13,7 @@ const StatementsMax = 16
 // Lineage lists the recoveries that a replica knows, oldest first. It is immutable; With returns a new one.
 type Lineage []*Statement
 
-// With gives the lineage with one more statement, and whether it is new.
+// With returns the lineage with one more statement, and whether it is new.
 func (l Lineage) With(s *Statement) (Lineage, bool) {
 	at, known := slices.BinarySearchFunc(l, s.Generation, byGeneration)
 	if known {
@@ -25,7 +25,7 @@ func (l Lineage) With(s *Statement) (Lineage, bool) {
 
 func byGeneration(s *Statement, generation uint64) int { return cmp.Compare(s.Generation, generation) }
 
-// Latest gives the newest statement, or nil while the cluster was never recovered.
+// Latest returns the newest statement, or nil while the cluster was never recovered.
 func (l Lineage) Latest() *Statement {
 	if len(l) == 0 {
 		return nil
@@ -33,7 +33,7 @@ func (l Lineage) Latest() *Statement {
 	return l[len(l)-1]
 }
 
-// Generation gives the newest generation, or 0 while the cluster was never recovered.
+// Generation returns the newest generation, or 0 while the cluster was never recovered.
 func (l Lineage) Generation() uint64 {
 	if s := l.Latest(); s != nil {
 		return s.Generation

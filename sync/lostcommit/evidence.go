@@ -22,18 +22,18 @@ const (
 	evidenceMax = 128
 )
 
-// evidence says that a witness holds commits of one space that this node lacks.
+// evidence reports that a witness holds commits of one space that this node lacks.
 type evidence struct {
 	Witness  record.DeviceID `cbor:"1,keyasint"`
 	Frontier record.Frontier `cbor:"2,keyasint"` // the witness's
-	// Diverged says that replaying cannot reach that frontier.
+	// Diverged is true if replaying cannot reach that frontier.
 	Diverged bool `cbor:"3,keyasint,omitempty"`
 	// Confirmed is the Unix time at which this node, as the leader and with its whole log applied, still lacked the commits. Until then it is
 	// zero: the node may merely be behind its leader.
 	Confirmed int64 `cbor:"4,keyasint,omitempty"`
 	// Superseded is true if a new generation has abandoned the frontier and the witness has yet to hand over its commits.
 	Superseded bool `cbor:"5,keyasint,omitempty"`
-	// Trimmed says that the witness may not have all those commits in its log, so that a new generation would lose some.
+	// Trimmed is true if the witness may not have all those commits in its log, so that a new generation would lose some.
 	Trimmed bool `cbor:"6,keyasint,omitempty"`
 
 	download *download

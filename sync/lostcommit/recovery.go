@@ -31,7 +31,7 @@ type RaftCluster interface {
 	Resume()
 }
 
-// Peers gives access to the node's sessions. *syncer.Syncer implements it.
+// Peers is the node's set of sessions. *syncer.Syncer implements it.
 type Peers interface {
 	Spaces(device record.DeviceID) []session.SpaceStatus
 	Reconnect(device record.DeviceID)

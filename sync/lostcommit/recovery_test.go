@@ -22,8 +22,8 @@ func must(t *testing.T, err error) {
 	}
 }
 
-// bench is a node with a tracker, and the key of the one desktop that it knows.
-type bench struct {
+// fixture is a node with a tracker, and the key of the one desktop that it knows.
+type fixture struct {
 	session.Devices
 	desktop nodetest.Signer
 	store   *store.Store
@@ -32,14 +32,14 @@ type bench struct {
 	begun   []record.Frontier
 }
 
-func (b *bench) KeyOf(record.DeviceID) ed25519.PublicKey    { return b.desktop.PublicKey() }
-func (*bench) Spaces(record.DeviceID) []session.SpaceStatus { return nil }
-func (*bench) Reconnect(record.DeviceID)                    {}
+func (b *fixture) KeyOf(record.DeviceID) ed25519.PublicKey    { return b.desktop.PublicKey() }
+func (*fixture) Spaces(record.DeviceID) []session.SpaceStatus { return nil }
+func (*fixture) Reconnect(record.DeviceID)                    {}
 
-func newBench(t *testing.T) *bench {
+func newFixture(t *testing.T) *fixture {
 	t.Helper()
 	device := nodetest.NewSigner("node")
-	b := &bench{desktop: nodetest.NewSigner("desktop"), store: nodetest.Store(t, t.TempDir(), device)}
+	b := &fixture{desktop: nodetest.NewSigner("desktop"), store: nodetest.Store(t, t.TempDir(), device)}
 	book, err := generation.OpenBook(b.store, "cluster", nil, nil)
 	must(t, err)
 	b.tracker, err = Open(Config{
@@ -64,7 +64,7 @@ func newBench(t *testing.T) *bench {
 
 func TestAnInventedOutcomeIsNotAdopted(t *testing.T) {
 	t.Parallel()
-	b, ticket := newBench(t), nodetest.NewID()
+	b, ticket := newFixture(t), nodetest.NewID()
 	desktop := nodetest.Store(t, t.TempDir(), b.desktop)
 	ids, err := desktop.Append(t.Context(), nodetest.Ticket(ticket, "Printer jams"))
 	must(t, err)
@@ -87,7 +87,7 @@ func TestAnInventedOutcomeIsNotAdopted(t *testing.T) {
 // A new generation replaces the witness's state, and only the commits in its log come back.
 func TestAWitnessWithATrimmedLogNeedsAnAdministrator(t *testing.T) {
 	t.Parallel()
-	b := newBench(t)
+	b := newFixture(t)
 	b.tracker.Witness(b.desktop.ID()).Report(session.Finding{Frontier: record.Frontier{Space: nodetest.Lyon, Commit: 9}, Diverged: true, Trimmed: true})
 	must(t, b.tracker.step(t.Context(), b.host))
 	if status := b.tracker.Status(); !status.Stopped || !status.Manual || b.begun != nil {
@@ -102,7 +102,7 @@ func (follower) Leader() node.Leadership { return node.Leadership{Leader: record
 
 func TestAFollowerThatIsBehindReportsNothing(t *testing.T) {
 	t.Parallel()
-	b := newBench(t)
+	b := newFixture(t)
 	b.host.Group = follower{b.host.Group}
 	b.tracker.Witness(b.desktop.ID()).Report(session.Finding{Frontier: record.Frontier{Space: nodetest.Lyon, Commit: 9}})
 	must(t, b.tracker.step(t.Context(), b.host))

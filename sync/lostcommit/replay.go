@@ -84,7 +84,7 @@ func (t *Tracker) storeAsTentative(ctx context.Context, s *replayQueue) (*record
 	return edit, nil
 }
 
-// signedRun gives an incarnation's first edits among the rows, up to one with a signature, which covers those before it.
+// signedRun returns an incarnation's first edits among the rows, up to one with a signature, which covers those before it.
 func signedRun(rows []session.CommitRow, of record.Incarnation) (run []record.Sealed) {
 	for _, row := range rows {
 		place, err := record.DecodeOutcomePlace(row.Outcome)

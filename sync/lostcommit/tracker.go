@@ -90,7 +90,7 @@ type Status struct {
 	Recovered time.Time // when commits were last recovered; zero: never
 }
 
-// Status gives the state of the recovery.
+// Status returns the state of the recovery.
 func (t *Tracker) Status() Status {
 	t.mu.Lock()
 	defer t.mu.Unlock()

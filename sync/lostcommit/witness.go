@@ -31,7 +31,7 @@ type witness struct {
 	device record.DeviceID
 }
 
-// find gives the evidence of a space, or nil. The caller holds mu.
+// find returns the evidence of a space, or nil. The caller holds mu.
 func (w witness) find(space record.Space) *evidence {
 	for _, e := range w.evidence {
 		if e.Witness == w.device && e.Frontier.Space == space {

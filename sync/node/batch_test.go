@@ -15,8 +15,8 @@ import (
 	"holdfast/sync/node/nodetest"
 )
 
-// agreedEntries gives the log's data of entries that follow each other, each with one new ticket.
-func agreedEntries(t *testing.T, n int) (data [][]byte) {
+// consecutiveEntries returns the log data of n consecutive entries, each creating one ticket.
+func consecutiveEntries(t *testing.T, n int) (data [][]byte) {
 	t.Helper()
 	s := nodetest.Store(t, t.TempDir(), nodetest.NewSigner("leader"))
 	planner := Planner{Decider: nodetest.Decider{}}
@@ -53,9 +53,9 @@ func newMachine(t *testing.T) *stateMachine {
 	return &stateMachine{store: nodetest.Store(t, t.TempDir(), nodetest.NewSigner("member")), log: slog.New(slog.DiscardHandler), lifetime: t.Context()}
 }
 
-// However raft cuts its log into batches, each entry has the result that it has alone, and all come to the same.
+// However Raft batches its log, each entry has the same result as on its own, and the final state is the same.
 func TestABatchIsWhatItsEntriesAreOneByOne(t *testing.T) {
-	e := agreedEntries(t, 6)
+	e := consecutiveEntries(t, 6)
 	logs := []*raft.Log{
 		{
 			Data: e[0],
@@ -94,7 +94,7 @@ func TestABatchIsWhatItsEntriesAreOneByOne(t *testing.T) {
 
 func TestABatchInWhichNothingGoesWrongIsOneStepOfTheStore(t *testing.T) {
 	var logs []*raft.Log
-	for i, data := range agreedEntries(t, 5) {
+	for i, data := range consecutiveEntries(t, 5) {
 		logs = append(logs, &raft.Log{Index: uint64(i + 1), Term: 1, Data: data})
 	}
 	m := newMachine(t)
@@ -106,11 +106,11 @@ func TestABatchInWhichNothingGoesWrongIsOneStepOfTheStore(t *testing.T) {
 	}
 }
 
-// Now and then an entry does not come about, on all members alike. Only many in a row say that this one has parted from the others, and what is applied
-// together ends a row too.
+// An entry is occasionally rejected on all members alike. Only many rejections in a row mean that this member has diverged, and a batch
+// that applies also resets the count.
 func TestEntriesRefusedNowAndThenPartNobody(t *testing.T) {
 	const rounds = divergenceThreshold + 3
-	data := agreedEntries(t, 2*rounds+2)
+	data := consecutiveEntries(t, 2*rounds+2)
 	m, index := newMachine(t), uint64(0)
 	apply := func(data ...[]byte) {
 		logs := make([]*raft.Log, len(data))
@@ -129,7 +129,7 @@ func TestEntriesRefusedNowAndThenPartNobody(t *testing.T) {
 		}
 	}
 	for range 2 * divergenceThreshold {
-		apply(data[0]) // as a node reads its log once more after its database was built anew
+		apply(data[0]) // as when a node replays its log after its database was rebuilt
 	}
 	if m.haltReason() != nil {
 		t.Fatalf("entries that it holds already make it say %v", m.haltReason())

@@ -23,29 +23,28 @@ import (
 	"holdfast/sync/transport"
 )
 
-// BenchmarkCommit measures edits from the save to the outcome, through three nodes whose stores and logs are on disk, and as many entries of the size of one
-// edit's through three bare members on the same log store. A writer saves so many edits in one step and waits for the last one's outcome before it goes on; all
-// run on this one machine.
-//
-// The ceiling is what the bare members do when all writers always share one entry and each signs its step: nothing is decided, kept or saved beforehand, and
-// nobody waits for a neighbour. No store on this log gets further on the machine.
+// BenchmarkCommit measures edits from save to outcome through three nodes with stores and logs on disk, and compares as many entries of
+// one edit's size through three bare Raft members on the same log store. Each writer saves a number of edits in one step and waits for
+// the last outcome before it continues; everything runs on this machine. The ceiling is what the bare members achieve when all writers
+// always share one entry and each signs its step, with nothing decided, stored or saved beforehand and no waiting for other writers. No
+// store on this log can be faster on the machine.
 func BenchmarkCommit(b *testing.B) {
 	b.Run("three/1writer", func(b *testing.B) { benchmarkCommit(b, load{1, 1, 200}) })
 	b.Run("three/64writers", func(b *testing.B) { benchmarkCommit(b, load{64, 1, 30}) })
 	b.Run("three/64importers", func(b *testing.B) { benchmarkCommit(b, load{64, 16, 6}) })
 }
 
-// load is what is done in one turn: so many writers save so many steps each.
+// load is one round of work: each of writers saves step edits at a time, times times.
 type load struct{ writers, step, times int }
 
 func benchmarkCommit(b *testing.B, load load) {
-	servers := group(b, 3, nodetest.Decider{})
+	servers := startCluster(b, 3, nodetest.Decider{})
 	leader := leaderAmong(b, servers...)
-	bare := bareGroup(b)
+	bare := bareCluster(b)
 	tracker := newTracker(leader.store)
 	defer tracker.close()
 	appendAll(b, leader.store, nodetest.Ticket(nodetest.NewID(), "The first of all"))
-	committed(b, leader.store)
+	waitAllCommitted(b, leader.store)
 	device, err := enrol.NewDevice(rand.Reader)
 	must(b, err)
 	apply := func(size int) {
@@ -55,9 +54,9 @@ func benchmarkCommit(b *testing.B, load load) {
 	}
 	var own, raw, ceiling, spent time.Duration
 	b.ResetTimer()
-	for range b.N * rounds { // in turns, so that all meet the same weather
+	for range b.N * rounds { // interleaved, so that all see the same machine load
 		before := processorTime(b)
-		own += share(load.times*load.writers, load.writers, func() {
+		own += runConcurrently(load.times*load.writers, load.writers, func() {
 			ids, err := leader.store.Append(context.Background(), ticketsOf(load.step)...)
 			if err != nil {
 				b.Error(err)
@@ -66,9 +65,9 @@ func benchmarkCommit(b *testing.B, load load) {
 			tracker.wait(ids[len(ids)-1])
 		})
 		spent += processorTime(b) - before
-		raw += share(load.times*load.writers, load.writers, func() { apply(entryBytes) })
-		ceiling += share(load.times, 1, func() {
-			share(load.writers, runtime.GOMAXPROCS(0), func() { device.Sign(make([]byte, sha256.Size)) })
+		raw += runConcurrently(load.times*load.writers, load.writers, func() { apply(entryBytes) })
+		ceiling += runConcurrently(load.times, 1, func() {
+			runConcurrently(load.writers, runtime.GOMAXPROCS(0), func() { device.Sign(make([]byte, sha256.Size)) })
 			apply(load.writers * load.step * entryBytes)
 		})
 	}
@@ -95,11 +94,11 @@ const (
 	entryBytes = 700 // about what an entry with one edit has
 )
 
-// patience is how long nobody loses the lead while the machine is busy with other things.
-const patience = 3 * time.Second
+// slowHeartbeat is long enough that no leader is deposed while the machine is busy with other work.
+const slowHeartbeat = 3 * time.Second
 
-// share calls do n times from so many goroutines and gives how long that took.
-func share(n, writers int, do func()) time.Duration {
+// runConcurrently calls do n times from writers goroutines and returns the elapsed time.
+func runConcurrently(n, writers int, do func()) time.Duration {
 	begun := time.Now()
 	var all sync.WaitGroup
 	work := make(chan struct{}, n)
@@ -168,15 +167,15 @@ func (k *tracker) close() {
 	k.done.Wait()
 }
 
-// deaf is a state machine that does nothing.
-type deaf struct{}
+// noopMachine is a state machine that does nothing.
+type noopMachine struct{}
 
-func (deaf) Apply(*raft.Log) any                 { return nil }
-func (deaf) Snapshot() (raft.FSMSnapshot, error) { return nil, io.ErrUnexpectedEOF }
-func (deaf) Restore(from io.ReadCloser) error    { return from.Close() }
+func (noopMachine) Apply(*raft.Log) any                 { return nil }
+func (noopMachine) Snapshot() (raft.FSMSnapshot, error) { return nil, io.ErrUnexpectedEOF }
+func (noopMachine) Restore(from io.ReadCloser) error    { return from.Close() }
 
-// bareGroup gives the leader of three members over the same transport.
-func bareGroup(b *testing.B) *raft.Raft {
+// bareCluster returns the leader of three plain Raft members that use the same transport.
+func bareCluster(b *testing.B) *raft.Raft {
 	b.Helper()
 	cluster := enroltest.New(b)
 	var members []*raft.Raft
@@ -184,7 +183,7 @@ func bareGroup(b *testing.B) *raft.Raft {
 	for i := range 3 {
 		credentials := cluster.Node(b, fmt.Sprint("bare ", i), "LYO")
 		listener, err := transport.Listen(context.Background(), transport.Config{
-			Addresses: []string{"127.0.0.1:0"}, Protocols: []string{transport.Raft}, Credentials: credentials, Wall: time.Now, Log: silent(),
+			Addresses: []string{"127.0.0.1:0"}, Protocols: []string{transport.Raft}, Credentials: credentials, Wall: time.Now, Log: discardLogger(),
 		})
 		must(b, err)
 		layer := transport.NewRaftLayer(
@@ -199,8 +198,9 @@ func bareGroup(b *testing.B) *raft.Raft {
 		must(b, err)
 		config := raft.DefaultConfig()
 		config.LocalID, config.LogOutput = transport.RaftID(credentials.Device().ID()), io.Discard
-		config.HeartbeatTimeout, config.ElectionTimeout, config.LeaderLeaseTimeout = patience, patience, patience/2 // as long as the group's
-		r, err := raft.NewRaft(config, deaf{}, log, log, raft.NewInmemSnapshotStore(), wire)
+		// the same as the real cluster's
+		config.HeartbeatTimeout, config.ElectionTimeout, config.LeaderLeaseTimeout = slowHeartbeat, slowHeartbeat, slowHeartbeat/2
+		r, err := raft.NewRaft(config, noopMachine{}, log, log, raft.NewInmemSnapshotStore(), wire)
 		must(b, err)
 		b.Cleanup(func() {
 			if err := r.Shutdown().Error(); err != nil {

@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// processorTime gives what this process has taken of the processors so far.
+// processorTime returns the CPU time that this process has used so far.
 func processorTime(b testing.TB) time.Duration {
 	b.Helper()
 	self, err := syscall.GetCurrentProcess()

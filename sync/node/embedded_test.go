@@ -37,14 +37,14 @@ func start(t testing.TB, cfg node.Config) (n *node.Node, stop func()) {
 	return n, stop
 }
 
-// alone runs an embedded node on a store.
-func alone(t testing.TB, s *store.Store, device nodetest.Signer, dir string) (*node.Node, func()) {
+// startEmbedded runs an embedded node on a store.
+func startEmbedded(t testing.TB, s *store.Store, device nodetest.Signer, dir string) (*node.Node, func()) {
 	t.Helper()
 	return start(t, configOf(s, device, dir))
 }
 
-// until waits until the store's content fulfils a condition, which is asked again after each change.
-func until(t testing.TB, s *store.Store, what string, holds func() bool) {
+// waitUntil waits until a condition holds, checking it again after each change of the store.
+func waitUntil(t testing.TB, s *store.Store, what string, holds func() bool) {
 	t.Helper()
 	changes := s.Subscribe(1)
 	defer changes.Close()
@@ -58,9 +58,9 @@ func until(t testing.TB, s *store.Store, what string, holds func() bool) {
 	}
 }
 
-func committed(t testing.TB, s *store.Store) {
+func waitAllCommitted(t testing.TB, s *store.Store) {
 	t.Helper()
-	until(t, s, "nothing is tentative", func() bool { return s.PendingCount() == 0 })
+	waitUntil(t, s, "nothing is tentative", func() bool { return s.PendingCount() == 0 })
 }
 
 func appendAll(t testing.TB, s *store.Store, drafts ...record.Draft) []record.EditID {
@@ -74,10 +74,10 @@ func TestADesktopOnItsOwnCommits(t *testing.T) {
 	device := nodetest.NewSigner("desktop")
 	s := nodetest.Store(t, t.TempDir(), device)
 	begun := time.Now()
-	alone(t, s, device, t.TempDir())
+	startEmbedded(t, s, device, t.TempDir())
 	ticket := nodetest.NewID()
 	ids := appendAll(t, s, nodetest.Ticket(ticket, "Printer on fire"), nodetest.Take(ticket, "Ada"), nodetest.Take(ticket, "Bob"))
-	committed(t, s)
+	waitAllCommitted(t, s)
 	t.Logf("committed %v after the start", time.Since(begun))
 	state, err := s.Committed(ticket)
 	must(t, err)
@@ -97,7 +97,7 @@ func TestADesktopOnItsOwnCommits(t *testing.T) {
 	}
 }
 
-func silent() *slog.Logger { return slog.New(slog.DiscardHandler) }
+func discardLogger() *slog.Logger { return slog.New(slog.DiscardHandler) }
 
 func keyOf(device store.Signer) func(record.DeviceID) ed25519.PublicKey {
 	return func(id record.DeviceID) ed25519.PublicKey {
@@ -115,24 +115,24 @@ func TestRestartFromDisk(t *testing.T) {
 	made, drafts := tickets(10)
 	var ids []record.EditID
 	for i := range drafts {
-		_, stop := alone(t, s, device, dir)
+		_, stop := startEmbedded(t, s, device, dir)
 		ids = append(ids, appendAll(t, s, drafts[i])...)
-		committed(t, s)
+		waitAllCommitted(t, s)
 		stop()
 	}
 	checkOutcomes(t, s, ids, made)
 }
 
-// The log is lost or older than the store: an embedded group goes on where the store stands.
+// When the log is lost or older than the store, an embedded cluster continues from the store's position.
 func TestALostLog(t *testing.T) {
 	device := nodetest.NewSigner("desktop")
 	s := nodetest.Store(t, t.TempDir(), device)
 	made, drafts := tickets(3)
 	var ids []record.EditID
 	for i := range drafts {
-		_, stop := alone(t, s, device, t.TempDir())
+		_, stop := startEmbedded(t, s, device, t.TempDir())
 		ids = append(ids, appendAll(t, s, drafts[i])...)
-		committed(t, s)
+		waitAllCommitted(t, s)
 		stop()
 	}
 	checkOutcomes(t, s, ids, made)
@@ -141,22 +141,22 @@ func TestALostLog(t *testing.T) {
 	}
 }
 
-// The store was lost and begun anew, the log was not.
+// The store was lost and recreated, but the log was not.
 func TestALostStore(t *testing.T) {
 	device := nodetest.NewSigner("desktop")
 	dir := t.TempDir()
 	first := nodetest.Store(t, t.TempDir(), device)
-	n, stop := alone(t, first, device, dir)
+	n, stop := startEmbedded(t, first, device, dir)
 	lost := nodetest.NewID()
 	appendAll(t, first, nodetest.Ticket(lost, "Lost"))
-	committed(t, first)
+	waitAllCommitted(t, first)
 	must(t, n.TrimLog())
 	stop()
 	second := nodetest.Store(t, t.TempDir(), device)
-	alone(t, second, device, dir)
+	startEmbedded(t, second, device, dir)
 	made, drafts := tickets(5)
 	ids := appendAll(t, second, drafts...)
-	committed(t, second)
+	waitAllCommitted(t, second)
 	checkOutcomes(t, second, ids, append(made, lost)) // the log still had it
 }
 
@@ -167,8 +167,8 @@ func TestPoisonStopsNobody(t *testing.T) {
 	explode := nodetest.Retitle(ticket, "Boom")
 	explode.Action = nodetest.Explode
 	ids := appendAll(t, s, nodetest.Ticket(ticket, "Before"), explode, nodetest.Retitle(ticket, "After"))
-	alone(t, s, device, t.TempDir())
-	committed(t, s)
+	startEmbedded(t, s, device, t.TempDir())
+	waitAllCommitted(t, s)
 	for i, want := range []record.Result{record.Applied, record.Poison, record.Conflict} {
 		if o, found := s.Outcome(ids[i]); !found || o.Result != want {
 			t.Errorf("outcome %d is %+v", i, o)
@@ -182,15 +182,15 @@ func TestAnEditThatWaitsHoldsUpItsDeviceOnly(t *testing.T) {
 	s, away := nodetest.Store(t, t.TempDir(), device), nodetest.Store(t, t.TempDir(), other)
 	missing := nodetest.NewID()
 	appendAll(t, away, nodetest.Retitle(missing, "Too early"), nodetest.Ticket(nodetest.NewID(), "Behind it"))
-	give(t, away, other, s)
-	alone(t, s, device, t.TempDir())
+	copyTentative(t, away, other, s)
+	startEmbedded(t, s, device, t.TempDir())
 	ids := appendAll(t, s, nodetest.Ticket(nodetest.NewID(), "Independent"))
-	until(t, s, "the independent edit is decided", func() bool { _, found := s.Outcome(ids[0]); return found })
+	waitUntil(t, s, "the independent edit is decided", func() bool { _, found := s.Outcome(ids[0]); return found })
 	if s.PendingCount() != 2 {
 		t.Errorf("%d are tentative", s.PendingCount())
 	}
 	appendAll(t, s, nodetest.Ticket(missing, "There now"))
-	committed(t, s)
+	waitAllCommitted(t, s)
 	state, err := s.Committed(missing)
 	must(t, err)
 	if got := state.Shown(nodetest.Title).AsText(); got != "There now" && got != "Too early" {
@@ -202,14 +202,14 @@ func TestAGenerationIsRaised(t *testing.T) {
 	device := nodetest.NewSigner("desktop")
 	s := nodetest.Store(t, t.TempDir(), device)
 	dir := t.TempDir()
-	_, stop := alone(t, s, device, dir)
+	_, stop := startEmbedded(t, s, device, dir)
 	appendAll(t, s, nodetest.Ticket(nodetest.NewID(), "Old cluster"))
-	committed(t, s)
+	waitAllCommitted(t, s)
 	stop()
 	start(t, node.Config{Store: s, Device: device.ID(), Dir: dir, Generation: 7})
-	until(t, s, "the generation is 7", func() bool { return s.Frontier(nodetest.Lyon).Generation == 7 })
+	waitUntil(t, s, "the generation is 7", func() bool { return s.Frontier(nodetest.Lyon).Generation == 7 })
 	appendAll(t, s, nodetest.Ticket(nodetest.NewID(), "New cluster"))
-	committed(t, s)
+	waitAllCommitted(t, s)
 	if f := s.Frontier(nodetest.Lyon); f.Generation != 7 || f.Commit != 2 {
 		t.Errorf("the frontier is %+v", f)
 	}

@@ -14,7 +14,7 @@ type Format struct {
 	Decode func([]byte, *record.Entry) error // fault.Invalid means that the bytes are not an entry; every replica skips them
 }
 
-// Formats gives the formats that this program reads; the one at i has the number i+1.
+// Formats returns the formats that this program reads; the one at i has the number i+1.
 func Formats() []Format {
 	return []Format{{
 		Encode: func(e *record.Entry) ([]byte, error) { return record.Encode(e) },
@@ -25,7 +25,7 @@ func Formats() []Format {
 // formats lists the formats that a member reads. An empty list means Formats().
 type formats []Format
 
-// decode reads an entry of the log. Faults: fault.Invalid, and fault.NewerFormat for one that only a newer program reads.
+// decode reads an entry of the log. Errors: fault.Invalid, and fault.NewerFormat for one that only a newer program reads.
 func (f formats) decode(raw []byte, into *record.Entry) error {
 	const op = "node.decode"
 	if len(f) == 0 {

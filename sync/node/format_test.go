@@ -16,16 +16,16 @@ import (
 	"holdfast/sync/node/nodetest"
 )
 
-// newer is a second format of entries, as the next version of the program may bring it. It counts, in one process, what was written and read in it.
-type newer struct{ written, read atomic.Int64 }
+// newerFormat is a second entry format, as a later release might add. It counts the entries written and read in it by one process.
+type newerFormat struct{ written, read atomic.Int64 }
 
-// envelope is an entry of the second format: what is inside stands where an older program would not look for it.
+// envelope is an entry of the second format, with its content where an older program would not look for it.
 type envelope struct {
 	Format uint64 `cbor:"1,keyasint"`
 	Inside []byte `cbor:"20,keyasint"`
 }
 
-func (f *newer) formats() []node.Format {
+func (f *newerFormat) formats() []node.Format {
 	return append(node.Formats(), node.Format{
 		Encode: func(e *record.Entry) ([]byte, error) {
 			f.written.Add(1)
@@ -46,15 +46,15 @@ func (f *newer) formats() []node.Format {
 	})
 }
 
-// become restarts a node with another version of the program.
-func (s *server) become(formats []node.Format) {
+// restartWithFormats restarts a node as if with another release.
+func (s *server) restartWithFormats(formats []node.Format) {
 	s.down()
 	s.formats = formats
 	s.up(false)
 }
 
-// lead hands the lead over until a server has it.
-func lead(t *testing.T, want *server, servers ...*server) {
+// makeLeader transfers leadership until a given server has it.
+func makeLeader(t *testing.T, want *server, servers ...*server) {
 	t.Helper()
 	for {
 		leader := leaderAmong(t, servers...)
@@ -69,12 +69,12 @@ func lead(t *testing.T, want *server, servers ...*server) {
 	}
 }
 
-// oneMore agrees on one more ticket on all servers. Whoever leads has then met each of them.
-func oneMore(t *testing.T, servers ...*server) {
+// commitOneMore commits one more ticket on all servers, after which the leader has dialled each of them.
+func commitOneMore(t *testing.T, servers ...*server) {
 	t.Helper()
 	commits := servers[0].store.Frontier(nodetest.Lyon).Commit
 	appendAll(t, leaderAmong(t, servers...).store, nodetest.Ticket(nodetest.NewID(), fmt.Sprint("Ticket ", commits+1)))
-	agree(t, commits+1, servers...)
+	waitConverged(t, commits+1, servers...)
 	for i, s := range servers {
 		if err := s.node.Err(); err != nil {
 			t.Errorf("node %d met what it cannot read: %v", i, err)
@@ -82,35 +82,36 @@ func oneMore(t *testing.T, servers ...*server) {
 	}
 }
 
-// untilWritten works on until entries are written in the newer format: a leader that was chosen just now has not met everybody yet.
-func untilWritten(t *testing.T, format *newer, servers ...*server) {
+// commitUntilWritten keeps committing until entries are written in the newer format. A newly elected leader has not dialled every
+// member yet.
+func commitUntilWritten(t *testing.T, format *newerFormat, servers ...*server) {
 	t.Helper()
 	patience := time.Now().Add(30 * time.Second)
 	for format.written.Load() == 0 {
 		if time.Now().After(patience) {
 			t.Fatal("all voters read the newer format, and nobody writes it")
 		}
-		oneMore(t, servers...)
+		commitOneMore(t, servers...)
 	}
 }
 
 // Scenario 24: the leader is upgraded first. It writes what the oldest voter reads, until the last one is upgraded.
 func TestANewerFormatWaitsForTheLastVoter(t *testing.T) {
-	servers := group(t, 3, nodetest.Decider{})
-	oneMore(t, servers...)
-	var format newer
+	servers := startCluster(t, 3, nodetest.Decider{})
+	commitOneMore(t, servers...)
+	var format newerFormat
 	for _, next := range []*server{servers[0], servers[1], servers[2]} {
 		if format.written.Load() > 0 {
 			t.Fatal("the newer format is written, and not every voter reads it")
 		}
-		next.become(format.formats())
-		lead(t, servers[0], servers...)
+		next.restartWithFormats(format.formats())
+		makeLeader(t, servers[0], servers...)
 		if next != servers[2] {
-			oneMore(t, servers...)
-			oneMore(t, servers...)
+			commitOneMore(t, servers...)
+			commitOneMore(t, servers...)
 		}
 	}
-	untilWritten(t, &format, servers...)
+	commitUntilWritten(t, &format, servers...)
 	if format.read.Load() == 0 {
 		t.Error("nobody read what was written in the newer format")
 	}
@@ -120,12 +121,13 @@ func TestANewerFormatWaitsForTheLastVoter(t *testing.T) {
 	for _, s := range servers {
 		s.up(false) // on a log that holds both formats
 	}
-	oneMore(t, servers...)
+	commitOneMore(t, servers...)
 }
 
-// A program that is too old for what the group writes applies nothing of it, says so, gets no vote, and goes on where it stopped once it is upgraded.
+// A program that is too old for the cluster's format applies none of those entries, reports that and gets no vote. Once upgraded, it
+// continues where it stopped.
 func TestAnOlderProgramStopsAtANewerFormat(t *testing.T) {
-	var format newer
+	var format newerFormat
 	cluster := enroltest.New(t)
 	var servers []*server
 	for i := range 3 {
@@ -133,21 +135,21 @@ func TestAnOlderProgramStopsAtANewerFormat(t *testing.T) {
 		s.formats = format.formats()
 		s.up(i == 0)
 		if servers = append(servers, s); i == 0 {
-			leads(t, s)
+			waitUntilLeader(t, s)
 			appendAll(t, s.store, nodetest.Ticket(nodetest.NewID(), "The first"))
 			continue
 		}
-		enlist(t, servers[0], s)
+		addVoter(t, servers[0], s)
 	}
-	lead(t, servers[0], servers...)
-	untilWritten(t, &format, servers...)
+	makeLeader(t, servers[0], servers...)
+	commitUntilWritten(t, &format, servers...)
 
 	old := servers[2]
 	at := old.store.Frontier(nodetest.Lyon)
 	old.down()
 	commits := at.Commit + 1
 	appendAll(t, leaderAmong(t, servers[:2]...).store, nodetest.Ticket(nodetest.NewID(), "While one is away"))
-	agree(t, commits, servers[:2]...)
+	waitConverged(t, commits, servers[:2]...)
 	old.formats = nil
 	old.up(false)
 	stopped := awaitStop(t, old)
@@ -157,8 +159,8 @@ func TestAnOlderProgramStopsAtANewerFormat(t *testing.T) {
 	if now := old.store.Frontier(nodetest.Lyon); now != at {
 		t.Errorf("it applied something: %+v", now)
 	}
-	old.become(format.formats())
-	oneMore(t, servers...)
+	old.restartWithFormats(format.formats())
+	commitOneMore(t, servers...)
 	if old.store.Frontier(nodetest.Lyon) != servers[0].store.Frontier(nodetest.Lyon) {
 		t.Error("it did not take up where it stopped")
 	}
@@ -170,12 +172,12 @@ func TestAnOlderProgramStopsAtANewerFormat(t *testing.T) {
 	if err := promote(t, late, servers...); !fault.Is(err, fault.NewerFormat) {
 		t.Errorf("an old program may vote: %v", err)
 	}
-	late.become(format.formats())
-	oneMore(t, append(servers, late)...)
+	late.restartWithFormats(format.formats())
+	commitOneMore(t, append(servers, late)...)
 	must(t, promote(t, late, servers...))
 }
 
-// promote asks whoever leads for a vote, as long as the answer is to try again.
+// promote asks the leader to make a server a voter, retrying while the error is temporary.
 func promote(t *testing.T, s *server, servers ...*server) error {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
@@ -188,7 +190,7 @@ func promote(t *testing.T, s *server, servers ...*server) error {
 	}
 }
 
-// awaitStop waits until a node applies nothing any more.
+// awaitStop waits until a node has stopped applying entries.
 func awaitStop(t *testing.T, s *server) error {
 	t.Helper()
 	patience := time.After(30 * time.Second)
@@ -204,8 +206,8 @@ func awaitStop(t *testing.T, s *server) error {
 	}
 }
 
-// Entries have stood in the log as they do since the first version: a format that moves their number would be passed over by older programs, where it must stop
-// them.
+// The format number has been in the same place since the first release. If a format moved it, older programs would skip its entries
+// instead of stopping.
 func TestAnEntryBeginsWithItsFormat(t *testing.T) {
 	raw, err := node.Formats()[0].Encode(&record.Entry{Format: record.EntryFormat, Space: nodetest.Lyon, EvaluatedAt: 1 << 40})
 	must(t, err)

@@ -10,12 +10,12 @@ import (
 	"holdfast/sync/node/nodetest"
 )
 
-// strict lets nobody give anything up.
-type strict struct{ nodetest.Decider }
+// noGiveUpDecider allows no edit to be given up.
+type noGiveUpDecider struct{ nodetest.Decider }
 
-func (strict) MayGiveUp(record.Reader, *record.Edit, *record.Edit) bool { return false }
+func (noGiveUpDecider) MayGiveUp(record.Reader, *record.Edit, *record.Edit) bool { return false }
 
-func givingUp(about record.ID, edits ...*record.Edit) record.Draft {
+func giveUpDraft(about record.ID, edits ...*record.Edit) record.Draft {
 	draft := record.Draft{Space: nodetest.Lyon, Action: "give_up"}
 	for _, e := range edits {
 		draft.Mutations = append(draft.Mutations, record.Mutation{Op: record.OpSettle, Record: about, Seen: []record.EditID{e.ID}})
@@ -23,8 +23,8 @@ func givingUp(about record.ID, edits ...*record.Edit) record.Draft {
 	return draft
 }
 
-// touching gives what a situation asks for out of what is pending.
-func (b *bench) touching(id record.ID) (edits []*record.Edit) {
+// touching implements PlanInput.Touching on the pending edits.
+func (b *planFixture) touching(id record.ID) (edits []*record.Edit) {
 	for _, e := range b.pending {
 		for i := range e.Mutations {
 			if e.Mutations[i].Record == id {
@@ -38,23 +38,23 @@ func (b *bench) touching(id record.ID) (edits []*record.Edit) {
 
 func TestAnEditOfARecordThatIsGoneWaitsUntilItIsGivenUp(t *testing.T) {
 	gone := nodetest.NewID()
-	lost := sealed(t, 1, 1, 1<<16, nodetest.Take(gone, "Ada"))
-	later := sealed(t, 1, 2, 2<<16, nodetest.Retitle(gone, "Still gone"))
-	behind := sealed(t, 1, 3, 3<<16, nodetest.Ticket(nodetest.NewID(), "Behind them"))
-	release := sealed(t, 1, 4, 4<<16, givingUp(gone, lost, later))
-	creation := sealed(t, 2, 1, 5<<16, nodetest.Ticket(gone, "Not gone after all"))
+	lost := sealedEdit(t, 1, 1, 1<<16, nodetest.Take(gone, "Ada"))
+	later := sealedEdit(t, 1, 2, 2<<16, nodetest.Retitle(gone, "Still gone"))
+	behind := sealedEdit(t, 1, 3, 3<<16, nodetest.Ticket(nodetest.NewID(), "Behind them"))
+	release := sealedEdit(t, 1, 4, 4<<16, giveUpDraft(gone, lost, later))
+	creation := sealedEdit(t, 2, 1, 5<<16, nodetest.Ticket(gone, "Not gone after all"))
 	for name, c := range map[string]struct {
 		pending []*record.Edit
 		decider node.Decider
 		results []record.Result
 	}{
 		"nobody gave it up":              {[]*record.Edit{lost, later, behind}, nodetest.Decider{}, nil},
-		"who gave it up may not":         {[]*record.Edit{lost, later, behind, release}, strict{}, nil},
+		"who gave it up may not":         {[]*record.Edit{lost, later, behind, release}, noGiveUpDecider{}, nil},
 		"it was given up":                {[]*record.Edit{lost, later, behind, release}, nodetest.Decider{}, []record.Result{record.Parked, record.Parked, record.Applied, record.Applied}},
 		"the record is about to be made": {[]*record.Edit{lost, later, behind, release, creation}, nodetest.Decider{}, []record.Result{record.Applied}},
 	} {
-		b := newBench(c.pending...)
-		s := b.situation(clock.Stamp(10) << 16)
+		b := newPlanFixture(c.pending...)
+		s := b.planInput(clock.Stamp(10) << 16)
 		s.Touching = b.touching
 		p, err := (&node.Planner{Decider: c.decider}).Plan(context.Background(), s)
 		must(t, err)
@@ -79,13 +79,13 @@ func TestAnEditOfARecordThatIsGoneWaitsUntilItIsGivenUp(t *testing.T) {
 	}
 }
 
-// A creation that turns up while its record's edits are given up lets them apply after all.
+// If a record's creation arrives while its edits are being given up, they apply after all.
 func TestARecordThatTurnsUpTakesWhatWasGivenUp(t *testing.T) {
 	id := nodetest.NewID()
-	lost := sealed(t, 1, 1, 1<<16, nodetest.Retitle(id, "The new title"))
-	b := newBench(lost, sealed(t, 1, 2, 2<<16, givingUp(id, lost)), sealed(t, 2, 1, 3<<16, nodetest.Ticket(id, "It is back")))
+	lost := sealedEdit(t, 1, 1, 1<<16, nodetest.Retitle(id, "The new title"))
+	b := newPlanFixture(lost, sealedEdit(t, 1, 2, 2<<16, giveUpDraft(id, lost)), sealedEdit(t, 2, 1, 3<<16, nodetest.Ticket(id, "It is back")))
 	for range 2 {
-		s := b.situation(clock.Stamp(10) << 16)
+		s := b.planInput(clock.Stamp(10) << 16)
 		s.Touching = b.touching
 		b.apply(plan(t, s))
 	}
@@ -101,9 +101,9 @@ func TestADesktopOnItsOwnGoesOnBehindWhatIsGivenUp(t *testing.T) {
 	ids := appendAll(t, s, nodetest.Retitle(gone, "Lost with a disk"), nodetest.Ticket(kept, "Behind it"))
 	lost, err := s.Edit(ids[0])
 	must(t, err)
-	alone(t, s, device, t.TempDir())
-	appendAll(t, s, givingUp(gone, lost))
-	committed(t, s)
+	startEmbedded(t, s, device, t.TempDir())
+	appendAll(t, s, giveUpDraft(gone, lost))
+	waitAllCommitted(t, s)
 	if state, err := s.Committed(kept); err != nil || state == nil {
 		t.Fatalf("what waited behind it is %v, %v", state, err)
 	}

@@ -241,7 +241,7 @@ func (l *leaderTerm) propose(pipe *pipeline) bool {
 	return true
 }
 
-// format gives the format for the next entry.
+// format returns the format for the next entry.
 func (l *leaderTerm) format() uint64 {
 	format := l.node.commonFormat()
 	if format != l.lastFormat && len(l.node.cfg.Formats) > 1 {

@@ -67,7 +67,7 @@ func (n *Node) salvageDamagedLog(ctx context.Context) {
 	n.cfg.Log.Info("The readable entries of the damaged Raft log were applied.", "entries", applied, "error", err)
 }
 
-// sum gives the checksum of a snapshot mark's other fields.
+// sum returns the checksum of a snapshot mark's other fields.
 func (f markFile) sum() uint32 {
 	fields := fmt.Appendf(nil, "%q %d %d %x %d %t %d", f.ID, f.Index, f.Term, f.Configuration, f.ConfigurationIndex, f.Held, f.Ahead)
 	return crc32.ChecksumIEEE(fields)

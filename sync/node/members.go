@@ -19,7 +19,7 @@ type Member struct {
 	Voter   bool
 	Leader  bool
 	Self    bool
-	// Healthy says that the member answers the leader. Only the leader knows of others; elsewhere only the leader and this node count as healthy.
+	// Healthy is true if the member answers the leader. Only the leader knows of others; elsewhere only the leader and this node count as healthy.
 	Healthy bool
 	// LastContact is when the leader last heard from an unhealthy member, or zero if unknown.
 	LastContact time.Time

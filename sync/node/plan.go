@@ -49,7 +49,7 @@ type Situation struct {
 	Generation uint64          // of the Raft cluster; a space in an earlier generation is advanced first
 	Now        clock.Stamp     // the leader's time of receipt; moved to just after Frontier.Time if it is not later
 	Committed  record.Reader
-	// Sequence gives the highest committed sequence of an incarnation of the space.
+	// Sequence returns the highest committed sequence of an incarnation of the space.
 	Sequence func(record.Incarnation) uint64
 	// Pending returns at most most tentative edits of the space after a cursor, in order of hybrid time.
 	Pending func(after store.PendingCursor, most int) []*record.Edit
@@ -276,7 +276,7 @@ func (w *entryBuilder) add(e *record.Edit, outcome *record.Outcome, states map[r
 	return true, len(w.entry.Outcomes) >= w.input.EditsMax
 }
 
-// decide gives an edit's outcome, or nil when it has to wait.
+// decide returns an edit's outcome, or nil when it has to wait.
 func (w *entryBuilder) decide(ctx context.Context, e *record.Edit) (*record.Outcome, map[record.ID]*record.State) {
 	if w.input.PoisonReason != nil {
 		if reason := w.input.PoisonReason(e.ID); reason != "" {

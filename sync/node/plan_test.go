@@ -17,8 +17,8 @@ import (
 	"holdfast/sync/node/nodetest"
 )
 
-// sealed makes the edit of a device with a sequence and a stamp.
-func sealed(t interface{ Fatal(...any) }, device byte, sequence uint64, at clock.Stamp, d record.Draft) *record.Edit {
+// sealedEdit creates a device's edit with a given sequence and timestamp.
+func sealedEdit(t interface{ Fatal(...any) }, device byte, sequence uint64, at clock.Stamp, d record.Draft) *record.Edit {
 	h := record.Header{
 		Format: record.FormatVersion, Time: at, Space: d.Space, Action: d.Action,
 		ID: record.EditID{Incarnation: record.Incarnation{Device: record.DeviceID{device}, Number: 1}, Sequence: sequence},
@@ -35,17 +35,17 @@ func sealed(t interface{ Fatal(...any) }, device byte, sequence uint64, at clock
 	return e
 }
 
-// bench is the least that a plan needs: committed states and tentative edits in memory.
-type bench struct {
+// planFixture is the minimum that planning needs: committed states and tentative edits in memory.
+type planFixture struct {
 	states    map[record.ID]*record.State
 	sequences map[record.Incarnation]uint64
 	pending   []*record.Edit
 	frontier  record.Frontier
 }
 
-func newBench(pending ...*record.Edit) *bench {
+func newPlanFixture(pending ...*record.Edit) *planFixture {
 	slices.SortFunc(pending, byTime)
-	return &bench{
+	return &planFixture{
 		states: map[record.ID]*record.State{}, sequences: map[record.Incarnation]uint64{}, pending: pending,
 		frontier: record.Frontier{Space: nodetest.Lyon, Generation: 1},
 	}
@@ -53,9 +53,9 @@ func newBench(pending ...*record.Edit) *bench {
 
 func byTime(a, b *record.Edit) int { return cmp.Or(cmp.Compare(a.Time, b.Time), a.ID.Compare(b.ID)) }
 
-func (b *bench) Committed(id record.ID) (*record.State, error) { return b.states[id], nil }
+func (b *planFixture) Committed(id record.ID) (*record.State, error) { return b.states[id], nil }
 
-func (b *bench) situation(now clock.Stamp) node.Situation {
+func (b *planFixture) planInput(now clock.Stamp) node.Situation {
 	return node.Situation{
 		Frontier: b.frontier, Generation: 1, Now: now, Committed: b,
 		Sequence: func(of record.Incarnation) uint64 { return b.sequences[of] },
@@ -69,8 +69,8 @@ func (b *bench) situation(now clock.Stamp) node.Situation {
 	}
 }
 
-// apply takes a plan as committed.
-func (b *bench) apply(p *node.Plan) {
+// apply treats a plan as committed.
+func (b *planFixture) apply(p *node.Plan) {
 	for id, state := range p.States {
 		b.states[id] = state
 	}
@@ -96,14 +96,14 @@ func TestPlansDecideEverythingOnce(t *testing.T) {
 		for device := byte(1); device <= 3; device++ {
 			for sequence := range uint64(rapid.IntRange(0, 20).Draw(t, "edits")) {
 				at := clock.Stamp(rapid.IntRange(1, 30).Draw(t, "time")) << 16
-				pending = append(pending, sealed(t, device, sequence+1, at, nodetest.Ticket(nodetest.NewID(), "A ticket")))
+				pending = append(pending, sealedEdit(t, device, sequence+1, at, nodetest.Ticket(nodetest.NewID(), "A ticket")))
 			}
 		}
-		b := newBench(pending...)
+		b := newPlanFixture(pending...)
 		total, most := len(pending), rapid.IntRange(1, 25).Draw(t, "most")
 		decided := map[record.Incarnation]uint64{}
 		for commit := uint64(0); commit < uint64(total); {
-			s := b.situation(clock.Stamp(1000) << 16)
+			s := b.planInput(clock.Stamp(1000) << 16)
 			s.EditsMax = most
 			p := plan(t, s)
 			if p.Empty() || p.Entry.EvaluatedAt != commit {
@@ -121,7 +121,7 @@ func TestPlansDecideEverythingOnce(t *testing.T) {
 			}
 			b.apply(p)
 		}
-		if p := plan(t, b.situation(1)); !p.Empty() || p.Waiting != 0 {
+		if p := plan(t, b.planInput(1)); !p.Empty() || p.Waiting != 0 {
 			t.Fatalf("something is left: %+v", p)
 		}
 	})
@@ -129,8 +129,8 @@ func TestPlansDecideEverythingOnce(t *testing.T) {
 
 func TestAStepWaitsForWhatItFollowsWhileThatMayStillCome(t *testing.T) {
 	id := nodetest.NewID()
-	made := sealed(t, 1, 1, 1<<16, nodetest.Ticket(id, "A ticket"))
-	followed := sealed(t, 2, 1, 2<<16, nodetest.Retitle(id, "Seen by the third"))
+	made := sealedEdit(t, 1, 1, 1<<16, nodetest.Ticket(id, "A ticket"))
+	followed := sealedEdit(t, 2, 1, 2<<16, nodetest.Retitle(id, "Seen by the third"))
 	for _, c := range []struct {
 		name             string
 		op               record.Op
@@ -145,11 +145,11 @@ func TestAStepWaitsForWhatItFollowsWhileThatMayStillCome(t *testing.T) {
 	} {
 		follows := nodetest.Retitle(id, "Next")
 		follows.Mutations[0].Op, follows.Mutations[0].Seen = c.op, []record.EditID{followed.ID}
-		pending := []*record.Edit{made, sealed(t, 3, 1, 3<<16, follows)}
+		pending := []*record.Edit{made, sealedEdit(t, 3, 1, 3<<16, follows)}
 		if c.arrived {
 			pending = append(pending, followed)
 		}
-		s := newBench(pending...).situation(1000 << 16)
+		s := newPlanFixture(pending...).planInput(1000 << 16)
 		s.Awaits = func(next record.EditID) bool { return c.awaited && next == followed.ID }
 		if p := plan(t, s); p.Waiting != c.waiting || len(p.Entry.Outcomes) != len(pending)-c.waiting {
 			t.Errorf("%s: %d wait, %d are decided", c.name, p.Waiting, len(p.Entry.Outcomes))
@@ -161,24 +161,24 @@ func TestAnEntryIsClosedInTime(t *testing.T) {
 	var pending []*record.Edit
 	text := string(make([]byte, 10<<10))
 	for sequence := range uint64(100) {
-		pending = append(pending, sealed(t, 1, sequence+1, clock.Stamp(sequence+1)<<16, nodetest.Ticket(nodetest.NewID(), text)))
+		pending = append(pending, sealedEdit(t, 1, sequence+1, clock.Stamp(sequence+1)<<16, nodetest.Ticket(nodetest.NewID(), text)))
 	}
-	p := plan(t, newBench(pending...).situation(1))
+	p := plan(t, newPlanFixture(pending...).planInput(1))
 	encoded, err := record.Encode(&p.Entry)
 	must(t, err)
 	if len(encoded) > limit.EntryBytes*11/10 || len(encoded) < limit.EntryBytes/2 {
 		t.Errorf("the entry has %d bytes", len(encoded))
 	}
-	large := sealed(t, 1, 1, 1<<16, nodetest.Ticket(nodetest.NewID(), string(make([]byte, 600<<10))))
-	if p := plan(t, newBench(large, pending[1]).situation(1)); len(p.Entry.Outcomes) != 1 {
+	large := sealedEdit(t, 1, 1, 1<<16, nodetest.Ticket(nodetest.NewID(), string(make([]byte, 600<<10))))
+	if p := plan(t, newPlanFixture(large, pending[1]).planInput(1)); len(p.Entry.Outcomes) != 1 {
 		t.Errorf("a large edit went with %d others", len(p.Entry.Outcomes)-1)
 	}
 }
 
 func TestTheClockOfALeaderNeverRunsBack(t *testing.T) {
-	b := newBench(sealed(t, 1, 1, 1<<16, nodetest.Ticket(nodetest.NewID(), "A ticket")))
+	b := newPlanFixture(sealedEdit(t, 1, 1, 1<<16, nodetest.Ticket(nodetest.NewID(), "A ticket")))
 	b.frontier.Time = clock.Stamp(5000) << 16
-	if p := plan(t, b.situation(1)); p.Entry.Time <= b.frontier.Time || p.Frontier.Time != p.Entry.Time {
+	if p := plan(t, b.planInput(1)); p.Entry.Time <= b.frontier.Time || p.Frontier.Time != p.Entry.Time {
 		t.Errorf("the entry is of %d", p.Entry.Time)
 	}
 }
@@ -186,10 +186,10 @@ func TestTheClockOfALeaderNeverRunsBack(t *testing.T) {
 func TestADeciderThatFailsHoldsUpOneDevice(t *testing.T) {
 	stumble := nodetest.Ticket(nodetest.NewID(), "Stumble")
 	stumble.Action = nodetest.Stumble
-	b := newBench(
-		sealed(t, 1, 1, 1<<16, stumble), sealed(t, 1, 2, 2<<16, nodetest.Ticket(nodetest.NewID(), "Behind it")),
-		sealed(t, 2, 1, 3<<16, nodetest.Ticket(nodetest.NewID(), "Another device")))
-	p := plan(t, b.situation(1))
+	b := newPlanFixture(
+		sealedEdit(t, 1, 1, 1<<16, stumble), sealedEdit(t, 1, 2, 2<<16, nodetest.Ticket(nodetest.NewID(), "Behind it")),
+		sealedEdit(t, 2, 1, 3<<16, nodetest.Ticket(nodetest.NewID(), "Another device")))
+	p := plan(t, b.planInput(1))
 	if len(p.Entry.Outcomes) != 1 || p.Waiting != 2 || p.Failed == nil {
 		t.Errorf("%d were decided, %d wait, %v", len(p.Entry.Outcomes), p.Waiting, p.Failed)
 	}
@@ -198,19 +198,19 @@ func TestADeciderThatFailsHoldsUpOneDevice(t *testing.T) {
 func TestACancelledPlanDecidesNothing(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
-	b := newBench(sealed(t, 1, 1, 1<<16, nodetest.Ticket(nodetest.NewID(), "A ticket")))
-	if _, err := (&node.Planner{Decider: nodetest.Decider{}}).Plan(ctx, b.situation(1)); err == nil {
+	b := newPlanFixture(sealedEdit(t, 1, 1, 1<<16, nodetest.Ticket(nodetest.NewID(), "A ticket")))
+	if _, err := (&node.Planner{Decider: nodetest.Decider{}}).Plan(ctx, b.planInput(1)); err == nil {
 		t.Error("it went on")
 	}
 }
 
-// What waits for a record that the group has refused would wait for ever, and all behind it.
+// An edit that waited for a record whose creation was refused would wait forever, and so would all edits after it.
 func TestNothingWaitsForARecordThatWasRefused(t *testing.T) {
 	refused, awaited := nodetest.NewID(), nodetest.NewID()
-	b := newBench(
-		sealed(t, 1, 1, 1<<16, nodetest.Retitle(refused, "In vain")), sealed(t, 1, 2, 2<<16, nodetest.Ticket(nodetest.NewID(), "Behind it")),
-		sealed(t, 2, 1, 3<<16, nodetest.Retitle(awaited, "Too early")))
-	s := b.situation(1)
+	b := newPlanFixture(
+		sealedEdit(t, 1, 1, 1<<16, nodetest.Retitle(refused, "In vain")), sealedEdit(t, 1, 2, 2<<16, nodetest.Ticket(nodetest.NewID(), "Behind it")),
+		sealedEdit(t, 2, 1, 3<<16, nodetest.Retitle(awaited, "Too early")))
+	s := b.planInput(1)
 	s.Refused = func(id record.ID) bool { return id == refused }
 	p := plan(t, s)
 	if len(p.Entry.Outcomes) != 2 || p.Waiting != 1 {
@@ -223,41 +223,41 @@ func TestNothingWaitsForARecordThatWasRefused(t *testing.T) {
 	}
 }
 
-// plain understands nothing but the plainest of kinds.
-type plain struct{ nodetest.Decider }
+// olderDecider understands only the test catalogue's kinds.
+type olderDecider struct{ nodetest.Decider }
 
-func (plain) Understands(e *record.Edit) bool { return nodetest.Kinds().Understands(e) }
+func (olderDecider) Understands(e *record.Edit) bool { return nodetest.Kinds().Understands(e) }
 
-// What a newer version made waits for the upgrade of this one, with all that its device wrote after it; others go on.
+// An edit from a newer release waits for this one's upgrade, together with its device's later edits. Other devices continue.
 func TestAnEditOfANewerVersionWaits(t *testing.T) {
 	newer := nodetest.Ticket(nodetest.NewID(), "A thing that only a newer version knows")
 	newer.Mutations[0].Kind = "gizmo"
-	b := newBench(
-		sealed(t, 1, 1, 1<<16, newer), sealed(t, 1, 2, 2<<16, nodetest.Ticket(nodetest.NewID(), "Behind it")),
-		sealed(t, 2, 1, 3<<16, nodetest.Ticket(nodetest.NewID(), "Another device")))
-	p, err := (&node.Planner{Decider: plain{}}).Plan(t.Context(), b.situation(1))
+	b := newPlanFixture(
+		sealedEdit(t, 1, 1, 1<<16, newer), sealedEdit(t, 1, 2, 2<<16, nodetest.Ticket(nodetest.NewID(), "Behind it")),
+		sealedEdit(t, 2, 1, 3<<16, nodetest.Ticket(nodetest.NewID(), "Another device")))
+	p, err := (&node.Planner{Decider: olderDecider{}}).Plan(t.Context(), b.planInput(1))
 	must(t, err)
 	if len(p.Entry.Outcomes) != 1 || p.Waiting != 2 || p.Sequences[record.Incarnation{Device: record.DeviceID{2}, Number: 1}] != 1 {
 		t.Errorf("%d were decided, %d wait", len(p.Entry.Outcomes), p.Waiting)
 	}
 }
 
-// enrolling decides on nothing of devices that it does not know.
-type enrolling struct {
+// knownDevicesDecider decides no edits of devices that it does not know.
+type knownDevicesDecider struct {
 	nodetest.Decider
 	known record.DeviceID
 }
 
-func (d enrolling) Ready(committed record.Reader, e *record.Edit) bool {
+func (d knownDevicesDecider) Ready(committed record.Reader, e *record.Edit) bool {
 	return e.ID.Device == d.known && record.Ready(committed, e)
 }
 
 // The decider says what an edit waits for, so that what a device wrote is not parked only because its enrolment comes later.
 func TestTheDeciderSaysWhatAnEditWaitsFor(t *testing.T) {
-	b := newBench(
-		sealed(t, 1, 1, 1<<16, nodetest.Ticket(nodetest.NewID(), "Of a device that is not known yet")),
-		sealed(t, 2, 1, 2<<16, nodetest.Ticket(nodetest.NewID(), "Of one that is")))
-	p, err := (&node.Planner{Decider: enrolling{known: record.DeviceID{2}}}).Plan(t.Context(), b.situation(1))
+	b := newPlanFixture(
+		sealedEdit(t, 1, 1, 1<<16, nodetest.Ticket(nodetest.NewID(), "Of a device that is not known yet")),
+		sealedEdit(t, 2, 1, 2<<16, nodetest.Ticket(nodetest.NewID(), "Of one that is")))
+	p, err := (&node.Planner{Decider: knownDevicesDecider{known: record.DeviceID{2}}}).Plan(t.Context(), b.planInput(1))
 	must(t, err)
 	if len(p.Entry.Outcomes) != 1 || p.Waiting != 1 || p.Sequences[record.Incarnation{Device: record.DeviceID{2}, Number: 1}] != 1 {
 		t.Errorf("%d were decided, %d wait", len(p.Entry.Outcomes), p.Waiting)

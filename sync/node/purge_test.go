@@ -10,27 +10,27 @@ import (
 	"holdfast/sync/node/nodetest"
 )
 
-// A node that was killed before its log followed a removal does so right after its start, when raft has not looked at the log yet.
+// A node that was killed before it purged its log after an erasure does so right after its start, before Raft has read the log.
 func TestAPurgeRightAfterTheStartLeavesNothing(t *testing.T) {
 	const title = "The password is swordfish"
 	device, dir := nodetest.NewSigner("desktop"), t.TempDir()
 	s := nodetest.Store(t, t.TempDir(), device)
-	_, stop := alone(t, s, device, dir)
+	_, stop := startEmbedded(t, s, device, dir)
 	appendAll(t, s, nodetest.Ticket(nodetest.NewID(), title))
-	committed(t, s)
+	waitAllCommitted(t, s)
 	stop()
-	if !says(t, dir, title) {
+	if !dirContains(t, dir, title) {
 		t.Fatal("the log never held the title: this test shows nothing")
 	}
-	n, _ := alone(t, s, device, dir)
+	n, _ := startEmbedded(t, s, device, dir)
 	must(t, n.Purge(t.Context()))
-	if says(t, dir, title) {
+	if dirContains(t, dir, title) {
 		t.Error("the log still holds what was removed")
 	}
 }
 
-// says reports whether a file below dir holds a text.
-func says(t *testing.T, dir, text string) (found bool) {
+// dirContains reports whether a file below dir contains a text.
+func dirContains(t *testing.T, dir, text string) (found bool) {
 	t.Helper()
 	must(t, filepath.WalkDir(dir, func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || !entry.Type().IsRegular() {

@@ -14,8 +14,8 @@ import (
 	"holdfast/sync/node/raftlog"
 )
 
-// shareCommits brings the commits of one store to another as a session does: without a position in any log.
-func shareCommits(t *testing.T, from, to *store.Store) {
+// copyCommits copies the commits of one store to another as a session does, without a Raft position.
+func copyCommits(t *testing.T, from, to *store.Store) {
 	t.Helper()
 	for from.Frontier(nodetest.Lyon).Commit > to.Frontier(nodetest.Lyon).Commit {
 		at := to.Frontier(nodetest.Lyon)
@@ -40,25 +40,25 @@ func shareCommits(t *testing.T, from, to *store.Store) {
 	}
 }
 
-// A desktop that recovers a cluster has its state from sessions: it stands in no log from which a new member could have it.
+// A desktop that recovers a cluster got its state from sessions, so no log contains it for a new member.
 func TestAGroupBegunOnADesktopsStateTakesNewMembers(t *testing.T) {
 	lost := newServer(t, enroltest.New(t), "lost", nodetest.Decider{})
 	lost.up(true)
 	_, drafts := tickets(20)
 	appendAll(t, lost.store, drafts...)
-	committed(t, lost.store)
+	waitAllCommitted(t, lost.store)
 	lost.down()
 
 	cluster := enroltest.New(t)
 	desktop, added := newServer(t, cluster, "desktop", nodetest.Decider{}), newServer(t, cluster, "added", nodetest.Decider{})
-	shareCommits(t, lost.store, desktop.store)
+	copyCommits(t, lost.store, desktop.store)
 	desktop.up(true)
-	leads(t, desktop)
+	waitUntilLeader(t, desktop)
 	added.up(false)
-	enlist(t, desktop, added)
+	addVoter(t, desktop, added)
 	_, drafts = tickets(5)
 	appendAll(t, desktop.store, drafts...)
-	agree(t, 25, desktop, added)
+	waitConverged(t, 25, desktop, added)
 	// And so it does after a restart.
 	desktop.down()
 	added.down()
@@ -67,23 +67,23 @@ func TestAGroupBegunOnADesktopsStateTakesNewMembers(t *testing.T) {
 	leaderAmong(t, desktop, added)
 	_, drafts = tickets(1)
 	appendAll(t, leaderAmong(t, desktop, added).store, drafts...)
-	agree(t, 26, desktop, added)
+	waitConverged(t, 26, desktop, added)
 }
 
-// A founding that was killed has left its term and nothing else.
+// An interrupted bootstrap has left only its term.
 func TestAGroupWhoseFoundingWasInterruptedIsFoundedAgain(t *testing.T) {
 	lost := newServer(t, enroltest.New(t), "lost", nodetest.Decider{})
 	lost.up(true)
 	_, drafts := tickets(5)
 	appendAll(t, lost.store, drafts...)
-	committed(t, lost.store)
+	waitAllCommitted(t, lost.store)
 	lost.down()
 	for name, held := range map[string]*store.Store{"with nothing": nil, "on what a device holds": lost.store} {
 		t.Run(name, func(t *testing.T) {
 			founder := newServer(t, enroltest.New(t), "founder", nodetest.Decider{})
 			commits := uint64(0)
 			if held != nil {
-				shareCommits(t, held, founder.store)
+				copyCommits(t, held, founder.store)
 				commits = held.Frontier(nodetest.Lyon).Commit
 			}
 			dir := filepath.Join(founder.dir, "raft")
@@ -93,20 +93,20 @@ func TestAGroupWhoseFoundingWasInterruptedIsFoundedAgain(t *testing.T) {
 			must(t, log.SetUint64([]byte("CurrentTerm"), 1))
 			must(t, log.Close())
 			founder.up(true)
-			leads(t, founder)
+			waitUntilLeader(t, founder)
 			_, drafts := tickets(3)
 			appendAll(t, founder.store, drafts...)
-			agree(t, commits+3, founder)
+			waitConverged(t, commits+3, founder)
 		})
 	}
 }
 
 func TestWhatWasOnItsWayInTheLogIsSalvaged(t *testing.T) {
-	servers := group(t, 1, nodetest.Decider{})
+	servers := startCluster(t, 1, nodetest.Decider{})
 	only := servers[0]
 	_, drafts := tickets(10)
 	appendAll(t, only.store, drafts...)
-	committed(t, only.store)
+	waitAllCommitted(t, only.store)
 	only.down()
 	// A copy of the device's data from before: the log goes further than it does.
 	behind := nodetest.Store(t, filepath.Join(t.TempDir(), "store"), nodetest.NewSigner("behind"))

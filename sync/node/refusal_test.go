@@ -10,15 +10,15 @@ import (
 	"holdfast/sync/node/nodetest"
 )
 
-// meddler commits another edit behind the leader's back while the leader decides, once.
-type meddler struct {
+// interferingDecider commits another edit once, while the leader is deciding.
+type interferingDecider struct {
 	nodetest.Decider
 	store *store.Store
 	entry record.Entry
 	done  bool
 }
 
-func (m *meddler) Decide(
+func (m *interferingDecider) Decide(
 	ctx context.Context,
 	committed record.Reader,
 	e *record.Edit,
@@ -34,7 +34,7 @@ func (m *meddler) Decide(
 	return o, states, err
 }
 
-// What was decided on a state that has moved on is refused and decided again.
+// A decision made on outdated state is rejected and made again.
 func TestDecisionsOnAnOldStateAreRefused(t *testing.T) {
 	device, other := nodetest.NewSigner("desktop"), nodetest.NewSigner("other")
 	s, away := nodetest.Store(t, t.TempDir(), device), nodetest.Store(t, t.TempDir(), other)
@@ -47,13 +47,13 @@ func TestDecisionsOnAnOldStateAreRefused(t *testing.T) {
 	encoded, err := record.Encode(o)
 	must(t, err)
 	cfg := configOf(s, device, t.TempDir())
-	cfg.Decider = &meddler{store: s, entry: record.Entry{
+	cfg.Decider = &interferingDecider{store: s, entry: record.Entry{
 		Format: record.FormatVersion, Space: nodetest.Lyon, Generation: 1, Time: edit.Time, Edits: []record.Sealed{edit.Sealed}, Outcomes: [][]byte{encoded},
 	}}
 	ticket := nodetest.NewID()
 	ids := appendAll(t, s, nodetest.Ticket(ticket, "Decided here"))
 	start(t, cfg)
-	committed(t, s)
+	waitAllCommitted(t, s)
 	if o, found := s.Outcome(ids[0]); !found || o.Commit != 2 || o.Result != record.Applied {
 		t.Errorf("the outcome is %+v", o)
 	}

@@ -24,7 +24,7 @@ func (n *Node) Resume() {
 }
 
 // Replay decides tentative edits of a space in the given order, as received at the given time (at the latest now), and returns once they
-// are committed. It is for a stopped leader. Faults: NotLeader, fault.Unavailable, fault.Conflict (an edit cannot be decided).
+// are committed. It is for a stopped leader. Errors: NotLeader, fault.Unavailable, fault.Conflict (an edit cannot be decided).
 func (n *Node) Replay(ctx context.Context, space record.Space, edits []*record.Edit, at clock.Stamp) error {
 	const op = "node.Replay"
 	w := &pipeline{node: n, space: space, generation: n.generation()}

@@ -16,7 +16,7 @@ import (
 	"holdfast/sync/node/nodetest"
 )
 
-// others gives the servers but one.
+// others returns all servers except one.
 func others(servers []*server, but *server) (rest []*server) {
 	for _, s := range servers {
 		if s != but {
@@ -26,7 +26,7 @@ func others(servers []*server, but *server) (rest []*server) {
 	return rest
 }
 
-// resend hands a store's edits to another as a client does that heard no answer: from the first one on, whatever the other says that it holds.
+// resend sends a store's edits to another from the first one on, whatever the other holds, as a client does that got no answer.
 func resend(t *testing.T, from *store.Store, signer store.Signer, incarnation record.Incarnation, to *store.Store) store.Received {
 	t.Helper()
 	run, err := from.EditsFrom(nodetest.Lyon, incarnation, 1, 1<<20)
@@ -38,15 +38,15 @@ func resend(t *testing.T, from *store.Store, signer store.Signer, incarnation re
 
 // Scenario 10: the leader commits and is gone before the client hears of it. Twenty retries at the others make one ticket with one number.
 func TestACommitWhoseAnswerWasLostIsMadeOnce(t *testing.T) {
-	servers := group(t, 3, nodetest.Decider{})
+	servers := startCluster(t, 3, nodetest.Decider{})
 	device := nodetest.NewSigner("desktop")
 	desktop := nodetest.Store(t, t.TempDir(), device)
 	made, drafts := tickets(1)
 	ids := appendAll(t, desktop, drafts...)
 	leader := leaderAmong(t, servers...)
 	left := others(servers, leader)
-	give(t, desktop, device, leader.store)
-	until(t, left[0].store, "a follower holds the commit", func() bool { return left[0].store.Frontier(nodetest.Lyon).Commit == 1 })
+	copyTentative(t, desktop, device, leader.store)
+	waitUntil(t, left[0].store, "a follower holds the commit", func() bool { return left[0].store.Frontier(nodetest.Lyon).Commit == 1 })
 	leader.down()
 	if _, known := desktop.Outcome(ids[0]); known {
 		t.Fatal("the desktop heard of the commit")
@@ -63,9 +63,9 @@ func TestACommitWhoseAnswerWasLostIsMadeOnce(t *testing.T) {
 	for _, s := range left {
 		resend(t, desktop, device, ids[0].Incarnation, s.store)
 	}
-	agree(t, 2, left...)
+	waitConverged(t, 2, left...)
 	leader.up(false)
-	agree(t, 2, servers...)
+	waitConverged(t, 2, servers...)
 	for _, s := range servers {
 		checkOutcomes(t, s.store, ids, append(made, next...))
 		if at := s.store.Frontier(nodetest.Lyon).Commit; at != 2 || s.store.PendingCount() != 0 {
@@ -74,14 +74,14 @@ func TestACommitWhoseAnswerWasLostIsMadeOnce(t *testing.T) {
 	}
 }
 
-// Scenario 21: a leader that reaches nobody has entries in its log that were never agreed. The cluster is recovered on it; what the log held commits once, and
-// clients that send it again are told that it is known.
+// Scenario 21: an isolated leader has entries in its log that were never committed. The cluster is recovered on it. Those edits commit
+// once, and clients that resend them are told that they are known.
 func TestTheUncommittedTailOfARecoveredNodeCommitsOnce(t *testing.T) {
-	servers := group(t, 3, nodetest.Decider{})
+	servers := startCluster(t, 3, nodetest.Decider{})
 	leader := leaderAmong(t, servers...)
 	made, drafts := tickets(1)
 	ids := appendAll(t, leader.store, drafts...)
-	agree(t, 1, servers...)
+	waitConverged(t, 1, servers...)
 	for _, s := range others(servers, leader) {
 		s.down()
 	}
@@ -92,7 +92,7 @@ func TestTheUncommittedTailOfARecoveredNodeCommitsOnce(t *testing.T) {
 	ids, made = append(ids, first...), append(made, tail...)
 	changes, done := leader.node.LeadershipChanges()
 	defer done()
-	give(t, desktop, device, leader.store)
+	copyTentative(t, desktop, device, leader.store)
 	for leader.node.Leader().Self {
 		<-changes
 	}
@@ -104,19 +104,19 @@ func TestTheUncommittedTailOfARecoveredNodeCommitsOnce(t *testing.T) {
 	if err != nil || salvaged == 0 {
 		t.Fatalf("%d entries came out of the log: %v", salvaged, err)
 	}
-	leader.dir = t.TempDir() // the lost group's log is put aside
+	leader.dir = t.TempDir() // the lost cluster's log is set aside
 	leader.up(true)
-	leads(t, leader)
+	waitUntilLeader(t, leader)
 	for range 3 {
 		if got := resend(t, desktop, device, first[0].Incarnation, leader.store); got.Known != 20 || got.Accepted != 0 || len(got.Quarantined) != 0 {
 			t.Errorf("what a client sends again is taken as %+v", got)
 		}
 	}
-	agree(t, 21, leader)
+	waitConverged(t, 21, leader)
 	more, drafts := tickets(1)
 	ids = append(ids, appendAll(t, desktop, drafts...)...)
-	give(t, desktop, device, leader.store)
-	agree(t, 22, leader)
+	copyTentative(t, desktop, device, leader.store)
+	waitConverged(t, 22, leader)
 	checkOutcomes(t, leader.store, ids, append(made, more...))
 	if at := leader.store.Frontier(nodetest.Lyon).Commit; at != 22 || leader.store.PendingCount() != 0 {
 		t.Errorf("%d commits and %d waiting, want 22 and none", at, leader.store.PendingCount())
@@ -132,17 +132,17 @@ type hostile struct {
 
 func newHostile(name string) *hostile {
 	h := &hostile{Signer: nodetest.NewSigner(name)}
-	h.afresh()
+	h.newIncarnation()
 	return h
 }
 
-// afresh begins another incarnation, as a device must whose own one nobody takes any more.
-func (h *hostile) afresh() {
+// newIncarnation begins another incarnation, as a device must when its current one is no longer accepted.
+func (h *hostile) newIncarnation() {
 	h.at = record.EditID{Incarnation: record.Incarnation{Device: h.ID(), Number: h.at.Number + 7}, Sequence: 1}
 	h.previous = record.Hash{}
 }
 
-// write signs an edit with a payload, however it is made; bend changes its header's bytes.
+// write signs an edit with an arbitrary payload. bend modifies its header's bytes.
 func (h *hostile) write(t *testing.T, action string, payload []byte, bend func([]byte) []byte) record.Sealed {
 	t.Helper()
 	header, err := record.Encode(&record.Header{
@@ -160,8 +160,8 @@ func (h *hostile) write(t *testing.T, action string, payload []byte, bend func([
 	return s
 }
 
-// steps encodes mutations without any of the checks that sealing makes.
-func steps(t *testing.T, mutations ...record.Mutation) []byte {
+// encodeUnchecked encodes mutations without the checks that sealing makes.
+func encodeUnchecked(t *testing.T, mutations ...record.Mutation) []byte {
 	t.Helper()
 	raw, err := record.Encode(&record.Payload{Salt: make([]byte, 16), Mutations: mutations})
 	must(t, err)
@@ -171,14 +171,14 @@ func steps(t *testing.T, mutations ...record.Mutation) []byte {
 func creation(t *testing.T, kind, title string) []byte {
 	t.Helper()
 	id := nodetest.NewID()
-	return steps(
+	return encodeUnchecked(
 		t,
 		record.Mutation{Op: record.OpCreate, Record: id, Kind: kind},
 		record.Mutation{Op: record.OpSet, Record: id, Field: nodetest.Title, Value: record.Text(title)},
 	)
 }
 
-// poison is one edit that nobody must fall over.
+// poison is a malformed edit that must not crash any node.
 type poison struct {
 	name   string
 	action string
@@ -206,7 +206,7 @@ func poisons(t *testing.T) []poison {
 
 // Scenario 22: each form of poison comes to the same on all nodes, and what its device writes next commits.
 func TestPoisonComesToTheSameOnAllNodes(t *testing.T) {
-	servers := group(t, 3, nodetest.Decider{})
+	servers := startCluster(t, 3, nodetest.Decider{})
 	commits := uint64(0)
 	for _, p := range poisons(t) {
 		t.Run(p.name, func(t *testing.T) {
@@ -220,7 +220,7 @@ func TestPoisonComesToTheSameOnAllNodes(t *testing.T) {
 				}
 			}
 			if p.want == "" {
-				device.afresh()
+				device.newIncarnation()
 			} else {
 				commits++
 			}
@@ -231,10 +231,10 @@ func TestPoisonComesToTheSameOnAllNodes(t *testing.T) {
 				must(t, err)
 			}
 			commits++
-			agree(t, commits, servers...)
-			sameOutcome(t, servers, next, record.Applied)
+			waitConverged(t, commits, servers...)
+			assertSameOutcome(t, servers, next, record.Applied)
 			if p.want != "" {
-				sameOutcome(t, servers, id, p.want)
+				assertSameOutcome(t, servers, id, p.want)
 			}
 		})
 	}
@@ -245,8 +245,8 @@ func TestPoisonComesToTheSameOnAllNodes(t *testing.T) {
 	}
 }
 
-// sameOutcome holds what came of an edit to a result, byte for byte the same everywhere.
-func sameOutcome(t *testing.T, servers []*server, id record.EditID, want record.Result) {
+// assertSameOutcome checks an edit's result, and that its outcome is byte for byte the same on all servers.
+func assertSameOutcome(t *testing.T, servers []*server, id record.EditID, want record.Result) {
 	t.Helper()
 	var first []byte
 	for _, s := range servers {

@@ -118,7 +118,7 @@ func (c snapshotDir) removeStale(wanted string, parts bool) error {
 
 type plainFile struct{ *os.File }
 
-// Size gives how many bytes the file holds.
+// Size returns how many bytes the file holds.
 func (p plainFile) Size() (int64, error) {
 	info, err := p.Stat()
 	if err != nil {
@@ -140,8 +140,8 @@ func (s encryptedFile) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// Size gives how many bytes of content the file holds.
+// Size returns how many bytes of content the file holds.
 func (s encryptedFile) Size() (int64, error) { return s.File.Size(), nil }
 
-// Name gives the file's path.
+// Name returns the file's path.
 func (s encryptedFile) Name() string { return s.name }

@@ -19,8 +19,9 @@ import (
 
 type noStream struct{ raft.StreamLayer }
 
-// received is a member that was handed a state at the index 5, whose content goes up to the entry 9, and that stopped before any entry followed.
-func received(t *testing.T, logs []*raft.Log, key []byte) (*Node, *stateMachine) {
+// memberWithReceivedSnapshot returns a member that received a snapshot at index 5, with content up to entry 9, and stopped before any
+// entry followed.
+func memberWithReceivedSnapshot(t *testing.T, logs []*raft.Log, key []byte) (*Node, *stateMachine) {
 	t.Helper()
 	leader := newMachine(t)
 	leader.ApplyBatch(logs[:9])
@@ -57,7 +58,7 @@ func received(t *testing.T, logs []*raft.Log, key []byte) (*Node, *stateMachine)
 	return &Node{cfg: Config{Dir: dir, Store: m.store, Key: key, Stream: noStream{}, Log: slog.New(slog.DiscardHandler)}, log: log, entries: log}, m
 }
 
-// restore takes the received state over as raft does.
+// restore restores the received snapshot as Raft does.
 func restore(t *testing.T, m *stateMachine) {
 	t.Helper()
 	_, content, err := m.snapshots.Open(m.snapshots.newest.ID)
@@ -69,11 +70,11 @@ func restore(t *testing.T, m *stateMachine) {
 	}
 }
 
-// A state that another node hands over may be newer than the index that raft has for it. A member that stops before the entries between follow is whole all the
-// same; one whose data goes beyond that has lost a part of its log.
+// A received snapshot may be newer than its Raft index. A member that stops before the entries in between arrive is still intact, but
+// one whose data goes beyond the snapshot has lost part of its log.
 func TestAMemberThatStopsAfterItWasHandedANewerStateStartsAgain(t *testing.T) {
 	var logs []*raft.Log
-	for i, data := range agreedEntries(t, 10) {
+	for i, data := range consecutiveEntries(t, 10) {
 		logs = append(logs, &raft.Log{Index: uint64(i + 1), Term: 1, Data: data})
 	}
 	for name, stop := range map[string]func(*stateMachine){
@@ -90,7 +91,7 @@ func TestAMemberThatStopsAfterItWasHandedANewerStateStartsAgain(t *testing.T) {
 		"before an entry follows": func(m *stateMachine) { restore(t, m) },
 	} {
 		t.Run(name, func(t *testing.T) {
-			n, m := received(t, logs, nil)
+			n, m := memberWithReceivedSnapshot(t, logs, nil)
 			stop(m)
 			for range 2 {
 				again, err := openSnapshots(t.Context(), n.cfg.Dir, n.cfg.Key, n.cfg.Store)
@@ -117,12 +118,11 @@ func TestAMemberThatStopsAfterItWasHandedANewerStateStartsAgain(t *testing.T) {
 	}
 }
 
-// A state says nothing on the disk of a node whose data is encrypted, neither where it is received nor where it is handed on, and opens with that node's key
-// only.
+// On a node with encrypted data, snapshot files reveal nothing, whether received or sent, and open only with that node's key.
 func TestAStateThatTravelsIsSealedOnTheDisk(t *testing.T) {
 	const title = "One of many"
 	var logs []*raft.Log
-	for i, data := range agreedEntries(t, 9) {
+	for i, data := range consecutiveEntries(t, 9) {
 		logs = append(logs, &raft.Log{Index: uint64(i + 1), Term: 1, Data: data})
 	}
 	key := bytes.Repeat([]byte{7}, 32)
@@ -133,7 +133,7 @@ func TestAStateThatTravelsIsSealedOnTheDisk(t *testing.T) {
 		"sealed, and the key is another one": {key, bytes.Repeat([]byte{8}, 32)},
 	} {
 		t.Run(name, func(t *testing.T) {
-			n, m := received(t, logs, c.received)
+			n, m := memberWithReceivedSnapshot(t, logs, c.received)
 			if found := diskfiletest.Holding(t, n.cfg.Dir, title); len(found) > 0 == (c.received != nil) {
 				t.Errorf("what was received is in the clear in %v", found)
 			}
@@ -174,8 +174,8 @@ func TestAStateThatTravelsIsSealedOnTheDisk(t *testing.T) {
 	}
 }
 
-// marked closes a snapshot of the node's own, as raft does now and then on a goroutine of its own.
-func marked(t *testing.T, s *snapshotStore, index uint64) error {
+// takeLocalSnapshot completes a local snapshot, as Raft does periodically on its own goroutine.
+func takeLocalSnapshot(t *testing.T, s *snapshotStore, index uint64) error {
 	t.Helper()
 	own, err := s.Create(raft.SnapshotVersionMax, index, 1, raft.Configuration{}, 1, nil)
 	if err != nil {
@@ -184,18 +184,18 @@ func marked(t *testing.T, s *snapshotStore, index uint64) error {
 	return own.Close()
 }
 
-// While one state comes in and another goes out, raft takes a snapshot of its own. Neither is cut short by that, and what came in stays what the member goes on
-// from.
+// Raft takes a local snapshot while one snapshot is being received and another sent. Neither is interrupted, and the member continues
+// from the received one.
 func TestASnapshotOfItsOwnLeavesTravellingStatesAlone(t *testing.T) {
 	m := newMachine(t)
-	for i, data := range agreedEntries(t, 4) {
+	for i, data := range consecutiveEntries(t, 4) {
 		m.Apply(&raft.Log{Index: uint64(i + 1), Term: 1, Data: data})
 	}
 	s, err := openSnapshots(t.Context(), t.TempDir(), nil, m.store)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := marked(t, s, 3); err != nil {
+	if err := takeLocalSnapshot(t, s, 3); err != nil {
 		t.Fatal(err)
 	}
 	_, leaving, err := s.Open(s.newest.ID)
@@ -209,7 +209,7 @@ func TestASnapshotOfItsOwnLeavesTravellingStatesAlone(t *testing.T) {
 	if _, err := coming.Write([]byte("a state")); err != nil {
 		t.Fatal(err)
 	}
-	if err := marked(t, s, 4); err != nil {
+	if err := takeLocalSnapshot(t, s, 4); err != nil {
 		t.Fatal(err)
 	}
 	if err := leaving.Close(); err != nil {
@@ -218,7 +218,7 @@ func TestASnapshotOfItsOwnLeavesTravellingStatesAlone(t *testing.T) {
 	if err := coming.Close(); err != nil {
 		t.Fatalf("the state that comes in was cut short: %v", err)
 	}
-	if err := marked(t, s, 5); !fault.Is(err, fault.Conflict) {
+	if err := takeLocalSnapshot(t, s, 5); !fault.Is(err, fault.Conflict) {
 		t.Errorf("an older snapshot takes its place: %v", err)
 	}
 	meta, content, err := s.Open(coming.ID())

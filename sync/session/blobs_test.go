@@ -14,8 +14,8 @@ import (
 	"holdfast/sync/session"
 )
 
-// picture is content that no two tests share.
-func picture(seed uint64, bytes int) []byte {
+// randomContent returns file content that is unique to the seed.
+func randomContent(seed uint64, bytes int) []byte {
 	content := make([]byte, bytes)
 	random := rand.New(rand.NewPCG(seed, 2))
 	for i := range content {
@@ -33,7 +33,7 @@ func (s *side) put(t testing.TB, content []byte) record.Hash {
 	return hash
 }
 
-func (s *side) holds(t testing.TB, content []byte) {
+func (s *side) assertHasBlob(t testing.TB, content []byte) {
 	t.Helper()
 	file, err := s.store.Blobs().Open(sha256.Sum256(content))
 	if err != nil {
@@ -45,17 +45,17 @@ func (s *side) holds(t testing.TB, content []byte) {
 	}
 }
 
-// TestAFileGoesOnFromAnotherHolder cuts every conversation after a few messages; each time another device is met that holds the file.
+// Every session is cut after a few messages, and the next one is with another device that holds the file.
 func TestAFileGoesOnFromAnotherHolder(t *testing.T) {
 	a, b, c := newSide(t, "A"), newSide(t, "B"), newSide(t, "C")
-	content := picture(1, 5<<20)
+	content := randomContent(1, 5<<20)
 	hash := a.put(t, content)
 	b.put(t, content)
 	a.append(t, note(hash))
-	meet(t, a, b, -1)
+	syncStores(t, a, b, -1)
 	came, chunks := int64(0), 0
 	for round := 0; !c.store.Blobs().Has(hash); round++ {
-		said := meet(t, []*side{a, b}[round%2], c, 9)
+		said := syncStores(t, []*side{a, b}[round%2], c, 9)
 		chunks += said[session.KindBlobChunk]
 		if now := c.store.Blobs().Partial(hash); now < came && !c.store.Blobs().Has(hash) || round > 100 {
 			t.Fatalf("after %d cuts %d bytes are there, before it were %d", round, now, came)
@@ -63,71 +63,71 @@ func TestAFileGoesOnFromAnotherHolder(t *testing.T) {
 			came = now
 		}
 	}
-	c.holds(t, content)
-	// What was sent is the file, and for each cut at most what was under way.
+	c.assertHasBlob(t, content)
+	// At most the file was sent, plus what was in flight at each cut.
 	if least := len(content) / limit.BlobChunkBytes; chunks < least || chunks > 2*least {
 		t.Errorf("%d pieces were sent of a file that has %d", chunks, least)
 	}
 }
 
-// TestABlobIsGivenOnceToEachDevice lets three edits name one file.
+// Three edits refer to one file.
 func TestOneFileInThreeEditsTravelsOnce(t *testing.T) {
 	a, b := newSide(t, "A"), newSide(t, "B")
-	content := picture(2, 3*limit.BlobChunkBytes)
+	content := randomContent(2, 3*limit.BlobChunkBytes)
 	hash := a.put(t, content)
 	a.append(t, note(hash), note(hash), note(hash))
-	if said := meet(t, a, b, -1); said[session.KindBlobChunk] != 3 || said[session.KindBlobWant] != 1 {
+	if said := syncStores(t, a, b, -1); said[session.KindBlobChunk] != 3 || said[session.KindBlobWant] != 1 {
 		t.Errorf("it was said: %v", said)
 	}
-	b.holds(t, content)
+	b.assertHasBlob(t, content)
 }
 
-// rotten finds its files damaged behind the first piece.
-type rotten struct{ session.Blobs }
+// corruptBlobs finds its files damaged after the first chunk.
+type corruptBlobs struct{ session.Blobs }
 
-func (r rotten) Reopen(hash record.Hash) (io.ReadSeekCloser, error) {
+func (r corruptBlobs) Reopen(hash record.Hash) (io.ReadSeekCloser, error) {
 	f, err := r.Blobs.Reopen(hash)
-	return rottenFile{f}, err
+	return corruptFile{f}, err
 }
 
-type rottenFile struct{ io.ReadSeekCloser }
+type corruptFile struct{ io.ReadSeekCloser }
 
-func (f rottenFile) Read(into []byte) (int, error) {
+func (f corruptFile) Read(into []byte) (int, error) {
 	if at, err := f.Seek(0, io.SeekCurrent); err != nil || at >= limit.BlobChunkBytes {
 		return 0, fault.New(fault.Corrupt, "test", "An attached file is damaged.")
 	}
 	return f.ReadSeekCloser.Read(into)
 }
 
-// TestADamagedFileIsAsGoodAsNone: the conversation goes on, and the rest comes from whoever holds the file whole.
+// The session continues, and the rest comes from a peer with an intact copy.
 func TestADamagedFileIsAsGoodAsNone(t *testing.T) {
 	a, b, c := newSide(t, "A"), newSide(t, "B"), newSide(t, "C")
-	content, other := picture(3, 3*limit.BlobChunkBytes), picture(4, 1000)
+	content, other := randomContent(3, 3*limit.BlobChunkBytes), randomContent(4, 1000)
 	hash, small := a.put(t, content), a.put(t, other)
 	b.put(t, content)
-	a.blobs = rotten{a.store.Blobs()}
+	a.blobs = corruptBlobs{a.store.Blobs()}
 	a.append(t, note(hash), note(small))
-	meet(t, a, c, -1)
+	syncStores(t, a, c, -1)
 	if c.store.Blobs().Has(hash) {
 		t.Error("a damaged file arrived")
 	}
-	c.holds(t, other)
-	meet(t, b, c, -1)
-	c.holds(t, content)
+	c.assertHasBlob(t, other)
+	syncStores(t, b, c, -1)
+	c.assertHasBlob(t, content)
 }
 
-// liar gives other bytes than the name of a file says.
-type liar struct {
+// wrongContentBlobs serves bytes that do not match the requested hash.
+type wrongContentBlobs struct {
 	session.Blobs
 	content []byte
 }
 
-func (l liar) Has(record.Hash) bool                               { return true }
-func (l liar) Size(record.Hash) (int64, error)                    { return int64(len(l.content)), nil }
-func (l liar) Wanted(int) []record.Hash                           { return nil }
-func (l liar) Reopen(hash record.Hash) (io.ReadSeekCloser, error) { return l.Open(hash) }
+func (l wrongContentBlobs) Has(record.Hash) bool                               { return true }
+func (l wrongContentBlobs) Size(record.Hash) (int64, error)                    { return int64(len(l.content)), nil }
+func (l wrongContentBlobs) Wanted(int) []record.Hash                           { return nil }
+func (l wrongContentBlobs) Reopen(hash record.Hash) (io.ReadSeekCloser, error) { return l.Open(hash) }
 
-func (l liar) Open(record.Hash) (io.ReadSeekCloser, error) {
+func (l wrongContentBlobs) Open(record.Hash) (io.ReadSeekCloser, error) {
 	return struct {
 		io.ReadSeeker
 		io.Closer
@@ -135,124 +135,126 @@ func (l liar) Open(record.Hash) (io.ReadSeekCloser, error) {
 }
 
 func TestWrongBytesAreRefusedAndAskedOfSomebodyElse(t *testing.T) {
-	content := picture(3, 4*limit.BlobChunkBytes)
+	content := randomContent(3, 4*limit.BlobChunkBytes)
 	for name, wrong := range map[string][]byte{
-		"as long":        picture(4, len(content)),
-		"longer":         picture(4, len(content)+2*limit.BlobChunkBytes),
-		"shorter":        picture(4, limit.BlobChunkBytes),
+		"as long":        randomContent(4, len(content)),
+		"longer":         randomContent(4, len(content)+2*limit.BlobChunkBytes),
+		"shorter":        randomContent(4, limit.BlobChunkBytes),
 		"empty":          {},
-		"right at first": append(bytes.Clone(content[:2*limit.BlobChunkBytes]), picture(4, 2*limit.BlobChunkBytes)...),
+		"right at first": append(bytes.Clone(content[:2*limit.BlobChunkBytes]), randomContent(4, 2*limit.BlobChunkBytes)...),
 	} {
 		t.Run(name, func(t *testing.T) {
 			a, b, c := newSide(t, "A"), newSide(t, "B"), newSide(t, "C")
 			hash := a.put(t, content)
 			a.append(t, note(hash))
-			b.blobs = liar{content: wrong}
-			meet(t, a, b, -1)
-			if said := meet(t, b, c, -1); said[session.KindBlobChunk] == 0 || c.store.Blobs().Has(hash) {
+			b.blobs = wrongContentBlobs{content: wrong}
+			syncStores(t, a, b, -1)
+			if said := syncStores(t, b, c, -1); said[session.KindBlobChunk] == 0 || c.store.Blobs().Has(hash) {
 				t.Fatalf("the lie was believed, or not told: %v", said)
 			}
-			meet(t, a, c, -1)
-			c.holds(t, content)
+			syncStores(t, a, c, -1)
+			c.assertHasBlob(t, content)
 		})
 	}
 }
 
-// TestALieThatWasCutDoesNotSpoilTheTruth has the first part from a liar and the rest from an honest peer, in one conversation with each.
+// The first part comes from a dishonest peer and the rest from an honest one, in one session with each.
 func TestALieThatWasCutDoesNotSpoilTheTruth(t *testing.T) {
 	for _, longer := range []int{0, 3 * limit.BlobChunkBytes} {
-		content := picture(5, 4*limit.BlobChunkBytes)
+		content := randomContent(5, 4*limit.BlobChunkBytes)
 		a, b, c := newSide(t, "A"), newSide(t, "B"), newSide(t, "C")
 		hash := a.put(t, content)
 		a.append(t, note(hash))
-		b.blobs = liar{content: picture(6, len(content)+longer)}
-		meet(t, a, b, -1)
-		meet(t, b, c, -1)
+		b.blobs = wrongContentBlobs{content: randomContent(6, len(content)+longer)}
+		syncStores(t, a, b, -1)
+		syncStores(t, b, c, -1)
 		for most := 5; c.store.Blobs().Partial(hash) == 0; most++ {
 			c = newSide(t, "C")
-			meet(t, b, c, most)
+			syncStores(t, b, c, most)
 			if most > 30 {
 				t.Fatal("nothing of the lie came")
 			}
 		}
-		meet(t, a, c, -1)
-		c.holds(t, content)
+		syncStores(t, a, c, -1)
+		c.assertHasBlob(t, content)
 	}
 }
 
-// crowded takes no more than the first piece of a file until a test makes room.
-type crowded struct {
+// fullBlobs accepts only the first chunk of a file until the test makes room.
+type fullBlobs struct {
 	session.Blobs
 	why  fault.Code
 	room bool
 }
 
-func (c *crowded) Wanted(most int) []record.Hash {
+func (c *fullBlobs) Wanted(most int) []record.Hash {
 	return c.Blobs.Wanted(most)
 }
 
-func (c *crowded) WriteChunk(ctx context.Context, h record.Hash, offset, total int64, chunk []byte) (bool, error) {
+func (c *fullBlobs) WriteChunk(ctx context.Context, h record.Hash, offset, total int64, chunk []byte) (bool, error) {
 	if !c.room && offset > 0 {
 		return false, fault.New(c.why, "test", "It is not taken.")
 	}
 	return c.Blobs.WriteChunk(ctx, h, offset, total, chunk)
 }
 
-// TestAFullDiskKeepsFilesOutAndEditsComing goes on with the conversation, and with the file once there is room.
-func TestAFullDiskKeepsFilesOutAndEditsComing(t *testing.T) { keptOut(t, fault.DiskFull) }
+// The session continues, and so does the file once there is room.
+func TestAFullDiskKeepsFilesOutAndEditsComing(t *testing.T) { testRefusedBlob(t, fault.DiskFull) }
 
-// TestAFileThatIsRemovedForGoodOnItsWayStopsNobody does the same where the store refuses the rest of a file.
-func TestAFileThatIsRemovedForGoodOnItsWayStopsNobody(t *testing.T) { keptOut(t, fault.Forbidden) }
+// The same holds when the store refuses the rest of a file.
+func TestAFileThatIsRemovedForGoodOnItsWayStopsNobody(t *testing.T) {
+	testRefusedBlob(t, fault.Forbidden)
+}
 
-func keptOut(t *testing.T, why fault.Code) {
+func testRefusedBlob(t *testing.T, why fault.Code) {
 	t.Helper()
 	a, b := newSide(t, "A"), newSide(t, "B")
-	disk := &crowded{Blobs: b.store.Blobs(), why: why}
+	disk := &fullBlobs{Blobs: b.store.Blobs(), why: why}
 	b.blobs = disk
-	content := picture(7, 6*limit.BlobChunkBytes)
+	content := randomContent(7, 6*limit.BlobChunkBytes)
 	a.append(t, note(a.put(t, content)))
-	meet(t, a, b, 200)
+	syncStores(t, a, b, 200)
 	if b.store.PendingCount() != 1 || b.store.Blobs().Partial(sha256.Sum256(content)) != limit.BlobChunkBytes {
 		t.Fatalf("%d edits and %d bytes came", b.store.PendingCount(), b.store.Blobs().Partial(sha256.Sum256(content)))
 	}
 	disk.room = true
-	meet(t, a, b, -1)
-	b.holds(t, content)
-	equal(t, a, b)
+	syncStores(t, a, b, -1)
+	b.assertHasBlob(t, content)
+	assertEqualStores(t, a, b)
 }
 
-// TestWhoGaveAFileLearnsThatItIsKept is what lets a device drop its copy.
+// The confirmation is what lets a device drop its own copy.
 func TestWhoGaveAFileLearnsThatItIsKept(t *testing.T) {
 	a, b := newSide(t, "A"), newSide(t, "B")
-	hash := a.put(t, picture(8, 1000))
+	hash := a.put(t, randomContent(8, 1000))
 	a.append(t, note(hash))
 	told := map[string]int{}
-	a.told = func(record.Hash) { told["giver"]++ }
-	b.told = func(record.Hash) { told["taker"]++ }
-	meet(t, a, b, -1)
+	a.onPeerHasBlob = func(record.Hash) { told["giver"]++ }
+	b.onPeerHasBlob = func(record.Hash) { told["taker"]++ }
+	syncStores(t, a, b, -1)
 	if told["giver"] != 1 || told["taker"] != 1 {
 		t.Errorf("told were %v", told)
 	}
 }
 
-// TestAFileThatIsHereByNowIsNotWaitedFor attaches the very file on this device while a peer sends it.
+// The same file is attached on this device while a peer is sending it.
 func TestAFileThatIsHereByNowIsNotWaitedFor(t *testing.T) {
 	a, b := newSide(t, "A"), newSide(t, "B")
-	content := picture(9, 6*limit.BlobChunkBytes)
+	content := randomContent(9, 6*limit.BlobChunkBytes)
 	a.append(t, note(a.put(t, content)))
-	b.blobs = &meanwhile{Blobs: b.store.Blobs(), then: func() { b.put(t, content) }}
-	meet(t, a, b, -1)
-	b.holds(t, content)
-	equal(t, a, b)
+	b.blobs = &hookedBlobs{Blobs: b.store.Blobs(), then: func() { b.put(t, content) }}
+	syncStores(t, a, b, -1)
+	b.assertHasBlob(t, content)
+	assertEqualStores(t, a, b)
 }
 
-// meanwhile does something after the first piece of a file.
-type meanwhile struct {
+// hookedBlobs calls a function after the first chunk of a file.
+type hookedBlobs struct {
 	session.Blobs
 	then func()
 }
 
-func (m *meanwhile) WriteChunk(ctx context.Context, h record.Hash, offset, total int64, chunk []byte) (bool, error) {
+func (m *hookedBlobs) WriteChunk(ctx context.Context, h record.Hash, offset, total int64, chunk []byte) (bool, error) {
 	done, err := m.Blobs.WriteChunk(ctx, h, offset, total, chunk)
 	if m.then != nil {
 		m.then()

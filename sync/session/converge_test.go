@@ -11,8 +11,8 @@ import (
 	"holdfast/sync/session/memory"
 )
 
-// TestReplicasConverge lets two desktops, a relay and a node work, meet, lose and repeat messages at random, then lets them meet in good order: all hold the
-// same commits, each edit once, and nothing is left over.
+// Two desktops, a relay and a node edit, connect, and lose and repeat messages at random, then sync normally. In the end all hold the
+// same commits, each edit once, and nothing is tentative.
 func TestReplicasConverge(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		n := newNetwork()
@@ -38,7 +38,7 @@ func TestReplicasConverge(t *testing.T) {
 	})
 }
 
-// randomStep does one thing and gives how many edits it made.
+// randomStep performs one random action and returns how many edits it made.
 func (n *network) randomStep(t *rapid.T) int {
 	pick := func(label string) *device { return n.devices[rapid.SampledFrom(n.order).Draw(t, label)] }
 	switch d := pick("who"); rapid.IntRange(0, 9).Draw(t, "what") {
@@ -82,7 +82,7 @@ func (n *network) randomStep(t *rapid.T) int {
 	return 0
 }
 
-// heal cuts everything, and lets each desktop meet the node in any order until all is decided and known.
+// heal cuts all sessions, then syncs each desktop with the node in any order until everything is committed everywhere.
 func (n *network) heal(t *rapid.T) {
 	for _, name := range n.order {
 		for len(n.devices[name].ends) > 0 {
@@ -93,7 +93,7 @@ func (n *network) heal(t *rapid.T) {
 	node := n.devices["N"]
 	for _, name := range rapid.Permutation([]string{"A", "B", "C"}).Draw(t, "order") {
 		n.connect(n.devices[name], node)
-		n.settle()
+		n.deliverAll()
 	}
 	for {
 		decided, err := node.replica.Decide(record.Organisation, 100)
@@ -104,7 +104,7 @@ func (n *network) heal(t *rapid.T) {
 			break
 		}
 		n.poll(node, nil)
-		n.settle()
+		n.deliverAll()
 	}
 	for _, name := range n.order[:3] {
 		for _, e := range n.devices[name].ends {
@@ -115,8 +115,8 @@ func (n *network) heal(t *rapid.T) {
 	}
 }
 
-// TestCutAfterEveryMessage cuts an exchange of 10,000 edits, half of them each way, again and again after k messages. It ends equal, and what is sent twice is
-// bounded by what may be under way at a cut.
+// An exchange of 10,000 edits, half in each direction, is cut repeatedly after k messages. The replicas converge, and what is sent
+// twice is bounded by what may be in flight at a cut.
 func TestCutAfterEveryMessage(t *testing.T) {
 	for k := 4; k <= 12; k++ {
 		n := newNetwork()
@@ -150,7 +150,7 @@ func TestCutAfterEveryMessage(t *testing.T) {
 	}
 }
 
-// TestHandshakeWithThousandsOfDevices meets the design's figure: what is committed costs nothing to agree on.
+// The handshake meets the design's size target, because committed edits add nothing to it.
 func TestHandshakeWithThousandsOfDevices(t *testing.T) {
 	if bytes := idleHandshake(t); bytes > 2000 {
 		t.Fatalf("the handshake took %d bytes", bytes)
@@ -163,7 +163,7 @@ func BenchmarkHandshake(b *testing.B) {
 	}
 }
 
-// idleHandshake gives the bytes of a second meeting of two replicas that hold the agreed edits of 5,000 devices.
+// idleHandshake returns the bytes of a second session between two replicas that hold committed edits of 5,000 devices.
 func idleHandshake(t testing.TB) int {
 	t.Helper()
 	n := newNetwork()
@@ -179,7 +179,7 @@ func idleHandshake(t testing.TB) int {
 			if err != nil {
 				t.Fatal(err)
 			}
-			n.meet(node, author.PublicKey())
+			n.addKey(node, author.PublicKey())
 			if _, err := node.replica.Receive(context.Background(), node.roster.KeyOf, record.Organisation, run); err != nil {
 				t.Fatal(err)
 			}
@@ -189,11 +189,11 @@ func idleHandshake(t testing.TB) int {
 		t.Fatal(err)
 	}
 	first, _ := n.connect(a, node)
-	n.settle()
+	n.deliverAll()
 	n.cut(first)
 	n.bytes = 0
 	again, _ := n.connect(a, node)
-	n.settle()
+	n.deliverAll()
 	if !again.session.Status().Covered {
 		t.Fatal("the two did not find that they hold the same")
 	}
@@ -214,7 +214,7 @@ func BenchmarkEditsThroughASession(b *testing.B) {
 		a, other := n.add("A", false, false), n.add("B", false, false)
 		a.replica = author
 		left, _ := n.connect(a, other)
-		n.settle()
+		n.deliverAll()
 		if !left.session.Status().Covered {
 			b.Fatal("not everything arrived")
 		}

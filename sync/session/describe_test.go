@@ -9,7 +9,7 @@ import (
 	"holdfast/sync/session"
 )
 
-// describe gives a message as one readable line.
+// describe returns a message as one readable line.
 func (n *network) describe(m session.Message) string {
 	switch m := m.(type) {
 	case *session.Hello:
@@ -57,7 +57,7 @@ func (n *network) describe(m session.Message) string {
 	return fmt.Sprintf("%T", m)
 }
 
-// positions gives "org@3 A/1:5": commit numbers, then how far incarnations are held.
+// positions returns "org@3 A/1:5": commit numbers, then how far incarnations are held.
 func (n *network) positions(positions []session.Position) string {
 	var parts []string
 	for _, p := range positions {
@@ -69,7 +69,7 @@ func (n *network) positions(positions []session.Position) string {
 	return strings.Join(parts, " ")
 }
 
-// commits gives each commit as "3=A/1:5", with a star where the edit travels along.
+// commits formats each commit as "3=A/1:5", with a star if its edit is included.
 func (n *network) commits(m *session.Commits) string {
 	var rows []string
 	for i, row := range m.Rows {
@@ -101,7 +101,7 @@ func (n *network) tails(tails []store.Tail) string {
 	return strings.Join(parts, " ")
 }
 
-// difference gives the first lines in which two texts part.
+// difference returns the first lines in which two texts differ.
 func difference(want, got string) string {
 	w, g := strings.Split(want, "\n"), strings.Split(got, "\n")
 	at := 0

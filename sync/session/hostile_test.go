@@ -24,7 +24,7 @@ func newHostile(t *testing.T) *hostile {
 	n.quiet = true
 	honest, peer := n.add("honest", false, false), n.add("peer", false, false)
 	left, _ := n.connect(honest, peer)
-	n.settle()
+	n.deliverAll()
 	if err := peer.replica.Append(record.Organisation, "one", "two"); err != nil {
 		t.Fatal(err)
 	}
@@ -120,7 +120,7 @@ func TestAHostilePeerIsSentAway(t *testing.T) {
 	}
 }
 
-// A peer that names ever more authors and incarnations is sent away before it has cost much memory.
+// A peer that keeps naming new authors and incarnations is disconnected before it costs much memory.
 func TestEndlessIncarnationsAreRefused(t *testing.T) {
 	h := newHostile(t)
 	for at := 0; ; at += 100 {
@@ -143,7 +143,7 @@ func TestEndlessIncarnationsAreRefused(t *testing.T) {
 	}
 }
 
-// Edits whose author nobody vouches for are passed over; the session goes on.
+// Edits of an author without a valid certificate are dropped, and the session continues.
 func TestEditsOfAStrangerWait(t *testing.T) {
 	h := newHostile(t)
 	stranger := newAuthor("stranger")
@@ -199,12 +199,12 @@ func FuzzDecode(f *testing.F) {
 		n := newNetwork()
 		n.quiet = true
 		left, _ := n.connect(n.add("A", false, false), n.add("B", false, false))
-		n.settle()
-		_, _ = left.session.Step(context.Background(), m) // whatever it is, it ends in order
+		n.deliverAll()
+		_, _ = left.session.Step(context.Background(), m) // any input must be handled without a panic
 	})
 }
 
-// newHostileForFuzz gives one genuine message of each kind.
+// newHostileForFuzz returns one genuine message of each kind.
 func newHostileForFuzz(f *testing.F) []session.Message {
 	author := newAuthor("A")
 	if err := author.Append(record.Organisation, "one"); err != nil {

@@ -44,7 +44,7 @@ type Range struct {
 	To   uint64 `cbor:"2,keyasint"`
 }
 
-// HeldTail says that a replica holds edits of an incarnation up to Held, not all of them committed.
+// HeldTail reports that a replica holds edits of an incarnation up to Held, not all of them committed.
 type HeldTail struct {
 	Incarnation record.Incarnation `cbor:"1,keyasint"`
 	Held        uint64             `cbor:"2,keyasint"`
@@ -156,7 +156,7 @@ type WantDevices struct {
 // SnapshotOffer offers a space's whole committed state to a peer that is too far behind for single commits. The commits wait for the answer.
 type SnapshotOffer struct {
 	Frontier record.Frontier `cbor:"1,keyasint"` // the receiver's frontier after the import
-	// RecordsFirst says that the sender can begin with the records.
+	// RecordsFirst is true if the sender can begin with the records.
 	RecordsFirst bool   `cbor:"2,keyasint,omitempty"`
 	Records      uint64 `cbor:"3,keyasint,omitempty"` // the number of records; zero if not stated
 }
@@ -194,7 +194,7 @@ type BlobChunk struct {
 	Offset uint64      `cbor:"2,keyasint"`
 	Total  uint64      `cbor:"3,keyasint,omitempty"`
 	Bytes  []byte      `cbor:"4,keyasint,omitempty"`
-	// Missing says that the sender does not hold the blob; it sends BlobHave when it does.
+	// Missing is true if the sender does not hold the blob; it sends BlobHave when it does.
 	Missing bool `cbor:"5,keyasint,omitempty"`
 }
 

@@ -16,7 +16,7 @@ type network struct {
 	devices map[string]*device
 	names   map[record.DeviceID]string
 	order   []string
-	queue   []parcel
+	queue   []queuedMessage
 	trace   strings.Builder
 	digests []record.Hash
 	quiet   bool // nothing is written to trace
@@ -40,7 +40,7 @@ type end struct {
 	cut     bool
 }
 
-type parcel struct {
+type queuedMessage struct {
 	to    *end
 	frame []byte
 }
@@ -49,29 +49,29 @@ func newNetwork() *network {
 	return &network{devices: map[string]*device{}, names: map[record.DeviceID]string{}}
 }
 
-// add makes a device; its roster knows the devices so far, and they know it, unless strange.
-func (n *network) add(name string, node, strange bool) *device {
+// add creates a device. It and the existing devices know each other's keys, unless unknown is set.
+func (n *network) add(name string, node, unknown bool) *device {
 	d := &device{name: name, node: node, cluster: "acme", roster: memory.NewRoster()}
 	d.replica = memory.New(memory.Key(name), 1)
 	n.names[d.replica.ID()] = name
 	for _, other := range n.devices {
-		n.meet(d, other.replica.PublicKey())
-		if !strange {
-			n.meet(other, d.replica.PublicKey())
+		n.addKey(d, other.replica.PublicKey())
+		if !unknown {
+			n.addKey(other, d.replica.PublicKey())
 		}
 	}
-	n.meet(d, d.replica.PublicKey())
+	n.addKey(d, d.replica.PublicKey())
 	n.devices[name], n.order = d, append(n.order, name)
 	return d
 }
 
-func (n *network) meet(d *device, key ed25519.PublicKey) {
+func (n *network) addKey(d *device, key ed25519.PublicKey) {
 	if err := d.roster.Admit(context.Background(), session.Device{Key: key, Certificate: []byte("member")}); err != nil {
 		panic(err)
 	}
 }
 
-// connect opens a session between two devices and puts both greetings under way.
+// connect opens a session between two devices and queues both Hellos.
 func (n *network) connect(a, b *device, spaces ...record.Space) (*end, *end) {
 	if len(spaces) == 0 {
 		spaces = []record.Space{record.Organisation}
@@ -96,7 +96,7 @@ func (n *network) end(here, there *device, spaces []record.Space) *end {
 	return e
 }
 
-// cut drops a session with all that is under way in it.
+// cut drops a session and its messages in flight.
 func (n *network) cut(e *end) {
 	for _, side := range []*end{e, e.there} {
 		side.cut = true
@@ -116,11 +116,11 @@ func (n *network) send(from *end, messages []session.Message) {
 			panic(err)
 		}
 		n.bytes, n.frames = n.bytes+len(frame), n.frames+1
-		n.queue = append(n.queue, parcel{from.there, frame})
+		n.queue = append(n.queue, queuedMessage{from.there, frame})
 	}
 }
 
-// deliver hands over the oldest message; false when none is under way.
+// deliver delivers the oldest message. It returns false if none is in flight.
 func (n *network) deliver() bool {
 	if len(n.queue) == 0 {
 		return false
@@ -130,11 +130,11 @@ func (n *network) deliver() bool {
 	if p.to.cut {
 		return true
 	}
-	n.hand(p)
+	n.deliverMessage(p)
 	return true
 }
 
-func (n *network) hand(p parcel) {
+func (n *network) deliverMessage(p queuedMessage) {
 	m, err := session.Decode(p.frame)
 	if err != nil {
 		panic(err)
@@ -165,8 +165,8 @@ func (n *network) poll(d *device, but *end) {
 	}
 }
 
-// settle delivers until nothing is under way.
-func (n *network) settle() {
+// deliverAll delivers messages until none is in flight.
+func (n *network) deliverAll() {
 	for n.deliver() {
 	}
 }

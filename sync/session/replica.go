@@ -25,9 +25,9 @@ type Replica interface {
 
 // Devices knows the devices of the cluster.
 type Devices interface {
-	// KeyOf gives a device's public key, or nil while the device is not known.
+	// KeyOf returns a device's public key, or nil while the device is not known.
 	KeyOf(device record.DeviceID) ed25519.PublicKey
-	// Introduce gives what a peer needs to admit the device, if it is known.
+	// Introduce returns what a peer needs to admit the device, if it is known.
 	Introduce(device record.DeviceID) (Device, bool)
 	// Admit verifies that the certificate makes the key one of the cluster's devices and remembers it for KeyOf. It returns an error
 	// for an invalid certificate.
@@ -81,7 +81,7 @@ type Sink interface {
 // snapshotLogCommits is how many of the newest commits a snapshot includes individually, so that the receiver can relay them.
 const snapshotLogCommits = 1024
 
-// SnapshotsOf gives a store's snapshots.
+// SnapshotsOf returns a store's snapshots.
 func SnapshotsOf(st *store.Store) Snapshots { return storeSnapshots{st} }
 
 type storeSnapshots struct{ store *store.Store }

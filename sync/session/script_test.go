@@ -16,8 +16,8 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the expected traces under testdata")
 
-// TestConversations plays each script of testdata and compares all that was said and reached. A script is a list of paragraphs: commands, then
-// "----", then what they bring about.
+// TestConversations runs each script in testdata and compares the messages and the resulting states. A script is a list of paragraphs:
+// commands, then "----", then their expected output.
 func TestConversations(t *testing.T) {
 	scripts, err := filepath.Glob("testdata/*.txt")
 	if err != nil || len(scripts) == 0 {
@@ -42,7 +42,7 @@ func TestConversations(t *testing.T) {
 	}
 }
 
-// play gives the script with the results that its commands have now.
+// play runs a script and returns it with its commands' actual output.
 func play(t *testing.T, script string) string {
 	t.Helper()
 	n := newNetwork()
@@ -96,7 +96,7 @@ func (n *network) command(f []string) error {
 		return n.connectCommand(n.devices[f[1]], n.devices[f[2]], f[3:])
 	case "push":
 		n.poll(n.devices[f[1]], nil)
-		n.settle()
+		n.deliverAll()
 		return nil
 	case "cut", "end", "status":
 		return n.endCommand(f[0], n.devices[f[1]].towards(f[2]))
@@ -149,7 +149,7 @@ func (n *network) endCommand(command string, e *end) error {
 		n.cut(e)
 	case command == "end":
 		n.send(e, e.session.End())
-		n.settle()
+		n.deliverAll()
 	default:
 		st := e.session.Status()
 		n.note("%s of %s: live %v, covered %v", e.here.name, e.there.here.name, st.Live, st.Covered)

@@ -37,7 +37,7 @@ type SpaceStatus struct {
 	Arrived, Arriving uint64
 }
 
-// Status gives what the session knew after its last step. It may be called from any goroutine.
+// Status returns what the session knew after its last step. It may be called from any goroutine.
 func (s *Session) Status() Status {
 	s.mu.Lock()
 	defer s.mu.Unlock()

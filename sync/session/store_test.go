@@ -22,12 +22,12 @@ func (s signer) PublicKey() ed25519.PublicKey { return s.key.Public().(ed25519.P
 
 // side is a real store in a session.
 type side struct {
-	store   *store.Store
-	signer  signer
-	session *session.Session
-	node    bool
-	blobs   session.Blobs     // nil: the store's own
-	told    func(record.Hash) // of what the peer holds
+	store         *store.Store
+	signer        signer
+	session       *session.Session
+	node          bool
+	blobs         session.Blobs     // nil: the store's own
+	onPeerHasBlob func(record.Hash) // called for each blob that the peer holds
 }
 
 func newSide(t testing.TB, name string) *side {
@@ -52,14 +52,14 @@ func (s *side) append(t testing.TB, drafts ...record.Draft) {
 	}
 }
 
-// note is an edit that makes a record; blobs may hang on it.
+// note returns a draft that creates a record, optionally with attached blobs.
 func note(blobs ...record.Hash) record.Draft {
 	return record.Draft{Space: record.Organisation, Action: "note", Blobs: blobs, Mutations: []record.Mutation{
 		{Op: record.OpCreate, Record: record.ID{1}, Kind: "note"},
 		{Op: record.OpSet, Record: record.ID{1}, Field: "title", Value: record.Text("hello")}}}
 }
 
-// decide commits what is tentative, each edit applied to nothing.
+// decide commits the tentative edits without applying them to any record.
 func (s *side) decide(t *testing.T) {
 	t.Helper()
 	for {
@@ -81,8 +81,9 @@ func (s *side) decide(t *testing.T) {
 	}
 }
 
-// meet opens a session between two stores and delivers up to most messages (all: negative). It gives the kinds of what was said.
-func meet(t testing.TB, a, b *side, most int) map[session.Kind]int {
+// syncStores opens a session between two stores and delivers up to most messages (all if negative). It returns the number of messages
+// of each kind.
+func syncStores(t testing.TB, a, b *side, most int) map[session.Kind]int {
 	t.Helper()
 	var known []ed25519.PublicKey
 	for _, name := range []string{"A", "B", "C"} {
@@ -95,7 +96,7 @@ func meet(t testing.TB, a, b *side, most int) map[session.Kind]int {
 			blobs = s.store.Blobs()
 		}
 		s.session = session.New(session.Config{Self: s.signer.ID(), Cluster: "acme", Spaces: []record.Space{record.Organisation}, Devices: roster,
-			Snapshots: session.SnapshotsOf(s.store), Blobs: blobs, Holds: s.told, Trusted: peer.node, CommitsFromRaft: s.node}, s.store)
+			Snapshots: session.SnapshotsOf(s.store), Blobs: blobs, Holds: s.onPeerHasBlob, Trusted: peer.node, CommitsFromRaft: s.node}, s.store)
 	}
 	type parcel struct {
 		to *side
@@ -129,7 +130,7 @@ func meet(t testing.TB, a, b *side, most int) map[session.Kind]int {
 	return said
 }
 
-func equal(t *testing.T, a, b *side) {
+func assertEqualStores(t *testing.T, a, b *side) {
 	t.Helper()
 	left, right := a.store.Frontier(record.Organisation), b.store.Frontier(record.Organisation)
 	if left != right || a.store.PendingCount() != b.store.PendingCount() {
@@ -144,15 +145,15 @@ func TestStoresMeet(t *testing.T) {
 	a, b := newSide(t, "A"), newSide(t, "B")
 	a.append(t, note(), note())
 	b.append(t, note())
-	meet(t, a, b, -1)
-	equal(t, a, b)
+	syncStores(t, a, b, -1)
+	assertEqualStores(t, a, b)
 	if a.store.PendingCount() != 3 {
 		t.Fatal("not all edits arrived")
 	}
 	b.decide(t)
 	b.append(t, note())
-	meet(t, a, b, -1)
-	equal(t, a, b)
+	syncStores(t, a, b, -1)
+	assertEqualStores(t, a, b)
 	if f := a.store.Frontier(record.Organisation); f.Commit != 3 || a.store.PendingCount() != 1 {
 		t.Fatalf("%+v", f)
 	}
@@ -173,29 +174,29 @@ func TestAFreshStoreTakesTheWholeStateAndGoesOnAfterACut(t *testing.T) {
 	a.decide(t)
 	a.append(t, note())
 	b.append(t, note())
-	first := meet(t, a, b, 10)
+	first := syncStores(t, a, b, 10)
 	if first[session.KindSnapshot] == 0 || b.store.Frontier(record.Organisation).Commit != 0 {
 		t.Fatalf("said %v", first)
 	}
-	rest := meet(t, a, b, -1)
+	rest := syncStores(t, a, b, -1)
 	whole := newSide(t, "C")
-	all := meet(t, a, whole, -1)
+	all := syncStores(t, a, whole, -1)
 	if rest[session.KindSnapshot] >= all[session.KindSnapshot] || all[session.KindCommits] > 0 {
 		t.Fatalf("the cut cost everything: %v, then %v; at once it is %v", first, rest, all)
 	}
-	meet(t, a, b, -1)
-	equal(t, a, b)
+	syncStores(t, a, b, -1)
+	assertEqualStores(t, a, b)
 	if f := b.store.Frontier(record.Organisation); f.Commit != 800 || b.store.PendingCount() != 2 {
 		t.Fatalf("%+v with %d pending", f, b.store.PendingCount())
 	}
 }
 
-// A first copy that was cut must not keep out the single commits of another peer.
+// An interrupted snapshot import must not block the single commits of another peer.
 func TestACutFirstCopyGivesWayToSingleCommits(t *testing.T) {
 	a, b, c := newSide(t, "A"), newSide(t, "B"), newSide(t, "C")
 	a.append(t, note(), note())
 	a.decide(t)
-	meet(t, a, c, -1)
+	syncStores(t, a, c, -1)
 	drafts := make([]record.Draft, 800)
 	for i := range drafts {
 		drafts[i] = note()
@@ -203,16 +204,16 @@ func TestACutFirstCopyGivesWayToSingleCommits(t *testing.T) {
 	}
 	a.append(t, drafts...)
 	a.decide(t)
-	if first := meet(t, a, b, 8); first[session.KindSnapshot] == 0 || b.store.Frontier(record.Organisation).Commit != 0 {
+	if first := syncStores(t, a, b, 8); first[session.KindSnapshot] == 0 || b.store.Frontier(record.Organisation).Commit != 0 {
 		t.Fatalf("said %v", first)
 	}
-	meet(t, b, c, -1)
-	equal(t, b, c)
+	syncStores(t, b, c, -1)
+	assertEqualStores(t, b, c)
 	if f := b.store.Frontier(record.Organisation); f.Commit != 2 {
 		t.Fatalf("%+v", f)
 	}
-	meet(t, a, b, -1)
-	equal(t, a, b)
+	syncStores(t, a, b, -1)
+	assertEqualStores(t, a, b)
 }
 
 // longNote is an edit of some kilobytes.
@@ -222,13 +223,13 @@ func longNote() record.Draft {
 	return draft
 }
 
-// TestALongAbsenceLosesNoEdit is scenario 14 for a session: 300 edits wait on a device that is behind a trimmed log, and the line is cut now and then.
+// This is scenario 14 for a session: 300 edits wait on a device that is behind a trimmed log, and the connection is cut now and then.
 func TestALongAbsenceLosesNoEdit(t *testing.T) {
 	away, node, bystander := newSide(t, "A"), newSide(t, "N"), newSide(t, "B")
 	node.node = true
 	node.append(t, note())
 	node.decide(t)
-	meet(t, away, node, -1)
+	syncStores(t, away, node, -1)
 	for range 300 {
 		away.append(t, note())
 	}
@@ -237,34 +238,34 @@ func TestALongAbsenceLosesNoEdit(t *testing.T) {
 		drafts[i] = longNote()
 	}
 	bystander.append(t, drafts...)
-	meet(t, bystander, node, -1)
+	syncStores(t, bystander, node, -1)
 	node.decide(t)
 	front := node.store.Frontier(record.Organisation)
 	if err := node.store.TrimLog(t.Context(), record.Organisation, front.Commit); err != nil {
 		t.Fatal(err)
 	}
 
-	// A desktop's word is not enough to replace what is agreed; the edits reach it all the same.
+	// A desktop's snapshot may not replace committed state, but the edits still reach it.
 	node.node = false
-	said := meet(t, away, node, -1)
+	said := syncStores(t, away, node, -1)
 	if said[session.KindSnapshotOffer] > 0 || said[session.KindOutOfReach] != 1 || node.store.PendingCount() != 300 {
 		t.Fatalf("between desktops %v was said, %d edits came over", said, node.store.PendingCount())
 	}
 	node.node = true
 	for range 6 {
-		meet(t, away, node, 8)
+		syncStores(t, away, node, 8)
 		if at := away.store.Frontier(record.Organisation).Commit; at != 1 && at != front.Commit {
 			t.Fatalf("half of the state is seen: %d", at)
 		}
 	}
-	meet(t, away, node, -1)
-	equal(t, away, node)
+	syncStores(t, away, node, -1)
+	assertEqualStores(t, away, node)
 	if away.store.PendingCount() != 300 {
 		t.Fatalf("%d edits are pending", away.store.PendingCount())
 	}
 	node.decide(t)
-	meet(t, away, node, -1)
-	equal(t, away, node)
+	syncStores(t, away, node, -1)
+	assertEqualStores(t, away, node)
 	if at := away.store.Frontier(record.Organisation).Commit; at != front.Commit+300 || away.store.PendingCount() != 0 {
 		t.Fatalf("it stands at %d with %d pending", at, away.store.PendingCount())
 	}
@@ -282,8 +283,8 @@ func TestFilesFollowTheirEdits(t *testing.T) {
 	}
 	absent := record.Hash{7}
 	a.append(t, note(hash, absent))
-	first := meet(t, a, b, 12)
-	meet(t, a, b, -1)
+	first := syncStores(t, a, b, 12)
+	syncStores(t, a, b, -1)
 	if first[session.KindBlobChunk] == 0 || !b.store.Blobs().Has(hash) || b.store.Blobs().Has(absent) {
 		t.Fatalf("the file did not come: %v", first)
 	}
@@ -314,7 +315,7 @@ func BenchmarkOfflineEditsOfTwoStores(b *testing.B) {
 		left.append(b, drafts...)
 		right.append(b, drafts...)
 		b.StartTimer()
-		meet(b, left, right, -1)
+		syncStores(b, left, right, -1)
 	}
 	b.ReportMetric(float64(b.N)*2*each/b.Elapsed().Seconds(), "edits/s")
 }

@@ -12,7 +12,7 @@ import (
 type Witness interface {
 	// Report is called before any edit of the peer is stored.
 	Report(Finding)
-	// Wanted gives the space whose commits are to be downloaded from the peer now. A session that begins meanwhile does nothing else.
+	// Wanted returns the space whose commits are to be downloaded from the peer now. A session that begins meanwhile does nothing else.
 	Wanted() (record.Space, bool)
 	// AddCommits receives those commits, unverified.
 	Take(m *Commits)
@@ -20,7 +20,7 @@ type Witness interface {
 	Unavailable(space record.Space, trimmed bool)
 }
 
-// Finding says that a peer holds commits of a space that the node lacks.
+// Finding reports that a peer holds commits of a space that the node lacks.
 type Finding struct {
 	Frontier record.Frontier // the peer's
 	Diverged bool            // the node has other commits in their place

@@ -36,7 +36,7 @@ func TestANodeReportsCommitsThatOnlyADesktopHolds(t *testing.T) {
 	}
 	unchanged := func(*session.Hello) {}
 	commit(node, 2)
-	meet(t, node, desktop, -1)
+	syncStores(t, node, desktop, -1)
 	if found := greet(unchanged); len(found) > 0 {
 		t.Errorf("one history gives %+v", found)
 	}
@@ -53,7 +53,7 @@ func TestANodeReportsCommitsThatOnlyADesktopHolds(t *testing.T) {
 		}
 	}
 	commit(node, 5)
-	for keptFrom, trimmed := range []bool{false, false, true} { // the histories part behind commit 2
+	for keptFrom, trimmed := range []bool{false, false, true} { // the histories diverge after commit 2
 		if err := desktop.store.TrimLog(t.Context(), space, uint64(2*keptFrom)); err != nil {
 			t.Fatal(err)
 		}

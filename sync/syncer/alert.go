@@ -45,7 +45,7 @@ func (v *alertView) displayed() session.Alert {
 	return highestAlert(v.recent)
 }
 
-// sentTo gives the alert for a peer. A follower tells other nodes only its own, so that no alert circles among them after its cause has
+// sentTo returns the alert for a peer. A follower tells other nodes only its own, so that no alert circles among them after its cause has
 // ended.
 func (v *alertView) sentTo(role enrol.Role) session.Alert {
 	if v.leads || v.member && role != enrol.Node {
@@ -89,7 +89,7 @@ func (s *Syncer) updateAlerts() session.Alert {
 	return v.displayed()
 }
 
-// alertFor gives the alert that updateAlerts last chose for peers of a role.
+// alertFor returns the alert that updateAlerts last chose for peers of a role.
 func (s *Syncer) alertFor(role enrol.Role) session.Alert {
 	if role == enrol.Node {
 		return session.Alert(s.nodesAlert.Load())

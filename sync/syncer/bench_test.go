@@ -8,14 +8,14 @@ import (
 	"holdfast/sync/node/nodetest"
 )
 
-// BenchmarkEditBytes measures what an edit of a desktop costs on its connection to a node, below TLS and both ways, until both have it agreed: written one
-// after the other, or a thousand at once.
+// BenchmarkEditBytes measures the bytes that a desktop's edit costs on its connection to a node, below TLS and in both directions,
+// until both have it committed. Edits are written either one at a time or a thousand at once.
 func BenchmarkEditBytes(b *testing.B) {
 	for name, together := range map[string]int{"singly": 1, "together": 1000} {
 		b.Run(name, func(b *testing.B) {
 			edits := max(200, together)
 			cluster := enroltest.New(b)
-			n := newParty(b, cluster.Node(b, "node", "LYO")).up()
+			n := newTestDevice(b, cluster.Node(b, "node", "LYO")).up()
 			a := invited(b, cluster, "a", n)
 			a.meters = &meters{}
 			a.up()

@@ -7,8 +7,8 @@ import (
 	"holdfast/sync/enrol"
 )
 
-// HearOf lets the syncer know desktops of a site as if peers had told of them.
-func (s *Syncer) HearOf(site string, devices map[record.DeviceID]string) {
+// AddAdvertisedDesktops adds desktops of a site as if peers had advertised them.
+func (s *Syncer) AddAdvertisedDesktops(site string, devices map[record.DeviceID]string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for device, address := range devices {
@@ -19,12 +19,12 @@ func (s *Syncer) HearOf(site string, devices map[record.DeviceID]string) {
 	}
 }
 
-// Sights gives how many addresses are remembered that were announced nearby.
-func (s *Syncer) Sights() int {
+// CandidateCount returns how many discovered addresses are remembered.
+func (s *Syncer) CandidateCount() int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return len(s.candidates)
 }
 
-// SightsMax bounds them.
-const SightsMax = candidatesMax
+// CandidatesMax bounds CandidateCount.
+const CandidatesMax = candidatesMax

@@ -23,15 +23,15 @@ import (
 	"holdfast/sync/transport"
 )
 
-// handshakeBytes is the design's figure.
+// handshakeBytes is the design's size target.
 const handshakeBytes = 2048
 
-// meters counts what passes on the connections that a device dials: below TLS, both ways.
+// meters counts the bytes on the connections that a device dials, below TLS and in both directions.
 type meters struct {
-	mu    sync.Mutex
-	conns []*meter
-	leads map[string]bool // nil: everywhere; other addresses lead nowhere
-	vain  func()          // called when one does; may be nil
+	mu            sync.Mutex
+	conns         []*meter
+	reachable     map[string]bool // the addresses that can be dialled; nil for all
+	onUnreachable func()          // called when another address is dialled; may be nil
 }
 
 type meter struct {
@@ -41,9 +41,9 @@ type meter struct {
 }
 
 func (m *meters) connect(ctx context.Context, address string) (net.Conn, error) {
-	if m.leads != nil && !m.leads[address] {
-		if m.vain != nil {
-			m.vain()
+	if m.reachable != nil && !m.reachable[address] {
+		if m.onUnreachable != nil {
+			m.onUnreachable()
 		}
 		return nil, errors.New("nobody is there")
 	}
@@ -58,7 +58,7 @@ func (m *meters) connect(ctx context.Context, address string) (net.Conn, error) 
 	return c, nil
 }
 
-// count gives how many connections were made, and the bytes of the last one so far.
+// count returns how many connections were made, and the bytes of the last one so far.
 func (m *meters) count() (conns, bytes int) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -86,8 +86,8 @@ func (c *meter) Write(p []byte) (int, error) {
 	return n, err
 }
 
-// agreedBy lets stores hold one agreed edit of each of so many devices.
-func agreedBy(t testing.TB, count int, stores ...*store.Store) {
+// commitEditsOfDevices returns the stores one committed edit from each of count devices.
+func commitEditsOfDevices(t testing.TB, count int, stores ...*store.Store) {
 	t.Helper()
 	var entries []record.Entry
 	var at uint64
@@ -119,7 +119,7 @@ func agreedBy(t testing.TB, count int, stores ...*store.Store) {
 	}
 }
 
-// manyDevices gives the addresses of devices that nobody reaches.
+// manyDevices returns the addresses of devices that nobody reaches.
 func manyDevices(count int) map[record.DeviceID]string {
 	all := map[record.DeviceID]string{}
 	for n := range count {
@@ -130,26 +130,26 @@ func manyDevices(count int) map[record.DeviceID]string {
 	return all
 }
 
-// idleHandshake lets two desktops that agree on everything meet again, and gives the bytes until each knows that the other holds all: on the connection below
-// TLS, and of those what TLS itself and the greeting took.
+// idleHandshake reconnects two desktops that are in sync. It returns the bytes below TLS until each knows that the other holds
+// everything, and how many of those TLS and the greeting took.
 func idleHandshake(t testing.TB, devices int) (all, secured int) {
 	t.Helper()
 	cluster := enroltest.New(t)
-	b := newParty(t, cluster.Desktop(t, "b", "LYO"))
-	b.meters = &meters{leads: map[string]bool{}} // it dials nobody
+	b := newTestDevice(t, cluster.Desktop(t, "b", "LYO"))
+	b.meters = &meters{reachable: map[string]bool{}} // it dials nobody
 	b.up()
 	a := invited(t, cluster, "a", b)
-	a.meters = &meters{leads: map[string]bool{b.port: true}}
-	agreedBy(t, devices, a.store, b.store)
+	a.meters = &meters{reachable: map[string]bool{b.port: true}}
+	commitEditsOfDevices(t, devices, a.store, b.store)
 	a.up()
 	for conns := 1; ; conns++ {
-		meet(a, b, conns)
-		meet(b, a, 0)
+		waitCovered(a, b, conns)
+		waitCovered(b, a, 0)
 		if conns == 1 {
-			a.syncer.HearOf("LYO", manyDevices(devices))
-			b.syncer.HearOf("LYO", manyDevices(devices))
+			a.syncer.AddAdvertisedDesktops("LYO", manyDevices(devices))
+			b.syncer.AddAdvertisedDesktops("LYO", manyDevices(devices))
 		}
-		if _, all = a.meters.count(); conns == 4 { // by now each has told whom it heard of in the meetings before
+		if _, all = a.meters.count(); conns == 4 { // by now each has advertised the devices that it learned of in earlier sessions
 			break
 		}
 		b.listener.Drop(a.credentials.Device().ID())
@@ -168,8 +168,8 @@ func idleHandshake(t testing.TB, devices int) (all, secured int) {
 	return all, secured
 }
 
-// meet waits until p has made so many connections (0: no matter) and knows that the other holds all.
-func meet(p, other *party, conns int) {
+// waitCovered waits until p has made conns connections (any number if 0) and knows that the other holds everything.
+func waitCovered(p, other *testDevice, conns int) {
 	p.t.Helper()
 	p.until("the other holds all", func() bool {
 		if made, _ := p.meters.count(); conns > 0 && made < conns {
@@ -184,8 +184,8 @@ func meet(p, other *party, conns int) {
 	})
 }
 
-// TestIdleHandshake meets the design's figure on the wire: two devices that agree exchange less than 2 KB above TLS. Both know of more devices than a card
-// names; the benchmark has as many as the figure is for.
+// Two devices that are in sync exchange less than 2 KB above TLS, which is the design's target. Both know more devices than a card
+// lists; the benchmark uses as many as the target specifies.
 func TestIdleHandshake(t *testing.T) {
 	all, secured := idleHandshake(t, 600)
 	t.Logf("%d bytes, of which %d for TLS and the greeting", all, secured)
@@ -202,7 +202,7 @@ func BenchmarkIdleHandshake(b *testing.B) {
 	}
 }
 
-// TestAPeerThatKnowsNoDigests is told everything at once, as before there were digests, however often it comes, and what it tells is taken.
+// A peer without digests always gets the complete card at once, as in older releases, and its own list is accepted.
 func TestAPeerThatKnowsNoDigests(t *testing.T) {
 	type oldOther struct {
 		Device    record.DeviceID `cbor:"1,keyasint"`
@@ -217,8 +217,8 @@ func TestAPeerThatKnowsNoDigests(t *testing.T) {
 		Spaces    []record.Space `cbor:"3,keyasint,omitempty"`
 	}
 	cluster := enroltest.New(t)
-	b := newParty(t, cluster.Desktop(t, "b", "LYO")).up()
-	b.syncer.HearOf("LYO", manyDevices(3))
+	b := newTestDevice(t, cluster.Desktop(t, "b", "LYO")).up()
+	b.syncer.AddAdvertisedDesktops("LYO", manyDevices(3))
 	old := cluster.Desktop(t, "old", "LYO")
 	told := record.DeviceID{0xcc}
 	codec, err := transport.NewCodec(1)
@@ -249,18 +249,18 @@ func TestAPeerThatKnowsNoDigests(t *testing.T) {
 	})
 }
 
-// TestManyDesktopsAreGone has more desktops than are dialled at a time all gone, when the node is too: the one that is left is found among them.
+// The node and more desktops than are dialled at a time are all down. The one remaining desktop is still found.
 func TestManyDesktopsAreGone(t *testing.T) {
 	cluster := enroltest.New(t)
-	b := newParty(t, cluster.Desktop(t, "b", "LYO"))
-	b.meters = &meters{leads: map[string]bool{}}
+	b := newTestDevice(t, cluster.Desktop(t, "b", "LYO"))
+	b.meters = &meters{reachable: map[string]bool{}}
 	b.up()
-	a := newParty(t, cluster.Desktop(t, "a", "LYO"))
-	a.meters = &meters{leads: map[string]bool{b.port: true}}
+	a := newTestDevice(t, cluster.Desktop(t, "a", "LYO"))
+	a.meters = &meters{reachable: map[string]bool{b.port: true}}
 	a.up()
 	all := manyDevices(40)
 	all[b.credentials.Device().ID()] = b.port
-	a.syncer.HearOf("LYO", all)
+	a.syncer.AddAdvertisedDesktops("LYO", all)
 	a.append(nodetest.Ticket(nodetest.NewID(), "Who is there?"))
-	meet(a, b, 1)
+	waitCovered(a, b, 1)
 }

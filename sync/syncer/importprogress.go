@@ -27,7 +27,7 @@ type importSample struct {
 	records uint64
 }
 
-// update records that records out of total have arrived. The progress changes at most once per progressInterval.
+// update adds a sample: records out of total have arrived. The progress changes at most once per progressInterval.
 func (a *importMeter) update(at time.Time, records, total uint64) {
 	if n := len(a.samples); n > 0 && (total != a.current.Of || records < a.samples[n-1].records) {
 		a.samples = nil // another space, or the import restarted

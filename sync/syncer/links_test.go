@@ -21,7 +21,7 @@ import (
 
 func TestACutConnectionIsMadeAgain(t *testing.T) {
 	cluster := enroltest.New(t)
-	n := newParty(t, cluster.Node(t, "node", "LYO")).up()
+	n := newTestDevice(t, cluster.Node(t, "node", "LYO")).up()
 	a := invited(t, cluster, "a", n).up()
 	for range 3 {
 		a.untilState(syncer.UpToDate)
@@ -34,7 +34,7 @@ func TestACutConnectionIsMadeAgain(t *testing.T) {
 // Both dial at once, and one session stays.
 func TestTwoDesktopsThatDialEachOther(t *testing.T) {
 	cluster := enroltest.New(t)
-	a := newParty(t, cluster.Desktop(t, "a", "LYO")).up()
+	a := newTestDevice(t, cluster.Desktop(t, "a", "LYO")).up()
 	a.down() // its port is known now
 	b := invited(t, cluster, "b", a).up()
 	membership := *a.credentials.Membership()
@@ -59,9 +59,9 @@ func TestARevokedDeviceIsShutOut(t *testing.T) {
 	var device record.DeviceID
 	identity := enrol.Identity{Role: enrol.Node, Name: "node", Sites: []string{"LYO"}}
 	standing := enroltest.ShuttingOut(func(d record.DeviceID) bool { return revoked.Load() && d == device })
-	n := newParty(t, cluster.Member(t, identity, standing)).up()
+	n := newTestDevice(t, cluster.Member(t, identity, standing)).up()
 	desktop := enrol.Identity{Role: enrol.Desktop, Name: "b", Person: nodetest.NewID(), Sites: []string{"LYO"}}
-	a, b := invited(t, cluster, "a", n), told(t, cluster.Member(t, desktop, standing), n).up() // b knows too: a may have got to know it
+	a, b := invited(t, cluster, "a", n), newDeviceWithPeers(t, cluster.Member(t, desktop, standing), n).up() // b knows too: a may have got to know it
 	device = a.credentials.Device().ID()
 	a.up()
 	a.untilState(syncer.UpToDate)
@@ -83,10 +83,10 @@ func TestARevokedDeviceIsShutOut(t *testing.T) {
 	}
 }
 
-// Who gives up while sharing begins is left with nothing that runs.
+// A start that is cancelled leaves nothing running.
 func TestAStartThatIsGivenUpEndsWhatItBegan(t *testing.T) {
 	cluster := enroltest.New(t)
-	p := newParty(t, cluster.Desktop(t, "a", "LYO"))
+	p := newTestDevice(t, cluster.Desktop(t, "a", "LYO"))
 	port, err := net.ListenTCP("tcp", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)})
 	must(t, err)
 	must(t, port.SetDeadline(time.Now().Add(time.Second)))
@@ -104,12 +104,12 @@ func TestAStartThatIsGivenUpEndsWhatItBegan(t *testing.T) {
 	}
 }
 
-// A device is shut out in the instant after it was let in, before its session stands: it hears nothing more than the card that was on its way.
+// A device is revoked just after it was accepted and before its session starts. It gets nothing but the card that was already sent.
 func TestADeviceIsShutOutWhileItIntroducesItself(t *testing.T) {
 	cluster := enroltest.New(t)
 	var revoked atomic.Bool
 	standing := enroltest.ShuttingOut(func(record.DeviceID) bool { return revoked.Load() })
-	n := newParty(t, cluster.Member(t, enrol.Identity{Role: enrol.Node, Name: "node", Sites: []string{"LYO"}}, standing)).up()
+	n := newTestDevice(t, cluster.Member(t, enrol.Identity{Role: enrol.Node, Name: "node", Sites: []string{"LYO"}}, standing)).up()
 	dialer := &transport.Dialer{Credentials: cluster.Desktop(t, "a", "LYO"), Wall: time.Now}
 	conn, err := dialer.Dial(t.Context(), n.port, transport.Session, n.credentials.Device().ID())
 	must(t, err)
@@ -131,15 +131,15 @@ func TestADeviceIsShutOutWhileItIntroducesItself(t *testing.T) {
 // A desktop reaches only a follower; its edits get to the leader and come back as commits.
 func TestAFollowerPassesEditsOn(t *testing.T) {
 	cluster := enroltest.New(t)
-	leader := newParty(t, cluster.Node(t, "leader", "LYO")).up()
-	follower := newParty(t, cluster.Node(t, "follower", "BER"))
+	leader := newTestDevice(t, cluster.Node(t, "leader", "LYO")).up()
+	follower := newTestDevice(t, cluster.Node(t, "follower", "BER"))
 	follower.joining = true
 	follower.up()
 	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Second)
 	defer cancel()
 	leader.until("it leads", func() bool { return leader.node.Leader().Self })
 	must(t, leader.node.Join(ctx, follower.credentials.Device().ID(), follower.port))
-	desktop := newParty(t, cluster.Desktop(t, "desktop", "BER"))
+	desktop := newTestDevice(t, cluster.Desktop(t, "desktop", "BER"))
 	membership := *desktop.credentials.Membership()
 	identity := follower.credentials.Identity()
 	membership.Peers = []enrol.Peer{{Device: identity.Device, Role: identity.Role, Name: identity.Name, Addresses: []string{follower.port}}}
@@ -157,22 +157,23 @@ func TestAFollowerPassesEditsOn(t *testing.T) {
 	leader.until("it knows how far the follower is", func() bool { return leader.syncer.Held(identity.Device, record.SiteSpace("BER")) == 1 })
 }
 
-func connectedTo(p, other *party) bool {
+func connectedTo(p, other *testDevice) bool {
 	return slices.ContainsFunc(p.syncer.Status().Peers, func(peer syncer.PeerStatus) bool {
 		return peer.Connected && peer.Device == other.credentials.Device().ID()
 	})
 }
 
-// The node of a site runs, but is cut off from the group: it hands edits on, and hears of no decision. Its desktops turn to the others.
+// A site's node runs but is cut off from the Raft cluster, so it relays edits and learns of no decision. Its desktops switch to the
+// other nodes.
 func TestADesktopTurnsFromANodeThatNothingComesBackThrough(t *testing.T) {
 	cluster := enroltest.New(t)
-	leader := newParty(t, cluster.Node(t, "leader", "LYO")).up()
-	cut := told(t, cluster.Node(t, "cut off", "BER"), leader)
+	leader := newTestDevice(t, cluster.Node(t, "leader", "LYO")).up()
+	cut := newDeviceWithPeers(t, cluster.Node(t, "cut off", "BER"), leader)
 	cut.joining = true
 	cut.up()
 	leader.until("it leads, and has met the other", func() bool { return leader.node.Leader().Self && connectedTo(leader, cut) })
 	var later atomic.Int64
-	desktop := told(t, cluster.Desktop(t, "desktop", "BER"), leader, cut)
+	desktop := newDeviceWithPeers(t, cluster.Desktop(t, "desktop", "BER"), leader, cut)
 	desktop.wall = func() time.Time { return time.Now().Add(time.Duration(later.Load())) }
 	desktop.up()
 	desktop.until("it keeps to the node of its site", func() bool { return connectedTo(desktop, cut) && !connectedTo(desktop, leader) })
@@ -192,26 +193,26 @@ func TestADesktopTurnsFromANodeThatNothingComesBackThrough(t *testing.T) {
 	})
 }
 
-// filling is a disk on which the database takes nothing more once it is full.
-type filling struct {
+// fillableDisk is a disk that refuses the database's writes once it is marked as full.
+type fillableDisk struct {
 	store.Disk
 	full *atomic.Bool
 }
 
-func (f filling) FreeBytes(name string) (uint64, error) {
+func (f fillableDisk) FreeBytes(name string) (uint64, error) {
 	if f.full.Load() {
 		return 110 << 20, nil
 	}
 	return f.Disk.FreeBytes(name)
 }
 
-// The node of a site takes nothing over, because its disk is full. What its desktops save goes through another one.
+// A site's node applies nothing because its disk is full. Its desktops' edits go through another node.
 func TestADesktopTurnsFromANodeWithAFullDisk(t *testing.T) {
 	cluster := enroltest.New(t)
-	leader := newParty(t, cluster.Node(t, "leader", "LYO")).up()
-	full := told(t, cluster.Node(t, "full", "BER"), leader)
+	leader := newTestDevice(t, cluster.Node(t, "leader", "LYO")).up()
+	full := newDeviceWithPeers(t, cluster.Node(t, "full", "BER"), leader)
 	must(t, full.store.Close())
-	disk := filling{full: new(atomic.Bool)}
+	disk := fillableDisk{full: new(atomic.Bool)}
 	var err error
 	full.store, err = store.Open(t.Context(), store.Config{Dir: t.TempDir(), Device: full.credentials.Device(), Kinds: nodetest.Kinds(), Files: disk})
 	must(t, err)
@@ -223,7 +224,7 @@ func TestADesktopTurnsFromANodeWithAFullDisk(t *testing.T) {
 	full.joining = true
 	full.up()
 	leader.until("it leads, and has met the other", func() bool { return leader.node.Leader().Self && connectedTo(leader, full) })
-	desktop := told(t, cluster.Desktop(t, "desktop", "BER"), leader, full)
+	desktop := newDeviceWithPeers(t, cluster.Desktop(t, "desktop", "BER"), leader, full)
 	desktop.up()
 	desktop.until("it has met the node of its site", func() bool { return connectedTo(desktop, full) })
 	disk.full.Store(true)
@@ -243,10 +244,10 @@ func TestADesktopTurnsFromANodeWithAFullDisk(t *testing.T) {
 	})
 }
 
-// A node comes up at another address: its desktop looks for it in vain, so the node looks for its desktop.
+// A node restarts at another address. Its desktop cannot find it, so the node dials the desktop.
 func TestANodeThatMovedFindsItsDesktop(t *testing.T) {
 	cluster := enroltest.New(t)
-	n := newParty(t, cluster.Node(t, "node", "LYO")).up()
+	n := newTestDevice(t, cluster.Node(t, "node", "LYO")).up()
 	a := invited(t, cluster, "a", n).up()
 	a.untilState(syncer.UpToDate)
 	before := n.port
@@ -268,10 +269,10 @@ func TestANodeThatMovedFindsItsDesktop(t *testing.T) {
 // The edit changes a ticket that the node has never heard of, so it waits there.
 func TestAnEditThatCannotBeDecidedReachesOtherDesktopsAllTheSame(t *testing.T) {
 	cluster := enroltest.New(t)
-	n := newParty(t, cluster.Node(t, "node", "LYO")).up()
+	n := newTestDevice(t, cluster.Node(t, "node", "LYO")).up()
 	a, b := invited(t, cluster, "a", n).up(), invited(t, cluster, "b", n).up()
 	n.until("it leads", func() bool { return n.node.Leader().Self })
-	for _, p := range []*party{a, b} {
+	for _, p := range []*testDevice{a, b} {
 		p.untilState(syncer.UpToDate)
 	}
 	a.append(record.Draft{Space: nodetest.Lyon, Action: "edit", Mutations: []record.Mutation{

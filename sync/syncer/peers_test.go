@@ -11,7 +11,7 @@ import (
 	"holdfast/sync/transport"
 )
 
-// A device that was let in and turns hostile can tell of as many others as it likes.
+// An enrolled device that turns hostile can advertise any number of invented devices.
 func TestInventedDevicesKeepNoRealOneOut(t *testing.T) {
 	cluster := enroltest.New(t)
 	s := &Syncer{peers: map[record.DeviceID]*peer{}, cfg: Config{Credentials: cluster.Desktop(t, "own", "LYO"), Wall: time.Now}}

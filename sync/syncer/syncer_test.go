@@ -66,8 +66,8 @@ func (r *roster) Admit(_ context.Context, device session.Device) error {
 	return nil
 }
 
-// party is one device on loopback.
-type party struct {
+// testDevice is one device on loopback.
+type testDevice struct {
 	t           testing.TB
 	dir         string
 	credentials *enrol.Credentials
@@ -77,23 +77,23 @@ type party struct {
 	node        *node.Node
 	syncer      *syncer.Syncer
 	port        string
-	joining     bool // a node that is to be added to a group
+	joining     bool // a node that is to be added to a Raft cluster
 	meters      *meters
-	wall        clock.Wall // the syncer's; nil: the true time
+	wall        clock.Wall // the syncer's clock; nil for the real time
 	whispered   func(session.Whisper)
 }
 
-// newParty makes a device with a store; up starts what runs on it.
-func newParty(t testing.TB, credentials *enrol.Credentials) *party {
+// newTestDevice creates a device with a store. up starts it.
+func newTestDevice(t testing.TB, credentials *enrol.Credentials) *testDevice {
 	t.Helper()
-	p := &party{t: t, dir: t.TempDir(), credentials: credentials, roster: newRoster(credentials), port: "127.0.0.1:0"}
+	p := &testDevice{t: t, dir: t.TempDir(), credentials: credentials, roster: newRoster(credentials), port: "127.0.0.1:0"}
 	p.store = nodetest.Store(t, filepath.Join(p.dir, "store"), credentials.Device())
 	t.Cleanup(p.down)
 	return p
 }
 
 // up opens the port and starts the node, if the device is one, and the syncer.
-func (p *party) up() *party {
+func (p *testDevice) up() *testDevice {
 	p.t.Helper()
 	ctx := context.Background()
 	var err error
@@ -127,7 +127,7 @@ func (p *party) up() *party {
 }
 
 // down stops everything but the store.
-func (p *party) down() {
+func (p *testDevice) down() {
 	if p.syncer == nil {
 		return
 	}
@@ -146,13 +146,13 @@ func (p *party) down() {
 }
 
 // invited makes a desktop that knows the address of another device.
-func invited(t testing.TB, cluster *enroltest.Cluster, name string, by ...*party) *party {
+func invited(t testing.TB, cluster *enroltest.Cluster, name string, by ...*testDevice) *testDevice {
 	t.Helper()
-	return told(t, cluster.Desktop(t, name, "LYO"), by...)
+	return newDeviceWithPeers(t, cluster.Desktop(t, name, "LYO"), by...)
 }
 
-// told makes a party of a device that was told of the others.
-func told(t testing.TB, credentials *enrol.Credentials, by ...*party) *party {
+// newDeviceWithPeers creates a device whose membership lists the given peers.
+func newDeviceWithPeers(t testing.TB, credentials *enrol.Credentials, by ...*testDevice) *testDevice {
 	t.Helper()
 	membership := *credentials.Membership()
 	for _, p := range by {
@@ -160,11 +160,12 @@ func told(t testing.TB, credentials *enrol.Credentials, by ...*party) *party {
 		membership.Peers = append(membership.Peers, enrol.Peer{Device: identity.Device, Role: identity.Role, Name: identity.Name, Addresses: []string{p.port}})
 	}
 	must(t, credentials.Replace(&membership))
-	return newParty(t, credentials)
+	return newTestDevice(t, credentials)
 }
 
-// until waits until a condition holds; it is asked again when the status or the store changes, and now and then, as a peer's standing changes without either.
-func (p *party) until(what string, holds func() bool) {
+// until waits until a condition holds. It checks after each change of the status or the store, and also periodically, because a peer's
+// progress changes without either.
+func (p *testDevice) until(what string, holds func() bool) {
 	p.t.Helper()
 	changes := p.store.Subscribe(1)
 	defer changes.Close()
@@ -184,25 +185,25 @@ func (p *party) until(what string, holds func() bool) {
 	}
 }
 
-func (p *party) untilState(state syncer.State) {
+func (p *testDevice) untilState(state syncer.State) {
 	p.t.Helper()
 	p.until("it is "+string(state), func() bool { return p.syncer.Status().State == state })
 }
 
-func (p *party) untilSame(other *party) {
+func (p *testDevice) untilSame(other *testDevice) {
 	p.t.Helper()
 	p.until("it stands where "+other.credentials.Identity().Name+" stands", func() bool {
 		return p.store.Frontier(nodetest.Lyon) == other.store.Frontier(nodetest.Lyon) && p.store.PendingCount() == 0
 	})
 }
 
-func (p *party) append(drafts ...record.Draft) {
+func (p *testDevice) append(drafts ...record.Draft) {
 	p.t.Helper()
 	_, err := p.store.Append(context.Background(), drafts...)
 	must(p.t, err)
 }
 
-func (p *party) title(id record.ID) string {
+func (p *testDevice) title(id record.ID) string {
 	p.t.Helper()
 	state, err := p.store.View(id)
 	must(p.t, err)
@@ -214,14 +215,14 @@ func (p *party) title(id record.ID) string {
 
 func TestTwoDesktopsAndANodeConverge(t *testing.T) {
 	cluster := enroltest.New(t)
-	n := newParty(t, cluster.Node(t, "node", "LYO")).up()
+	n := newTestDevice(t, cluster.Node(t, "node", "LYO")).up()
 	a, b := invited(t, cluster, "a", n).up(), invited(t, cluster, "b", n).up()
 	x, y := nodetest.NewID(), nodetest.NewID()
 	a.append(nodetest.Ticket(x, "Printer on fire"))
 	b.append(nodetest.Ticket(y, "Mail is late"))
 	a.until("it sees b's ticket committed", func() bool { s, err := a.store.Committed(y); return err == nil && s != nil })
 	b.until("it sees a's ticket committed", func() bool { s, err := b.store.Committed(x); return err == nil && s != nil })
-	for _, p := range []*party{a, b} {
+	for _, p := range []*testDevice{a, b} {
 		p.untilSame(n)
 		p.untilState(syncer.UpToDate)
 	}
@@ -238,7 +239,7 @@ func TestTwoDesktopsAndANodeConverge(t *testing.T) {
 // Without the node the desktops find each other: both know where the other listens from the node's card.
 func TestDesktopsShareDirectlyWhenTheNodeIsGone(t *testing.T) {
 	cluster := enroltest.New(t)
-	n := newParty(t, cluster.Node(t, "node", "LYO")).up()
+	n := newTestDevice(t, cluster.Node(t, "node", "LYO")).up()
 	a := invited(t, cluster, "a", n).up()
 	a.untilState(syncer.UpToDate)
 	b := invited(t, cluster, "b", n).up()
@@ -255,7 +256,7 @@ func TestDesktopsShareDirectlyWhenTheNodeIsGone(t *testing.T) {
 	n.up()
 	a.syncer.Retry()
 	b.syncer.Retry()
-	for _, p := range []*party{a, b} {
+	for _, p := range []*testDevice{a, b} {
 		p.untilState(syncer.UpToDate)
 		p.untilSame(n)
 	}
@@ -263,7 +264,7 @@ func TestDesktopsShareDirectlyWhenTheNodeIsGone(t *testing.T) {
 
 func TestWorkOffline(t *testing.T) {
 	cluster := enroltest.New(t)
-	n := newParty(t, cluster.Node(t, "node", "LYO")).up()
+	n := newTestDevice(t, cluster.Node(t, "node", "LYO")).up()
 	a := invited(t, cluster, "a", n).up()
 	a.untilState(syncer.UpToDate)
 	a.syncer.Pause()
@@ -287,7 +288,7 @@ func TestWorkOffline(t *testing.T) {
 
 func TestALostNodeIsNoticed(t *testing.T) {
 	cluster := enroltest.New(t)
-	n := newParty(t, cluster.Node(t, "node", "LYO")).up()
+	n := newTestDevice(t, cluster.Node(t, "node", "LYO")).up()
 	a := invited(t, cluster, "a", n).up()
 	a.untilState(syncer.UpToDate)
 	before := time.Now()

@@ -17,8 +17,8 @@ import (
 	"holdfast/sync/transport"
 )
 
-// ends waits until the other side has ended a connection, and gives false when it sent something instead.
-func ends(t testing.TB, conn net.Conn) bool {
+// waitClosed waits until the other side closes a connection. It returns false if data arrives instead.
+func waitClosed(t testing.TB, conn net.Conn) bool {
 	t.Helper()
 	conn.SetReadDeadline(time.Now().Add(20 * time.Second))
 	n, err := conn.Read(make([]byte, 1))
@@ -28,7 +28,7 @@ func ends(t testing.TB, conn net.Conn) bool {
 	return n == 0 && err != nil
 }
 
-func tcp(t testing.TB, address string) net.Conn {
+func dialTCP(t testing.TB, address string) net.Conn {
 	t.Helper()
 	conn, err := net.Dial("tcp", address)
 	if err != nil {
@@ -54,13 +54,13 @@ func TestStrangersGetNothing(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			config.InsecureSkipVerify = true
-			conn := tls.Client(tcp(t, l.Addresses()[0]), config)
-			if err := conn.HandshakeContext(t.Context()); err == nil && !ends(t, conn) {
+			conn := tls.Client(dialTCP(t, l.Addresses()[0]), config)
+			if err := conn.HandshakeContext(t.Context()); err == nil && !waitClosed(t, conn) {
 				t.Fatal("the stranger was answered")
 			}
 		})
 	}
-	plain := tcp(t, l.Addresses()[0])
+	plain := dialTCP(t, l.Addresses()[0])
 	io.WriteString(plain, "GET / HTTP/1.1\r\n\r\n")
 	if n, _ := io.ReadFull(plain, make([]byte, 4096)); n > 100 {
 		t.Errorf("plain HTTP was answered with %d bytes", n)
@@ -75,12 +75,12 @@ func TestASlowHandshakeIsCutOff(t *testing.T) {
 	cluster := enroltest.New(t)
 	l := listen(t, cluster.Node(t, "node", "LYO"), func(c *transport.Config) { c.HandshakeTime = 100 * time.Millisecond })
 	echo(t, l, transport.Session)
-	silent := tcp(t, l.Addresses()[0])
-	if !ends(t, silent) {
+	silent := dialTCP(t, l.Addresses()[0])
+	if !waitClosed(t, silent) {
 		t.Fatal("the silent one was answered")
 	}
 	desktop := cluster.Desktop(t, "laptop", "LYO")
-	quietAfterTLS := tls.Client(tcp(t, l.Addresses()[0]), &tls.Config{
+	quietAfterTLS := tls.Client(dialTCP(t, l.Addresses()[0]), &tls.Config{
 		NextProtos: []string{transport.Session}, Certificates: []tls.Certificate{*desktop.Certificate()}, InsecureSkipVerify: true,
 	})
 	if err := quietAfterTLS.HandshakeContext(t.Context()); err != nil {
@@ -97,16 +97,16 @@ func TestStrangersAreCountedAndEnrolledDevicesStillGetIn(t *testing.T) {
 	peers := echo(t, l, transport.Session)
 	var silent []net.Conn
 	for range 4 {
-		silent = append(silent, tcp(t, l.Addresses()[0]))
+		silent = append(silent, dialTCP(t, l.Addresses()[0]))
 	}
-	// The fifth is turned away: there is no room among the strangers.
-	if !ends(t, tcp(t, l.Addresses()[0])) {
+	// The fifth is rejected, because the limit on handshakes is reached.
+	if !waitClosed(t, dialTCP(t, l.Addresses()[0])) {
 		t.Fatal("the fifth stranger was let in")
 	}
 	silent[0].Close()
 	desktop := dialer(cluster.Desktop(t, "laptop", "LYO"))
 	var conns []*transport.Conn
-	for len(conns) < 5 { // those who have shown who they are no longer count as strangers
+	for len(conns) < 5 { // authenticated connections no longer count towards that limit
 		conn, err := desktop.Dial(t.Context(), l.Addresses()[0], transport.Session, record.DeviceID{})
 		if err != nil { // the closing of the first may not have been noticed yet
 			continue
@@ -144,13 +144,13 @@ func TestDropAndCloseEndConnections(t *testing.T) {
 	}
 	mustEcho(t, conn)
 	l.Drop(first.Device().ID())
-	if !ends(t, conn) {
+	if !waitClosed(t, conn) {
 		t.Fatal("the dropped device was answered")
 	}
 	mustEcho(t, conns[0])
 	l.Close()
 	for _, c := range conns {
-		if !ends(t, c) {
+		if !waitClosed(t, c) {
 			t.Fatal("a connection outlived its listener")
 		}
 	}

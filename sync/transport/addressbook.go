@@ -80,7 +80,7 @@ func (b *AddressBook) Forget(device record.DeviceID) {
 	delete(b.known, device)
 }
 
-// Addresses gives a device's addresses, the one that last worked first.
+// Addresses returns a device's addresses, the one that last worked first.
 func (b *AddressBook) Addresses(device record.DeviceID) []string {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -91,7 +91,7 @@ func (b *AddressBook) Addresses(device record.DeviceID) []string {
 	return addresses
 }
 
-// Devices gives all devices that have an address, in no particular order.
+// Devices returns all devices that have an address, in no particular order.
 func (b *AddressBook) Devices() []record.DeviceID {
 	b.mu.Lock()
 	defer b.mu.Unlock()

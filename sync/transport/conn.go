@@ -22,7 +22,7 @@ type Conn struct {
 // Peer returns the device at the other end.
 func (c *Conn) Peer() Peer { return c.peer }
 
-// Protocol gives the ALPN name that both sides agreed on.
+// Protocol returns the ALPN name that both sides agreed on.
 func (c *Conn) Protocol() string { return c.protocol }
 
 // Dialer connects to other devices. It is safe for concurrent use.
@@ -35,7 +35,7 @@ type Dialer struct {
 }
 
 // Dial connects to address for Session or Raft. The peer must be the expected device, or any of the cluster when none is named. ctx and
-// limit.HandshakeTime bound the dialling, not the connection. Faults: fault.Unavailable (may work later), WrongPeer, OwnDevice,
+// limit.HandshakeTime bound the dialling, not the connection. Errors: fault.Unavailable (may work later), WrongPeer, OwnDevice,
 // fault.ClockSkewed, and enrol's NotEnrolled, OtherCluster, DeviceRevoked and CertificateExpired.
 func (d *Dialer) Dial(ctx context.Context, address, protocol string, expect record.DeviceID) (*Conn, error) {
 	if isNodesOnly(protocol) && d.Credentials.Identity().Role != enrol.Node {

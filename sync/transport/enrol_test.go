@@ -16,7 +16,7 @@ import (
 	"holdfast/sync/transport"
 )
 
-// From an invite to a conversation, through one port; then the device is shut out.
+// A device goes from an invite to a session through one port, and is then revoked.
 func TestInviteJoinTalkAndBeShutOut(t *testing.T) {
 	cluster := enroltest.New(t)
 	var mu sync.Mutex
@@ -74,7 +74,7 @@ func TestInviteJoinTalkAndBeShutOut(t *testing.T) {
 	out = device.ID()
 	mu.Unlock()
 	l.Drop(device.ID())
-	if !ends(t, conn) {
+	if !waitClosed(t, conn) {
 		t.Fatal("a device that was shut out was answered")
 	}
 	if _, err := dialer(credentials).Dial(t.Context(), invite.Addresses[0], transport.Session, record.DeviceID{}); !fault.Is(err, enrol.DeviceRevoked) {

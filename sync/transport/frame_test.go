@@ -216,38 +216,38 @@ func BenchmarkFrames(b *testing.B) {
 	}
 }
 
-// hasty is a connection on which a peer's minute is over at once.
-type hasty struct{ net.Conn }
+// shortDeadlineConn is a connection whose deadlines expire almost at once.
+type shortDeadlineConn struct{ net.Conn }
 
-func (h hasty) SetReadDeadline(at time.Time) error {
+func (h shortDeadlineConn) SetReadDeadline(at time.Time) error {
 	if !at.IsZero() {
 		at = time.Now().Add(50 * time.Millisecond)
 	}
 	return h.Conn.SetReadDeadline(at)
 }
 
-func (h hasty) SetWriteDeadline(at time.Time) error {
+func (h shortDeadlineConn) SetWriteDeadline(at time.Time) error {
 	if !at.IsZero() {
 		at = time.Now().Add(50 * time.Millisecond)
 	}
 	return h.Conn.SetWriteDeadline(at)
 }
 
-// A peer that begins a frame and does not go on, or that takes nothing, is cut off; one that has nothing to say is not.
+// A peer that stalls within a frame, or reads nothing, is disconnected. An idle one is not.
 func TestAPeerThatStallsIsCutOff(t *testing.T) {
 	for name, begun := range map[string][]byte{"in the header": {0, 0}, "in the payload": append(binary.BigEndian.AppendUint32(nil, limit.FrameBytesMax), 0, 1, 2)} {
 		here, there := net.Pipe()
 		defer here.Close()
 		defer there.Close()
 		go there.Write(begun)
-		if _, err := transport.NewFrameReader(hasty{here}, codec(t)).ReadFrame(); !errors.Is(err, os.ErrDeadlineExceeded) {
+		if _, err := transport.NewFrameReader(shortDeadlineConn{here}, codec(t)).ReadFrame(); !errors.Is(err, os.ErrDeadlineExceeded) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
 	here, there := net.Pipe()
 	defer here.Close()
 	defer there.Close()
-	if err := transport.NewFrameWriter(hasty{here}, codec(t)).WriteFrame([]byte("nobody takes it")); !errors.Is(err, os.ErrDeadlineExceeded) {
+	if err := transport.NewFrameWriter(shortDeadlineConn{here}, codec(t)).WriteFrame([]byte("nobody takes it")); !errors.Is(err, os.ErrDeadlineExceeded) {
 		t.Errorf("a peer that takes nothing: %v", err)
 	}
 	quiet, late := net.Pipe()
@@ -257,7 +257,7 @@ func TestAPeerThatStallsIsCutOff(t *testing.T) {
 		<-time.After(200 * time.Millisecond) // longer than a stalled peer is waited for
 		late.Write(frame(0, []byte("hello")))
 	}()
-	if got, err := transport.NewFrameReader(hasty{quiet}, codec(t)).ReadFrame(); err != nil || string(got) != "hello" {
+	if got, err := transport.NewFrameReader(shortDeadlineConn{quiet}, codec(t)).ReadFrame(); err != nil || string(got) != "hello" {
 		t.Errorf("after a pause between two frames: %q, %v", got, err)
 	}
 }

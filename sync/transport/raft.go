@@ -40,7 +40,7 @@ type RaftLayer struct {
 	own    raftAddr
 	// protocol is the ALPN name for the Raft cluster's generation.
 	protocol string
-	// lookup gives where a node is known to be now, or "".
+	// lookup returns where a node is known to be now, or "".
 	lookup func(record.DeviceID) string
 
 	mu      sync.Mutex

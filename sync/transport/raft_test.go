@@ -22,26 +22,26 @@ import (
 	"holdfast/sync/transport"
 )
 
-// words is the smallest state machine: it remembers what was applied.
-type words struct {
+// recordingMachine is a minimal state machine that remembers what was applied.
+type recordingMachine struct {
 	mu      sync.Mutex
 	applied []string
 }
 
-func (w *words) Apply(l *raft.Log) any {
+func (w *recordingMachine) Apply(l *raft.Log) any {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.applied = append(w.applied, string(l.Data))
 	return len(w.applied)
 }
-func (w *words) Snapshot() (raft.FSMSnapshot, error) { return nil, io.ErrUnexpectedEOF }
-func (w *words) Restore(from io.ReadCloser) error    { return from.Close() }
+func (w *recordingMachine) Snapshot() (raft.FSMSnapshot, error) { return nil, io.ErrUnexpectedEOF }
+func (w *recordingMachine) Restore(from io.ReadCloser) error    { return from.Close() }
 
 type member struct {
 	credentials *enrol.Credentials
 	address     raft.ServerAddress
 	raft        *raft.Raft
-	words       *words
+	words       *recordingMachine
 }
 
 func startMember(t *testing.T, credentials *enrol.Credentials) *member {
@@ -56,7 +56,7 @@ func startMember(t *testing.T, credentials *enrol.Credentials) *member {
 	config := raft.DefaultConfig()
 	config.LocalID = transport.RaftID(credentials.Device().ID())
 	config.LogOutput = io.Discard
-	m := &member{credentials: credentials, address: wire.LocalAddr(), words: &words{}}
+	m := &member{credentials: credentials, address: wire.LocalAddr(), words: &recordingMachine{}}
 	if m.raft, err = raft.NewRaft(config, m.words, log, log, raft.NewInmemSnapshotStore(), wire); err != nil {
 		t.Fatal(err)
 	}
@@ -181,7 +181,7 @@ func TestRaftLayerChecksTheMember(t *testing.T) {
 	}
 }
 
-// A node that stands down lets go of the connections that it had dialled: the other members must not wait for it on them.
+// A node that steps down closes the connections that it dialled, so that the other members do not wait for it.
 func TestAClosedLayerEndsWhatItDialled(t *testing.T) {
 	cluster := enroltest.New(t)
 	from, to := cluster.Node(t, "from", "LYO"), cluster.Node(t, "to", "LYO")
@@ -219,7 +219,7 @@ func TestAClosedLayerEndsWhatItDialled(t *testing.T) {
 	}
 }
 
-// Only a node of the cluster reaches the group's log at all. One whose program is broken, and announces more than it sends, costs little and loses its
+// Only a node of the cluster can reach Raft at all. A faulty one that announces more than it sends costs little and loses its
 // connection.
 func TestANodeThatLiesAboutItsCounts(t *testing.T) {
 	cluster := enroltest.New(t)

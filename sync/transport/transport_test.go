@@ -44,7 +44,7 @@ func dialer(credentials *enrol.Credentials) *transport.Dialer {
 	return &transport.Dialer{Credentials: credentials, Wall: time.Now}
 }
 
-// echo serves a protocol by sending back what comes, and tells who came.
+// echo serves a protocol by echoing its input, and reports each peer on the channel.
 func echo(t testing.TB, l *transport.Listener, protocol string) <-chan transport.Peer {
 	t.Helper()
 	peers := make(chan transport.Peer, 100)

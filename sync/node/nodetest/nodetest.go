@@ -86,7 +86,7 @@ func Retitle(id record.ID, title string) record.Draft {
 	return draft("edit", record.Mutation{Op: record.OpSet, Record: id, Field: Title, Value: record.Text(title)})
 }
 
-// Take is the draft by which somebody claims a ticket that nobody owns.
+// Claim is the draft by which somebody claims a ticket that nobody owns.
 func Take(id record.ID, owner string) record.Draft {
 	return draft("take", record.Mutation{Op: record.OpClaim, Record: id, Field: Owner, Value: record.Text(owner)})
 }

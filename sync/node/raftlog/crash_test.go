@@ -81,7 +81,7 @@ func TestNothingAcknowledgedIsLostWhenKilled(t *testing.T) {
 	}
 }
 
-// killAfter runs a writer, kills it after so many acknowledgements, and gives the last index that it acknowledged.
+// killAfter runs a writer, kills it after so many acknowledgements, and returns the last index that it acknowledged.
 func killAfter(t *testing.T, path string, acknowledgements int) (last uint64) {
 	t.Helper()
 	program, err := os.Executable()
@@ -113,7 +113,7 @@ func killAfter(t *testing.T, path string, acknowledgements int) (last uint64) {
 	return last
 }
 
-// A flipped bit anywhere in the file never makes the program fall over, and no entry is ever read wrong.
+// A flipped bit anywhere in the file never crashes the program, and no entry is ever read incorrectly.
 func TestFlippedBitsAreFoundOut(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "log")
 	s := openAt(t, path)

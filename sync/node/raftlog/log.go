@@ -9,10 +9,10 @@ import (
 
 var _ raft.LogStore = (*Store)(nil)
 
-// FirstIndex gives the lowest stored index, or 0 for an empty log.
+// FirstIndex returns the lowest stored index, or 0 for an empty log.
 func (s *Store) FirstIndex() (uint64, error) { return s.boundaryIndex((*bbolt.Cursor).First) }
 
-// LastIndex gives the highest stored index, or 0 for an empty log.
+// LastIndex returns the highest stored index, or 0 for an empty log.
 func (s *Store) LastIndex() (uint64, error) { return s.boundaryIndex((*bbolt.Cursor).Last) }
 
 func (s *Store) boundaryIndex(move func(*bbolt.Cursor) (key, value []byte)) (index uint64, err error) {

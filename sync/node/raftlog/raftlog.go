@@ -50,7 +50,7 @@ type Store struct {
 }
 
 // Open opens or creates the file at path; the folder must exist. A file that has grown far beyond its content is compacted first.
-// Faults: fault.InUse (another process has it), fault.Corrupt, fault.NewerFormat, fault.ReadOnly, fault.DiskFull.
+// Errors: fault.InUse (another process has it), fault.Corrupt, fault.NewerFormat, fault.ReadOnly, fault.DiskFull.
 func Open(path string) (*Store, error) {
 	db, err := openChecked(path)
 	if err != nil {
@@ -81,7 +81,7 @@ func openChecked(path string) (*bbolt.DB, error) {
 	return db, nil
 }
 
-// Close releases the file. It waits for calls under way.
+// Close releases the file. It waits for calls in progress.
 func (s *Store) Close() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -104,7 +104,7 @@ func (s *Store) Rewrite() error {
 	return wrapError(errors.Join(err, openErr), "raftlog.Rewrite", s.path)
 }
 
-// SizeBytes gives the size of the file, for diagnostics.
+// SizeBytes returns the size of the file, for diagnostics.
 func (s *Store) SizeBytes() (size int64, err error) {
 	err = s.view(func(tx *bbolt.Tx) error { size = tx.Size(); return nil })
 	return size, err

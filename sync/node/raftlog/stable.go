@@ -17,7 +17,7 @@ func (s *Store) Set(key, value []byte) error {
 	})
 }
 
-// Get gives a copy of a named value, nil when there is none or it is empty; fault.Corrupt when its checksum fails.
+// Get returns a copy of a named value, nil when there is none or it is empty; fault.Corrupt when its checksum fails.
 func (s *Store) Get(key []byte) (value []byte, err error) {
 	err = s.view(func(tx *bbolt.Tx) error {
 		raw := tx.Bucket(stableBucket).Get(key)
@@ -36,7 +36,7 @@ func (s *Store) SetUint64(key []byte, value uint64) error {
 	return s.Set(key, binary.BigEndian.AppendUint64(nil, value))
 }
 
-// GetUint64 gives a named number, 0 when there is none.
+// GetUint64 returns a named number, 0 when there is none.
 func (s *Store) GetUint64(key []byte) (uint64, error) {
 	raw, err := s.Get(key)
 	switch {

@@ -79,7 +79,7 @@ func walkFile(file io.ReaderAt, size int64) error {
 	return w.checkPage(root, nil, nil, 0)
 }
 
-// newestMeta gives what the newer of the two valid meta pages says: the root page, and the number of pages in use.
+// newestMeta returns what the newer of the two valid meta pages says: the root page, and the number of pages in use.
 func newestMeta(file io.ReaderAt) (root, pages uint64, err error) {
 	var newest uint64
 	found := false
@@ -126,7 +126,7 @@ func (w *walker) checkPage(id uint64, low, high []byte, depth int) error {
 	return errDamaged
 }
 
-// read gives a page with its overflow and marks both as referenced.
+// read returns a page with its overflow and marks both as referenced.
 func (w *walker) read(id uint64) (*pageView, error) {
 	if id < firstDataPage || id >= w.pages {
 		return nil, errDamaged

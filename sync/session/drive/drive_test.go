@@ -17,28 +17,28 @@ import (
 	"holdfast/sync/session/memory"
 )
 
-// wire is one end of a connection in memory that holds a few frames, as a socket does.
-type wire struct {
+// memoryConn is one end of an in-memory connection that buffers a few frames, as a socket does.
+type memoryConn struct {
 	in, out chan []byte
 	closed  chan struct{}
-	peer    *wire
+	peer    *memoryConn
 	once    sync.Once
 }
 
-func wires() (*wire, *wire) {
+func newConnPair() (*memoryConn, *memoryConn) {
 	there, back := make(chan []byte, 4), make(chan []byte, 4)
-	a := &wire{in: back, out: there, closed: make(chan struct{})}
-	b := &wire{in: there, out: back, closed: make(chan struct{}), peer: a}
+	a := &memoryConn{in: back, out: there, closed: make(chan struct{})}
+	b := &memoryConn{in: there, out: back, closed: make(chan struct{}), peer: a}
 	a.peer = b
 	return a, b
 }
 
-func (w *wire) ReadFrame() ([]byte, error) {
+func (w *memoryConn) ReadFrame() ([]byte, error) {
 	select {
 	case frame := <-w.in:
 		return frame, nil
 	case <-w.closed:
-		return nil, net()
+		return nil, closedError()
 	case <-w.peer.closed:
 		select {
 		case frame := <-w.in:
@@ -49,25 +49,25 @@ func (w *wire) ReadFrame() ([]byte, error) {
 	}
 }
 
-func (w *wire) WriteFrame(frame []byte) error {
+func (w *memoryConn) WriteFrame(frame []byte) error {
 	select {
 	case w.out <- frame:
 		return nil
 	case <-w.closed:
-		return net()
+		return closedError()
 	case <-w.peer.closed:
-		return net()
+		return closedError()
 	}
 }
 
-func (w *wire) Close() error {
+func (w *memoryConn) Close() error {
 	w.once.Do(func() { close(w.closed) })
 	return nil
 }
 
-func net() error { return errors.New("the connection is closed") }
+func closedError() error { return errors.New("the connection is closed") }
 
-type party struct {
+type testDevice struct {
 	replica *memory.Replica
 	roster  *memory.Roster
 	changes chan struct{}
@@ -75,18 +75,18 @@ type party struct {
 	ended   chan error
 }
 
-func newParty(name string) *party {
+func newTestDevice(name string) *testDevice {
 	r := memory.New(memory.Key(name), 1)
-	return &party{replica: r, roster: memory.NewRoster(r.PublicKey()), changes: make(chan struct{}, 1), ended: make(chan error, 1)}
+	return &testDevice{replica: r, roster: memory.NewRoster(r.PublicKey()), changes: make(chan struct{}, 1), ended: make(chan error, 1)}
 }
 
-func (p *party) run(ctx context.Context, conn drive.FrameConn, node bool) {
+func (p *testDevice) run(ctx context.Context, conn drive.FrameConn, node bool) {
 	p.session = session.New(session.Config{Self: p.replica.ID(), Cluster: "acme", Spaces: []record.Space{record.Organisation},
 		CommitsFromRaft: node, Devices: p.roster}, p.replica)
 	go func() { p.ended <- drive.Run(ctx, conn, p.session, p.changes) }()
 }
 
-func (p *party) save(t *testing.T, note string) {
+func (p *testDevice) save(t *testing.T, note string) {
 	t.Helper()
 	if err := p.replica.Append(record.Organisation, note); err != nil {
 		t.Fatal(err)
@@ -97,8 +97,8 @@ func (p *party) save(t *testing.T, note string) {
 func TestWhatOneSavesTheOtherHolds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
-		a, n := newParty("A"), newParty("N")
-		left, right := wires()
+		a, n := newTestDevice("A"), newTestDevice("N")
+		left, right := newConnPair()
 		a.run(ctx, left, false)
 		n.run(t.Context(), right, true)
 		a.save(t, "one")
@@ -124,16 +124,16 @@ func TestWhatOneSavesTheOtherHolds(t *testing.T) {
 	})
 }
 
-// Far more is under way both ways than the connection holds: neither side may wait for the other to read.
+// Far more is in flight both ways than the connection buffers, so neither side may wait for the other to read.
 func TestBothSidesWriteAtOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		a, b := newParty("A"), newParty("B")
+		a, b := newTestDevice("A"), newTestDevice("B")
 		notes := make([]string, 20)
 		for i := range notes {
 			notes[i] = string(make([]byte, 40<<10))
 		}
 		for range 10 {
-			for _, p := range []*party{a, b} {
+			for _, p := range []*testDevice{a, b} {
 				if err := p.replica.Append(record.Organisation, notes...); err != nil {
 					t.Fatal(err)
 				}
@@ -141,7 +141,7 @@ func TestBothSidesWriteAtOnce(t *testing.T) {
 		}
 		ctx, cancel := context.WithCancel(t.Context())
 		defer cancel()
-		left, right := wires()
+		left, right := newConnPair()
 		a.run(ctx, left, false)
 		b.run(ctx, right, false)
 		synctest.Wait()
@@ -156,8 +156,8 @@ func TestBothSidesWriteAtOnce(t *testing.T) {
 
 func TestASilentConnectionIsGivenUp(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		a := newParty("A")
-		left, right := wires()
+		a := newTestDevice("A")
+		left, right := newConnPair()
 		defer right.Close()
 		go func() { // a peer that reads and never says a word
 			for {
@@ -181,14 +181,14 @@ func TestASilentConnectionIsGivenUp(t *testing.T) {
 	})
 }
 
-// A peer that talks on and never takes what it is sent would keep this side busy for ever.
+// A peer that keeps sending heartbeats but never acknowledges would keep this side busy forever.
 func TestAPeerThatTakesNothingIsGivenUp(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		a, b := newParty("A"), newParty("B")
+		a, b := newTestDevice("A"), newTestDevice("B")
 		if err := a.replica.Append(record.Organisation, "Never taken"); err != nil {
 			t.Fatal(err)
 		}
-		left, right := wires()
+		left, right := newConnPair()
 		a.run(t.Context(), left, false)
 		var talking sync.WaitGroup
 		talking.Go(func() {
@@ -222,8 +222,8 @@ func TestAPeerThatTakesNothingIsGivenUp(t *testing.T) {
 func TestAQuietConnectionStaysOpen(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
-		a, b := newParty("A"), newParty("B")
-		left, right := wires()
+		a, b := newTestDevice("A"), newTestDevice("B")
+		left, right := newConnPair()
 		a.run(ctx, left, false)
 		b.run(ctx, right, false)
 		time.Sleep(time.Hour) // of the bubble's own time
@@ -238,8 +238,8 @@ func TestAQuietConnectionStaysOpen(t *testing.T) {
 
 func TestNonsenseEndsTheSession(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		a := newParty("A")
-		left, right := wires()
+		a := newTestDevice("A")
+		left, right := newConnPair()
 		defer right.Close()
 		a.run(t.Context(), left, false)
 		if _, err := right.ReadFrame(); err != nil {

@@ -21,7 +21,7 @@ type Replica struct {
 	key    ed25519.PrivateKey
 	clock  clock.Stamp
 	number uint64                  // of the incarnation that Append begins next
-	own    map[record.Space]uint64 // the incarnation that Append goes on with
+	own    map[record.Space]uint64 // the incarnation that Append continues
 	spaces map[record.Space]*space
 	// Quarantined counts the edits that were set aside because another edit has their ID.
 	Aside int
@@ -45,10 +45,10 @@ func Key(name string) ed25519.PrivateKey {
 	return ed25519.NewKeyFromSeed(seed[:])
 }
 
-// ID gives the device's id.
+// ID returns the device's id.
 func (r *Replica) ID() record.DeviceID { return record.DeviceOf(r.PublicKey()) }
 
-// PublicKey gives the device's public key.
+// PublicKey returns the device's public key.
 func (r *Replica) PublicKey() ed25519.PublicKey { return r.key.Public().(ed25519.PublicKey) }
 
 // Reincarnate makes later edits of this device belong to new incarnations, numbered from first on.

@@ -8,7 +8,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-func sent(w *pipeline, of record.Incarnation, edits ...uint64) *proposal {
+func addProposal(w *pipeline, of record.Incarnation, edits ...uint64) *proposal {
 	f := &proposal{pipeline: w, done: true, plan: &Plan{Sequences: map[record.Incarnation]uint64{of: edits[len(edits)-1]}}}
 	f.plan.Entry.Edits = make([]record.Sealed, len(edits))
 	f.plan.Entry.Outcomes = make([][]byte, len(edits))
@@ -16,13 +16,13 @@ func sent(w *pipeline, of record.Incarnation, edits ...uint64) *proposal {
 	return f
 }
 
-// An entry that breaks a rule is narrowed down to one edit; that becomes poison; should even that be refused, its device alone is left out.
+// An invalid entry is narrowed down to one edit, which becomes poison. If even that is rejected, only its device is blocked.
 func TestAnEntryThatEveryReplicaRefuses(t *testing.T) {
 	w := &pipeline{node: &Node{cfg: Config{Log: slog.New(slog.DiscardHandler)}}}
 	of := record.Incarnation{Number: 1}
 	refused := applyResult{err: fault.New(fault.Invalid, "test", "It does not fit.")}
 	land := func(v applyResult, edits ...uint64) {
-		f := sent(w, of, edits...)
+		f := addProposal(w, of, edits...)
 		f.result = v
 		w.complete(f)
 		if len(w.proposals) != 0 || w.broken {
@@ -47,11 +47,11 @@ func TestAnEntryThatEveryReplicaRefuses(t *testing.T) {
 	}
 }
 
-// Until an earlier entry has landed, its states hide the later one's: they leave the lane in order.
+// Proposals leave the pipeline in order. Otherwise an earlier one would hide the states of a later one that had already left.
 func TestFlightsLandInOrder(t *testing.T) {
 	w := &pipeline{node: &Node{cfg: Config{Log: slog.New(slog.DiscardHandler)}}}
 	of := record.Incarnation{Number: 1}
-	first, second := sent(w, of, 1), sent(w, of, 2)
+	first, second := addProposal(w, of, 1), addProposal(w, of, 2)
 	first.done = false
 	second.result = applyResult{applied: true}
 	w.complete(second)
@@ -63,7 +63,7 @@ func TestFlightsLandInOrder(t *testing.T) {
 	if len(w.proposals) != 0 || w.broken {
 		t.Fatal("they did not leave")
 	}
-	first, second = sent(w, of, 3), sent(w, of, 4)
+	first, second = addProposal(w, of, 3), addProposal(w, of, 4)
 	second.done = false
 	w.complete(first)
 	if !w.broken {

@@ -10,7 +10,7 @@ import (
 	"time"
 )
 
-// A member that is away for days must not fill the log: its trouble is told once in a while, that of another member beside it.
+// A member that is down for days must not fill the log. Its error is logged occasionally, independently of other members'.
 func TestTheSameTroubleIsToldOnceInAWhile(t *testing.T) {
 	var log bytes.Buffer
 	now := time.Date(2026, 11, 21, 9, 0, 0, 0, time.UTC)

@@ -10,16 +10,16 @@ import (
 	"holdfast/sync/session"
 )
 
-// Desktops do not talk with each other while there is a node: it passes on what one whispers, once, and keeps nothing.
+// Desktops do not connect to each other while a node is reachable, so the node relays each ephemeral message once, without storing it.
 func TestANodePassesWhispersOn(t *testing.T) {
 	cluster := enroltest.New(t)
-	n := newParty(t, cluster.Node(t, "node", "LYO")).up()
+	n := newTestDevice(t, cluster.Node(t, "node", "LYO")).up()
 	a, b := invited(t, cluster, "a", n), invited(t, cluster, "b", n)
 	heard := make(chan session.Whisper, 9)
 	b.whispered = func(w session.Whisper) { heard <- w }
 	a.up()
 	b.up()
-	for _, p := range []*party{a, b} {
+	for _, p := range []*testDevice{a, b} {
 		p.until("it is connected", func() bool {
 			for _, peer := range p.syncer.Status().Peers {
 				if peer.Connected && peer.Covered {

@@ -11,10 +11,10 @@ import (
 	"holdfast/sync/syncer"
 )
 
-// Two desktops that know nobody's address share as soon as one is told where the other one is.
+// Two desktops that know no addresses sync as soon as one discovers the other's.
 func TestASightLeadsToAPeer(t *testing.T) {
 	cluster := enroltest.New(t)
-	a, b := newParty(t, cluster.Desktop(t, "a", "LYO")).up(), newParty(t, cluster.Desktop(t, "b", "LYO")).up()
+	a, b := newTestDevice(t, cluster.Desktop(t, "a", "LYO")).up(), newTestDevice(t, cluster.Desktop(t, "b", "LYO")).up()
 	x := nodetest.NewID()
 	a.append(nodetest.Ticket(x, "Water in the cellar"))
 	if !a.syncer.Alone() {
@@ -30,11 +30,11 @@ func TestASightLeadsToAPeer(t *testing.T) {
 	a.until("it sees b's ticket", func() bool { return a.title(y) == "After a cut" })
 }
 
-// A node that is seen ends the search; one that leads a group does not search.
+// Discovering a node ends the search, and a node that leads a Raft cluster does not search.
 func TestWhoLooksForOthers(t *testing.T) {
 	cluster := enroltest.New(t)
-	n := newParty(t, cluster.Node(t, "node", "LYO")).up()
-	a := newParty(t, cluster.Desktop(t, "a", "LYO")).up()
+	n := newTestDevice(t, cluster.Node(t, "node", "LYO")).up()
+	a := newTestDevice(t, cluster.Desktop(t, "a", "LYO")).up()
 	a.syncer.Sight(n.port)
 	a.untilState(syncer.UpToDate)
 	if a.syncer.Alone() || n.syncer.Alone() {
@@ -46,13 +46,13 @@ func TestWhoLooksForOthers(t *testing.T) {
 	}
 }
 
-// Whoever cannot prove to be of the site is dropped: another cluster's device at TLS, a device of another site after it.
+// A device that cannot prove that it is of the site is dropped: one of another cluster during TLS, one of another site after it.
 func TestASightOfSomebodyElse(t *testing.T) {
 	cluster := enroltest.New(t)
-	stranger := newParty(t, enroltest.New(t).Desktop(t, "stranger", "LYO")).up()
-	elsewhere := newParty(t, cluster.Desktop(t, "elsewhere", "BER")).up()
-	a, b := newParty(t, cluster.Desktop(t, "a", "LYO")).up(), newParty(t, cluster.Desktop(t, "b", "LYO")).up()
-	for _, other := range []*party{stranger, elsewhere, a, b} { // a's own address among them
+	stranger := newTestDevice(t, enroltest.New(t).Desktop(t, "stranger", "LYO")).up()
+	elsewhere := newTestDevice(t, cluster.Desktop(t, "elsewhere", "BER")).up()
+	a, b := newTestDevice(t, cluster.Desktop(t, "a", "LYO")).up(), newTestDevice(t, cluster.Desktop(t, "b", "LYO")).up()
+	for _, other := range []*testDevice{stranger, elsewhere, a, b} { // a's own address among them
 		a.syncer.Sight(other.port)
 	}
 	x := nodetest.NewID()
@@ -63,20 +63,20 @@ func TestASightOfSomebodyElse(t *testing.T) {
 			t.Errorf("it took %+v for a peer", p)
 		}
 	}
-	for _, other := range []*party{stranger, elsewhere} {
+	for _, other := range []*testDevice{stranger, elsewhere} {
 		if other.title(x) != "" {
 			t.Errorf("%s got the ticket", other.credentials.Identity().Name)
 		}
 	}
 }
 
-// Thousands of addresses at which nobody is cost bounded memory, and do not keep out the one that is real and announces itself again.
+// Thousands of dead addresses cost bounded memory, and do not keep out a real one that is announced again.
 func TestThousandsOfFalseSights(t *testing.T) {
 	cluster := enroltest.New(t)
-	b := newParty(t, cluster.Desktop(t, "b", "LYO")).up()
-	a := newParty(t, cluster.Member(t, enrol.Identity{Role: enrol.Desktop, Name: "a", Person: nodetest.NewID(), Sites: []string{"LYO"}}, nil))
+	b := newTestDevice(t, cluster.Desktop(t, "b", "LYO")).up()
+	a := newTestDevice(t, cluster.Member(t, enrol.Identity{Role: enrol.Desktop, Name: "a", Person: nodetest.NewID(), Sites: []string{"LYO"}}, nil))
 	again := make(chan struct{}, 1)
-	a.meters = &meters{leads: map[string]bool{b.port: true}, vain: func() {
+	a.meters = &meters{reachable: map[string]bool{b.port: true}, onUnreachable: func() {
 		select {
 		case again <- struct{}{}:
 		default:
@@ -87,7 +87,7 @@ func TestThousandsOfFalseSights(t *testing.T) {
 		for n := range count {
 			a.syncer.Sight(fmt.Sprintf("10.%d.%d.%d:4711", from, n>>8, n&255))
 		}
-		if got := a.syncer.Sights(); got > syncer.SightsMax {
+		if got := a.syncer.CandidateCount(); got > syncer.CandidatesMax {
 			t.Fatalf("%d addresses are remembered", got)
 		}
 	}
@@ -104,18 +104,18 @@ func TestThousandsOfFalseSights(t *testing.T) {
 	}
 }
 
-func connected(a, b *party) bool {
+func connected(a, b *testDevice) bool {
 	return slices.ContainsFunc(a.syncer.Status().Peers, func(p syncer.PeerStatus) bool { return p.Device == b.credentials.Device().ID() && p.Connected })
 }
 
-// A device that has a node, or is in a group, looks for nobody; an address that a person names is dialled all the same, and only whoever is of the site is
-// taken for a peer.
+// A device that has a node, or is a Raft member, does not search. An address that a user enters is still dialled, and only a device of
+// the site becomes a peer.
 func TestAPersonNamesAnAddress(t *testing.T) {
 	cluster := enroltest.New(t)
-	n := newParty(t, cluster.Node(t, "node", "LYO")).up()
-	a, b := newParty(t, cluster.Desktop(t, "a", "LYO")).up(), newParty(t, cluster.Desktop(t, "b", "LYO")).up()
-	stranger := newParty(t, enroltest.New(t).Desktop(t, "stranger", "LYO")).up()
-	elsewhere := newParty(t, cluster.Desktop(t, "elsewhere", "BER")).up()
+	n := newTestDevice(t, cluster.Node(t, "node", "LYO")).up()
+	a, b := newTestDevice(t, cluster.Desktop(t, "a", "LYO")).up(), newTestDevice(t, cluster.Desktop(t, "b", "LYO")).up()
+	stranger := newTestDevice(t, enroltest.New(t).Desktop(t, "stranger", "LYO")).up()
+	elsewhere := newTestDevice(t, cluster.Desktop(t, "elsewhere", "BER")).up()
 	if err := a.syncer.Call(t.Context(), n.port); err != nil {
 		t.Fatal(err)
 	}

@@ -13,11 +13,11 @@ import (
 	"holdfast/sync/session/memory"
 )
 
-// recovered is a store of a cluster that knows of its recoveries.
-type recovered struct {
+// recoverableReplica is a store together with the recoveries that it knows.
+type recoverableReplica struct {
 	*side
 	book       *generation.Book
-	generation uint64 // of the group that it is a member of
+	generation uint64 // of the Raft cluster that it is a member of
 }
 
 func authoritySigns(message []byte) []byte { return ed25519.Sign(memory.Key("authority"), message) }
@@ -26,9 +26,9 @@ func authoritySigned(message, signature []byte) bool {
 	return ed25519.Verify(memory.Key("authority").Public().(ed25519.PublicKey), message, signature)
 }
 
-func newRecovered(t *testing.T, name string) *recovered {
+func newRecoverableReplica(t *testing.T, name string) *recoverableReplica {
 	t.Helper()
-	r := &recovered{side: newSide(t, name)}
+	r := &recoverableReplica{side: newSide(t, name)}
 	var err error
 	if r.book, err = generation.OpenBook(r.store, "acme", authoritySigned, nil); err != nil {
 		t.Fatal(err)
@@ -37,7 +37,7 @@ func newRecovered(t *testing.T, name string) *recovered {
 }
 
 // recover makes a store the first node of a new generation, as holdfast recover does.
-func (r *recovered) recover(t *testing.T, salt uint32) {
+func (r *recoverableReplica) recover(t *testing.T, salt uint32) {
 	t.Helper()
 	front := r.store.Frontier(record.Organisation)
 	s := generation.Statement{Cluster: "acme", Generation: generation.After(max(front.Generation, 1), salt), Founder: r.signer.ID()}
@@ -58,8 +58,8 @@ func (r *recovered) recover(t *testing.T, salt uint32) {
 	}
 }
 
-// agree commits what is tentative in the store's generation.
-func (r *recovered) agree(t *testing.T) {
+// commitPending commits the tentative edits in the store's generation.
+func (r *recoverableReplica) commitPending(t *testing.T) {
 	t.Helper()
 	front := r.store.Frontier(record.Organisation)
 	entry := record.Entry{
@@ -81,15 +81,15 @@ func (r *recovered) agree(t *testing.T) {
 	}
 }
 
-// talk lets two replicas of the cluster exchange everything, and gives how each session ended.
-func talk(t *testing.T, a, b *recovered) (aErr, bErr error) {
+// syncPair syncs two replicas completely and returns how each session ended.
+func syncPair(t *testing.T, a, b *recoverableReplica) (aErr, bErr error) {
 	t.Helper()
 	roster := memory.NewRoster(
 		memory.Key("A").Public().(ed25519.PublicKey),
 		memory.Key("B").Public().(ed25519.PublicKey),
 		memory.Key("C").Public().(ed25519.PublicKey),
 	)
-	sides := [2]*recovered{a, b}
+	sides := [2]*recoverableReplica{a, b}
 	for i, s := range sides {
 		peer := sides[1-i]
 		s.session = session.New(session.Config{
@@ -122,46 +122,47 @@ func talk(t *testing.T, a, b *recovered) (aErr, bErr error) {
 	return errs[0], errs[1]
 }
 
-func wantTalk(t *testing.T, a, b *recovered) {
+func mustSync(t *testing.T, a, b *recoverableReplica) {
 	t.Helper()
-	if aErr, bErr := talk(t, a, b); aErr != nil || bErr != nil {
+	if aErr, bErr := syncPair(t, a, b); aErr != nil || bErr != nil {
 		t.Fatal(aErr, bErr)
 	}
 }
 
-func (r *recovered) at() record.Frontier { return r.store.Frontier(record.Organisation) }
+func (r *recoverableReplica) frontier() record.Frontier { return r.store.Frontier(record.Organisation) }
 
-// split gives a node of a group, a desktop that saw a commit more than another device, which then recovered the cluster on its own and went on.
-func split(t *testing.T) (node, ahead, survivor *recovered) {
+// splitHistories returns a node, a desktop that saw one commit more than a third device, and that third device, which then recovered
+// the cluster on its own and continued.
+func splitHistories(t *testing.T) (node, ahead, survivor *recoverableReplica) {
 	t.Helper()
-	node, ahead, survivor = newRecovered(t, "A"), newRecovered(t, "B"), newRecovered(t, "C")
+	node, ahead, survivor = newRecoverableReplica(t, "A"), newRecoverableReplica(t, "B"), newRecoverableReplica(t, "C")
 	node.node = true
 	node.append(t, note(), note())
-	node.agree(t)
-	wantTalk(t, node, survivor)
+	node.commitPending(t)
+	mustSync(t, node, survivor)
 	node.append(t, note())
-	node.agree(t)
-	wantTalk(t, node, ahead)
+	node.commitPending(t)
+	mustSync(t, node, ahead)
 	survivor.append(t, note())
 	survivor.recover(t, 7)
-	survivor.agree(t)
+	survivor.commitPending(t)
 	return node, ahead, survivor
 }
 
 func TestCommitsThatARecoveryLeftBehindComeBack(t *testing.T) {
-	_, ahead, survivor := split(t)
+	_, ahead, survivor := splitHistories(t)
 	ahead.append(t, note())
-	was := ahead.at()
-	wantTalk(t, ahead, survivor)
-	if ahead.at() != survivor.at() || ahead.at() == was || survivor.store.PendingCount() != 2 || ahead.store.PendingCount() != 2 {
-		t.Fatalf("%+v with %d pending, the new group %+v with %d", ahead.at(), ahead.store.PendingCount(), survivor.at(), survivor.store.PendingCount())
+	was := ahead.frontier()
+	mustSync(t, ahead, survivor)
+	if ahead.frontier() != survivor.frontier() || ahead.frontier() == was || survivor.store.PendingCount() != 2 || ahead.store.PendingCount() != 2 {
+		t.Fatalf("%+v with %d pending, the new group %+v with %d", ahead.frontier(), ahead.store.PendingCount(), survivor.frontier(), survivor.store.PendingCount())
 	}
-	survivor.agree(t)
-	wantTalk(t, ahead, survivor)
-	if ahead.at() != survivor.at() || ahead.store.PendingCount() != 0 || survivor.at().Commit != 5 || !ahead.session.Status().Covered {
-		t.Fatalf("%+v with %d pending, the new group %+v", ahead.at(), ahead.store.PendingCount(), survivor.at())
+	survivor.commitPending(t)
+	mustSync(t, ahead, survivor)
+	if ahead.frontier() != survivor.frontier() || ahead.store.PendingCount() != 0 || survivor.frontier().Commit != 5 || !ahead.session.Status().Covered {
+		t.Fatalf("%+v with %d pending, the new group %+v", ahead.frontier(), ahead.store.PendingCount(), survivor.frontier())
 	}
-	for _, r := range []*recovered{ahead, survivor} {
+	for _, r := range []*recoverableReplica{ahead, survivor} {
 		if findings, err := r.store.Verify(t.Context()); err != nil || len(findings) > 0 {
 			t.Fatal(findings, err)
 		}
@@ -169,73 +170,73 @@ func TestCommitsThatARecoveryLeftBehindComeBack(t *testing.T) {
 }
 
 func TestWhoIsJustWhereTheRecoveryBeganGoesOn(t *testing.T) {
-	_, _, survivor := split(t)
-	exact := newRecovered(t, "B")
-	wantTalk(t, exact, survivor)
-	if exact.at() != survivor.at() {
-		t.Fatalf("a fresh device stands at %+v, the group at %+v", exact.at(), survivor.at())
+	_, _, survivor := splitHistories(t)
+	exact := newRecoverableReplica(t, "B")
+	mustSync(t, exact, survivor)
+	if exact.frontier() != survivor.frontier() {
+		t.Fatalf("a fresh device stands at %+v, the group at %+v", exact.frontier(), survivor.frontier())
 	}
 	// The first generation's last commit is the second's base: no copy of the whole state is needed.
-	second := newRecovered(t, "A")
-	wantTalk(t, exact, second)
+	second := newRecoverableReplica(t, "A")
+	mustSync(t, exact, second)
 	second.recover(t, 9)
-	second.agree(t)
-	wantTalk(t, second, exact)
-	if exact.at() != second.at() || generation.Name(exact.at().Generation) != "3-00000009" {
-		t.Fatalf("%+v against %+v", exact.at(), second.at())
+	second.commitPending(t)
+	mustSync(t, second, exact)
+	if exact.frontier() != second.frontier() || generation.Name(exact.frontier().Generation) != "3-00000009" {
+		t.Fatalf("%+v against %+v", exact.frontier(), second.frontier())
 	}
 }
 
 func TestAMemberOfTheOldGroupStandsDown(t *testing.T) {
-	node, _, survivor := split(t)
-	was, other := node.at(), survivor.at()
-	nodeErr, survivorErr := talk(t, node, survivor)
+	node, _, survivor := splitHistories(t)
+	was, other := node.frontier(), survivor.frontier()
+	nodeErr, survivorErr := syncPair(t, node, survivor)
 	if !fault.Is(nodeErr, session.CodeGenerationBehind) || survivorErr == nil {
 		t.Fatal(nodeErr, survivorErr)
 	}
-	if node.at() != was || survivor.at() != other || node.book.Generation() != survivor.generation {
+	if node.frontier() != was || survivor.frontier() != other || node.book.Generation() != survivor.generation {
 		t.Fatal("a member of the old group changed its state, or did not hear of the recovery")
 	}
-	// It has stood down: it is a replica like any other, and hands over what the new group lacks.
+	// Having stepped down, it is an ordinary replica and hands over what the new Raft cluster lacks.
 	node.node = false
-	wantTalk(t, node, survivor)
-	survivor.agree(t)
-	wantTalk(t, node, survivor)
-	if node.at() != survivor.at() || node.store.PendingCount() != 0 || survivor.at().Commit != 4 {
-		t.Fatalf("%+v with %d pending, the new group %+v", node.at(), node.store.PendingCount(), survivor.at())
+	mustSync(t, node, survivor)
+	survivor.commitPending(t)
+	mustSync(t, node, survivor)
+	if node.frontier() != survivor.frontier() || node.store.PendingCount() != 0 || survivor.frontier().Commit != 4 {
+		t.Fatalf("%+v with %d pending, the new group %+v", node.frontier(), node.store.PendingCount(), survivor.frontier())
 	}
 }
 
 func TestADesktopsWordReplacesNothing(t *testing.T) {
-	_, ahead, survivor := split(t)
+	_, ahead, survivor := splitHistories(t)
 	survivor.node, survivor.generation = false, 0
-	was := ahead.at()
-	wantTalk(t, ahead, survivor)
-	if ahead.at() != was || ahead.session.Status().Covered {
-		t.Fatalf("it stands at %+v by a desktop's word", ahead.at())
+	was := ahead.frontier()
+	mustSync(t, ahead, survivor)
+	if ahead.frontier() != was || ahead.session.Status().Covered {
+		t.Fatalf("it stands at %+v by a desktop's word", ahead.frontier())
 	}
 }
 
 func TestTwoRecoveriesAtOnceEndInOne(t *testing.T) {
-	_, ahead, survivor := split(t)
+	_, ahead, survivor := splitHistories(t)
 	ahead.append(t, note())
 	ahead.recover(t, 3)
-	ahead.agree(t)
-	aheadErr, _ := talk(t, ahead, survivor)
+	ahead.commitPending(t)
+	aheadErr, _ := syncPair(t, ahead, survivor)
 	if !fault.Is(aheadErr, session.CodeGenerationBehind) {
 		t.Fatal(aheadErr)
 	}
 	ahead.node, ahead.generation = false, 0
-	wantTalk(t, ahead, survivor)
-	survivor.agree(t)
-	wantTalk(t, ahead, survivor)
-	if ahead.at() != survivor.at() || survivor.at().Commit != 5 || ahead.store.PendingCount() != 0 {
-		t.Fatalf("%+v with %d pending against %+v", ahead.at(), ahead.store.PendingCount(), survivor.at())
+	mustSync(t, ahead, survivor)
+	survivor.commitPending(t)
+	mustSync(t, ahead, survivor)
+	if ahead.frontier() != survivor.frontier() || survivor.frontier().Commit != 5 || ahead.store.PendingCount() != 0 {
+		t.Fatalf("%+v with %d pending against %+v", ahead.frontier(), ahead.store.PendingCount(), survivor.frontier())
 	}
 }
 
 func TestUnsignedRecoveriesAreNotBelieved(t *testing.T) {
-	a, b := newRecovered(t, "A"), newRecovered(t, "B")
+	a, b := newRecoverableReplica(t, "A"), newRecoverableReplica(t, "B")
 	a.append(t, note())
 	forged, err := generation.Statement{Cluster: "acme", Generation: generation.After(1, 1), Founder: b.signer.ID()}.
 		Sign(func(message []byte) []byte { return ed25519.Sign(memory.Key("B"), message) })
@@ -253,59 +254,59 @@ func TestUnsignedRecoveriesAreNotBelieved(t *testing.T) {
 }
 
 func TestASpaceThatTheNewGroupLacksIsBroughtBackWhole(t *testing.T) {
-	_, ahead, _ := split(t)
-	fresh := newRecovered(t, "C2")
+	_, ahead, _ := splitHistories(t)
+	fresh := newRecoverableReplica(t, "C2")
 	fresh.recover(t, 7)
-	wantTalk(t, ahead, fresh)
-	if ahead.at().Commit != 0 || ahead.store.PendingCount() != 3 || fresh.store.PendingCount() != 3 {
-		t.Fatalf("%+v with %d pending; the new group has %d pending", ahead.at(), ahead.store.PendingCount(), fresh.store.PendingCount())
+	mustSync(t, ahead, fresh)
+	if ahead.frontier().Commit != 0 || ahead.store.PendingCount() != 3 || fresh.store.PendingCount() != 3 {
+		t.Fatalf("%+v with %d pending; the new group has %d pending", ahead.frontier(), ahead.store.PendingCount(), fresh.store.PendingCount())
 	}
-	fresh.agree(t)
-	wantTalk(t, ahead, fresh)
-	if ahead.at() != fresh.at() || fresh.at().Commit != 3 {
-		t.Fatalf("%+v against %+v", ahead.at(), fresh.at())
+	fresh.commitPending(t)
+	mustSync(t, ahead, fresh)
+	if ahead.frontier() != fresh.frontier() || fresh.frontier().Commit != 3 {
+		t.Fatalf("%+v against %+v", ahead.frontier(), fresh.frontier())
 	}
 }
 
-// Who stood behind where a recovery began, and lacks commits that are no longer kept one by one, takes over the whole state.
+// A replica that is behind a recovery's base, and lacks commits that were trimmed, imports a snapshot.
 func TestWhoIsBehindARecoveryAndATrimmedLogTakesTheState(t *testing.T) {
-	node, behind, survivor := newRecovered(t, "A"), newRecovered(t, "B"), newRecovered(t, "C")
+	node, behind, survivor := newRecoverableReplica(t, "A"), newRecoverableReplica(t, "B"), newRecoverableReplica(t, "C")
 	node.node = true
 	node.append(t, note())
-	node.agree(t)
-	wantTalk(t, node, behind)
+	node.commitPending(t)
+	mustSync(t, node, behind)
 	node.append(t, note(), note())
-	node.agree(t)
-	wantTalk(t, node, survivor)
+	node.commitPending(t)
+	mustSync(t, node, survivor)
 	survivor.append(t, note())
 	survivor.recover(t, 7)
-	survivor.agree(t)
+	survivor.commitPending(t)
 	if err := survivor.store.TrimLog(t.Context(), record.Organisation, 4); err != nil {
 		t.Fatal(err)
 	}
 	behind.append(t, note())
-	wantTalk(t, behind, survivor)
-	survivor.agree(t)
-	wantTalk(t, behind, survivor)
-	if behind.at() != survivor.at() || survivor.at().Commit != 5 || behind.store.PendingCount() != 0 {
-		t.Fatalf("%+v with %d pending, the new group %+v", behind.at(), behind.store.PendingCount(), survivor.at())
+	mustSync(t, behind, survivor)
+	survivor.commitPending(t)
+	mustSync(t, behind, survivor)
+	if behind.frontier() != survivor.frontier() || survivor.frontier().Commit != 5 || behind.store.PendingCount() != 0 {
+		t.Fatalf("%+v with %d pending, the new group %+v", behind.frontier(), behind.store.PendingCount(), survivor.frontier())
 	}
 }
 
 func TestEverySessionTellsOfAStateThatAnotherOneReplaced(t *testing.T) {
-	_, ahead, survivor := split(t)
-	bystander := newRecovered(t, "A")
-	wantTalk(t, bystander, survivor)
-	wantTalk(t, ahead, bystander)
-	waiting, was := ahead.session, ahead.at()
-	wantTalk(t, ahead, survivor)
-	if ahead.at() == was || ahead.at().Commit != was.Commit {
-		t.Fatalf("the test needs another history under the same number: %+v, %+v", was, ahead.at())
+	_, ahead, survivor := splitHistories(t)
+	bystander := newRecoverableReplica(t, "A")
+	mustSync(t, bystander, survivor)
+	mustSync(t, ahead, bystander)
+	waiting, was := ahead.session, ahead.frontier()
+	mustSync(t, ahead, survivor)
+	if ahead.frontier() == was || ahead.frontier().Commit != was.Commit {
+		t.Fatalf("the test needs another history under the same number: %+v, %+v", was, ahead.frontier())
 	}
 	said, err := waiting.Poll(t.Context())
 	tells := func(m session.Message) bool {
 		progress, is := m.(*session.Progress)
-		return is && len(progress.Positions) == 1 && progress.Positions[0].Frontier == ahead.at()
+		return is && len(progress.Positions) == 1 && progress.Positions[0].Frontier == ahead.frontier()
 	}
 	if err != nil || !slices.ContainsFunc(said, tells) {
 		t.Errorf("the other session says %+v, %v", said, err)

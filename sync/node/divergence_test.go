@@ -15,7 +15,7 @@ import (
 	"holdfast/sync/node/nodetest"
 )
 
-// A node that passes over what the others apply follows nothing after it. That must not go unnoticed: people who work there would wait for ever.
+// A node that skips an entry that the others apply rejects everything after it. That must be reported, or its users would wait forever.
 func TestANodeThatPartedFromTheOthersSaysSo(t *testing.T) {
 	cluster := enroltest.New(t)
 	servers := []*server{
@@ -25,7 +25,7 @@ func TestANodeThatPartedFromTheOthersSaysSo(t *testing.T) {
 	}
 	leader, sound, odd := servers[0], servers[1], servers[2]
 	var misreads atomic.Bool
-	var misread []byte // it is read twice when it comes along with others
+	var misread []byte // it is decoded twice when it is part of a batch
 	usual := node.Formats()[0]
 	odd.formats = []node.Format{{Encode: usual.Encode, Decode: func(raw []byte, into *record.Entry) error {
 		if misreads.Swap(false) {
@@ -37,22 +37,22 @@ func TestANodeThatPartedFromTheOthersSaysSo(t *testing.T) {
 		return usual.Decode(raw, into)
 	}}}
 	leader.up(true)
-	leads(t, leader)
+	waitUntilLeader(t, leader)
 	save := func(n int) {
 		for range n {
 			appendAll(t, leader.store, nodetest.Ticket(nodetest.NewID(), "A ticket"))
-			committed(t, leader.store)
+			waitAllCommitted(t, leader.store)
 		}
 	}
 	save(1)
 	for _, s := range servers[1:] {
 		s.up(false)
-		enlist(t, leader, s)
+		addVoter(t, leader, s)
 	}
 	before := odd.store.Frontier(nodetest.Lyon)
 	misreads.Store(true)
 	save(50)
-	until(
+	waitUntil(
 		t,
 		sound.store,
 		"the other follower has everything",
@@ -73,16 +73,16 @@ func TestANodeThatPartedFromTheOthersSaysSo(t *testing.T) {
 	}
 }
 
-// Two of three nodes come back with data older than their logs, before the whole one does. One of them leading could bring nobody up to date, and the group would
-// stand still for good: they leave the lead to the whole one.
+// Two of three nodes come back with data older than their logs, before the intact one does. As leader, neither could bring anybody up
+// to date and the cluster would stall permanently, so they leave leadership to the intact one.
 func TestDamagedNodesLeaveTheLeadToTheWholeOne(t *testing.T) {
-	servers := group(t, 3, nodetest.Decider{})
+	servers := startCluster(t, 3, nodetest.Decider{})
 	whole := leaderAmong(t, servers...)
 	_, drafts := tickets(40)
 	for i := range drafts {
 		appendAll(t, whole.store, drafts[i])
 	}
-	agree(t, 40, servers...)
+	waitConverged(t, 40, servers...)
 	for _, s := range servers {
 		must(t, s.node.Purge(t.Context()))
 	}
@@ -110,7 +110,7 @@ func TestDamagedNodesLeaveTheLeadToTheWholeOne(t *testing.T) {
 	}
 	time.Sleep(5 * damaged[0].heartbeat) // they would have chosen one of themselves by now
 	whole.up(false)
-	leads(t, whole)
+	waitUntilLeader(t, whole)
 	appendAll(t, whole.store, nodetest.Ticket(nodetest.NewID(), "Afterwards"))
-	committed(t, whole.store)
+	waitAllCommitted(t, whole.store)
 }

@@ -43,15 +43,15 @@ func loopback() ([]Interface, error) {
 	return found[:1], nil
 }
 
-// someone is a device that announces itself on loopback and tells whom it found.
-type someone struct {
+// testDevice is a device that announces itself on loopback and reports whom it found.
+type testDevice struct {
 	*Nearby
 	found chan string
 }
 
-func announce(t *testing.T, authority string, port uint16, sites ...string) *someone {
+func announce(t *testing.T, authority string, port uint16, sites ...string) *testDevice {
 	t.Helper()
-	s := &someone{found: make(chan string, 64)}
+	s := &testDevice{found: make(chan string, 64)}
 	var err error
 	s.Nearby, err = New(Config{
 		Authority: []byte(authority), Sites: sites, Port: port, Interfaces: loopback, Random: rand.Reader, Log: slog.New(slog.DiscardHandler),
@@ -67,7 +67,7 @@ func announce(t *testing.T, authority string, port uint16, sites ...string) *som
 	return s
 }
 
-func (s *someone) mustFind(t *testing.T, port string) {
+func (s *testDevice) mustFind(t *testing.T, port string) {
 	t.Helper()
 	select {
 	case got := <-s.found:
@@ -79,7 +79,7 @@ func (s *someone) mustFind(t *testing.T, port string) {
 	}
 }
 
-// TestDevicesOfASiteFindEachOther uses real multicast on loopback: who asks finds the devices of its own sites, and no others.
+// This test uses real multicast on loopback. A searching device finds the devices of its own sites and no others.
 func TestDevicesOfASiteFindEachOther(t *testing.T) {
 	acme, another := rand.Text(), rand.Text() // other runs of this test may be heard too
 	a := announce(t, acme, 4711, "LYO")
@@ -105,7 +105,7 @@ func packed(t testing.TB, a announcement) []byte {
 	return raw
 }
 
-func anAnswer(secret []byte, salt uint64, port uint16, sites ...string) announcement {
+func newAnnouncement(secret []byte, salt uint64, port uint16, sites ...string) announcement {
 	a := announcement{instance: fmt.Sprintf("device%d", salt), salt: binary.BigEndian.AppendUint64(nil, salt), port: port}
 	a.tags = siteTags(secret, a.salt, sites)
 	return a
@@ -114,7 +114,7 @@ func anAnswer(secret []byte, salt uint64, port uint16, sites ...string) announce
 // TestNothingIsAnnouncedButTagAndPort looks at the bytes on the wire.
 func TestNothingIsAnnouncedButTagAndPort(t *testing.T) {
 	secret := tagKey([]byte("acme"))
-	one, two := anAnswer(secret, 1, 4711, "LYO-SECRET"), anAnswer(secret, 2, 4711, "LYO-SECRET")
+	one, two := newAnnouncement(secret, 1, 4711, "LYO-SECRET"), newAnnouncement(secret, 2, 4711, "LYO-SECRET")
 	raw := packed(t, one)
 	for _, word := range []string{"LYO", "acme", "SECRET"} {
 		if bytes.Contains(raw, []byte(word)) {
@@ -149,7 +149,7 @@ func TestParse(t *testing.T) {
 	if asks, answers := parse(asked); !asks || len(answers) != 0 {
 		t.Errorf("a question is read as %v, %v", asks, answers)
 	}
-	want := anAnswer(tagKey([]byte("acme")), 7, 4711, "LYO", "BER")
+	want := newAnnouncement(tagKey([]byte("acme")), 7, 4711, "LYO", "BER")
 	asks, answers := parse(packed(t, want))
 	if asks || len(answers) != 1 || fmt.Sprint(answers[0]) != fmt.Sprint(want) {
 		t.Errorf("an answer is read as %v, %v", asks, answers)
@@ -165,13 +165,13 @@ func TestParse(t *testing.T) {
 	}
 }
 
-// TestAMessageOfManyAnswers says thousands of things in one message: what is kept of it is bounded.
+// One message holds thousands of records, and only a bounded number is kept.
 func TestAMessageOfManyAnswers(t *testing.T) {
 	m := dnsmessage.Message{Header: dnsmessage.Header{Response: true}}
 	secret := tagKey([]byte("acme"))
 	for n := range 40 {
 		var one dnsmessage.Message
-		must(t, one.Unpack(packed(t, anAnswer(secret, uint64(n), 4711, "LYO"))))
+		must(t, one.Unpack(packed(t, newAnnouncement(secret, uint64(n), 4711, "LYO"))))
 		m.Additionals = append(m.Additionals, one.Additionals[:2]...)
 	}
 	raw, err := m.Pack()
@@ -181,9 +181,9 @@ func TestAMessageOfManyAnswers(t *testing.T) {
 	}
 }
 
-// TestWhereMulticastIsRefused says so once, and ends when it is asked to.
+// The service logs the failure once and still closes normally.
 func TestWhereMulticastIsRefused(t *testing.T) {
-	var said lines
+	var said logBuffer
 	gone := Interface{net.Interface{Index: 1 << 20, Name: "gone"}, []netip.Prefix{netip.MustParsePrefix("192.0.2.1/24")}}
 	asked := make(chan struct{}, 64)
 	n, err := New(Config{
@@ -204,18 +204,18 @@ func TestWhereMulticastIsRefused(t *testing.T) {
 	}
 }
 
-type lines struct {
+type logBuffer struct {
 	mu   sync.Mutex
 	text strings.Builder
 }
 
-func (l *lines) Write(p []byte) (int, error) {
+func (l *logBuffer) Write(p []byte) (int, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.text.Write(p)
 }
 
-func (l *lines) String() string {
+func (l *logBuffer) String() string {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.text.String()
@@ -225,7 +225,7 @@ func FuzzParse(f *testing.F) {
 	asked, err := packQuery()
 	must(f, err)
 	f.Add(asked)
-	f.Add(packed(f, anAnswer(tagKey([]byte("acme")), 7, 4711, "LYO", "BER")))
+	f.Add(packed(f, newAnnouncement(tagKey([]byte("acme")), 7, 4711, "LYO", "BER")))
 	f.Fuzz(func(t *testing.T, raw []byte) {
 		_, answers := parse(raw)
 		if len(answers) > answersMax {

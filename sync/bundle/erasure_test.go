@@ -27,7 +27,7 @@ var notes = record.Catalogue{{Name: "note", Label: "Note", Title: "title", Field
 	{Name: "title", Label: "Title", Rule: record.RuleRegister, Type: record.TypeText},
 }}}
 
-// evaluate agrees on what waits in a space by the rules of records, so that texts can be removed for good.
+// evaluate commits a space's tentative edits by the real record rules, so that texts can be erased.
 func (d *device) evaluate(space record.Space) {
 	t := d.world.t
 	t.Helper()
@@ -57,8 +57,8 @@ func (d *device) evaluate(space record.Space) {
 	}
 }
 
-// removeTitle makes a note and removes its title for good.
-func (d *device) removeTitle(space record.Space) {
+// eraseTitle creates a note and erases its title.
+func (d *device) eraseTitle(space record.Space) {
 	t := d.world.t
 	t.Helper()
 	id := uuid.Must(uuid.NewV7())
@@ -77,13 +77,12 @@ func (d *device) removeTitle(space record.Space) {
 	}
 }
 
-// TestFilesTravelAfterSomethingWasRemovedForGood: a change that was emptied cannot be passed on, nor what was agreed after it one by one. The files of these
-// changes travel all the same.
+// An erased edit cannot be exported, and neither can the commits after it individually. Their files are still included.
 func TestFilesTravelAfterSomethingWasRemovedForGood(t *testing.T) {
 	for _, c := range []struct {
 		name   string
 		writer enrol.Role
-		known  bool // the reader holds agreed changes, and the change that names the file
+		known  bool // the reader holds commits, and the edit that refers to the file
 	}{
 		{"a node writes to a new device", enrol.Node, false},
 		{"a desktop writes to a new device", enrol.Desktop, false},
@@ -99,7 +98,7 @@ func TestFilesTravelAfterSomethingWasRemovedForGood(t *testing.T) {
 				files, _ := a.export(bundle.Wish{Commits: bundle.All})
 				b.read(files...)
 				files, _ = b.export(bundle.Wish{})
-				a.read(files...) // so that it knows where the reader stands
+				a.read(files...) // so that it knows the reader's frontier
 			}
 			hash, _, err := a.store.Blobs().Put(t.Context(), strings.NewReader("a picture"))
 			if err != nil {
@@ -111,7 +110,7 @@ func TestFilesTravelAfterSomethingWasRemovedForGood(t *testing.T) {
 				b.read(files...)
 			}
 			a.evaluate(org)
-			a.removeTitle(org)
+			a.eraseTitle(org)
 			files, written := a.export(bundle.Wish{For: b.id(), Files: true})
 			got := b.read(files...)
 			if written.Files != 1 || got.Files != 1 || !b.store.Blobs().Has(hash) {

@@ -7,7 +7,8 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// A commit can set aside all that this side told of. The peer must hear how far it really holds the incarnation, or it keeps its own continuation for itself.
+// A commit can set aside all the edits that this side reported. The peer must learn how much is really held, or it never sends its own
+// continuation.
 func TestWhatWasToldAndIsGoneIsToldAgain(t *testing.T) {
 	shrunk, settled, live := record.Incarnation{Number: 1}, record.Incarnation{Number: 2}, record.Incarnation{Number: 3}
 	sh := newSpaceState("org")
@@ -22,8 +23,8 @@ func TestWhatWasToldAndIsGoneIsToldAgain(t *testing.T) {
 	}
 }
 
-// A peer's continuation is noticed at the edit that comes, which may stand behind where the two part. A commit of the peer's continuation from where they part
-// takes the incarnation up again, even if it does not reach that edit.
+// A fork is noticed at the edit that arrives, which may lie after the fork point. Any commit of the peer's continuation resumes the
+// incarnation, even one that does not reach that edit.
 func TestAForkIsTriedAgainWithEachCommitOfIt(t *testing.T) {
 	of := record.Incarnation{Number: 1}
 	for _, c := range []struct {
@@ -55,7 +56,7 @@ func TestAForkIsTriedAgainWithEachCommitOfIt(t *testing.T) {
 	}
 }
 
-// A peer that has set its own continuation aside asks for this one. It is given it, although nothing more was committed here meanwhile.
+// A peer that has set its own continuation aside asks for this one, and gets it although nothing more was committed here.
 func TestAPeerThatAsksHasNoContinuationOfItsOwn(t *testing.T) {
 	of := record.Incarnation{Number: 1}
 	for _, c := range []struct {

@@ -20,7 +20,7 @@ import (
 	"holdfast/sync/transport"
 )
 
-// server is one node of a group on loopback.
+// server is one node of a Raft cluster on loopback.
 type server struct {
 	t           testing.TB
 	dir         string
@@ -32,12 +32,13 @@ type server struct {
 	decider     node.Decider
 	trailing    uint64
 	formats     []node.Format // those of its program; nil: this one's
-	heartbeat   time.Duration // 0: short, as tests wait for elections, and long enough for a busy machine: a leader that cannot keep it loses its lead
+	// 0 means short enough for tests that wait for elections, yet long enough for a leader to stay in office on a busy machine
+	heartbeat time.Duration
 }
 
 func (s *server) id() record.DeviceID { return s.credentials.Device().ID() }
 
-// up starts the node; founder makes it the group's first.
+// up starts the node. If founder is true it bootstraps the cluster.
 func (s *server) up(founder bool) {
 	s.t.Helper()
 	ctx := context.Background()
@@ -45,7 +46,7 @@ func (s *server) up(founder bool) {
 	s.listener, err = transport.Listen(ctx, transport.Config{
 		Addresses: []string{
 			s.port,
-		}, Protocols: []string{transport.Raft}, Credentials: s.credentials, Wall: time.Now, Log: silent(), Entries: uint64(len(s.formats)),
+		}, Protocols: []string{transport.Raft}, Credentials: s.credentials, Wall: time.Now, Log: discardLogger(), Entries: uint64(len(s.formats)),
 	})
 	must(s.t, err)
 	s.port = s.listener.Addresses()[0]
@@ -81,43 +82,43 @@ func newServer(t testing.TB, cluster *enroltest.Cluster, name string, decider no
 	t.Helper()
 	s := &server{t: t, dir: t.TempDir(), credentials: cluster.Node(t, name, "LYO"), port: "127.0.0.1:0", decider: decider}
 	if _, measured := t.(*testing.B); measured {
-		s.heartbeat = patience // only the leader's store is written to
+		s.heartbeat = slowHeartbeat // only the leader's store is written to
 	}
 	s.store = nodetest.Store(t, filepath.Join(s.dir, "store"), s.credentials.Device())
 	t.Cleanup(s.down)
 	return s
 }
 
-// group makes voters that all follow the first.
-func group(t testing.TB, size int, decider node.Decider) []*server {
+// startCluster starts size voters with the first as leader.
+func startCluster(t testing.TB, size int, decider node.Decider) []*server {
 	t.Helper()
 	cluster := enroltest.New(t)
 	servers := []*server{newServer(t, cluster, "node 0", decider)}
 	servers[0].up(true)
-	leads(t, servers[0])
+	waitUntilLeader(t, servers[0])
 	for i := 1; i < size; i++ {
 		s := newServer(t, cluster, fmt.Sprint("node ", i), decider)
 		s.up(false)
 		servers = append(servers, s)
-		enlist(t, servers[0], s)
+		addVoter(t, servers[0], s)
 	}
 	return servers
 }
 
-// enlist takes a server into the group, first without a vote.
-func enlist(t testing.TB, leader, s *server) {
+// addVoter adds a server to the cluster as a non-voter and then promotes it.
+func addVoter(t testing.TB, leader, s *server) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Second)
 	defer cancel()
 	must(t, leader.node.Join(ctx, s.id(), s.port))
 	must(t, leader.node.Barrier(ctx))
-	until(t, s.store, "the new node has caught up", func() bool {
+	waitUntil(t, s.store, "the new node has caught up", func() bool {
 		return s.store.Frontier(nodetest.Lyon) == leader.store.Frontier(nodetest.Lyon)
 	})
 	must(t, leader.node.Promote(ctx, s.id(), func(space record.Space) uint64 { return s.store.Frontier(space).Commit }))
 }
 
-func leads(t testing.TB, s *server) {
+func waitUntilLeader(t testing.TB, s *server) {
 	t.Helper()
 	changes, done := s.node.LeadershipChanges()
 	defer done()
@@ -150,11 +151,11 @@ func leaderAmong(t testing.TB, servers ...*server) *server {
 	}
 }
 
-// agree waits until all servers stand at one frontier with nothing tentative.
-func agree(t testing.TB, commits uint64, servers ...*server) {
+// waitConverged waits until all servers are at the same frontier with nothing tentative.
+func waitConverged(t testing.TB, commits uint64, servers ...*server) {
 	t.Helper()
 	for _, s := range servers {
-		until(t, s.store, fmt.Sprintf("%d commits are there", commits), func() bool { return s.store.Frontier(nodetest.Lyon).Commit >= commits })
+		waitUntil(t, s.store, fmt.Sprintf("%d commits are there", commits), func() bool { return s.store.Frontier(nodetest.Lyon).Commit >= commits })
 	}
 	for _, s := range servers[1:] {
 		if a, b := servers[0].store.Frontier(nodetest.Lyon), s.store.Frontier(nodetest.Lyon); a != b {
@@ -163,8 +164,8 @@ func agree(t testing.TB, commits uint64, servers ...*server) {
 	}
 }
 
-// give hands the tentative edits of one store to another, as a session would.
-func give(t testing.TB, from *store.Store, signer store.Signer, to *store.Store) {
+// copyTentative copies the tentative edits of one store to another, as a session would.
+func copyTentative(t testing.TB, from *store.Store, signer store.Signer, to *store.Store) {
 	t.Helper()
 	for _, tail := range from.Tails(nodetest.Lyon) {
 		for at := to.HeldSequence(nodetest.Lyon, tail.Incarnation) + 1; at <= tail.Held; {
@@ -217,9 +218,9 @@ func tickets(n int) (ids []record.ID, drafts []record.Draft) {
 	return ids, drafts
 }
 
-// The leader goes down in the middle of the work. The edits are of a desktop that all nodes have them from.
+// The leader goes down in the middle of the work. All nodes hold the desktop's edits.
 func TestTheLeaderIsLostInTheMiddle(t *testing.T) {
-	servers := group(t, 3, nodetest.Decider{})
+	servers := startCluster(t, 3, nodetest.Decider{})
 	device := nodetest.NewSigner("desktop")
 	desktop := nodetest.Store(t, t.TempDir(), device)
 	made, drafts := tickets(1000)
@@ -234,22 +235,22 @@ func TestTheLeaderIsLostInTheMiddle(t *testing.T) {
 	for i := 0; i < len(drafts); i += 50 {
 		ids = append(ids, appendAll(t, desktop, drafts[i:i+50]...)...)
 		for _, s := range servers {
-			give(t, desktop, device, s.store)
+			copyTentative(t, desktop, device, s.store)
 		}
 		if i == 500 {
 			lost.down()
 		}
 	}
-	agree(t, 1000, left...)
+	waitConverged(t, 1000, left...)
 	checkOutcomes(t, left[0].store, ids, made)
 	lost.up(false)
-	agree(t, 1000, servers...)
+	waitConverged(t, 1000, servers...)
 	checkOutcomes(t, lost.store, ids, made)
 }
 
 // A leader that is cut off from the others commits nothing; what it was given commits once, when it is back.
 func TestAnIsolatedLeaderCommitsNothing(t *testing.T) {
-	servers := group(t, 3, nodetest.Decider{})
+	servers := startCluster(t, 3, nodetest.Decider{})
 	leader := leaderAmong(t, servers...)
 	for _, s := range servers {
 		if s != leader {
@@ -258,7 +259,7 @@ func TestAnIsolatedLeaderCommitsNothing(t *testing.T) {
 	}
 	made, drafts := tickets(20)
 	ids := appendAll(t, leader.store, drafts...)
-	until(t, leader.store, "the edits are held", func() bool { return leader.store.PendingCount() == 20 })
+	waitUntil(t, leader.store, "the edits are held", func() bool { return leader.store.PendingCount() == 20 })
 	changes, done := leader.node.LeadershipChanges()
 	defer done()
 	for leader.node.Leader().Self {
@@ -275,14 +276,14 @@ func TestAnIsolatedLeaderCommitsNothing(t *testing.T) {
 	// Only the old leader holds the edits, so it passes them on as its session to the new one would.
 	now := leaderAmong(t, servers...)
 	if now != leader {
-		give(t, leader.store, leader.credentials.Device(), now.store)
+		copyTentative(t, leader.store, leader.credentials.Device(), now.store)
 	}
-	agree(t, 20, servers...)
+	waitConverged(t, 20, servers...)
 	checkOutcomes(t, leader.store, ids, made)
 }
 
 func TestAFollowerThatWasAwayTakesASnapshot(t *testing.T) {
-	servers := group(t, 3, nodetest.Decider{})
+	servers := startCluster(t, 3, nodetest.Decider{})
 	for _, s := range servers {
 		s.down()
 		s.trailing = 5
@@ -303,28 +304,28 @@ func TestAFollowerThatWasAwayTakesASnapshot(t *testing.T) {
 	for i := range drafts {
 		ids = append(ids, appendAll(t, leader.store, drafts[i])...)
 	}
-	committed(t, leader.store)
+	waitAllCommitted(t, leader.store)
 	must(t, leader.node.TrimLog())
 	if first, err := os.Stat(filepath.Join(leader.dir, "raft", "snapshot")); err != nil || first.Size() > 4096 {
 		t.Errorf("the snapshot is %v, %v", first, err)
 	}
 	own := appendAll(t, away.store, nodetest.Ticket(nodetest.NewID(), "Written while away"))
 	away.up(false)
-	agree(t, 300, servers...)
+	waitConverged(t, 300, servers...)
 	checkOutcomes(t, away.store, ids, made)
 	if _, held := away.store.PendingEdit(own[0]); !held {
 		t.Error("what was written while away is gone")
 	}
 	appendAll(t, leader.store, nodetest.Retitle(made[0], "Afterwards"))
-	agree(t, 301, servers...)
+	waitConverged(t, 301, servers...)
 	away.down()
 	away.up(false) // it starts on its snapshot
 	appendAll(t, leader.store, nodetest.Retitle(made[0], "Again"))
-	agree(t, 302, servers...)
+	waitConverged(t, 302, servers...)
 }
 
 func TestMembers(t *testing.T) {
-	servers := group(t, 2, nodetest.Decider{})
+	servers := startCluster(t, 2, nodetest.Decider{})
 	members, err := servers[0].node.Members()
 	must(t, err)
 	if len(members) != 2 || !members[0].Voter || !members[1].Voter || !members[0].Leader || !members[1].Healthy || members[1].Address != servers[1].port {

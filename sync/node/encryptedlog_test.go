@@ -11,8 +11,8 @@ import (
 	"holdfast/sync/node/nodetest"
 )
 
-// logSays reports whether the log in a node's folder holds a text in the clear.
-func logSays(t *testing.T, dir, text string) bool {
+// logContains reports whether the log in a node's folder contains a text unencrypted.
+func logContains(t *testing.T, dir, text string) bool {
 	t.Helper()
 	raw, err := os.ReadFile(filepath.Join(dir, "log"))
 	must(t, err)
@@ -32,9 +32,9 @@ func TestASealedLogOpensWithItsKeyOnly(t *testing.T) {
 		}
 		_, stop := start(t, cfg)
 		ids := appendAll(t, s, nodetest.Ticket(nodetest.NewID(), secret))
-		committed(t, s)
+		waitAllCommitted(t, s)
 		stop()
-		if logSays(t, cfg.Dir, secret) == sealed {
+		if logContains(t, cfg.Dir, secret) == sealed {
 			t.Errorf("sealed %v: the log says the secret: %v", sealed, !sealed)
 		}
 		other := cfg
@@ -44,7 +44,7 @@ func TestASealedLogOpensWithItsKeyOnly(t *testing.T) {
 		}
 		_, stop = start(t, cfg)
 		ids = append(ids, appendAll(t, s, nodetest.Ticket(nodetest.NewID(), "After a restart"))...)
-		committed(t, s)
+		waitAllCommitted(t, s)
 		stop()
 		for _, id := range ids {
 			if o, found := s.Outcome(id); !found {
