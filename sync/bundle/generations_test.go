@@ -187,14 +187,14 @@ func TestABundleTellsANodeThatItWasReplaced(t *testing.T) {
 		t.Fatal(faults)
 	}
 	was := old.store.Frontier(org)
-	reading, err := bundle.Read(context.Background(), old.config(), old.inbox, id, nil)
-	if !fault.Is(err, fault.Unavailable) || len(reading.ReadNow) > 0 || old.store.Frontier(org) != was || old.book.Generation() != next.generation {
-		t.Fatalf("%+v, %v", reading, err)
+	result, err := bundle.Read(context.Background(), old.config(), old.inbox, id, nil)
+	if !fault.Is(err, fault.Unavailable) || len(result.ReadNow) > 0 || old.store.Frontier(org) != was || old.book.Generation() != next.generation {
+		t.Fatalf("%+v, %v", result, err)
 	}
 	old.raft = false
-	reading, err = bundle.Read(context.Background(), old.config(), old.inbox, id, nil)
-	if err != nil || !reading.IsComplete() || reading.Taken[0].NewEdits != 1 {
-		t.Fatalf("%+v, %v", reading, err)
+	result, err = bundle.Read(context.Background(), old.config(), old.inbox, id, nil)
+	if err != nil || !result.IsComplete() || result.Taken[0].NewEdits != 1 {
+		t.Fatalf("%+v, %v", result, err)
 	}
 }
 

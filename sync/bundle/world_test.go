@@ -196,11 +196,11 @@ func (d *device) read(files ...string) bundle.Reading {
 			t.Fatal(err)
 		}
 	}
-	reading, err := bundle.Read(context.Background(), d.config(), d.inbox, id, nil)
+	result, err := bundle.Read(context.Background(), d.config(), d.inbox, id, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return reading
+	return result
 }
 
 func (d *device) write(space record.Space, title string, blobs ...record.Hash) {

@@ -182,15 +182,15 @@ func (n *Nearby) query(s *socket) {
 
 // logErrorOnce logs why discovery does not work, unless the same error was logged last. Nil resets it.
 func (n *Nearby) logErrorOnce(err error) {
-	said := ""
+	message := ""
 	if err != nil && !errors.Is(err, net.ErrClosed) {
-		said = err.Error()
+		message = err.Error()
 	}
 	n.mu.Lock()
-	fresh := said != n.lastError
-	n.lastError = said
+	fresh := message != n.lastError
+	n.lastError = message
 	n.mu.Unlock()
-	if fresh && said != "" {
+	if fresh && message != "" {
 		n.cfg.Log.Warn(
 			"Devices nearby cannot be looked for: this computer or its network does not let multicast pass. Devices whose address is known are reached as always.",
 			"error",

@@ -183,13 +183,13 @@ func TestAMessageOfManyAnswers(t *testing.T) {
 
 // The service logs the failure once and still closes normally.
 func TestWhereMulticastIsRefused(t *testing.T) {
-	var said logBuffer
+	var logged logBuffer
 	gone := Interface{net.Interface{Index: 1 << 20, Name: "gone"}, []netip.Prefix{netip.MustParsePrefix("192.0.2.1/24")}}
 	asked := make(chan struct{}, 64)
 	n, err := New(Config{
 		Authority: []byte(
 			"acme",
-		), Sites: []string{"LYO"}, Port: 4711, Random: rand.Reader, Found: func(string) {}, Log: slog.New(slog.NewTextHandler(&said, nil)),
+		), Sites: []string{"LYO"}, Port: 4711, Random: rand.Reader, Found: func(string) {}, Log: slog.New(slog.NewTextHandler(&logged, nil)),
 		Interfaces: func() ([]Interface, error) {
 			asked <- struct{}{}
 			return []Interface{gone}, nil
@@ -199,7 +199,7 @@ func TestWhereMulticastIsRefused(t *testing.T) {
 	<-asked
 	n.Look(true)
 	must(t, n.Close())
-	if got := said.String(); strings.Count(got, "multicast") != 1 {
+	if got := logged.String(); strings.Count(got, "multicast") != 1 {
 		t.Errorf("it said %q", got)
 	}
 }

@@ -122,12 +122,12 @@ func waitUntilLeader(t testing.TB, s *server) {
 	t.Helper()
 	changes, done := s.node.LeadershipChanges()
 	defer done()
-	patience := time.After(30 * time.Second)
+	deadline := time.After(30 * time.Second)
 	for !s.node.Leader().Self {
 		select {
 		case <-changes:
 		case <-time.After(20 * time.Millisecond):
-		case <-patience:
+		case <-deadline:
 			t.Fatal("it does not lead")
 		}
 	}
@@ -136,7 +136,7 @@ func waitUntilLeader(t testing.TB, s *server) {
 // leaderAmong waits until one of the servers leads.
 func leaderAmong(t testing.TB, servers ...*server) *server {
 	t.Helper()
-	patience := time.After(30 * time.Second)
+	deadline := time.After(30 * time.Second)
 	for {
 		for _, s := range servers {
 			if s.node.Leader().Self {
@@ -145,7 +145,7 @@ func leaderAmong(t testing.TB, servers ...*server) *server {
 		}
 		select {
 		case <-time.After(20 * time.Millisecond):
-		case <-patience:
+		case <-deadline:
 			t.Fatal("nobody leads")
 		}
 	}

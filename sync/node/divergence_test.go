@@ -58,10 +58,10 @@ func TestANodeThatPartedFromTheOthersSaysSo(t *testing.T) {
 		"the other follower has everything",
 		func() bool { return sound.store.Frontier(nodetest.Lyon) == leader.store.Frontier(nodetest.Lyon) },
 	)
-	for patience := time.After(30 * time.Second); !fault.Is(odd.node.Err(), node.Parted); {
+	for deadline := time.After(30 * time.Second); !fault.Is(odd.node.Err(), node.Parted); {
 		select {
 		case <-time.After(20 * time.Millisecond):
-		case <-patience:
+		case <-deadline:
 			t.Fatalf("the node that parted says %v", odd.node.Err())
 		}
 	}
@@ -92,10 +92,10 @@ func TestDamagedNodesLeaveTheLeadToTheWholeOne(t *testing.T) {
 	}
 	before := whole.store.RaftPosition().Index
 	appendAll(t, whole.store, nodetest.Ticket(nodetest.NewID(), "In one log only"))
-	for patience := time.After(30 * time.Second); whole.node.Leader().Self; {
+	for deadline := time.After(30 * time.Second); whole.node.Leader().Self; {
 		select {
 		case <-time.After(20 * time.Millisecond):
-		case <-patience:
+		case <-deadline:
 			t.Fatal("it leads alone")
 		}
 	}

@@ -48,11 +48,11 @@ func waitUntil(t testing.TB, s *store.Store, what string, holds func() bool) {
 	t.Helper()
 	changes := s.Subscribe(1)
 	defer changes.Close()
-	patience := time.After(30 * time.Second)
+	deadline := time.After(30 * time.Second)
 	for !holds() {
 		select {
 		case <-changes.C():
-		case <-patience:
+		case <-deadline:
 			t.Fatalf("waited in vain until %s", what)
 		}
 	}

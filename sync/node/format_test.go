@@ -86,9 +86,9 @@ func commitOneMore(t *testing.T, servers ...*server) {
 // member yet.
 func commitUntilWritten(t *testing.T, format *newerFormat, servers ...*server) {
 	t.Helper()
-	patience := time.Now().Add(30 * time.Second)
+	deadline := time.Now().Add(30 * time.Second)
 	for format.written.Load() == 0 {
-		if time.Now().After(patience) {
+		if time.Now().After(deadline) {
 			t.Fatal("all voters read the newer format, and nobody writes it")
 		}
 		commitOneMore(t, servers...)
@@ -193,14 +193,14 @@ func promote(t *testing.T, s *server, servers ...*server) error {
 // awaitStop waits until a node has stopped applying entries.
 func awaitStop(t *testing.T, s *server) error {
 	t.Helper()
-	patience := time.After(30 * time.Second)
+	deadline := time.After(30 * time.Second)
 	for {
 		if err := s.node.Err(); err != nil {
 			return err
 		}
 		select {
 		case <-time.After(10 * time.Millisecond):
-		case <-patience:
+		case <-deadline:
 			t.Fatal("it never stopped")
 		}
 	}

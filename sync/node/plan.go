@@ -60,7 +60,7 @@ type Situation struct {
 	// Touching returns the tentative edits that refer to a record. It is used to find an edit that gives up one which would otherwise
 	// wait forever for a lost record. It may be nil.
 	Touching func(record.ID) []*record.Edit
-	// Redactable completes a redaction with the history steps that held the erased data (store.Redactable), as of Frontier. It is nil
+	// Redactable completes a redaction with the history steps that held the erased data (store.PlanRedaction), as of Frontier. It is nil
 	// while entries are in flight, and the redaction then waits.
 	Redactable func(ctx context.Context, r *record.Redaction) error
 	// Awaits reports whether transitions and log entries of other devices should still wait for an incarnation's next edit. Nil means

@@ -173,13 +173,13 @@ func (p *testDevice) until(what string, holds func() bool) {
 	defer done()
 	look := time.NewTicker(100 * time.Millisecond)
 	defer look.Stop()
-	patience := time.After(30 * time.Second)
+	deadline := time.After(30 * time.Second)
 	for !holds() {
 		select {
 		case <-changes.C():
 		case <-moves:
 		case <-look.C:
-		case <-patience:
+		case <-deadline:
 			p.t.Fatalf("%s waited in vain until %s: %+v", p.credentials.Identity().Name, what, p.syncer.Status())
 		}
 	}
